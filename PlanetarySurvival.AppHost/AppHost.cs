@@ -13,6 +13,12 @@ using PlanetarySurvival.AppHost.Watching;
 if (EmbeddedCache.IsWanted(args))
     return EmbeddedCache.Run(args);
 
+if (LaunchArguments.AskForHelp(args))
+{
+    Console.WriteLine(LaunchArguments.Help);
+    return 0;
+}
+
 try
 {
     var builder = DistributedApplication.CreateBuilder(LaunchArguments.From(args));
@@ -30,6 +36,7 @@ try
         .WithMeshSecret(meshSecret)
         .WaitFor(world));
 
+    // Nothing waits for the coordinators: programs find the leader by themselves, and must be able to restart while a coordinator is down.
     var gameServers = builder.AddGameServers<Projects.GameServer>("game-server", launch.GameServers, launch, server => server
         .WithReference(world)
         .WithReference(cache)
@@ -38,8 +45,7 @@ try
         .WithMeshSecret(meshSecret)
         .WithTicketSecret(ticketSecret)
         .WaitFor(world)
-        .WaitFor(cache)
-        .WaitForAll(coordinators));
+        .WaitFor(cache));
 
     var gateway = builder.AddGateway<Projects.Gateway>("gateway", launch)
         .WithReference(world)
@@ -50,29 +56,20 @@ try
         .WithTicketSecret(ticketSecret)
         .WithAccountKeys(accountKeys)
         .WaitFor(world)
-        .WaitFor(cache)
-        .WaitForAll(coordinators);
+        .WaitFor(cache);
+
+    builder.AddMonitoring(coordinators, gameServers, gateway, launch);
 
     if (builder.ExecutionContext.IsRunMode)
     {
-        if (launch.Bots > 0)
-        {
-            builder.AddBots<Projects.Bots>("bots", launch.Bots)
-                .WithGateway(gateway)
-                .WaitFor(gateway)
-                .WaitForAll(gameServers);
-        }
+        var bots = builder.AddBots<Projects.Bots>("bots", launch.Bots, gateway);
 
-        if (launch.Monitoring)
-            builder.AddMonitoring(coordinators, gameServers, gateway, launch);
-
-        builder.AddWatching(coordinators, gameServers, meshSecret, launch);
+        builder.AddWatching(coordinators, gameServers, meshSecret);
+        builder.AddSupervision(stopOrder: [bots, [gateway, .. gameServers], coordinators]);
     }
 
-    var chart = builder.AddCluster(launch);
-    builder.Build().Run();
-    chart?.Complete();
-    return 0;
+    builder.AddCluster(launch);
+    return await builder.BuildAndRunAsync();
 }
 catch (DistributedApplicationException problem)
 {

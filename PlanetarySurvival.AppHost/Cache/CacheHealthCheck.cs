@@ -5,7 +5,7 @@ namespace PlanetarySurvival.AppHost.Cache;
 
 internal static class CacheHealthCheck
 {
-    private static readonly TimeSpan AnswerTime = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan AnswerTime = TimeSpan.FromSeconds(30);
 
     /// <summary>The server answers PING.</summary>
     public static async Task<HealthCheckResult> CheckAsync(EndpointReference endpoint, CancellationToken cancellationToken)

@@ -1,5 +1,4 @@
 using System.Globalization;
-using Microsoft.Extensions.DependencyInjection;
 using PlanetarySurvival.AppHost.Deployments;
 using PlanetarySurvival.AppHost.Engines;
 using PlanetarySurvival.AppHost.Launch;
@@ -53,7 +52,7 @@ internal static class CacheSetup
         }
 
         launch.Remarks.Add("Cache: embedded (Garnet).");
-        return (EmbeddedCache.Command, EmbeddedCache.Arguments(port));
+        return (BuiltPrograms.Dotnet, ["exec", BuiltPrograms.AppHost, .. EmbeddedCache.Arguments(port)]);
     }
 
     private static IResourceBuilder<ConnectionStringResource> Connect<T>(this IDistributedApplicationBuilder builder, string name, IResourceBuilder<T> server)
@@ -62,10 +61,8 @@ internal static class CacheSetup
         var endpoint = server.GetEndpoint("tcp");
         var host = builder.ExecutionContext.IsRunMode ? EndpointProperty.IPV4Host : EndpointProperty.Host;
         var connection = builder.AddConnectionString(name, ReferenceExpression.Create($"{endpoint.Property(host)}:{endpoint.Property(EndpointProperty.Port)}"));
-        var key = $"{server.Resource.Name}_answers";
 
-        builder.Services.AddHealthChecks().AddAsyncCheck(key, token => CacheHealthCheck.CheckAsync(endpoint, token));
-        server.WithHealthCheck(key);
+        server.WithReadiness(token => CacheHealthCheck.CheckAsync(endpoint, token));
 
         return connection.WaitFor(server).WithParentRelationship(server);
     }

@@ -9,11 +9,7 @@ internal static class EmbeddedCache
 {
     private const string Switch = "--embedded-cache";
 
-    /// <summary>The .NET that runs this process.</summary>
-    public static string Command { get; } = Path.GetFullPath(
-        Path.Combine(RuntimeEnvironment.GetRuntimeDirectory(), "..", "..", "..", OperatingSystem.IsWindows() ? "dotnet.exe" : "dotnet"));
-
-    public static string[] Arguments(int port) => ["exec", typeof(EmbeddedCache).Assembly.Location, Switch, port.ToString(CultureInfo.InvariantCulture)];
+    public static string[] Arguments(int port) => [Switch, port.ToString(CultureInfo.InvariantCulture)];
 
     public static bool IsWanted(string[] args) => args is [Switch, _];
 

@@ -1,5 +1,4 @@
 using System.Globalization;
-using Aspire.Hosting.Kubernetes;
 using PlanetarySurvival.AppHost.Deployments;
 using PlanetarySurvival.AppHost.Launch;
 
@@ -27,7 +26,7 @@ internal static class CoordinatorSetup
     {
         if (launch.IsForKubernetes)
         {
-            configure(builder.AddCoordinator<TProject>(name, 0, launch).OnKubernetes(launch, Shape));
+            configure(builder.AddCoordinator<TProject>(name, 0, launch).OnKubernetes(Shape));
             return [];
         }
 
@@ -90,6 +89,8 @@ internal static class CoordinatorSetup
             .WithTcp(meshPort, "raft")
             .WithUdp(meshPort, "gossip", "Endpoints__Gossip")
             .WithProbes()
+            .WithLink("Region map", "/v1/mesh/map")
+            .WithLink("Metrics", "/metrics")
             .WithEnvironment("Raft__DataFolder", builder.ExecutionContext.IsRunMode ? launch.FolderOf(name) : DeployedFolder + "/raft");
     }
 

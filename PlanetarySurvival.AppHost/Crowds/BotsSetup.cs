@@ -6,13 +6,14 @@ namespace PlanetarySurvival.AppHost.Crowds;
 
 internal static class BotsSetup
 {
-    /// <summary>Adds a crowd of bots in one process.</summary>
-    public static IResourceBuilder<ProjectResource> AddBots<TProject>(this IDistributedApplicationBuilder builder, string name, int count)
-        where TProject : IProjectMetadata, new() => builder.AddProgram<TProject>(name)
-            .WithArgs("--count", count.ToString(CultureInfo.InvariantCulture))
-            .WithAnnotation(new MayFinish())
-            .ExcludeFromManifest();
-
-    public static IResourceBuilder<ProjectResource> WithGateway(this IResourceBuilder<ProjectResource> bots, IResourceBuilder<ProjectResource> gateway) =>
-        bots.WithArgs("--gateway", gateway.GetEndpoint("http").NumericUrl());
+    /// <summary>Adds a crowd of bots in one process, or nothing if the count is 0.</summary>
+    public static IReadOnlyList<IResourceBuilder<ProjectResource>> AddBots<TProject>(
+        this IDistributedApplicationBuilder builder, string name, int count, IResourceBuilder<ProjectResource> gateway)
+        where TProject : IProjectMetadata, new() => count == 0 ? [] :
+        [
+            builder.AddProgram<TProject>(name)
+                .WithArgs("--count", count.ToString(CultureInfo.InvariantCulture), "--gateway", gateway.GetEndpoint("http").NumericUrl())
+                .WithAnnotation(new MayFinish())
+                .WaitFor(gateway),
+        ];
 }

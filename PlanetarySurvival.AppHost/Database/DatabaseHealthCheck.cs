@@ -7,7 +7,7 @@ internal static class DatabaseHealthCheck
 {
     public delegate Task Existence(NpgsqlConnectionStringBuilder connection, CancellationToken cancellationToken);
 
-    private const int AnswerSeconds = 3;
+    private const int AnswerSeconds = 30;
 
     /// <summary>The server accepts statements in the database of the world.</summary>
     public static async Task<HealthCheckResult> CheckAsync(IResourceWithConnectionString resource, Existence existence, CancellationToken cancellationToken)

@@ -1,8 +1,10 @@
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
 using PlanetarySurvival.AppHost.Deployments;
 using PlanetarySurvival.AppHost.Engines;
 using PlanetarySurvival.AppHost.Launch;
 using PlanetarySurvival.AppHost.Secrets;
+using PlanetarySurvival.AppHost.Watching;
 
 namespace PlanetarySurvival.AppHost.Database;
 
@@ -57,26 +59,28 @@ internal static class DatabaseSetup
         var connection = builder.AddConnectionString(name, ReferenceExpression.Create(
             $"Host={endpoint.Property(EndpointProperty.Host)};Port={endpoint.Property(EndpointProperty.Port)};Database={name};Username=root;SSL Mode=Disable"));
 
-        return builder.CheckedBy(cockroach, connection, () => DatabaseHealthCheck.CreateDatabaseFirst);
+        return connection.CheckedBy(cockroach, DatabaseHealthCheck.CreateDatabaseFirst);
     }
 
     private static IResourceBuilder<ConnectionStringResource> AddPostgres(
         this IDistributedApplicationBuilder builder, string name, LocalLaunch launch, PostgresFolder folder, int port)
     {
         var password = builder.AddGeneratedSecret("database-password", launch);
-        var postgres = builder.AddExecutable("postgres", "sh", folder.WorkingDirectory, folder.ServerCommand(port))
-            .WithEndpoint(port, port, "tcp", "tcp", isProxied: false);
+        var command = folder.ServerCommand(port);
 
-        builder.Eventing.Subscribe<BeforeResourceStartedEvent>(postgres.Resource, async (started, token) =>
+        // To PostgreSQL, SIGTERM means "when the last client has gone" and SIGINT "now, but in order".
+        var postgres = builder.AddExecutable("postgres", command[0], folder.WorkingDirectory, command[1..])
+            .WithEndpoint(port, port, "tcp", "tcp", isProxied: false)
+            .WithAnnotation(StopSignal.Interrupt);
+
+        // The first preparation begins while the orchestrator is still starting. Each start prepares again, to clear what a crash left.
+        Task? first = null;
+        builder.Eventing.Subscribe<BeforeStartEvent>((early, _) =>
         {
-            var notifications = started.Services.GetRequiredService<ResourceNotificationService>();
-            var log = started.Services.GetRequiredService<ResourceLoggerService>().GetLogger(postgres.Resource);
-
-            await folder.Programs.InstallAsync(
-                () => notifications.PublishUpdateAsync(
-                    postgres.Resource, s => s with { State = new("Installing", KnownResourceStateStyles.Info) }), log, token);
-            await folder.PrepareAsync(name, (await password.Resource.GetValueAsync(token))!, log, token);
+            first = PrepareAsync(early.Services, early.Services.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping);
+            return Task.CompletedTask;
         });
+        postgres.OnBeforeResourceStarted((_, starting, token) => Interlocked.Exchange(ref first, null) ?? PrepareAsync(starting.Services, token));
 
         var endpoint = postgres.GetEndpoint("tcp");
         const string user = PostgresFolder.UserName;
@@ -84,18 +88,24 @@ internal static class DatabaseSetup
         var connection = builder.AddConnectionString(name, ReferenceExpression.Create(
             $"Host={host};Port={number};Database={name};Username={user};Password={password}"));
 
-        return builder.CheckedBy(postgres, connection, () => DatabaseHealthCheck.ExpectDatabase);
+        return connection.CheckedBy(postgres, DatabaseHealthCheck.ExpectDatabase);
+
+        async Task PrepareAsync(IServiceProvider services, CancellationToken token)
+        {
+            var notifications = services.GetRequiredService<ResourceNotificationService>();
+            var log = services.GetRequiredService<ResourceLoggerService>().GetLogger(postgres.Resource);
+
+            await folder.Programs.InstallAsync(
+                () => notifications.PublishUpdateAsync(postgres.Resource, s => s with { State = new("Installing", KnownResourceStateStyles.Info) }), log, token);
+            await folder.PrepareAsync(name, (await password.Resource.GetValueAsync(token))!, log, token);
+        }
     }
 
     private static IResourceBuilder<ConnectionStringResource> CheckedBy<T>(
-        this IDistributedApplicationBuilder builder, IResourceBuilder<T> server, IResourceBuilder<ConnectionStringResource> connection,
-            Func<DatabaseHealthCheck.Existence> existence)
+        this IResourceBuilder<ConnectionStringResource> connection, IResourceBuilder<T> server, DatabaseHealthCheck.Existence existence)
         where T : class, IResourceWithWaitSupport
     {
-        var key = $"{server.Resource.Name}_accepts_statements";
-
-        builder.Services.AddHealthChecks().AddAsyncCheck(key, token => DatabaseHealthCheck.CheckAsync(connection.Resource, existence(), token));
-        server.WithHealthCheck(key);
+        server.WithReadiness(token => DatabaseHealthCheck.CheckAsync(connection.Resource, existence, token));
 
         return connection.WaitFor(server).WithParentRelationship(server);
     }

@@ -13,17 +13,6 @@ internal sealed class PostgresFolder(string folder, PostgresPrograms programs)
 
     private const int ConnectionsMax = 200;
 
-    // PostgreSQL takes SIGTERM as "when the last client has gone" and SIGINT as "now, but in order"; who stops the application means the latter.
-    private const string Wrapper = """
-        trap 'kill -INT "$server" 2>/dev/null' TERM INT
-        "$@" &
-        server=$!
-        wait "$server"
-        code=$?
-        while kill -0 "$server" 2>/dev/null; do wait "$server"; code=$?; done
-        exit "$code"
-        """;
-
     private static readonly TimeSpan LeftoverTime = TimeSpan.FromSeconds(10);
 
     private readonly UserSwitch _user = UserSwitch.Find();
@@ -41,10 +30,10 @@ internal sealed class PostgresFolder(string folder, PostgresPrograms programs)
         return File.Exists(path) && int.TryParse(File.ReadAllText(path).Trim(), CultureInfo.InvariantCulture, out var version) ? version : null;
     }
 
-    /// <summary>The arguments of a shell that runs the server.</summary>
+    /// <summary>The program and arguments that run the server.</summary>
     public string[] ServerCommand(int port) =>
     [
-        "-c", Wrapper, "postgres", .. _user.Prefix, programs.Server, "-D", folder, "-p", port.ToString(CultureInfo.InvariantCulture),
+        .. _user.Prefix, programs.Server, "-D", folder, "-p", port.ToString(CultureInfo.InvariantCulture),
         "-c", "listen_addresses=127.0.0.1", "-c", "unix_socket_directories=",
         "-c", string.Create(CultureInfo.InvariantCulture, $"max_connections={ConnectionsMax}"),
         "-c", "fsync=on", "-c", "synchronous_commit=on",
@@ -101,7 +90,8 @@ internal sealed class PostgresFolder(string folder, PostgresPrograms programs)
     {
         var processFile = Path.Combine(folder, "postmaster.pid");
 
-        if (!File.Exists(processFile))
+        // Only Linux shows who works in a folder. Elsewhere PostgreSQL decides by itself, and says what to do if it refuses.
+        if (!File.Exists(processFile) || !OperatingSystem.IsLinux())
             return;
 
         var waited = Stopwatch.StartNew();

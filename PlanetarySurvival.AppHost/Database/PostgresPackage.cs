@@ -41,7 +41,8 @@ internal sealed partial class PostgresPackage
         {
             var folder = Path.Combine(toolFolder, "postgres-conda");
             var wanted = string.Create(CultureInfo.InvariantCulture, $"postgresql={MajorVersion}");
-            return new("conda-forge", folder, "bin", (conda, ["create", "-y", "-p", folder, "--override-channels", "-c", "conda-forge", wanted], toolFolder));
+            var bin = OperatingSystem.IsWindows() ? Path.Combine("Library", "bin") : "bin";
+            return new("conda-forge", folder, bin, (conda, ["create", "-y", "-p", folder, "--override-channels", "-c", "conda-forge", wanted], toolFolder));
         }
 
         if (ContainerEngines.FindCommand("npm") is { } npm)

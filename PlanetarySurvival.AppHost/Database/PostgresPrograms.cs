@@ -33,7 +33,7 @@ internal sealed class PostgresPrograms
     {
         foreach (var folder in Folders())
         {
-            if (File.Exists(Path.Combine(folder, "postgres")) && File.Exists(Path.Combine(folder, "initdb"))
+            if (ContainerEngines.FindIn(folder, "postgres") is not null && ContainerEngines.FindIn(folder, "initdb") is not null
                 && (majorVersion is null || MajorVersion(folder) == majorVersion))
             {
                 return new PostgresPrograms(folder, $"of this machine ({folder})");

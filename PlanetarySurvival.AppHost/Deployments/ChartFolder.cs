@@ -21,7 +21,7 @@ internal sealed class ChartFolder(string deploy, string chart)
         var monitoring = Path.Combine(chart, "charts", "platform", "files", "monitoring");
         if (Directory.Exists(monitoring))
             Directory.Delete(monitoring, recursive: true);
-        Copy(Path.Combine(deploy, "monitoring"), monitoring, file => !file.EndsWith(".test.yml", StringComparison.Ordinal));
+        Copy(Path.Combine(deploy, "monitoring"), monitoring, file => file != "prometheus.yml" && !file.EndsWith(".test.yml", StringComparison.Ordinal));
 
         if (ContainerEngines.FindCommand("helm") is { } helm)
             Array.ForEach(Environments, environment => Render(helm, environment));

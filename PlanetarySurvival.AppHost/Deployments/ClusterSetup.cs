@@ -1,26 +1,24 @@
+using Aspire.Hosting.Pipelines;
 using PlanetarySurvival.AppHost.Launch;
 
 namespace PlanetarySurvival.AppHost.Deployments;
 
 internal static class ClusterSetup
 {
-    /// <summary>
-    /// Adds the cluster that a chart is written for, once all programs are there, and returns the chart's folder. Null if no chart is asked for: a manifest
-    /// cannot say it.
-    /// </summary>
-    public static ChartFolder? AddCluster(this IDistributedApplicationBuilder builder, LocalLaunch launch)
+    /// <summary>Adds the publishing step that writes the Helm chart, if a chart is asked for.</summary>
+    public static void AddCluster(this IDistributedApplicationBuilder builder, LocalLaunch launch)
     {
         if (!launch.IsForKubernetes)
-            return null;
+            return;
 
-        builder.AddKubernetesEnvironment("kubernetes").WithDashboard(false).WithHelm(chart => chart
-            .WithChartName("planetary-survival")
-            .WithChartDescription("The mesh of game servers of Planetary Survival"));
-        foreach (var program in builder.Resources.OfType<ProjectResource>())
-            builder.CreateResourceBuilder(program).WithSecretsOfCluster();
-
-        var output = builder.Configuration["Pipeline:OutputPath"] = Path.GetFullPath(builder.Configuration["Pipeline:OutputPath"] ?? "aspire-output");
-        return new ChartFolder(Path.Combine(builder.AppHostDirectory, "..", "deploy"), output);
+        var output = Path.GetFullPath(builder.Configuration["Pipeline:OutputPath"] ?? "aspire-output");
+        builder.Configuration["Pipeline:Step"] ??= WellKnownPipelineSteps.Publish;
+        builder.Pipeline.AddStep("publish-chart", async step =>
+        {
+            await new ChartWriter(output, step.ExecutionContext).WriteAsync(step.Model.Resources.OfType<ProjectResource>(), step.CancellationToken);
+            new ChartFolder(Path.Combine(builder.AppHostDirectory, "..", "deploy"), output).Complete();
+            Console.WriteLine($"The chart is in {output}.");
+        }, requiredBy: WellKnownPipelineSteps.Publish);
     }
 
     /// <summary>Stands in the graph for a server of the platform's chart. <see cref="ClusterSecrets"/> tells programs the way there.</summary>

@@ -1,3 +1,5 @@
+using k8s.Models;
+
 namespace PlanetarySurvival.AppHost.Deployments;
 
 /// <summary>What the programs take from the chart that they stand on, <c>deploy/kubernetes/charts/platform</c> (decision 32).</summary>
@@ -14,4 +16,13 @@ internal static class Platform
 
     /// <summary>One of its values, by the keys that lead there, as a template asks for it.</summary>
     public static string Value(params string[] keys) => $"{{{{ index .Values.platform {string.Join(' ', keys.Select(key => $"`{key}`"))} }}}}";
+
+    /// <summary>One of a program's sizes, such as its memory.</summary>
+    public static ResourceQuantity Size(string program, string what) => new TemplateQuantity(Value("sizes", program, what));
+
+    /// <summary>The Kubernetes client parses quantities when they are made, and serialises them by <see cref="ToString"/>.</summary>
+    private sealed class TemplateQuantity(string template) : ResourceQuantity("0")
+    {
+        public override string ToString() => template;
+    }
 }

@@ -25,8 +25,12 @@ internal static class ContainerEngines
     /// <summary>The full path of a command, or null if it is not on the search path.</summary>
     public static string? FindCommand(string name) =>
         (Environment.GetEnvironmentVariable("PATH") ?? "").Split(Path.PathSeparator, StringSplitOptions.RemoveEmptyEntries)
-            .Select(folder => Path.Combine(folder, name))
-            .FirstOrDefault(File.Exists);
+            .Select(folder => FindIn(folder, name))
+            .FirstOrDefault(path => path is not null);
+
+    /// <summary>The full path of a command in a folder, or null if it is not there.</summary>
+    public static string? FindIn(string folder, string name) =>
+        (OperatingSystem.IsWindows() ? [".exe", ".cmd"] : (string[])[""]).Select(ending => Path.Combine(folder, name + ending)).FirstOrDefault(File.Exists);
 
     /// <summary>A volume for each data folder.</summary>
     public static string VolumeName(LocalLaunch launch, string resource)

@@ -1,4 +1,3 @@
-using Aspire.Hosting.Kubernetes;
 using PlanetarySurvival.AppHost.Deployments;
 using PlanetarySurvival.AppHost.Launch;
 
@@ -33,7 +32,7 @@ internal static class GameServerSetup
         where TProject : IProjectMetadata, new()
     {
         List<IResourceBuilder<ProjectResource>> servers = launch.Publishes
-            ? [builder.AddGameServer<TProject>(name, 0, launch).WithReplicas(count).OnKubernetes(launch, Shape)]
+            ? [builder.AddGameServer<TProject>(name, 0, launch).WithReplicas(count).OnKubernetes(Shape)]
             : [.. Enumerable.Range(0, count).Select(i => builder.AddGameServer<TProject>($"{name}-{i}", i, launch))];
 
         servers.ForEach(configure);
@@ -50,13 +49,15 @@ internal static class GameServerSetup
             .WithHttp(launch.Port(name, "telemetry", TelemetryPort + PortStep * i, DeployedTelemetryPort), "telemetry", "Endpoints__Telemetry")
             .WithGrpc(launch.Port(name, "grpc", GrpcPort + PortStep * i, DeployedGrpcPort))
             .WithEnvironment("Journal__Folder", launch.Publishes ? DeployedFolder + "/journal" : Path.Combine(launch.FolderOf(name), "journal"))
-            .WithProbes();
+            .WithProbes()
+            .WithLink("Status", "/v1/server")
+            .WithLink("Metrics", "/metrics", "telemetry");
 
     private static void Shape(KubernetesResource resource)
     {
         resource.BecomeStatefulSet(DeployedFolder);
-        resource.Pod().PriorityClassName = $"{Platform.Value("namespace")}-play";
-        resource.Pod().TerminationGracePeriodSeconds = SecondsToEnd;
+        resource.Pod.PriorityClassName = $"{Platform.Value("namespace")}-play";
+        resource.Pod.TerminationGracePeriodSeconds = SecondsToEnd;
         resource.Set("Mesh__DrainingMax", "00:01:00");
         resource.Set("Mesh__IncarnationFile", "/dev/termination-log");
         resource.Tell("Mesh__AdvertisedHost", "status.podIP");

@@ -1,5 +1,4 @@
-using Aspire.Hosting.Kubernetes;
-using Aspire.Hosting.Kubernetes.Resources;
+using k8s.Models;
 using PlanetarySurvival.AppHost.Deployments;
 using PlanetarySurvival.AppHost.Launch;
 
@@ -26,15 +25,16 @@ internal static class GatewaySetup
     public static IResourceBuilder<ProjectResource> AddGateway<TProject>(this IDistributedApplicationBuilder builder, string name, LocalLaunch launch)
         where TProject : IProjectMetadata, new()
     {
-        var https = launch.Port(name, "https", HttpsPort, HttpsPort);
         var gateway = builder.AddProgram<TProject>(name)
             .WithHttp(launch.Port(name, "http", HttpPort, HttpPort))
-            .WithHttpsEndpoint(https, https, "https", "Endpoints__Https", isProxied: false)
+            .WithHttps(launch.Port(name, "https", HttpsPort, HttpsPort), "https", "Endpoints__Https")
             .WithUdp(launch.Port(name, "edge", EdgePort, DeployedEdgePort), "edge", "Endpoints__Edge")
             .WithExternalHttpEndpoints()
             .WithProbes()
-            .OnKubernetes(launch, Shape)
-            .WithUrlForEndpoint("http", url => url.DisplayText = "Gateway");
+            .OnKubernetes(Shape)
+            .WithLink("Live map", "/map")
+            .WithLink("API reference", "/reference")
+            .WithLink("Metrics", "/metrics");
 
         // An ingress opens all of the HTTP port to the world.
         if (launch.IsForKubernetes)
@@ -58,7 +58,7 @@ internal static class GatewaySetup
         foreach (var (program, port) in new[] { ("Grafana", 3000), ("Prometheus", 9090), ("AlertManager", 9093) })
             resource.Set($"Monitoring__{program}", $"http://{program.ToLowerInvariant()}.{Platform.Value("monitoringNamespace")}:{port}");
 
-        ((Deployment)resource.Workload!).Spec.Strategy.RollingUpdate.MaxUnavailable = 0;
-        resource.Container().Lifecycle = new() { PreStop = new() { Sleep = { Seconds = FarewellSeconds }, Exec = null!, HttpGet = null!, TcpSocket = null! } };
+        ((V1Deployment)resource.Workload).Spec.Strategy.RollingUpdate.MaxUnavailable = 0;
+        resource.Container.Lifecycle = new() { PreStop = new() { Sleep = new() { Seconds = FarewellSeconds } } };
     }
 }

@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Security.Cryptography;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using PlanetarySurvival.AppHost.Ports;
@@ -10,9 +9,6 @@ namespace PlanetarySurvival.AppHost.Launch;
 internal static class LaunchSetup
 {
     private const int DashboardPort = 15888;
-    private const int OtlpGrpcPort = 18889;
-    private const int OtlpHttpPort = 18890;
-    private const int TokenBytes = 16;
 
     /// <summary>Reads what this start is asked for, takes the data folder, and refuses a start that could not end well.</summary>
     /// <exception cref="DistributedApplicationException">An option is wrong, or another start holds the data folder.</exception>
@@ -26,42 +22,55 @@ internal static class LaunchSetup
         {
             GameServers = Number(configuration, "servers", 3, 0, LocalLaunch.GameServersMax),
             Bots = Number(configuration, "bots", 24, 0, LocalLaunch.BotsMax),
-            Monitoring = IsOn(configuration["monitoring"]),
+            Monitoring = Switch(configuration, "monitoring", standard: true) && !Switch(configuration, "no-monitoring", standard: false),
             DataFolder = Path.GetFullPath(configuration["data"] ?? standard),
             ToolFolder = Path.Combine(standard, "tools"),
             Ports = ports,
             Publishes = builder.ExecutionContext.IsPublishMode,
-            IsForKubernetes = builder.ExecutionContext is { IsPublishMode: true, PublisherName: not "manifest" },
+            IsForKubernetes = builder.ExecutionContext.IsPublishMode && IsChartWanted(configuration),
             Dashboard = new Uri($"http://localhost:{ports.Take("dashboard", "page", DashboardPort)}"),
-            DashboardToken = configuration["AppHost:BrowserToken"] is { Length: > 0 } token
-                ? token
-                : Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(TokenBytes)),
+            DashboardToken = DashboardToken(configuration),
         };
 
+        builder.ConfigureAspire(launch);
         if (builder.ExecutionContext.IsPublishMode)
             return launch;
 
         var claim = DataFolderClaim.Take(launch.DataFolder);
-        builder.Services.AddHostedService(_ => claim); // held until the application is disposed of
+        builder.Services.AddEarlyService(_ => claim); // held until the application is disposed of
 
-        if (IsOn(configuration["fresh"]))
+        if (Switch(configuration, "fresh", standard: false))
             claim.DiscardWorld();
 
-        configuration["Logs:Folder"] = launch.LogFolder;
-        configuration["ASPNETCORE_URLS"] = launch.Dashboard.ToString();
-        configuration["ASPIRE_DASHBOARD_OTLP_ENDPOINT_URL"] = $"http://localhost:{ports.TakeOrMove("dashboard", "otlp-grpc", OtlpGrpcPort)}";
-        configuration["ASPIRE_DASHBOARD_OTLP_HTTP_ENDPOINT_URL"] = $"http://localhost:{ports.TakeOrMove("dashboard", "otlp-http", OtlpHttpPort)}";
-        configuration["AppHost:BrowserToken"] = launch.DashboardToken;
-        configuration["ASPIRE_ALLOW_UNSECURED_TRANSPORT"] = "true";
+        if (!OperatingSystem.IsLinux())
+            launch.Remarks.Add("This project is tested on Linux only: see \"Operating systems\" in docs/apphost.md.");
 
         builder.Services.AddSingleton(launch);
         builder.AddPortCheck(launch);
-        builder.AddStartScreen();
-        builder.Services.AddHostedService<ParentWatch>();
+        builder.Services.AddEarlyService<StartScreen>();
+        builder.Services.AddEarlyService<ParentWatch>();
         return launch;
     }
 
-    private static bool IsOn(string? option) => string.Equals(option, bool.TrueString, StringComparison.OrdinalIgnoreCase);
+    // Aspire draws a token and adds it last, which hides one that the user has configured.
+    private static string? DashboardToken(IConfigurationRoot configuration) => configuration.Providers
+        .Select(provider => provider.TryGet("AppHost:BrowserToken", out var token) ? token : null).FirstOrDefault(token => !string.IsNullOrEmpty(token));
+
+    // "aspire publish" names no publisher, only the step.
+    private static bool IsChartWanted(IConfiguration configuration) => configuration["Publishing:Publisher"] switch
+    {
+        null or "default" => configuration["Pipeline:Step"] != "publish-manifest",
+        "kubernetes" => true,
+        "manifest" => false,
+        var other => throw new DistributedApplicationException($"'--publisher {other}' is not understood: it is 'manifest' or 'kubernetes'."),
+    };
+
+    private static bool Switch(IConfiguration configuration, string name, bool standard) => configuration[name] switch
+    {
+        null => standard,
+        var text when bool.TryParse(text, out var isOn) => isOn,
+        var text => throw new DistributedApplicationException($"'--{name}={text}' is not understood: it is 'true' or 'false'."),
+    };
 
     private static bool IsFree(string? ports) => ports switch
     {

@@ -18,7 +18,7 @@ internal sealed class LocalLaunch
     /// <summary>Bots that walk about; 0 starts none.</summary>
     public required int Bots { get; init; }
 
-    /// <summary>Whether Prometheus and AlertManager are wanted.</summary>
+    /// <summary>Whether Prometheus, Alertmanager and Grafana are part of the graph.</summary>
     public required bool Monitoring { get; init; }
 
     /// <summary>Where the world and the logs lie.</summary>
@@ -39,11 +39,11 @@ internal sealed class LocalLaunch
     /// <summary>The dashboard's address.</summary>
     public required Uri Dashboard { get; init; }
 
-    /// <summary>What lets a browser into the dashboard.</summary>
-    public required string DashboardToken { get; init; }
+    /// <summary>What lets a browser into the dashboard; null if it asks for nothing.</summary>
+    public required string? DashboardToken { get; init; }
 
     /// <summary>The address that opens the dashboard.</summary>
-    public Uri DashboardLogin => new(Dashboard, $"/login?t={Uri.EscapeDataString(DashboardToken)}");
+    public Uri DashboardLogin => DashboardToken is null ? Dashboard : new(Dashboard, $"/login?t={Uri.EscapeDataString(DashboardToken)}");
 
     /// <summary>Lines for the screen that ends the start: what was chosen and why.</summary>
     public List<string> Remarks { get; } = [];

@@ -1,4 +1,5 @@
 using System.Net.Sockets;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace PlanetarySurvival.AppHost.Launch;
 
@@ -6,6 +7,7 @@ namespace PlanetarySurvival.AppHost.Launch;
 internal static class ProgramSetup
 {
     private const string Loopback = "127.0.0.1";
+    private const string TlsScheme = "tls";
 
     public static IResourceBuilder<ProjectResource> AddProgram<TProject>(
         this IDistributedApplicationBuilder builder, string name) where TProject : IProjectMetadata, new()
@@ -20,30 +22,33 @@ internal static class ProgramSetup
             .WithEndpointsInEnvironment(endpoint => endpoint.Name == "http")
             .WithEnvironment("Mesh__Name", name);
 
-        if (builder.ExecutionContext.IsRunMode)
+        if (builder.ExecutionContext.IsPublishMode)
         {
-            // Without a launch profile the AppHost itself counts as Production, and so would what it starts.
-            var environment = Environment.GetEnvironmentVariable("ASPNETCORE_ENVIRONMENT") ?? Environment.GetEnvironmentVariable(
-                "DOTNET_ENVIRONMENT") ?? "Development";
-
-            program
-                .WithEnvironment("ASPNETCORE_ENVIRONMENT", environment)
-                .WithEnvironment("DOTNET_ENVIRONMENT", environment)
-                .WithEnvironment("Endpoints__Host", Loopback);
+            // HTTP_PORTS overrides the default of the .NET base images, and is a value of the chart.
+            return program
+                .WithEnvironment(context => context.EnvironmentVariables["HTTP_PORTS"] = program.GetEndpoint("http").Property(EndpointProperty.TargetPort))
+                .WithEnvironment("Endpoints__Host", "*");
         }
 
-        else
-        {
-            program.WithEnvironment("Endpoints__Host", "*");
-        }
+        // Without a launch profile the AppHost itself counts as Production, and so would what it starts.
+        var environment = Environment.GetEnvironmentVariable("ASPNETCORE_ENVIRONMENT") ?? Environment.GetEnvironmentVariable(
+            "DOTNET_ENVIRONMENT") ?? "Development";
 
-        return program;
+        return program
+            .WithAnnotation(BuiltExecutable(new TProject().ProjectPath))
+            .WithEnvironment("DOTNET_ROOT", BuiltPrograms.DotnetRoot)
+            .WithEnvironment("ASPNETCORE_ENVIRONMENT", environment)
+            .WithEnvironment("DOTNET_ENVIRONMENT", environment)
+            .WithEnvironment("Endpoints__Host", Loopback)
+            .WithEnvironment(ConfigureTelemetry)
+            .WithoutHttpsCertificate()
+            .WithNamedLinksOnly();
     }
 
     /// <summary>Asks whether the program lives and whether it is ready: here to show it, deployed to act on it.</summary>
     public static IResourceBuilder<ProjectResource> WithProbes(this IResourceBuilder<ProjectResource> program) =>
         program.ApplicationBuilder.ExecutionContext.IsRunMode
-            ? program.WithHttpHealthCheck("/ready", endpointName: "http")
+            ? program.WithHttpReadiness("/ready")
             : program
                 .WithHttpProbe(ProbeType.Liveness, "/health", initialDelaySeconds: 10, periodSeconds: 30, timeoutSeconds: 5, endpointName: "http")
                 .WithHttpProbe(ProbeType.Readiness, "/ready", periodSeconds: 10, timeoutSeconds: 5, endpointName: "http");
@@ -53,7 +58,14 @@ internal static class ProgramSetup
         program.WithHttpEndpoint(port, port, name, env, isProxied: false);
 
     public static IResourceBuilder<ProjectResource> WithGrpc(this IResourceBuilder<ProjectResource> program, int port) =>
-        program.WithHttpsEndpoint(port, port, "grpc", "Endpoints__Grpc", isProxied: false).WithEndpoint("grpc", endpoint => endpoint.Transport = "http2");
+        program.WithHttps(port, "grpc", "Endpoints__Grpc").WithEndpoint("grpc", endpoint => endpoint.Transport = "http2");
+
+    /// <summary>
+    /// Programs bring their own certificates. For a local endpoint with the scheme "https", Aspire would show an error banner unless the machine trusts a
+    /// development certificate, so the scheme is "tls" there.
+    /// </summary>
+    public static IResourceBuilder<ProjectResource> WithHttps(this IResourceBuilder<ProjectResource> program, int port, string name, string env) =>
+        program.WithEndpoint(port, port, program.ApplicationBuilder.ExecutionContext.IsRunMode ? TlsScheme : "https", name, env, isProxied: false);
 
     public static IResourceBuilder<ProjectResource> WithTcp(
         this IResourceBuilder<ProjectResource> program, int port, string name, string? env = null) =>
@@ -72,20 +84,37 @@ internal static class ProgramSetup
         this IResourceBuilder<ProjectResource> program, IResourceBuilder<ParameterResource> secret) =>
         program.WithEnvironment("Tickets__Secret", secret);
 
-    public static IResourceBuilder<ProjectResource> WaitForAll(
-        this IResourceBuilder<ProjectResource> program, IEnumerable<IResourceBuilder<ProjectResource>> others)
-    {
-        foreach (var other in others)
-            program.WaitFor(other);
-
-        return program;
-    }
-
     /// <summary>host:port as four numbers and one: names may mean another address to each who asks.</summary>
     public static ReferenceExpression NumericAddress(this EndpointReference endpoint) =>
         ReferenceExpression.Create($"{endpoint.Property(EndpointProperty.IPV4Host)}:{endpoint.Property(EndpointProperty.Port)}");
 
-    public static ReferenceExpression NumericUrl(this EndpointReference endpoint) =>
-        ReferenceExpression.Create(
-            $"{endpoint.Property(EndpointProperty.Scheme)}://{endpoint.Property(EndpointProperty.IPV4Host)}:{endpoint.Property(EndpointProperty.Port)}");
+    public static ReferenceExpression NumericUrl(this EndpointReference endpoint) => endpoint.Scheme == TlsScheme
+        ? ReferenceExpression.Create($"https://{endpoint.NumericAddress()}")
+        : ReferenceExpression.Create($"{endpoint.Property(EndpointProperty.Scheme)}://{endpoint.NumericAddress()}");
+
+    /// <summary>
+    /// Aspire would start a project with "dotnet run" and report that wrapper's process id. The program can outlive the wrapper, so its exit would be a false
+    /// proof of death (invariant I1).
+    /// </summary>
+    private static ExecutableAnnotation BuiltExecutable(string project)
+    {
+        var assembly = BuiltPrograms.AssemblyOf(Path.GetFileNameWithoutExtension(project));
+        return new ExecutableAnnotation
+        {
+            Command = Path.ChangeExtension(assembly, OperatingSystem.IsWindows() ? ".exe" : null),
+            WorkingDirectory = Path.GetDirectoryName(project)!,
+        };
+    }
+
+    private static void ConfigureTelemetry(EnvironmentCallbackContext context)
+    {
+        var variables = context.EnvironmentVariables;
+        variables["DOTNET_SYSTEM_CONSOLE_ALLOW_ANSI_COLOR_REDIRECTION"] = "false";
+        variables["OTEL_BSP_SCHEDULE_DELAY"] = variables["OTEL_BLRP_SCHEDULE_DELAY"] = "1000";
+        variables["OTEL_METRIC_EXPORT_INTERVAL"] = "5000";
+
+        // Aspire names a collector even without a dashboard, and a stopping program would try to reach it for half a minute.
+        if (context.ExecutionContext.Services.GetRequiredService<DistributedApplicationOptions>().DisableDashboard)
+            variables["OTEL_EXPORTER_OTLP_ENDPOINT"] = "";
+    }
 }

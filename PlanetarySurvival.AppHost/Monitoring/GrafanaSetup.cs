@@ -9,26 +9,27 @@ internal static class GrafanaSetup
     /// <summary>How often Prometheus asks the programs.</summary>
     public const string ScrapeInterval = "1s";
 
-    private const int Port = 3000;
-
     // First, since what packages put on the search path overrides our settings with those of the machine's own Grafana.
     private const string PackageFolder = "/usr/share/grafana/bin";
 
-    /// <summary>Adds it if the machine has it or a container engine, and otherwise says how to get it.</summary>
+    /// <summary>Adds it if the machine has it or a container engine, and otherwise shows how to get it.</summary>
     public static void AddGrafana(
         this IDistributedApplicationBuilder builder, Uri prometheus, IResourceBuilder<ProjectResource> gateway, LocalLaunch launch)
     {
-        var program = FindProgram();
-        var home = program is null ? null : FindHome(program);
-        var grafana = new MonitoringServer("grafana", home is null ? null : program, "grafana/grafana:12.1.0", "/grafana/api/health");
-        if (!grafana.IsAvailable)
-        {
-            launch.Remarks.Add("Grafana: not on this machine. How to add it: https://grafana.com/docs/grafana/latest/setup-grafana/installation/");
+        var found = FindProgram();
+        var home = found is null ? null : FindHome(found);
+        var program = home is null ? null : found;
+        if (MonitoringServer.Grafana.Plan(builder, launch, program) is not { } port)
             return;
-        }
 
-        var port = launch.Ports.TakeOrMove("grafana", "http", Port);
-        var settings = Settings(port, prometheus, Path.Combine(MonitoringServer.FilesOf(builder), "grafana"));
+        var settings = new Dictionary<string, string>(Settings(Path.Combine(MonitoringServer.FilesOf(builder), "grafana")))
+        {
+            ["PROMETHEUS_URL"] = prometheus.ToString(),
+            ["PROMETHEUS_INTERVAL"] = ScrapeInterval,
+            ["GF_SERVER_HTTP_ADDR"] = "127.0.0.1",
+            ["GF_SERVER_HTTP_PORT"] = $"{port}",
+            ["GF_SERVER_ROOT_URL"] = $"http://localhost:{port}/grafana/",
+        };
         string[] arguments = [];
         if (home is not null)
         {
@@ -40,23 +41,19 @@ internal static class GrafanaSetup
             settings["GF_PATHS_PLUGINS"] = Path.Combine(folder, "plugins");
         }
 
-        grafana.AddTo(builder, launch, port, arguments, settings);
+        MonitoringServer.Grafana.AddTo(builder, launch, program, port, arguments, settings);
         gateway.WithEnvironment("Monitoring__Grafana", new Uri($"http://127.0.0.1:{port}").ToString());
     }
 
-    private static Dictionary<string, string> Settings(int port, Uri prometheus, string files) => new()
+    /// <summary>The settings that hold wherever it runs, given where it sees <c>deploy/monitoring/grafana</c>.</summary>
+    public static Dictionary<string, string> Settings(string files) => new()
     {
-        ["DASHBOARDS"] = Path.Combine(files, "dashboards"),
-        ["PROMETHEUS_URL"] = prometheus.ToString(),
-        ["PROMETHEUS_INTERVAL"] = ScrapeInterval,
-        ["GF_PATHS_PROVISIONING"] = Path.Combine(files, "provisioning"),
+        ["DASHBOARDS"] = $"{files}/dashboards",
+        ["GF_PATHS_PROVISIONING"] = $"{files}/provisioning",
         ["GF_LOG_MODE"] = "console",
-        ["GF_SERVER_HTTP_ADDR"] = "127.0.0.1",
-        ["GF_SERVER_HTTP_PORT"] = $"{port}",
-        ["GF_SERVER_ROOT_URL"] = $"http://localhost:{port}/grafana/",
         ["GF_SERVER_SERVE_FROM_SUB_PATH"] = "true",
         ["GF_AUTH_ANONYMOUS_ENABLED"] = "true",
-        ["GF_DASHBOARDS_DEFAULT_HOME_DASHBOARD_PATH"] = Path.Combine(files, "dashboards", "cluster.json"),
+        ["GF_DASHBOARDS_DEFAULT_HOME_DASHBOARD_PATH"] = $"{files}/dashboards/cluster.json",
         ["GF_ANALYTICS_REPORTING_ENABLED"] = "false",
         ["GF_ANALYTICS_CHECK_FOR_UPDATES"] = "false",
     };

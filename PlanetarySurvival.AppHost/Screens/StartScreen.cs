@@ -1,15 +1,10 @@
 using System.Globalization;
-using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Hosting;
 using PlanetarySurvival.AppHost.Launch;
+using PlanetarySurvival.AppHost.Monitoring;
 
 namespace PlanetarySurvival.AppHost.Screens;
-
-internal static class StartScreenSetup
-{
-    public static void AddStartScreen(this IDistributedApplicationBuilder builder) => builder.Services.AddHostedService<StartScreen>();
-}
 
 /// <summary>Says on one screen where to look, once everything is up.</summary>
 internal sealed class StartScreen(
@@ -61,20 +56,24 @@ internal sealed class StartScreen(
     {
         lock (_snapshots)
         {
-            return [.. model.Resources
-                .Where(r => r is not ParameterResource && !(_snapshots.TryGetValue(r.Name, out var snapshot) && IsSettled(snapshot)))
-                .Select(r => $"{r.Name} ({(_snapshots.TryGetValue(r.Name, out var snapshot) ? Describe(snapshot) : "unknown")})")];
+            // Monitoring may take minutes to pull its images, and the mesh does not need it.
+            return [.. Shown()
+                .Where(r => !r.HasAnnotationOfType<MonitoringServer>() && !(_snapshots.TryGetValue(r.Name, out var snapshot) && IsSettled(snapshot)))
+                .Select(r => $"{r.Name} ({Describe(_snapshots.GetValueOrDefault(r.Name))})")];
         }
     }
+
+    private IEnumerable<IResource> Shown() => model.Resources.Where(r => r is ProjectResource or ExecutableResource or ContainerResource
+        && _snapshots.GetValueOrDefault(r.Name) is not { IsHidden: true });
 
     private static bool IsSettled(CustomResourceSnapshot snapshot) => snapshot.HealthStatus == HealthStatus.Healthy
         || snapshot.State?.Text == KnownResourceStates.RuntimeUnhealthy
         || snapshot.State?.Text == KnownResourceStates.FailedToStart
         || snapshot.State?.Text == KnownResourceStates.Finished;
 
-    private static string Describe(CustomResourceSnapshot snapshot) => snapshot.State?.Text == KnownResourceStates.Running
+    private static string Describe(CustomResourceSnapshot? snapshot) => snapshot?.State?.Text == KnownResourceStates.Running
         ? snapshot.HealthStatus == HealthStatus.Healthy ? "healthy" : "not ready yet"
-        : snapshot.State?.Text ?? "unknown";
+        : snapshot?.State?.Text ?? "unknown";
 
     private void Print()
     {
@@ -86,14 +85,17 @@ internal sealed class StartScreen(
         writer.WriteLine($"  Dashboard   {launch.DashboardLogin}");
 
         if (Port("gateway", "http") is { } gateway)
+        {
+            writer.WriteLine($"  Live map    http://localhost:{gateway}/map");
             writer.WriteLine($"  Gateway     http://localhost:{gateway}   (curl -s localhost:{gateway}/v1/mesh)");
+        }
 
         writer.WriteLine();
 
         lock (_snapshots)
         {
-            foreach (var resource in model.Resources.Where(r => r is ProjectResource or ExecutableResource or ContainerResource))
-                writer.WriteLine($"  {resource.Name,-20} {Describe(_snapshots[resource.Name]),-14} {Ports(resource)}");
+            foreach (var resource in Shown())
+                writer.WriteLine($"  {resource.Name,-20} {Describe(_snapshots.GetValueOrDefault(resource.Name)),-14} {Ports(resource)}");
         }
 
         writer.WriteLine();

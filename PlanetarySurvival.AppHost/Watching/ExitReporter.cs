@@ -1,5 +1,6 @@
 using Grpc.Core;
 using Grpc.Net.Client;
+using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using PlanetarySurvival.Contracts.Mesh;
@@ -15,6 +16,7 @@ internal sealed partial class ExitReporter(
     ResourceNotificationService notifications,
     ILogger<ExitReporter> logger) : BackgroundService
 {
+    // The exit is seen before Aspire has its code; the AppHost logs that later.
     private const int UnknownExitCode = -1;
 
     private static readonly TimeSpan AnswerTime = TimeSpan.FromSeconds(1);
@@ -47,7 +49,8 @@ internal sealed partial class ExitReporter(
             if (coordinators.Count == 0)
                 return;
 
-            await notifications.WaitForResourceHealthyAsync(coordinators[0].Resource.Name, cancellationToken);
+            await notifications.WaitForResourceAsync(
+                coordinators[0].Resource.Name, update => update.Snapshot.HealthStatus == HealthStatus.Healthy, cancellationToken);
 
             using var channel = await OpenAsync(coordinators[0], cancellationToken);
             await new MeshCoordinator.MeshCoordinatorClient(channel).GetMapAsync(
@@ -68,7 +71,8 @@ internal sealed partial class ExitReporter(
 
         try
         {
-            while (!await TryReportAsync(death, limit.Token))
+            // Each attempt has a new TLS handshake, so a slow machine gets more time for each.
+            for (var attempt = 1; !await TryReportAsync(death, attempt * AnswerTime, limit.Token); attempt++)
             {
                 await Task.Delay(pause, limit.Token);
                 pause = pause * 2 < RepeatMax ? pause * 2 : RepeatMax;
@@ -81,17 +85,17 @@ internal sealed partial class ExitReporter(
         }
     }
 
-    private async Task<bool> TryReportAsync(Death death, CancellationToken cancellationToken)
+    private async Task<bool> TryReportAsync(Death death, TimeSpan answerTime, CancellationToken cancellationToken)
     {
         var request = new ReportExitRequest
         {
             Server = death.Server,
             Incarnation = Google.Protobuf.ByteString.CopyFrom(death.Incarnation.ToByteArray()),
-            ExitCode = death.ExitCode ?? UnknownExitCode,
+            ExitCode = UnknownExitCode,
         };
 
         // All at once: only the leader says ok, and who leads may be changing just now.
-        var answers = coordinators.Select(c => AskAsync(c, request, cancellationToken)).ToList();
+        var answers = coordinators.Select(c => AskAsync(c, request, answerTime, cancellationToken)).ToList();
 
         while (answers.Count > 0)
         {
@@ -105,7 +109,7 @@ internal sealed partial class ExitReporter(
         return false;
     }
 
-    private async Task<bool> AskAsync(EndpointReference coordinator, ReportExitRequest request, CancellationToken cancellationToken)
+    private async Task<bool> AskAsync(EndpointReference coordinator, ReportExitRequest request, TimeSpan answerTime, CancellationToken cancellationToken)
     {
         // Deaths are rare: a fresh connection each time is never in a back-off from an earlier failure.
         using var channel = await OpenAsync(coordinator, cancellationToken);
@@ -114,7 +118,7 @@ internal sealed partial class ExitReporter(
         {
             var client = new MeshCoordinator.MeshCoordinatorClient(channel);
             var reply = await client.ReportExitAsync(
-                request, deadline: DateTime.UtcNow + AnswerTime, cancellationToken: cancellationToken);
+                request, deadline: DateTime.UtcNow + answerTime, cancellationToken: cancellationToken);
             return reply.Ok;
         }
         catch (RpcException)

@@ -1,52 +1,53 @@
 using System.Threading.Channels;
+using Microsoft.Extensions.Configuration;
+using Microsoft.Extensions.Hosting;
 
 namespace PlanetarySurvival.AppHost.Watching;
 
-/// <summary>Names every start of a game server, so that its end can be reported under that name.</summary>
-internal sealed class Incarnations
+/// <summary>
+/// Finds the deaths of game servers. Each start gets a new incarnation in its environment, and that incarnation is dead only when the operating system no
+/// longer has its process: the coordinators give its regions away on this proof (invariant I1), so no state that Aspire reports is enough.
+/// </summary>
+internal sealed class Incarnations(ResourceNotificationService notifications, IConfiguration configuration) : BackgroundService
 {
     public const string Variable = "Mesh__Incarnation";
 
     private const int DeathsMax = 1_000;
 
-    private readonly Lock _lock = new();
-    private readonly Dictionary<string, Guid> _current = [];
-    private readonly HashSet<Guid> _dead = [];
     private readonly Channel<Death> _deaths = Channel.CreateBounded<Death>(
         new BoundedChannelOptions(DeathsMax) { FullMode = BoundedChannelFullMode.DropOldest });
 
-    /// <summary>Deaths that nobody was told of yet.</summary>
+    /// <summary>Deaths that are not reported yet, each once.</summary>
     public ChannelReader<Death> Deaths => _deaths.Reader;
 
-    /// <summary>A server starts. Its process before this one is certainly gone: nothing starts twice.</summary>
-    public Guid Begin(string server)
+    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        var next = Guid.NewGuid();
+        // An IDE starts the programs itself and may report the id of a launcher. Failover then waits for the lease to expire.
+        if (!string.IsNullOrEmpty(configuration["DEBUG_SESSION_PORT"]))
+            return;
 
-        lock (_lock)
+        var followed = new HashSet<Guid>();
+        await foreach (var update in notifications.WatchAsync(stoppingToken))
         {
-            if (_current.TryGetValue(server, out var former))
-                AddDeath(new Death(server, former, null));
-
-            _current[server] = next;
+            // The id and the environment of a snapshot belong to the same process.
+            if (ResourceProcess.IdOf(update.Snapshot) is { } id
+                && Guid.TryParse(update.Snapshot.EnvironmentVariables.FirstOrDefault(variable => variable.Name == Variable)?.Value, out var incarnation)
+                && followed.Add(incarnation))
+            {
+                _ = FollowAsync(id, new Death(update.Resource.Name, incarnation), stoppingToken);
+            }
         }
-
-        return next;
     }
 
-    /// <summary>A server's process has ended.</summary>
-    public void End(string server, Guid incarnation, int? exitCode)
+    private async Task FollowAsync(int id, Death death, CancellationToken cancellationToken)
     {
-        lock (_lock)
-            AddDeath(new Death(server, incarnation, exitCode));
-    }
+        using var process = ResourceProcess.Find(id);
+        if (process is not null)
+            await process.WaitForExitAsync(cancellationToken);
 
-    private void AddDeath(Death death)
-    {
-        if (_dead.Add(death.Incarnation))
-            _deaths.Writer.TryWrite(death);
+        _deaths.Writer.TryWrite(death);
     }
 }
 
 /// <summary>The end of one start of a game server.</summary>
-internal sealed record Death(string Server, Guid Incarnation, int? ExitCode);
+internal sealed record Death(string Server, Guid Incarnation);

@@ -4,93 +4,90 @@ using Microsoft.Extensions.Logging;
 
 namespace PlanetarySurvival.AppHost.Watching;
 
-/// <summary>Sees every process end: reports it if it was a game server's, and starts it again if nobody had asked for its end.</summary>
+/// <summary>Restarts a process that ended without being asked to. Aspire does not.</summary>
 internal sealed partial class Watcher(
-    ResourceNotificationService notifications, ResourceCommandService commands, Incarnations incarnations,
-        IHostApplicationLifetime lifetime, ILogger<Watcher> logger)
+    ResourceNotificationService notifications, ResourceCommandService commands, IHostApplicationLifetime lifetime, ILogger<Watcher> logger)
     : BackgroundService
 {
     /// <summary>The state between two starts of a process that never lasts; its log and its exit code say why.</summary>
     public const string CrashLoopState = "CrashLoop";
 
-    private readonly Dictionary<string, Watched> _watched = [];
+    private readonly Lock _lock = new();
+    private readonly Dictionary<IResource, Run> _runs = [];
+
+    /// <summary>The resource's current process is not to be restarted, whether it still runs or has just crashed.</summary>
+    public void ExpectStop(IResource resource)
+    {
+        lock (_lock)
+        {
+            if (notifications.TryGetCurrentState(resource.Name, out var now) && RunOf(now) is { } run)
+                run.IsStopWanted = true;
+        }
+    }
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        try
+        await foreach (var update in notifications.WatchAsync(stoppingToken))
         {
-            await foreach (var update in notifications.WatchAsync(stoppingToken))
-            {
-                if (update.Resource is ProjectResource or ExecutableResource)
-                    Observe(update, stoppingToken);
-            }
-        }
-        catch (OperationCanceledException)
-        {
-            // The application ends; from here on every process ends because it was asked to.
+            lock (_lock)
+                Observe(update);
         }
     }
 
-    private void Observe(ResourceEvent update, CancellationToken stoppingToken)
+    private void Observe(ResourceEvent update)
     {
-        if (!_watched.TryGetValue(update.ResourceId, out var watched))
-            _watched[update.ResourceId] = watched = new Watched();
+        if (update.Snapshot.IsHidden || RunOf(update) is not { HasEnded: false } run)
+            return;
 
         var state = update.Snapshot.State?.Text;
-
         if (state == KnownResourceStates.Stopping)
         {
-            watched.IsStopWanted = true;
+            run.IsStopWanted = true;
         }
         else if (state == KnownResourceStates.Running)
         {
-            watched.Runs = true;
-
-            if (update.Snapshot.HealthStatus == HealthStatus.Healthy)
-                watched.HealthySince ??= TimeProvider.System.GetTimestamp();
-            else
-                watched.HealthySince = null;
+            run.HealthySince = update.Snapshot.HealthStatus == HealthStatus.Healthy ? run.HealthySince ?? TimeProvider.System.GetTimestamp() : null;
         }
-        else if (watched.Runs && KnownResourceStates.TerminalStates.Contains(state))
+        else if (state == KnownResourceStates.Finished || state == KnownResourceStates.Exited)
         {
-            End(update, watched, stoppingToken);
+            run.HasEnded = true;
+
+            // A server that got SIGTERM from elsewhere exits with 0, and is restarted all the same.
+            if (!run.IsStopWanted && !(update.Snapshot.ExitCode == 0 && update.Resource.HasAnnotationOfType<MayFinish>()))
+                _ = RestartAsync(update, run, lifetime.ApplicationStopping);
         }
     }
 
-    private void End(ResourceEvent update, Watched watched, CancellationToken stoppingToken)
+    /// <summary>
+    /// Runs are told apart by their start time, not by a sequence of states: Aspire skips states of a short run and repeats those of an old one. Null for
+    /// a snapshot without a process or of an earlier run.
+    /// </summary>
+    private Run? RunOf(ResourceEvent update)
     {
-        var healthy = watched.HealthySince is { } since ? TimeProvider.System.GetElapsedTime(since) : TimeSpan.Zero;
-        var wanted = watched.IsStopWanted;
+        if (update.Resource is not (ProjectResource or ExecutableResource) || update.Snapshot.StartTimeStamp is not { } started)
+            return null;
 
-        watched.Runs = false;
-        watched.IsStopWanted = false;
-        watched.HealthySince = null;
+        if (!_runs.TryGetValue(update.Resource, out var run) || started > run.Started)
+            _runs[update.Resource] = run = new Run(started, run?.Delay ?? new RestartDelay());
 
-        // The snapshot carries the environment of the very process that ended.
-        if (update.Snapshot.EnvironmentVariables.FirstOrDefault(v => v.Name == Incarnations.Variable) is { } variable &&
-            Guid.TryParse(variable.Value, out var incarnation))
-            incarnations.End(update.Resource.Name, incarnation, update.Snapshot.ExitCode);
-
-        // A server that somebody told to end behind our back ends well, and is missed all the same.
-        var crashed = !wanted && !(update.Snapshot.ExitCode == 0 && update.Resource.HasAnnotationOfType<MayFinish>());
-
-        if (crashed && !lifetime.ApplicationStopping.IsCancellationRequested)
-            _ = RestartAsync(update, watched.Delay.Next(healthy), watched.Delay.IsLoop, stoppingToken);
+        return run.Started == started ? run : null;
     }
 
-    private async Task RestartAsync(ResourceEvent update, TimeSpan delay, bool isLoop, CancellationToken stoppingToken)
+    private async Task RestartAsync(ResourceEvent update, Run run, CancellationToken stopping)
     {
-        Log.Crashed(logger, update.Resource.Name, update.Snapshot.ExitCode, delay.TotalSeconds);
-
         try
         {
-            if (isLoop)
+            stopping.ThrowIfCancellationRequested();
+            var delay = run.Delay.Next(run.HealthySince is { } since ? TimeProvider.System.GetElapsedTime(since) : TimeSpan.Zero);
+            Log.Crashed(logger, update.Resource.Name, update.Snapshot.ExitCode, delay.TotalSeconds);
+            if (run.Delay.IsLoop)
                 await notifications.PublishUpdateAsync(update.Resource, CrashLoop);
 
-            await Task.Delay(delay, stoppingToken);
+            await Task.Delay(delay, stopping);
+            if (!IsStillDown(update, run))
+                return;
 
-            var result = await commands.ExecuteCommandAsync(update.ResourceId, KnownResourceCommands.StartCommand, stoppingToken);
-
+            var result = await commands.ExecuteCommandAsync(update.ResourceId, KnownResourceCommands.StartCommand, stopping);
             if (!result.Success && !result.Canceled)
                 Log.NotStarted(logger, update.Resource.Name, result.Message);
         }
@@ -100,21 +97,32 @@ internal sealed partial class Watcher(
         }
     }
 
-    /// <summary>Not for one that somebody else has started again meanwhile.</summary>
+    /// <summary>False if a user has stopped or started the resource during the delay.</summary>
+    private bool IsStillDown(ResourceEvent update, Run run)
+    {
+        lock (_lock)
+        {
+            return !run.IsStopWanted && notifications.TryGetCurrentState(update.ResourceId, out var now) && RunOf(now) == run
+                && now.Snapshot.State?.Text is var state && (state == CrashLoopState || KnownResourceStates.TerminalStates.Contains(state));
+        }
+    }
+
     private static CustomResourceSnapshot CrashLoop(CustomResourceSnapshot snapshot) => KnownResourceStates.TerminalStates.Contains(snapshot.State?.Text)
         ? snapshot with { State = new ResourceStateSnapshot(CrashLoopState, KnownResourceStateStyles.Error) }
         : snapshot;
 
-    /// <summary>What is remembered of a process.</summary>
-    private sealed class Watched
+    /// <summary>One process of a resource. The delay is handed from run to run.</summary>
+    private sealed class Run(DateTime started, RestartDelay delay)
     {
-        public bool Runs { get; set; }
+        public DateTime Started => started;
+
+        public RestartDelay Delay => delay;
 
         public bool IsStopWanted { get; set; }
 
-        public long? HealthySince { get; set; }
+        public bool HasEnded { get; set; }
 
-        public RestartDelay Delay { get; } = new();
+        public long? HealthySince { get; set; }
     }
 
     private static partial class Log

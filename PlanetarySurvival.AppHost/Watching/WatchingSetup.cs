@@ -5,32 +5,38 @@ namespace PlanetarySurvival.AppHost.Watching;
 
 internal static class WatchingSetup
 {
-    /// <summary>Starts again what crashed, and reports the death of game servers to the coordinators (rule L5 of the leases).</summary>
+    /// <summary>Keeps log files, reports the death of game servers to the coordinators (rule L5 of the leases), and adds the dashboard's commands.</summary>
     public static void AddWatching(
         this IDistributedApplicationBuilder builder,
         IReadOnlyList<IResourceBuilder<ProjectResource>> coordinators,
         IReadOnlyList<IResourceBuilder<ProjectResource>> gameServers,
-        IResourceBuilder<ParameterResource> meshSecret,
-        LocalLaunch launch)
+        IResourceBuilder<ParameterResource> meshSecret)
     {
-        var incarnations = new Incarnations();
         var addresses = coordinators.Select(c => c.GetEndpoint("grpc")).ToList();
+        builder.Services.AddEarlyService<LogFiles>();
+        builder.Services.AddEarlyService<Incarnations>();
+        builder.Services.AddEarlyService(services => ActivatorUtilities.CreateInstance<ExitReporter>(services, addresses, meshSecret.Resource));
 
-        builder.Services.AddSingleton(incarnations);
-        builder.Services.AddSingleton(services => ActivatorUtilities.CreateInstance<ExitReporter>(services, addresses, meshSecret.Resource));
-        builder.Services.AddHostedService(services => services.GetRequiredService<ExitReporter>());
-        builder.Services.AddHostedService<Watcher>();
+        // Aspire evaluates the environment anew for each start.
+        var drain = new DrainCommands([.. coordinators.Select(c => c.GetEndpoint("http"))], meshSecret.Resource);
+        foreach (var server in gameServers)
+            drain.AddTo(server.WithEnvironment(Incarnations.Variable, () => Guid.NewGuid().ToString()));
 
         foreach (var program in coordinators.Concat(gameServers))
             program.WithKill();
+    }
 
-        foreach (var server in gameServers)
+    /// <summary>Restarts what crashes and stops gracefully: one resource by the dashboard, and at the end these stages in order, then all the rest.</summary>
+    public static void AddSupervision(this IDistributedApplicationBuilder builder, IEnumerable<IResourceBuilder<IResource>>[] stopOrder)
+    {
+        List<List<IResource>> stages = [.. stopOrder.Select(stage => stage.Select(one => one.Resource).ToList())];
+        builder.Services.AddSingleton<GracefulStop>();
+        builder.Services.AddEarlyService<Watcher>();
+        builder.Services.AddEarlyService(services => ActivatorUtilities.CreateInstance<OrderedStop>(services, stages));
+        builder.Eventing.Subscribe<BeforeResourceStartedEvent>((starting, _) =>
         {
-            server.WithEnvironment(context =>
-            {
-                if (context.ExecutionContext.IsRunMode)
-                    context.EnvironmentVariables[Incarnations.Variable] = incarnations.Begin(server.Resource.Name).ToString();
-            });
-        }
+            GracefulStop.WrapCommands(starting.Resource);
+            return Task.CompletedTask;
+        });
     }
 }

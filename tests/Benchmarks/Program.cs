@@ -2,20 +2,20 @@ using System.Globalization;
 using PlanetarySurvival.Benchmarks;
 using PlanetarySurvival.Benchmarks.Edge;
 using PlanetarySurvival.Benchmarks.Images;
-using PlanetarySurvival.Benchmarks.Memory;
 using PlanetarySurvival.Benchmarks.Planner;
 using PlanetarySurvival.Benchmarks.Play;
 using PlanetarySurvival.Benchmarks.Seeing;
 using PlanetarySurvival.Benchmarks.Server;
 using PlanetarySurvival.Benchmarks.Snapshots;
+using PlanetarySurvival.Benchmarks.Start;
 using PlanetarySurvival.Benchmarks.Transport;
 using PlanetarySurvival.Benchmarks.Trials;
 using PlanetarySurvival.Benchmarks.World;
 
 return args switch
 {
-    ["memory"] => await AppHostMemory.RunAsync(TimeSpan.FromMinutes(10)),
-    ["memory", var minutes] when IsNumber(minutes, out var number) => await AppHostMemory.RunAsync(TimeSpan.FromMinutes(number)),
+    ["start"] => await StartFigures.RunAsync(busyLoopsPerCore: 0),
+    ["start", var loops] when IsNumber(loops, out var number) => await StartFigures.RunAsync(number),
     ["play"] => await PlayFigures.RunAsync(50, "good", 60),
     ["play", var bots, var network] when IsNumber(bots, out var number) => await PlayFigures.RunAsync(number, network, 60),
     ["play", var bots, var network, var seconds] when IsNumber(bots, out var number) && IsNumber(seconds, out var time) =>
@@ -24,6 +24,7 @@ return args switch
     ["trials", var name, var rounds, var bots, var servers] when Trial.Named(name) is { Count: > 0 } trials && IsNumber(rounds, out var number) &&
         IsNumber(bots, out var crowd) && IsNumber(servers, out var count) => await TrialFigures.RunAsync(trials, number, crowd, count),
     ["crashes"] => await TrialFigures.CrashAsync(rounds: 4, seed: Random.Shared.Next(1, 100_000)),
+    ["crashes", "short"] => await TrialFigures.CrashAsync(Turn.Short(seed: 1)),
     ["crashes", var rounds, var seed] when IsNumber(rounds, out var number) && IsNumber(seed, out var drawn) => await TrialFigures.CrashAsync(number, drawn),
     ["terrain"] => TerrainFigures.Run(),
     ["voxels"] => Voxels(),
@@ -66,7 +67,7 @@ static int Voxels()
 static int Help()
 {
     Console.Error.WriteLine("""
-        memory [minutes]   what the AppHost and its dashboard hold while the mesh runs with 24 bots (10 minutes)
+        start [loops]      seconds from "dotnet run" until the bots play, with so many busy loops on each core (none)
         play [bots network [seconds]]
                            what players feel in a whole mesh, beside the goals: 50 bots, network good, home, mobile or awful, for a minute
         trials kill-server|stop-server|drain-server|kill-leader|stop-leader|kill-database|hang-database|kill-cache|kill-all|all|calm [rounds bots servers]
@@ -75,6 +76,7 @@ static int Help()
                            of which it says what a game server takes of a core
         crashes [rounds seed]
                            all those hits at random, and only whether anything acknowledged is lost or doubled (4 rounds of three minutes, any seed)
+        crashes short      a game server, the leader and then everything are killed once
         transport [seconds]
                            a server's processor time for 500 clients at 90 Hz: ours, plain sockets and LiteNetLib in one run (10 s each)
         edge [seconds]     datagrams a second that a core passes on in the gateway's relay, what it adds to a round trip, also under a flood of garbage;

@@ -1,37 +1,147 @@
+using System.Diagnostics;
+using Microsoft.Playwright;
+using PlanetarySurvival.AppHost.Watching;
+using PlanetarySurvival.Integration.Tests.Browsers;
+using PlanetarySurvival.Integration.Tests.Monitoring;
+using PlanetarySurvival.Testing;
+using static Microsoft.Playwright.Assertions;
+
 namespace PlanetarySurvival.Integration.Tests;
 
-/// <summary>The main job: everything starts, the bots come in and walk from server to server.</summary>
+/// <summary>What the README's first command starts: the mesh with bots, the dashboard and monitoring. The steps share it, and the harmful ones come last.</summary>
 [Collection("whole mesh")]
-public class CrowdTests
+public sealed class CrowdTests(Chromium chromium, ITestOutputHelper output) : IAsyncDisposable
 {
+    private const int Bots = 12;
+
+    private readonly MeshApplication _mesh = new() { Bots = Bots, PlayersPerRegionMax = 2, Dashboard = true, Monitoring = true };
+    private AspireDashboard _dashboard = null!;
+
     [Fact]
-    public async Task The_crowd_crosses_borders_and_nobody_is_disconnected()
+    public async Task The_crowd_crosses_borders_without_a_disconnect_while_an_operator_watches_drains_and_restarts_servers()
     {
-        await using var mesh = new MeshApplication { Bots = 12 };
-        await mesh.InitializeAsync();
+        foreach (var program in (string[])["prometheus", "prometheus-alertmanager", "prometheus-node-exporter"])
+            SystemPart.Require(SystemPart.Find(program) is not null, program);
+        await _mesh.InitializeAsync();
+        _dashboard = new AspireDashboard(_mesh);
 
-        var first = await mesh.UntilAsync(now => now is { Players: 12, Transfers: > 0 }, "twelve players and a transfer");
-        var later = await mesh.UntilAsync(now => now.Players == 12 && now.Transfers >= first.Transfers + 5, "transfers that keep growing, and all players");
+        Func<Task>[] steps =
+        [
+            CrossBordersAsync, SeeNoErrorsAsync, SeeJoinsAndTransfersAsync, SeeThePagesAsync, DivideACrowdedRegionAsync, DrainAsync, StopAndRestartAsync,
+            WatchAsync, KillAsync,
+        ];
+        foreach (var step in steps)
+        {
+            var time = Stopwatch.StartNew();
+            await step();
+            output.WriteLine($"{step.Method.Name}: {time.Elapsed.TotalSeconds:0} s");
+        }
+    }
 
-        Assert.Equal(0, later.Disconnects);
+    public async ValueTask DisposeAsync()
+    {
+        _dashboard?.Dispose();
+        await _mesh.DisposeAsync();
+    }
+
+    private async Task CrossBordersAsync()
+    {
+        var first = await _mesh.UntilAsync(now => now is { Players: Bots, Transfers: > 0 }, "all players and a transfer");
+        var later = await UntilMoreTransfersAsync(first);
+
         Assert.NotNull(later.Leader);
         Assert.Equal(3, later.Servers.Count);
         Assert.All(later.Servers, server => Assert.True(server.Regions > 0));
         Assert.All(later.Regions, region => Assert.NotEqual(region.Owner, region.Backup));
     }
 
-    [Fact]
-    public async Task A_crowded_region_is_divided_under_its_players_and_nobody_is_disconnected()
+    private async Task SeeNoErrorsAsync()
     {
-        await using var mesh = new MeshApplication { Bots = 12, PlayersPerRegionMax = 2 };
-        await mesh.InitializeAsync();
-        await mesh.UntilAsync(now => now.Players == 12, "twelve players");
+        Assert.Empty(await _dashboard.ErrorsAsync());
+        Assert.Empty(await _dashboard.SpansAsync("hasError=true"));
+        Assert.All(Directory.GetFiles(Path.Combine(_mesh.Folder, "logs")), log => Assert.DoesNotContain("   at ", File.ReadAllText(log)));
+    }
 
-        var divided = await mesh.UntilAsync(
-            now => now.Regions.Any(region => region.Players > 0 && region.Id.StartsWith("1:", StringComparison.Ordinal)), "players in a part", seconds: 180);
+    private async Task SeeJoinsAndTransfersAsync()
+    {
+        await _dashboard.UntilTraceAsync("login", "ticket", "join", "connect", "claim", "show");
+        var transfer = await _dashboard.UntilTraceAsync("transfer", "arrive");
+        await Wait.UntilAsync(() => _dashboard.HasLogsAsync(transfer), "the transfer has logs");
 
-        // Whoever stands still while its region changes hands is not counted for that moment.
-        var later = await mesh.UntilAsync(now => now.Players == 12 && now.Transfers >= divided.Transfers + 5, "transfers that keep growing, and all players");
+        var traces = (await _dashboard.SpansAsync()).GroupBy(span => span.Trace);
+        Assert.DoesNotContain(traces, trace => trace.All(span => span.Source.Contains("Redis", StringComparison.Ordinal) || span.Source == "Npgsql"));
+    }
+
+    private async Task SeeThePagesAsync()
+    {
+        await using var visit = await Visit.OpenAsync(await chromium.GetAsync(), _dashboard.Login, new() { ViewportSize = new() { Width = 1920, Height = 1400 } });
+        var page = visit.Page;
+
+        foreach (var name in (string[])["postgres", "redis", "mesh-coordinator-2", "game-server-2", "gateway", "bots", "prometheus", "alertmanager"])
+            await Expect(Row(name)).ToContainTextAsync("Running");
+        await Expect(Row("grafana")).ToContainTextAsync(_mesh.Processes.ContainsKey("grafana") ? "Running" : "sudo apt-get install");
+        await Expect(page.GetByRole(AriaRole.Link, new() { Name = "Live map" })).ToBeVisibleAsync();
+        await Expect(page.Locator("body")).Not.ToContainTextAsync("certificate");
+
+        using var http = new HttpClient();
+        foreach (var name in _mesh.Members.Concat(["gateway", "prometheus", "alertmanager", "node-exporter"]))
+        {
+            Assert.True(_mesh.App.ResourceNotifications.TryGetCurrentState(name, out var state));
+            var links = state.Snapshot.Urls.Where(url => !url.IsInternal).ToList();
+            Assert.NotEmpty(links);
+            Assert.All(links, link => Assert.NotEmpty(link.DisplayProperties.DisplayName));
+            foreach (var link in links)
+                Assert.NotEmpty(await http.GetStringAsync(link.Url));
+        }
+
+        await page.GotoAsync("/metrics/resource/game-server-2");
+        await Expect(page.GetByText("physics_step_ms").First).ToBeAttachedAsync();
+
+        ILocator Row(string name) => page.GetByRole(AriaRole.Row).Filter(new() { Has = page.GetByText(name, new() { Exact = true }) }).First;
+    }
+
+    private async Task DivideACrowdedRegionAsync() => await UntilMoreTransfersAsync(await _mesh.UntilAsync(
+        now => now.Regions.Any(region => region.Players > 0 && region.Id.StartsWith("1:", StringComparison.Ordinal)), "players in a part", seconds: 180));
+
+    private async Task DrainAsync()
+    {
+        await _mesh.CommandAsync("game-server-0", DrainCommands.Drain);
+        await _mesh.UntilAsync(now => now.Servers.Single(server => server.Name == "game-server-0") is { State: "draining", Regions: 0 }, "it is empty");
+        await _mesh.CommandAsync("game-server-0", DrainCommands.Undrain);
+        await UntilAllAreReadyAsync();
+    }
+
+    /// <summary>Restart is Stop and Start.</summary>
+    private async Task StopAndRestartAsync()
+    {
+        var server = (await _mesh.UntilAsync(now => now.Players == Bots, "all players")).Servers.MaxBy(server => server.Players)!.Name;
+        var process = _mesh.Processes[server];
+
+        await _mesh.CommandAsync(server, KnownResourceCommands.RestartCommand);
+
+        await Wait.UntilAsync(() => _mesh.Processes.GetValueOrDefault(server, process) != process, "it has another process");
+        await _mesh.App.ResourceNotifications.WaitForResourceHealthyAsync(server).WaitAsync(TimeSpan.FromMinutes(1));
+        await UntilMoreTransfersAsync(await UntilAllAreReadyAsync());
+        await _dashboard.UntilTraceAsync("move", "release", "fence", "hand over", "take over");
+    }
+
+    private Task WatchAsync() => MonitoringTests.AssertWatchedAsync(_mesh);
+
+    private async Task KillAsync()
+    {
+        await _mesh.CommandAsync((await _mesh.MeshAsync()).Servers.MaxBy(server => server.Regions)!.Name, KillCommand.Name);
+
+        await _dashboard.UntilTraceAsync("failover", "silence", "fence", "take over");
+        await Wait.UntilAsync(() => _mesh.Logs.Of("").Any(line => line.Text.Contains("as its parent saw", StringComparison.Ordinal)), "the death is proven");
+    }
+
+    private Task<Mesh> UntilAllAreReadyAsync() => _mesh.UntilAsync(now => now.Servers.Count(server => server.State == "ready") == 3, "three ready servers");
+
+    // A player who stands still while its region changes hands is not counted for that moment.
+    private async Task<Mesh> UntilMoreTransfersAsync(Mesh before)
+    {
+        var later = await _mesh.UntilAsync(now => now.Players == Bots && now.Transfers >= before.Transfers + 5, "transfers that keep growing, and all players");
         Assert.Equal(0, later.Disconnects);
+        return later;
     }
 }

@@ -5,13 +5,13 @@ using System.Security.Authentication;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Playwright;
 using Npgsql;
+using PlanetarySurvival.AppHost.Tests.Publishing;
 using PlanetarySurvival.Bots.Behaviours;
 using PlanetarySurvival.Client;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.Dashboard.Tests.Browsers;
-using PlanetarySurvival.Hosting.Tests.Publishing;
+using PlanetarySurvival.Integration.Tests.Browsers;
 using PlanetarySurvival.Integration.Tests.Cluster;
 using PlanetarySurvival.Testing;
 using PlanetarySurvival.World.Queries;
@@ -20,8 +20,8 @@ using static Microsoft.Playwright.Assertions;
 namespace PlanetarySurvival.Integration.Tests;
 
 /// <summary>What players and operators live through, on the real graph with real processes. One mesh for all: they take turns.</summary>
-[Collection("whole mesh")]
-public class JourneyTests(MeshApplication mesh, Chromium chromium) : IClassFixture<MeshApplication>
+[Collection(SharedMesh.Name)]
+public class JourneyTests(MeshApplication mesh, Chromium chromium)
 {
     [Fact]
     public async Task A_player_walks_from_server_to_server_and_not_one_input_is_lost()

@@ -1,14 +1,14 @@
 using System.Text.Json;
 using Microsoft.Playwright;
-using PlanetarySurvival.Dashboard.Tests.Browsers;
+using PlanetarySurvival.Integration.Tests.Browsers;
 using PlanetarySurvival.Testing;
 using static Microsoft.Playwright.Assertions;
 
 namespace PlanetarySurvival.Integration.Tests;
 
 /// <summary>The page of a real gateway with the ground of a real server. Its crowd is made up: 2,000 players fit on no machine that runs tests.</summary>
-[Collection("whole mesh")]
-public sealed class LiveMapTests(Chromium chromium, ITestOutputHelper output)
+[Collection(SharedMesh.Name)]
+public sealed class LiveMapTests(MeshApplication mesh, Chromium chromium, ITestOutputHelper output)
 {
     private const int Servers = 20;
     private const int PlayersPerServer = 100;
@@ -36,10 +36,8 @@ public sealed class LiveMapTests(Chromium chromium, ITestOutputHelper output)
     public async Task Over_TLS_a_crowd_of_2000_is_drawn_at_one_stroke_in_light_and_dark_and_the_keyboard_is_enough()
     {
         var browser = await chromium.GetAsync();
-        await using var mesh = new MeshApplication { Servers = 1 };
-        await mesh.InitializeAsync();
         await using var visit = await Visit.OpenAsync(
-            browser, new Uri(mesh.App.GetEndpoint("gateway", "https"), "/map/map.css"),
+            browser, new Uri($"https://localhost:{mesh.App.GetEndpoint("gateway", "https").Port}/map/map.css"),
             new() { IgnoreHTTPSErrors = true, ViewportSize = new() { Width = 900, Height = 600 } });
         var page = visit.Page;
         var live = new TaskCompletionSource<IWebSocketRoute>(TaskCreationOptions.RunContinuationsAsynchronously);

@@ -4,6 +4,7 @@ using System.Net.Http.Json;
 using System.Net.Sockets;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
+using PlanetarySurvival.AppHost.Watching;
 using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.Integration.Tests;
@@ -24,6 +25,9 @@ public sealed class MeshApplication : IAsyncLifetime
 
     /// <summary>Whether Prometheus and AlertManager watch it.</summary>
     public bool Monitoring { get; init; }
+
+    /// <summary>Whether Aspire's dashboard runs and receives the telemetry.</summary>
+    public bool Dashboard { get; init; }
 
     /// <summary>From how many players on a region is divided.</summary>
     public int PlayersPerRegionMax { get; init; } = 40;
@@ -58,12 +62,10 @@ public sealed class MeshApplication : IAsyncLifetime
     {
         using var limit = new CancellationTokenSource(StartMax);
         var builder = await DistributedApplicationTestingBuilder.CreateAsync<Projects.PlanetarySurvival_AppHost>(
-            ["--bots", $"{Bots}", "--servers", $"{Servers}", "--ports", "free", "--data", Folder, $"--monitoring={Monitoring}"], limit.Token);
-        builder.Services.AddLogging(logging => logging.AddProvider(Logs));
+            ["--bots", $"{Bots}", "--servers", $"{Servers}", "--ports", "free", "--data", Folder, $"--monitoring={Monitoring}"],
+            (options, _) => options.DisableDashboard = !Dashboard, limit.Token);
+        builder.Services.AddLogging(logging => logging.ClearProviders().AddProvider(Logs).AddFilter("PlanetarySurvival", LogLevel.Information));
 
-        // There is no dashboard, and who ends would try for half a minute to tell it something.
-        builder.Configuration["ASPIRE_DASHBOARD_OTLP_ENDPOINT_URL"] = null;
-        builder.Configuration["ASPIRE_DASHBOARD_OTLP_HTTP_ENDPOINT_URL"] = null;
         var playersPerRegionMax = PlayersPerRegionMax.ToString(CultureInfo.InvariantCulture);
         foreach (var coordinator in builder.Resources.OfType<ProjectResource>().Where(one => one.Name.StartsWith("mesh-coordinator", StringComparison.Ordinal)))
             builder.CreateResourceBuilder(coordinator).WithEnvironment("Planning__PlayersPerRegionMax", playersPerRegionMax);
@@ -149,6 +151,13 @@ public sealed class MeshApplication : IAsyncLifetime
         Assert.Equal(0, kill.ExitCode);
     }
 
+    /// <summary>Runs a command of a resource, as its button in the dashboard does.</summary>
+    public async Task CommandAsync(string resource, string command)
+    {
+        var result = await App.ResourceCommands.ExecuteCommandAsync(resource, command);
+        Assert.True(result.Success, result.Message);
+    }
+
     /// <summary>Halts a resource with all its processes where it is, or lets it go on.</summary>
     public void Hang(string resource, bool hangs) => ChildProcess.Hang(ProcessOf(resource), hangs);
 
@@ -183,9 +192,14 @@ public sealed class MeshApplication : IAsyncLifetime
         return ProcessId(state!) ?? throw new InvalidOperationException($"{resource} has no process.");
     }
 
-    private static int? ProcessId(ResourceEvent state) =>
-        state.Snapshot.Properties.FirstOrDefault(property => property.Name == "executable.pid")?.Value is { } id
-            ? Convert.ToInt32(id, CultureInfo.InvariantCulture) : null;
+    private static int? ProcessId(ResourceEvent state) => ResourceProcess.IdOf(state.Snapshot);
+}
+
+/// <summary>Tests that take turns on one mesh, while no other mesh runs.</summary>
+[CollectionDefinition(Name, DisableParallelization = true)]
+public sealed class SharedMesh : ICollectionFixture<MeshApplication>
+{
+    public const string Name = "shared mesh";
 }
 
 /// <summary>What GET /v1/mesh says.</summary>

@@ -43,11 +43,11 @@ internal sealed class Walker : IAsyncDisposable
         return walker;
     }
 
-    /// <summary>Around the pole, through the regions that meet there, from one to the next about every ten seconds; gathers now and then.</summary>
+    /// <summary>Around the pole, through the regions that meet there, from one to the next about every three seconds; gathers now and then.</summary>
     public static Func<GameClient, PlayerInput> AroundThePole { get; } = client =>
     {
         var made = client.Statistics.InputsMade;
-        var (x, z) = (made / 900 % 4) switch { 0 => (30, 30), 1 => (30, -30), 2 => (-30, -30), _ => (-30, 30) };
+        var (x, z) = (made / 300 % 4) switch { 0 => (10, 10), 1 => (10, -10), 2 => (-10, -10), _ => (-10, 10) };
         var east = x - client.Position.X / (double)WorldPosition.UnitsPerMetre;
         var north = z - client.Position.Z / (double)WorldPosition.UnitsPerMetre;
         var yaw = (ushort)(int)(Math.Atan2(east, north) / Math.Tau * 65536);

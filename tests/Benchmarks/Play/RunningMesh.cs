@@ -4,6 +4,8 @@ using System.Text.Json;
 using Aspire.Hosting;
 using Aspire.Hosting.ApplicationModel;
 using Aspire.Hosting.Testing;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
 using Npgsql;
 using PlanetarySurvival.Bots.Reports;
 
@@ -35,14 +37,9 @@ internal sealed class RunningMesh : IAsyncDisposable
         {
             using var limit = new CancellationTokenSource(StartMax);
             var builder = await DistributedApplicationTestingBuilder.CreateAsync<Projects.PlanetarySurvival_AppHost>(
-                ["--bots", "0", "--servers", Text(servers), "--ports", "free", "--data", mesh._data.FullName],
+                ["--bots", "0", "--servers", Text(servers), "--monitoring=false", "--ports", "free", "--data", mesh._data.FullName],
                 (options, _) => options.DisableDashboard = !hasDashboard, limit.Token);
-            if (!hasDashboard)
-            {
-                builder.Configuration["ASPIRE_DASHBOARD_OTLP_ENDPOINT_URL"] = null;
-                builder.Configuration["ASPIRE_DASHBOARD_OTLP_HTTP_ENDPOINT_URL"] = null;
-            }
-
+            builder.Services.AddLogging(logging => logging.ClearProviders());
             mesh._application = await builder.BuildAsync(limit.Token);
             await mesh._application.StartAsync(limit.Token);
             await mesh._application.ResourceNotifications.WaitForResourceHealthyAsync("gateway", limit.Token);
@@ -193,9 +190,7 @@ internal sealed class RunningMesh : IAsyncDisposable
             : throw new InvalidOperationException($"{resource} has no process.");
 
     private static int? ProcessOf(ResourceEvent state) =>
-        state.Snapshot.Properties.FirstOrDefault(property => property.Name == "executable.pid")?.Value is { } id
-            ? Convert.ToInt32(id, CultureInfo.InvariantCulture)
-            : null;
+        state.Snapshot.Properties.FirstOrDefault(property => property.Name == "executable.pid")?.Value is int id and > 0 ? id : null;
 
     private static string Text(int number) => number.ToString(CultureInfo.InvariantCulture);
 

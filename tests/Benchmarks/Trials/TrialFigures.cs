@@ -31,11 +31,14 @@ internal static class TrialFigures
     }
 
     /// <summary>The crash suite. Exit code 0 if nothing was lost, however long anything took.</summary>
-    public static async Task<int> CrashAsync(int rounds, int seed)
+    public static Task<int> CrashAsync(int rounds, int seed)
     {
         Console.WriteLine($"The same hits in the same order: crashes {rounds} {seed}");
-        return PrintPromises(await PlayAsync(Turn.AtRandom(rounds, seed), bots: 18, servers: 3)) ? 0 : 1;
+        return CrashAsync(Turn.AtRandom(rounds, seed));
     }
+
+    /// <summary>The same with given hits.</summary>
+    public static async Task<int> CrashAsync(IReadOnlyList<Turn> turns) => PrintPromises(await PlayAsync(turns, bots: 18, servers: 3)) ? 0 : 1;
 
     private static async Task<Run> PlayAsync(IReadOnlyList<Turn> turns, int bots, int servers)
     {

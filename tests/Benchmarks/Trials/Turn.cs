@@ -21,4 +21,8 @@ internal sealed record Turn(Trial Trial, int Choice, TimeSpan Calm)
         random.Shuffle(turns);
         return turns;
     }
+
+    /// <summary>The hits that tear journals or change the leader, once each.</summary>
+    public static IReadOnlyList<Turn> Short(int seed) =>
+        [.. AtRandom(rounds: 1, seed).Where(turn => turn.Trial.Name is "kill-server" or "kill-leader" or "kill-all")];
 }

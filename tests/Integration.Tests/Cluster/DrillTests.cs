@@ -5,18 +5,19 @@ using k8s;
 using k8s.Autorest;
 using k8s.Models;
 using PlanetarySurvival.Client;
+using PlanetarySurvival.Testing;
 using static PlanetarySurvival.Integration.Tests.Cluster.ControlPlane;
 
 namespace PlanetarySurvival.Integration.Tests.Cluster;
 
 /// <summary>
 /// What a cluster does to game servers while people play. Kubernetes' own controllers decide by the chart, the coordinators have the rights that it gives
-/// them, and pods are processes. <c>PLANETARY_SERVERS=10</c> grows to so many.
+/// them, and pods are processes. Scaling, the update and the lost node are for a soak run, in which <c>PLANETARY_SERVERS=10</c> grows to so many.
 /// </summary>
 [Collection("whole mesh")]
 public sealed class DrillTests(ITestOutputHelper output) : IAsyncDisposable
 {
-    private const int Players = 6;
+    private static readonly int Players = Soak.Or(3, 6);
     private static readonly int ServersMax = int.Parse(Environment.GetEnvironmentVariable("PLANETARY_SERVERS") ?? "5", CultureInfo.InvariantCulture);
 
     private readonly ControlPlane _plane = new();
@@ -29,14 +30,19 @@ public sealed class DrillTests(ITestOutputHelper output) : IAsyncDisposable
     {
         await StartAsync();
 
-        await StepAsync($"3 to {ServersMax} servers", GrowAsync);
-        await StepAsync("back to 3, by the coordinators", ShrinkAsync);
-        await StepAsync("rolling update", UpdateAsync);
+        if (Soak.IsOn)
+        {
+            await StepAsync($"3 to {ServersMax} servers", GrowAsync);
+            await StepAsync("back to 3, by the coordinators", ShrinkAsync);
+            await StepAsync("rolling update", UpdateAsync);
+        }
+
         await StepAsync("eviction", EvictAsync);
         Assert.Equal((0, 0), (Sum(seen => seen.SessionsLost), Sum(seen => seen.InputsLost)));
 
         await StepAsync("a container crashes", CrashAsync);
-        await StepAsync("a node is lost", LoseNodeAsync);
+        if (Soak.IsOn)
+            await StepAsync("a node is lost", LoseNodeAsync);
         await Task.WhenAll(_walkers.Select(walker => walker.SettleAsync()));
         Assert.Equal(0, Sum(seen => seen.InputsSafeBroken));
         Assert.False(Said("Forbidden"), "The coordinators have asked for what the chart does not let them.");

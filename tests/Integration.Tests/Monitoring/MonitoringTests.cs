@@ -12,6 +12,7 @@ namespace PlanetarySurvival.Integration.Tests.Monitoring;
 
 /// <summary>What is measured, shown and told of a real mesh, by Prometheus and AlertManager: <c>docs/metrics.md</c> and <c>deploy/monitoring</c>.</summary>
 [Collection("whole mesh")]
+[Trait("Run", "Soak")]
 public sealed class MonitoringTests
 {
     // Panels that are empty while all is well.
@@ -52,7 +53,7 @@ public sealed class MonitoringTests
         await mesh.UntilAsync(now => now.Servers.Any(server => server is { Name: "game-server-1", State: "ready", Regions: > 0 }), "it has a region");
         await watch.UntilSeenAsync(
             () => HangAsync(mesh, "game-server-1"), ["ServerDown"], "Changes", "Members missed", "Regions that changed their owner");
-        await AssertToldAsync(mesh, "game-server-1 has not answered for a minute.");
+        await AssertToldAsync(mesh, alert => alert.Annotations["summary"] == "game-server-1 has not answered for a minute.");
         mesh.Hang("game-server-1", false);
 
         await watch.UntilSeenAsync(() => HangAsync(mesh, "postgres"), ["DatabaseAway"], "Transactions that failed");
@@ -68,7 +69,7 @@ public sealed class MonitoringTests
         mesh.Hang(first, false);
         mesh.Hang(second, false);
 
-        await AssertDescribedAsync(watch);
+        await AssertDescribedAsync(watch, hasAll: true);
         watch.Forget("gateway");
         await watch.UntilSeenAsync(() => Task.Delay(Pause), ["MetricsMissing"]);
 
@@ -76,6 +77,21 @@ public sealed class MonitoringTests
             .Where(line => line.Contains("- alert: ")).Select(line => line.Split(": ")[1]);
         Assert.Equal(alerts.Except(StrainTests.Alerts).Order(), (await watch.AlertsAsync(began)).Order());
         Assert.Empty(await watch.StillAsync(began));
+    }
+
+    /// <summary>The short form, on a mesh that runs already: one alert from the machine and one from the programs, and the metrics that are there by then.</summary>
+    internal static async Task AssertWatchedAsync(MeshApplication mesh)
+    {
+        using var watch = new Watch(mesh);
+        await watch.HurryAlertsAsync();
+        Assert.Contains("ServerDown", await mesh.Gateway.GetStringAsync("/prometheus/api/v1/rules"), StringComparison.Ordinal);
+
+        await StrainTests.ProveBackupAsync(mesh, DateTimeOffset.UtcNow.AddHours(-27));
+        await watch.UntilSeenAsync(() => HangAsync(mesh, "redis"), ["BackupOld", "Degraded"]);
+        await AssertToldAsync(mesh, alert => alert.Labels["alertname"] == "Degraded");
+        mesh.Hang("redis", false);
+
+        await AssertDescribedAsync(watch, hasAll: false);
     }
 
     /// <summary>Its servers have hardly room for its players, and its certificate ends tomorrow.</summary>
@@ -179,20 +195,19 @@ public sealed class MonitoringTests
         await Task.Delay(Pause / 2);
     }
 
-    private static async Task AssertToldAsync(MeshApplication mesh, string summary)
+    private static async Task AssertToldAsync(MeshApplication mesh, Func<Alert, bool> isWanted)
     {
         using var alertManager = mesh.App.CreateHttpClient("alertmanager", "http");
-        await Wait.UntilAsync(
-            async () => (await alertManager.GetFromJsonAsync<Alert[]>("/api/v2/alerts"))!.Any(alert => alert.Annotations["summary"] == summary), summary);
+        await Wait.UntilAsync(async () => (await alertManager.GetFromJsonAsync<Alert[]>("/api/v2/alerts"))!.Any(isWanted), "Alertmanager has the alert");
     }
 
     /// <summary><c>docs/metrics.md</c> has every metric as the programs have it, and no other; alerts ask for nothing else.</summary>
-    private static async Task AssertDescribedAsync(Watch watch)
+    private static async Task AssertDescribedAsync(Watch watch, bool hasAll)
     {
         var described = await watch.DescribedAsync();
         var labels = await watch.LabelsAsync();
         var rows = MetricRow.ReadAll();
-        Assert.Equal(rows.Select(row => row.Name).Order(), described.Select(metric => metric.Key).Order());
+        Assert.Equal(rows.Select(row => row.Name).Where(name => hasAll || described.Contains(name)).Order(), described.Select(metric => metric.Key).Order());
         Assert.All(rows, row =>
         {
             Assert.All(described[row.Name], metric =>
@@ -206,5 +221,5 @@ public sealed class MonitoringTests
         Assert.Empty((await watch.AskedForAsync()).Except(rows.SelectMany(row => row.Series)).Except(["up", "backup_last_success_timestamp_seconds"]));
     }
 
-    private sealed record Alert(Dictionary<string, string> Annotations);
+    private sealed record Alert(Dictionary<string, string> Labels, Dictionary<string, string> Annotations);
 }

@@ -4,6 +4,7 @@ namespace PlanetarySurvival.Integration.Tests.Monitoring;
 
 /// <summary>The alerts that are about a server's machine, on a mesh so small that the others leave it a whole core.</summary>
 [Collection("whole mesh")]
+[Trait("Run", "Soak")]
 public sealed class StrainTests
 {
     /// <summary>What comes here.</summary>
@@ -50,7 +51,7 @@ public sealed class StrainTests
     }
 
     /// <summary>As <c>ops verify --metrics</c> does.</summary>
-    private static Task ProveBackupAsync(MeshApplication mesh, DateTimeOffset made)
+    internal static Task ProveBackupAsync(MeshApplication mesh, DateTimeOffset made)
     {
         var file = Path.Combine(mesh.Folder, "world", "node-exporter", "backup.prom");
         File.WriteAllText(file, $"backup_last_success_timestamp_seconds {made.ToUnixTimeSeconds()}\n");

@@ -1,5 +1,5 @@
 using Npgsql;
-using PlanetarySurvival.Hosting.Tests.Publishing;
+using PlanetarySurvival.AppHost.Tests.Publishing;
 using PlanetarySurvival.Ops.Backups;
 
 namespace PlanetarySurvival.Ops.Tests.Backups;

@@ -21,8 +21,7 @@ public static partial class NameRules
             {
                 foreach (Match match in TypeName().Matches(file.CodeLines[i]))
                 {
-                    // Names of Aspire, and those of a library's own interfaces that we implement, are not ours to choose.
-                    if (!file.Path.StartsWith("PlanetarySurvival.Hosting/", StringComparison.Ordinal) && Vague().IsMatch(match.Groups[1].Value))
+                    if (Vague().IsMatch(match.Groups[1].Value))
                         yield return new(file.Path, i + 1, $"{match.Groups[1].Value} says nothing: no Manager, Helper, Util, Data or Info.");
                 }
             }

@@ -11,13 +11,11 @@ public static partial class ProjectRules
     /// <summary>The table of the conventions. Whatever lies in tests may use anything and be used by nothing but tests, Bots aside.</summary>
     private static readonly Dictionary<string, string[]> MayUse = new()
     {
-        ["PlanetarySurvival.AppHost"] = [.. Programs, "PlanetarySurvival.Hosting", "PlanetarySurvival.Dashboard", "Bots"],
+        ["PlanetarySurvival.AppHost"] = [.. Programs, "Bots"],
         ["PlanetarySurvival.ServiceDefaults"] = [],
         ["PlanetarySurvival.Contracts"] = [],
         ["PlanetarySurvival.World"] = ["PlanetarySurvival.Contracts"],
         ["PlanetarySurvival.Client"] = ["PlanetarySurvival.World", "PlanetarySurvival.Contracts"],
-        ["PlanetarySurvival.Dashboard"] = ["PlanetarySurvival.Hosting"],
-        ["PlanetarySurvival.Hosting"] = [],
         ["Walk"] = ["PlanetarySurvival.Client"],
         ["GodotPlayer"] = ["PlanetarySurvival.Client"],
         ["Native"] = ["PlanetarySurvival.World"],
@@ -67,9 +65,6 @@ public static partial class ProjectRules
         {
             foreach (var (element, line) in SourceTree.Elements(file, "PackageReference").Concat(SourceTree.Elements(file, "PackageVersion")))
             {
-                // The real Aspire packages are only there for who asks for them; their versions go with that of their SDK.
-                if (element.Parent?.Attribute("Condition")?.Value.Contains("UseAspirePackages", StringComparison.Ordinal) == true)
-                    continue;
                 if (element.Name.LocalName == "PackageVersion" || (element.Attribute("Version") ?? element.Attribute("VersionOverride")) is not null)
                     yield return new(file.Path, line, $"The version of {element.Attribute("Include")?.Value} belongs into Directory.Packages.props.");
             }

@@ -550,10 +550,10 @@ metadata:
   namespace: "planetary-survival"
 spec:
   maxUnavailable: 1
-  unhealthyPodEvictionPolicy: "AlwaysAllow"
   selector:
     matchLabels:
       planetary-survival/role: "game-server"
+  unhealthyPodEvictionPolicy: "AlwaysAllow"
 ---
 # Source: planetary-survival/templates/gateway/gateway-budget.yaml
 apiVersion: "policy/v1"
@@ -563,10 +563,10 @@ metadata:
   namespace: "planetary-survival"
 spec:
   maxUnavailable: 1
-  unhealthyPodEvictionPolicy: "AlwaysAllow"
   selector:
     matchLabels:
       planetary-survival/role: "gateway"
+  unhealthyPodEvictionPolicy: "AlwaysAllow"
 ---
 # Source: planetary-survival/templates/mesh-coordinator/mesh-coordinator-budget.yaml
 apiVersion: "policy/v1"
@@ -576,10 +576,10 @@ metadata:
   namespace: "planetary-survival"
 spec:
   maxUnavailable: 1
-  unhealthyPodEvictionPolicy: "AlwaysAllow"
   selector:
     matchLabels:
       planetary-survival/role: "mesh-coordinator"
+  unhealthyPodEvictionPolicy: "AlwaysAllow"
 ---
 # Source: planetary-survival/charts/platform/templates/cluster/rights.yaml
 apiVersion: v1
@@ -2076,69 +2076,69 @@ data:
 ---
 # Source: planetary-survival/templates/game-server/config.yaml
 apiVersion: "v1"
-kind: "ConfigMap"
-metadata:
-  name: "game-server-config"
-  namespace: "planetary-survival"
-  labels:
-    app.kubernetes.io/name: "planetary-survival"
-    app.kubernetes.io/component: "game-server"
-    app.kubernetes.io/instance: "planet"
 data:
   OTEL_DOTNET_EXPERIMENTAL_OTLP_RETRY: "in_memory"
   ASPNETCORE_FORWARDEDHEADERS_ENABLED: "true"
+  Mesh__Name: "game-server"
   HTTP_PORTS: "8080"
+  Endpoints__Host: "*"
   Endpoints__Game: "7777"
   Endpoints__Query: "7778"
   Endpoints__Gossip: "7946"
   Endpoints__Http: "8080"
   Endpoints__Telemetry: "8081"
   Endpoints__Grpc: "9090"
-  Mesh__Name: "game-server"
-  Endpoints__Host: "*"
   Journal__Folder: "/data/journal"
+kind: "ConfigMap"
+metadata:
+  labels:
+    app.kubernetes.io/name: "planetary-survival"
+    app.kubernetes.io/component: "game-server"
+    app.kubernetes.io/instance: "planet"
+  name: "game-server-config"
+  namespace: "planetary-survival"
 ---
 # Source: planetary-survival/templates/gateway/config.yaml
 apiVersion: "v1"
-kind: "ConfigMap"
-metadata:
-  name: "gateway-config"
-  namespace: "planetary-survival"
-  labels:
-    app.kubernetes.io/name: "planetary-survival"
-    app.kubernetes.io/component: "gateway"
-    app.kubernetes.io/instance: "planet"
 data:
   OTEL_DOTNET_EXPERIMENTAL_OTLP_RETRY: "in_memory"
   ASPNETCORE_FORWARDEDHEADERS_ENABLED: "true"
+  Mesh__Name: "gateway"
   HTTP_PORTS: "8080"
+  Endpoints__Host: "*"
   Endpoints__Http: "8080"
   Endpoints__Https: "8443"
   Endpoints__Edge: "7777"
   Endpoints__Telemetry: "8081"
-  Mesh__Name: "gateway"
-  Endpoints__Host: "*"
+kind: "ConfigMap"
+metadata:
+  labels:
+    app.kubernetes.io/name: "planetary-survival"
+    app.kubernetes.io/component: "gateway"
+    app.kubernetes.io/instance: "planet"
+  name: "gateway-config"
+  namespace: "planetary-survival"
 ---
 # Source: planetary-survival/templates/mesh-coordinator/config.yaml
 apiVersion: "v1"
+data:
+  OTEL_DOTNET_EXPERIMENTAL_OTLP_RETRY: "in_memory"
+  ASPNETCORE_FORWARDEDHEADERS_ENABLED: "true"
+  Mesh__Name: "mesh-coordinator"
+  HTTP_PORTS: "8080"
+  Endpoints__Host: "*"
+  Endpoints__Http: "8080"
+  Endpoints__Grpc: "9090"
+  Endpoints__Gossip: "7946"
+  Raft__DataFolder: "/data/raft"
 kind: "ConfigMap"
 metadata:
-  name: "mesh-coordinator-config"
-  namespace: "planetary-survival"
   labels:
     app.kubernetes.io/name: "planetary-survival"
     app.kubernetes.io/component: "mesh-coordinator"
     app.kubernetes.io/instance: "planet"
-data:
-  OTEL_DOTNET_EXPERIMENTAL_OTLP_RETRY: "in_memory"
-  ASPNETCORE_FORWARDEDHEADERS_ENABLED: "true"
-  HTTP_PORTS: "8080"
-  Endpoints__Http: "8080"
-  Endpoints__Grpc: "9090"
-  Endpoints__Gossip: "7946"
-  Mesh__Name: "mesh-coordinator"
-  Endpoints__Host: "*"
-  Raft__DataFolder: "/data/raft"
+  name: "mesh-coordinator-config"
+  namespace: "planetary-survival"
 ---
 # Source: planetary-survival/charts/platform/templates/cluster/classes.yaml
 apiVersion: storage.k8s.io/v1
@@ -2477,79 +2477,79 @@ spec: { clusterIP: None, publishNotReadyAddresses: true, selector: { planetary-s
 apiVersion: "v1"
 kind: "Service"
 metadata:
-  name: "game-server-headless"
-  namespace: "planetary-survival"
   labels:
     app.kubernetes.io/name: "planetary-survival"
     app.kubernetes.io/component: "game-server"
     app.kubernetes.io/instance: "planet"
+  name: "game-server-headless"
+  namespace: "planetary-survival"
 spec:
-  type: "ClusterIP"
   clusterIP: "None"
+  ports:
+    - name: "game"
+      port: 7777
+      protocol: "UDP"
+      targetPort: 7777
+    - name: "query"
+      port: 7778
+      protocol: "TCP"
+      targetPort: 7778
+    - name: "gossip"
+      port: 7946
+      protocol: "UDP"
+      targetPort: 7946
+    - name: "http"
+      port: 8080
+      protocol: "TCP"
+      targetPort: 8080
+    - name: "telemetry"
+      port: 8081
+      protocol: "TCP"
+      targetPort: 8081
+    - name: "grpc"
+      port: 9090
+      protocol: "TCP"
+      targetPort: 9090
+  publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/name: "planetary-survival"
     app.kubernetes.io/component: "game-server"
     app.kubernetes.io/instance: "planet"
-  ports:
-    - name: "game"
-      protocol: "UDP"
-      port: 7777
-      targetPort: 7777
-    - name: "query"
-      protocol: "TCP"
-      port: 7778
-      targetPort: 7778
-    - name: "gossip"
-      protocol: "UDP"
-      port: 7946
-      targetPort: 7946
-    - name: "http"
-      protocol: "TCP"
-      port: 8080
-      targetPort: 8080
-    - name: "telemetry"
-      protocol: "TCP"
-      port: 8081
-      targetPort: 8081
-    - name: "grpc"
-      protocol: "TCP"
-      port: 9090
-      targetPort: 9090
-  publishNotReadyAddresses: true
+  type: "ClusterIP"
 ---
 # Source: planetary-survival/templates/gateway/service.yaml
 apiVersion: "v1"
 kind: "Service"
 metadata:
-  name: "gateway-service"
-  namespace: "planetary-survival"
   labels:
     app.kubernetes.io/name: "planetary-survival"
     app.kubernetes.io/component: "gateway"
     app.kubernetes.io/instance: "planet"
+  name: "gateway-service"
+  namespace: "planetary-survival"
 spec:
-  type: "ClusterIP"
+  ports:
+    - name: "http"
+      port: 8080
+      protocol: "TCP"
+      targetPort: 8080
+    - name: "https"
+      port: 8443
+      protocol: "TCP"
+      targetPort: 8443
+    - name: "edge"
+      port: 7777
+      protocol: "UDP"
+      targetPort: 7777
+    - name: "telemetry"
+      port: 8081
+      protocol: "TCP"
+      targetPort: 8081
   selector:
     app.kubernetes.io/name: "planetary-survival"
     app.kubernetes.io/component: "gateway"
     app.kubernetes.io/instance: "planet"
-  ports:
-    - name: "http"
-      protocol: "TCP"
-      port: 8080
-      targetPort: 8080
-    - name: "https"
-      protocol: "TCP"
-      port: 8443
-      targetPort: 8443
-    - name: "edge"
-      protocol: "UDP"
-      port: 7777
-      targetPort: 7777
-    - name: "telemetry"
-      protocol: "TCP"
-      port: 8081
-      targetPort: 8081
+  type: "ClusterIP"
 ---
 # Source: planetary-survival/templates/mesh-coordinator/mesh-coordinator.yaml
 apiVersion: "v1"
@@ -2558,56 +2558,56 @@ metadata:
   name: "mesh-coordinator"
   namespace: "planetary-survival"
 spec:
-  type: "ClusterIP"
+  ports:
+    - name: "http"
+      port: 8080
+      protocol: "TCP"
+      targetPort: 8080
+    - name: "grpc"
+      port: 9090
+      protocol: "TCP"
+      targetPort: 9090
   selector:
     app.kubernetes.io/name: "planetary-survival"
     app.kubernetes.io/component: "mesh-coordinator"
     app.kubernetes.io/instance: "planet"
-  ports:
-    - name: "http"
-      protocol: "TCP"
-      port: 8080
-      targetPort: 8080
-    - name: "grpc"
-      protocol: "TCP"
-      port: 9090
-      targetPort: 9090
+  type: "ClusterIP"
 ---
 # Source: planetary-survival/templates/mesh-coordinator/service.yaml
 apiVersion: "v1"
 kind: "Service"
 metadata:
-  name: "mesh-coordinator-headless"
-  namespace: "planetary-survival"
   labels:
     app.kubernetes.io/name: "planetary-survival"
     app.kubernetes.io/component: "mesh-coordinator"
     app.kubernetes.io/instance: "planet"
+  name: "mesh-coordinator-headless"
+  namespace: "planetary-survival"
 spec:
-  type: "ClusterIP"
   clusterIP: "None"
+  ports:
+    - name: "http"
+      port: 8080
+      protocol: "TCP"
+      targetPort: 8080
+    - name: "grpc"
+      port: 9090
+      protocol: "TCP"
+      targetPort: 9090
+    - name: "raft"
+      port: 7946
+      protocol: "TCP"
+      targetPort: 7946
+    - name: "gossip"
+      port: 7946
+      protocol: "UDP"
+      targetPort: 7946
+  publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/name: "planetary-survival"
     app.kubernetes.io/component: "mesh-coordinator"
     app.kubernetes.io/instance: "planet"
-  ports:
-    - name: "http"
-      protocol: "TCP"
-      port: 8080
-      targetPort: 8080
-    - name: "grpc"
-      protocol: "TCP"
-      port: 9090
-      targetPort: 9090
-    - name: "raft"
-      protocol: "TCP"
-      port: 7946
-      targetPort: 7946
-    - name: "gossip"
-      protocol: "UDP"
-      port: 7946
-      targetPort: 7946
-  publishNotReadyAddresses: true
+  type: "ClusterIP"
 ---
 # Source: planetary-survival/charts/platform/templates/monitoring/exporters.yaml
 apiVersion: apps/v1
@@ -2715,13 +2715,24 @@ spec:
 apiVersion: "apps/v1"
 kind: "Deployment"
 metadata:
-  name: "gateway"
-  namespace: "planetary-survival"
   labels:
     app.kubernetes.io/name: "planetary-survival"
     app.kubernetes.io/component: "gateway"
     app.kubernetes.io/instance: "planet"
+  name: "gateway"
+  namespace: "planetary-survival"
 spec:
+  revisionHistoryLimit: 3
+  selector:
+    matchLabels:
+      app.kubernetes.io/name: "planetary-survival"
+      app.kubernetes.io/component: "gateway"
+      app.kubernetes.io/instance: "planet"
+  strategy:
+    rollingUpdate:
+      maxSurge: 1
+      maxUnavailable: 0
+    type: "RollingUpdate"
   template:
     metadata:
       annotations:
@@ -2733,34 +2744,7 @@ spec:
         planetary-survival/role: "gateway"
     spec:
       containers:
-        - image: "gateway:latest"
-          livenessProbe:
-            failureThreshold: 3
-            successThreshold: 1
-            initialDelaySeconds: 10
-            periodSeconds: 30
-            timeoutSeconds: 5
-            httpGet:
-              scheme: "HTTP"
-              path: "/health"
-              port: 8080
-          name: "gateway"
-          readinessProbe:
-            failureThreshold: 3
-            successThreshold: 1
-            initialDelaySeconds: 5
-            periodSeconds: 10
-            timeoutSeconds: 5
-            httpGet:
-              scheme: "HTTP"
-              path: "/ready"
-              port: 8080
-          envFrom:
-            - configMapRef:
-                name: "gateway-config"
-            - configMapRef:
-                name: "mesh-settings"
-          env:
+        - env:
             - name: "Mesh__Name"
               valueFrom:
                 fieldRef:
@@ -2792,30 +2776,62 @@ spec:
             - name: "CACHE_PASSWORD"
               valueFrom:
                 secretKeyRef:
-                  name: "mesh-secrets"
                   key: "cache-password"
+                  name: "mesh-secrets"
             - name: "ConnectionStrings__cache"
               value: "redis-master:6379,ssl=true,checkCertificateRevocation=false,password=$(CACHE_PASSWORD)"
             - name: "DATABASE_PASSWORD"
               valueFrom:
                 secretKeyRef:
-                  name: "mesh-secrets"
                   key: "database-password"
+                  name: "mesh-secrets"
             - name: "ConnectionStrings__world"
               value: "Host=cockroachdb-public;Port=26257;Database=world;Username=mesh;SSL Mode=VerifyFull;Root Certificate=/trust/ca.crt;SSL Certificate=/trust/tls.crt;SSL Key=/trust/tls.key;Password=$(DATABASE_PASSWORD)"
+          envFrom:
+            - configMapRef:
+                name: "gateway-config"
+            - configMapRef:
+                name: "mesh-settings"
+          image: "gateway:latest"
+          imagePullPolicy: "IfNotPresent"
+          lifecycle:
+            preStop:
+              sleep:
+                seconds: 20
+          livenessProbe:
+            failureThreshold: 3
+            httpGet:
+              path: "/health"
+              port: 8080
+              scheme: "HTTP"
+            initialDelaySeconds: 10
+            periodSeconds: 30
+            successThreshold: 1
+            timeoutSeconds: 5
+          name: "gateway"
           ports:
-            - name: "http"
+            - containerPort: 8080
+              name: "http"
               protocol: "TCP"
-              containerPort: 8080
-            - name: "https"
+            - containerPort: 8443
+              name: "https"
               protocol: "TCP"
-              containerPort: 8443
-            - name: "edge"
+            - containerPort: 7777
+              name: "edge"
               protocol: "UDP"
-              containerPort: 7777
-            - name: "telemetry"
+            - containerPort: 8081
+              name: "telemetry"
               protocol: "TCP"
-              containerPort: 8081
+          readinessProbe:
+            failureThreshold: 3
+            httpGet:
+              path: "/ready"
+              port: 8080
+              scheme: "HTTP"
+            initialDelaySeconds: 5
+            periodSeconds: 10
+            successThreshold: 1
+            timeoutSeconds: 5
           resources:
             limits:
               cpu: "2"
@@ -2823,63 +2839,68 @@ spec:
             requests:
               cpu: "100m"
               memory: "256Mi"
-          volumeMounts:
-            - name: "tmp"
-              mountPath: "/tmp"
-            - name: "gateway-tls"
-              mountPath: "/certificate"
-              readOnly: true
-            - name: "mesh-tls"
-              mountPath: "/trust"
-              readOnly: true
-            - name: "mesh-secrets"
-              mountPath: "/secrets"
-              readOnly: true
           securityContext:
-            readOnlyRootFilesystem: true
             allowPrivilegeEscalation: false
             capabilities:
               drop:
                 - "ALL"
-          imagePullPolicy: "IfNotPresent"
-          lifecycle:
-            preStop:
-              sleep:
-                seconds: 20
+            readOnlyRootFilesystem: true
+          volumeMounts:
+            - mountPath: "/tmp"
+              name: "tmp"
+            - mountPath: "/certificate"
+              name: "gateway-tls"
+              readOnly: true
+            - mountPath: "/trust"
+              name: "mesh-tls"
+              readOnly: true
+            - mountPath: "/secrets"
+              name: "mesh-secrets"
+              readOnly: true
+      priorityClassName: "planetary-survival-core"
+      securityContext:
+        fsGroup: 1000
+        runAsGroup: 1000
+        runAsNonRoot: true
+        runAsUser: 1000
+        seccompProfile:
+          type: "RuntimeDefault"
+      serviceAccountName: "gateway"
+      tolerations:
+        - effect: "NoExecute"
+          key: "node.kubernetes.io/not-ready"
+          operator: "Exists"
+          tolerationSeconds: 30
+        - effect: "NoExecute"
+          key: "node.kubernetes.io/unreachable"
+          operator: "Exists"
+          tolerationSeconds: 30
       topologySpreadConstraints:
-        - whenUnsatisfiable: "ScheduleAnyway"
-          labelSelector:
+        - labelSelector:
             matchLabels:
               planetary-survival/role: "gateway"
           maxSkew: 1
           topologyKey: "topology.kubernetes.io/zone"
-        - whenUnsatisfiable: "ScheduleAnyway"
-          labelSelector:
+          whenUnsatisfiable: "ScheduleAnyway"
+        - labelSelector:
             matchLabels:
               planetary-survival/role: "gateway"
           maxSkew: 1
           topologyKey: "kubernetes.io/hostname"
-      securityContext:
-        seccompProfile:
-          type: "RuntimeDefault"
-        runAsNonRoot: true
-        runAsUser: 1000
-        runAsGroup: 1000
-        fsGroup: 1000
+          whenUnsatisfiable: "ScheduleAnyway"
       volumes:
-        - name: "tmp"
-          emptyDir:
+        - emptyDir:
             sizeLimit: "256Mi"
+          name: "tmp"
         - name: "gateway-tls"
           secret:
-            secretName: "gateway-tls"
             optional: true
+            secretName: "gateway-tls"
         - name: "mesh-tls"
           secret:
             secretName: "mesh-tls"
         - name: "mesh-secrets"
           secret:
-            secretName: "mesh-secrets"
             items:
               - key: "account-keys"
                 path: "Accounts__Keys"
@@ -2887,28 +2908,7 @@ spec:
                 path: "Mesh__Secret"
               - key: "ticket-secret"
                 path: "Tickets__Secret"
-      serviceAccountName: "gateway"
-      priorityClassName: "planetary-survival-core"
-      tolerations:
-        - key: "node.kubernetes.io/not-ready"
-          operator: "Exists"
-          effect: "NoExecute"
-          tolerationSeconds: 30
-        - key: "node.kubernetes.io/unreachable"
-          operator: "Exists"
-          effect: "NoExecute"
-          tolerationSeconds: 30
-  selector:
-    matchLabels:
-      app.kubernetes.io/name: "planetary-survival"
-      app.kubernetes.io/component: "gateway"
-      app.kubernetes.io/instance: "planet"
-  revisionHistoryLimit: 3
-  strategy:
-    rollingUpdate:
-      maxSurge: 1
-      maxUnavailable: 0
-    type: "RollingUpdate"
+            secretName: "mesh-secrets"
 ---
 # Source: planetary-survival/charts/platform/templates/mesh/scaling.yaml
 apiVersion: autoscaling/v2
@@ -3263,13 +3263,20 @@ spec:
 apiVersion: "apps/v1"
 kind: "StatefulSet"
 metadata:
-  name: "game-server"
-  namespace: "planetary-survival"
   labels:
     app.kubernetes.io/name: "planetary-survival"
     app.kubernetes.io/component: "game-server"
     app.kubernetes.io/instance: "planet"
+  name: "game-server"
+  namespace: "planetary-survival"
 spec:
+  minReadySeconds: 10
+  podManagementPolicy: "Parallel"
+  selector:
+    matchLabels:
+      app.kubernetes.io/name: "planetary-survival"
+      app.kubernetes.io/component: "game-server"
+      app.kubernetes.io/instance: "planet"
   serviceName: "game-server-headless"
   template:
     metadata:
@@ -3282,34 +3289,7 @@ spec:
         planetary-survival/role: "game-server"
     spec:
       containers:
-        - image: "game-server:latest"
-          livenessProbe:
-            failureThreshold: 3
-            successThreshold: 1
-            initialDelaySeconds: 10
-            periodSeconds: 30
-            timeoutSeconds: 5
-            httpGet:
-              scheme: "HTTP"
-              path: "/health"
-              port: 8080
-          name: "game-server"
-          readinessProbe:
-            failureThreshold: 3
-            successThreshold: 1
-            initialDelaySeconds: 5
-            periodSeconds: 10
-            timeoutSeconds: 5
-            httpGet:
-              scheme: "HTTP"
-              path: "/ready"
-              port: 8080
-          envFrom:
-            - configMapRef:
-                name: "game-server-config"
-            - configMapRef:
-                name: "mesh-settings"
-          env:
+        - env:
             - name: "Mesh__Name"
               valueFrom:
                 fieldRef:
@@ -3341,36 +3321,64 @@ spec:
             - name: "CACHE_PASSWORD"
               valueFrom:
                 secretKeyRef:
-                  name: "mesh-secrets"
                   key: "cache-password"
+                  name: "mesh-secrets"
             - name: "ConnectionStrings__cache"
               value: "redis-master:6379,ssl=true,checkCertificateRevocation=false,password=$(CACHE_PASSWORD)"
             - name: "DATABASE_PASSWORD"
               valueFrom:
                 secretKeyRef:
-                  name: "mesh-secrets"
                   key: "database-password"
+                  name: "mesh-secrets"
             - name: "ConnectionStrings__world"
               value: "Host=cockroachdb-public;Port=26257;Database=world;Username=mesh;SSL Mode=VerifyFull;Root Certificate=/trust/ca.crt;SSL Certificate=/trust/tls.crt;SSL Key=/trust/tls.key;Password=$(DATABASE_PASSWORD)"
+          envFrom:
+            - configMapRef:
+                name: "game-server-config"
+            - configMapRef:
+                name: "mesh-settings"
+          image: "game-server:latest"
+          imagePullPolicy: "IfNotPresent"
+          livenessProbe:
+            failureThreshold: 3
+            httpGet:
+              path: "/health"
+              port: 8080
+              scheme: "HTTP"
+            initialDelaySeconds: 10
+            periodSeconds: 30
+            successThreshold: 1
+            timeoutSeconds: 5
+          name: "game-server"
           ports:
-            - name: "game"
+            - containerPort: 7777
+              name: "game"
               protocol: "UDP"
-              containerPort: 7777
-            - name: "query"
+            - containerPort: 7778
+              name: "query"
               protocol: "TCP"
-              containerPort: 7778
-            - name: "gossip"
+            - containerPort: 7946
+              name: "gossip"
               protocol: "UDP"
-              containerPort: 7946
-            - name: "http"
+            - containerPort: 8080
+              name: "http"
               protocol: "TCP"
-              containerPort: 8080
-            - name: "telemetry"
+            - containerPort: 8081
+              name: "telemetry"
               protocol: "TCP"
-              containerPort: 8081
-            - name: "grpc"
+            - containerPort: 9090
+              name: "grpc"
               protocol: "TCP"
-              containerPort: 9090
+          readinessProbe:
+            failureThreshold: 3
+            httpGet:
+              path: "/ready"
+              port: 8080
+              scheme: "HTTP"
+            initialDelaySeconds: 5
+            periodSeconds: 10
+            successThreshold: 1
+            timeoutSeconds: 5
           resources:
             limits:
               cpu: "1"
@@ -3378,102 +3386,101 @@ spec:
             requests:
               cpu: "400m"
               memory: "512Mi"
-          volumeMounts:
-            - name: "tmp"
-              mountPath: "/tmp"
-            - name: "data"
-              mountPath: "/data"
-            - name: "mesh-tls"
-              mountPath: "/trust"
-              readOnly: true
-            - name: "mesh-secrets"
-              mountPath: "/secrets"
-              readOnly: true
           securityContext:
-            readOnlyRootFilesystem: true
             allowPrivilegeEscalation: false
             capabilities:
               drop:
                 - "ALL"
-          imagePullPolicy: "IfNotPresent"
+            readOnlyRootFilesystem: true
+          volumeMounts:
+            - mountPath: "/tmp"
+              name: "tmp"
+            - mountPath: "/data"
+              name: "data"
+            - mountPath: "/trust"
+              name: "mesh-tls"
+              readOnly: true
+            - mountPath: "/secrets"
+              name: "mesh-secrets"
+              readOnly: true
+      priorityClassName: "planetary-survival-play"
+      securityContext:
+        fsGroup: 1000
+        runAsGroup: 1000
+        runAsNonRoot: true
+        runAsUser: 1000
+        seccompProfile:
+          type: "RuntimeDefault"
+      serviceAccountName: "game-server"
       terminationGracePeriodSeconds: 300
+      tolerations:
+        - effect: "NoExecute"
+          key: "node.kubernetes.io/not-ready"
+          operator: "Exists"
+          tolerationSeconds: 30
+        - effect: "NoExecute"
+          key: "node.kubernetes.io/unreachable"
+          operator: "Exists"
+          tolerationSeconds: 30
       topologySpreadConstraints:
-        - whenUnsatisfiable: "ScheduleAnyway"
-          labelSelector:
+        - labelSelector:
             matchLabels:
               planetary-survival/role: "game-server"
           maxSkew: 1
           topologyKey: "topology.kubernetes.io/zone"
-        - whenUnsatisfiable: "ScheduleAnyway"
-          labelSelector:
+          whenUnsatisfiable: "ScheduleAnyway"
+        - labelSelector:
             matchLabels:
               planetary-survival/role: "game-server"
           maxSkew: 1
           topologyKey: "kubernetes.io/hostname"
-      securityContext:
-        seccompProfile:
-          type: "RuntimeDefault"
-        runAsNonRoot: true
-        runAsUser: 1000
-        runAsGroup: 1000
-        fsGroup: 1000
+          whenUnsatisfiable: "ScheduleAnyway"
       volumes:
-        - name: "tmp"
-          emptyDir:
+        - emptyDir:
             sizeLimit: "256Mi"
+          name: "tmp"
         - name: "mesh-tls"
           secret:
             secretName: "mesh-tls"
         - name: "mesh-secrets"
           secret:
-            secretName: "mesh-secrets"
             items:
               - key: "mesh-secret"
                 path: "Mesh__Secret"
               - key: "ticket-secret"
                 path: "Tickets__Secret"
-      serviceAccountName: "game-server"
-      priorityClassName: "planetary-survival-play"
-      tolerations:
-        - key: "node.kubernetes.io/not-ready"
-          operator: "Exists"
-          effect: "NoExecute"
-          tolerationSeconds: 30
-        - key: "node.kubernetes.io/unreachable"
-          operator: "Exists"
-          effect: "NoExecute"
-          tolerationSeconds: 30
-  selector:
-    matchLabels:
-      app.kubernetes.io/name: "planetary-survival"
-      app.kubernetes.io/component: "game-server"
-      app.kubernetes.io/instance: "planet"
+            secretName: "mesh-secrets"
   volumeClaimTemplates:
     - apiVersion: "v1"
       kind: "PersistentVolumeClaim"
       metadata:
         name: "data"
       spec:
-        storageClassName: "fast-ssd"
         accessModes:
           - "ReadWriteOnce"
         resources:
           requests:
             storage: "5Gi"
-  podManagementPolicy: "Parallel"
-  minReadySeconds: 10
+        storageClassName: "fast-ssd"
 ---
 # Source: planetary-survival/templates/mesh-coordinator/statefulset.yaml
 apiVersion: "apps/v1"
 kind: "StatefulSet"
 metadata:
-  name: "mesh-coordinator"
-  namespace: "planetary-survival"
   labels:
     app.kubernetes.io/name: "planetary-survival"
     app.kubernetes.io/component: "mesh-coordinator"
     app.kubernetes.io/instance: "planet"
+  name: "mesh-coordinator"
+  namespace: "planetary-survival"
 spec:
+  minReadySeconds: 10
+  podManagementPolicy: "Parallel"
+  selector:
+    matchLabels:
+      app.kubernetes.io/name: "planetary-survival"
+      app.kubernetes.io/component: "mesh-coordinator"
+      app.kubernetes.io/instance: "planet"
   serviceName: "mesh-coordinator-headless"
   template:
     metadata:
@@ -3486,34 +3493,7 @@ spec:
         planetary-survival/role: "mesh-coordinator"
     spec:
       containers:
-        - image: "mesh-coordinator:latest"
-          livenessProbe:
-            failureThreshold: 3
-            successThreshold: 1
-            initialDelaySeconds: 10
-            periodSeconds: 30
-            timeoutSeconds: 5
-            httpGet:
-              scheme: "HTTP"
-              path: "/health"
-              port: 8080
-          name: "mesh-coordinator"
-          readinessProbe:
-            failureThreshold: 3
-            successThreshold: 1
-            initialDelaySeconds: 5
-            periodSeconds: 10
-            timeoutSeconds: 5
-            httpGet:
-              scheme: "HTTP"
-              path: "/ready"
-              port: 8080
-          envFrom:
-            - configMapRef:
-                name: "mesh-coordinator-config"
-            - configMapRef:
-                name: "mesh-settings"
-          env:
+        - env:
             - name: "Mesh__Name"
               valueFrom:
                 fieldRef:
@@ -3541,23 +3521,51 @@ spec:
             - name: "DATABASE_PASSWORD"
               valueFrom:
                 secretKeyRef:
-                  name: "mesh-secrets"
                   key: "database-password"
+                  name: "mesh-secrets"
             - name: "ConnectionStrings__world"
               value: "Host=cockroachdb-public;Port=26257;Database=world;Username=mesh;SSL Mode=VerifyFull;Root Certificate=/trust/ca.crt;SSL Certificate=/trust/tls.crt;SSL Key=/trust/tls.key;Password=$(DATABASE_PASSWORD)"
+          envFrom:
+            - configMapRef:
+                name: "mesh-coordinator-config"
+            - configMapRef:
+                name: "mesh-settings"
+          image: "mesh-coordinator:latest"
+          imagePullPolicy: "IfNotPresent"
+          livenessProbe:
+            failureThreshold: 3
+            httpGet:
+              path: "/health"
+              port: 8080
+              scheme: "HTTP"
+            initialDelaySeconds: 10
+            periodSeconds: 30
+            successThreshold: 1
+            timeoutSeconds: 5
+          name: "mesh-coordinator"
           ports:
-            - name: "http"
+            - containerPort: 8080
+              name: "http"
               protocol: "TCP"
-              containerPort: 8080
-            - name: "grpc"
+            - containerPort: 9090
+              name: "grpc"
               protocol: "TCP"
-              containerPort: 9090
-            - name: "raft"
+            - containerPort: 7946
+              name: "raft"
               protocol: "TCP"
-              containerPort: 7946
-            - name: "gossip"
+            - containerPort: 7946
+              name: "gossip"
               protocol: "UDP"
-              containerPort: 7946
+          readinessProbe:
+            failureThreshold: 3
+            httpGet:
+              path: "/ready"
+              port: 8080
+              scheme: "HTTP"
+            initialDelaySeconds: 5
+            periodSeconds: 10
+            successThreshold: 1
+            timeoutSeconds: 5
           resources:
             limits:
               cpu: "2"
@@ -3565,87 +3573,79 @@ spec:
             requests:
               cpu: "100m"
               memory: "256Mi"
-          volumeMounts:
-            - name: "tmp"
-              mountPath: "/tmp"
-            - name: "data"
-              mountPath: "/data"
-            - name: "mesh-tls"
-              mountPath: "/trust"
-              readOnly: true
-            - name: "mesh-secrets"
-              mountPath: "/secrets"
-              readOnly: true
           securityContext:
-            readOnlyRootFilesystem: true
             allowPrivilegeEscalation: false
             capabilities:
               drop:
                 - "ALL"
-          imagePullPolicy: "IfNotPresent"
+            readOnlyRootFilesystem: true
+          volumeMounts:
+            - mountPath: "/tmp"
+              name: "tmp"
+            - mountPath: "/data"
+              name: "data"
+            - mountPath: "/trust"
+              name: "mesh-tls"
+              readOnly: true
+            - mountPath: "/secrets"
+              name: "mesh-secrets"
+              readOnly: true
+      priorityClassName: "planetary-survival-core"
+      securityContext:
+        fsGroup: 1000
+        runAsGroup: 1000
+        runAsNonRoot: true
+        runAsUser: 1000
+        seccompProfile:
+          type: "RuntimeDefault"
+      serviceAccountName: "mesh-coordinator"
+      tolerations:
+        - effect: "NoExecute"
+          key: "node.kubernetes.io/not-ready"
+          operator: "Exists"
+          tolerationSeconds: 30
+        - effect: "NoExecute"
+          key: "node.kubernetes.io/unreachable"
+          operator: "Exists"
+          tolerationSeconds: 30
       topologySpreadConstraints:
-        - whenUnsatisfiable: "ScheduleAnyway"
-          labelSelector:
+        - labelSelector:
             matchLabels:
               planetary-survival/role: "mesh-coordinator"
           maxSkew: 1
           topologyKey: "topology.kubernetes.io/zone"
-        - whenUnsatisfiable: "ScheduleAnyway"
-          labelSelector:
+          whenUnsatisfiable: "ScheduleAnyway"
+        - labelSelector:
             matchLabels:
               planetary-survival/role: "mesh-coordinator"
           maxSkew: 1
           topologyKey: "kubernetes.io/hostname"
-      securityContext:
-        seccompProfile:
-          type: "RuntimeDefault"
-        runAsNonRoot: true
-        runAsUser: 1000
-        runAsGroup: 1000
-        fsGroup: 1000
+          whenUnsatisfiable: "ScheduleAnyway"
       volumes:
-        - name: "tmp"
-          emptyDir:
+        - emptyDir:
             sizeLimit: "256Mi"
+          name: "tmp"
         - name: "mesh-tls"
           secret:
             secretName: "mesh-tls"
         - name: "mesh-secrets"
           secret:
-            secretName: "mesh-secrets"
             items:
               - key: "mesh-secret"
                 path: "Mesh__Secret"
-      serviceAccountName: "mesh-coordinator"
-      priorityClassName: "planetary-survival-core"
-      tolerations:
-        - key: "node.kubernetes.io/not-ready"
-          operator: "Exists"
-          effect: "NoExecute"
-          tolerationSeconds: 30
-        - key: "node.kubernetes.io/unreachable"
-          operator: "Exists"
-          effect: "NoExecute"
-          tolerationSeconds: 30
-  selector:
-    matchLabels:
-      app.kubernetes.io/name: "planetary-survival"
-      app.kubernetes.io/component: "mesh-coordinator"
-      app.kubernetes.io/instance: "planet"
+            secretName: "mesh-secrets"
   volumeClaimTemplates:
     - apiVersion: "v1"
       kind: "PersistentVolumeClaim"
       metadata:
         name: "data"
       spec:
-        storageClassName: "fast-ssd"
         accessModes:
           - "ReadWriteOnce"
         resources:
           requests:
             storage: "1Gi"
-  podManagementPolicy: "Parallel"
-  minReadySeconds: 10
+        storageClassName: "fast-ssd"
 ---
 # Source: planetary-survival/charts/platform/templates/stores/cockroachdb.yaml
 apiVersion: batch/v1

@@ -6,7 +6,7 @@ metadata:
   namespace: "{{ index .Values.platform `namespace` }}"
 spec:
   maxUnavailable: 1
-  unhealthyPodEvictionPolicy: "AlwaysAllow"
   selector:
     matchLabels:
       planetary-survival/role: "game-server"
+  unhealthyPodEvictionPolicy: "AlwaysAllow"

@@ -2,13 +2,20 @@
 apiVersion: "apps/v1"
 kind: "StatefulSet"
 metadata:
-  name: "game-server"
-  namespace: "{{ index .Values.platform `namespace` }}"
   labels:
     app.kubernetes.io/name: "{{ .Chart.Name }}"
     app.kubernetes.io/component: "game-server"
     app.kubernetes.io/instance: "{{ .Release.Name }}"
+  name: "game-server"
+  namespace: "{{ index .Values.platform `namespace` }}"
 spec:
+  minReadySeconds: 10
+  podManagementPolicy: "Parallel"
+  selector:
+    matchLabels:
+      app.kubernetes.io/name: "{{ .Chart.Name }}"
+      app.kubernetes.io/component: "game-server"
+      app.kubernetes.io/instance: "{{ .Release.Name }}"
   serviceName: "game-server-headless"
   template:
     metadata:
@@ -21,34 +28,7 @@ spec:
         planetary-survival/role: "game-server"
     spec:
       containers:
-        - image: "{{ .Values.parameters.game_server.game_server_image }}"
-          livenessProbe:
-            failureThreshold: 3
-            successThreshold: 1
-            initialDelaySeconds: 10
-            periodSeconds: 30
-            timeoutSeconds: 5
-            httpGet:
-              scheme: "HTTP"
-              path: "/health"
-              port: 8080
-          name: "game-server"
-          readinessProbe:
-            failureThreshold: 3
-            successThreshold: 1
-            initialDelaySeconds: 5
-            periodSeconds: 10
-            timeoutSeconds: 5
-            httpGet:
-              scheme: "HTTP"
-              path: "/ready"
-              port: 8080
-          envFrom:
-            - configMapRef:
-                name: "game-server-config"
-            - configMapRef:
-                name: "mesh-settings"
-          env:
+        - env:
             - name: "Mesh__Name"
               valueFrom:
                 fieldRef:
@@ -80,36 +60,64 @@ spec:
             - name: "CACHE_PASSWORD"
               valueFrom:
                 secretKeyRef:
-                  name: "mesh-secrets"
                   key: "cache-password"
+                  name: "mesh-secrets"
             - name: "ConnectionStrings__cache"
               value: "redis-master:6379,ssl=true,checkCertificateRevocation=false,password=$(CACHE_PASSWORD)"
             - name: "DATABASE_PASSWORD"
               valueFrom:
                 secretKeyRef:
-                  name: "mesh-secrets"
                   key: "database-password"
+                  name: "mesh-secrets"
             - name: "ConnectionStrings__world"
               value: "{{ index .Values.platform `database` `connection` }};Password=$(DATABASE_PASSWORD)"
+          envFrom:
+            - configMapRef:
+                name: "game-server-config"
+            - configMapRef:
+                name: "mesh-settings"
+          image: "{{ .Values.parameters.game_server.game_server_image }}"
+          imagePullPolicy: "IfNotPresent"
+          livenessProbe:
+            failureThreshold: 3
+            httpGet:
+              path: "/health"
+              port: 8080
+              scheme: "HTTP"
+            initialDelaySeconds: 10
+            periodSeconds: 30
+            successThreshold: 1
+            timeoutSeconds: 5
+          name: "game-server"
           ports:
-            - name: "game"
+            - containerPort: 7777
+              name: "game"
               protocol: "UDP"
-              containerPort: 7777
-            - name: "query"
+            - containerPort: 7778
+              name: "query"
               protocol: "TCP"
-              containerPort: 7778
-            - name: "gossip"
+            - containerPort: 7946
+              name: "gossip"
               protocol: "UDP"
-              containerPort: 7946
-            - name: "http"
+            - containerPort: 8080
+              name: "http"
               protocol: "TCP"
-              containerPort: 8080
-            - name: "telemetry"
+            - containerPort: 8081
+              name: "telemetry"
               protocol: "TCP"
-              containerPort: 8081
-            - name: "grpc"
+            - containerPort: 9090
+              name: "grpc"
               protocol: "TCP"
-              containerPort: 9090
+          readinessProbe:
+            failureThreshold: 3
+            httpGet:
+              path: "/ready"
+              port: 8080
+              scheme: "HTTP"
+            initialDelaySeconds: 5
+            periodSeconds: 10
+            successThreshold: 1
+            timeoutSeconds: 5
           resources:
             limits:
               cpu: "{{ index .Values.platform `sizes` `game-server` `cpuMax` }}"
@@ -117,87 +125,79 @@ spec:
             requests:
               cpu: "{{ index .Values.platform `sizes` `game-server` `cpu` }}"
               memory: "{{ index .Values.platform `sizes` `game-server` `memory` }}"
-          volumeMounts:
-            - name: "tmp"
-              mountPath: "/tmp"
-            - name: "data"
-              mountPath: "/data"
-            - name: "mesh-tls"
-              mountPath: "/trust"
-              readOnly: true
-            - name: "mesh-secrets"
-              mountPath: "/secrets"
-              readOnly: true
           securityContext:
-            readOnlyRootFilesystem: true
             allowPrivilegeEscalation: false
             capabilities:
               drop:
                 - "ALL"
-          imagePullPolicy: "IfNotPresent"
+            readOnlyRootFilesystem: true
+          volumeMounts:
+            - mountPath: "/tmp"
+              name: "tmp"
+            - mountPath: "/data"
+              name: "data"
+            - mountPath: "/trust"
+              name: "mesh-tls"
+              readOnly: true
+            - mountPath: "/secrets"
+              name: "mesh-secrets"
+              readOnly: true
+      priorityClassName: "{{ index .Values.platform `namespace` }}-play"
+      securityContext:
+        fsGroup: 1000
+        runAsGroup: 1000
+        runAsNonRoot: true
+        runAsUser: 1000
+        seccompProfile:
+          type: "RuntimeDefault"
+      serviceAccountName: "game-server"
       terminationGracePeriodSeconds: 300
+      tolerations:
+        - effect: "NoExecute"
+          key: "node.kubernetes.io/not-ready"
+          operator: "Exists"
+          tolerationSeconds: 30
+        - effect: "NoExecute"
+          key: "node.kubernetes.io/unreachable"
+          operator: "Exists"
+          tolerationSeconds: 30
       topologySpreadConstraints:
-        - whenUnsatisfiable: "ScheduleAnyway"
-          labelSelector:
+        - labelSelector:
             matchLabels:
               planetary-survival/role: "game-server"
           maxSkew: 1
           topologyKey: "topology.kubernetes.io/zone"
-        - whenUnsatisfiable: "ScheduleAnyway"
-          labelSelector:
+          whenUnsatisfiable: "ScheduleAnyway"
+        - labelSelector:
             matchLabels:
               planetary-survival/role: "game-server"
           maxSkew: 1
           topologyKey: "kubernetes.io/hostname"
-      securityContext:
-        seccompProfile:
-          type: "RuntimeDefault"
-        runAsNonRoot: true
-        runAsUser: 1000
-        runAsGroup: 1000
-        fsGroup: 1000
+          whenUnsatisfiable: "ScheduleAnyway"
       volumes:
-        - name: "tmp"
-          emptyDir:
+        - emptyDir:
             sizeLimit: "256Mi"
+          name: "tmp"
         - name: "mesh-tls"
           secret:
             secretName: "mesh-tls"
         - name: "mesh-secrets"
           secret:
-            secretName: "mesh-secrets"
             items:
               - key: "mesh-secret"
                 path: "Mesh__Secret"
               - key: "ticket-secret"
                 path: "Tickets__Secret"
-      serviceAccountName: "game-server"
-      priorityClassName: "{{ index .Values.platform `namespace` }}-play"
-      tolerations:
-        - key: "node.kubernetes.io/not-ready"
-          operator: "Exists"
-          effect: "NoExecute"
-          tolerationSeconds: 30
-        - key: "node.kubernetes.io/unreachable"
-          operator: "Exists"
-          effect: "NoExecute"
-          tolerationSeconds: 30
-  selector:
-    matchLabels:
-      app.kubernetes.io/name: "{{ .Chart.Name }}"
-      app.kubernetes.io/component: "game-server"
-      app.kubernetes.io/instance: "{{ .Release.Name }}"
+            secretName: "mesh-secrets"
   volumeClaimTemplates:
     - apiVersion: "v1"
       kind: "PersistentVolumeClaim"
       metadata:
         name: "data"
       spec:
-        storageClassName: "{{ index .Values.platform `storage` `class` }}"
         accessModes:
           - "ReadWriteOnce"
         resources:
           requests:
             storage: "{{ index .Values.platform `sizes` `game-server` `storage` }}"
-  podManagementPolicy: "Parallel"
-  minReadySeconds: 10
+        storageClassName: "{{ index .Values.platform `storage` `class` }}"

@@ -2,13 +2,24 @@
 apiVersion: "apps/v1"
 kind: "Deployment"
 metadata:
-  name: "gateway"
-  namespace: "{{ index .Values.platform `namespace` }}"
   labels:
     app.kubernetes.io/name: "{{ .Chart.Name }}"
     app.kubernetes.io/component: "gateway"
     app.kubernetes.io/instance: "{{ .Release.Name }}"
+  name: "gateway"
+  namespace: "{{ index .Values.platform `namespace` }}"
 spec:
+  revisionHistoryLimit: 3
+  selector:
+    matchLabels:
+      app.kubernetes.io/name: "{{ .Chart.Name }}"
+      app.kubernetes.io/component: "gateway"
+      app.kubernetes.io/instance: "{{ .Release.Name }}"
+  strategy:
+    rollingUpdate:
+      maxSurge: 1
+      maxUnavailable: 0
+    type: "RollingUpdate"
   template:
     metadata:
       annotations:
@@ -20,34 +31,7 @@ spec:
         planetary-survival/role: "gateway"
     spec:
       containers:
-        - image: "{{ .Values.parameters.gateway.gateway_image }}"
-          livenessProbe:
-            failureThreshold: 3
-            successThreshold: 1
-            initialDelaySeconds: 10
-            periodSeconds: 30
-            timeoutSeconds: 5
-            httpGet:
-              scheme: "HTTP"
-              path: "/health"
-              port: 8080
-          name: "gateway"
-          readinessProbe:
-            failureThreshold: 3
-            successThreshold: 1
-            initialDelaySeconds: 5
-            periodSeconds: 10
-            timeoutSeconds: 5
-            httpGet:
-              scheme: "HTTP"
-              path: "/ready"
-              port: 8080
-          envFrom:
-            - configMapRef:
-                name: "gateway-config"
-            - configMapRef:
-                name: "mesh-settings"
-          env:
+        - env:
             - name: "Mesh__Name"
               valueFrom:
                 fieldRef:
@@ -79,30 +63,62 @@ spec:
             - name: "CACHE_PASSWORD"
               valueFrom:
                 secretKeyRef:
-                  name: "mesh-secrets"
                   key: "cache-password"
+                  name: "mesh-secrets"
             - name: "ConnectionStrings__cache"
               value: "redis-master:6379,ssl=true,checkCertificateRevocation=false,password=$(CACHE_PASSWORD)"
             - name: "DATABASE_PASSWORD"
               valueFrom:
                 secretKeyRef:
-                  name: "mesh-secrets"
                   key: "database-password"
+                  name: "mesh-secrets"
             - name: "ConnectionStrings__world"
               value: "{{ index .Values.platform `database` `connection` }};Password=$(DATABASE_PASSWORD)"
+          envFrom:
+            - configMapRef:
+                name: "gateway-config"
+            - configMapRef:
+                name: "mesh-settings"
+          image: "{{ .Values.parameters.gateway.gateway_image }}"
+          imagePullPolicy: "IfNotPresent"
+          lifecycle:
+            preStop:
+              sleep:
+                seconds: 20
+          livenessProbe:
+            failureThreshold: 3
+            httpGet:
+              path: "/health"
+              port: 8080
+              scheme: "HTTP"
+            initialDelaySeconds: 10
+            periodSeconds: 30
+            successThreshold: 1
+            timeoutSeconds: 5
+          name: "gateway"
           ports:
-            - name: "http"
+            - containerPort: 8080
+              name: "http"
               protocol: "TCP"
-              containerPort: 8080
-            - name: "https"
+            - containerPort: 8443
+              name: "https"
               protocol: "TCP"
-              containerPort: 8443
-            - name: "edge"
+            - containerPort: 7777
+              name: "edge"
               protocol: "UDP"
-              containerPort: 7777
-            - name: "telemetry"
+            - containerPort: 8081
+              name: "telemetry"
               protocol: "TCP"
-              containerPort: 8081
+          readinessProbe:
+            failureThreshold: 3
+            httpGet:
+              path: "/ready"
+              port: 8080
+              scheme: "HTTP"
+            initialDelaySeconds: 5
+            periodSeconds: 10
+            successThreshold: 1
+            timeoutSeconds: 5
           resources:
             limits:
               cpu: "{{ index .Values.platform `sizes` `gateway` `cpuMax` }}"
@@ -110,63 +126,68 @@ spec:
             requests:
               cpu: "{{ index .Values.platform `sizes` `gateway` `cpu` }}"
               memory: "{{ index .Values.platform `sizes` `gateway` `memory` }}"
-          volumeMounts:
-            - name: "tmp"
-              mountPath: "/tmp"
-            - name: "gateway-tls"
-              mountPath: "/certificate"
-              readOnly: true
-            - name: "mesh-tls"
-              mountPath: "/trust"
-              readOnly: true
-            - name: "mesh-secrets"
-              mountPath: "/secrets"
-              readOnly: true
           securityContext:
-            readOnlyRootFilesystem: true
             allowPrivilegeEscalation: false
             capabilities:
               drop:
                 - "ALL"
-          imagePullPolicy: "IfNotPresent"
-          lifecycle:
-            preStop:
-              sleep:
-                seconds: 20
+            readOnlyRootFilesystem: true
+          volumeMounts:
+            - mountPath: "/tmp"
+              name: "tmp"
+            - mountPath: "/certificate"
+              name: "gateway-tls"
+              readOnly: true
+            - mountPath: "/trust"
+              name: "mesh-tls"
+              readOnly: true
+            - mountPath: "/secrets"
+              name: "mesh-secrets"
+              readOnly: true
+      priorityClassName: "{{ index .Values.platform `namespace` }}-core"
+      securityContext:
+        fsGroup: 1000
+        runAsGroup: 1000
+        runAsNonRoot: true
+        runAsUser: 1000
+        seccompProfile:
+          type: "RuntimeDefault"
+      serviceAccountName: "gateway"
+      tolerations:
+        - effect: "NoExecute"
+          key: "node.kubernetes.io/not-ready"
+          operator: "Exists"
+          tolerationSeconds: 30
+        - effect: "NoExecute"
+          key: "node.kubernetes.io/unreachable"
+          operator: "Exists"
+          tolerationSeconds: 30
       topologySpreadConstraints:
-        - whenUnsatisfiable: "ScheduleAnyway"
-          labelSelector:
+        - labelSelector:
             matchLabels:
               planetary-survival/role: "gateway"
           maxSkew: 1
           topologyKey: "topology.kubernetes.io/zone"
-        - whenUnsatisfiable: "ScheduleAnyway"
-          labelSelector:
+          whenUnsatisfiable: "ScheduleAnyway"
+        - labelSelector:
             matchLabels:
               planetary-survival/role: "gateway"
           maxSkew: 1
           topologyKey: "kubernetes.io/hostname"
-      securityContext:
-        seccompProfile:
-          type: "RuntimeDefault"
-        runAsNonRoot: true
-        runAsUser: 1000
-        runAsGroup: 1000
-        fsGroup: 1000
+          whenUnsatisfiable: "ScheduleAnyway"
       volumes:
-        - name: "tmp"
-          emptyDir:
+        - emptyDir:
             sizeLimit: "256Mi"
+          name: "tmp"
         - name: "gateway-tls"
           secret:
-            secretName: "gateway-tls"
             optional: true
+            secretName: "gateway-tls"
         - name: "mesh-tls"
           secret:
             secretName: "mesh-tls"
         - name: "mesh-secrets"
           secret:
-            secretName: "mesh-secrets"
             items:
               - key: "account-keys"
                 path: "Accounts__Keys"
@@ -174,25 +195,4 @@ spec:
                 path: "Mesh__Secret"
               - key: "ticket-secret"
                 path: "Tickets__Secret"
-      serviceAccountName: "gateway"
-      priorityClassName: "{{ index .Values.platform `namespace` }}-core"
-      tolerations:
-        - key: "node.kubernetes.io/not-ready"
-          operator: "Exists"
-          effect: "NoExecute"
-          tolerationSeconds: 30
-        - key: "node.kubernetes.io/unreachable"
-          operator: "Exists"
-          effect: "NoExecute"
-          tolerationSeconds: 30
-  selector:
-    matchLabels:
-      app.kubernetes.io/name: "{{ .Chart.Name }}"
-      app.kubernetes.io/component: "gateway"
-      app.kubernetes.io/instance: "{{ .Release.Name }}"
-  revisionHistoryLimit: 3
-  strategy:
-    rollingUpdate:
-      maxSurge: 1
-      maxUnavailable: 0
-    type: "RollingUpdate"
+            secretName: "mesh-secrets"

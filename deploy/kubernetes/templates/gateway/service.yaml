@@ -2,32 +2,32 @@
 apiVersion: "v1"
 kind: "Service"
 metadata:
-  name: "gateway-service"
-  namespace: "{{ index .Values.platform `namespace` }}"
   labels:
     app.kubernetes.io/name: "{{ .Chart.Name }}"
     app.kubernetes.io/component: "gateway"
     app.kubernetes.io/instance: "{{ .Release.Name }}"
+  name: "gateway-service"
+  namespace: "{{ index .Values.platform `namespace` }}"
 spec:
-  type: "ClusterIP"
+  ports:
+    - name: "http"
+      port: 8080
+      protocol: "TCP"
+      targetPort: 8080
+    - name: "https"
+      port: 8443
+      protocol: "TCP"
+      targetPort: 8443
+    - name: "edge"
+      port: 7777
+      protocol: "UDP"
+      targetPort: 7777
+    - name: "telemetry"
+      port: 8081
+      protocol: "TCP"
+      targetPort: 8081
   selector:
     app.kubernetes.io/name: "{{ .Chart.Name }}"
     app.kubernetes.io/component: "gateway"
     app.kubernetes.io/instance: "{{ .Release.Name }}"
-  ports:
-    - name: "http"
-      protocol: "TCP"
-      port: 8080
-      targetPort: 8080
-    - name: "https"
-      protocol: "TCP"
-      port: 8443
-      targetPort: 8443
-    - name: "edge"
-      protocol: "UDP"
-      port: 7777
-      targetPort: 7777
-    - name: "telemetry"
-      protocol: "TCP"
-      port: 8081
-      targetPort: 8081
+  type: "ClusterIP"

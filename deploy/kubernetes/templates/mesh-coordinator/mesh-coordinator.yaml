@@ -5,17 +5,17 @@ metadata:
   name: "mesh-coordinator"
   namespace: "{{ index .Values.platform `namespace` }}"
 spec:
-  type: "ClusterIP"
+  ports:
+    - name: "http"
+      port: 8080
+      protocol: "TCP"
+      targetPort: 8080
+    - name: "grpc"
+      port: 9090
+      protocol: "TCP"
+      targetPort: 9090
   selector:
     app.kubernetes.io/name: "{{ .Chart.Name }}"
     app.kubernetes.io/component: "mesh-coordinator"
     app.kubernetes.io/instance: "{{ .Release.Name }}"
-  ports:
-    - name: "http"
-      protocol: "TCP"
-      port: 8080
-      targetPort: 8080
-    - name: "grpc"
-      protocol: "TCP"
-      port: 9090
-      targetPort: 9090
+  type: "ClusterIP"

@@ -2,34 +2,34 @@
 apiVersion: "v1"
 kind: "Service"
 metadata:
-  name: "mesh-coordinator-headless"
-  namespace: "{{ index .Values.platform `namespace` }}"
   labels:
     app.kubernetes.io/name: "{{ .Chart.Name }}"
     app.kubernetes.io/component: "mesh-coordinator"
     app.kubernetes.io/instance: "{{ .Release.Name }}"
+  name: "mesh-coordinator-headless"
+  namespace: "{{ index .Values.platform `namespace` }}"
 spec:
-  type: "ClusterIP"
   clusterIP: "None"
+  ports:
+    - name: "http"
+      port: 8080
+      protocol: "TCP"
+      targetPort: 8080
+    - name: "grpc"
+      port: 9090
+      protocol: "TCP"
+      targetPort: 9090
+    - name: "raft"
+      port: 7946
+      protocol: "TCP"
+      targetPort: 7946
+    - name: "gossip"
+      port: 7946
+      protocol: "UDP"
+      targetPort: 7946
+  publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/name: "{{ .Chart.Name }}"
     app.kubernetes.io/component: "mesh-coordinator"
     app.kubernetes.io/instance: "{{ .Release.Name }}"
-  ports:
-    - name: "http"
-      protocol: "TCP"
-      port: 8080
-      targetPort: 8080
-    - name: "grpc"
-      protocol: "TCP"
-      port: 9090
-      targetPort: 9090
-    - name: "raft"
-      protocol: "TCP"
-      port: 7946
-      targetPort: 7946
-    - name: "gossip"
-      protocol: "UDP"
-      port: 7946
-      targetPort: 7946
-  publishNotReadyAddresses: true
+  type: "ClusterIP"

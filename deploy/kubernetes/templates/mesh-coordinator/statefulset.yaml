@@ -2,13 +2,20 @@
 apiVersion: "apps/v1"
 kind: "StatefulSet"
 metadata:
-  name: "mesh-coordinator"
-  namespace: "{{ index .Values.platform `namespace` }}"
   labels:
     app.kubernetes.io/name: "{{ .Chart.Name }}"
     app.kubernetes.io/component: "mesh-coordinator"
     app.kubernetes.io/instance: "{{ .Release.Name }}"
+  name: "mesh-coordinator"
+  namespace: "{{ index .Values.platform `namespace` }}"
 spec:
+  minReadySeconds: 10
+  podManagementPolicy: "Parallel"
+  selector:
+    matchLabels:
+      app.kubernetes.io/name: "{{ .Chart.Name }}"
+      app.kubernetes.io/component: "mesh-coordinator"
+      app.kubernetes.io/instance: "{{ .Release.Name }}"
   serviceName: "mesh-coordinator-headless"
   template:
     metadata:
@@ -21,34 +28,7 @@ spec:
         planetary-survival/role: "mesh-coordinator"
     spec:
       containers:
-        - image: "{{ .Values.parameters.mesh_coordinator.mesh_coordinator_image }}"
-          livenessProbe:
-            failureThreshold: 3
-            successThreshold: 1
-            initialDelaySeconds: 10
-            periodSeconds: 30
-            timeoutSeconds: 5
-            httpGet:
-              scheme: "HTTP"
-              path: "/health"
-              port: 8080
-          name: "mesh-coordinator"
-          readinessProbe:
-            failureThreshold: 3
-            successThreshold: 1
-            initialDelaySeconds: 5
-            periodSeconds: 10
-            timeoutSeconds: 5
-            httpGet:
-              scheme: "HTTP"
-              path: "/ready"
-              port: 8080
-          envFrom:
-            - configMapRef:
-                name: "mesh-coordinator-config"
-            - configMapRef:
-                name: "mesh-settings"
-          env:
+        - env:
             - name: "Mesh__Name"
               valueFrom:
                 fieldRef:
@@ -76,23 +56,51 @@ spec:
             - name: "DATABASE_PASSWORD"
               valueFrom:
                 secretKeyRef:
-                  name: "mesh-secrets"
                   key: "database-password"
+                  name: "mesh-secrets"
             - name: "ConnectionStrings__world"
               value: "{{ index .Values.platform `database` `connection` }};Password=$(DATABASE_PASSWORD)"
+          envFrom:
+            - configMapRef:
+                name: "mesh-coordinator-config"
+            - configMapRef:
+                name: "mesh-settings"
+          image: "{{ .Values.parameters.mesh_coordinator.mesh_coordinator_image }}"
+          imagePullPolicy: "IfNotPresent"
+          livenessProbe:
+            failureThreshold: 3
+            httpGet:
+              path: "/health"
+              port: 8080
+              scheme: "HTTP"
+            initialDelaySeconds: 10
+            periodSeconds: 30
+            successThreshold: 1
+            timeoutSeconds: 5
+          name: "mesh-coordinator"
           ports:
-            - name: "http"
+            - containerPort: 8080
+              name: "http"
               protocol: "TCP"
-              containerPort: 8080
-            - name: "grpc"
+            - containerPort: 9090
+              name: "grpc"
               protocol: "TCP"
-              containerPort: 9090
-            - name: "raft"
+            - containerPort: 7946
+              name: "raft"
               protocol: "TCP"
-              containerPort: 7946
-            - name: "gossip"
+            - containerPort: 7946
+              name: "gossip"
               protocol: "UDP"
-              containerPort: 7946
+          readinessProbe:
+            failureThreshold: 3
+            httpGet:
+              path: "/ready"
+              port: 8080
+              scheme: "HTTP"
+            initialDelaySeconds: 5
+            periodSeconds: 10
+            successThreshold: 1
+            timeoutSeconds: 5
           resources:
             limits:
               cpu: "{{ index .Values.platform `sizes` `mesh-coordinator` `cpuMax` }}"
@@ -100,84 +108,76 @@ spec:
             requests:
               cpu: "{{ index .Values.platform `sizes` `mesh-coordinator` `cpu` }}"
               memory: "{{ index .Values.platform `sizes` `mesh-coordinator` `memory` }}"
-          volumeMounts:
-            - name: "tmp"
-              mountPath: "/tmp"
-            - name: "data"
-              mountPath: "/data"
-            - name: "mesh-tls"
-              mountPath: "/trust"
-              readOnly: true
-            - name: "mesh-secrets"
-              mountPath: "/secrets"
-              readOnly: true
           securityContext:
-            readOnlyRootFilesystem: true
             allowPrivilegeEscalation: false
             capabilities:
               drop:
                 - "ALL"
-          imagePullPolicy: "IfNotPresent"
+            readOnlyRootFilesystem: true
+          volumeMounts:
+            - mountPath: "/tmp"
+              name: "tmp"
+            - mountPath: "/data"
+              name: "data"
+            - mountPath: "/trust"
+              name: "mesh-tls"
+              readOnly: true
+            - mountPath: "/secrets"
+              name: "mesh-secrets"
+              readOnly: true
+      priorityClassName: "{{ index .Values.platform `namespace` }}-core"
+      securityContext:
+        fsGroup: 1000
+        runAsGroup: 1000
+        runAsNonRoot: true
+        runAsUser: 1000
+        seccompProfile:
+          type: "RuntimeDefault"
+      serviceAccountName: "mesh-coordinator"
+      tolerations:
+        - effect: "NoExecute"
+          key: "node.kubernetes.io/not-ready"
+          operator: "Exists"
+          tolerationSeconds: 30
+        - effect: "NoExecute"
+          key: "node.kubernetes.io/unreachable"
+          operator: "Exists"
+          tolerationSeconds: 30
       topologySpreadConstraints:
-        - whenUnsatisfiable: "ScheduleAnyway"
-          labelSelector:
+        - labelSelector:
             matchLabels:
               planetary-survival/role: "mesh-coordinator"
           maxSkew: 1
           topologyKey: "topology.kubernetes.io/zone"
-        - whenUnsatisfiable: "ScheduleAnyway"
-          labelSelector:
+          whenUnsatisfiable: "ScheduleAnyway"
+        - labelSelector:
             matchLabels:
               planetary-survival/role: "mesh-coordinator"
           maxSkew: 1
           topologyKey: "kubernetes.io/hostname"
-      securityContext:
-        seccompProfile:
-          type: "RuntimeDefault"
-        runAsNonRoot: true
-        runAsUser: 1000
-        runAsGroup: 1000
-        fsGroup: 1000
+          whenUnsatisfiable: "ScheduleAnyway"
       volumes:
-        - name: "tmp"
-          emptyDir:
+        - emptyDir:
             sizeLimit: "256Mi"
+          name: "tmp"
         - name: "mesh-tls"
           secret:
             secretName: "mesh-tls"
         - name: "mesh-secrets"
           secret:
-            secretName: "mesh-secrets"
             items:
               - key: "mesh-secret"
                 path: "Mesh__Secret"
-      serviceAccountName: "mesh-coordinator"
-      priorityClassName: "{{ index .Values.platform `namespace` }}-core"
-      tolerations:
-        - key: "node.kubernetes.io/not-ready"
-          operator: "Exists"
-          effect: "NoExecute"
-          tolerationSeconds: 30
-        - key: "node.kubernetes.io/unreachable"
-          operator: "Exists"
-          effect: "NoExecute"
-          tolerationSeconds: 30
-  selector:
-    matchLabels:
-      app.kubernetes.io/name: "{{ .Chart.Name }}"
-      app.kubernetes.io/component: "mesh-coordinator"
-      app.kubernetes.io/instance: "{{ .Release.Name }}"
+            secretName: "mesh-secrets"
   volumeClaimTemplates:
     - apiVersion: "v1"
       kind: "PersistentVolumeClaim"
       metadata:
         name: "data"
       spec:
-        storageClassName: "{{ index .Values.platform `storage` `class` }}"
         accessModes:
           - "ReadWriteOnce"
         resources:
           requests:
             storage: "{{ index .Values.platform `sizes` `mesh-coordinator` `storage` }}"
-  podManagementPolicy: "Parallel"
-  minReadySeconds: 10
+        storageClassName: "{{ index .Values.platform `storage` `class` }}"

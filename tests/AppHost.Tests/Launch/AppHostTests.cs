@@ -1,0 +1,103 @@
+using System.Text.RegularExpressions;
+using PlanetarySurvival.AppHost.Tests.Publishing;
+using PlanetarySurvival.Testing;
+
+namespace PlanetarySurvival.AppHost.Tests.Launch;
+
+public sealed partial class AppHostTests
+{
+    [Fact]
+    public async Task The_database_and_the_cache_start_anew_and_again_on_the_same_data()
+    {
+        var data = Directory.CreateTempSubdirectory("apphost-tests-").FullName;
+
+        for (var start = 0; start < 2; start++)
+        {
+            await using var builder = await CreateAsync(data);
+            KeepOnly(builder, "postgres", "world", "redis", "cache");
+            await using var application = await builder.BuildAsync();
+
+            await application.StartAsync();
+            await application.ResourceNotifications.WaitForResourceHealthyAsync("world").WaitAsync(AppHostProcess.Patience);
+            await application.ResourceNotifications.WaitForResourceHealthyAsync("cache").WaitAsync(AppHostProcess.Patience);
+
+            Assert.Contains("Database=world", await application.GetConnectionStringAsync("world"), StringComparison.Ordinal);
+        }
+
+        Directory.Delete(data, recursive: true);
+    }
+
+    [Fact]
+    public async Task Every_program_learns_its_name_its_ports_and_where_the_others_are()
+    {
+        var data = Directory.CreateTempSubdirectory("apphost-tests-").FullName;
+        await using var builder = await CreateAsync(data);
+
+        Assert.Equal(
+            ["mesh-coordinator-0", "mesh-coordinator-1", "mesh-coordinator-2", "game-server-0", "gateway"],
+            builder.Resources.OfType<ProjectResource>().Select(r => r.Name));
+
+        var server = builder.Resources.OfType<ProjectResource>().Single(r => r.Name == "game-server-0");
+
+        Assert.Equal(["game", "query", "gossip", "http", "telemetry", "grpc"], server.Annotations.OfType<EndpointAnnotation>().Select(e => e.Name));
+        Assert.All(server.Annotations.OfType<EndpointAnnotation>(), e => Assert.Equal(e.Port, e.TargetPort));
+        Assert.All(server.Annotations.OfType<EndpointAnnotation>(), e => Assert.False(e.IsProxied));
+        Assert.DoesNotContain(builder.Resources, resource => resource.Name is "prometheus" or "alertmanager" or "grafana");
+    }
+
+    [Fact]
+    public async Task Grafana_is_told_all_that_its_provisioning_asks_for()
+    {
+        SystemPart.Require(SystemPart.Find("prometheus") is not null && SystemPart.Find("prometheus-alertmanager") is not null, "Prometheus with AlertManager");
+        var data = Directory.CreateTempSubdirectory("apphost-tests-").FullName;
+        var home = Path.Combine(data, "installed");
+        Write(Path.Combine(home, "conf", "defaults.ini"), "");
+        Write(Path.Combine(home, "bin", "grafana"), "#!/bin/sh\n{ env; echo \"ARGUMENTS=$*\"; } >part && mv part told && exec sleep 60\n");
+        var path = Environment.GetEnvironmentVariable("PATH");
+        Environment.SetEnvironmentVariable("PATH", $"{home}/bin{Path.PathSeparator}{path}");
+        try
+        {
+            await using var builder = await CreateAsync(data, "--monitoring=true");
+            KeepOnly(builder, "grafana");
+            await using var application = await builder.BuildAsync();
+            await application.StartAsync();
+
+            var told = Path.Combine(data, "world", "grafana", "told");
+            await Wait.UntilAsync(() => File.Exists(told), "Grafana starts");
+            var variables = File.ReadAllLines(told);
+            Assert.Contains($"ARGUMENTS=server --homepath {home}", variables);
+            var provisioning = Path.Combine(Published.Root, "deploy", "monitoring", "grafana", "provisioning");
+            var files = Directory.GetFiles(provisioning, "*.yml", SearchOption.AllDirectories);
+            var asked = files.SelectMany(file => Variable().Matches(File.ReadAllText(file))).Select(match => match.Groups[1].Value).ToList();
+            Assert.Equal(3, asked.Count);
+            Assert.All(asked, name => Assert.Contains(variables, line => line.Split('=', 2) is [var given, { Length: > 0 }] && given == name));
+        }
+        finally
+        {
+            Environment.SetEnvironmentVariable("PATH", path);
+        }
+
+        Directory.Delete(data, recursive: true);
+    }
+
+    private static void Write(string path, string text)
+    {
+        Directory.CreateDirectory(Path.GetDirectoryName(path)!);
+        File.WriteAllText(path, text);
+        if (!OperatingSystem.IsWindows())
+            File.SetUnixFileMode(path, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
+    }
+
+    private static Task<IDistributedApplicationTestingBuilder> CreateAsync(string data, string monitoring = "--no-monitoring=true") =>
+        DistributedApplicationTestingBuilder.CreateAsync<global::Projects.PlanetarySurvival_AppHost>(
+            ["--data", data, "--ports", "free", "--servers", "1", "--bots", "0", monitoring]);
+
+    private static void KeepOnly(IDistributedApplicationTestingBuilder builder, params string[] names)
+    {
+        foreach (var other in builder.Resources.Where(r => r is not ParameterResource && !names.Contains(r.Name)).ToList())
+            builder.Resources.Remove(other);
+    }
+
+    [GeneratedRegex(@"\$([A-Z_]+)")]
+    private static partial Regex Variable();
+}

@@ -1,0 +1,100 @@
+using System.Diagnostics;
+using PlanetarySurvival.AppHost.Tests.Publishing;
+using PlanetarySurvival.Testing;
+
+namespace PlanetarySurvival.AppHost.Tests.Launch;
+
+/// <summary>What a user at a terminal sees of the AppHost, and what is left when it ends.</summary>
+public sealed class CommandLineTests : IAsyncDisposable
+{
+    private readonly AppHostProcess _appHost = new();
+
+    public ValueTask DisposeAsync() => _appHost.DisposeAsync();
+
+    [Fact]
+    public async Task Help_lists_the_options_and_starts_nothing()
+    {
+        var (exitCode, output) = await _appHost.RunAsync("--help");
+
+        Assert.Equal(0, exitCode);
+        Assert.All(["--bots", "--servers", "--data", "--fresh", "--ports", "--no-monitoring", "--publisher"], option => Assert.Contains(option, output));
+        Assert.False(Directory.Exists(Path.Combine(_appHost.Folder, "data")));
+    }
+
+    [Theory]
+    [InlineData("'--publisher swarm' is not understood", "--publisher", "swarm")]
+    [InlineData("'--monitoring=no' is not understood", "--monitoring=no")]
+    [InlineData("'--bots' needs a value", "--bots", "--fresh")]
+    [InlineData("it is a number from 0.1 to 600", "--Processes:StopGraceSeconds=0")]
+    public async Task A_wrong_option_is_named_without_a_stack_trace(string message, params string[] arguments)
+    {
+        var (exitCode, output) = await _appHost.RunAsync(arguments);
+
+        Assert.Equal(1, exitCode);
+        Assert.Contains(message, output);
+        AssertQuiet(output);
+    }
+
+    [Fact]
+    public async Task Templates_of_something_else_are_not_replaced_by_the_chart()
+    {
+        var page = Path.Combine(Directory.CreateDirectory(Path.Combine(_appHost.Folder, "templates")).FullName, "page.html");
+        await File.WriteAllTextAsync(page, "not a chart");
+
+        var (exitCode, output) = await _appHost.RunAsync("--publisher", "kubernetes", "--output-path", ".");
+
+        Assert.Equal(1, exitCode);
+        Assert.Contains("has templates and no Chart.yaml", output);
+        Assert.Equal("not a chart", await File.ReadAllTextAsync(page));
+    }
+
+    [Fact]
+    public async Task A_start_that_is_interrupted_ends_quietly()
+    {
+        var process = _appHost.Start();
+        await _appHost.UntilAsync(() => process.Output.Contains("is starting"), "it starts");
+
+        await process.TerminateAsync(AppHostProcess.Patience);
+
+        Assert.Equal(0, process.ExitCode);
+        AssertQuiet(process.Output);
+    }
+
+    [Fact]
+    public async Task Without_Redis_the_cache_is_embedded_a_second_start_is_refused_and_nothing_survives_a_kill()
+    {
+        _appHost.Start("--servers", "1", "--bots", "0");
+        await _appHost.UntilLoggedAsync("redis", "The embedded cache listens");
+        await _appHost.UntilLoggedAsync("game-server-0", "Starting process");
+        var (exitCode, output) = await _appHost.RunAsync();
+        Assert.Equal(1, exitCode);
+        Assert.Contains($"is running already with the data folder '{_appHost.Folder}/data' (process {_appHost.Id})", output);
+        Assert.True(_appHost.Processes().Count > 8, "The AppHost's processes are found.");
+
+        using (var process = Process.GetProcessById(_appHost.Id))
+            process.Kill();
+
+        await Wait.UntilAsync(() => _appHost.Processes().Count == 0, "all processes are gone", AppHostProcess.Patience);
+    }
+
+    [Fact]
+    public async Task What_the_machine_lacks_for_monitoring_runs_in_containers_of_the_images_that_the_chart_has()
+    {
+        var engine = new FakeEngine(_appHost.Programs);
+        var chart = ClusterObjects.Rendered(Path.Combine(Published.Root, "deploy", "kubernetes"), "production");
+        string[] lacking = ["prometheus", "alertmanager", "node-exporter", .. Directory.Exists("/usr/share/grafana") ? (string[])[] : ["grafana"]];
+        _appHost.Engine = engine.Path;
+
+        _appHost.Start();
+
+        foreach (var name in lacking)
+        {
+            var image = chart.Pod(name).Spec.Containers[0].Image;
+            await _appHost.UntilAsync(() => engine.Asked.Any(line => line.Contains(image)), $"{image} runs");
+            var folder = Path.Combine(_appHost.Folder, "data", "world", name);
+            Assert.StartsWith($"run --rm --network=host --volume={folder}:{folder}:ro ", engine.Asked.First(line => line.Contains(image)));
+        }
+    }
+
+    private static void AssertQuiet(string output) => Assert.DoesNotMatch("   at |fail:|crit:|warn:", output);
+}

@@ -1,0 +1,239 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+using k8s;
+using k8s.Models;
+using PlanetarySurvival.Testing;
+
+namespace PlanetarySurvival.AppHost.Tests.Publishing;
+
+/// <summary>The chart in <c>deploy/kubernetes</c>.</summary>
+public sealed partial class ChartTests : IDisposable
+{
+    private static readonly string Chart = Path.Combine(Published.Root, "deploy", "kubernetes");
+    private static readonly ClusterObjects Production = ClusterObjects.Rendered(Chart, "production");
+
+    private readonly string _folder = Directory.CreateTempSubdirectory("chart-").FullName;
+
+    public void Dispose() => Directory.Delete(_folder, recursive: true);
+
+    [Theory]
+    [InlineData("--publisher", "kubernetes")]
+    [InlineData("--step", "publish")]
+    public async Task The_chart_in_the_repository_is_what_the_AppHost_writes(string name, string value)
+    {
+        SystemPart.Require(SystemPart.Find("helm") is not null, "helm");
+
+        await Published.RunAsync("--operation", "publish", name, value, "--output-path", _folder);
+
+        Assert.Equal(Files(Chart), Files(_folder));
+        Assert.All(Files(_folder), file => Assert.Equal(File.ReadAllText(Path.Combine(Chart, file)), File.ReadAllText(Path.Combine(_folder, file))));
+    }
+
+    [Theory]
+    [InlineData("game-server-headless", "game-server", "7777/UDP 7778/TCP 7946/UDP 8080/TCP 8081/TCP 9090/TCP")]
+    [InlineData("game-server-lb", "gateway", "7777/UDP")]
+    [InlineData("mesh-coordinator", "mesh-coordinator", "8080/TCP 9090/TCP")]
+    [InlineData("cockroachdb-public", "cockroachdb", "8080/TCP 26257/TCP")]
+    [InlineData("redis-master", "redis", "6379/TCP")]
+    [InlineData("grafana", "grafana", "3000/TCP")]
+    [InlineData("prometheus", "prometheus", "9090/TCP")]
+    public void Services_have_the_names_and_ports_of_the_specification(string name, string pods, string ports)
+    {
+        var service = Production.One<V1Service>(name).Spec;
+
+        Assert.Equal(pods, Assert.Single(Production.Pods, pod => pod.Has(service.Selector)).Name);
+        Assert.Equal(ports, string.Join(' ', service.Ports.OrderBy(port => port.Port).Select(port => $"{port.Port}/{port.Protocol ?? "TCP"}")));
+    }
+
+    [Fact]
+    public void The_four_hosts_lead_to_the_gateway()
+    {
+        var ingress = Production.One<V1Ingress>("gateway").Spec;
+        const string Domain = "planetary-survival.example.com";
+
+        Assert.Equal([Domain, $"api.{Domain}", $"coordinator.{Domain}", $"monitoring.{Domain}"], ingress.Rules.Select(rule => rule.Host));
+        Assert.Equal(ingress.Rules.Select(rule => rule.Host), Assert.Single(ingress.Tls).Hosts);
+        Assert.All(ingress.Rules.Select(rule => Assert.Single(rule.Http.Paths).Backend.Service), service => Assert.Contains(
+            Production.One<V1Service>(service.Name).Spec.Ports, port => port.Name == service.Port.Name && port.Port == 8080));
+    }
+
+    [Theory]
+    [InlineData("game-server", "mesh-secret ticket-secret")]
+    [InlineData("mesh-coordinator", "mesh-secret")]
+    [InlineData("gateway", "account-keys mesh-secret ticket-secret")]
+    public void Programs_are_probed_go_one_by_one_and_have_their_own_secrets_alone(string name, string secrets)
+    {
+        var pod = Production.Pod(name);
+        var container = Assert.Single(pod.Spec.Containers);
+
+        Assert.Equal(("/health", 30), (container.LivenessProbe.HttpGet.Path, container.LivenessProbe.PeriodSeconds));
+        Assert.Equal(("/ready", 10), (container.ReadinessProbe.HttpGet.Path, container.ReadinessProbe.PeriodSeconds));
+        Assert.Single(Production.All.OfType<V1PodDisruptionBudget>(), budget => pod.Has(budget.Spec.Selector.MatchLabels));
+        Assert.Equal(secrets.Split(' '), pod.Spec.Volumes.Single(volume => volume.Name == "mesh-secrets").Secret.Items.Select(item => item.Key));
+    }
+
+    [Fact]
+    public void No_secret_lies_in_the_repository()
+    {
+        var values = ClusterObjects.Rendered(Chart, "development").All.OfType<V1Secret>().SelectMany(secret => secret.Data.Values).ToList();
+
+        Assert.NotEmpty(values);
+        Assert.All(values, value => Assert.Empty(value ?? []));
+        Assert.Empty(Production.All.OfType<V1Secret>());
+    }
+
+    /// <summary>In development Helm makes the secrets itself, all but the public certificate, which is optional.</summary>
+    [Fact]
+    public void Each_volume_setting_and_secret_that_a_pod_asks_for_is_there()
+    {
+        var chart = ClusterObjects.Rendered(Chart, "development");
+        Assert.All(chart.Pods, pod =>
+        {
+            var volumes = pod.Spec.Volumes ?? [];
+            var containers = pod.Spec.Containers.Concat(pod.Spec.InitContainers ?? []).ToList();
+            var claims = chart.All.OfType<V1StatefulSet>().Where(set => set.Name() == pod.Name).SelectMany(set => set.Spec.VolumeClaimTemplates ?? []);
+            Assert.Equal(
+                volumes.Select(volume => volume.Name).Concat(claims.Select(claim => claim.Name())).Order(),
+                containers.SelectMany(container => container.VolumeMounts ?? []).Select(mount => mount.Name).Distinct().Order());
+
+            var sources = containers.SelectMany(container => container.EnvFrom ?? []).ToList();
+            var variables = containers.SelectMany(container => container.Env ?? []);
+            foreach (var name in volumes.Select(volume => volume.ConfigMap?.Name).Concat(sources.Select(source => source.ConfigMapRef?.Name)).OfType<string>())
+                Near<V1ConfigMap>(name);
+            foreach (var name in sources.Select(source => source.SecretRef?.Name).OfType<string>())
+                Near<V1Secret>(name);
+            foreach (var secret in volumes.Select(volume => volume.Secret).Where(secret => secret is { Optional: not true }))
+                Assert.Subset(Near<V1Secret>(secret.SecretName).Data.Keys.ToHashSet(), (secret.Items ?? []).Select(item => item.Key).ToHashSet());
+            foreach (var secret in variables.Select(variable => variable.ValueFrom?.SecretKeyRef).OfType<V1SecretKeySelector>())
+                Assert.Contains(secret.Key, Near<V1Secret>(secret.Name).Data);
+
+            T Near<T>(string name) where T : IMetadata<V1ObjectMeta> =>
+                Assert.Single(chart.All.OfType<T>(), one => (one.Namespace(), one.Name()) == (pod.Namespace, name));
+        });
+    }
+
+    /// <summary>Helm would write nothing in the place of one that is missing.</summary>
+    [Fact]
+    public void Each_value_that_the_programs_templates_use_is_there()
+    {
+        var values = ValuesIn(Chart);
+        values["platform"] = ValuesIn(Path.Combine(Chart, "charts", "platform"));
+        var used = Directory.GetFiles(Path.Combine(Chart, "templates"), "*", SearchOption.AllDirectories)
+            .SelectMany(file => Value().Matches(File.ReadAllText(file))).Select(value => value.Groups[1].Value).ToList();
+
+        Assert.NotEmpty(used);
+        Assert.All(used, path => path.Split('.').Aggregate((object)values, (level, name) => Assert.Contains(name, (IDictionary<object, object>)level)));
+
+        static Dictionary<object, object> ValuesIn(string chart) =>
+            KubernetesYaml.Deserialize<Dictionary<object, object>>(File.ReadAllText(Path.Combine(chart, "values.yaml")));
+    }
+
+    /// <summary>The profile "restricted" of Kubernetes' pod security standards, and nothing of an image can be changed.</summary>
+    [Fact]
+    public void Pods_have_no_rights_that_they_do_not_need() => Assert.All(Production.Pods, pod =>
+    {
+        var rights = pod.Spec.SecurityContext;
+        Assert.Equal((true, 1000, "RuntimeDefault"), (rights.RunAsNonRoot, rights.RunAsUser, rights.SeccompProfile.Type));
+        Assert.Equal(pod.Name is "node-exporter" or "fluent-bit", (pod.Spec.Volumes ?? []).Any(volume => volume.HostPath is not null));
+        Assert.Equal(
+            pod.Name is "mesh-coordinator" or "prometheus" or "kube-state-metrics" or "fluent-bit",
+            Production.One<V1ServiceAccount>(pod.Spec.ServiceAccountName).AutomountServiceAccountToken);
+        Assert.All(pod.Spec.Containers.Select(container => container.SecurityContext), own => Assert.Equal(
+            (true, false, "ALL"), (own.ReadOnlyRootFilesystem, own.AllowPrivilegeEscalation, own.Capabilities.Drop.Single())));
+    });
+
+    [Theory]
+    [InlineData("game-server")]
+    [InlineData("mesh-coordinator")]
+    [InlineData("gateway")]
+    [InlineData("grafana")]
+    [InlineData("backup-daily")]
+    public void Each_address_that_a_pod_is_told_is_a_service_that_it_may_reach(string name)
+    {
+        var pod = Production.Pod(name);
+        var addresses = pod.Spec.Containers[0].Env.SelectMany(one => Address().Matches((one.Value ?? "").Replace("$(Mesh__Name)", $"{name}-0"))).ToList();
+
+        Assert.NotEmpty(addresses);
+        Assert.All(addresses, address =>
+        {
+            var service = Production.One<V1Service>(address.Groups["service"].Value);
+            var port = service.Spec.Ports.First(port => $"{port.Port}" == address.Groups["port"].Value);
+            Assert.Equal(address.Groups["namespace"] is { Success: true } other ? other.Value : pod.Namespace, service.Namespace());
+            Assert.True(Production.Permit(name, Production.Pods.Single(target => target.Has(service.Spec.Selector)).Name, TargetOf(port)));
+        });
+    }
+
+    [Theory]
+    [InlineData("prometheus", "game-server", 8081, "TCP", true)]
+    [InlineData("redis", "redis", 26379, "TCP", true)]
+    [InlineData("gateway", "game-server", 7777, "UDP", true)]
+    [InlineData("mesh-coordinator", "game-server", 7946, "UDP", true)]
+    [InlineData("game-server", "mesh-coordinator", 7946, "UDP", true)]
+    [InlineData("game-server", "mesh-coordinator", 7946, "TCP", false)]
+    [InlineData("game-server", "gateway", 8080, "TCP", false)]
+    [InlineData("grafana", "cockroachdb", 26257, "TCP", false)]
+    public void Policies_permit_what_is_needed_and_no_more(string from, string to, int port, string protocol, bool isPermitted) =>
+        Assert.Equal(isPermitted, Production.Permit(from, to, port, protocol));
+
+    [Theory]
+    [InlineData]
+    [InlineData("development", "elasticsearch")]
+    [InlineData("staging")]
+    [InlineData("production", "region-primary")]
+    [InlineData("production", "region-standby")]
+    public async Task With_any_values_Helm_finds_no_fault_and_whatever_points_somewhere_finds_it(params string[] values)
+    {
+        string[] chart = [Chart, "--kube-version=1.32.0", .. values.Select(name => $"--values={Path.Combine(Chart, "values", name)}.yaml")];
+
+        await Published.ToolAsync("helm", ["lint", "--strict", .. chart]);
+        var objects = new ClusterObjects(await Published.ToolAsync("helm", ["template", .. chart]));
+
+        Assert.Distinct(objects.All.Select(one => (one.Kind, one.Namespace(), one.Name())));
+        Assert.All(objects.All.OfType<V1StatefulSet>(), set => Assert.Equal("None", objects.One<V1Service>(set.Spec.ServiceName).Spec.ClusterIP));
+        Assert.All(objects.Pods, pod => Assert.Equal(pod.Namespace, objects.One<V1ServiceAccount>(pod.Spec.ServiceAccountName).Namespace()));
+        Assert.All(objects.All.OfType<V1Service>(), service => Assert.Subset(
+            objects.Pods.Single(pod => pod.Namespace == service.Namespace() && pod.Has(service.Spec.Selector)).Spec.Containers
+                .SelectMany(container => container.Ports).Select(port => (port.ContainerPort, port.Protocol ?? "TCP")).ToHashSet(),
+            (service.Spec.Ports ?? []).Select(port => (TargetOf(port), port.Protocol ?? "TCP")).ToHashSet()));
+    }
+
+    [Theory]
+    [InlineData("coordinators=11", "coordinators")]
+    [InlineData("scaling.provider=kedda", "keda")]
+    [InlineData("secrets.provider=safe", "platform.secrets.stores")]
+    [InlineData("domian=example.org", "domian")]
+    public async Task Values_that_cannot_work_are_refused(string value, string reason)
+    {
+        SystemPart.Require(SystemPart.Find("helm") is not null, "helm");
+
+        var refusal = await Assert.ThrowsAsync<InvalidOperationException>(
+            () => ChildProcess.RunAsync(Chart, ["helm", "template", ".", "--kube-version=1.35.0", $"--set=platform.{value}"]));
+
+        Assert.Contains(reason, refusal.Message.Split('\n', 2)[1], StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Prometheus_takes_its_settings()
+    {
+        // Debian's is built without the discovery of pods.
+        foreach (var (name, text) in Production.One<V1ConfigMap>("prometheus").Data)
+            File.WriteAllText(Path.Combine(_folder, name), Discovery().Replace(text, ""));
+
+        Assert.Contains("2 rule files found", await Published.ToolAsync("promtool", "check", "config", Path.Combine(_folder, "prometheus.yml")));
+    }
+
+    private static int TargetOf(V1ServicePort port) => port.TargetPort is { } target ? int.Parse(target.Value, CultureInfo.InvariantCulture) : port.Port;
+
+    private static List<string> Files(string folder) =>
+        [.. Directory.EnumerateFiles(folder, "*", SearchOption.AllDirectories)
+            .Select(file => Path.GetRelativePath(folder, file)).Order(StringComparer.Ordinal)];
+
+    [GeneratedRegex(@"\b(?<service>[a-z][a-z0-9-]+)(?:\.(?<namespace>[a-z-]+))?(?::|;Port=)(?<port>\d+)")]
+    private static partial Regex Address();
+
+    [GeneratedRegex(@"\.Values\.([\w.]+)")]
+    private static partial Regex Value();
+
+    [GeneratedRegex("(?s)kubernetes_sd_configs:.*?(?=relabel_configs:)")]
+    private static partial Regex Discovery();
+}

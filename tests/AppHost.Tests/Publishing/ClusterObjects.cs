@@ -1,0 +1,66 @@
+using System.Text.RegularExpressions;
+using k8s;
+using k8s.Models;
+
+namespace PlanetarySurvival.AppHost.Tests.Publishing;
+
+/// <summary>What a chart becomes, without the kinds that operators bring. Strict: a field that the API does not know is an error.</summary>
+internal sealed partial class ClusterObjects(string yaml)
+{
+    public List<IKubernetesObject<V1ObjectMeta>> All { get; } =
+    [
+        .. yaml.Split("\n---\n").Where(one => OfKubernetes().IsMatch(one))
+            .SelectMany(one => KubernetesYaml.LoadAllFromString(one, strict: true)).Cast<IKubernetesObject<V1ObjectMeta>>(),
+    ];
+
+    /// <summary>The pods of whatever makes some.</summary>
+    public IEnumerable<PlannedPod> Pods =>
+        from one in All
+        let template = one switch
+        {
+            V1Deployment deployment => deployment.Spec.Template,
+            V1StatefulSet set => set.Spec.Template,
+            V1DaemonSet set => set.Spec.Template,
+            V1Job job => job.Spec.Template,
+            V1CronJob job => job.Spec.JobTemplate.Spec.Template,
+            _ => null,
+        }
+        where template is not null
+        select new PlannedPod(one.Name(), one.Namespace(), template.Metadata.Labels, template.Spec);
+
+    /// <summary>As it lies in the repository.</summary>
+    public static ClusterObjects Rendered(string chart, string environment) =>
+        new(File.ReadAllText(Path.Combine(chart, "rendered", environment, "objects.yaml")));
+
+    public T One<T>(string name) where T : IKubernetesObject<V1ObjectMeta> => Assert.Single(All.OfType<T>(), one => one.Metadata.Name == name);
+
+    public PlannedPod Pod(string name) => Assert.Single(Pods, pod => pod.Name == name);
+
+    /// <summary>Whether the network policies of both sides let one pod speak to another. Ranges of addresses count as outside of the cluster.</summary>
+    public bool Permit(string from, string to, int port, string protocol = "TCP")
+    {
+        var (source, target) = (Pod(from), Pod(to));
+        return PoliciesOf(source).SelectMany(policy => policy.Egress ?? []).Any(rule => Fits(rule.To, target, rule.Ports)) &&
+            PoliciesOf(target).SelectMany(policy => policy.Ingress ?? []).Any(rule => Fits(rule.FromProperty, source, rule.Ports));
+
+        bool Fits(IList<V1NetworkPolicyPeer>? peers, PlannedPod pod, IList<V1NetworkPolicyPort> ports) =>
+            ports.Any(open => open.Port.Value == $"{port}" && open.Protocol == protocol) && (peers is null || peers.Any(peer =>
+                peer.NamespaceSelector?.MatchLabels["kubernetes.io/metadata.name"] == pod.Namespace && pod.Has(peer.PodSelector?.MatchLabels)));
+    }
+
+    private IEnumerable<V1NetworkPolicySpec> PoliciesOf(PlannedPod pod) =>
+        from policy in All.OfType<V1NetworkPolicy>()
+        where policy.Namespace() == pod.Namespace && policy.Spec.PodSelector.MatchExpressions is null && pod.Has(policy.Spec.PodSelector.MatchLabels)
+        select policy.Spec;
+
+    [GeneratedRegex("(?m)^apiVersion: (?!cert-manager.io|external-secrets.io|keda.sh)")]
+    private static partial Regex OfKubernetes();
+}
+
+/// <summary>A pod, by the name of what makes it.</summary>
+internal sealed record PlannedPod(string Name, string Namespace, IDictionary<string, string> Labels, V1PodSpec Spec)
+{
+    /// <summary>Whether it has these labels. A StatefulSet adds one with the name of each pod.</summary>
+    public bool Has(IDictionary<string, string>? labels) => labels is null || labels.All(label =>
+        label.Key == "statefulset.kubernetes.io/pod-name" ? label.Value[..label.Value.LastIndexOf('-')] == Name : Labels.Contains(label));
+}

@@ -1,0 +1,46 @@
+using System.Diagnostics;
+using System.Runtime.CompilerServices;
+using PlanetarySurvival.AppHost.Launch;
+using PlanetarySurvival.AppHost.Tests.Launch;
+using PlanetarySurvival.Testing;
+
+namespace PlanetarySurvival.AppHost.Tests.Publishing;
+
+/// <summary>What the AppHost publishes, by its own command line.</summary>
+internal static class Published
+{
+    public static string Root { get; } = FindRoot();
+
+    public static async Task<string> RunAsync(params string[] arguments)
+    {
+        var start = new ProcessStartInfo("dotnet", [BuiltPrograms.AppHost, .. arguments]) { RedirectStandardOutput = true, RedirectStandardError = true };
+
+        // What this machine has must not show in it.
+        start.Environment["PATH"] = string.Join(
+            Path.PathSeparator, Path.GetDirectoryName(Environment.ProcessPath), Path.GetDirectoryName(SystemPart.Find("helm")) ?? "/bin", "/usr/bin", "/bin");
+
+        return await OutputAsync(start);
+    }
+
+    /// <summary>What a tool writes. Skips the test where the machine lacks it.</summary>
+    public static Task<string> ToolAsync(string tool, params string[] arguments)
+    {
+        var path = SystemPart.Find(tool);
+        SystemPart.Require(path is not null, tool);
+
+        return OutputAsync(new ProcessStartInfo(path!, arguments) { RedirectStandardOutput = true, RedirectStandardError = true });
+    }
+
+    private static async Task<string> OutputAsync(ProcessStartInfo start)
+    {
+        using var process = Process.Start(start)!;
+        var output = process.StandardOutput.ReadToEndAsync();
+        var errors = process.StandardError.ReadToEndAsync();
+        await process.WaitForExitAsync().WaitAsync(AppHostProcess.Patience);
+
+        Assert.True(process.ExitCode == 0, await output + await errors);
+        return await output;
+    }
+
+    private static string FindRoot([CallerFilePath] string file = "") => Path.GetFullPath(Path.Combine(Path.GetDirectoryName(file)!, "..", "..", ".."));
+}

@@ -1,0 +1,84 @@
+using System.Diagnostics;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
+using PlanetarySurvival.AppHost.Tests.Launch;
+using PlanetarySurvival.AppHost.Watching;
+using PlanetarySurvival.Testing;
+
+namespace PlanetarySurvival.AppHost.Tests.Watching;
+
+/// <summary>The AppHost's graph on the real orchestrator, with shell scripts in place of the programs, the database and the cache.</summary>
+public sealed class ScriptedMesh : IAsyncLifetime
+{
+    // The file NAME.start runs after the start, NAME.stop on the stop signal.
+    private const string Script = """
+        trap '[ ! -e "$0.stop" ] || . "./$0.stop"; echo "$0" >>stopped; echo "$0 has saved"; exit 0' TERM INT
+        echo $$ >>"$0.starts"
+        [ ! -e "$0.start" ] || . "./$0.start"
+        while :; do sleep 0.1; done
+        """;
+
+    public string Folder { get; } = Directory.CreateTempSubdirectory("apphost-tests-").FullName;
+
+    public string[] Arguments { get; init; } = [];
+
+    public DistributedApplication Application { get; private set; } = null!;
+
+    public async ValueTask InitializeAsync()
+    {
+        var builder = await DistributedApplicationTestingBuilder.CreateAsync<Projects.PlanetarySurvival_AppHost>(
+            ["--data", Folder, "--ports", "free", "--servers", "5", "--monitoring=false", .. Arguments]);
+        builder.Services.AddLogging(logging => logging.ClearProviders());
+        var programs = builder.Resources.Where(resource => resource.HasAnnotationOfType<ExecutableAnnotation>()).OfType<IResourceWithArgs>()
+            .Where(resource => !resource.Name.EndsWith("-rebuilder", StringComparison.Ordinal)).ToList();
+        foreach (var program in programs)
+        {
+            var executable = program.Annotations.OfType<ExecutableAnnotation>().Last();
+            (executable.Command, executable.WorkingDirectory) = ("sh", Folder);
+            program.Annotations.OfType<HealthCheckAnnotation>().ToList().ForEach(check => program.Annotations.Remove(check));
+            builder.CreateResourceBuilder(program).WithArgs(context =>
+            {
+                context.Args.Clear();
+                Array.ForEach(["-c", Script, program.Name], context.Args.Add);
+            });
+        }
+
+        Application = await builder.BuildAsync();
+        await Application.StartAsync();
+        foreach (var program in programs)
+            await UntilStartedAsync(program.Name, 1);
+    }
+
+    public void Write(string file, string text) => File.WriteAllText(Path.Combine(Folder, file), text);
+
+    public string[] Lines(string file) => File.Exists(Path.Combine(Folder, file)) ? File.ReadAllLines(Path.Combine(Folder, file)) : [];
+
+    /// <summary>Waits for the resource's n-th process, and returns the snapshot that shows it running.</summary>
+    public async Task<CustomResourceSnapshot> UntilStartedAsync(string name, int n)
+    {
+        await Wait.UntilAsync(() => Lines($"{name}.starts").Length >= n, $"start {n} of {name}", AppHostProcess.Patience);
+        return await UntilAsync(name, now => now.State?.Text == KnownResourceStates.Running && $"{ResourceProcess.IdOf(now)}" == Lines($"{name}.starts")[n - 1]);
+    }
+
+    public async Task<CustomResourceSnapshot> UntilAsync(string name, Func<CustomResourceSnapshot, bool> condition) =>
+        (await Application.ResourceNotifications.WaitForResourceAsync(name, update => condition(update.Snapshot)).WaitAsync(AppHostProcess.Patience)).Snapshot;
+
+    public async Task CommandAsync(string name, string command)
+    {
+        var result = await Application.ResourceCommands.ExecuteCommandAsync(name, command);
+        Assert.True(result.Success, result.Message);
+    }
+
+    public static bool Lives(CustomResourceSnapshot snapshot) => Process.GetProcesses().Any(process => process.Id == ResourceProcess.IdOf(snapshot));
+
+    public async ValueTask DisposeAsync()
+    {
+        if (Application is not null)
+        {
+            await Application.StopAsync();
+            await Application.DisposeAsync();
+        }
+
+        Directory.Delete(Folder, recursive: true);
+    }
+}
