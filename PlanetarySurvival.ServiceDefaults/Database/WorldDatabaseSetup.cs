@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using Aspire.Npgsql;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Npgsql;
 using PlanetarySurvival.ServiceDefaults;
 
@@ -21,7 +22,15 @@ public static class WorldDatabaseSetup
     /// <summary>Registers a <see cref="NpgsqlDataSource"/> for <c>ConnectionStrings:world</c>.</summary>
     public static void AddWorldDatabase(this IHostApplicationBuilder builder, Action<NpgsqlSettings>? configureSettings = null)
     {
-        builder.AddNpgsqlDataSource("world", configureSettings, Configure);
+        builder.AddNpgsqlDataSource("world", settings =>
+        {
+            configureSettings?.Invoke(settings);
+
+            // Replaces Aspire's check, which has no time-out and another name than the alerts use.
+            if (!settings.DisableHealthChecks)
+                builder.Services.AddHealthChecks().AddCheck<NpgsqlHealthCheck>("database", HealthStatus.Unhealthy, [], TimeSpan.FromSeconds(2));
+            settings.DisableHealthChecks = true;
+        }, Configure);
         builder.Services.AddHostedService<HostWatch>();
     }
 

@@ -4,16 +4,13 @@ using StackExchange.Redis;
 namespace PlanetarySurvival.ServiceDefaults;
 
 /// <summary>Healthy if Redis answers a ping.</summary>
-internal sealed class RedisHealthCheck(Func<IConnectionMultiplexer> connect) : IHealthCheck
+internal sealed class RedisHealthCheck(SharedCache cache) : IHealthCheck
 {
-    private readonly RedisConnector _connector = new(connect);
-
     public async Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken cancellationToken = default)
     {
         try
         {
-            var redis = await _connector.ConnectAsync(cancellationToken);
-            if (!redis.IsConnected)
+            if (cache.Connection is not { } redis)
                 return new HealthCheckResult(context.Registration.FailureStatus, "Redis is not connected.");
 
             await redis.GetDatabase().PingAsync().WaitAsync(cancellationToken);
