@@ -26,7 +26,7 @@ internal static class CacheSetup
         if (launch.Ports.HasMoved(port, Port))
             launch.Remarks.Add($"The cache listens on port {port}, since {Port} is taken.");
 
-        if (ContainerEngines.Answers)
+        if (ContainerEngines.OfOrchestrator is not null)
             return builder.Connect(name, builder.AddContainer("redis", Image, ImageTag).WithEndpoint(port, Port, "tcp", "tcp", isProxied: false));
 
         var (command, arguments) = LocalServer(port, launch);

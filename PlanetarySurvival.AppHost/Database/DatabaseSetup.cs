@@ -34,7 +34,7 @@ internal static class DatabaseSetup
         if (launch.Ports.HasMoved(port, Port))
             launch.Remarks.Add($"The database listens on port {port}, since {Port} is taken.");
 
-        if (begunWith is null && ContainerEngines.Answers)
+        if (begunWith is null && ContainerEngines.OfOrchestrator is not null)
             return builder.AddCockroach(name, launch, port);
 
         var programs = PostgresPrograms.Find(begunWith, launch.ToolFolder);

@@ -22,6 +22,9 @@ internal static class ContainerEngines
     /// <summary>The command of that engine.</summary>
     public static string? Command => Answering.Value;
 
+    /// <summary>Its name if Aspire's orchestrator can run container resources with it, else null.</summary>
+    public static string? OfOrchestrator => Path.GetFileName(Command) is ("docker" or "podman") and var name ? name : null;
+
     /// <summary>The full path of a command, or null if it is not on the search path.</summary>
     public static string? FindCommand(string name) =>
         (Environment.GetEnvironmentVariable("PATH") ?? "").Split(Path.PathSeparator, StringSplitOptions.RemoveEmptyEntries)

@@ -41,7 +41,11 @@ internal static class GatewaySetup
             return gateway.WithHttp(DeployedTelemetryPort, "telemetry", "Endpoints__Telemetry");
 
         // Deployed, game servers have addresses of the inside. The relays' own address is known only when there is a load balancer.
-        return launch.Publishes ? gateway.WithEnvironment("Edge__Always", "true").WithEnvironment("Edge__Host", "") : gateway;
+        if (launch.Publishes)
+            return gateway.WithEnvironment("Edge__Always", "true").WithEnvironment("Edge__Host", "");
+
+        // The passwords of local bots are public, and hashing them at full cost would be most of the start.
+        return gateway.WithEnvironment("Accounts__CheapHashPrefix", "bot-");
     }
 
     public static IResourceBuilder<ProjectResource> WithAccountKeys(

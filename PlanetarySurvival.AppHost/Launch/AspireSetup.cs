@@ -30,13 +30,14 @@ internal static class AspireSetup
         configuration["AppHost:BrowserToken"] = launch.DashboardToken;
         configuration["ASPIRE_ALLOW_UNSECURED_TRANSPORT"] = "true";
         configuration["ASPIRE_DASHBOARD_PERSISTENCE_MODE"] ??= "None"; // else each run's telemetry stays in the user's home folder
+        configuration["DcpPublisher:RandomizePorts"] = "false"; // PortPlan chooses them, also in tests
         configuration["DcpPublisher:WaitForResourceCleanup"] = "true";
 
-        // The orchestrator refuses to start with any other name, while here such a name only turns containers off.
-        configuration["ASPIRE_CONTAINER_RUNTIME"] = Path.GetFileName(ContainerEngines.Command) is ("docker" or "podman") and var engine ? engine : "";
+        // The orchestrator refuses to start with a name that it does not know, such as "false".
+        configuration["ASPIRE_CONTAINER_RUNTIME"] = ContainerEngines.OfOrchestrator ?? "";
 
-        // OrderedStop has its own limit for each process.
-        builder.Services.Configure<HostOptions>(host => host.ShutdownTimeout = Timeout.InfiniteTimeSpan);
+        // The default of 30 s could end during the ordered stop, and leave no time to clean up after it.
+        builder.Services.Configure<HostOptions>(host => host.ShutdownTimeout = TimeSpan.FromMinutes(3));
     }
 
     /// <summary>
@@ -56,6 +57,8 @@ internal static class AspireSetup
     /// <summary>Runs the application to its end and returns the exit code. Unlike Aspire's <c>RunAsync</c>, it also stops a start that is interrupted.</summary>
     public static async Task<int> BuildAndRunAsync(this IDistributedApplicationBuilder builder)
     {
+        var isOrchestratorUp = false;
+        builder.Eventing.Subscribe<ResourceEndpointsAllocatedEvent>((_, _) => Task.FromResult(isOrchestratorUp = true));
         await using var application = builder.Build();
         var stopping = application.Services.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping;
         var services = application.Services.GetServices<IHostedService>().OfType<BackgroundService>().ToList();
@@ -63,13 +66,13 @@ internal static class AspireSetup
         try
         {
             await application.StartAsync();
+            await application.WaitForShutdownAsync();
         }
         catch (OperationCanceledException) when (stopping.IsCancellationRequested)
         {
-            // Ctrl+C during the start: what already runs is stopped in order below.
+            // Ctrl+C during the start. An orchestrator that is not up has started nothing, and Aspire would wait a minute to tell it to stop.
+            await application.StopAsync(new CancellationToken(canceled: !isOrchestratorUp));
         }
-
-        await application.WaitForShutdownAsync();
 
         // A failed publishing step ends the host in this way, too.
         if (services.Select(service => service.ExecuteTask).FirstOrDefault(task => task is { IsFaulted: true }) is { } failed)

@@ -1,4 +1,6 @@
 using System.Text.RegularExpressions;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
 using PlanetarySurvival.AppHost.Tests.Publishing;
 using PlanetarySurvival.Testing;
 
@@ -88,9 +90,13 @@ public sealed partial class AppHostTests
             File.SetUnixFileMode(path, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
     }
 
-    private static Task<IDistributedApplicationTestingBuilder> CreateAsync(string data, string monitoring = "--no-monitoring=true") =>
-        DistributedApplicationTestingBuilder.CreateAsync<global::Projects.PlanetarySurvival_AppHost>(
+    private static async Task<IDistributedApplicationTestingBuilder> CreateAsync(string data, string monitoring = "--no-monitoring=true")
+    {
+        var builder = await DistributedApplicationTestingBuilder.CreateAsync<global::Projects.PlanetarySurvival_AppHost>(
             ["--data", data, "--ports", "free", "--servers", "1", "--bots", "0", monitoring]);
+        builder.Services.AddLogging(logging => logging.ClearProviders());
+        return builder;
+    }
 
     private static void KeepOnly(IDistributedApplicationTestingBuilder builder, params string[] names)
     {

@@ -48,11 +48,15 @@ public sealed class CommandLineTests : IAsyncDisposable
         Assert.Equal("not a chart", await File.ReadAllTextAsync(page));
     }
 
-    [Fact]
-    public async Task A_start_that_is_interrupted_ends_quietly()
+    [Theory]
+    [InlineData(null)]
+    [InlineData("mesh-coordinator-0")]
+    public async Task A_start_that_is_interrupted_ends_quietly(string? started)
     {
-        var process = _appHost.Start();
+        var process = _appHost.Start("--servers", "1");
         await _appHost.UntilAsync(() => process.Output.Contains("is starting"), "it starts");
+        if (started is not null)
+            await _appHost.UntilLoggedAsync(started, "Starting process");
 
         await process.TerminateAsync(AppHostProcess.Patience);
 
@@ -85,7 +89,7 @@ public sealed class CommandLineTests : IAsyncDisposable
         string[] lacking = ["prometheus", "alertmanager", "node-exporter", .. Directory.Exists("/usr/share/grafana") ? (string[])[] : ["grafana"]];
         _appHost.Engine = engine.Path;
 
-        _appHost.Start();
+        _appHost.Start("--servers", "0", "--bots", "0");
 
         foreach (var name in lacking)
         {
