@@ -98,7 +98,8 @@ internal static class Samples
     public static readonly TradeOffer TradeOffer = new(Player, new Goods(Material.Iron, 2), new Goods(new Item(18), 3), IsDone: false);
 
     /// <summary>By the name under which the document and the golden file have it.</summary>
-    public static IReadOnlyDictionary<string, byte[]> Messages { get; } = new Dictionary<string, byte[]>
+    /// <remarks>Built on first use: <see cref="Sealed"/> is initialized from this class, so this class's initializer must not read it.</remarks>
+    public static IReadOnlyDictionary<string, byte[]> Messages => field ??= new Dictionary<string, byte[]>
     {
         ["ConnectRequest"] = Sealed.Request,
         ["ConnectChallenge"] = Sealed.Challenge,
