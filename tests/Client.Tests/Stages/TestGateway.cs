@@ -2,13 +2,15 @@ using System.Collections.Concurrent;
 using System.Net;
 using System.Text;
 using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.Client.Tests.Stages;
 
 /// <summary>A gateway that answers as the real one does, on a free port, and sends everyone where the test says.</summary>
 internal sealed class TestGateway : IDisposable
 {
-    private readonly HttpListener _listener;
+    private readonly HttpListener _listener = new();
+    private readonly CancellationTokenSource _stop = new();
     private readonly Task _serving;
     private readonly ConcurrentDictionary<string, string> _accounts = new();
     private int _tickets;
@@ -17,11 +19,12 @@ internal sealed class TestGateway : IDisposable
     public TestGateway(PlayerId player)
     {
         Player = player;
-        (_listener, Address) = Listen();
+        _listener.Prefixes.Add(Address.AbsoluteUri);
+        _listener.Start();
         _serving = Task.Run(ServeAsync);
     }
 
-    public Uri Address { get; }
+    public Uri Address { get; } = new($"http://127.0.0.1:{FreePorts.Next()}/");
 
     public PlayerId Player { get; }
 
@@ -56,38 +59,21 @@ internal sealed class TestGateway : IDisposable
 
     public void Dispose()
     {
-        _listener.Stop();
-        _serving.Wait(TimeSpan.FromSeconds(10));
+        _stop.Cancel();
+        _serving.Wait();
         _listener.Close();
-    }
-
-    private static (HttpListener Listener, Uri Address) Listen()
-    {
-        for (var tries = 0; ; tries++)
-        {
-            var address = new Uri($"http://127.0.0.1:{Random.Shared.Next(20_000, 32_000)}/");
-            var listener = new HttpListener { Prefixes = { address.AbsoluteUri } };
-            try
-            {
-                listener.Start();
-                return (listener, address);
-            }
-            catch (HttpListenerException) when (tries < 50)
-            {
-                listener.Close();
-            }
-        }
     }
 
     private async Task ServeAsync()
     {
-        while (_listener.IsListening)
+        while (!_stop.IsCancellationRequested)
         {
             try
             {
-                Answer(await _listener.GetContextAsync());
+                // Stopping the listener does not end a GetContextAsync that begins at the same moment.
+                Answer(await _listener.GetContextAsync().WaitAsync(_stop.Token));
             }
-            catch (Exception exception) when (exception is HttpListenerException or ObjectDisposedException)
+            catch (Exception exception) when (exception is HttpListenerException or ObjectDisposedException or OperationCanceledException)
             {
                 // The test is over, or a client that ends does not wait for its answer.
             }
