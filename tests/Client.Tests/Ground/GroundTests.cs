@@ -33,22 +33,24 @@ public sealed class GroundTests
     {
         using var stage = new Stage();
         var first = await stage.PlayAsync();
-        stage.Run(5);
+
+        // The player stands still, in the chunk that is dug.
+        stage.Run(5, stepping: false);
         Assert.Empty(Assert.Single(first.GroundTold));
         var second = stage.Server("game-server-1");
         first.Offer(second);
-        stage.RunUntil(() => second.Peer is not null);
+        stage.RunUntil(() => second.Peer is not null, stepping: false);
         var changed = 0;
         stage.Client.GroundChanged += _ => changed++;
         first.Dig(stage.Client.Position, 1.5f);
-        stage.RunUntil(() => changed > 0);
-        stage.Run(10);
+        stage.RunUntil(() => changed > 0, stepping: false);
+        stage.Run(10, stepping: false);
 
         var player = first.Acting!.Copy();
         player.PlayerEpoch++;
         first.Acting = null;
         second.TakeOver(player);
-        stage.RunUntil(() => second.GroundTold.Count > 0);
+        stage.RunUntil(() => second.GroundTold.Count > 0, stepping: false);
         Assert.Contains(ChunkId.At(stage.Client.Position), Assert.Single(second.GroundTold).Select(held => held.Chunk));
     }
 

@@ -18,6 +18,9 @@ internal sealed class Stage : IDisposable
     private readonly GatewayClient _gatewayClient;
     private readonly Random _random = new(9133);
 
+    // Kept until the client takes it, so that the player's walk does not depend on how many ticks the gateway took to answer.
+    private PlayerInput? _next;
+
     public Stage(GameClientOptions? options = null)
     {
         Gateway = new TestGateway(Player);
@@ -110,7 +113,7 @@ internal sealed class Stage : IDisposable
     public void Stand() => Tick(default(PlayerInput));
 
     private void Tick(bool stepping) => Tick(
-        stepping ? new PlayerInput((sbyte)_random.Next(-127, 128), 127, (ushort)_random.Next(65536), 0, (PlayerButtons)_random.Next(8)) : null);
+        stepping ? _next ??= new PlayerInput((sbyte)_random.Next(-127, 128), 127, (ushort)_random.Next(65536), 0, (PlayerButtons)_random.Next(8)) : null);
 
     private void Tick(PlayerInput? wanted)
     {
@@ -130,7 +133,10 @@ internal sealed class Stage : IDisposable
         var made = Client.Step(input);
         Client.Frame();
         StepBytesAllocated += GC.GetAllocatedBytesForCurrentThread() - before;
-        if (made)
-            Made.Add(input);
+        if (!made)
+            return;
+
+        Made.Add(input);
+        _next = null;
     }
 }
