@@ -7,6 +7,9 @@ using PlanetarySurvival.Contracts.Snapshots;
 namespace PlanetarySurvival.Client.Tests.Sessions;
 
 /// <summary>A broken or hostile server: it can end the game, and no more.</summary>
+/// <summary>These run alone, since one measures the memory of the whole process.</summary>
+[CollectionDefinition(nameof(GarbageTests), DisableParallelization = true)]
+[Collection(nameof(GarbageTests))]
 public sealed class GarbageTests
 {
     private const int Seed = 9133;

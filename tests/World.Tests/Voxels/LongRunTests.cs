@@ -8,6 +8,8 @@ namespace PlanetarySurvival.World.Tests.Voxels;
 
 /// <summary>Hours of edits and of chunks that come and go, as fast as they run. The benchmark program has the same for thirty hours on real
 /// ground.</summary>
+[CollectionDefinition(nameof(LongRunTests), DisableParallelization = true)]
+[Collection(nameof(LongRunTests))]
 public class LongRunTests
 {
     private const int ChunksMax = 48;
@@ -32,7 +34,7 @@ public class LongRunTests
             Assert.InRange(field.EditedChunks, 1, 100);
         }
 
-        // Other tests run beside this one: what they hold in between is allowed for, a leak of one chunk a minute is not.
+        // This is the heap of the whole process, so no other test runs meanwhile. A leak of one chunk a minute exceeds the bound.
         Assert.InRange(GC.GetTotalMemory(forceFullCollection: true) - heap, long.MinValue, 8 << 20);
         Assert.True(run.Refused > 0, "The field never was full.");
         Assert.Equal(run.UnitsAtFirst, run.Units + run.PutBack);
