@@ -94,7 +94,12 @@ internal sealed class TestServer : IAsyncDisposable
 
     public async Task StopAsync() => await _app.StopAsync();
 
-    public async ValueTask DisposeAsync() => await _app.DisposeAsync();
+    /// <summary>Ends the server without a drain. Disposing the host alone would leave its tick thread running, at raised priority.</summary>
+    public async ValueTask DisposeAsync()
+    {
+        await Get<TickLoop>().StopAsync(CancellationToken.None);
+        await _app.DisposeAsync();
+    }
 
     // The last hosted service that SimulationSetup adds, and the departure, which waits for the tick.
     private static bool IsTickLoopOrNeedsIt(ServiceDescriptor service) =>
