@@ -9,14 +9,16 @@ namespace PlanetarySurvival.Testing;
 /// </summary>
 public sealed class PostgresServer : IAsyncDisposable
 {
+    /// <summary>The data folder that every server of this process copies: a copy is several times faster than initdb.</summary>
+    private static readonly Lazy<Task<string>> EmptyData = new(InitializeDataAsync);
+
     private readonly string _folder;
-    private readonly string _binaries;
     private readonly bool _isWatched;
     private ChildProcess? _process;
 
-    private PostgresServer(string binaries, bool isWatched)
+    private PostgresServer(bool isWatched)
     {
-        (_binaries, _isWatched) = (binaries, isWatched);
+        _isWatched = isWatched;
         _folder = Directory.CreateTempSubdirectory("planetary-postgres-").FullName;
         Port = FreePorts.Next();
     }
@@ -40,11 +42,10 @@ public sealed class PostgresServer : IAsyncDisposable
     public static async Task<PostgresServer> StartAsync(bool isWatched = true)
     {
         Require();
-        var server = new PostgresServer(FindBinaries()!, isWatched);
+        var server = new PostgresServer(isWatched);
         try
         {
-            await ChildProcess.RunAsync(server._folder, server.Command(
-                "initdb", "-D", "data", "-U", "postgres", "-A", "trust", "-E", "UTF8", "--locale=C", "--no-sync"));
+            await ChildProcess.RunAsync(server._folder, ["cp", "-a", await EmptyData.Value, "data"]);
             await server.ResumeAsync();
             return server;
         }
@@ -110,10 +111,18 @@ public sealed class PostgresServer : IAsyncDisposable
         return SystemPart.Find("initdb", versions) is { } initdb ? Path.GetDirectoryName(initdb) : null;
     }
 
-    private IEnumerable<string> Command(string program, params IEnumerable<string> arguments)
+    private static async Task<string> InitializeDataAsync()
+    {
+        var folder = Directory.CreateTempSubdirectory("planetary-initdb-").FullName;
+        AppDomain.CurrentDomain.ProcessExit += (_, _) => Directory.Delete(folder, recursive: true);
+        await ChildProcess.RunAsync(folder, Command("initdb", "-D", "data", "-U", "postgres", "-A", "trust", "-E", "UTF8", "--locale=C", "--no-sync"));
+        return Path.Combine(folder, "data");
+    }
+
+    private static IEnumerable<string> Command(string program, params IEnumerable<string> arguments)
     {
         string[] asSomebodyElse = Environment.IsPrivilegedProcess ? ["unshare", "--user", "--map-user=1000", "--map-group=1000"] : [];
-        return [.. asSomebodyElse, Path.Combine(_binaries, program), .. arguments];
+        return [.. asSomebodyElse, Path.Combine(FindBinaries()!, program), .. arguments];
     }
 
     private async Task<bool> AnswersAsync()
