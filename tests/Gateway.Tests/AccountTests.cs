@@ -60,15 +60,16 @@ public sealed class AccountTests(GatewayFixture fixture)
     [Fact]
     public async Task A_password_is_stored_as_a_sealed_argon2id_string_and_nothing_secret_is_logged()
     {
-        var (player, token) = await fixture.Gateway.LogInAsync(fixture.NewName());
+        var gateway = await fixture.DeployedAsync();
+        var (player, token) = await gateway.LogInAsync(fixture.NewName());
 
         var stored = await StoredAsync(player);
 
         var hash = AccountSeal.Of(GatewayUnderTest.AccountKeys)!.Open(Number(player), stored);
         Assert.StartsWith("$argon2id$v=19$m=19456,t=2,p=1$", hash, StringComparison.Ordinal);
         Assert.StartsWith("v1:", stored, StringComparison.Ordinal);
-        Assert.DoesNotContain(GatewayUnderTest.Password, fixture.Gateway.Output, StringComparison.Ordinal);
-        Assert.DoesNotContain(token, fixture.Gateway.Output, StringComparison.Ordinal);
+        Assert.DoesNotContain(GatewayUnderTest.Password, gateway.Output, StringComparison.Ordinal);
+        Assert.DoesNotContain(token, gateway.Output, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -38,6 +38,8 @@ internal sealed class GatewayUnderTest : IAsyncDisposable
         {
             ["DOTNET_ENVIRONMENT"] = "Development",
             ["ASPNETCORE_ENVIRONMENT"] = "Development",
+            // Most of these processes live for seconds: recompiling methods after 2048 calls (hexadecimal) instead of 30 saves CPU time.
+            ["DOTNET_TC_CallCountThreshold"] = "800",
             ["Mesh__Name"] = "gateway",
             ["Mesh__Secret"] = FakeMesh.Secret,
             ["Endpoints__Http"] = $"{http}",
@@ -55,6 +57,10 @@ internal sealed class GatewayUnderTest : IAsyncDisposable
 
         foreach (var (name, value) in settings ?? new Dictionary<string, string>())
             environment[name] = value;
+
+        // At full cost a hash takes 0.1 s of a core, and the tests need hundreds. The prefix is that of GatewayFixture.NewName.
+        if (!Soak.IsOn && environment["ASPNETCORE_ENVIRONMENT"] == "Development")
+            environment.TryAdd("Accounts__CheapHashPrefix", "Player-");
 
         var program = Path.Combine(AppContext.BaseDirectory, "Gateway.dll");
         var gateway = new GatewayUnderTest(ChildProcess.Start(AppContext.BaseDirectory, ["dotnet", program], environment), http);

@@ -4,6 +4,7 @@ using System.Text.Json;
 using Npgsql;
 using PlanetarySurvival.Contracts.Cache;
 using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.ServiceDefaults;
 using StackExchange.Redis;
 
 namespace PlanetarySurvival.Gateway.Tests;
@@ -69,11 +70,9 @@ public sealed class LeaderboardTests(GatewayFixture fixture)
     private async Task<string> CreateAsync(params (string Name, long Experience)[] players)
     {
         var database = await fixture.Database.CreateDatabaseAsync($"leaderboard-{Guid.NewGuid():n}");
-        await using (await StartAsync(database, "127.0.0.1:1"))
-        {
-            // It makes the accounts' table; the other one is the game servers'.
-            await ExecuteAsync(database, "CREATE TABLE players (player INT8 PRIMARY KEY, experience INT8 NOT NULL)");
-        }
+        await using (var source = NpgsqlDataSource.Create(database))
+            await new MigrationRun(source, "Gateway", Migration.ReadAll(typeof(GatewayJson).Assembly)).ApplyAsync(default);
+        await ExecuteAsync(database, "CREATE TABLE players (player INT8 PRIMARY KEY, experience INT8 NOT NULL)");
 
         foreach (var (index, (name, experience)) in players.Index())
         {

@@ -14,7 +14,7 @@ public sealed class LoginTests(GatewayFixture fixture)
     [Fact]
     public async Task A_login_is_renewed_at_any_gateway_and_of_its_token_only_a_hash_is_stored()
     {
-        await using var other = await GatewayUnderTest.StartAsync(fixture.Mesh, fixture.Database.ConnectionString);
+        var other = await fixture.DeployedAsync();
         var (name, player) = await CreateAsync();
         var first = await LogInAsync(name);
 
@@ -48,7 +48,7 @@ public sealed class LoginTests(GatewayFixture fixture)
     [Fact]
     public async Task Who_did_not_get_the_answer_asks_again_but_not_for_long()
     {
-        await using var other = await GatewayUnderTest.StartAsync(fixture.Mesh, fixture.Database.ConnectionString);
+        var other = await fixture.DeployedAsync();
         var (name, _) = await CreateAsync();
         var first = await LogInAsync(name);
 
