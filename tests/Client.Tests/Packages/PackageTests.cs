@@ -19,13 +19,18 @@ public sealed class PackageTests
         var version = $"0.0.0-test.{DateTime.UtcNow.Ticks}";
         try
         {
-            await ChildProcess.RunAsync(
-                root, ["dotnet", "pack", $"{Package}/{Package}.csproj", "-o", folder.FullName, $"-p:PackageVersion={version}", "-v", "quiet"]);
+            // In the configuration of this test, most of the package is compiled already.
+            var configuration = Soak.Or(new DirectoryInfo(AppContext.BaseDirectory).Parent!.Name, "Release");
+            await ChildProcess.RunAsync(root,
+            [
+                "dotnet", "pack", $"{Package}/{Package}.csproj", "--no-restore", "-c", configuration, "-o", folder.FullName, $"-p:PackageVersion={version}",
+                "-m:1", "-v", "quiet",
+            ]);
             CheckContent(Path.Combine(folder.FullName, $"{Package}.{version}.nupkg"));
 
             File.Copy(Path.Combine(root, "samples", "Walk", "Program.cs"), Path.Combine(folder.FullName, "Program.cs"));
             await File.WriteAllTextAsync(Path.Combine(folder.FullName, "Game.csproj"), Project(folder.FullName, version));
-            await ChildProcess.RunAsync(folder.FullName, ["dotnet", "build", "-v", "quiet"]);
+            await ChildProcess.RunAsync(folder.FullName, ["dotnet", "build", "-m:1", "-v", "quiet"]);
 
             Assert.All(["net8.0", "net10.0"], framework => Assert.All(
                 ["Game", Package, "PlanetarySurvival.World", "PlanetarySurvival.Contracts"],
