@@ -1,4 +1,5 @@
 using System.Numerics;
+using PlanetarySurvival.Testing;
 using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.World.Tests;
@@ -16,8 +17,11 @@ public class BodyDeterminismTests
         Assert.Equal(Scene(120, 400, reversed: false), Scene(120, 400, reversed: true));
 
     [Fact]
-    public void A_hundred_thousand_ticks_give_the_same_bits_twice() =>
-        Assert.Equal(Scene(8, 100_000, reversed: false), Scene(8, 100_000, reversed: true));
+    public void A_long_run_gives_the_same_bits_twice()
+    {
+        var ticks = Soak.Or(20_000, 100_000);
+        Assert.Equal(Scene(8, ticks, reversed: false), Scene(8, ticks, reversed: true));
+    }
 
     private static ulong Scene(int count, int ticks, bool reversed)
     {

@@ -258,7 +258,7 @@ public class BodyWorldTests
         var (world, field) = (new BodyWorld(BodyGround.Region), BodyGround.Flat());
         for (var i = 1ul; i <= 900; i++)
             world.Add(BodyGround.At(i, BodyShape.Box(0.3f, 0.3f, 0.3f), 0, 3001, 0));
-        world.Step(field, 20);
+        world.Step(field, Soak.Or(4, 20));
         Assert.True(world.ContactsDropped > 0);
         Assert.True(world.IsFinite());
     }

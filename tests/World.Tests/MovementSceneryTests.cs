@@ -1,6 +1,7 @@
 using CsCheck;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Testing;
 using PlanetarySurvival.World.Movement;
 using PlanetarySurvival.World.Space;
 
@@ -284,7 +285,7 @@ public class MovementSceneryTests
     public void Rock_that_is_put_around_a_body_lets_it_go_within_ten_ticks()
     {
         var random = new Random(9133);
-        for (var round = 0; round < 400; round++)
+        for (var round = 0; round < Soak.Or(60, 400); round++)
         {
             var scenery = new Scenery(Flat);
             var walker = scenery.Walker(0, 0.1, 0);

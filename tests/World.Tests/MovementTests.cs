@@ -141,7 +141,7 @@ public class MovementTests
     [Fact]
     public void Walking_a_minute_in_each_direction_stays_on_the_ground_and_gets_somewhere()
     {
-        for (var direction = 0; direction < 16; direction++)
+        for (var direction = 0; direction < 16; direction += Soak.Or(5, 1))
         {
             var walker = AtSpawn((ulong)direction + 1);
             var start = walker.Place;
@@ -159,7 +159,7 @@ public class MovementTests
     public void Running_over_the_hills_never_sinks_in()
     {
         var place = 0;
-        foreach (var direction in TerrainTests.Directions(24))
+        foreach (var direction in TerrainTests.Directions(Soak.Or(6, 24)))
         {
             var walker = new Walker(Home, Home.Surface(direction), above: 0.5f);
             for (var leg = 0; leg < 6; leg++)

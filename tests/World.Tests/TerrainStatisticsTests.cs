@@ -1,5 +1,6 @@
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Testing;
 using PlanetarySurvival.World.Terrain;
 
 namespace PlanetarySurvival.World.Tests;
@@ -86,7 +87,7 @@ public class TerrainStatisticsTests
         var planet = new Planet(seed, radiusMetres);
         var recipe = new TerrainRecipe(seed, radiusMetres);
         var (land, open) = (0, 0);
-        foreach (var direction in TerrainTests.Directions(80_000))
+        foreach (var direction in TerrainTests.Directions(Soak.Or(20_000, 80_000)))
         {
             var surface = planet.Surface(direction);
             if (surface.MetresFromCentre < planet.WaterMetres)

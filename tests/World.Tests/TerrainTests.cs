@@ -2,6 +2,7 @@ using System.Numerics;
 using CsCheck;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Testing;
 using PlanetarySurvival.World.Terrain;
 
 namespace PlanetarySurvival.World.Tests;
@@ -65,7 +66,7 @@ public class TerrainTests
     public void The_surface_is_where_the_density_changes_its_sign(ulong seed, int radiusMetres)
     {
         var planet = new Planet(seed, radiusMetres);
-        foreach (var direction in Directions(500))
+        foreach (var direction in Directions(Soak.Or(100, 500)))
         {
             var surface = planet.Surface(direction);
             var up = Up(surface);

@@ -27,7 +27,7 @@ public class TerrainWidthTests
             var expected = Generated(sample.Planet, sample.Chunk, 1);
             return new[] { 4, 8, 16 }.All(lanes => Same(expected, Generated(sample.Planet, sample.Chunk, lanes)));
         },
-        iter: 150,
+        iter: Soak.Or(40, 150),
         print: Print);
 
     [Fact]

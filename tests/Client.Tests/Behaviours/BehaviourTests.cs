@@ -1,6 +1,7 @@
 using System.Numerics;
 using PlanetarySurvival.Bots.Behaviours;
 using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Testing;
 using PlanetarySurvival.World.Crafting;
 
 namespace PlanetarySurvival.Client.Tests.Behaviours;
@@ -144,7 +145,7 @@ public sealed class BehaviourTests
         for (var seed = 0; seed < mix.Count; seed++)
             ground.Add(BehaviourMix.Begin(mix[seed], seed), new Vector3(seed - 10, 0, 10 - seed));
         var stays = new Dictionary<Playground.Player, (Vector3 Place, int Ticks, int TicksMax)>();
-        ground.Run(300, player =>
+        ground.Run(Soak.Or(60, 300), player =>
         {
             var (place, ticks, ticksMax) = stays.GetValueOrDefault(player);
             stays[player] = Legs.Distance(place, player.Feet) > 3 ? (player.Feet, 0, ticksMax) : (place, ticks + 1, Math.Max(ticksMax, ticks + 1));

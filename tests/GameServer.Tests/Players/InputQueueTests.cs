@@ -106,7 +106,8 @@ public class InputQueueTests
             {
                 var next = queue.Applied + 1;
                 var input = queue.Take();
-                Assert.True(input == UnevenPath.InputOf(next), $"{at}, tick {tick}: not input {next} but {input}");
+                if (input != UnevenPath.InputOf(next))
+                    Assert.Fail($"{at}, tick {tick}: not input {next} but {input}");
                 course.Ages.Add(tick - path.MadeAt(next));
             }
         }

@@ -3,6 +3,7 @@ using PlanetarySurvival.Bots.Motion;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.GameServer.Players;
+using PlanetarySurvival.Testing;
 using PlanetarySurvival.World;
 using PlanetarySurvival.World.Reach;
 using PlanetarySurvival.World.Voxels;
@@ -79,13 +80,13 @@ public class StanceTests
         Assert.InRange(input - 102, 2u, 15u);
     }
 
-    /// <summary>An hour of people who reach, dig and talk, by trackers that err, over paths that lose packets and hold them up for up to two seconds.</summary>
+    /// <summary>Ten minutes a seed of people who reach, dig and talk, by trackers that err, over paths that lose packets or delay them up to 2 s.</summary>
     [Fact]
     public void What_trackers_report_of_people_is_never_refused()
     {
         GenerateGround();
         uint input = 0;
-        for (var seed = 1; seed <= 6; seed++)
+        for (var seed = 1; seed <= Soak.Or(2, 6); seed++)
         {
             var random = new Random(seed);
             var motion = new TrackedMotion((ulong)seed);
@@ -96,8 +97,8 @@ public class StanceTests
                 input++;
                 if (random.Next(3000) == 0)
                     heldUntil = _tick + (uint)random.Next(180);
-                if (_tick >= heldUntil && random.Next(20) > 0)
-                    Assert.True(Take(pose, input) is null, $"seed {seed}, tick {_tick}: {pose.ToPose()} after {_stance.Pose.ToPose()} was refused");
+                if (_tick >= heldUntil && random.Next(20) > 0 && Take(pose, input) is not null)
+                    Assert.Fail($"seed {seed}, tick {_tick}: {pose.ToPose()} after {_stance.Pose.ToPose()} was refused");
             }
 
             _stance.Restart();

@@ -1,4 +1,5 @@
 using PlanetarySurvival.GameServer.Players;
+using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.GameServer.Tests.Players;
 
@@ -48,13 +49,13 @@ public class TimeBudgetTests
     }
 
     /// <summary>
-    /// Eight hours on bad networks, by clocks that run 200 millionths fast, with losses, bursts, and laptops that sleep: nobody is refused
+    /// An hour a seed on bad networks, by clocks that run 200 millionths fast, with losses, bursts, and laptops that sleep: nobody is refused
     /// anything.
     /// </summary>
     [Fact]
     public void An_honest_client_is_never_refused()
     {
-        for (var seed = 1; seed <= 8; seed++)
+        for (var seed = 1; seed <= Soak.Or(2, 8); seed++)
         {
             var random = new Random(seed);
             var player = new Steered(new UnevenPath(seed)

@@ -796,7 +796,8 @@ internal sealed class OneThreadMesh
         foreach (var node in Servers.Values.Where(node => node.Alive))
         {
             foreach (var (id, presence) in node.Simulation.Authorities())
-                Assert.True(seen.Add(id), $"{At}: player {id} is simulated twice, the second time in {presence} on {node.Name}");
+                if (!seen.Add(id))
+                    Assert.Fail($"{At}: player {id} is simulated twice, the second time in {presence} on {node.Name}");
         }
     }
 

@@ -2,6 +2,7 @@ using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.GameServer.Players;
+using PlanetarySurvival.Testing;
 using PlanetarySurvival.World.Content;
 
 namespace PlanetarySurvival.GameServer.Tests.Simulation;
@@ -134,7 +135,7 @@ public class OneThreadTradersTests
     public void When_an_owner_dies_at_any_moment_both_have_what_was_agreed_or_neither(bool overFace)
     {
         var swapped = new HashSet<bool>();
-        for (var moment = PlayerAction.TicksBetween; moment < 55; moment++)
+        for (var moment = PlayerAction.TicksBetween; moment < 55; moment += Soak.Or(3, 1))
         {
             var mesh = new OneThreadMesh(servers: 3, seed: moment) { LinkTicksMax = 2 };
             var (ada, bob) = !overFace ? Together(mesh, 20, 22) : moment % 2 == 0 ? Together(mesh, 0.6f, -1.8f) : Together(mesh, 1.8f, -0.6f);
@@ -205,8 +206,8 @@ public class OneThreadTradersTests
     [Fact]
     public void Random_trouble_neither_loses_nor_doubles_what_is_traded()
     {
-        var done = 0;
-        for (var seed = 0; seed < 20; seed++)
+        var (done, seeds) = (0, Sweep.Of(0, 20));
+        foreach (var seed in seeds)
         {
             var random = new Random(seed);
             var mesh = new OneThreadMesh(servers: 3, seed) { LinkTicksMax = random.Next(0, 6), DatabaseTicksMax = random.Next(1, 10) };
@@ -226,7 +227,7 @@ public class OneThreadTradersTests
             done += ada.Offers.Concat(bob.Offers).Count(offer => offer.IsDone);
         }
 
-        Assert.True(done > 400, $"{done} trades");
+        Assert.True(done > 20 * seeds.Length, $"{done} trades");
     }
 
     /// <summary>Walks a little to and fro over the face; offers, accepts what was offered last, or gives.</summary>

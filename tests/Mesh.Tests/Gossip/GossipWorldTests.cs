@@ -1,5 +1,6 @@
 using PlanetarySurvival.ServiceDefaults.Gossip;
 using PlanetarySurvival.ServiceDefaults.Gossip.Membership;
+using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.Mesh_Tests.Gossip;
 
@@ -8,11 +9,10 @@ public sealed class GossipWorldTests(ITestOutputHelper output)
 {
     private static readonly TimeSpan Step = TimeSpan.FromMilliseconds(250);
 
+    public static TheoryData<int, int> Sizes => Soak.Or<TheoryData<int, int>>([(2, 1), (8, 2), (60, 5)], [(2, 1), (8, 2), (60, 5), (200, 15)]);
+
     [Theory]
-    [InlineData(2, 1)]
-    [InlineData(8, 2)]
-    [InlineData(60, 5)]
-    [InlineData(200, 15)]
+    [MemberData(nameof(Sizes))]
     public void All_that_begin_at_once_know_each_other_soon(int size, int secondsMax)
     {
         var world = new GossipWorld(seed: 1, size) { Loss = 0.02 };
@@ -23,7 +23,7 @@ public sealed class GossipWorldTests(ITestOutputHelper output)
     [Fact]
     public void Whatever_storm_there_was_all_see_who_is_there_after_it_and_nobody_was_given_up_without_time_to_object()
     {
-        var problems = Enumerable.Range(1, 16).Select(seed => new GossipStorm(seed).Run(stormSeconds: 30, calmSeconds: 60)).OfType<string>();
+        var problems = Enumerable.Range(1, Soak.Or(6, 16)).Select(seed => new GossipStorm(seed).Run(stormSeconds: 30, calmSeconds: 60)).OfType<string>();
 
         Assert.Empty(problems);
     }
@@ -31,7 +31,7 @@ public sealed class GossipWorldTests(ITestOutputHelper output)
     [Fact]
     public void A_death_is_suspected_within_seconds_and_then_known_to_all()
     {
-        for (var seed = 1; seed <= 8; seed++)
+        for (var seed = 1; seed <= Soak.Or(4, 8); seed++)
         {
             var world = Settled(seed, size: 7 * seed, loss: 0.05);
             var victim = world.Machines[^1];

@@ -1,3 +1,5 @@
+using PlanetarySurvival.Testing;
+
 namespace PlanetarySurvival.Mesh_Tests.Planning;
 
 public sealed class MovingCrowdsTests(ITestOutputHelper output)
@@ -7,7 +9,7 @@ public sealed class MovingCrowdsTests(ITestOutputHelper output)
     {
         var crowds = new MovingCrowds(seed: 1);
 
-        crowds.Pass(TimeSpan.FromHours(4));
+        crowds.Pass(TimeSpan.FromHours(Soak.Or(1, 4)));
 
         output.WriteLine(crowds.ToString());
         Assert.True(crowds.Planned.Spread < 0.75 * crowds.Grid.Spread, "load is not spread much better");

@@ -1,3 +1,5 @@
+using PlanetarySurvival.Testing;
+
 namespace PlanetarySurvival.Mesh_Tests.Scenarios;
 
 public sealed class LeaseStormTests(ITestOutputHelper output)
@@ -5,12 +7,12 @@ public sealed class LeaseStormTests(ITestOutputHelper output)
     [Fact]
     public void No_storm_makes_two_incarnations_act_for_one_region_and_every_region_has_an_owner_after_it()
     {
-        var opened = 0;
-        var violations = Enumerable.Range(1, 60).Select(Weather).OfType<string>().ToArray();
+        var (opened, seeds) = (0, Soak.Or(15, 60));
+        var violations = Enumerable.Range(1, seeds).Select(Weather).OfType<string>().ToArray();
         output.WriteLine($"{opened} epochs were opened.");
 
         Assert.Empty(violations);
-        Assert.True(opened > 60 * 16, "too few take-overs happened to show anything");
+        Assert.True(opened > seeds * 16, "too few take-overs happened to show anything");
 
         string? Weather(int seed)
         {
@@ -26,8 +28,8 @@ public sealed class LeaseStormTests(ITestOutputHelper output)
     [InlineData(LeaseRule.ReadBarrier, 1)]
     [InlineData(LeaseRule.OpenBeforeGranted, 1)]
     [InlineData(LeaseRule.WaitForConfirmations, 1)]
-    [InlineData(LeaseRule.ConfirmationAtElection, 300)]
-    [InlineData(LeaseRule.RememberEveryHolder, 500)]
+    [InlineData(LeaseRule.ConfirmationAtElection, 527)]
+    [InlineData(LeaseRule.RememberEveryHolder, 509)]
     public void Without_one_of_the_rules_some_storm_breaks_the_mesh(LeaseRule without, int firstSeed)
     {
         // The first seed only spares the search through storms that are known to be mild.

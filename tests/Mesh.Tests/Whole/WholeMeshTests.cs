@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Globalization;
 using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.Mesh_Tests.Whole;
 
@@ -13,7 +14,7 @@ namespace PlanetarySurvival.Mesh_Tests.Whole;
 /// </summary>
 public sealed class WholeMeshTests(ITestOutputHelper output)
 {
-    private const int SeedsUsually = 1000;
+    private const int SoakSeeds = 1000;
     private const long Storm = 8 * Timeline.Second;
 
     /// <summary>Seeds that failed once, and what was wrong. With each new kind of trouble their storms become others.</summary>
@@ -72,7 +73,7 @@ public sealed class WholeMeshTests(ITestOutputHelper output)
             return;
         }
 
-        var usually = Told("PLANETARY_SEEDS") is { } more ? Number(more) : SeedsUsually;
+        var usually = Told("PLANETARY_SEEDS") is { } more ? Number(more) : Soak.Or(20, SoakSeeds);
         if (without != Rule.None)
             Assert.Fail($"Seeds that break without {without}: {string.Join(", ", Broken(Enumerable.Range(1, usually), without).Keys)}");
 
@@ -100,7 +101,7 @@ public sealed class WholeMeshTests(ITestOutputHelper output)
         Assert.Equal(one.ToString(), other.ToString());
     }
 
-    /// <summary>The observer misses each of these rules: among the usual seeds are some that break without it.</summary>
+    /// <summary>The observer misses each of these rules: among the seeds of a soak run are some that break without it.</summary>
     [Theory]
     [InlineData(Rule.NewIncarnation, 1)]
     [InlineData(Rule.CountFromSending, 78)]
@@ -125,7 +126,7 @@ public sealed class WholeMeshTests(ITestOutputHelper output)
     public void Without_one_of_the_rules_the_mesh_breaks(Rule without, int firstSeed)
     {
         // The first seed only spares the search through storms that are known to be mild.
-        var (seed, violation) = Enumerable.Range(firstSeed, SeedsUsually).Select(seed => (seed, Violation: new WholeMesh(seed, without).Run(Storm)))
+        var (seed, violation) = Enumerable.Range(firstSeed, SoakSeeds).Select(seed => (seed, Violation: new WholeMesh(seed, without).Run(Storm)))
             .FirstOrDefault(found => found.Violation is not null);
 
         output.WriteLine($"{without}, seed {seed}: {violation}");

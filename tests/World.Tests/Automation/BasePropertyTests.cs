@@ -1,6 +1,7 @@
 using CsCheck;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Testing;
 using PlanetarySurvival.World.Automation;
 using PlanetarySurvival.World.Content;
 using PlanetarySurvival.World.Edits;
@@ -43,7 +44,7 @@ public class BasePropertyTests
                 machines = Kept(machines, visited);
             }
         },
-        iter: 100);
+        iter: Soak.Or(25, 100));
 
     [Fact]
     public void Nothing_is_lost_or_made_of_nothing() => Gen.Int.Sample(

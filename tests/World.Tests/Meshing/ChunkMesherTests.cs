@@ -23,7 +23,7 @@ public class ChunkMesherTests
     [Theory]
     [MemberData(nameof(Grounds))]
     public void Chunks_together_have_no_crack_and_no_face_twice(string kind) =>
-        Gen.ULong.Sample(seed => AssertClosed(new MeshedGround(Ground(kind, seed)).Mesh(), seed), iter: 3, threads: 1);
+        Gen.ULong.Sample(seed => AssertClosed(new MeshedGround(Ground(kind, seed)).Mesh(), seed), iter: Soak.Or(1, 3), threads: 1);
 
     [Fact]
     public void A_ball_across_eight_chunks_has_the_area_and_volume_of_a_ball()
@@ -312,7 +312,8 @@ public class ChunkMesherTests
             if (IsInside(a) && IsInside(b))
             {
                 inside++;
-                Assert.True(edges.ContainsKey((b, a)), $"The edge from {a} to {b} has one side.");
+                if (!edges.ContainsKey((b, a)))
+                    Assert.Fail($"The edge from {a} to {b} has one side.");
             }
         }
 
@@ -373,11 +374,17 @@ public class ChunkMesherTests
         foreach (var (a, b, c) in ground.Triangles)
         {
             foreach (var edge in new[] { (a, b), (b, c), (c, a) })
-                Assert.True(edges.Add(edge), $"seed {seed}: two faces on one side of {ground.Places[edge.Item1]} to {ground.Places[edge.Item2]}.");
+            {
+                if (!edges.Add(edge))
+                    Assert.Fail($"seed {seed}: two faces on one side of {ground.Places[edge.Item1]} to {ground.Places[edge.Item2]}.");
+            }
         }
 
         foreach (var (a, b) in edges)
-            Assert.True(edges.Contains((b, a)), $"seed {seed}: a crack along the edge from {ground.Places[a]} to {ground.Places[b]}.");
+        {
+            if (!edges.Contains((b, a)))
+                Assert.Fail($"seed {seed}: a crack along the edge from {ground.Places[a]} to {ground.Places[b]}.");
+        }
     }
 
     private static Func<int, int, int, sbyte> Ball(double radiusMetres) => (x, y, z) =>

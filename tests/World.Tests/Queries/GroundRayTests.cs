@@ -83,7 +83,7 @@ public class GroundRayTests
                 // What it found is there: surface, or rock at the very start.
                 return !found || (hit.DistanceMetres == 0 ? field.Sample(from, out _) >= 0 : Math.Abs(field.Sample(hit.Place, out _)) < 1e-6);
             },
-            iter: 300);
+            iter: Soak.Or(60, 300));
     }
 
     [Fact]

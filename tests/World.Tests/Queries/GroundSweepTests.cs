@@ -104,7 +104,7 @@ public class GroundSweepTests
                 var axis = seed % 3 == 0 ? default : core * 1.2;
                 Agrees(field, from, from + axis, direction * length, radius);
             },
-            iter: 400);
+            iter: Soak.Or(60, 400));
     }
 
     [Fact]
@@ -130,7 +130,7 @@ public class GroundSweepTests
         Gen.Select(Gen.ULong, Vector, Vector, Gen.Double[1, 4]).Sample(
             (seed, offset, direction, radius) =>
                 Agrees(SyntheticGround.Any(seed | 1).Field, Centre + offset * 20, Centre + offset * 20, direction * 20, radius, moments: 60, grid: 2),
-            iter: 40);
+            iter: Soak.Or(10, 40));
     }
 
     [Fact]
@@ -149,7 +149,7 @@ public class GroundSweepTests
                 var nearest = rock.Count == 0 ? double.PositiveInfinity : rock.Min(place => Distance(foot, head, place));
                 Assert.True(nearest >= bound - 1e-7, $"Rock is {nearest} m away, not {bound}.");
             },
-            iter: 200);
+            iter: Soak.Or(40, 200));
     }
 
     [Theory]

@@ -3,6 +3,7 @@ using CsCheck;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Testing;
 using PlanetarySurvival.World.Reach;
 
 namespace PlanetarySurvival.World.Tests.Reach;
@@ -57,7 +58,7 @@ public class ReachTests
     [Fact]
     public void Nobody_who_plays_honestly_is_refused()
     {
-        for (var seed = 1; seed <= 40; seed++)
+        for (var seed = 1; seed <= Soak.Or(8, 40); seed++)
         {
             var before = Play(seed, 0);
             for (var tick = 1; tick < 1500; tick++)

@@ -2,6 +2,7 @@ using CsCheck;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Testing;
 using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Content;
 using PlanetarySurvival.World.Movement;
@@ -106,7 +107,7 @@ public class SolidStructuresTests
 
                 return true;
             },
-            iter: 200);
+            iter: Soak.Or(50, 200));
     }
 
     [Fact]
