@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
@@ -45,9 +46,9 @@ internal static class TelemetrySetup
             .WithTracing(tracing => tracing
                 .AddSource(OursPattern)
                 .AddSource(builder.Environment.ApplicationName)
-                .AddAspNetCoreInstrumentation(options => options.Filter = context => IsWorthATrace(context.Request.Path))
-                .AddHttpClientInstrumentation(options =>
-                    options.FilterHttpRequestMessage = request => IsWorthATrace(request.RequestUri?.AbsolutePath)));
+                .AddAspNetCoreInstrumentation(options => options.Filter = context => IsWorthATrace(context.Request))
+                .AddHttpClientInstrumentation()
+                .AddProcessor(new CallSpanFilter()));
 
         if (!string.IsNullOrWhiteSpace(builder.Configuration["OTEL_EXPORTER_OTLP_ENDPOINT"]))
             telemetry.UseOtlpExporter();
@@ -85,8 +86,9 @@ internal static class TelemetrySetup
             resource.AddService(builder.Configuration["Mesh:Name"] ?? builder.Environment.ApplicationName, autoGenerateServiceInstanceId: false);
     }
 
-    // Probes, scrapes and the mesh's own pulse (several a second from every process) would drown the rest.
-    private static bool IsWorthATrace(string? path) =>
-        path?.EndsWith("/scale", StringComparison.Ordinal) is not true && path is not (MetricsPath or HealthSetup.LivePath or HealthSetup.ReadyPath
-            or "/planetary.mesh.v1.MeshCoordinator/Heartbeat" or "/planetary.mesh.v1.MeshCoordinator/GetMap");
+    // Probes, scrapes and polling would drown the rest. A gRPC call (heartbeats, mostly) is traced only as part of its caller's trace.
+    private static bool IsWorthATrace(HttpRequest request) => request.ContentType?.StartsWith("application/grpc", StringComparison.Ordinal) is true
+        ? ActivityContext.TryParse(request.Headers.TraceParent, null, out var caller) && caller.TraceFlags.HasFlag(ActivityTraceFlags.Recorded)
+        : request.Path.Value is not (MetricsPath or HealthSetup.LivePath or HealthSetup.ReadyPath or "/v1/mesh" or "/v1/mesh/map" or "/v1/alerts") &&
+            request.Path.Value?.EndsWith("/scale", StringComparison.Ordinal) is not true;
 }
