@@ -31,6 +31,10 @@ internal sealed partial class RaftLog
         .Where(k => k.Card.Leads && k.Card.Group == _footing.Group && _known.Now - k.HeardAt <= Electorate.FreshWithin)
         .Select(k => (int?)k.Card.Seat).FirstOrDefault();
 
+    private bool IsMajorityRunning() =>
+        1 + _known.All.Values.Count(k => k.Card.Standing == Standing.Voting && _known.Now - k.HeardAt <= Electorate.FreshWithin) >=
+        Admission.Majority(_options.VotersMax);
+
     /// <summary>Answers another coordinator that introduces itself.</summary>
     public async Task<Answer> AnswerAsync(Card asker, CancellationToken cancellation)
     {

@@ -23,6 +23,7 @@ internal sealed partial class RaftLog : BackgroundService, IMeshLog, IAsyncDispo
     private readonly RaftOptions _options;
     private readonly MeshCertificate _certificate;
     private readonly IHostApplicationLifetime _program;
+    private readonly TimeProvider _time;
     private readonly ILoggerFactory _loggers;
     private readonly ILogger<RaftLog> _logger;
     private IPEndPoint[] _members = [];
@@ -38,6 +39,7 @@ internal sealed partial class RaftLog : BackgroundService, IMeshLog, IAsyncDispo
         _options = options.Value;
         _certificate = MeshCertificate.Of(secret.Value.Secret);
         _program = program;
+        _time = time;
         _loggers = loggers;
         _logger = loggers.CreateLogger<RaftLog>();
         _peers = peers;
@@ -90,7 +92,8 @@ internal sealed partial class RaftLog : BackgroundService, IMeshLog, IAsyncDispo
         {
             _members = await ResolveAsync(stoppingToken);
             await OpenAsync(await _entrance.EnterAsync(stoppingToken), stoppingToken);
-            await await Task.WhenAny(FollowElectionsAsync(stoppingToken), KeepAcquaintedAsync(stoppingToken));
+            var timeouts = new RaftTimeouts(_cluster!, _options, IsMajorityRunning, _time, _logger);
+            await await Task.WhenAny(timeouts.RunAsync(stoppingToken), FollowElectionsAsync(stoppingToken), KeepAcquaintedAsync(stoppingToken));
         }
         catch (OperationCanceledException) when (stoppingToken.IsCancellationRequested)
         {
@@ -219,7 +222,7 @@ internal sealed partial class RaftLog : BackgroundService, IMeshLog, IAsyncDispo
         return members;
     }
 
-    private RaftCluster.TcpConfiguration Configure() => new(Listening())
+    private RaftCluster.TcpConfiguration Configure() => new(_options.ListenOn ?? Listening())
     {
         PublicEndPoint = _members[_options.SelfIndex],
         LowerElectionTimeout = _options.OwnElectionTimeout.Min,
@@ -227,13 +230,16 @@ internal sealed partial class RaftLog : BackgroundService, IMeshLog, IAsyncDispo
 
         // 40 ms at 200 ms: a single late heartbeat on a busy machine starts no election.
         HeartbeatThreshold = 0.2,
-        RequestTimeout = TimeSpan.FromMilliseconds(_options.ElectionTimeoutMillisecondsMin),
-        ConnectTimeout = TimeSpan.FromMilliseconds(100),
+
+        // RaftTimeouts shortens the limit of outgoing requests, which includes connecting.
+        RequestTimeout = RaftTimeouts.RequestMax,
+        ConnectTimeout = RaftTimeouts.RequestMax,
+        GracefulShutdownTimeout = TimeSpan.FromSeconds(1),
         ServerBacklog = 64,
         SslOptions = new SslOptions { ServerOptions = _certificate.ForServer(), ClientOptions = _certificate.ForClient() },
         ColdStart = false,
         ConfigurationStorage = _voters!,
-        LoggerFactory = _loggers,
+        LoggerFactory = new RaftLoggers(_loggers),
     };
 
     /// <summary>A name's address may belong to something that stands before this machine.</summary>

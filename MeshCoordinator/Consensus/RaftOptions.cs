@@ -1,4 +1,5 @@
 using System.ComponentModel.DataAnnotations;
+using System.Net;
 using PlanetarySurvival.ServiceDefaults;
 
 namespace PlanetarySurvival.MeshCoordinator.Consensus;
@@ -45,6 +46,9 @@ internal sealed class RaftOptions : IValidatableObject
     /// <summary>Log entries between two snapshots. Each stalls commits for some 40 ms, so they are rare.</summary>
     [Range(100, 10_000_000)]
     public long EntriesPerSnapshot { get; set; } = 50_000;
+
+    /// <summary>Where to listen instead of <see cref="Self"/>. Not a setting: tests use it to put a proxy in between.</summary>
+    internal IPEndPoint? ListenOn { get; init; }
 
     /// <summary>The place of this coordinator in the list.</summary>
     public int SelfIndex => Array.IndexOf(Members, Self);

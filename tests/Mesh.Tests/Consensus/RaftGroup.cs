@@ -1,4 +1,6 @@
+using System.Net;
 using Microsoft.Extensions.Hosting.Internal;
+using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
 using PlanetarySurvival.MeshCoordinator.Consensus;
@@ -16,6 +18,8 @@ internal sealed class RaftGroup(int size = 3, string host = "127.0.0.1") : IAsyn
     private const string Secret = "the secret of one mesh";
 
     private readonly int[] _ports = [.. Enumerable.Range(0, size).Select(_ => FreePorts.Next())];
+    private int[]? _portsBehindProxies;
+    private SlowProxy[] _proxies = [];
     private ulong _next;
 
     public RaftLog?[] Logs { get; } = new RaftLog?[size];
@@ -29,12 +33,21 @@ internal sealed class RaftGroup(int size = 3, string host = "127.0.0.1") : IAsyn
 
     public TimeSpan ReplaceVoterAfter { get; init; } = TimeSpan.FromSeconds(30);
 
+    public ILoggerFactory Loggers { get; init; } = NullLoggerFactory.Instance;
+
     /// <summary>How often a log was begun.</summary>
     public ulong Generations => _next;
 
     public int PortOf(int index) => _ports[index];
 
     public string FolderOf(int index) => Path.Combine(_folder, $"{index}");
+
+    /// <summary>Delays Raft's traffic in each direction. Call it before the first start.</summary>
+    public void DelayTraffic(TimeSpan delay)
+    {
+        _portsBehindProxies = [.. _ports.Select(_ => FreePorts.Next())];
+        _proxies = [.. _ports.Zip(_portsBehindProxies, (port, target) => new SlowProxy(port, target, delay))];
+    }
 
     /// <summary>Starts all, and waits until as many vote as are to.</summary>
     public async Task StartAllAsync()
@@ -54,10 +67,11 @@ internal sealed class RaftGroup(int size = 3, string host = "127.0.0.1") : IAsyn
             ReplaceVoterAfter = ReplaceVoterAfter,
             DataFolder = FolderOf(index),
             EntriesPerSnapshot = EntriesPerSnapshot,
+            ListenOn = _portsBehindProxies is { } ports ? new IPEndPoint(IPAddress.Loopback, ports[index]) : null,
         };
         var log = new RaftLog(
             Options.Create(options), Options.Create(new MeshSecretOptions { Secret = Secret }), new Neighbours(this, Listed), this, TimeProvider.System,
-            new ApplicationLifetime(NullLogger<ApplicationLifetime>.Instance), NullLoggerFactory.Instance);
+            new ApplicationLifetime(NullLogger<ApplicationLifetime>.Instance), Loggers);
         Logs[index] = log;
         await log.StartAsync(CancellationToken.None);
     }
@@ -110,6 +124,8 @@ internal sealed class RaftGroup(int size = 3, string host = "127.0.0.1") : IAsyn
     {
         for (var i = 0; i < size; i++)
             await StopAsync(i);
+        foreach (var proxy in _proxies)
+            await proxy.DisposeAsync();
         Directory.Delete(_folder, recursive: true);
     }
 

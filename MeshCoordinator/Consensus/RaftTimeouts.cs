@@ -1,0 +1,101 @@
+using System.Runtime.CompilerServices;
+using DotNext.Net.Cluster.Consensus.Raft;
+
+namespace PlanetarySurvival.MeshCoordinator.Consensus;
+
+/// <summary>
+/// Adapts Raft's time-outs to the speed of the machines. A request that times out loses its connection, TLS handshake included, so with fixed limits slow
+/// coordinators never elect anybody. While a majority is running but keeps no leader, election and request time-outs double; under a stable leader they shrink.
+/// </summary>
+/// <remarks>DotNext 6.12 fixes both at construction, so two of its private fields are written. <c>SlowRaftTests</c> fail if they are gone.</remarks>
+internal sealed partial class RaftTimeouts(RaftCluster cluster, RaftOptions options, Func<bool> isMajorityRunning, TimeProvider time, ILogger logger)
+{
+    /// <summary>The limit of a leader's requests and of serving any request. A leader waits only for its fastest majority, so this delays no commit.</summary>
+    public static readonly TimeSpan RequestMax = TimeSpan.FromSeconds(5);
+
+    // The first election includes all handshakes and runs on code that is not compiled yet.
+    private const int FactorAtStart = 4;
+    private const int FactorMax = 16;
+
+    // Both in election time-outs. A failover on a quiet machine takes two or three.
+    private const int GrowAfter = 8;
+    private const int StableAfter = 5;
+
+    private static readonly TimeSpan ShrinkAfter = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(50);
+
+    private int _factor = FactorAtStart;
+
+    private TimeSpan Timeout => TimeSpan.FromMilliseconds(options.ElectionTimeoutMillisecondsMin * _factor);
+
+    /// <summary>Runs until it is cancelled, and throws then.</summary>
+    public async Task RunAsync(CancellationToken cancellation)
+    {
+        var (term, hasGrown) = (cluster.Term, false);
+        var changedAt = time.GetTimestamp();
+        var stableAt = changedAt;
+
+        while (true)
+        {
+            Apply();
+            await Task.Delay(Interval, time, cancellation);
+
+            var now = time.GetTimestamp();
+            var hasLeader = cluster.Leader is not null;
+            if (!hasLeader || cluster.Term != term)
+                (term, changedAt) = (cluster.Term, now);
+
+            var leadsFor = time.GetElapsedTime(changedAt, now);
+            if (leadsFor > StableAfter * Timeout || cluster.Standby || !isMajorityRunning())
+                stableAt = now;
+
+            if (_factor < FactorMax && changedAt == now && time.GetElapsedTime(stableAt, now) > GrowAfter * Timeout)
+            {
+                (_factor, stableAt, hasGrown) = (2 * _factor, now, true);
+                Log.Grown(logger, Timeout.TotalMilliseconds);
+            }
+            else if (_factor > 1 && hasLeader && (!hasGrown || leadsFor > ShrinkAfter))
+            {
+                (_factor, changedAt, stableAt) = (hasGrown ? _factor / 2 : 1, now, now);
+                await RestartFollowerTimerAsync(cancellation);
+            }
+        }
+    }
+
+    private void Apply()
+    {
+        // The library draws a new time-out from the configured range after each failed election.
+        var (min, max) = options.OwnElectionTimeout;
+        ref var election = ref Fields<RaftClusterMember>.ElectionTimeout(cluster);
+        if (election < min * _factor || election > max * _factor)
+            Volatile.Write(ref election, Random.Shared.Next(min, max + 1) * _factor);
+
+        // A candidate waits for every voter, so its requests must end before its election does.
+        var request = cluster.Leader is { IsRemote: false } && RequestMax > Timeout ? RequestMax : Timeout;
+        foreach (var member in cluster.Members)
+            RequestTimeout(member) = request;
+    }
+
+    // A follower keeps the time-out with which it began to follow.
+    private async Task RestartFollowerTimerAsync(CancellationToken cancellation)
+    {
+        Apply();
+        if (cluster.Leader is { IsRemote: true } && await cluster.EnableStandbyModeAsync(cancellation))
+            await cluster.RevertToNormalModeAsync(cancellation);
+    }
+
+    [UnsafeAccessor(UnsafeAccessorKind.Field, Name = "requestTimeout")]
+    private static extern ref TimeSpan RequestTimeout(RaftClusterMember member);
+
+    private static class Fields<TMember> where TMember : class, IRaftClusterMember, IDisposable
+    {
+        [UnsafeAccessor(UnsafeAccessorKind.Field, Name = "electionTimeout")]
+        public static extern ref int ElectionTimeout(RaftCluster<TMember> cluster);
+    }
+
+    private static partial class Log
+    {
+        [LoggerMessage(LogLevel.Warning, "A majority of the coordinators is running but keeps no leader. The election time-out is now {Milliseconds} ms.")]
+        public static partial void Grown(ILogger logger, double milliseconds);
+    }
+}
