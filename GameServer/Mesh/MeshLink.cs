@@ -26,8 +26,11 @@ internal sealed partial class MeshLink(
     /// <summary>The same while a region is on its way to this server: its players stand still until the permission is here.</summary>
     public static readonly TimeSpan HurriedInterval = TimeSpan.FromMilliseconds(15);
 
-    /// <summary>A coordinator that needs longer is taken for dead.</summary>
-    public static readonly TimeSpan Deadline = TimeSpan.FromMilliseconds(500);
+    /// <summary>If a coordinator needs longer, the next one is asked. Its answer still counts when it comes, so a slow leader is no dead one.</summary>
+    public static readonly TimeSpan Patience = TimeSpan.FromMilliseconds(500);
+
+    /// <summary>A permission that takes longer has run out when it arrives.</summary>
+    public static readonly TimeSpan Deadline = TimeSpan.FromMilliseconds(2700);
 
     /// <summary>Heartbeats under way at a time: a slow answer must not delay the next question.</summary>
     public const int HeartbeatsUnderWayMax = 2;
@@ -67,14 +70,19 @@ internal sealed partial class MeshLink(
 
         var request = new Wire.ReleaseRequest { Server = identity.Name, Incarnation = Incarnation, Leaving = true, Counters = Counters() };
         request.Regions.AddRange(releases.Pending().Concat(regions).Distinct());
-        while (!cancellation.IsCancellationRequested)
+        var hasLeft = false;
+        while (!cancellation.IsCancellationRequested && !hasLeft)
         {
-            if (await TryReleaseAsync(request, cancellation))
-                return true;
-            await PauseAsync(HeartbeatInterval, cancellation);
+            await AskAsync(async coordinator =>
+            {
+                if (await TryReleaseAsync(coordinator, request, cancellation))
+                    hasLeft = true;
+                else
+                    await PauseAsync(HeartbeatInterval, cancellation);
+            });
         }
 
-        return false;
+        return hasLeft;
     }
 
     /// <inheritdoc/>
@@ -91,7 +99,7 @@ internal sealed partial class MeshLink(
         {
             var began = MonotonicClock.NowMicroseconds;
             if (!_registered)
-                await RegisterAsync(cancellation);
+                await AskAsync(coordinator => RegisterAsync(coordinator, cancellation));
             else if (Volatile.Read(ref _underWay) < HeartbeatsUnderWayMax)
                 _ = HeartbeatAsync(cancellation);
 
@@ -102,7 +110,7 @@ internal sealed partial class MeshLink(
         }
     }
 
-    private async Task RegisterAsync(CancellationToken cancellation)
+    private async Task RegisterAsync(CoordinatorChannels.Coordinator coordinator, CancellationToken cancellation)
     {
         var request = new Wire.RegisterRequest
         {
@@ -119,7 +127,6 @@ internal sealed partial class MeshLink(
             RegionsMax = (uint)mesh.Value.RegionsPerServerMax,
         };
 
-        var coordinator = coordinators.Current;
         var reply = await CallAsync(coordinator, client => client.RegisterAsync(request, Call(cancellation)), cancellation);
         if (reply is { Ok: true })
         {
@@ -138,13 +145,15 @@ internal sealed partial class MeshLink(
         Interlocked.Increment(ref _underWay);
         try
         {
-            var coordinator = coordinators.Current;
-            var known = _mapUnreadable ? MeshView.Empty : inbox.Map;
-            var request = Heartbeat(known);
-            // Permission is counted from here (rule L1): before anything of the request has left.
-            var sent = MonotonicClock.NowMicroseconds;
-            var reply = await CallAsync(coordinator, client => client.HeartbeatAsync(request, Call(cancellation)), cancellation);
-            Take(coordinator, request, known, sent, reply);
+            await AskAsync(async coordinator =>
+            {
+                var known = _mapUnreadable ? MeshView.Empty : inbox.Map;
+                var request = Heartbeat(known);
+                // Permission is counted from here (rule L1): before anything of the request has left.
+                var sent = MonotonicClock.NowMicroseconds;
+                var reply = await CallAsync(coordinator, client => client.HeartbeatAsync(request, Call(cancellation)), cancellation);
+                Take(coordinator, request, known, sent, reply);
+            });
         }
         finally
         {
@@ -256,23 +265,39 @@ internal sealed partial class MeshLink(
             {
                 var request = new Wire.ReleaseRequest { Server = identity.Name, Incarnation = Incarnation, Counters = Counters() };
                 request.Regions.AddRange(pending);
-                if (await TryReleaseAsync(request, cancellation))
-                    releases.Done(pending);
-                else
-                    await PauseAsync(HeartbeatInterval, cancellation);
+                await AskAsync(async coordinator =>
+                {
+                    if (await TryReleaseAsync(coordinator, request, cancellation))
+                        releases.Done(pending);
+                    else
+                        await PauseAsync(HeartbeatInterval, cancellation);
+                });
             }
         }
     }
 
-    private async Task<bool> TryReleaseAsync(Wire.ReleaseRequest request, CancellationToken cancellation)
+    private async Task<bool> TryReleaseAsync(CoordinatorChannels.Coordinator coordinator, Wire.ReleaseRequest request, CancellationToken cancellation)
     {
-        var coordinator = coordinators.Current;
         var reply = await CallAsync(coordinator, client => client.ReleaseAsync(request, Call(cancellation)), cancellation);
         if (reply is { Ok: true })
             return true;
 
         coordinators.TurnFrom(coordinator, reply?.Leadership);
         return false;
+    }
+
+    // Returns when the exchange has ended, or leaves it running and turns to the next coordinator.
+    private async Task AskAsync(Func<CoordinatorChannels.Coordinator, Task> exchange)
+    {
+        var coordinator = coordinators.Current;
+        try
+        {
+            await exchange(coordinator).WaitAsync(Patience);
+        }
+        catch (TimeoutException)
+        {
+            coordinators.TurnFrom(coordinator, leadership: null);
+        }
     }
 
     // Null if the coordinator did not answer.

@@ -9,8 +9,10 @@ namespace PlanetarySurvival.Gateway.Map;
 internal sealed partial class MeshPoller(
     IOptions<MeshOptions> options, IOptions<MeshSecretOptions> secret, MeshBoard board, ILogger<MeshPoller> logger) : BackgroundService
 {
-    /// <summary>An answer that takes longer is none: the next leader is known by then.</summary>
-    private static readonly TimeSpan Deadline = TimeSpan.FromMilliseconds(400);
+    /// <summary>A coordinator that takes longer counts as away: the next leader is known by then.</summary>
+    private static readonly TimeSpan DeadlineMin = TimeSpan.FromMilliseconds(400);
+
+    private static readonly TimeSpan DeadlineMax = TimeSpan.FromSeconds(5);
 
     protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
         Task.WhenAll(options.Value.Coordinators.Select((address, index) => FollowAsync(index, address, stoppingToken)));
@@ -19,8 +21,9 @@ internal sealed partial class MeshPoller(
     {
         using var channel = MeshChannel.Create(address, secret.Value.Secret);
         var client = new MeshCoordinator.MeshCoordinatorClient(channel);
+        var deadline = new GrowingDeadline(DeadlineMin, DeadlineMax);
         CoordinatorView? view = null;
-        var isAway = false;
+        var (isAway, hasAnswered) = (false, false);
 
         while (!cancellation.IsCancellationRequested)
         {
@@ -28,11 +31,11 @@ internal sealed partial class MeshPoller(
             {
                 // One that did not answer may have been started anew with another history: then the whole map is asked for.
                 var request = new GetMapRequest { KnownRevision = view?.Map?.Revision ?? 0 };
-                var reply = await client.GetMapAsync(request, deadline: DateTime.UtcNow + Deadline, cancellationToken: cancellation);
+                var reply = await deadline.CallAsync(until => client.GetMapAsync(request, deadline: until, cancellationToken: cancellation));
                 view = CoordinatorView.After(view, reply);
                 if (isAway)
                     Log.Back(logger, address);
-                isAway = false;
+                (isAway, hasAnswered) = (false, true);
             }
             catch (RpcException) when (cancellation.IsCancellationRequested)
             {
@@ -42,7 +45,7 @@ internal sealed partial class MeshPoller(
             {
                 view = null;
                 if (!isAway)
-                    Log.Away(logger, address, exception.StatusCode);
+                    Log.Away(logger, hasAnswered ? LogLevel.Warning : LogLevel.Information, address, exception.StatusCode);
                 isAway = true;
             }
 
@@ -53,8 +56,8 @@ internal sealed partial class MeshPoller(
 
     private static partial class Log
     {
-        [LoggerMessage(LogLevel.Warning, "The coordinator at {Address} does not answer: {Status}.")]
-        public static partial void Away(ILogger logger, string address, StatusCode status);
+        [LoggerMessage("The coordinator at {Address} does not answer: {Status}.")]
+        public static partial void Away(ILogger logger, LogLevel level, string address, StatusCode status);
 
         [LoggerMessage(LogLevel.Information, "The coordinator at {Address} answers again.")]
         public static partial void Back(ILogger logger, string address);

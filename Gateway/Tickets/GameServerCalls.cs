@@ -12,8 +12,9 @@ namespace PlanetarySurvival.Gateway.Tickets;
 /// <summary>Calls to game servers, over one channel to each. Channels of servers that left the map are closed.</summary>
 internal sealed class GameServerCalls : IDisposable
 {
-    private static readonly TimeSpan Deadline = TimeSpan.FromMilliseconds(800);
-    private readonly ConcurrentDictionary<string, GrpcChannel> _channels = new();
+    private static readonly TimeSpan DeadlineMin = TimeSpan.FromMilliseconds(800);
+    private static readonly TimeSpan DeadlineMax = TimeSpan.FromSeconds(3);
+    private readonly ConcurrentDictionary<string, (GrpcChannel Channel, GrowingDeadline Deadline)> _channels = new();
     private readonly string _secret;
     private readonly MeshBoard _board;
 
@@ -43,11 +44,11 @@ internal sealed class GameServerCalls : IDisposable
     private async Task<T?> AskAsync<T>(
         MeshServer server, Func<GameServer.GameServerClient, CallOptions, AsyncUnaryCall<T>> call, CancellationToken cancellation) where T : class
     {
-        var channel = _channels.GetOrAdd(server.Grpc, address => MeshChannel.Create(address, _secret));
+        var (channel, deadline) = _channels.GetOrAdd(server.Grpc, address => (MeshChannel.Create(address, _secret), new(DeadlineMin, DeadlineMax)));
         try
         {
-            return await call(
-                new GameServer.GameServerClient(channel), new CallOptions(deadline: DateTime.UtcNow + Deadline, cancellationToken: cancellation));
+            return await deadline.CallAsync(
+                until => call(new GameServer.GameServerClient(channel), new CallOptions(deadline: until, cancellationToken: cancellation)));
         }
         catch (RpcException) when (!cancellation.IsCancellationRequested)
         {
@@ -62,7 +63,7 @@ internal sealed class GameServerCalls : IDisposable
     public void Dispose()
     {
         _board.Changed -= CloseUnused;
-        foreach (var channel in _channels.Values)
+        foreach (var (channel, _) in _channels.Values)
             channel.Dispose();
     }
 
@@ -70,8 +71,8 @@ internal sealed class GameServerCalls : IDisposable
     {
         foreach (var address in _channels.Keys)
         {
-            if (!mesh.Servers.Any(server => server.Grpc == address) && _channels.TryRemove(address, out var channel))
-                channel.Dispose();
+            if (!mesh.Servers.Any(server => server.Grpc == address) && _channels.TryRemove(address, out var unused))
+                unused.Channel.Dispose();
         }
     }
 }

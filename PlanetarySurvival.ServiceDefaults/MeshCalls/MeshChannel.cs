@@ -6,7 +6,11 @@ namespace PlanetarySurvival.ServiceDefaults;
 /// <summary>Makes gRPC channels between programs of the mesh.</summary>
 public static class MeshChannel
 {
-    private static readonly TimeSpan ConnectTimeout = TimeSpan.FromSeconds(2);
+    // Includes the TLS handshake, which goes on after the call that began it has run into its deadline.
+    private static readonly TimeSpan ConnectTimeout = TimeSpan.FromSeconds(5);
+
+    // Calls fail at once between two attempts. gRPC's default grows from 1 s to 2 minutes, but a new leader gives servers only 2 s to report.
+    private static readonly TimeSpan ReconnectPause = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan KeepAlive = TimeSpan.FromSeconds(2);
 
     /// <summary>
@@ -33,6 +37,8 @@ public static class MeshChannel
         {
             HttpHandler = new SecretHandler(sockets, secret),
             DisposeHttpClient = true,
+            InitialReconnectBackoff = ReconnectPause,
+            MaxReconnectBackoff = ReconnectPause,
         });
     }
 
@@ -43,6 +49,9 @@ public static class MeshChannel
         protected override Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellation)
         {
             request.Headers.Authorization = _authorization;
+
+            // The caller resets the stream at its deadline, which cancels the call. A second timer in the server races with the reply and logs an error.
+            request.Headers.Remove("grpc-timeout");
             return base.SendAsync(request, cancellation);
         }
     }

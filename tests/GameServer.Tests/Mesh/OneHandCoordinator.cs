@@ -34,6 +34,9 @@ internal sealed class OneHandCoordinator : Wire.MeshCoordinator.MeshCoordinatorB
 
     public volatile bool Forgets;
 
+    /// <summary>How long each call waits before it is served.</summary>
+    public TimeSpan Delay { get; set; }
+
     /// <summary>Tells servers what is new since a revision that they never had.</summary>
     public volatile bool Confuses;
 
@@ -83,6 +86,11 @@ internal sealed class OneHandCoordinator : Wire.MeshCoordinator.MeshCoordinatorB
         builder.Services.AddGrpc();
         builder.Services.AddSingleton(coordinator);
         coordinator._app = builder.Build();
+        coordinator._app.Use(async (context, next) =>
+        {
+            await Task.Delay(coordinator.Delay);
+            await next(context);
+        });
         coordinator._app.MapGrpcService<OneHandCoordinator>();
         await coordinator._app.StartAsync();
         return coordinator;

@@ -1,0 +1,32 @@
+using System.Diagnostics;
+using Grpc.Core;
+
+namespace PlanetarySurvival.ServiceDefaults;
+
+/// <summary>
+/// The deadline of repeated gRPC calls to one peer. It doubles after each call that exceeds it, so a slow peer is heard in the end, and returns to its
+/// minimum after a quick answer. Safe for use by several threads.
+/// </summary>
+public sealed class GrowingDeadline(TimeSpan min, TimeSpan max)
+{
+    private long _ticks = min.Ticks;
+
+    /// <summary>Makes a call with the current deadline (UTC). Throws what the call throws.</summary>
+    public async Task<T> CallAsync<T>(Func<DateTime, AsyncUnaryCall<T>> start)
+    {
+        var (limit, began) = (Volatile.Read(ref _ticks), Stopwatch.GetTimestamp());
+        try
+        {
+            using var call = start(DateTime.UtcNow.AddTicks(limit));
+            var reply = await call;
+            if (Stopwatch.GetElapsedTime(began) < min / 2)
+                Volatile.Write(ref _ticks, min.Ticks);
+            return reply;
+        }
+        catch (RpcException exception) when (exception.StatusCode == StatusCode.DeadlineExceeded)
+        {
+            Volatile.Write(ref _ticks, Math.Min(2 * limit, max.Ticks));
+            throw;
+        }
+    }
+}
