@@ -70,6 +70,8 @@ public static class ServiceDefaultsSetup
         new("Logging:LogLevel:Grpc", "Warning"),
         new("Logging:LogLevel:Polly", "Warning"),
         new("Logging:LogLevel:Yarp", "Warning"),
+        // One stack trace for each failed probe, also of a program that is still starting. YARP warns separately when a destination turns unhealthy.
+        new("Logging:LogLevel:Yarp.ReverseProxy.Health.ActiveHealthCheckMonitor", "Error"),
         new("Logging:LogLevel:Npgsql", "Warning"),
     ];
 }

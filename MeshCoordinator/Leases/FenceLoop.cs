@@ -13,7 +13,6 @@ internal sealed partial class FenceLoop(IMeshLog log, LeaderDesk desk, FenceStor
 {
     private const int FencesPerRoundMax = 256;
     private static readonly TimeSpan Idle = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan AttemptTimeout = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan PauseAfterFailure = TimeSpan.FromMilliseconds(250);
 
     private readonly Pulse _pulse = new();
@@ -110,11 +109,9 @@ internal sealed partial class FenceLoop(IMeshLog log, LeaderDesk desk, FenceStor
 
     private async Task<IReadOnlyDictionary<RegionId, FenceRow>?> TryWriteAsync(List<RegionRecord> regions, CancellationToken cancellation)
     {
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        limit.CancelAfter(AttemptTimeout);
         try
         {
-            var rows = await store.RaiseAsync(regions, limit.Token);
+            var rows = await store.RaiseAsync(regions, cancellation);
             if (_failing)
                 Log.Reachable(logger);
 

@@ -1,13 +1,12 @@
 using Npgsql;
 using PlanetarySurvival.MeshCoordinator.Voting;
+using PlanetarySurvival.ServiceDefaults;
 
 namespace PlanetarySurvival.MeshCoordinator.Storage;
 
 /// <summary>The generation in the database.</summary>
-internal sealed partial class GenerationStore(NpgsqlDataSource database, ILogger<GenerationStore> logger) : IGenerations
+internal sealed partial class GenerationStore(NpgsqlDataSource database, ILogger<GenerationStore> logger, MigrationGate? migrations = null) : IGenerations
 {
-    private static readonly TimeSpan AttemptTimeout = TimeSpan.FromSeconds(2);
-
     // Fences without a generation are those of a mesh from before there were any.
     private const string NextSql =
         """
@@ -26,30 +25,32 @@ internal sealed partial class GenerationStore(NpgsqlDataSource database, ILogger
     private bool _failing;
 
     public Task<ulong?> NextAsync(CancellationToken cancellation) => TryAsync<ulong?>(
-        async limit =>
+        async () =>
         {
             await using var command = database.CreateCommand(NextSql);
-            return (ulong)Convert.ToInt64(await command.ExecuteScalarAsync(limit), System.Globalization.CultureInfo.InvariantCulture);
+            return (ulong)Convert.ToInt64(await command.ExecuteScalarAsync(cancellation), System.Globalization.CultureInfo.InvariantCulture);
         },
         null, cancellation);
 
     public Task<bool> TryBeginAsync(MeshGroup group, CancellationToken cancellation) => TryAsync(
-        async limit =>
+        async () =>
         {
             await using var command = database.CreateCommand(BeginSql);
             command.Parameters.Add(new NpgsqlParameter<long> { TypedValue = (long)group.Generation });
             command.Parameters.Add(new NpgsqlParameter<Guid> { TypedValue = group.Id });
-            return await command.ExecuteNonQueryAsync(limit) == 1;
+            return await command.ExecuteNonQueryAsync(cancellation) == 1;
         },
         false, cancellation);
 
-    private async Task<T> TryAsync<T>(Func<CancellationToken, Task<T>> ask, T otherwise, CancellationToken cancellation)
+    private async Task<T> TryAsync<T>(Func<Task<T>> ask, T otherwise, CancellationToken cancellation)
     {
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        limit.CancelAfter(AttemptTimeout);
+        // Until then its tables may be missing. The migration logs why it is not done.
+        if (migrations is { IsOpen: false })
+            return otherwise;
+
         try
         {
-            var answer = await ask(limit.Token);
+            var answer = await ask();
             _failing = false;
             return answer;
         }

@@ -37,10 +37,13 @@ public static class WorldDatabaseSetup
     private static void Configure(NpgsqlDataSourceBuilder builder)
     {
         var settings = builder.ConnectionStringBuilder;
-        settings.ConnectionString = Defaults + settings.ConnectionString;
+        var hasSeveralHosts = settings.Host?.Contains(',', StringComparison.Ordinal) is true;
+
+        // With no other host to turn to, giving up a slow connection early only means starting it again.
+        settings.ConnectionString = Defaults + (hasSeveralHosts ? "" : "Timeout=5;") + settings.ConnectionString;
 
         // Of several hosts of PostgreSQL one takes writes. All of CockroachDB do, and say so.
-        if (settings.Host?.Contains(',', StringComparison.Ordinal) is true)
+        if (hasSeveralHosts)
             settings.TargetSessionAttributes ??= "primary";
 
         // Only queries that belong to a trace get a span: what loops in the background asks many times a second, and would drown the rest.

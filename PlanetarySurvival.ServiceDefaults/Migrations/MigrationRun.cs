@@ -6,10 +6,13 @@ namespace PlanetarySurvival.ServiceDefaults;
 /// <summary>One pass over a program's migrations. Works on PostgreSQL and CockroachDB, and beside other processes that do the same.</summary>
 internal sealed class MigrationRun(NpgsqlDataSource database, string program, IReadOnlyList<Migration> migrations)
 {
-    // Two processes that create a table at the same moment may both find it missing: PostgreSQL then fails one of them with the first or
-    // the second state, which asks for another try. The last two are the usual requests to try again.
+    // Two processes that create a table at the same moment may both find it missing: PostgreSQL then fails one of them with one of the first
+    // three states, which asks for another try. The last two are the usual requests to try again.
     private static readonly string[] TryAgain =
-        [PostgresErrorCodes.UniqueViolation, PostgresErrorCodes.DuplicateTable, PostgresErrorCodes.SerializationFailure, PostgresErrorCodes.DeadlockDetected];
+    [
+        PostgresErrorCodes.UniqueViolation, PostgresErrorCodes.DuplicateTable, PostgresErrorCodes.DuplicateObject,
+        PostgresErrorCodes.SerializationFailure, PostgresErrorCodes.DeadlockDetected,
+    ];
 
     private const int AttemptsMax = 10;
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
