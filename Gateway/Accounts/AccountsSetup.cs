@@ -1,4 +1,5 @@
 using System.Security.Claims;
+using Microsoft.Extensions.Options;
 using Npgsql;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Gateway.Admission;
@@ -41,7 +42,8 @@ internal static class AccountsSetup
     }
 
     private static async Task<IResult> CreateAsync(
-        HttpContext context, AccountStore accounts, PasswordQueue passwords, RateLimits limits, CancellationToken cancellation)
+        HttpContext context, AccountStore accounts, PasswordQueue passwords, RateLimits limits, IOptions<AccountOptions> options,
+        CancellationToken cancellation)
     {
         var (body, problem) = await JsonBody.ReadAsync(context, GatewayJson.Default.Credentials);
         if (body is null)
@@ -54,7 +56,7 @@ internal static class AccountsSetup
             return Taken();
 
         // The other half of a second with the same name may have got in before the hash was done: the insert decides.
-        if (passwords.TryHash(body.Password!, cancellation) is not { } hashing)
+        if (passwords.TryHash(body.Password!, cancellation, options.Value.HasCheapHash(body.NameKey)) is not { } hashing)
             return Busy(context);
         return await accounts.TryCreateAsync(body.Name!, body.NameKey, await hashing, cancellation) is { } player
             ? Results.Json(new AccountReply(player.ToString()), GatewayJson.Default.AccountReply, statusCode: StatusCodes.Status201Created)

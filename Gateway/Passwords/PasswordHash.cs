@@ -12,6 +12,7 @@ namespace PlanetarySurvival.Gateway.Passwords;
 internal static class PasswordHash
 {
     private const int MemoryKibibytes = 19 * 1024;
+    private const int CheapMemoryKibibytes = 8;
     private const int Iterations = 2;
     private const int SaltBytes = 16;
     private const int HashBytes = 32;
@@ -20,13 +21,14 @@ internal static class PasswordHash
     private const int MemoryKibibytesMax = 256 * 1024;
     private const int IterationsMax = 16;
 
-    /// <summary>Hashes with fresh salt.</summary>
-    public static string Hash(string password)
+    /// <summary>Hashes with fresh salt. A cheap hash is only for passwords that are no secret.</summary>
+    public static string Hash(string password, bool isCheap = false)
     {
+        var memory = isCheap ? CheapMemoryKibibytes : MemoryKibibytes;
         var salt = RandomNumberGenerator.GetBytes(SaltBytes);
-        var hash = Argon2(password, salt, MemoryKibibytes, Iterations, HashBytes);
+        var hash = Argon2(password, salt, memory, Iterations, HashBytes);
         return string.Create(
-            CultureInfo.InvariantCulture, $"$argon2id$v=19$m={MemoryKibibytes},t={Iterations},p=1${Encode(salt)}${Encode(hash)}");
+            CultureInfo.InvariantCulture, $"$argon2id$v=19$m={memory},t={Iterations},p=1${Encode(salt)}${Encode(hash)}");
     }
 
     /// <summary>

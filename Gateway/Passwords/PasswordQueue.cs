@@ -20,9 +20,12 @@ internal sealed class PasswordQueue : IHostedService, IDisposable
 
     public PasswordQueue() => _thread = new Thread(Run) { IsBackground = true, Name = "passwords" };
 
+    /// <summary>Whether hashing gives way to the other threads of the machine.</summary>
+    public bool HasLowPriority { get; init; } = true;
+
     /// <summary>The password's PHC string, or null at once if the queue is full. Cancelled work is not begun.</summary>
-    public Task<string>? TryHash(string password, CancellationToken cancellation) =>
-        TryAdd(() => PasswordHash.Hash(password), cancellation);
+    public Task<string>? TryHash(string password, CancellationToken cancellation, bool isCheap = false) =>
+        TryAdd(() => PasswordHash.Hash(password, isCheap), cancellation);
 
     /// <summary>
     /// Whether the password is the stored one, or null at once if the queue is full. Without a stored one it takes as long and is false.
@@ -51,7 +54,8 @@ internal sealed class PasswordQueue : IHostedService, IDisposable
 
     private void Run()
     {
-        LowPriority.Begin();
+        if (HasLowPriority)
+            LowPriority.Begin();
         foreach (var work in _queue.GetConsumingEnumerable())
             work.Run();
     }

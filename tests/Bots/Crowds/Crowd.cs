@@ -105,6 +105,7 @@ public sealed class Crowd
         TimeSpan? allEnteredAt = null;
         TimeSpan? allInAt = null;
         var countAt = CountEvery;
+        var playersMax = 0;
         while (!_stop.IsCancellationRequested && !(_options.Duration > TimeSpan.Zero && Elapsed - allInAt >= _options.Duration))
         {
             _pacer.Wait();
@@ -117,6 +118,11 @@ public sealed class Crowd
 
             countAt = Elapsed + CountEvery;
             var report = _count.Report(_bots, _pacer.Skipped, eachPlayer: false);
+            if (playersMax == 0 && report.Players > 0)
+                _screen.Say("The first bot plays.");
+            if (playersMax < _options.Count && report.Players == _options.Count)
+                _screen.Say($"All {_options.Count} bots play.");
+            playersMax = Math.Max(playersMax, report.Players);
             if (_allEntered)
                 allEnteredAt ??= Elapsed;
             if (report.Players == _options.Count || Elapsed - allEnteredAt > AllInMax)
