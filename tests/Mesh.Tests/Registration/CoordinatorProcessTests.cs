@@ -1,9 +1,6 @@
 using System.Diagnostics;
-using System.Net;
 using Google.Protobuf;
-using Grpc.Core;
 using Npgsql;
-using PlanetarySurvival.ServiceDefaults;
 using PlanetarySurvival.Testing;
 using Wire = PlanetarySurvival.Contracts.Mesh;
 
@@ -13,21 +10,6 @@ namespace PlanetarySurvival.Mesh_Tests.Registration;
 [Collection("Coordinator processes")]
 public sealed class CoordinatorProcessTests(ITestOutputHelper output)
 {
-    [Fact]
-    public async Task Three_servers_share_the_spawn_regions_and_each_has_a_synced_backup_elsewhere()
-    {
-        await using var database = await PostgresServer.StartAsync();
-        await using var cluster = await CoordinatorCluster.StartAsync(database.ConnectionString);
-        var servers = await StartServersAsync(cluster);
-
-        var map = await SettledAsync(cluster, servers);
-
-        Assert.Equal(8, map.Regions.Count);
-        Assert.All(map.Regions, region => Assert.NotEqual(region.Owner, region.Backup));
-        Assert.Equal(3, map.Regions.Select(region => region.Owner).Distinct().Count());
-        await StopAsync(servers);
-    }
-
     [Fact]
     public async Task A_reported_death_moves_the_regions_to_their_synced_backups_without_a_wait()
     {
@@ -240,51 +222,7 @@ public sealed class CoordinatorProcessTests(ITestOutputHelper output)
         await StopAsync([servers[0], servers[2]]);
     }
 
-    [Fact]
-    public async Task Callers_without_the_secret_are_turned_away_and_malformed_or_oversized_requests_are_named()
-    {
-        await using var database = await PostgresServer.StartAsync();
-        await using var cluster = await CoordinatorCluster.StartAsync(database.ConnectionString);
-        var leader = await cluster.LeaderAsync();
-
-        using var stranger = MeshChannel.Create(cluster.GrpcAddress(leader), "the secret of another mesh");
-        var refused = await Assert.ThrowsAsync<RpcException>(async () => await new Wire.MeshCoordinator.MeshCoordinatorClient(stranger).GetMapAsync(new()));
-        Assert.True(refused.StatusCode is StatusCode.Unavailable or StatusCode.Internal);
-
-        var malformed = await Assert.ThrowsAsync<RpcException>(
-            async () => await cluster.Client(leader).HeartbeatAsync(new() { Server = "x", Incarnation = ByteString.CopyFromUtf8("short") }));
-        Assert.Equal(StatusCode.InvalidArgument, malformed.StatusCode);
-
-        var tooLarge = await Assert.ThrowsAsync<RpcException>(
-            async () => await cluster.Client(leader).HeartbeatAsync(new() { Server = new string('x', 1_000_000) }));
-        Assert.Equal(StatusCode.ResourceExhausted, tooLarge.StatusCode);
-        Assert.NotNull(await cluster.TryGetMapAsync(leader));
-    }
-
-    [Fact]
-    public async Task Every_coordinator_is_ready_and_shows_the_map_and_its_metrics()
-    {
-        await using var database = await PostgresServer.StartAsync();
-        await using var cluster = await CoordinatorCluster.StartAsync(database.ConnectionString);
-        var servers = await StartServersAsync(cluster);
-        await SettledAsync(cluster, servers);
-
-        using var http = new HttpClient();
-        for (var i = 0; i < 3; i++)
-        {
-            var address = cluster.HttpAddress(i);
-            await Wait.UntilAsync(async () => (await http.GetAsync(address + "/ready")).StatusCode == HttpStatusCode.OK, "the coordinator is ready");
-            Assert.Contains("\"0:0,4,0\"", await http.GetStringAsync(address + "/v1/mesh/map"), StringComparison.Ordinal);
-            var metrics = await http.GetStringAsync(address + "/metrics");
-            foreach (var name in (string[])["coordinator_is_leader", "coordinator_term", "coordinator_commits_total",
-                "coordinator_servers", "coordinator_regions"])
-                Assert.Contains($"\n{name}{{}} ", metrics, StringComparison.Ordinal);
-        }
-
-        await StopAsync(servers);
-    }
-
-    private static async Task<FakeGameServer[]> StartServersAsync(CoordinatorCluster cluster)
+    internal static async Task<FakeGameServer[]> StartServersAsync(CoordinatorCluster cluster)
     {
         var servers = Enumerable.Range(0, 3).Select(i => new FakeGameServer(cluster, $"game-server-{i}")).ToArray();
         foreach (var server in servers)
@@ -293,7 +231,7 @@ public sealed class CoordinatorProcessTests(ITestOutputHelper output)
     }
 
     /// <summary>Waits until each server holds its regions and nothing is left to move or sync.</summary>
-    private static async Task<Wire.MeshMap> SettledAsync(CoordinatorCluster cluster, FakeGameServer[] servers)
+    internal static async Task<Wire.MeshMap> SettledAsync(CoordinatorCluster cluster, FakeGameServer[] servers)
     {
         return await UntilMapAsync(
             cluster, await cluster.LeaderAsync(),
