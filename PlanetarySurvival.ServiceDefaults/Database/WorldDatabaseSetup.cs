@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using Aspire.Npgsql;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Npgsql;
 using PlanetarySurvival.ServiceDefaults;
 
@@ -21,17 +22,28 @@ public static class WorldDatabaseSetup
     /// <summary>Registers a <see cref="NpgsqlDataSource"/> for <c>ConnectionStrings:world</c>.</summary>
     public static void AddWorldDatabase(this IHostApplicationBuilder builder, Action<NpgsqlSettings>? configureSettings = null)
     {
-        builder.AddNpgsqlDataSource("world", configureSettings, Configure);
+        builder.AddNpgsqlDataSource("world", settings =>
+        {
+            configureSettings?.Invoke(settings);
+
+            // Replaces Aspire's check, which has no time-out and another name than the alerts use.
+            if (!settings.DisableHealthChecks)
+                builder.Services.AddHealthChecks().AddCheck<NpgsqlHealthCheck>("database", HealthStatus.Unhealthy, [], TimeSpan.FromSeconds(2));
+            settings.DisableHealthChecks = true;
+        }, Configure);
         builder.Services.AddHostedService<HostWatch>();
     }
 
     private static void Configure(NpgsqlDataSourceBuilder builder)
     {
         var settings = builder.ConnectionStringBuilder;
-        settings.ConnectionString = Defaults + settings.ConnectionString;
+        var hasSeveralHosts = settings.Host?.Contains(',', StringComparison.Ordinal) is true;
+
+        // With no other host to turn to, giving up a slow connection early only means starting it again.
+        settings.ConnectionString = Defaults + (hasSeveralHosts ? "" : "Timeout=5;") + settings.ConnectionString;
 
         // Of several hosts of PostgreSQL one takes writes. All of CockroachDB do, and say so.
-        if (settings.Host?.Contains(',', StringComparison.Ordinal) is true)
+        if (hasSeveralHosts)
             settings.TargetSessionAttributes ??= "primary";
 
         // Only queries that belong to a trace get a span: what loops in the background asks many times a second, and would drown the rest.
