@@ -32,7 +32,7 @@ public class OneThreadCraftersTests
     [Fact]
     public void Random_trouble_neither_undoes_nor_repeats_what_was_made()
     {
-        foreach (var seed in Sweep.Of(0, 15))
+        foreach (var seed in Sweep.Seeds(0, 15))
         {
             var random = new Random(seed);
             var mesh = new OneThreadMesh(servers: 3, seed) { LinkTicksMax = random.Next(0, 6), DatabaseTicksMax = random.Next(1, 10) };

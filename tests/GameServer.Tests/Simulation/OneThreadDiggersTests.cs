@@ -167,7 +167,7 @@ public class OneThreadDiggersTests
     [InlineData(0, 25)]
     public void Random_trouble_neither_loses_nor_doubles_material(int firstSeed, int seeds)
     {
-        foreach (var seed in Sweep.Of(firstSeed, seeds))
+        foreach (var seed in Sweep.Seeds(firstSeed, seeds))
         {
             var random = new Random(seed);
             var mesh = new OneThreadMesh(servers: 3, seed) { LinkTicksMax = random.Next(0, 6), DatabaseTicksMax = random.Next(1, 10) };

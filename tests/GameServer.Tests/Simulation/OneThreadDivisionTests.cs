@@ -40,7 +40,7 @@ public class OneThreadDivisionTests
     [InlineData(false)]
     public void Whoever_dies_around_a_division_takes_nothing_with_it(bool isOwner)
     {
-        foreach (var ticks in Sweep.Of(0, 61))
+        foreach (var ticks in Sweep.Ticks(60))
         {
             var mesh = new OneThreadMesh(servers: 3, seed: ticks) { LinkTicksMax = ticks % 6, DatabaseTicksMax = 9 };
             var clients = Walkers(mesh);
@@ -83,7 +83,7 @@ public class OneThreadDivisionTests
     [InlineData(0, 30)]
     public void In_random_trouble_nothing_acknowledged_is_taken_back_and_no_material_is_lost_or_doubled(int firstSeed, int seeds)
     {
-        foreach (var seed in Sweep.Of(firstSeed, seeds))
+        foreach (var seed in Sweep.Seeds(firstSeed, seeds))
         {
             var random = new Random(seed);
             var mesh = new OneThreadMesh(servers: 3, seed) { LinkTicksMax = random.Next(0, 6), DatabaseTicksMax = random.Next(1, 10) };
@@ -110,7 +110,7 @@ public class OneThreadDivisionTests
     [InlineData(0, 20)]
     public void After_everything_was_killed_the_journals_of_all_parts_have_what_was_acknowledged(int firstSeed, int seeds)
     {
-        foreach (var seed in Sweep.Of(firstSeed, seeds))
+        foreach (var seed in Sweep.Seeds(firstSeed, seeds))
         {
             var random = new Random(seed);
             var mesh = new OneThreadMesh(servers: 3, seed, hasDisks: true)

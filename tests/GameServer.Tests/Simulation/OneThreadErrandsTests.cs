@@ -64,7 +64,7 @@ public class OneThreadErrandsTests
     public void Random_trouble_neither_loses_nor_doubles_what_is_dug_beyond_a_face(int firstSeed, int seeds)
     {
         var done = 0;
-        foreach (var seed in Sweep.Of(firstSeed, seeds))
+        foreach (var seed in Sweep.Seeds(firstSeed, seeds))
         {
             var random = new Random(seed);
             var mesh = new OneThreadMesh(servers: 3, seed) { LinkTicksMax = random.Next(0, 6), DatabaseTicksMax = random.Next(1, 10) };
@@ -84,7 +84,7 @@ public class OneThreadErrandsTests
             done += clients.Sum(client => client.Answers.Values.Count(answer => answer.Refusal == ActionRefusal.None));
         }
 
-        Assert.True(done > 10 * Sweep.Of(firstSeed, seeds).Length);
+        Assert.True(done > 10 * Sweep.Seeds(firstSeed, seeds).Length);
     }
 
     /// <summary>Walks a little to and fro, and works 4 m away.</summary>

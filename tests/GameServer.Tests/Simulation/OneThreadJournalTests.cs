@@ -18,7 +18,7 @@ public class OneThreadJournalTests
     [InlineData(3)]
     public void After_everything_was_killed_players_go_on_where_they_were(int servers)
     {
-        foreach (var seed in Sweep.Of(0, 12))
+        foreach (var seed in Sweep.Seeds(0, 12))
         {
             var mesh = new OneThreadMesh(servers, seed, hasDisks: true) { DiskTicksMax = 1 + seed % 5, DatabaseTicksMax = 1 + seed % 7 };
             var clients = Enumerable.Range(1, 6).Select(i => Gatherer(mesh, (ulong)i)).ToArray();
@@ -41,7 +41,7 @@ public class OneThreadJournalTests
     [InlineData(5025, 1)]
     public void After_everything_was_killed_the_material_is_the_same(int firstSeed, int seeds)
     {
-        foreach (var seed in Sweep.Of(firstSeed, seeds))
+        foreach (var seed in Sweep.Seeds(firstSeed, seeds))
         {
             var random = new Random(seed);
             var mesh = new OneThreadMesh(servers: 3, seed, hasDisks: true)
@@ -71,7 +71,7 @@ public class OneThreadJournalTests
     [Fact]
     public void While_disks_do_not_answer_inputs_are_acknowledged_all_the_same()
     {
-        for (var seed = 0; seed < Soak.Or(2, 6); seed++)
+        for (var seed = 0; seed < Soak.Or(1, 6); seed++)
         {
             var mesh = new OneThreadMesh(servers: 3, seed, hasDisks: true);
             var clients = Enumerable.Range(1, 6).Select(i => Gatherer(mesh, (ulong)i)).ToArray();

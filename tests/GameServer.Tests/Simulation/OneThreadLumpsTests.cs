@@ -50,7 +50,7 @@ public class OneThreadLumpsTests
     [InlineData(0, 60)]
     public void Random_trouble_neither_loses_nor_doubles_a_lump(int firstSeed, int seeds)
     {
-        foreach (var seed in Sweep.Of(firstSeed, seeds))
+        foreach (var seed in Sweep.Seeds(firstSeed, seeds))
         {
             var random = new Random(seed);
             var mesh = new OneThreadMesh(servers: 3, seed) { LinkTicksMax = random.Next(0, 6), DatabaseTicksMax = random.Next(1, 10) };

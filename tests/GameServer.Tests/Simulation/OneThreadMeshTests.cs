@@ -137,7 +137,7 @@ public class OneThreadMeshTests
     [InlineData(3, 3, true)]
     public void Whoever_dies_right_after_a_planned_move_takes_nothing_with_it(int servers, int mapTicksMax, bool isCut)
     {
-        foreach (var ticks in Sweep.Of(0, 121))
+        foreach (var ticks in Sweep.Ticks(120))
         {
             var died = false;
             Moved(servers, ticks, (mesh, region) =>
@@ -161,7 +161,7 @@ public class OneThreadMeshTests
     [InlineData(2)]
     public void The_target_of_a_planned_move_that_dies_before_it_has_the_region_takes_nothing_with_it(int servers)
     {
-        foreach (var ticks in Sweep.Of(0, 41))
+        foreach (var ticks in Sweep.Ticks(40))
             Moved(servers, ticks, (mesh, region) =>
             {
                 var target = mesh.Regions.Single(view => view.Region == region).Backup!;
@@ -316,7 +316,7 @@ public class OneThreadMeshTests
     [InlineData(1898, 1)]
     public void Random_trouble_never_takes_back_what_was_acknowledged(int firstSeed, int seeds)
     {
-        foreach (var seed in Sweep.Of(firstSeed, seeds))
+        foreach (var seed in Sweep.Seeds(firstSeed, seeds))
             Trouble(seed);
     }
 

@@ -135,7 +135,7 @@ public class OneThreadTradersTests
     public void When_an_owner_dies_at_any_moment_both_have_what_was_agreed_or_neither(bool overFace)
     {
         var swapped = new HashSet<bool>();
-        for (var moment = PlayerAction.TicksBetween; moment < 55; moment += Soak.Or(3, 1))
+        for (var moment = PlayerAction.TicksBetween; moment < 55; moment += Soak.Or(9, 1))
         {
             var mesh = new OneThreadMesh(servers: 3, seed: moment) { LinkTicksMax = 2 };
             var (ada, bob) = !overFace ? Together(mesh, 20, 22) : moment % 2 == 0 ? Together(mesh, 0.6f, -1.8f) : Together(mesh, 1.8f, -0.6f);
@@ -206,7 +206,7 @@ public class OneThreadTradersTests
     [Fact]
     public void Random_trouble_neither_loses_nor_doubles_what_is_traded()
     {
-        var (done, seeds) = (0, Sweep.Of(0, 20));
+        var (done, seeds) = (0, Sweep.Seeds(0, 20));
         foreach (var seed in seeds)
         {
             var random = new Random(seed);

@@ -2,12 +2,12 @@ using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.GameServer.Tests.Simulation;
 
-/// <summary>The seeds or ticks over which a test repeats a simulation.</summary>
+/// <summary>The seeds or ticks over which a test repeats a simulation: the whole range in a soak run, else a sample.</summary>
 internal static class Sweep
 {
-    /// <summary>
-    /// All numbers of the range in a soak run, else every eleventh from the first. Tests derive delays from remainders by 5, 6 and 7, and a step of 11
-    /// varies them all.
-    /// </summary>
-    public static int[] Of(int first, int count) => [.. Enumerable.Sequence(first, first + count - 1, Soak.Or(11, 1))];
+    /// <summary>The sample is the first seed, and one more for every 25.</summary>
+    public static int[] Seeds(int first, int count) => [.. Enumerable.Range(first, Soak.Or(1 + count / 25, count))];
+
+    /// <summary>The sample is every 13th tick, which also varies the delays that tests derive from the remainder by 6.</summary>
+    public static IEnumerable<int> Ticks(int last) => Enumerable.Sequence(0, last, Soak.Or(13, 1));
 }

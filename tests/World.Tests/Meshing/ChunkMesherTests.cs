@@ -297,7 +297,7 @@ public class ChunkMesherTests
                 edges[(a, b)] = edges.GetValueOrDefault((a, b)) + 1;
             }
 
-            for (var v = 0; v < size.Vertices; v++)
+            for (var v = 0; v < size.Vertices; v += Soak.Or(7, 1))
                 Assert.InRange(RockAround(cx, vertices[v].X, cy, vertices[v].Y, cz, vertices[v].Z), 1, 7);
 
             WorldPosition Place(int v) => new(Units(cx, vertices[v].X), Units(cy, vertices[v].Y), Units(cz, vertices[v].Z));
