@@ -9,7 +9,8 @@ namespace PlanetarySurvival.ServiceDefaults;
 /// </summary>
 public sealed class GrowingDeadline(TimeSpan min, TimeSpan max)
 {
-    private long _ticks = min.Ticks;
+    // The first call includes the TLS handshake and runs on code that is not compiled yet.
+    private long _ticks = max.Ticks;
 
     /// <summary>Makes a call with the current deadline (UTC). Throws what the call throws.</summary>
     public async Task<T> CallAsync<T>(Func<DateTime, AsyncUnaryCall<T>> start)

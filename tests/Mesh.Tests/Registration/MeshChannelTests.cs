@@ -43,12 +43,13 @@ public sealed class MeshChannelTests
         var deadline = new GrowingDeadline(TimeSpan.FromHours(1), TimeSpan.FromHours(5));
         var hours = new List<double>();
 
+        await CallAsync(Task.FromResult(0));
         for (var i = 0; i < 4; i++)
             await Assert.ThrowsAsync<RpcException>(() => CallAsync(Task.FromException<int>(new RpcException(new(StatusCode.DeadlineExceeded, "")))));
         await CallAsync(Task.FromResult(0));
         await CallAsync(Task.FromResult(0));
 
-        Assert.Equal([1, 2, 4, 5, 5, 1], hours);
+        Assert.Equal([5, 1, 2, 4, 5, 5, 1], hours);
 
         Task<int> CallAsync(Task<int> reply) => deadline.CallAsync(until =>
         {
