@@ -12,6 +12,12 @@ using PlanetarySurvival.Benchmarks.Transport;
 using PlanetarySurvival.Benchmarks.Trials;
 using PlanetarySurvival.Benchmarks.World;
 
+if (!OperatingSystem.IsLinux())
+{
+    Console.Error.WriteLine("The benchmarks need Linux (/proc, signals and thread clocks): run them in WSL, a virtual machine or a container.");
+    return 1;
+}
+
 return args switch
 {
     ["start"] => await StartFigures.RunAsync(busyLoopsPerCore: 0),

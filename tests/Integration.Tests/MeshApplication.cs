@@ -60,6 +60,7 @@ public sealed class MeshApplication : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
+        SystemPart.RequireLinux();
         using var limit = new CancellationTokenSource(StartMax);
         var builder = await DistributedApplicationTestingBuilder.CreateAsync<Projects.PlanetarySurvival_AppHost>(
             ["--bots", $"{Bots}", "--servers", $"{Servers}", "--ports", "free", "--data", Folder, $"--monitoring={Monitoring}"],

@@ -38,6 +38,7 @@ public sealed partial class ChildProcess : IAsyncDisposable
     public static ChildProcess Start(
         string folder, IEnumerable<string> command, IEnumerable<KeyValuePair<string, string>>? environment = null)
     {
+        SystemPart.RequireLinux();
         var start = new ProcessStartInfo(command.First(), command.Skip(1))
         {
             WorkingDirectory = folder,

@@ -17,6 +17,10 @@ public static class SystemPart
         Assert.Skip(reason);
     }
 
+    /// <summary>For tests that need <c>/proc</c>, <c>sh</c> or signals.</summary>
+    public static void RequireLinux() =>
+        Assert.SkipUnless(OperatingSystem.IsLinux(), "This needs Linux (/proc, sh and signals): run it in WSL, a virtual machine or a container.");
+
     /// <summary>The full path of a program, from these folders first and then from PATH; null if there is none.</summary>
     public static string? Find(string program, params IEnumerable<string> folders) =>
         folders.Concat((Environment.GetEnvironmentVariable("PATH") ?? "").Split(Path.PathSeparator))

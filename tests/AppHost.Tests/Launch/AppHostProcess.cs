@@ -13,6 +13,7 @@ internal sealed class AppHostProcess : IAsyncDisposable
 
     public AppHostProcess()
     {
+        SystemPart.RequireLinux();
         Directory.CreateDirectory(Programs);
         foreach (var program in (string[])["dotnet", "sh", "sleep", "true", "unshare"])
             File.CreateSymbolicLink(Path.Combine(Programs, program), SystemPart.Find(program) ?? "missing");

@@ -50,6 +50,7 @@ public sealed partial class AppHostTests
     [Fact]
     public async Task Grafana_is_told_all_that_its_provisioning_asks_for()
     {
+        SystemPart.RequireLinux();
         SystemPart.Require(SystemPart.Find("prometheus") is not null && SystemPart.Find("prometheus-alertmanager") is not null, "Prometheus with AlertManager");
         var data = Directory.CreateTempSubdirectory("apphost-tests-").FullName;
         var home = Path.Combine(data, "installed");

@@ -26,6 +26,7 @@ public sealed class ScriptedMesh : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
+        SystemPart.RequireLinux();
         var builder = await DistributedApplicationTestingBuilder.CreateAsync<Projects.PlanetarySurvival_AppHost>(
             ["--data", Folder, "--ports", "free", "--servers", "5", "--monitoring=false", .. Arguments]);
         builder.Services.AddLogging(logging => logging.ClearProviders());

@@ -12,7 +12,8 @@ namespace PlanetarySurvival.Integration.Tests.Cluster;
 
 /// <summary>
 /// What a cluster does to game servers while people play. Kubernetes' own controllers decide by the chart, the coordinators have the rights that it gives
-/// them, and pods are processes. Scaling, the update and the lost node are for a soak run, in which <c>PLANETARY_SERVERS=10</c> grows to so many.
+/// them, and pods are processes. Scaling, the update and the lost node are for a soak run, in which
+/// <c>PLANETARY_SERVERS=10</c> grows to so many.
 /// </summary>
 [Collection("whole mesh")]
 public sealed class DrillTests(ITestOutputHelper output) : IAsyncDisposable

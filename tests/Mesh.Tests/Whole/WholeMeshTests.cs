@@ -73,7 +73,7 @@ public sealed class WholeMeshTests(ITestOutputHelper output)
             return;
         }
 
-        var usually = Told("PLANETARY_SEEDS") is { } more ? Number(more) : Soak.Or(20, SoakSeeds);
+        var usually = Told("PLANETARY_SEEDS") is { } more ? Number(more) : without == Rule.None ? Soak.Or(20, SoakSeeds) : SoakSeeds;
         if (without != Rule.None)
             Assert.Fail($"Seeds that break without {without}: {string.Join(", ", Broken(Enumerable.Range(1, usually), without).Keys)}");
 
