@@ -62,7 +62,7 @@ try
 
     if (builder.ExecutionContext.IsRunMode)
     {
-        var bots = builder.AddBots<Projects.Bots>("bots", launch.Bots, gateway);
+        var bots = builder.AddBots<Projects.Bots>("bots", launch.Bots, gateway, gameServers);
 
         builder.AddWatching(coordinators, gameServers, meshSecret);
         builder.AddSupervision(stopOrder: [bots, [gateway, .. gameServers], coordinators]);
