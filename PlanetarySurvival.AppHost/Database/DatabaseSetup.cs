@@ -96,7 +96,8 @@ internal static class DatabaseSetup
             var log = services.GetRequiredService<ResourceLoggerService>().GetLogger(postgres.Resource);
 
             await folder.Programs.InstallAsync(
-                () => notifications.PublishUpdateAsync(postgres.Resource, s => s with { State = new("Installing", KnownResourceStateStyles.Info) }), log, token);
+                () => notifications.PublishUpdateAsync(postgres.Resource, s => s with { State = new("Installing", KnownResourceStateStyles.Info) }),
+                log, token);
             await folder.PrepareAsync(name, (await password.Resource.GetValueAsync(token))!, log, token);
         }
     }

@@ -4,7 +4,7 @@ using k8s.Models;
 
 namespace PlanetarySurvival.AppHost.Deployments;
 
-/// <summary>The objects that a program becomes in the chart: a Deployment, a Service and a ConfigMap, until its <see cref="KubernetesShape"/> changes them.</summary>
+/// <summary>A program in the chart: a Deployment, a Service and a ConfigMap, until its <see cref="KubernetesShape"/> changes them.</summary>
 internal sealed class KubernetesResource
 {
     /// <param name="program">Its endpoints and probes are taken from the graph.</param>

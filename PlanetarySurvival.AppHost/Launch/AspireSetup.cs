@@ -54,7 +54,7 @@ internal static class AspireSetup
         services.AddEarlyService(provider => provider.GetRequiredService<T>());
     }
 
-    /// <summary>Runs the application to its end and returns the exit code. Unlike Aspire's <c>RunAsync</c>, it also stops a start that is interrupted.</summary>
+    /// <summary>Runs the application and returns the exit code. Unlike Aspire's <c>RunAsync</c>, it also stops a start that is interrupted.</summary>
     public static async Task<int> BuildAndRunAsync(this IDistributedApplicationBuilder builder)
     {
         var isOrchestratorUp = false;

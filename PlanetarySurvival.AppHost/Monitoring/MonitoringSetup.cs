@@ -85,7 +85,8 @@ internal static class MonitoringSetup
 
     // JSON is YAML, too.
     private static void AddServer(
-        this IDistributedApplicationBuilder builder, MonitoringServer server, string? program, int port, LocalLaunch launch, string[] arguments, object settings)
+        this IDistributedApplicationBuilder builder, MonitoringServer server, string? program, int port, LocalLaunch launch, string[] arguments,
+        object settings)
     {
         var file = Path.Combine(Directory.CreateDirectory(launch.FolderOf(server.Name)).FullName, "configuration.yml");
         File.WriteAllText(file, JsonSerializer.Serialize(settings));

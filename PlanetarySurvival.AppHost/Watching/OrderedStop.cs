@@ -2,7 +2,7 @@ using Microsoft.Extensions.Hosting;
 
 namespace PlanetarySurvival.AppHost.Watching;
 
-/// <summary>Stops the application stage by stage, and then all other processes. Aspire's orchestrator would stop the database together with its users.</summary>
+/// <summary>Stops the application stage by stage, then all other processes. Aspire's orchestrator would stop the database together with its users.</summary>
 internal sealed class OrderedStop(
     IReadOnlyList<IReadOnlyList<IResource>> stages,
     DistributedApplicationModel model,

@@ -23,7 +23,7 @@ internal static class LogsSetup
         });
 
         var limit = new RepeatLimit();
-        builder.Logging.AddSampler(limit);
+        builder.Logging.AddSampler(new AbandonedCalls(limit));
         builder.Services.TryAddSingleton(TimeProvider.System);
         builder.Services.AddSingleton(limit);
         builder.Services.AddHostedService<RepeatReports>();

@@ -44,6 +44,19 @@ public sealed class LogsTests(GatewayFixture fixture)
     }
 
     [Fact]
+    public void A_call_that_its_caller_gave_up_is_no_error_but_a_failed_one_is()
+    {
+        var seen = new CapturedLogs();
+        using var logging = LoggerFactory.Create(builder => builder.AddProvider(seen).AddSampler(new AbandonedCalls(new RepeatLimit())));
+        var grpc = logging.CreateLogger("Grpc.AspNetCore.Server.ServerCallHandler");
+
+        grpc.LogError(new IOException("The client reset the request stream."), "GetMap");
+        grpc.LogError(new IOException("Input/output error"), "ReadJournal");
+
+        Assert.Equal("ReadJournal", Assert.Single(seen.Of("")).Text);
+    }
+
+    [Fact]
     public async Task What_comes_too_often_is_counted_and_told_once()
     {
         var (limit, time, seen) = (new RepeatLimit(), new FakeTimeProvider(), new CapturedLogs());

@@ -52,7 +52,7 @@ internal sealed class AppHostProcess : IAsyncDisposable
         () => condition() || (_started[^1].HasExited ? throw new InvalidOperationException($"The AppHost has ended:\n{_started[^1].Output}") : false),
         what, Patience);
 
-    /// <summary>The processes of its starts. The orchestrator detaches them, so they are found by the search path that they inherit, or by their folder.</summary>
+    /// <summary>The processes of its starts. The orchestrator detaches them, so they are found by their search path or their folder.</summary>
     public List<string> Processes() => [.. Directory.GetDirectories("/proc").Where(IsOurs).Select(process => Path.GetFileName(process))];
 
     public int Id => int.Parse(File.ReadAllText(Path.Combine(Folder, "data", "apphost.pid")), CultureInfo.InvariantCulture);

@@ -58,7 +58,8 @@ public sealed class ScriptedMesh : IAsyncLifetime
     public async Task<CustomResourceSnapshot> UntilStartedAsync(string name, int n)
     {
         await Wait.UntilAsync(() => Lines($"{name}.starts").Length >= n, $"start {n} of {name}", AppHostProcess.Patience);
-        return await UntilAsync(name, now => now.State?.Text == KnownResourceStates.Running && $"{ResourceProcess.IdOf(now)}" == Lines($"{name}.starts")[n - 1]);
+        return await UntilAsync(
+            name, now => now.State?.Text == KnownResourceStates.Running && $"{ResourceProcess.IdOf(now)}" == Lines($"{name}.starts")[n - 1]);
     }
 
     public async Task<CustomResourceSnapshot> UntilAsync(string name, Func<CustomResourceSnapshot, bool> condition) =>

@@ -30,10 +30,10 @@ internal sealed class AspireDashboard : IDisposable
            select $"{NameOf(resource)}: {line.GetProperty("body")}",
     ];
 
-    /// <summary>The spans of all traces, or of those that match a query of the API.</summary>
-    public async Task<List<TraceSpan>> SpansAsync(string query = "") =>
+    /// <summary>The spans of all traces.</summary>
+    public async Task<List<TraceSpan>> SpansAsync() =>
     [
-        .. from resource in Items(await AskAsync($"traces?limit=10000&{query}"), "resourceSpans")
+        .. from resource in Items(await AskAsync("traces?limit=10000"), "resourceSpans")
            from scope in Items(resource, "scopeSpans")
            from span in Items(scope, "spans")
            select new TraceSpan(

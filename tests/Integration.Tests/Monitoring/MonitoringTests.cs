@@ -79,7 +79,7 @@ public sealed class MonitoringTests
         Assert.Empty(await watch.StillAsync(began));
     }
 
-    /// <summary>The short form, on a mesh that runs already: one alert from the machine and one from the programs, and the metrics that are there by then.</summary>
+    /// <summary>The short form, on a running mesh: one alert from the machine and one from the programs, and the metrics that are there by then.</summary>
     internal static async Task AssertWatchedAsync(MeshApplication mesh)
     {
         using var watch = new Watch(mesh);
