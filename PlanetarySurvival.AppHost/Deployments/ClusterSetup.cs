@@ -11,7 +11,7 @@ internal static class ClusterSetup
         if (!launch.IsForKubernetes)
             return;
 
-        var output = Path.GetFullPath(builder.Configuration["Pipeline:OutputPath"] ?? "aspire-output");
+        var output = Path.GetFullPath(builder.Configuration["Pipeline:OutputPath"]!);
         builder.Configuration["Pipeline:Step"] ??= WellKnownPipelineSteps.Publish;
         builder.Pipeline.AddStep("publish-chart", async step =>
         {

@@ -21,7 +21,10 @@ internal static class AspireSetup
         configuration["ASPIRE_VERSION_CHECK_DISABLED"] ??= "true";
         configuration[$"Logging:LogLevel:{HostCategory}"] ??= nameof(LogLevel.None);
         if (launch.Publishes)
+        {
+            configuration["Pipeline:OutputPath"] ??= launch.IsForKubernetes ? "aspire-output" : "aspire-manifest.json";
             return;
+        }
 
         configuration["Logging:LogLevel:Default"] ??= nameof(LogLevel.Warning);
         configuration["ASPNETCORE_URLS"] = launch.Dashboard.ToString();
@@ -66,13 +69,19 @@ internal static class AspireSetup
         try
         {
             await application.StartAsync();
-            await application.WaitForShutdownAsync();
         }
-        catch (OperationCanceledException) when (stopping.IsCancellationRequested)
+        catch (Exception) when (stopping.IsCancellationRequested)
         {
-            // Ctrl+C during the start. An orchestrator that is not up has started nothing, and Aspire would wait a minute to tell it to stop.
-            await application.StopAsync(new CancellationToken(canceled: !isOrchestratorUp));
+            // Ctrl+C during the start, which Aspire reports as a failure of whichever step it was in. What runs already is stopped in order below.
+            if (!isOrchestratorUp)
+            {
+                // Nothing runs, and Aspire would wait a minute for the orchestrator to tell it to stop.
+                await application.StopAsync(new CancellationToken(canceled: true)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+                return 0;
+            }
         }
+
+        await application.WaitForShutdownAsync();
 
         // A failed publishing step ends the host in this way, too.
         if (services.Select(service => service.ExecuteTask).FirstOrDefault(task => task is { IsFaulted: true }) is { } failed)

@@ -57,6 +57,10 @@ internal static class LaunchArguments
                 throw new DistributedApplicationException($"'{name}' needs a value after it.");
         }
 
+        // A step belongs to publishing, and Aspire would otherwise run the application.
+        if (normalised.Exists(argument => argument.StartsWith("--step=", StringComparison.Ordinal)))
+            normalised.Insert(0, "--operation=publish");
+
         return [.. normalised];
     }
 }

@@ -9,10 +9,13 @@ internal sealed partial class RepeatReports(RepeatLimit limit, TimeProvider time
     /// <summary>Between two reports.</summary>
     public static readonly TimeSpan Interval = TimeSpan.FromSeconds(10);
 
+    // Made here, because ExecuteAsync begins on another thread some time after the start.
+    private readonly PeriodicTimer _timer = new(Interval, time);
+
     /// <inheritdoc/>
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        using var timer = new PeriodicTimer(Interval, time);
+        using var timer = _timer;
         try
         {
             while (await timer.WaitForNextTickAsync(stoppingToken))

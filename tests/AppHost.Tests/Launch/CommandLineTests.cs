@@ -36,6 +36,15 @@ public sealed class CommandLineTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task A_step_alone_publishes_into_the_working_directory()
+    {
+        var (exitCode, output) = await _appHost.RunAsync("--step", "publish-manifest");
+
+        Assert.True(exitCode == 0, output);
+        Assert.Contains("game-server", await File.ReadAllTextAsync(Path.Combine(_appHost.Folder, "aspire-manifest.json")));
+    }
+
+    [Fact]
     public async Task Templates_of_something_else_are_not_replaced_by_the_chart()
     {
         var page = Path.Combine(Directory.CreateDirectory(Path.Combine(_appHost.Folder, "templates")).FullName, "page.html");
@@ -60,7 +69,7 @@ public sealed class CommandLineTests : IAsyncDisposable
 
         await process.TerminateAsync(AppHostProcess.Patience);
 
-        Assert.Equal(0, process.ExitCode);
+        Assert.True(process.ExitCode == 0, process.Output);
         AssertQuiet(process.Output);
     }
 
