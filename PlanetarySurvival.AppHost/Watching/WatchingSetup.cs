@@ -30,6 +30,9 @@ internal static class WatchingSetup
     public static void AddSupervision(this IDistributedApplicationBuilder builder, IEnumerable<IResourceBuilder<IResource>>[] stopOrder)
     {
         List<List<IResource>> stages = [.. stopOrder.Select(stage => stage.Select(one => one.Resource).ToList())];
+
+        // Without a dashboard, as in tests, Aspire would take a resource that has ended for one that never comes back.
+        builder.Services.Configure<ResourceNotificationServiceOptions>(waits => waits.DefaultWaitBehavior = WaitBehavior.WaitOnResourceUnavailable);
         builder.Services.AddSingleton<GracefulStop>();
         builder.Services.AddEarlyService<Watcher>();
         builder.Services.AddEarlyService(services => ActivatorUtilities.CreateInstance<OrderedStop>(services, stages));

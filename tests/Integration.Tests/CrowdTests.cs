@@ -119,8 +119,7 @@ public sealed class CrowdTests(Chromium chromium, ITestOutputHelper output) : IA
 
         await _mesh.CommandAsync(server, KnownResourceCommands.RestartCommand);
 
-        await Wait.UntilAsync(() => _mesh.Processes.GetValueOrDefault(server, process) != process, "it has another process");
-        await _mesh.App.ResourceNotifications.WaitForResourceHealthyAsync(server).WaitAsync(TimeSpan.FromMinutes(1));
+        await _mesh.UntilReplacedAsync(server, process);
         await UntilMoreTransfersAsync(await UntilAllAreReadyAsync());
         await _dashboard.UntilTraceAsync("move", "release", "fence", "hand over", "take over");
     }

@@ -137,7 +137,7 @@ public class JourneyTests(MeshApplication mesh, Chromium chromium)
         await walker.UntilAsync(client => client.Statistics.Transfers >= 2, "has been on several servers", 180);
         await AssertRelaysAsync();
 
-        mesh.Signal("gateway", "KILL");
+        var killed = mesh.Signal("gateway", "KILL");
 
         var transfers = walker.Read(client => client.Statistics.Transfers);
         await walker.UntilAsync(client => client.Statistics.Transfers >= transfers + 2, "goes on over borders", 180);
@@ -145,7 +145,7 @@ public class JourneyTests(MeshApplication mesh, Chromium chromium)
         var seen = walker.Read(client => client.Statistics);
         Assert.Equal((0, 0, 0), (seen.SessionsLost, seen.InputsLost, seen.InputsSafeBroken));
 
-        await mesh.App.ResourceNotifications.WaitForResourceHealthyAsync("gateway").WaitAsync(TimeSpan.FromSeconds(60));
+        await mesh.UntilReplacedAsync("gateway", killed);
         await using (await Walker.EnterAsync(mesh, "messenger", relay: true))
             await AssertRelaysAsync();
         Assert.Equal(before.Disconnects, (await mesh.MeshAsync()).Disconnects);
@@ -161,7 +161,7 @@ public class JourneyTests(MeshApplication mesh, Chromium chromium)
         walker.Behaviour = Walker.AroundThePole;
         var before = await mesh.UntilAsync(now => now is { Leader: not null, Players: 1 }, "a leader and a player");
 
-        mesh.Signal(before.Leader!, "KILL");
+        var killed = mesh.Signal(before.Leader!, "KILL");
 
         var after = await mesh.UntilAsync(now => now.Leader is not null && now.Leader != before.Leader && now.Players == 1, "a new leader");
         Assert.True(after.Term > before.Term);
@@ -169,7 +169,7 @@ public class JourneyTests(MeshApplication mesh, Chromium chromium)
         Assert.Equal(ClientState.Playing, walker.Read(client => client.State));
         Assert.Equal(0, walker.Read(client => client.Statistics.SessionsLost));
         Assert.Equal(before.Disconnects, (await mesh.MeshAsync()).Disconnects);
-        await mesh.App.ResourceNotifications.WaitForResourceHealthyAsync(before.Leader!).WaitAsync(TimeSpan.FromSeconds(60));
+        await mesh.UntilReplacedAsync(before.Leader!, killed);
     }
 
     [Fact]

@@ -3,6 +3,7 @@ using System.Globalization;
 using System.Net.Http.Json;
 using System.Net.Sockets;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Logging;
 using PlanetarySurvival.AppHost.Watching;
 using PlanetarySurvival.Testing;
@@ -144,13 +145,20 @@ public sealed class MeshApplication : IAsyncLifetime
         return state.Snapshot.EnvironmentVariables.ToDictionary(variable => variable.Name, variable => variable.Value ?? "");
     }
 
-    /// <summary>A signal, such as KILL, STOP or CONT, to the process of a resource.</summary>
-    public void Signal(string resource, string signal)
+    /// <summary>Sends a signal, such as KILL, STOP or CONT, to the process of a resource, and returns the process's id.</summary>
+    public int Signal(string resource, string signal)
     {
-        using var kill = Process.Start("kill", ["-s", signal, $"{ProcessOf(resource)}"]);
+        var process = ProcessOf(resource);
+        using var kill = Process.Start("kill", ["-s", signal, $"{process}"]);
         kill.WaitForExit();
         Assert.Equal(0, kill.ExitCode);
+        return process;
     }
+
+    /// <summary>Waits until a resource is healthy in another process. Aspire shows a dead one as healthy for a moment.</summary>
+    public Task UntilReplacedAsync(string resource, int process) => App.ResourceNotifications
+        .WaitForResourceAsync(resource, update => update.Snapshot.HealthStatus == HealthStatus.Healthy && ProcessId(update) is { } id && id != process)
+        .WaitAsync(TimeSpan.FromMinutes(1));
 
     /// <summary>Runs a command of a resource, as its button in the dashboard does.</summary>
     public async Task CommandAsync(string resource, string command)
