@@ -90,7 +90,7 @@ internal static class MonitoringSetup
     {
         var file = Path.Combine(Directory.CreateDirectory(launch.FolderOf(server.Name)).FullName, "configuration.yml");
         File.WriteAllText(file, JsonSerializer.Serialize(settings));
-        server.AddTo(builder, launch, program, port, [$"--config.file={file}", $"--web.listen-address={Address(port)}", .. arguments]);
+        server.AddTo(builder, launch, program, port, [$"--web.listen-address={Address(port)}", $"--config.file={file}", .. arguments]);
     }
 
     // Debian has names of its own.
