@@ -9,6 +9,7 @@ using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.GameServer.Tests.Simulation;
 
+[Collection(nameof(OnlyServer))]
 public class TickLoopTests
 {
     [Fact]
