@@ -33,7 +33,7 @@ internal static class ContainerEngines
 
     /// <summary>The full path of a command in a folder, or null if it is not there.</summary>
     public static string? FindIn(string folder, string name) =>
-        (OperatingSystem.IsWindows() ? [".exe", ".cmd"] : (string[])[""]).Select(ending => Path.Combine(folder, name + ending)).FirstOrDefault(File.Exists);
+        (OperatingSystem.IsWindows() ? [".exe", ".cmd"] : (string[])[""]).Select(ending => Path.Combine(folder, name + ending)).FirstOrDefault(IsFile);
 
     /// <summary>A volume for each data folder.</summary>
     public static string VolumeName(LocalLaunch launch, string resource)
@@ -41,6 +41,9 @@ internal static class ContainerEngines
         var hash = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(launch.DataFolder)))[..10];
         return $"planetary-survival-{hash}-{resource}";
     }
+
+    // File.Exists is also true of a link whose target was uninstalled.
+    private static bool IsFile(string path) => File.Exists(path) && File.ResolveLinkTarget(path, returnFinalTarget: true) is not { Exists: false };
 
     private static bool Ask(string engine)
     {

@@ -48,6 +48,7 @@ internal static class LaunchSetup
         builder.Services.AddSingleton(launch);
         builder.AddPortCheck(launch);
         builder.Services.AddEarlyService<StartScreen>();
+        builder.Services.AddEarlyService<FailureReports>();
         builder.Services.AddEarlyService<ParentWatch>();
         return launch;
     }

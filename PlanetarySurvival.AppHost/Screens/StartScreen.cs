@@ -3,6 +3,7 @@ using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Hosting;
 using PlanetarySurvival.AppHost.Launch;
 using PlanetarySurvival.AppHost.Monitoring;
+using PlanetarySurvival.AppHost.Watching;
 
 namespace PlanetarySurvival.AppHost.Screens;
 
@@ -20,16 +21,15 @@ internal sealed class StartScreen(
 
         try
         {
-            using var watching = CancellationTokenSource.CreateLinkedTokenSource(stoppingToken);
-            var settled = WatchUntilSettledAsync(watching.Token);
+            var up = WatchUntilUpAsync(stoppingToken);
 
-            while (await Task.WhenAny(settled, Task.Delay(Patience, stoppingToken)) != settled)
+            while (await Task.WhenAny(up, Task.Delay(Patience, stoppingToken)) != up)
             {
                 stoppingToken.ThrowIfCancellationRequested();
                 Console.WriteLine($"Still on the way: {string.Join(", ", Open())}");
             }
 
-            await settled;
+            await up;
             Print();
             await Task.Delay(Timeout.Infinite, stoppingToken);
         }
@@ -40,7 +40,7 @@ internal sealed class StartScreen(
         }
     }
 
-    private async Task WatchUntilSettledAsync(CancellationToken cancellationToken)
+    private async Task WatchUntilUpAsync(CancellationToken cancellationToken)
     {
         await foreach (var update in notifications.WatchAsync(cancellationToken))
         {
@@ -58,7 +58,7 @@ internal sealed class StartScreen(
         {
             // Monitoring may take minutes to pull its images, and the mesh does not need it.
             return [.. Shown()
-                .Where(r => !r.HasAnnotationOfType<MonitoringServer>() && !(_snapshots.TryGetValue(r.Name, out var snapshot) && IsSettled(snapshot)))
+                .Where(r => !r.HasAnnotationOfType<MonitoringServer>() && !(_snapshots.TryGetValue(r.Name, out var snapshot) && IsUp(r, snapshot)))
                 .Select(r => $"{r.Name} ({Describe(_snapshots.GetValueOrDefault(r.Name))})")];
         }
     }
@@ -66,10 +66,8 @@ internal sealed class StartScreen(
     private IEnumerable<IResource> Shown() => model.Resources.Where(r => r is ProjectResource or ExecutableResource or ContainerResource
         && _snapshots.GetValueOrDefault(r.Name) is not { IsHidden: true });
 
-    private static bool IsSettled(CustomResourceSnapshot snapshot) => snapshot.HealthStatus == HealthStatus.Healthy
-        || snapshot.State?.Text == KnownResourceStates.RuntimeUnhealthy
-        || snapshot.State?.Text == KnownResourceStates.FailedToStart
-        || snapshot.State?.Text == KnownResourceStates.Finished;
+    private static bool IsUp(IResource resource, CustomResourceSnapshot snapshot) =>
+        snapshot.HealthStatus == HealthStatus.Healthy || (snapshot.ExitCode == 0 && resource.HasAnnotationOfType<MayFinish>());
 
     private static string Describe(CustomResourceSnapshot? snapshot) => snapshot?.State?.Text == KnownResourceStates.Running
         ? snapshot.HealthStatus == HealthStatus.Healthy ? "healthy" : "not ready yet"

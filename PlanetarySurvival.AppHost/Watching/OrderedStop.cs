@@ -7,6 +7,7 @@ internal sealed class OrderedStop(
     IReadOnlyList<IReadOnlyList<IResource>> stages,
     DistributedApplicationModel model,
     GracefulStop graceful,
+    Watcher watcher,
     ResourceNotificationService notifications,
     ResourceCommandService commands) : IHostedLifecycleService
 {
@@ -35,6 +36,9 @@ internal sealed class OrderedStop(
 
     private async Task StopAllAsync()
     {
+        // A restart that waits for the database may never end.
+        await watcher.UntilRestartedAsync().WaitAsync(ReportTime).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+
         var all = model.Resources.Where(resource => resource is ProjectResource or ExecutableResource).ToList();
         foreach (var stage in stages.Append([.. all.Except(stages.SelectMany(stage => stage))]))
             await Task.WhenAll(stage.Select(StopAsync));

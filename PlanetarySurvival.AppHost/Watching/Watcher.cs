@@ -14,6 +14,14 @@ internal sealed partial class Watcher(
 
     private readonly Lock _lock = new();
     private readonly Dictionary<IResource, Run> _runs = [];
+    private readonly Dictionary<IResource, Task> _restarts = [];
+
+    /// <summary>Ends when the restarts that are under way have.</summary>
+    public Task UntilRestartedAsync()
+    {
+        lock (_lock)
+            return Task.WhenAll(_restarts.Values);
+    }
 
     /// <summary>The resource's current process is not to be restarted, whether it still runs or has just crashed.</summary>
     public void ExpectStop(IResource resource)
@@ -54,7 +62,7 @@ internal sealed partial class Watcher(
 
             // A server that got SIGTERM from elsewhere exits with 0, and is restarted all the same.
             if (!run.IsStopWanted && !(update.Snapshot.ExitCode == 0 && update.Resource.HasAnnotationOfType<MayFinish>()))
-                _ = RestartAsync(update, run, lifetime.ApplicationStopping);
+                _restarts[update.Resource] = RestartAsync(update, run, lifetime.ApplicationStopping);
         }
     }
 
@@ -87,7 +95,8 @@ internal sealed partial class Watcher(
             if (!IsStillDown(update, run))
                 return;
 
-            var result = await commands.ExecuteCommandAsync(update.ResourceId, KnownResourceCommands.StartCommand, stopping);
+            // Aspire logs a cancelled start as an error, with a stack trace. OrderedStop waits for it instead.
+            var result = await commands.ExecuteCommandAsync(update.ResourceId, KnownResourceCommands.StartCommand, CancellationToken.None);
             if (!result.Success && !result.Canceled)
                 Log.NotStarted(logger, update.Resource.Name, result.Message);
         }

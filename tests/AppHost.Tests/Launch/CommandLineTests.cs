@@ -71,11 +71,30 @@ public sealed class CommandLineTests : IAsyncDisposable
 
         Assert.True(process.ExitCode == 0, process.Output);
         AssertQuiet(process.Output);
+        Assert.DoesNotMatch("is up|could not be started", process.Output);
+    }
+
+    [Fact]
+    public async Task A_server_that_cannot_start_or_keeps_crashing_is_named_with_its_cause()
+    {
+        // A file where the database needs a folder, and a cache that rejects its arguments.
+        await File.WriteAllTextAsync(Path.Combine(Directory.CreateDirectory(Path.Combine(_appHost.Folder, "data", "world")).FullName, "postgres.new"), "");
+        File.CreateSymbolicLink(Path.Combine(_appHost.Programs, "redis-server"), SystemPart.Find("sleep")!);
+
+        var process = _appHost.Start("--servers", "1", "--bots", "0");
+        await _appHost.UntilAsync(() => process.Output.Contains("postgres.new' already exists"), "the database's failure is explained");
+        await _appHost.UntilAsync(() => process.Output.Contains("redis-server: "), "the cache's failure is explained");
+        await process.TerminateAsync(AppHostProcess.Patience);
+
+        Assert.Contains("postgres could not be started", process.Output);
+        Assert.Contains("redis keeps crashing", process.Output);
+        Assert.DoesNotMatch("   at |is up|gateway could not", process.Output);
     }
 
     [Fact]
     public async Task Without_Redis_the_cache_is_embedded_a_second_start_is_refused_and_nothing_survives_a_kill()
     {
+        File.CreateSymbolicLink(Path.Combine(_appHost.Programs, "redis-server"), "uninstalled");
         _appHost.Start("--servers", "1", "--bots", "0");
         await _appHost.UntilLoggedAsync("redis", "The embedded cache listens");
         await _appHost.UntilLoggedAsync("game-server-0", "Starting process");
