@@ -40,6 +40,7 @@ internal static class ProgramSetup
             .WithEnvironment("ASPNETCORE_ENVIRONMENT", environment)
             .WithEnvironment("DOTNET_ENVIRONMENT", environment)
             .WithEnvironment("Endpoints__Host", Loopback)
+            .WithEnvironment("Process__OwnSession", "true")
             .WithEnvironment(ConfigureTelemetry)
             .WithoutHttpsCertificate()
             .WithNamedLinksOnly();
