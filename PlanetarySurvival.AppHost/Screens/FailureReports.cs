@@ -4,7 +4,7 @@ using PlanetarySurvival.AppHost.Watching;
 
 namespace PlanetarySurvival.AppHost.Screens;
 
-/// <summary>Prints the end of a resource's log on the console, once, when it cannot be started or keeps crashing. Aspire shows it only in the dashboard.</summary>
+/// <summary>Prints the end of a resource's log, once, when it cannot be started or keeps crashing. Aspire shows it only in the dashboard.</summary>
 internal sealed class FailureReports(
     LocalLaunch launch, ResourceNotificationService notifications, ResourceLoggerService logs, IHostApplicationLifetime lifetime) : BackgroundService
 {
@@ -51,5 +51,6 @@ internal sealed class FailureReports(
         return lines.Where(line => !IsStackFrame(line)).TakeLast(LinesMax);
     }
 
-    private static bool IsStackFrame(string line) => line.Contains("   at ", StringComparison.Ordinal) || line.Contains("--- End of ", StringComparison.Ordinal);
+    private static bool IsStackFrame(string line) =>
+        line.Contains("   at ", StringComparison.Ordinal) || line.Contains("--- End of ", StringComparison.Ordinal);
 }
