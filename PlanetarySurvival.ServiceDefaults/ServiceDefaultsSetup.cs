@@ -15,7 +15,7 @@ public static class ServiceDefaultsSetup
         // First, so that whatever a program or an operator configures goes before it.
         builder.Configuration.Sources.Insert(0, new MemoryConfigurationSource { InitialData = QuietLogging });
 
-        ProcessSession.BeginIfConfigured(builder.Configuration);
+        ProcessSession.BeginIfConfigured();
         builder.AddSecretFiles();
         builder.AddEndpointOptions();
         builder.AddLogs();

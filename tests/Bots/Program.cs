@@ -4,6 +4,9 @@ using System.Globalization;
 using PlanetarySurvival.Bots.Behaviours;
 using PlanetarySurvival.Bots.Crowds;
 using PlanetarySurvival.Bots.Network;
+using PlanetarySurvival.ServiceDefaults;
+
+ProcessSession.BeginIfConfigured();
 
 var gateway = new Option<Uri>("--gateway")
 {

@@ -53,6 +53,13 @@ public sealed class CrowdTests(Chromium chromium, ITestOutputHelper output) : IA
         Assert.Equal(3, later.Servers.Count);
         Assert.All(later.Servers, server => Assert.True(server.Regions > 0));
         Assert.All(later.Regions, region => Assert.NotEqual(region.Owner, region.Backup));
+
+        // Each program leads a Linux session, and so has its own share of the cores.
+        Assert.All(_mesh.Members.Concat(["gateway", "bots"]), program =>
+        {
+            using var process = Process.GetProcessById(_mesh.Processes[program]);
+            Assert.Equal((program, process.Id), (program, process.SessionId));
+        });
     }
 
     private async Task SeeNoErrorsAsync()
@@ -140,7 +147,7 @@ public sealed class CrowdTests(Chromium chromium, ITestOutputHelper output) : IA
     private async Task<Mesh> UntilMoreTransfersAsync(Mesh before)
     {
         var later = await _mesh.UntilAsync(now => now.Players == Bots && now.Transfers >= before.Transfers + 5, "transfers that keep growing, and all players");
-        Assert.Equal(0, later.Disconnects);
+        Assert.True(later.Disconnects == 0, $"{later.Disconnects} disconnects:\n{File.ReadAllText(Path.Combine(_mesh.Folder, "logs", "bots.log"))}");
         return later;
     }
 }

@@ -1,5 +1,4 @@
 using System.Buffers.Binary;
-using System.Diagnostics;
 using System.Net.Http.Json;
 using System.Numerics;
 using System.Security.Authentication;
@@ -46,14 +45,6 @@ public class JourneyTests(MeshApplication mesh, Chromium chromium)
         await Wait.UntilAsync(
             async () => (await server.GetFromJsonAsync<Presence[]>("/v1/players"))!.Any(player => player.RoundTripMilliseconds > 0), "a measured player");
     }
-
-    /// <summary>In one shared session, the scheduler lets busy game servers delay a failover by a second.</summary>
-    [Fact]
-    public void Each_program_leads_a_session_of_its_own() => Assert.All(mesh.Members.Append("gateway"), program =>
-    {
-        using var process = Process.GetProcessById(mesh.Processes[program]);
-        Assert.Equal((program, process.Id), (program, process.SessionId));
-    });
 
     [Fact]
     public async Task On_a_cluster_the_programs_may_say_to_each_other_what_they_say_here()

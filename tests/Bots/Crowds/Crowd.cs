@@ -51,6 +51,7 @@ public sealed class Crowd
         using var interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, Stop);
         using var terminate = PosixSignalRegistration.Create(PosixSignal.SIGTERM, Stop);
         using var gateway = new GatewayClient(options.Gateway);
+        WarmUp.Run();
         var crowd = new Crowd(options, gateway, stop.Token);
 
         var end = new TaskCompletionSource<CrowdReport>(TaskCreationOptions.RunContinuationsAsynchronously);
