@@ -16,7 +16,7 @@ internal sealed partial class Watcher(
     private readonly Dictionary<IResource, Run> _runs = [];
     private readonly Dictionary<IResource, Task> _restarts = [];
 
-    /// <summary>Ends when the restarts that are under way have.</summary>
+    /// <summary>Completes when all restarts in progress have finished.</summary>
     public Task UntilRestartedAsync()
     {
         lock (_lock)
