@@ -1,3 +1,4 @@
+using System.Net;
 using DotNext.Net.Cluster.Consensus.Raft;
 using PlanetarySurvival.MeshCoordinator.Mesh;
 using PlanetarySurvival.MeshCoordinator.Voting;
@@ -34,6 +35,9 @@ internal sealed partial class RaftLog
     private bool IsMajorityRunning() =>
         1 + _known.All.Values.Count(k => k.Card.Standing == Standing.Voting && _known.Now - k.HeardAt <= Electorate.FreshWithin) >=
         Admission.Majority(_options.VotersMax);
+
+    private TimeSpan SilenceOf(EndPoint member) =>
+        _known.All.TryGetValue(Array.IndexOf<EndPoint>(_members, member), out var known) ? _known.Now - known.HeardAt : TimeSpan.MaxValue;
 
     /// <summary>Answers another coordinator that introduces itself.</summary>
     public async Task<Answer> AnswerAsync(Card asker, CancellationToken cancellation)

@@ -92,7 +92,7 @@ internal sealed partial class RaftLog : BackgroundService, IMeshLog, IAsyncDispo
         {
             _members = await ResolveAsync(stoppingToken);
             await OpenAsync(await _entrance.EnterAsync(stoppingToken), stoppingToken);
-            var timeouts = new RaftTimeouts(_cluster!, _options, IsMajorityRunning, _time, _logger);
+            var timeouts = new RaftTimeouts(_cluster!, _options, IsMajorityRunning, SilenceOf, _time, _logger);
             await await Task.WhenAny(timeouts.RunAsync(stoppingToken), FollowElectionsAsync(stoppingToken), KeepAcquaintedAsync(stoppingToken));
         }
         catch (OperationCanceledException) when (stoppingToken.IsCancellationRequested)

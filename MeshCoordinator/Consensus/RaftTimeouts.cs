@@ -1,5 +1,8 @@
+using System.Net;
 using System.Runtime.CompilerServices;
+using DotNext.Net.Cluster;
 using DotNext.Net.Cluster.Consensus.Raft;
+using PlanetarySurvival.MeshCoordinator.Voting;
 
 namespace PlanetarySurvival.MeshCoordinator.Consensus;
 
@@ -8,9 +11,10 @@ namespace PlanetarySurvival.MeshCoordinator.Consensus;
 /// coordinators never elect anybody. While a majority is running but keeps no leader, election and request time-outs double; under a stable leader they shrink.
 /// </summary>
 /// <remarks>DotNext 6.12 fixes both at construction, so two of its private fields are written. <c>SlowRaftTests</c> fail if they are gone.</remarks>
-internal sealed partial class RaftTimeouts(RaftCluster cluster, RaftOptions options, Func<bool> isMajorityRunning, TimeProvider time, ILogger logger)
+internal sealed partial class RaftTimeouts(
+    RaftCluster cluster, RaftOptions options, Func<bool> isMajorityRunning, Func<EndPoint, TimeSpan> silenceOf, TimeProvider time, ILogger logger)
 {
-    /// <summary>The limit of a leader's requests and of serving any request. A leader waits only for its fastest majority, so this delays no commit.</summary>
+    /// <summary>The limit of serving any request, and of a leader's requests to a voter that is running.</summary>
     public static readonly TimeSpan RequestMax = TimeSpan.FromSeconds(5);
 
     // The first election includes all handshakes and runs on code that is not compiled yet.
@@ -24,7 +28,10 @@ internal sealed partial class RaftTimeouts(RaftCluster cluster, RaftOptions opti
     private static readonly TimeSpan ShrinkAfter = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(50);
 
+    private readonly Lock _applying = new();
     private int _factor = FactorAtStart;
+    private RaftClusterMember? _lastLeader = cluster.Leader;
+    private long _leaderChangedAt = time.GetTimestamp();
 
     private TimeSpan Timeout => TimeSpan.FromMilliseconds(options.ElectionTimeoutMillisecondsMin * _factor);
 
@@ -34,6 +41,7 @@ internal sealed partial class RaftTimeouts(RaftCluster cluster, RaftOptions opti
         var (term, hasGrown) = (cluster.Term, false);
         var changedAt = time.GetTimestamp();
         var stableAt = changedAt;
+        cluster.LeaderChanged += OnLeaderChanged;
 
         while (true)
         {
@@ -62,18 +70,44 @@ internal sealed partial class RaftTimeouts(RaftCluster cluster, RaftOptions opti
         }
     }
 
+    // Called before a new leader sends its first request.
+    private void OnLeaderChanged(RaftCluster<RaftClusterMember> sender, RaftClusterMember? leader)
+    {
+        lock (_applying)
+        {
+            (_lastLeader, _leaderChangedAt) = (leader ?? _lastLeader, time.GetTimestamp());
+            Apply();
+        }
+    }
+
     private void Apply()
     {
-        // The library draws a new time-out from the configured range after each failed election.
-        var (min, max) = options.OwnElectionTimeout;
-        ref var election = ref Fields<RaftClusterMember>.ElectionTimeout(cluster);
-        if (election < min * _factor || election > max * _factor)
-            Volatile.Write(ref election, Random.Shared.Next(min, max + 1) * _factor);
+        lock (_applying)
+        {
+            // The library draws a new time-out from the configured range after each failed election.
+            var (min, max) = options.OwnElectionTimeout;
+            ref var election = ref Fields<RaftClusterMember>.ElectionTimeout(cluster);
+            if (election < min * _factor || election > max * _factor)
+                Volatile.Write(ref election, Random.Shared.Next(min, max + 1) * _factor);
 
-        // A candidate waits for every voter, so its requests must end before its election does.
-        var request = cluster.Leader is { IsRemote: false } && RequestMax > Timeout ? RequestMax : Timeout;
-        foreach (var member in cluster.Members)
-            RequestTimeout(member) = request;
+            foreach (var member in cluster.Members)
+                RequestTimeout(member) = cluster.Leader is { IsRemote: false } ? LeaderLimit(member) : CandidateLimit(member);
+        }
+    }
+
+    // A candidate waits for every voter, so its requests must end before its election does. The leader that fell silent is the least likely to answer.
+    private TimeSpan CandidateLimit(RaftClusterMember member) => member == _lastLeader ? Timeout / 2 : Timeout;
+
+    // A round that no majority accepts, such as the first of a term, waits for every voter, and no heartbeat is sent meanwhile. So a voter whose last
+    // request failed gets the long limit only if it has introduced itself lately and under this leader: then it is slow, not hanging.
+    private TimeSpan LeaderLimit(RaftClusterMember member)
+    {
+        var silence = silenceOf(member.EndPoint);
+        var isRunning = silence <= Electorate.FreshWithin && silence < time.GetElapsedTime(_leaderChangedAt);
+        if (member.Status == ClusterMemberStatus.Unavailable && !isRunning)
+            return Timeout / 2;
+
+        return RequestMax > Timeout ? RequestMax : Timeout;
     }
 
     // A follower keeps the time-out with which it began to follow.

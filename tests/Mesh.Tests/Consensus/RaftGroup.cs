@@ -86,6 +86,14 @@ internal sealed class RaftGroup(int size = 3, string host = "127.0.0.1") : IAsyn
         await log.DisposeAsync();
     }
 
+    /// <summary>Stops one, but its port goes on accepting connections. Needs <see cref="DelayTraffic"/>.</summary>
+    public async Task<SlowProxy> HangAsync(int index)
+    {
+        _proxies[index].Hang();
+        await StopAsync(index);
+        return _proxies[index];
+    }
+
     /// <summary>Stops one and takes its disk away.</summary>
     public async Task LoseAsync(int index)
     {

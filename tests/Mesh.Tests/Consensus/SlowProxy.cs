@@ -9,6 +9,8 @@ internal sealed class SlowProxy : IAsyncDisposable
     private readonly CancellationTokenSource _stop = new();
     private readonly TcpListener _listener;
     private readonly Task _accepting;
+    private volatile bool _hangs;
+    private int _ignored;
 
     public SlowProxy(int port, int target, TimeSpan delay)
     {
@@ -16,6 +18,12 @@ internal sealed class SlowProxy : IAsyncDisposable
         _listener.Start();
         _accepting = AcceptAsync(target, delay);
     }
+
+    /// <summary>How many connections were accepted since <see cref="Hang"/>.</summary>
+    public int Ignored => Volatile.Read(ref _ignored);
+
+    /// <summary>From now on new connections are accepted and never answered, as by a stopped process.</summary>
+    public void Hang() => _hangs = true;
 
     public async ValueTask DisposeAsync()
     {
@@ -35,6 +43,12 @@ internal sealed class SlowProxy : IAsyncDisposable
     {
         using (caller)
         {
+            if (_hangs)
+            {
+                Interlocked.Increment(ref _ignored);
+                await Task.Delay(Timeout.Infinite, _stop.Token);
+            }
+
             using var callee = new TcpClient { NoDelay = true };
             caller.NoDelay = true;
             await callee.ConnectAsync(IPAddress.Loopback, target, _stop.Token);

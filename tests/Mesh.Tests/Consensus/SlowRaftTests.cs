@@ -21,6 +21,22 @@ public sealed class SlowRaftTests
     }
 
     [Fact]
+    public async Task A_new_leader_gives_up_quickly_on_each_request_to_its_hanging_predecessor()
+    {
+        await using var group = new RaftGroup();
+        group.DelayTraffic(TimeSpan.Zero);
+        await group.StartAllAsync();
+
+        var hanging = await group.HangAsync(await group.LeaderAsync());
+
+        Assert.True(await group.ProposeAsync(Given.Registration(0)));
+
+        // Each request that is given up costs a connection. With the long limit there would be six in the time that a test waits.
+        var before = hanging.Ignored;
+        await Wait.UntilAsync(() => hanging.Ignored >= before + 15, "the leader has given up 15 requests");
+    }
+
+    [Fact]
     public async Task A_voter_that_is_away_causes_no_error_and_no_warning_at_each_heartbeat()
     {
         using var logs = new CapturedLogs();
