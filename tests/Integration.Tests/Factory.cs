@@ -59,7 +59,7 @@ internal sealed class Factory
         return factory;
     }
 
-    /// <summary>Compares what is in it with what its machines had time for since they began, to the item, and takes the miner down.</summary>
+    /// <summary>Compares what is in it with what its machines had time for since they began, to the item, and takes it down.</summary>
     public async Task AssertWorkedOnAsync(Walker walker)
     {
         var (smelter, now) = await DoAsync(walker, client => client.Open(_structures["smelter"]));
@@ -77,6 +77,10 @@ internal sealed class Factory
         var soil = miner.Gained[(int)FactoryPlan.Ground] + storage.Contents[(int)FactoryPlan.Ground];
         Assert.Equal(0u, soil % PlayerAction.UnitsPerSize);
         AssertCycles(soil / PlayerAction.UnitsPerSize, "miner", _powered, now);
+
+        // The walkers of later tests run straight at their targets, and would now and then stay caught between these.
+        foreach (var kind in _structures.Keys.Except(["conveyor", "miner"]))
+            await DoAsync(walker, client => client.Dismantle(_structures[kind]));
     }
 
     private static void AssertCycles(uint cycles, string kind, Span begun, Span now, uint most = uint.MaxValue)

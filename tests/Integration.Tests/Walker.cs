@@ -11,14 +11,16 @@ internal sealed class Walker : IAsyncDisposable
     /// <summary>With which all log in.</summary>
     public const string Password = "correct horse battery";
 
+    private readonly MeshApplication _mesh;
     private readonly GatewayClient _gateway;
     private readonly Thread _thread;
     private readonly Lock _lock = new();
     private readonly Dictionary<uint, ActionResult> _answers = [];
     private volatile bool _stopping;
 
-    private Walker(GatewayClient gateway, PlayerLogin login, bool relay)
+    private Walker(MeshApplication mesh, GatewayClient gateway, PlayerLogin login, bool relay)
     {
+        _mesh = mesh;
         _gateway = gateway;
         Client = new GameClient(login, new GameClientOptions { UseRelay = relay });
         Client.ActionAnswered += answer => _answers[answer.Number] = answer;
@@ -36,7 +38,7 @@ internal sealed class Walker : IAsyncDisposable
         await gateway.CreateAccountAsync(name, Password);
         var login = new PlayerLogin(gateway, name, Password);
         await login.LogInAsync();
-        var walker = new Walker(gateway, login, relay);
+        var walker = new Walker(mesh, gateway, login, relay);
         walker.Client.Connect();
         walker._thread.Start();
         await walker.UntilAsync(client => client.State == ClientState.Playing, "plays");
@@ -60,10 +62,19 @@ internal sealed class Walker : IAsyncDisposable
             return what(Client);
     }
 
-    public Task UntilAsync(Func<GameClient, bool> condition, string what, int seconds = 60) => Wait.UntilAsync(
-        () => Task.FromResult(Read(condition)),
-        $"{Client.Name} {what} ({Read(client => $"{client.State} {client.Problem} {client.Statistics}")})",
-        TimeSpan.FromSeconds(seconds));
+    /// <summary>Waits for a condition. A time-out says how the player and the mesh were by then.</summary>
+    public async Task UntilAsync(Func<GameClient, bool> condition, string what, int seconds = 60)
+    {
+        try
+        {
+            await Wait.UntilAsync(() => Read(condition), $"{Client.Name} {what}", TimeSpan.FromSeconds(seconds));
+        }
+        catch (TimeoutException timeout)
+        {
+            var player = Read(client => $"{client.State} {client.Problem} on {client.Server} at {client.Position}, {client.Statistics}");
+            throw new TimeoutException($"{timeout.Message}\nPlayer: {player}\nMesh: {await DescribeMeshAsync()}", timeout);
+        }
+    }
 
     /// <summary>Does something and waits for the answer. The walker has to make inputs: actions ride in them.</summary>
     public async Task<ActionResult> DoAsync(Func<GameClient, uint> action)
@@ -92,6 +103,18 @@ internal sealed class Walker : IAsyncDisposable
         _thread.Join();
         Client.Dispose();
         _gateway.Dispose();
+    }
+
+    private async Task<string> DescribeMeshAsync()
+    {
+        try
+        {
+            return await _mesh.Gateway.GetStringAsync("/v1/mesh");
+        }
+        catch (Exception problem) when (problem is HttpRequestException or TaskCanceledException)
+        {
+            return problem.Message;
+        }
     }
 
     private void Run()
