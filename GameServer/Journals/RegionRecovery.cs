@@ -47,7 +47,8 @@ internal sealed partial class RegionRecovery(
             if (records is null && note.Use == JournalUse.Needed)
             {
                 Wait(rows.Region, note.Server);
-                return rows with { Outcome = SaveOutcome.Failed };
+                var closure = new Regions.RegionClosure(Regions.ClosureReason.JournalUnavailable, $"It waits for the journal of {note.Server}.");
+                return rows with { Outcome = SaveOutcome.Failed, Closure = closure };
             }
 
             var replica = records is null ? null : JournalReplay.Run(region, note.Epoch, records, planet);

@@ -72,6 +72,9 @@ internal sealed class OwnedRegion(RegionView view)
     /// <summary>Whether its ground and bodies are here; until then it does not act.</summary>
     public bool IsLoaded { get; set; }
 
+    /// <summary>Why the last attempt to load it was refused; null once it is loaded.</summary>
+    public RegionClosure? Closure { get; set; }
+
     /// <summary>Its edits, on their way into the server's field.</summary>
     public GroundArrival? Arrival { get; set; }
 

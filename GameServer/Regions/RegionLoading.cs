@@ -58,7 +58,7 @@ internal sealed class RegionLoading(ServerWorld world)
                 continue;
 
             world.GroundRefused += region.Arrival.Refused;
-            (region.IsLoaded, region.Arrival, region.Inherited) = (true, null, null);
+            (region.IsLoaded, region.Arrival, region.Inherited, region.Closure) = (true, null, null, null);
         }
     }
 
@@ -93,6 +93,7 @@ internal sealed class RegionLoading(ServerWorld world)
                 break;
 
             case SaveOutcome.Failed:
+                region.Closure = load.Closure ?? region.Closure;
                 region.LoadAtTick = world.Tick + TicksPerRetry;
                 break;
         }

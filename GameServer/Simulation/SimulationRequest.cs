@@ -182,6 +182,9 @@ public sealed record RegionLoad(
 
     /// <summary>The region as a former owner's journal has it, which is newer than the rows; null if the rows are what it opens with.</summary>
     internal Replica? Journaled { get; init; }
+
+    /// <summary>Why a failed load must not be replaced by an older state; null if only the database did not answer.</summary>
+    internal Regions.RegionClosure? Closure { get; init; }
 }
 
 /// <summary>How a <see cref="SaveRegion"/> ended.</summary>

@@ -46,7 +46,11 @@ public sealed record SimulationStatus(
 /// <param name="WasGranted">Whether a coordinator ever gave it for this epoch, and nobody took it back.</param>
 /// <param name="Players">Players with a client.</param>
 /// <param name="SyncedBackup">The incarnation that holds everything, or default.</param>
-public readonly record struct RegionStatus(RegionId Region, ulong Epoch, bool Acting, bool WasGranted, int Players, Guid SyncedBackup);
+public readonly record struct RegionStatus(RegionId Region, ulong Epoch, bool Acting, bool WasGranted, int Players, Guid SyncedBackup)
+{
+    /// <summary>Why the region stays closed; null if it is open or only loading.</summary>
+    public Regions.RegionClosure? Closure { get; init; }
+}
 
 /// <summary>Where a player is.</summary>
 /// <param name="Region">The region it belongs to.</param>

@@ -58,7 +58,7 @@ internal sealed class StatusBoard(ServerWorld world, ClientSessions sessions, Ba
             if (!region.IsOver)
             {
                 var synced = region.BackupCounts || region.Log.IsSynced ? region.Log.Backup : default;
-                _regions.Add(new RegionStatus(region.Id, region.Epoch, region.Acting, region.WasGranted, players, synced));
+                _regions.Add(new RegionStatus(region.Id, region.Epoch, region.Acting, region.WasGranted, players, synced) { Closure = region.Closure });
             }
         }
 
