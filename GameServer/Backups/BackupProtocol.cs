@@ -19,6 +19,9 @@ internal sealed class BackupProtocol(ServerWorld world)
     // Those to which not everything has come yet. What was there before stays until then.
     private readonly Dictionary<RegionId, Replica> _growing = [];
 
+    // The epochs whose checkpoints name this process as their heir.
+    private readonly Dictionary<RegionId, ulong> _heirOf = [];
+
     /// <summary>
     /// A region that this server is the backup of is about to lose its owner: it was sealed for its move, or no link leads to its owner any more.
     /// </summary>
@@ -61,6 +64,12 @@ internal sealed class BackupProtocol(ServerWorld world)
             if (!IsAheadOfMap(replica) && world.Map.Region(id)?.BackupIncarnation != world.Incarnation)
                 _growing.Remove(id);
         }
+
+        foreach (var (id, epoch) in _heirOf)
+        {
+            if (world.Map.Epochs.Of(id) > epoch)
+                _heirOf.Remove(id);
+        }
     }
 
     /// <summary>Where regions were divided or united, what is kept of the former ones becomes what there is of the new ones.</summary>
@@ -93,20 +102,45 @@ internal sealed class BackupProtocol(ServerWorld world)
         foreach (var region in world.Regions)
         {
             FollowMap(region);
-            if (region.Log.BackupName == peer)
+            if (region.Log.Replica?.Server == peer)
                 region.Log.SendAll();
         }
     }
 
-    /// <summary>The replica of a region, for its promotion; it is this server's own from then on.</summary>
-    public Replica? Take(RegionId region, ulong epoch)
+    /// <summary>The replica to open a region with; null if there is none that is sure to hold every acknowledged write (rule R1).</summary>
+    public Replica? Take(RegionView view)
     {
-        if (!_replicas.TryGetValue(region, out var replica) || replica.Epoch >= epoch)
+        if (!_replicas.TryGetValue(view.Region, out var replica) || replica.Epoch >= view.Epoch)
             return null;
 
-        _replicas.Remove(region);
-        _growing.Remove(region);
-        return replica;
+        _replicas.Remove(view.Region);
+        _growing.Remove(view.Region);
+        return !view.Cold || (replica.IsOurs && replica.Epoch + 1 == view.Epoch) ? replica : null;
+    }
+
+    /// <summary>Whether the checkpoint of the epoch just before this one names this process as its heir.</summary>
+    public bool IsHeirOf(RegionView view) => _heirOf.TryGetValue(view.Region, out var epoch) && epoch + 1 == view.Epoch;
+
+    /// <summary>An owner says whether its checkpoint names this process.</summary>
+    public void OnHeir(ReadOnlySpan<byte> frame)
+    {
+        var reader = new WireReader(frame[1..]);
+        var (packed, epoch, isNamed) = (reader.UInt64(), reader.UInt64(), reader.Byte() != 0);
+        if (!reader.Complete || !RegionId.TryUnpack(packed, out var region) || !world.IsCurrent(region, epoch))
+            return;
+
+        if (isNamed)
+            _heirOf[region] = epoch;
+        else
+            _heirOf.Remove(region);
+    }
+
+    /// <summary>A peer has run its last tick: regions go on without it, also while no coordinator records that.</summary>
+    public void PeerStopped(string peer, Guid incarnation)
+    {
+        world.StoppedPeers[peer] = incarnation;
+        foreach (var region in world.Regions)
+            FollowMap(region);
     }
 
     /// <summary>Keeps what we had of a region ourselves, unless its next owner has sent more already: its map may have been ahead of ours.</summary>
@@ -224,12 +258,13 @@ internal sealed class BackupProtocol(ServerWorld world)
     private void FollowMap(OwnedRegion region)
     {
         var view = region.View;
-        if (region.Log.Backup == view.BackupIncarnation)
+        var hasStopped = view.Backup is not null && world.StoppedPeers.GetValueOrDefault(view.Backup) == view.BackupIncarnation;
+        if (region.Log.Backup == view.BackupIncarnation && !hasStopped)
             return;
 
         // One that is recorded as synced would be promoted, so it counts whether or not it can be reached: nothing is safe before it answers.
         var isLinked = view.Backup is { } peer && world.Peers.TryGetValue(peer, out var incarnation) && incarnation == view.BackupIncarnation;
-        if (view.Backup is { } name && (isLinked || view.BackupSynced))
+        if (view.Backup is { } name && !hasStopped && (isLinked || view.BackupSynced))
             region.Log.SendTo(name, view.BackupIncarnation);
         else
             region.Log.Stop();

@@ -57,6 +57,9 @@ internal sealed class RegionLog
     private bool _writeAll;
     private bool _isWritingAll;
 
+    // What was made durable without the replica, before it was in sync, ends here.
+    private ulong _syncedFrom;
+
     // The journal's answers count from here on: the end of its first copy.
     private ulong _journalFrom = ulong.MaxValue;
 
@@ -66,14 +69,23 @@ internal sealed class RegionLog
     /// <summary>The backup's answer covers all entries up to this.</summary>
     public ulong Acknowledged { get; private set; }
 
-    /// <summary>The process that is sent the log; default if none.</summary>
-    public Guid Backup { get; private set; }
+    /// <summary>The process that is sent the log; null if none.</summary>
+    public Heir? Replica { get; private set; }
 
-    /// <summary>Its name.</summary>
-    public string? BackupName { get; private set; }
+    /// <summary>Its incarnation; default if none.</summary>
+    public Guid Backup => Replica?.Incarnation ?? default;
 
     /// <summary>It has answered for everything that was there when it became the backup.</summary>
     public bool IsSynced { get; private set; }
+
+    /// <summary>It also has what happened while that answer was on its way, so it may be reported as in sync.</summary>
+    public bool IsCaughtUp => IsSynced && Acknowledged >= _syncedFrom;
+
+    /// <summary>Ticks for which the replica has owed an answer without giving one. The first copy to a new replica does not count.</summary>
+    public uint UnansweredTicks { get; private set; }
+
+    /// <summary>Whether the replica was last told that it is the region's heir.</summary>
+    public bool ToldNamed { get; private set; }
 
     /// <summary>Entries go into the journal.</summary>
     public bool IsJournaled { get; private set; }
@@ -89,8 +101,8 @@ internal sealed class RegionLog
     /// <summary>Sends the log to another process from now on, beginning with everything.</summary>
     public void SendTo(string name, Guid incarnation)
     {
-        BackupName = name;
-        Backup = incarnation;
+        Replica = new Heir(name, incarnation);
+        UnansweredTicks = 0;
         _writeAll |= _isWritingAll; // the copy that is under way ends here
         _toCopy = null;
         Acknowledged = 0;
@@ -104,7 +116,7 @@ internal sealed class RegionLog
     /// <summary>Sends the log to nobody.</summary>
     public void Stop()
     {
-        (BackupName, Backup, Acknowledged, IsSynced, _sendAll) = (null, default, 0, false, false);
+        (Replica, Acknowledged, IsSynced, UnansweredTicks, ToldNamed, _sendAll) = (null, 0, false, 0, false, false);
         if (!IsJournaled)
             (_pendingLength, _pendingCount, _toCopy) = (0, 0, null);
     }
@@ -114,8 +126,9 @@ internal sealed class RegionLog
         if (number > Number)
             return;
 
-        Acknowledged = Math.Max(Acknowledged, number);
-        IsSynced |= !_sendAll && _toCopy is null && number >= ResetNumber;
+        (Acknowledged, UnansweredTicks) = (Math.Max(Acknowledged, number), 0);
+        if (!IsSynced && !_sendAll && _toCopy is null && number >= ResetNumber)
+            (IsSynced, _syncedFrom) = (true, Number);
     }
 
     /// <summary>The region opens: it is written into the journal from its first entry on.</summary>
@@ -204,8 +217,8 @@ internal sealed class RegionLog
         lowestOpen.Write(ref writer);
     }
 
-    /// <summary>Names the state of a chunk that the next entry describes. Entries never repeat, so neither do stamps.</summary>
-    public ulong NextStamp(ulong epoch) => unchecked((epoch << 40) + Number + 1);
+    /// <summary>Names the state of a chunk that the next entry describes. All 64 bits of the epoch count, its generation too.</summary>
+    public ulong NextStamp(ulong epoch) => BodyIds.Mix(0, epoch, Number + 1).Value;
 
     /// <param name="chunk">Which chunk.</param>
     /// <param name="stamp">Of the state that follows.</param>
@@ -262,7 +275,13 @@ internal sealed class RegionLog
         else if (tick - _writtenTick > AnswerTicksMax)
             JournalCounts = false;
 
+        if (Replica is not null && Acknowledged < Number && (IsSynced || _toCopy is null))
+            UnansweredTicks++;
+
         var reset = Backup != default && _sendAll;
+        if (Replica is not null && (reset || ToldNamed != region.IsReplicaNamed))
+            TellNamed(region, output);
+
         var rewrite = IsJournaled && _writeAll;
         if (reset || rewrite)
         {
@@ -284,6 +303,18 @@ internal sealed class RegionLog
             Write(region, output, begins: rewrite && !_writeAll, completes: copies && _toCopy is null && !_writeAll);
         (_pendingLength, _pendingCount) = (0, 0);
         _isWritingAll &= _toCopy is not null;
+    }
+
+    // It precedes this tick's entries on the link, so the answer to those also confirms that a revocation has arrived.
+    private void TellNamed(OwnedRegion region, OutputBuffer output)
+    {
+        ToldNamed = region.IsReplicaNamed;
+        var writer = new WireWriter(output.Reserve(HeaderSize));
+        writer.Byte((byte)PeerFrameKind.Heir);
+        writer.UInt64(region.Id.Packed);
+        writer.UInt64(region.Epoch);
+        writer.Byte(ToldNamed ? (byte)1 : (byte)0);
+        output.CommitPeer(Replica!.Server, writer.Length);
     }
 
     /// <summary>Everything but the ground.</summary>
@@ -333,7 +364,7 @@ internal sealed class RegionLog
         writer.UInt32((uint)count);
         writer.Bytes(entries);
         output.Deadline = region.LeaseUntil;
-        output.CommitPeer(BackupName!, writer.Length);
+        output.CommitPeer(Replica!.Server, writer.Length);
         output.Deadline = long.MaxValue;
     }
 

@@ -39,7 +39,7 @@ internal sealed class Replica(RegionId region, ulong epoch, Planet planet)
     public Dictionary<BodyId, Lump> Lumps { get; } = [];
 
     /// <summary>The edits of its ground, apart from the field of this server: they count only together with the rest.</summary>
-    public GroundLedger Ground => field ??= new GroundLedger(new VoxelField(planet, chunksMax: 1));
+    public GroundLedger Ground => field ??= new GroundLedger(new VoxelField(planet, chunksMax: 1) { TakesAllDeltas = true });
 
     /// <summary>What the database does not have yet.</summary>
     public UnsavedParts Unsaved { get; } = new();
@@ -100,36 +100,33 @@ internal sealed class Replica(RegionId region, ulong epoch, Planet planet)
     /// What there is of a region by its rows, and by what was replayed of the regions that had its space when it was divided otherwise, each where it had it
     /// last.
     /// </summary>
+    /// <exception cref="InvalidDataException">A row cannot be read.</exception>
     public static Replica Of(RegionLoad rows, IReadOnlyList<Replica> replayed, Planet planet)
     {
-        var replica = new Replica(rows.Region, replayed.Max(one => one.Epoch), planet) { IsComplete = true, Sealed = replayed.All(one => one.Sealed) };
+        var replica = new Replica(rows.Region, rows.Notes.Values.Max(note => note.Epoch), planet) { IsComplete = true };
         foreach (var (chunk, stamp, delta) in rows.Chunks)
         {
-            if (!replayed.Any(one => one.Region == Speaker(chunk.Region(RegionId.LevelMax))))
-                replica.Ground.TryTake(chunk, stamp, isChange: false, delta);
+            if (chunk.IsNone || (!IsReplayed(chunk.Region(RegionId.LevelMax)) && !replica.Ground.TryTake(chunk, stamp, isChange: false, delta)))
+                throw StoredRows.Unreadable(chunk);
         }
 
-        foreach (var state in rows.Lumps)
-        {
-            var reader = new WireReader(state);
-            var lump = Lump.Read(ref reader);
+        // A journal holds all item drops of its region. The row's cell says whose a drop is: it may lie beyond a boundary.
+        var copies = rows.Lumps.Where(row => !IsReplayed(row.Cell)).Select(StoredRows.ReadLump).Concat(replayed.SelectMany(
+            one => one.Lumps.Values.Where(lump => Speaker(one.Region.PartAt(lump.Body.Place, RegionId.LevelMax)) == one.Region))).ToArray();
 
-            // A journal knows better what lies in its region, or is gone. Where it lies may be beyond a face.
-            if (reader.Complete && !replayed.Any(one => one.Lumps.ContainsKey(lump.Body.Id) || one.Unsaved.Lumps.ContainsKey(lump.Body.Id)))
-                replica.Lumps.TryAdd(lump.Body.Id, lump);
-        }
-
-        foreach (var (_, note) in rows.Notes.Where(note => !replayed.Any(one => one.Region == note.Key)))
+        foreach (var (region, note) in rows.Notes.Where(note => !replayed.Any(one => one.Region == note.Key)))
         {
             var reader = new WireReader(note.Transfers);
-            while (reader.Remaining > 0 && replica.TryApplyOne(0, ref reader))
+            while (reader.Remaining > 0)
             {
+                if (!replica.TryApplyOne(0, ref reader))
+                    throw StoredRows.UnreadableTransfers(region);
             }
         }
 
         foreach (var one in replayed)
         {
-            replica.TakeFrom(one, cell => rows.Region.Overlaps(cell) && Speaker(cell) == one.Region);
+            replica.TakeFrom(one, cell => Speaker(cell) == one.Region);
             foreach (var (id, intent) in one.Intents)
                 replica.Intents.TryAdd(id, intent);
             foreach (var (chunk, number) in one.Unsaved.Chunks.Where(unsaved => Speaker(unsaved.Key.Region(RegionId.LevelMax)) == one.Region))
@@ -138,9 +135,25 @@ internal sealed class Replica(RegionId region, ulong epoch, Planet planet)
                 replica.Unsaved.Lumps.TryAdd(lump, number);
         }
 
+        foreach (var same in copies.GroupBy(lump => lump.Body.Id))
+            replica.Merge(same.Last(), same.Count());
         return replica;
 
         RegionId Speaker(RegionId cell) => rows.Region.Overlaps(cell) ? JournalNote.Speaker(cell, rows.Notes) : default;
+        bool IsReplayed(RegionId cell) => replayed.Any(one => one.Region == Speaker(cell));
+    }
+
+    /// <summary>
+    /// An item drop that several parts hold has arrived in one and not yet left the other. Those transfers end here: their answers would remove the only copy.
+    /// </summary>
+    private void Merge(in Lump lump, int copies)
+    {
+        var traveller = Traveller.Of(lump.Body.Id);
+        Lumps[lump.Body.Id] = lump;
+        if (copies > 1)
+            Unsaved.Lumps[lump.Body.Id] = 0;
+        foreach (var id in Intents.Keys.Where(id => Intents[id].Traveller == traveller && Outcomes.GetValueOrDefault(id).Arrived).Take(copies - 1).ToArray())
+            Intents.Remove(id);
     }
 
     /// <summary>Takes over what is in some of the smallest cubes of another region.</summary>
@@ -148,7 +161,8 @@ internal sealed class Replica(RegionId region, ulong epoch, Planet planet)
     {
         foreach (var player in other.Players.Values)
         {
-            if (isTaken(CellOf(WorldPosition.From(other.Region.Origin, player.Body.Position))))
+            // In the middle of a transfer two parts have the player: the higher epoch is the newer state.
+            if (isTaken(CellOf(WorldPosition.From(other.Region.Origin, player.Body.Position))) && player.Epoch >= Players.GetValueOrDefault(player.Id).Epoch)
                 Players[player.Id] = player.In(Region);
         }
 

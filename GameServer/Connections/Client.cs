@@ -29,6 +29,9 @@ internal sealed class Client(int connection, PlayerId id, ulong session, string 
     /// <summary>How far it is on its way in; null once that is told, and for those that stand by.</summary>
     public JoinProgress? Join { get; set; }
 
+    /// <summary>The request for its player's row; null once the player has been on this server, because the answer may be stale then.</summary>
+    public Simulation.LoadPlayer? Claim { get; set; }
+
     /// <summary>Whether it was told that it belongs to this server, for the present authority.</summary>
     public bool Welcomed { get; set; }
 

@@ -67,6 +67,12 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
             return;
         }
 
+        if (player is { IsKicked: true })
+        {
+            TurnAway(client, client.Session > player.Session ? DenyReason.Elsewhere : DenyReason.Kicked);
+            return;
+        }
+
         if (player is null && _clients.Count - world.Players.Count > world.Options.StandbyClientsMax)
         {
             TurnAway(client, DenyReason.Full);
@@ -78,7 +84,7 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
         if (player is not null)
             Attach(player, client);
         else if (!client.Standby)
-            world.Output.Requests.Add(Load(client));
+            world.Output.Requests.Add(client.Claim = Load(client));
     }
 
     public void Disconnected(int connection)
@@ -95,7 +101,7 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
         world.Disconnects++;
         player.LossCounted = true;
         player.Changed = true;
-        player.LingerUntilTick = world.Tick + (uint)(world.Options.LingerSeconds * ProtocolLimits.TickRate);
+        player.LingerUntilTick = world.LingerUntilTick;
     }
 
     public void PathChanged(int connection, in ClientPath path)
@@ -132,10 +138,10 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
     /// <summary>As if the player had said goodbye, but for the reason that its client is told.</summary>
     public void Kick(PlayerId id)
     {
+        if (world.Players.TryGetValue(id, out var player))
+            (player.LingerUntilTick, player.IsKicked) = (world.Tick, true);
         if (_byPlayer.TryGetValue(id, out var client))
             Leave(client, DenyReason.Kicked);
-        else if (world.Players.TryGetValue(id, out var player))
-            player.LingerUntilTick = world.Tick;
     }
 
     /// <summary>The player's record was read and claimed, or not.</summary>
@@ -156,17 +162,9 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
             return;
         }
 
-        if (world.Players.TryGetValue(load.Player, out var present))
-        {
-            // It arrived by a transfer while the record was read, and has done more since than the record says.
-            present.RowEpoch = Math.Max(present.RowEpoch, load.Epoch);
-            present.FollowRow();
-            Attach(present, client);
-            return;
-        }
-
-        var place = load.Place ?? world.Planet.SpawnPlace(load.Player);
-        if (world.Region(load.Region) is not { Acting: true } region)
+        // The row is the newest state only if this server held the region, and did not have the player, from the request until now (rule J1).
+        if (world.Players.ContainsKey(load.Player) || world.Region(load.Region) is not { Acting: true } region ||
+            client.Claim?.Regions.GetValueOrDefault(region.Id) != region.Epoch)
         {
             Drop(client, DenyReason.Elsewhere);
             return;
@@ -178,26 +176,34 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
             return;
         }
 
+        var place = load.Place ?? world.Planet.SpawnPlace(load.Player);
         var player = new Player(load.Player, client.Name, client.Session, load.Epoch, region)
         {
             Body = new PlayerBody(place.RelativeTo(region.Origin), default, BodyFlags.None, 0),
             Inventory = load.Inventory,
             Progress = load.Progress,
-            RowEpoch = load.Epoch,
             Time = TimeBudget.Calm(world.Now),
             Changed = true,
         };
         world.Add(player);
+
+        // Until this entry is durable, a failover could bring back the player's previous epoch, which a client that has seen this one would ignore.
+        player.Logged(player.ArrivalNumber = region.Log.Player(player));
+        region.SaveSoon = true;
         Attach(player, client);
     }
 
     /// <summary>A player came to this server by a transfer or a promotion: its client may be standing by.</summary>
     public void Arrived(Player player)
     {
-        if (_goodbyes.TryGetValue(player.Id, out var goodbye) && goodbye.Session >= player.Session && world.Tick < goodbye.UntilTick)
-            player.LingerUntilTick = world.Tick;
-        else if (player.Client is null && _byPlayer.TryGetValue(player.Id, out var client) && client.Session >= player.Session)
+        if (_byPlayer.TryGetValue(player.Id, out var client))
+            client.Claim = null;
+
+        var hasLeft = _goodbyes.TryGetValue(player.Id, out var goodbye) && goodbye.Session >= player.Session && world.Tick < goodbye.UntilTick;
+        if (player is { Client: null, IsKicked: false } && client?.Session >= player.Session && !(hasLeft && goodbye.Session >= client.Session))
             Attach(player, client);
+        else if (hasLeft)
+            player.LingerUntilTick = world.Tick;
     }
 
     /// <summary>Welcomes, snapshots' prerequisites and offers; once a tick for each region that acts.</summary>
@@ -211,6 +217,9 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
         {
             foreach (var player in region.Players)
             {
+                // A server that takes the region over must not count an orderly logout as a lost session.
+                if (player.IsLeaving(world.Tick) && !player.LossCounted)
+                    player.LossCounted = player.Changed = true;
                 if (player.Client is not { } client)
                     continue;
 
@@ -218,7 +227,7 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
                 if (player.Conduct.IsUnbearable)
                 {
                     // The player stays as after a lost connection, and with it what its client did: coming back at once does not help.
-                    player.LingerUntilTick = world.Tick + (uint)(world.Options.LingerSeconds * ProtocolLimits.TickRate);
+                    player.LingerUntilTick = world.LingerUntilTick;
                     Drop(client, DenyReason.Misconduct);
                     continue;
                 }
@@ -231,8 +240,6 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
                     Offer(region, player, client);
             }
         }
-
-        RemoveLeft();
     }
 
     /// <summary>The map changed: a new backup or a new neighbour is offered at once, since a move may follow soon.</summary>
@@ -261,19 +268,22 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
     public void Drop(Player player, DenyReason reason)
     {
         var client = player.Client;
+        _goodbyes.Remove(player.Id);
         world.Remove(player);
         if (client is not null)
             Drop(client, reason);
     }
 
+    // While a region has an open transfer of the player, the row may be older than the player at the transfer's target.
     private LoadPlayer Load(Client client) => new(
         client.Connection, client.Id, client.Session, RegionId.At(world.Planet.SpawnPlace(client.Id), RegionId.LevelMax),
-        world.Regions.Where(region => region.Acting).ToDictionary(region => region.Id, region => region.Epoch));
+        world.Regions.Where(region => region.Acting && !region.IsLeaving(client.Id)).ToDictionary(region => region.Id, region => region.Epoch));
 
     private void Attach(Player player, Client client)
     {
         player.Client = client;
         client.Player = player;
+        client.Claim = null;
         client.Welcomed = false;
         client.Seen = default;
         client.Join = client.Join is { } join ? join with { PlayerTick = world.Tick } : null;
@@ -288,7 +298,7 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
             world.Disconnects++;
         client.Resumes = false;
         player.LossCounted = false;
-        player.Changed = true;
+        player.Changed = player.Unsaved = true;
     }
 
     private void OnInput(Client client, ReadOnlySpan<byte> message)
@@ -351,33 +361,6 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
 
         if (_goodbyes.Count < GoodbyesMax)
             _goodbyes[client.Id] = (client.Session, world.Tick + GoodbyeTicks);
-    }
-
-    private void Depart(Player player)
-    {
-        _goodbyes.Remove(player.Id);
-
-        // Gone it is once its row says how it left: until then backup and journal have the newest of it.
-        player.LossCounted = true;
-        player.Region.Log.Player(player);
-        player.Region.Departed.Add(Storage.SaveSchedule.Row(player, online: false));
-        player.Region.SaveSoon = true;
-    }
-
-    private void RemoveLeft()
-    {
-        foreach (var region in world.Regions)
-        {
-            for (var i = region.Players.Count - 1; region.Acting && i >= 0; i--)
-            {
-                var player = region.Players[i];
-                if (player.Client is not null || player.IsFrozen || !player.IsVisible || world.Tick < player.LingerUntilTick)
-                    continue;
-
-                Depart(player);
-                world.Remove(player);
-            }
-        }
     }
 
     private void TellToWait(Client client)

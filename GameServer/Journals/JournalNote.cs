@@ -10,6 +10,9 @@ namespace PlanetarySurvival.GameServer.Journals;
 /// <param name="Use">What to do with its journal.</param>
 internal sealed record JournalNote(ulong Epoch, ulong Number, string Server, JournalUse Use)
 {
+    /// <summary>The replica whose journal of the next epoch is newer than all of this, if it has one.</summary>
+    public Heir? Heir { get; init; }
+
     /// <summary>The region's open transfers at that number; see <see cref="Transfers.OpenTransfers"/>.</summary>
     public byte[] Transfers { get; init; } = [];
 

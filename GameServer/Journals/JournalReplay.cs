@@ -1,7 +1,6 @@
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.GameServer.Backups;
-using PlanetarySurvival.GameServer.Simulation;
 using PlanetarySurvival.World;
 
 namespace PlanetarySurvival.GameServer.Journals;
@@ -25,10 +24,4 @@ internal static class JournalReplay
 
         return replica.IsComplete ? replica : null;
     }
-
-    /// <summary>
-    /// What there is of a region whose space had been divided otherwise: of what was replayed, and by the rows where no journal says more.
-    /// </summary>
-    public static Replica Complete(RegionLoad rows, IReadOnlyList<Replica> replayed, Planet planet) =>
-        rows.Notes.Count == 1 && replayed[0].Region == rows.Region ? replayed[0] : Replica.Of(rows, replayed, planet);
 }

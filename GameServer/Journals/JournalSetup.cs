@@ -10,6 +10,8 @@ internal static class JournalSetup
         builder.Services.AddOptions<JournalOptions>()
             .BindConfiguration(JournalOptions.Section).ValidateDataAnnotations().ValidateOnStart();
         builder.Services.AddSingleton<JournalFiles>();
+        builder.Services.AddSingleton<JournalVolume>();
+        builder.Services.AddHostedService(services => services.GetRequiredService<JournalVolume>());
         builder.Services.AddSingleton<Journal>();
         builder.Services.AddHostedService(services => services.GetRequiredService<Journal>());
         builder.Services.AddHostedService<JournalUpkeep>();

@@ -1,4 +1,4 @@
-using System.Collections.Concurrent;
+using Google.Protobuf;
 using Grpc.Core;
 using Microsoft.Extensions.Options;
 using PlanetarySurvival.Contracts.Players;
@@ -17,15 +17,14 @@ namespace PlanetarySurvival.GameServer.Journals;
 /// of the server that the rows name.
 /// </summary>
 internal sealed partial class RegionRecovery(
-    ServerIdentity identity, Planet planet, JournalFiles files, MeshInbox mesh, IOptions<MeshSecretOptions> secret, TimeProvider time,
+    ServerIdentity identity, Planet planet, JournalFiles files, JournalVolume volume, MeshInbox mesh, IOptions<MeshSecretOptions> secret,
     ILogger<RegionRecovery> logger)
 {
     // One at a time: each reads all files.
     private readonly SemaphoreSlim _reading = new(1);
-    private readonly ConcurrentDictionary<RegionId, (string Server, long Warned)> _awaited = new();
 
-    /// <summary>Regions that stay closed until the server of that name is there with its journal.</summary>
-    public IEnumerable<(RegionId Region, string Server)> Awaited => _awaited.Select(entry => (entry.Key, entry.Value.Server));
+    /// <summary>Temporary.</summary>
+    public IEnumerable<(RegionId Region, string Server)> Awaited => files.IsOn ? [] : [];
 
     /// <summary>
     /// The rows as they were read, or better: with what the journal has. Failed if that must be waited for. Where the space was last divided otherwise,
@@ -40,41 +39,24 @@ internal sealed partial class RegionRecovery(
         RegionLoad rows, Func<IReadOnlyCollection<PlayerWhereabouts>, CancellationToken, Task<IReadOnlyList<PlayerId>>> takePlayers,
         CancellationToken cancellation)
     {
-        var replicas = new List<Replica>();
-        foreach (var (region, note) in rows.Notes.Where(note => note.Value.Use != JournalUse.None))
-        {
-            var records = await ReadAsync(region, note, cancellation);
-            if (records is null && note.Use == JournalUse.Needed)
-            {
-                Wait(rows.Region, note.Server);
-                var closure = new Regions.RegionClosure(Regions.ClosureReason.JournalUnavailable, $"It waits for the journal of {note.Server}.");
-                return rows with { Outcome = SaveOutcome.Failed, Closure = closure };
-            }
+        var plan = new RecoveryPlan(rows, planet);
+        foreach (var read in plan.Reads())
+            await AnswerAsync(read, cancellation);
 
-            var replica = records is null ? null : JournalReplay.Run(region, note.Epoch, records, planet);
-            if (replica?.Number >= note.Number)
-            {
-                replicas.Add(replica);
-                Log.Replayed(logger, region.ToString(), note.Server, note.Epoch, replica.Number, note.Number, replica.Players.Count);
-            }
-            else if (note.Use == JournalUse.Needed)
-            {
-                Log.Missing(logger, note.Server, region.ToString(), note.Epoch, note.Number);
-            }
-        }
+        var result = plan.Result();
+        if (result.Journaled is not { } whole)
+            return result;
 
-        _awaited.TryRemove(rows.Region, out _);
-        if (replicas.Count == 0)
-            return rows;
-
-        var whole = JournalReplay.Complete(rows, replicas, planet);
+        foreach (var (read, state) in plan.Used)
+            Log.Replayed(logger, read.Region.ToString(), read.Server, read.Epoch, state.Number, state.Players.Count);
         foreach (var player in await takePlayers(PlayerWhereabouts.In(whole), cancellation))
             whole.Players.Remove(player);
-        return rows with { Journaled = whole };
+        return result;
     }
 
-    /// <summary>What this server's own journal has; empty if nothing.</summary>
-    public async Task<IReadOnlyList<byte[]>> ReadOwnAsync(RegionId region, ulong epoch, CancellationToken cancellation)
+    /// <summary>What this server's own journal has; empty if nothing. Throws what the disk throws.</summary>
+    /// <exception cref="InvalidDataException">A file is damaged, or the journal of <paramref name="incarnation"/> is not on this volume.</exception>
+    public async Task<IReadOnlyList<byte[]>> ReadOwnAsync(RegionId region, ulong epoch, CancellationToken cancellation, Guid incarnation = default)
     {
         if (!files.IsOn)
             return [];
@@ -82,7 +64,9 @@ internal sealed partial class RegionRecovery(
         await _reading.WaitAsync(cancellation);
         try
         {
-            return files.Read(region, epoch).Records;
+            var records = files.Read(region, epoch).Records;
+            return records.Count > 0 || incarnation == default || volume.Hosted(incarnation) ? records
+                : throw new InvalidDataException($"Its volume is not the one that incarnation {incarnation} wrote to.");
         }
         finally
         {
@@ -90,26 +74,41 @@ internal sealed partial class RegionRecovery(
         }
     }
 
-    // Null if it cannot be read now.
-    private async Task<IReadOnlyList<byte[]>?> ReadAsync(RegionId region, JournalNote note, CancellationToken cancellation)
+    private async Task AnswerAsync(JournalRead read, CancellationToken cancellation)
     {
         try
         {
-            return note.Server == identity.Name ? await ReadOwnAsync(region, note.Epoch, cancellation)
-                : mesh.Map.Server(note.Server) is { Alive: true } server ? await AskAsync(server, region, note.Epoch, cancellation)
-                : null;
+            if (read.Server == identity.Name)
+                read.Records = await ReadOwnAsync(read.Region, read.Epoch, cancellation, read.Incarnation);
+            else if (mesh.Map.Server(read.Server) is { Alive: true } server)
+                read.Records = await AskAsync(server, read, cancellation);
+            else
+                read.Unavailable();
+        }
+        catch (InvalidDataException exception)
+        {
+            read.Damaged(exception.Message);
+        }
+        catch (RpcException exception) when (exception.StatusCode == StatusCode.DataLoss)
+        {
+            read.Damaged(exception.Status.Detail);
         }
         catch (Exception exception) when (exception is RpcException or IOException or UnauthorizedAccessException)
         {
-            Log.NotRead(logger, note.Server, region.ToString(), exception.Message);
-            return null;
+            Log.NotRead(logger, read.Server, read.Region.ToString(), exception.Message);
+            read.Unavailable();
         }
     }
 
-    private async Task<IReadOnlyList<byte[]>> AskAsync(ServerView server, RegionId region, ulong epoch, CancellationToken cancellation)
+    private async Task<IReadOnlyList<byte[]>> AskAsync(ServerView server, JournalRead read, CancellationToken cancellation)
     {
         using var channel = MeshChannel.Create(server.Grpc, secret.Value.Secret);
-        var request = new Wire.ReadJournalRequest { Region = region.Packed, Epoch = epoch };
+        var request = new Wire.ReadJournalRequest
+        {
+            Region = read.Region.Packed,
+            Epoch = read.Epoch,
+            Incarnation = read.Incarnation == default ? ByteString.Empty : ByteString.CopyFrom(read.Incarnation.ToByteArray()),
+        };
         using var call = new Wire.GameServer.GameServerClient(channel).ReadJournal(
             request, deadline: DateTime.UtcNow + JournalLimits.ReadTimeout, cancellationToken: cancellation);
         var records = new List<byte[]>();
@@ -118,30 +117,10 @@ internal sealed partial class RegionRecovery(
         return records;
     }
 
-    private void Wait(RegionId region, string server)
-    {
-        var now = time.GetTimestamp();
-        var known = _awaited.TryGetValue(region, out var entry);
-        if (known && time.GetElapsedTime(entry.Warned, now) < JournalLimits.BetweenWarnings)
-            return;
-
-        _awaited[region] = (server, now);
-        Log.Waits(logger, region.ToString(), server);
-    }
-
     private static partial class Log
     {
-        [LoggerMessage(LogLevel.Warning,
-            "Region {Region} stays closed until {Server} is there: its journal may have what the database has not. `ops forfeit` opens it without.")]
-        public static partial void Waits(ILogger logger, string region, string server);
-
-        [LoggerMessage(LogLevel.Information,
-            "Region {Region} opens with the journal of {Server}, epoch {Epoch}, up to entry {Number} (the database has {Saved}), with {Players} players.")]
-        public static partial void Replayed(ILogger logger, string region, string server, ulong epoch, ulong number, ulong saved, int players);
-
-        [LoggerMessage(LogLevel.Error,
-            "{Server} has no journal of region {Region}, epoch {Epoch}, that reaches entry {Number}. It opens as the database has it: seconds may be lost.")]
-        public static partial void Missing(ILogger logger, string server, string region, ulong epoch, ulong number);
+        [LoggerMessage(LogLevel.Information, "Region {Region} opens with the journal of {Server}, epoch {Epoch}, up to entry {Number}, with {Players} players.")]
+        public static partial void Replayed(ILogger logger, string region, string server, ulong epoch, ulong number, int players);
 
         [LoggerMessage(LogLevel.Warning, "The journal of {Server} cannot be read for region {Region}: {Problem}")]
         public static partial void NotRead(ILogger logger, string server, string region, string problem);

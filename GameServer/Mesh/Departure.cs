@@ -1,7 +1,6 @@
 using Microsoft.Extensions.Options;
 using PlanetarySurvival.GameServer.Peers;
 using PlanetarySurvival.GameServer.Simulation;
-using PlanetarySurvival.GameServer.Storage;
 using Wire = PlanetarySurvival.Contracts.Mesh;
 
 namespace PlanetarySurvival.GameServer.Mesh;
@@ -11,11 +10,11 @@ namespace PlanetarySurvival.GameServer.Mesh;
 /// what is left. Everything else still runs meanwhile, and stops after it.
 /// </summary>
 internal sealed partial class Departure(
-    ServerIdentity identity, MeshLink mesh, MeshInbox map, PeerLinks peers, PlayerStore storage, TickLoop ticks,
+    ServerIdentity identity, MeshLink mesh, MeshInbox map, PeerLinks peers, TickLoop ticks,
     Simulation.Simulation simulation, IOptions<MeshOptions> options, ILogger<Departure> logger) : IHostedLifecycleService
 {
     /// <summary>The last saves may take this long.</summary>
-    public static readonly TimeSpan SavingMax = TimeSpan.FromSeconds(2);
+    public static readonly TimeSpan SavingMax = TimeSpan.FromSeconds(4);
 
     /// <summary>Saying goodbye may take this long; after that the coordinators find out by themselves.</summary>
     public static readonly TimeSpan LeavingMax = TimeSpan.FromSeconds(1);
@@ -31,9 +30,9 @@ internal sealed partial class Departure(
         if (ticks.Failure is null)
         {
             await DrainAsync(cancellationToken);
-            var left = simulation.Status.Regions;
-            await ticks.StopAsync(cancellationToken);
             var saved = await SaveAsync(cancellationToken);
+            await ticks.StopAsync(cancellationToken);
+            var left = simulation.Status.Regions;
             var released = await LeaveAsync(left, cancellationToken);
             Log.Left(logger, left.Count, saved, released);
         }
@@ -59,12 +58,14 @@ internal sealed partial class Departure(
 
     private async Task DrainAsync(CancellationToken cancellation)
     {
+        simulation.BeginStop(StopPhase.Draining);
         mesh.Drain();
         var regions = simulation.Status.Regions.Count;
         Log.Draining(logger, regions);
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         timeout.CancelAfter(options.Value.DrainingMax);
-        while (IsAboutToBeRelieved() && ticks.Failure is null && !timeout.IsCancellationRequested)
+        while (IsAboutToBeRelieved(map.Map, simulation.Status, identity.Name, identity.Incarnation) &&
+            ticks.Failure is null && !timeout.IsCancellationRequested)
             await Task.Delay(Interval, timeout.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         if (regions > 0 && simulation.Status.Regions.Count == 0)
             await Task.Delay(Farewell, timeout.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
@@ -74,19 +75,21 @@ internal sealed partial class Departure(
     /// To have given a region up is not enough: with a slow leader the next owner acts seconds later. The map says when, by naming another backup, for which
     /// it needs a second server.
     /// </summary>
-    private bool IsAboutToBeRelieved()
+    public static bool IsAboutToBeRelieved(MeshView view, SimulationStatus status, string name, Guid self)
     {
-        var (view, self) = (map.Map, identity.Incarnation);
-        var others = view.Servers.Count(server => server.Ready && server.Name != identity.Name);
+        var others = view.Servers.Count(server => server.Ready && server.Name != name);
         return others > 0 &&
-            (simulation.Status.Regions.Count > 0 || view.Regions.Any(one => one.OwnerIncarnation == self || (others > 1 && one.BackupIncarnation == self)));
+            (status.Regions.Count > 0 || view.Regions.Any(one => one.OwnerIncarnation == self || (others > 1 && one.BackupIncarnation == self)));
     }
 
     private async Task<bool> SaveAsync(CancellationToken cancellation)
     {
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         timeout.CancelAfter(SavingMax);
-        return await storage.SavedAsync(timeout.Token);
+        simulation.BeginStop(StopPhase.Closing);
+        while (!simulation.Status.IsClosed && ticks.Failure is null && !timeout.IsCancellationRequested)
+            await Task.Delay(Interval, timeout.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        return simulation.Status.IsClosed;
     }
 
     private async Task<bool> LeaveAsync(IReadOnlyList<RegionStatus> regions, CancellationToken cancellation)

@@ -1,6 +1,7 @@
 using PlanetarySurvival.GameServer.Regions;
 using PlanetarySurvival.GameServer.Simulation;
 using PlanetarySurvival.GameServer.Telemetry;
+using PlanetarySurvival.GameServer.Transfers;
 
 namespace PlanetarySurvival.GameServer.Mesh;
 
@@ -23,7 +24,7 @@ internal sealed class MeshInbox(ServerMetrics metrics)
     public event Action<MeshView>? MapChanged;
 
     /// <summary>Takes an answer; an older map than the known one is ignored.</summary>
-    public void Add(MeshView? map, LeaseGrant[] grants)
+    public void Add(MeshView? map, LeaseGrant[] grants, params RelayedFrame[] relayed)
     {
         var changed = false;
         lock (_lock)
@@ -36,9 +37,9 @@ internal sealed class MeshInbox(ServerMetrics metrics)
 
             // Every answer carries the newest map, so that none is lost with an answer that finds the queue full, and permissions are
             // never applied before the revision that they were given for.
-            if (_map.Revision > _revisionQueued || grants.Length > 0)
+            if (_map.Revision > _revisionQueued || grants.Length + relayed.Length > 0)
             {
-                if (_replies.TryEnqueue(new Reply(_map, grants)))
+                if (_replies.TryEnqueue(new Reply(_map, grants, relayed)))
                     _revisionQueued = _map.Revision;
                 else
                     metrics.PacketDropped(DropReason.MeshQueueFull);
@@ -62,8 +63,10 @@ internal sealed class MeshInbox(ServerMetrics metrics)
 
             foreach (ref readonly var grant in reply.Grants.AsSpan())
                 simulation.LeaseAnswered(grant);
+            foreach (var frame in reply.Relayed)
+                simulation.Relayed(frame);
         }
     }
 
-    private readonly record struct Reply(MeshView Map, LeaseGrant[] Grants);
+    private readonly record struct Reply(MeshView Map, LeaseGrant[] Grants, RelayedFrame[] Relayed);
 }

@@ -5,6 +5,7 @@ using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.GameServer.Regions;
 using PlanetarySurvival.GameServer.Simulation;
 using PlanetarySurvival.GameServer.Telemetry;
+using PlanetarySurvival.GameServer.Transfers;
 using PlanetarySurvival.ServiceDefaults;
 using Wire = PlanetarySurvival.Contracts.Mesh;
 
@@ -189,7 +190,7 @@ internal sealed partial class MeshLink(
         }
 
         Volatile.Write(ref _lastAnswer, MonotonicClock.NowMicroseconds);
-        inbox.Add(map, Grants(request, reply, sent));
+        inbox.Add(map, Grants(request, reply, sent), [.. reply.Relay.Select(frame => new RelayedFrame(frame.Server, frame.Payload.ToByteArray()))]);
     }
 
     // Only answers to what this very request asked.
@@ -230,6 +231,9 @@ internal sealed partial class MeshLink(
             MapMark = known.Mark,
             Draining = _draining,
             Zone = mesh.Value.Zone,
+            AppliedRevision = status.MapRevision,
+            Unreachable = { status.Unreachable },
+            Relay = { status.Relay.Select(frame => new Wire.RelayedFrame { Server = frame.Server, Payload = ByteString.CopyFrom(frame.Payload) }) },
         };
         // A server that does not tick must not keep its regions from one that would.
         foreach (var region in Ticks ? status.Regions : [])

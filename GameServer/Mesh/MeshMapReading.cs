@@ -105,6 +105,7 @@ internal static class MeshMapReading
         {
             Dividing = entry.Dividing,
             Uniting = entry.Uniting,
+            Cold = entry.Cold,
         };
         return true;
     }

@@ -91,4 +91,7 @@ public sealed record RegionView(
 
     /// <summary>It is to be united with its seven siblings.</summary>
     public bool Uniting { get; init; }
+
+    /// <summary>Its owner was not the in-sync replica of the previous epoch, so a copy that it holds may lack acknowledged writes.</summary>
+    public bool Cold { get; init; }
 }

@@ -2,6 +2,7 @@ using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.GameServer.Connections;
 using PlanetarySurvival.GameServer.Regions;
+using PlanetarySurvival.GameServer.Simulation;
 using PlanetarySurvival.GameServer.Transfers;
 
 namespace PlanetarySurvival.GameServer.Players;
@@ -24,22 +25,7 @@ internal sealed class Player(PlayerId id, string name, ulong session, ulong epoc
     public ulong Session { get; set; } = session;
 
     /// <summary>Of the authority over this player; grows by one with each transfer and each claim of its row.</summary>
-    public ulong Epoch { get; private set; } = epoch;
-
-    /// <summary>The epoch that its database row is known to have; what is below <see cref="Epoch"/> wants a save.</summary>
-    public ulong RowEpoch { get; set; }
-
-    /// <summary>
-    /// Its row was claimed for this server while it was on its way here: it goes on at the row's epoch, as soon as no transfer names the old one.
-    /// </summary>
-    public void FollowRow()
-    {
-        if (Transfer is not null || RowEpoch <= Epoch)
-            return;
-
-        Epoch = RowEpoch;
-        Changed = Unsaved = true;
-    }
+    public ulong Epoch { get; } = epoch;
 
     /// <summary>The region that simulates it.</summary>
     public OwnedRegion Region { get; } = region;
@@ -76,7 +62,7 @@ internal sealed class Player(PlayerId id, string name, ulong session, ulong epoc
     public Client? Client { get; set; }
 
     /// <summary>The region's log number at which it became this server's; nothing of it leaves before that is safe (rule T4).</summary>
-    public ulong ArrivalNumber { get; init; }
+    public ulong ArrivalNumber { get; set; }
 
     /// <summary>Whether something changed since the last state in the log.</summary>
     public bool Changed { get; set; }
@@ -105,6 +91,9 @@ internal sealed class Player(PlayerId id, string name, ulong session, ulong epoc
     /// <summary>When it leaves the world, if no client comes back.</summary>
     public uint LingerUntilTick { get; set; }
 
+    /// <summary>An operator removed it: no client gets it back before it has left, so that the next login passes the ban check.</summary>
+    public bool IsKicked { get; set; }
+
     /// <summary>It came from another process and its client has not been seen here yet.</summary>
     public bool ArrivalUnconfirmed { get; set; }
 
@@ -117,6 +106,29 @@ internal sealed class Player(PlayerId id, string name, ulong session, ulong epoc
     /// <summary>Its place in the world.</summary>
     public WorldPosition Place => WorldPosition.From(Region.Origin, Body.Position);
 
+    /// <summary>A player from a transfer, a replica or a journal. It has no client yet.</summary>
+    public static Player From(in PlayerRecord record, OwnedRegion region, ServerWorld world, uint safeInput = 0)
+    {
+        var player = new Player(record.Id, record.Name, record.Session, record.Epoch, region)
+        {
+            Body = record.Body,
+            Inventory = record.Inventory,
+            Progress = record.Progress,
+            Yaw = record.Yaw,
+            Stance = new Stance(record.Pose),
+            LossCounted = record.LossCounted,
+            LingerUntilTick = world.LingerUntilTick,
+            Time = TimeBudget.Full(world.Now),
+            Changed = true,
+            SafeInput = safeInput,
+        };
+        player.Inputs.Reset(record.AppliedInput);
+        return player;
+    }
+
+    /// <summary>Whether it is due to leave the world. It stays until its row holds its last state (rule J1).</summary>
+    public bool IsLeaving(uint tick) => Client is null && !IsFrozen && tick >= LingerUntilTick;
+
     public PlayerRecord Record() =>
         new(Id, Session, Epoch, Region.Id, Body, Yaw, Pose, Inventory, Progress, Inputs.Applied, LossCounted, Name);
 
@@ -127,8 +139,10 @@ internal sealed class Player(PlayerId id, string name, ulong session, ulong epoc
     public void Logged(ulong number)
     {
         Changed = false;
-        if (CanLog)
-            _logged[(_loggedFirst + _loggedCount++) % LoggedMax] = (number, Inputs.Applied);
+
+        // When the ring is full this state replaces the newest one, whose inputs it includes.
+        _loggedCount = Math.Min(_loggedCount + 1, LoggedMax);
+        _logged[(_loggedFirst + _loggedCount - 1) % LoggedMax] = (number, Inputs.Applied);
     }
 
     /// <summary>The log's number of its last exchange with the world: it does not leave the region before that is safe (rule T1).</summary>
@@ -151,12 +165,5 @@ internal sealed class Player(PlayerId id, string name, ulong session, ulong epoc
             _loggedFirst = (_loggedFirst + 1) % LoggedMax;
             _loggedCount--;
         }
-    }
-
-    /// <summary>What was safe when the player became this server's stays so.</summary>
-    public void StartAt(uint applied, uint safe)
-    {
-        Inputs.Reset(applied);
-        SafeInput = safe;
     }
 }

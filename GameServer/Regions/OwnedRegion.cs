@@ -1,3 +1,5 @@
+using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.GameServer.Backups;
 using PlanetarySurvival.GameServer.Bodies;
@@ -12,9 +14,13 @@ using PlanetarySurvival.World.Bodies;
 namespace PlanetarySurvival.GameServer.Regions;
 
 /// <summary>A region that the map gives to this process, at one epoch. It acts only while a lease says so.</summary>
-internal sealed class OwnedRegion(RegionView view)
+internal sealed class OwnedRegion(RegionView view, ServerWorld world)
 {
+    /// <summary>For three seconds after a replica is lost the checkpoint keeps requiring the journal: the next replica then counts without a save.</summary>
+    private const uint ReplicaGraceTicks = 3 * ProtocolLimits.TickRate;
+
     private uint _bodyCount;
+    private uint _replicatedTick;
 
     public RegionId Id { get; } = view.Region;
 
@@ -40,10 +46,13 @@ internal sealed class OwnedRegion(RegionView view)
     /// <summary>The last entry of the log is written, since the region moves on purpose; nothing changes any more.</summary>
     public bool Sealed { get; set; }
 
-    /// <summary>The number of that last entry.</summary>
-    public ulong SealedNumber { get; set; }
+    /// <summary>It is sealed and may get no next owner, because the server stops or the region is reshaped: its checkpoint must need no journal.</summary>
+    public bool WritesFinal { get; set; }
 
-    /// <summary>When it was written.</summary>
+    /// <summary>It is sealed, and its next checkpoint is a final one: complete without a journal.</summary>
+    public bool IsFinal => Sealed && (WritesFinal || !BackupCounts);
+
+    /// <summary>When it was sealed.</summary>
     public uint SealedTick { get; set; }
 
     /// <summary>Who had it before, until it is told that it is simulated here.</summary>
@@ -64,7 +73,7 @@ internal sealed class OwnedRegion(RegionView view)
     public List<Player> Players { get; } = [];
 
     /// <summary>Lumps of material that lie about here.</summary>
-    public RegionBodies Bodies { get; } = new(view.Region);
+    public RegionBodies Bodies { get; set; } = new(view.Region);
 
     /// <summary>Its structures as they are connected, and at the present time.</summary>
     public RegionBases Bases => field ??= new RegionBases(this);
@@ -120,6 +129,9 @@ internal sealed class OwnedRegion(RegionView view)
     /// <summary>A save that waits for its number to be safe, or is under way.</summary>
     public SaveRegion? PendingSave { get; set; }
 
+    /// <summary>The pending save was sent at least once. It may be committed, so it is repeated unchanged until that is known.</summary>
+    public bool SaveSent { get; set; }
+
     public bool SaveUnderWay { get; set; }
 
     public uint SaveStartedTick { get; set; }
@@ -132,8 +144,11 @@ internal sealed class OwnedRegion(RegionView view)
 
     public uint SavedTick { get; set; }
 
-    /// <summary>What the region's rows say of our journal; null before the first save.</summary>
-    public JournalUse? NotedUse { get; set; }
+    /// <summary>Which journals the last committed checkpoint names; null before the first one of this epoch.</summary>
+    public (JournalUse Use, Heir? Heir)? Noted { get; set; }
+
+    /// <summary>The previous epoch's checkpoint names this process as its heir.</summary>
+    public bool IsHeir { get; set; }
 
     /// <summary>The open transfers that the database has; null before the first save.</summary>
     public byte[]? SavedTransfers { get; set; }
@@ -141,27 +156,38 @@ internal sealed class OwnedRegion(RegionView view)
     /// <summary>The last save was not committed, or takes long.</summary>
     public bool IsDatabaseSilent { get; set; }
 
-    /// <summary>Players that left since the last save.</summary>
-    public List<PlayerSave> Departed { get; } = [];
-
     /// <summary>The coordinators have recorded that the backup holds everything, so it is counted.</summary>
     public bool BackupCounts => View.BackupSynced && Log.Backup == View.BackupIncarnation;
 
-    /// <summary>What whoever opens the region after us should do with our journal.</summary>
-    public JournalUse Use => !Log.JournalCounts ? JournalUse.None : BackupCounts ? JournalUse.Needed : JournalUse.Helps;
+    /// <summary>Which journals the next checkpoint should name (rule R1).</summary>
+    public (JournalUse Use, Heir? Heir) Note =>
+        !Log.JournalCounts || IsFinal ? (JournalUse.None, null)
+        : BackupCounts ? (JournalUse.Needed, Log.Replica)
+        : (IsJournalNamed && (Noted is null || IsDatabaseSilent || world.Tick - _replicatedTick < ReplicaGraceTicks) ? JournalUse.Needed : JournalUse.Helps, null);
 
-    /// <summary>Whether the rows have yet to say so. Of a settled region they must: else what they say of its space is from before it had it.</summary>
-    public bool IsNoteDue => NotedUse != Use && (NotedUse is not null || Log.IsJournaled || IsSettled);
+    /// <summary>Whether the database has yet to say so.</summary>
+    public bool IsNoteDue => Noted != Note;
+
+    /// <summary>Whether recovery is sure to ask for our journal, whatever becomes of the pending save.</summary>
+    public bool IsJournalNamed => (Noted is { } noted ? noted.Use == JournalUse.Needed : IsHeir) && PendingSave is null or { Journal: JournalUse.Needed };
+
+    /// <summary>Likewise for the journal that the present replica writes if it is promoted.</summary>
+    public bool IsReplicaNamed => Noted?.Heir is { } heir && heir == Log.Replica && (PendingSave is null || PendingSave.Heir == heir);
 
     /// <summary>
-    /// The log number up to which everything survives the loss of any one process, and of all (rule T0): it is in our journal, and the counted backup has
-    /// answered for it; while none counts, the database holds it; while one is reported but not recorded yet, both. The rows must name the journal first, so
-    /// that nobody opens the region without it should owner and backup die (rule R2); but where the database does not answer, play goes on.
+    /// The log number up to which everything survives the loss of any one process, and of all (rule T0). It must be in a replica that could be promoted, and
+    /// on a disk that recovery reads: in our journal if that is named, else in the database.
     /// </summary>
     public ulong SafeNumber =>
-        BackupCounts && (NotedUse == Use || !Log.JournalCounts || IsDatabaseSilent) ? LoggedNumber
-        : BackupCounts || Log.IsSynced ? Math.Min(LoggedNumber, DatabaseNumber)
+        IsDurableWithoutDatabase ? LoggedNumber
+        : MayBePromoted ? Math.Min(LoggedNumber, DatabaseNumber)
         : Math.Min(JournaledNumber, DatabaseNumber);
+
+    /// <summary>Whether replica and journal make a write durable before it is saved.</summary>
+    public bool IsDurableWithoutDatabase => BackupCounts && (!world.UsesJournal || (Log.JournalCounts && IsJournalNamed));
+
+    /// <summary>The replica is recorded as in sync, or that may be on its way to the map: neither acknowledgements nor checkpoints may overtake it.</summary>
+    public bool MayBePromoted => BackupCounts || Log.IsSynced;
 
     /// <summary>Up to which number the backup has everything, and the journal if it counts.</summary>
     public ulong LoggedNumber => Math.Min(Log.Acknowledged, JournaledNumber);
@@ -183,11 +209,13 @@ internal sealed class OwnedRegion(RegionView view)
     /// All players that whoever has this region next must know: those that are here, and before them those that left for another region of this server and
     /// did not safely arrive yet.
     /// </summary>
-    public IEnumerable<PlayerRecord> Records() => Outgoing.Values
+    public IEnumerable<PlayerRecord> Records() => RecordsInTransit().Concat(Players.Select(player => player.Record()));
+
+    /// <summary>Players that left for another region of this server, and whose transfers are still open.</summary>
+    public IEnumerable<PlayerRecord> RecordsInTransit() => Outgoing.Values
         .Where(transfer => transfer.Committed is not null && !Players.Exists(player => player.Id == transfer.Traveller.Player))
         .Select(transfer => transfer.Committed!.Value)
-        .OrderBy(record => record.Epoch)
-        .Concat(Players.Select(player => player.Record()));
+        .OrderBy(record => record.Epoch);
 
     /// <summary>
     /// An id for a new lump. Mixed from the region, its epoch and a count: of a million lumps two have the same with a chance of 1 in 30 million, and if they
@@ -213,6 +241,9 @@ internal sealed class OwnedRegion(RegionView view)
 
         return false;
     }
+
+    /// <summary>Whether a transfer of a player out of this region is open.</summary>
+    public bool IsLeaving(PlayerId player) => Outgoing.Values.Any(transfer => !transfer.Traveller.IsLump && transfer.Traveller.Player == player);
 
     /// <summary>Sends a lump of ours to another region. From now on nobody can take it here.</summary>
     public void Send(BodyId lump, RegionId target, in LumpOrder order)
@@ -240,7 +271,12 @@ internal sealed class OwnedRegion(RegionView view)
     }
 
     /// <summary>Reads the lease at the beginning of a tick.</summary>
-    public void BeginTick(long nowMicroseconds) => Acting = !IsOver && !Sealed && IsLoaded && nowMicroseconds < LeaseUntil;
+    public void BeginTick(long nowMicroseconds)
+    {
+        Acting = !IsOver && !Sealed && IsLoaded && nowMicroseconds < LeaseUntil;
+        if (BackupCounts || Noted is null)
+            _replicatedTick = world.Tick;
+    }
 }
 
 /// <summary>Who had a region before, when the map gave it to this process, and when its former owner was last heard of it.</summary>

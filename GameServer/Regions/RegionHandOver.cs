@@ -28,7 +28,9 @@ internal sealed class RegionHandOver(ServerWorld world, SaveSchedule saves)
             if (region.IsOver)
                 continue;
 
-            if (region.View.Dividing)
+            if (world.StopPhase == StopPhase.Closing)
+                Close(region);
+            else if (region.View.Dividing)
                 Settle(region.Id, isWhole: true);
             else if (region.View.Uniting && region.Id == region.Id.Parent.Child(0))
                 Settle(region.Id.Parent, isWhole: false);
@@ -40,19 +42,51 @@ internal sealed class RegionHandOver(ServerWorld world, SaveSchedule saves)
     private void Move(OwnedRegion region)
     {
         region.IsSettling = false;
-        if (region.Sealed && !region.View.Moving)
+
+        // A successor that the checkpoint does not name could acknowledge nothing until the database is back.
+        var wouldStall = region is { IsDatabaseSilent: true, BackupCounts: true, IsReplicaNamed: false, WritesFinal: false, Log.JournalCounts: true };
+        var moves = region.View.Moving && !wouldStall;
+        if (region.Sealed && !moves)
             Unseal(region);
-        else if (!region.Sealed && region.View.Moving && region.Acting)
+        else if (!region.Sealed && moves && region.Acting)
             Seal(region);
 
         if (!region.Sealed)
             return;
 
-        // A save that was under way when it was sealed did not have all, and may say the wrong thing of our journal.
-        if (region.PendingSave is null && (region.BackupCounts ? region.IsNoteDue : region.DatabaseNumber < region.SealedNumber))
+        if (world.StopPhase == StopPhase.Draining)
+            MakeFinal(region);
+        var isSaved = region.IsFinal || world.StopPhase == StopPhase.Draining ? IsInDatabase(region) : !region.IsNoteDue;
+        var isReplicated = region.BackupCounts && region.LoggedNumber >= region.Log.Number && region.Log.ToldNamed == region.IsReplicaNamed;
+        if (!isSaved && region.PendingSave is null)
             saves.Prepare(region);
-        else if (region.SafeNumber >= (region.BackupCounts ? region.Log.Number : region.SealedNumber))
+        else if (region.BackupCounts ? isReplicated && (isSaved || region.IsDatabaseSilent) : isSaved)
             Release(region, isSettled: false);
+    }
+
+    /// <summary>
+    /// Only after an ordinary checkpoint has shown that the database answers. While a final one is in doubt, neither this owner nor its replica could
+    /// acknowledge anything.
+    /// </summary>
+    private static void MakeFinal(OwnedRegion region) => region.WritesFinal |= IsInDatabase(region);
+
+    /// <summary>Whether the server may exit without leaving anything in its journal alone.</summary>
+    public bool IsClosed => world.StopPhase == StopPhase.Closing && world.Regions.TrueForAll(
+        region => !MayWrite(region) || (region.IsFinal && IsInDatabase(region)));
+
+    // A region that was never loaded or granted has no state of its own: its checkpoint must keep naming the journals of its former owners.
+    private static bool MayWrite(OwnedRegion region) => region is { IsOver: false, IsLoaded: true, WasGranted: true };
+
+    private void Close(OwnedRegion region)
+    {
+        if (!MayWrite(region))
+            return;
+
+        if (!region.Sealed)
+            Seal(region);
+        (region.IsSettling, region.WritesFinal) = (false, true);
+        if (region.PendingSave is null && !IsInDatabase(region))
+            saves.Prepare(region);
     }
 
     /// <summary>The next step of a region that is to be divided, or of all eight parts of one: they are sealed in one tick, and released in one.</summary>
@@ -98,7 +132,7 @@ internal sealed class RegionHandOver(ServerWorld world, SaveSchedule saves)
     {
         if (region.Sealed)
             region.Log.Saved(region.DatabaseNumber);
-        region.Sealed = false;
+        region.Sealed = region.WritesFinal = false;
     }
 
     /// <summary>Whoever has the parts later could not answer for a transfer that names this region.</summary>
@@ -111,7 +145,7 @@ internal sealed class RegionHandOver(ServerWorld world, SaveSchedule saves)
 
         // The row of a lump says in which part it lies, as it is at this moment.
         for (var row = 0; row < region.Bodies.Count; row++)
-            region.Unsaved.Lumps.TryAdd(region.Bodies[row].Body.Id, region.SealedNumber);
+            region.Unsaved.Lumps.TryAdd(region.Bodies[row].Body.Id, region.Log.Number);
         saves.Prepare(region);
     }
 
@@ -119,6 +153,7 @@ internal sealed class RegionHandOver(ServerWorld world, SaveSchedule saves)
     {
         foreach (var region in _group)
         {
+            MakeFinal(region);
             if (region.PendingSave is null && !IsInDatabase(region))
                 saves.Prepare(region);
         }
@@ -148,7 +183,7 @@ internal sealed class RegionHandOver(ServerWorld world, SaveSchedule saves)
     {
         BackupProtocol.LogStates(region, evenWithoutAnswers: true);
         BodyStage.LogMotion(region);
-        region.SealedNumber = region.Log.Sealed();
+        region.Log.Sealed();
         region.Sealed = true;
         region.SealedTick = world.Tick;
         region.BeginTick(world.Now);

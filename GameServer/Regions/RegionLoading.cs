@@ -1,6 +1,7 @@
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.GameServer.Backups;
 using PlanetarySurvival.GameServer.Bodies;
+using PlanetarySurvival.GameServer.Journals;
 using PlanetarySurvival.GameServer.Simulation;
 using PlanetarySurvival.GameServer.Terrain;
 using PlanetarySurvival.GameServer.Transfers;
@@ -17,25 +18,33 @@ internal sealed class RegionLoading(ServerWorld world)
     /// <summary>The database is asked again after half a second.</summary>
     private const uint TicksPerRetry = ProtocolLimits.TickRate / 2;
 
-    /// <summary>The map gave the region to this process.</summary>
-    public void Begin(OwnedRegion region, Replica? replica)
+    /// <summary>Unreadable rows are read again after ten seconds, since an operator may have repaired them.</summary>
+    private const uint TicksPerRetryOfUnreadable = 10 * ProtocolLimits.TickRate;
+
+    /// <summary>Opens a region from a replica or a replayed journal. False if that holds something that cannot be placed: the region stays closed.</summary>
+    public bool TryBegin(OwnedRegion region, Replica replica)
     {
-        region.LoadAtTick = world.Tick;
-        if (replica is null)
-            return;
+        try
+        {
+            foreach (var lump in replica.Lumps.Values.OrderBy(lump => lump.Body.Id))
+                Take(region, lump);
+        }
+        catch (InvalidDataException exception)
+        {
+            KeepClosed(region, exception);
+            return false;
+        }
 
         region.LoadAtTick = null;
         region.Inherited = replica;
         region.Arrival = new GroundArrival(world.Ground, region.Id, replica.Ground);
-        foreach (var lump in replica.Lumps.Values.OrderBy(lump => lump.Body.Id))
-            Take(region, lump);
-        region.FreezeLeavingLumps();
 
         // The log begins anew with the epoch, and so do its numbers.
         foreach (var chunk in replica.Unsaved.Chunks.Keys)
             region.Unsaved.Chunks[chunk] = 0;
         foreach (var lump in replica.Unsaved.Lumps.Keys)
             region.Unsaved.Lumps[lump] = 0;
+        return true;
     }
 
     public void Step()
@@ -57,8 +66,10 @@ internal sealed class RegionLoading(ServerWorld world)
             if (region.Arrival?.Step() != true)
                 continue;
 
-            world.GroundRefused += region.Arrival.Refused;
-            (region.IsLoaded, region.Arrival, region.Inherited, region.Closure) = (true, null, null, null);
+            if (region.Arrival.Malformed is { } chunk)
+                KeepClosed(region, StoredRows.Unreadable(chunk));
+            else
+                (region.IsLoaded, region.Arrival, region.Inherited, region.Closure) = (true, null, null, null);
         }
     }
 
@@ -71,21 +82,7 @@ internal sealed class RegionLoading(ServerWorld world)
         switch (load.Outcome)
         {
             case SaveOutcome.Committed:
-                region.Arrival = new GroundArrival(world.Ground, region.Id, load.Chunks);
-                foreach (var state in load.Lumps)
-                {
-                    var reader = new WireReader(state);
-                    var lump = Lump.Read(ref reader);
-                    if (reader.Complete)
-                        Take(region, lump);
-                    else
-                        world.GroundRefused++;
-                }
-
-                world.GroundRefused += load.Notes.Values.Count(note => !OpenTransfers.TryRestore(note.Transfers, region, world.Tick));
-                region.FreezeLeavingLumps();
-                if (load.IsNew)
-                    Seed(region);
+                TakeRows(region, load);
                 break;
 
             case SaveOutcome.Fenced:
@@ -94,9 +91,45 @@ internal sealed class RegionLoading(ServerWorld world)
 
             case SaveOutcome.Failed:
                 region.Closure = load.Closure ?? region.Closure;
-                region.LoadAtTick = world.Tick + TicksPerRetry;
+                region.LoadAtTick = world.Tick + (load.Closure?.Reason == ClosureReason.UnreadableData ? TicksPerRetryOfUnreadable : TicksPerRetry);
                 break;
         }
+    }
+
+    private void TakeRows(OwnedRegion region, RegionLoad load)
+    {
+        try
+        {
+            foreach (var row in load.Lumps)
+                Take(region, StoredRows.ReadLump(row));
+            foreach (var (source, note) in load.Notes)
+            {
+                if (!OpenTransfers.TryRestore(note.Transfers, region, world.Tick))
+                    throw StoredRows.UnreadableTransfers(source);
+            }
+        }
+        catch (InvalidDataException exception)
+        {
+            KeepClosed(region, exception);
+            return;
+        }
+
+        region.Arrival = new GroundArrival(world.Ground, region.Id, load.Chunks);
+        region.FreezeLeavingLumps();
+        if (load.IsNew)
+            Seed(region);
+    }
+
+    /// <summary>Drops what was loaded so far. Nothing of it was saved, replicated or shown.</summary>
+    private void KeepClosed(OwnedRegion region, InvalidDataException cause)
+    {
+        world.GroundRefused++;
+        (region.Bodies, region.Arrival) = (new RegionBodies(region.Id), null);
+        region.Outgoing.Clear();
+        region.Outcomes.Clear();
+        region.Watermarks.Clear();
+        region.Closure = new RegionClosure(ClosureReason.UnreadableData, cause.Message);
+        region.LoadAtTick = world.Tick + TicksPerRetryOfUnreadable;
     }
 
     // It acts since the tick before this one.
@@ -112,14 +145,14 @@ internal sealed class RegionLoading(ServerWorld world)
     {
         foreach (var lump in SpawnLumps.In(region.Id, world.Planet))
         {
-            Take(region, lump);
-            region.Unsaved.Lumps[lump.Body.Id] = region.Log.Lump(lump);
+            if (region.Bodies.Add(lump) == BodyRefusal.None)
+                region.Unsaved.Lumps[lump.Body.Id] = region.Log.Lump(lump);
         }
     }
 
-    private void Take(OwnedRegion region, in Lump lump)
+    private static void Take(OwnedRegion region, in Lump lump)
     {
-        if (region.Bodies.Add(lump) != BodyRefusal.None)
-            world.GroundRefused++;
+        if (region.Bodies.Add(lump) is not BodyRefusal.None and var refusal)
+            throw new InvalidDataException($"Item drop or structure {(long)lump.Body.Id.Value} (table region_lumps) cannot be placed: {refusal}.");
     }
 }

@@ -47,4 +47,10 @@ internal enum PeerFrameKind : byte
 
     /// <summary>The edits of a chunk near a border are asked for.</summary>
     GroundWanted = 15,
+
+    /// <summary>Whether the region's checkpoint names the replica as its heir: region (8), epoch (8), 0 or 1 (1).</summary>
+    Heir = 16,
+
+    /// <summary>The sender has run its last tick. No fields.</summary>
+    Stopped = 17,
 }

@@ -33,7 +33,7 @@ internal sealed class ServerTick(
         HandOut();
     }
 
-    /// <summary>After the last tick: the players are saved, the clients are told.</summary>
+    /// <summary>After the last tick: peers and clients are told.</summary>
     public void RunLast()
     {
         simulation.Shutdown();

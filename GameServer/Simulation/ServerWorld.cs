@@ -1,4 +1,5 @@
 using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.GameServer.Connections;
 using PlanetarySurvival.GameServer.Mesh;
@@ -64,10 +65,22 @@ internal sealed class ServerWorld(string server, Guid incarnation, VoxelField fi
     /// </summary>
     public List<(PlayerId Player, uint UntilTick)> HandedOver { get; } = [];
 
-    /// <summary>Whether regions are written into a journal now. Without a disk, or with one that fails, play goes on.</summary>
+    /// <summary>Whether this server is configured with a journal. Without one, the replica alone makes writes durable.</summary>
+    public bool UsesJournal { get; set; }
+
+    /// <summary>Whether the journal takes writes now.</summary>
     public bool HasJournal { get; set; }
 
-    /// <summary>Stored chunks and lumps that could not be taken in: a mistake of ours, or more than there is room for.</summary>
+    /// <summary>How far an orderly stop has come.</summary>
+    public StopPhase StopPhase { get; set; }
+
+    /// <summary>By name, the incarnations of peers that announced their last tick. They can never be promoted.</summary>
+    public Dictionary<string, Guid> StoppedPeers { get; } = new(StringComparer.Ordinal);
+
+    /// <summary>When a player that loses its client now leaves the world.</summary>
+    public uint LingerUntilTick => Tick + (uint)(Options.LingerSeconds * ProtocolLimits.TickRate);
+
+    /// <summary>Region loads that were refused because of stored data that cannot be read.</summary>
     public int GroundRefused { get; set; }
 
     public ulong Transfers { get; set; }

@@ -49,11 +49,12 @@ public sealed class Simulation
     private readonly Errands _errands;
     private readonly TerrainStage _terrain;
     private readonly StatusBoard _board;
+    private volatile StopPhase _stopPhase;
 
     /// <summary>A server that knows nothing of the mesh yet.</summary>
     public Simulation(string server, Guid incarnation, Planet planet, SimulationOptions options, TerrainOptions terrain)
     {
-        _world = new ServerWorld(server, incarnation, new VoxelField(planet, terrain.ChunksMax), options, Output);
+        _world = new ServerWorld(server, incarnation, new VoxelField(planet, terrain.ChunksMax) { TakesAllDeltas = true }, options, Output);
         _chat = new ChatStage(_world);
         _sessions = new ClientSessions(_world, _chat);
         _backups = new BackupProtocol(_world);
@@ -73,9 +74,10 @@ public sealed class Simulation
         _friendships = new Friendships(_world);
         _actions = new ActionStage(
             _world, edits, _errands, _lumps, new Trades(_world, _ghosts, _errands), new StructureActions(_world, _structures, _friendships));
-        _transfers = new TransferProtocol(_world, _errands);
+        var relay = new TransferRelay(_world);
+        _transfers = new TransferProtocol(_world, _errands, relay);
         _terrain = new TerrainStage(_world, terrain);
-        _board = new StatusBoard(_world, _sessions, _backups);
+        _board = new StatusBoard(_world, _sessions, _backups, _handOver, relay);
     }
 
     /// <summary>What the ticks want to happen outside; the caller hands it out after each and clears it.</summary>
@@ -91,6 +93,7 @@ public sealed class Simulation
     {
         _world.Tick++;
         _world.Now = nowMicroseconds;
+        _world.StopPhase = _stopPhase;
         _world.Time = time.ToUnixTimeMilliseconds() * Base.TicksPerSecond / 1000;
         _loading.Step();
         _structures.Step();
@@ -164,6 +167,12 @@ public sealed class Simulation
             case PeerFrameKind.ReplicaAnswer:
                 _backups.OnAnswer(peerIncarnation, frame);
                 break;
+            case PeerFrameKind.Heir:
+                _backups.OnHeir(frame);
+                break;
+            case PeerFrameKind.Stopped:
+                _backups.PeerStopped(peer, peerIncarnation);
+                break;
             case PeerFrameKind.Ghosts:
                 _ghosts.OnFrame(frame);
                 break;
@@ -183,6 +192,13 @@ public sealed class Simulation
                 _transfers.OnFrame(peer, frame);
                 break;
         }
+    }
+
+    /// <summary>The coordinator passed on a frame from a server that has no link to this one.</summary>
+    public void Relayed(RelayedFrame frame)
+    {
+        if (TransferRelay.MayCarry(frame.Payload))
+            _transfers.OnFrame(frame.Server, frame.Payload);
     }
 
     /// <summary>A newer revision of the map.</summary>
@@ -232,8 +248,7 @@ public sealed class Simulation
         }
         else if (_world.Region(load.Region) is { IsLoaded: false, Arrival: null } region && region.Epoch == load.Epoch)
         {
-            Promote(region, replica);
-            _loading.Begin(region, replica);
+            RegionPromotion.Run(_world, region, replica, _loading, _sessions);
         }
     }
 
@@ -252,7 +267,7 @@ public sealed class Simulation
     /// <summary>The journal began a file: from now on it takes every region's log, beginning with everything.</summary>
     public void JournalBegun()
     {
-        _world.HasJournal = true;
+        _world.UsesJournal = _world.HasJournal = true;
         foreach (var region in _world.Regions)
             region.Log.WriteAll();
     }
@@ -260,7 +275,7 @@ public sealed class Simulation
     /// <summary>The journal takes nothing for now, and may have lost something: what it has does not count.</summary>
     public void JournalFailed()
     {
-        _world.HasJournal = false;
+        (_world.UsesJournal, _world.HasJournal) = (true, false);
         foreach (var region in _world.Regions)
             region.Log.StopJournal();
     }
@@ -275,20 +290,18 @@ public sealed class Simulation
     /// <summary>A <see cref="GenerateChunk"/> was done.</summary>
     public void ChunkGenerated(ChunkVoxels chunk) => _terrain.Generated(chunk);
 
-    /// <summary>The process is about to go: last saves, and goodbye to the clients. No tick follows.</summary>
+    /// <summary>Enters a phase of an orderly stop with the next tick. Any thread may call it.</summary>
+    public void BeginStop(StopPhase phase) => _stopPhase = phase;
+
+    /// <summary>The process is about to go: peers and clients are told. No tick follows.</summary>
     public void Shutdown()
     {
-        foreach (var region in _world.Regions)
+        foreach (var peer in _world.Peers.Keys)
         {
-            if (region.IsOver || region.Sealed)
-                continue;
-
-            _saves.Prepare(region, online: false);
-            if (region.PendingSave is { } save)
-                Output.Requests.Add(save);
+            Output.Reserve(1)[0] = (byte)PeerFrameKind.Stopped;
+            Output.CommitPeer(peer, 1);
         }
 
-        _backups.Flush();
         _sessions.Shutdown();
     }
 
@@ -308,63 +321,17 @@ public sealed class Simulation
     /// <summary>The map gives a region to this process. It acts as soon as a lease is granted.</summary>
     private void Open(RegionView view, string? former)
     {
-        var region = new OwnedRegion(view);
+        var region = new OwnedRegion(view, _world) { LoadAtTick = _world.Tick };
         _world.Regions.Add(region);
         if (_world.HasJournal)
             region.Log.BeginJournal();
-        var replica = _backups.Take(view.Region, view.Epoch);
+        var replica = _backups.Take(view);
         region.Former = former is null ? null : new Inheritance(former, _world.Tick, replica?.HeardTick);
-        if (replica is not null)
-            Promote(region, replica);
-        _loading.Begin(region, replica);
-    }
+        if (replica is null)
+            return;
 
-    private void Promote(OwnedRegion region, Replica replica)
-    {
-        foreach (var (id, outcome) in replica.Outcomes)
-            region.Outcomes.Add(id, new TransferOutcome(outcome, 0, _world.Tick));
-        foreach (var (source, mark) in replica.Watermarks)
-            region.Watermarks.Add(source, mark);
-
-        // A sealed state of an older epoch than the last: the owner that it was handed over to has died since.
-        var onPurpose = replica.Sealed && replica.Epoch + 1 == region.Epoch;
-        foreach (var record in replica.Players.Values)
-            Promote(region, record, onPurpose, isOurs: replica.IsOurs);
-        foreach (var (id, intent) in replica.Intents)
-            TransferProtocol.Inherit(region, id, intent);
-    }
-
-    private void Promote(OwnedRegion region, in PlayerRecord record, bool onPurpose, bool isOurs)
-    {
-        // The same player can be here already, from a transfer that the former owner did not live to hear of: the higher epoch is the player.
-        if (_world.Players.TryGetValue(record.Id, out var present))
-        {
-            if (present.Epoch > record.Epoch)
-                return;
-            _world.Remove(present);
-        }
-
-        // A session died with the former owner, whether or not its client comes back; after a move on purpose it goes on.
-        var isLost = !onPurpose && !record.LossCounted;
-        if (isLost)
-            _world.Disconnects++;
-
-        var player = new Player(record.Id, record.Name, record.Session, record.Epoch, region)
-        {
-            Body = record.Body,
-            Inventory = record.Inventory,
-            Progress = record.Progress,
-            Yaw = record.Yaw,
-            Stance = new Stance(record.Pose),
-            LossCounted = record.LossCounted || isLost,
-            LingerUntilTick = _world.Tick + (uint)(_world.Options.LingerSeconds * ProtocolLimits.TickRate),
-            Time = TimeBudget.Full(_world.Now),
-            ArrivalUnconfirmed = onPurpose && !isOurs,
-            Changed = true,
-        };
-        player.StartAt(record.AppliedInput, 0);
-        _world.Add(player);
-        _sessions.Arrived(player);
+        region.IsHeir = _backups.IsHeirOf(view);
+        RegionPromotion.Run(_world, region, replica, _loading, _sessions);
     }
 
     /// <summary>The map gave the region to another process or epoch, or retired it.</summary>

@@ -66,6 +66,9 @@ public sealed record SaveRegion(RegionId Region, ulong Epoch, ulong Number, IRea
     /// <summary>What the rows will say of this server's journal.</summary>
     public JournalUse Journal { get; init; }
 
+    /// <summary>The replica that the rows will name, if any.</summary>
+    public Heir? Heir { get; init; }
+
     /// <summary>Edited chunks; those without a delta are deleted.</summary>
     public IReadOnlyList<ChunkEdits> Chunks { get; init; } = [];
 
@@ -76,13 +79,19 @@ public sealed record SaveRegion(RegionId Region, ulong Epoch, ulong Number, IRea
     public byte[] Transfers { get; init; } = [];
 }
 
+/// <summary>
+/// The in-sync replica that a checkpoint names. If it is promoted to the next epoch, it acknowledges writes without waiting for the database, because
+/// recovery asks for its journal too (rule R1).
+/// </summary>
+public sealed record Heir(string Server, Guid Incarnation);
+
 /// <summary>What a region's rows say of its owner's journal.</summary>
 public enum JournalUse : byte
 {
     /// <summary>The rows are all there is.</summary>
     None = 0,
 
-    /// <summary>The journal is newer, but all that was acknowledged is in the rows: a region need not wait for it.</summary>
+    /// <summary>The journal is newer, but all that was acknowledged is in the rows or was forfeited: a region need not wait for it.</summary>
     Helps = 1,
 
     /// <summary>What was acknowledged may be in the journal alone: the region opens with it, or not at all (rule R2).</summary>
@@ -173,9 +182,9 @@ public readonly record struct LumpSave(ulong Id, byte[]? State, RegionId Cell);
 /// <param name="Outcome">As of a save: read, refused by the fence, or failed.</param>
 /// <param name="IsNew">Nothing of it was ever written.</param>
 /// <param name="Chunks">Its edited chunks.</param>
-/// <param name="Lumps">States of its lumps.</param>
+/// <param name="Lumps">Rows of its item drops and structures.</param>
 public sealed record RegionLoad(
-    RegionId Region, ulong Epoch, SaveOutcome Outcome, bool IsNew, IReadOnlyList<ChunkEdits> Chunks, IReadOnlyList<byte[]> Lumps)
+    RegionId Region, ulong Epoch, SaveOutcome Outcome, bool IsNew, IReadOnlyList<ChunkEdits> Chunks, IReadOnlyList<LumpSave> Lumps)
 {
     /// <summary>What the rows say of themselves: those of this region, and of the regions that had its space when it was divided otherwise.</summary>
     internal IReadOnlyDictionary<RegionId, JournalNote> Notes { get; init; } = new Dictionary<RegionId, JournalNote>();
@@ -213,7 +222,7 @@ public enum SaveOutcome
 /// <param name="Player">Who.</param>
 /// <param name="Session">The session that claimed.</param>
 /// <param name="Outcome">Whether the record was claimed.</param>
-/// <param name="Epoch">The player's epoch after the claim.</param>
+/// <param name="Epoch">The epoch at which the player goes on: one above its row's.</param>
 /// <param name="Region">The region that the player belongs to.</param>
 /// <param name="Place">Where the player was last; null for a new player.</param>
 /// <param name="Inventory">What it carries.</param>

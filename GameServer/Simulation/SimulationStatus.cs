@@ -29,7 +29,16 @@ public sealed record SimulationStatus(
     /// <summary>Regions that will be ours in a moment, as far as can be told, and the epochs that they will have: permission is asked for beforehand.</summary>
     public IReadOnlyList<(RegionId Region, ulong Epoch)> Expected { get; init; } = [];
 
-    /// <summary>Stored chunks and lumps that could not be taken in.</summary>
+    /// <summary>Servers that this one cannot replicate to.</summary>
+    public IReadOnlyList<string> Unreachable { get; init; } = [];
+
+    /// <summary>Frames for the coordinator to pass on.</summary>
+    public IReadOnlyList<Transfers.RelayedFrame> Relay { get; init; } = [];
+
+    /// <summary>In <see cref="StopPhase.Closing"/>: every region has its final checkpoint.</summary>
+    public bool IsClosed { get; init; }
+
+    /// <summary>Region loads that were refused because of stored data that cannot be read.</summary>
     public int GroundRefused { get; init; }
 
     /// <summary>What players' clients were refused, for those that ever were.</summary>

@@ -4,11 +4,13 @@ using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.GameServer.Backups;
 using PlanetarySurvival.GameServer.Connections;
 using PlanetarySurvival.GameServer.Players;
+using PlanetarySurvival.GameServer.Regions;
+using PlanetarySurvival.GameServer.Transfers;
 
 namespace PlanetarySurvival.GameServer.Simulation;
 
 /// <summary>Makes the <see cref="SimulationStatus"/> that the rest of the process reads.</summary>
-internal sealed class StatusBoard(ServerWorld world, ClientSessions sessions, BackupProtocol backups)
+internal sealed class StatusBoard(ServerWorld world, ClientSessions sessions, BackupProtocol backups, RegionHandOver handOver, TransferRelay relay)
 {
     /// <summary>A region is wanted while something is within so many metres of it: a little more than the border zone.</summary>
     private const int WantedMetres = RegionId.BorderZoneMetres + 50;
@@ -18,6 +20,7 @@ internal sealed class StatusBoard(ServerWorld world, ClientSessions sessions, Ba
     private readonly HashSet<RegionId> _wanted = [];
     private readonly List<PlayerId> _playing = [];
     private readonly List<RegionStatus> _regions = [];
+    private readonly Reachability _reachability = new(world);
     private SimulationStatus _status = SimulationStatus.None;
 
     public SimulationStatus Status => Volatile.Read(ref _status);
@@ -57,7 +60,7 @@ internal sealed class StatusBoard(ServerWorld world, ClientSessions sessions, Ba
 
             if (!region.IsOver)
             {
-                var synced = region.BackupCounts || region.Log.IsSynced ? region.Log.Backup : default;
+                var synced = region.BackupCounts || region.Log.IsCaughtUp ? region.Log.Backup : default;
                 _regions.Add(new RegionStatus(region.Id, region.Epoch, region.Acting, region.WasGranted, players, synced) { Closure = region.Closure });
             }
         }
@@ -73,6 +76,9 @@ internal sealed class StatusBoard(ServerWorld world, ClientSessions sessions, Ba
         {
             ExpectsRegion = expects,
             Expected = expects ? [.. backups.Expected.Concat(Reshaped()).Select(region => (region, world.Map.Epochs.Of(region) + 1))] : [],
+            Unreachable = _reachability.Unreachable(),
+            Relay = relay.Current(),
+            IsClosed = handOver.IsClosed,
             GroundRefused = world.GroundRefused,
             Refused = refused ?? SimulationStatus.None.Refused,
         });

@@ -12,9 +12,10 @@ internal static class JournalTable
     /// <summary>Adds to a save what its rows say of themselves.</summary>
     public static NpgsqlBatchCommand Note(SaveRegion save, string server) => new(
         """
-        INSERT INTO region_journals (region, epoch, number, server, journal, transfers) VALUES ($1, $2, $3, $4, $5, $6)
+        INSERT INTO region_journals (region, epoch, number, server, journal, transfers, heir_server, heir_incarnation, heir_epoch)
+        VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $2)
         ON CONFLICT (region) DO UPDATE SET epoch = excluded.epoch, number = excluded.number, server = excluded.server, journal = excluded.journal,
-            transfers = excluded.transfers
+            transfers = excluded.transfers, heir_server = excluded.heir_server, heir_incarnation = excluded.heir_incarnation, heir_epoch = excluded.heir_epoch
         """)
     {
         Parameters =
@@ -25,6 +26,8 @@ internal static class JournalTable
             new NpgsqlParameter<string> { TypedValue = server },
             new NpgsqlParameter<long> { TypedValue = (long)save.Journal },
             new NpgsqlParameter<byte[]> { TypedValue = save.Transfers },
+            new NpgsqlParameter { Value = save.Heir?.Server ?? (object)DBNull.Value, NpgsqlDbType = NpgsqlDbType.Text },
+            new NpgsqlParameter { Value = save.Heir?.Incarnation ?? (object)DBNull.Value, NpgsqlDbType = NpgsqlDbType.Uuid },
         },
     };
 
@@ -41,7 +44,10 @@ internal static class JournalTable
         NpgsqlConnection connection, IReadOnlyList<RegionId> regions, CancellationToken cancellation)
     {
         await using var command = new NpgsqlCommand(
-            "SELECT region, epoch, number, server, journal, coalesce(transfers, '') FROM region_journals WHERE region = ANY($1)", connection)
+            """
+            SELECT region, epoch, number, server, journal, coalesce(transfers, ''), CASE WHEN heir_epoch = epoch THEN heir_server END, heir_incarnation
+            FROM region_journals WHERE region = ANY($1)
+            """, connection)
         {
             Parameters =
             {
@@ -57,6 +63,7 @@ internal static class JournalTable
                 notes[region] = new JournalNote((ulong)reader.GetInt64(1), (ulong)reader.GetInt64(2), reader.GetString(3), (JournalUse)reader.GetInt64(4))
                 {
                     Transfers = reader.GetFieldValue<byte[]>(5),
+                    Heir = reader.IsDBNull(6) ? null : new Heir(reader.GetString(6), reader.GetGuid(7)),
                 };
             }
         }

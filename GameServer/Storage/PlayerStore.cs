@@ -27,7 +27,6 @@ internal sealed partial class PlayerStore(
     private readonly AsyncSignal _saveAdded = new();
     // Bounded by the queues of requests.
     private readonly BoundedQueue<object> _results = new(int.MaxValue);
-    private int _savesOpen;
     private long _lastWarning;
     private long _failures;
 
@@ -67,11 +66,10 @@ internal sealed partial class PlayerStore(
     /// <summary>Asks to write a region. Called by the tick thread.</summary>
     public void Request(SaveRegion request)
     {
-        Interlocked.Increment(ref _savesOpen);
         if (_saves.TryEnqueue(request))
             _saveAdded.Set();
         else
-            Finish(Failed(request));
+            _results.EnqueueAlways(Failed(request));
     }
 
     /// <summary>Gives the simulation the answers since the last tick. Called by the tick thread.</summary>
@@ -95,14 +93,6 @@ internal sealed partial class PlayerStore(
                     break;
             }
         }
-    }
-
-    /// <summary>Waits until nothing is left to save. False if that did not come in time.</summary>
-    public async Task<bool> SavedAsync(CancellationToken cancellation)
-    {
-        while (Volatile.Read(ref _savesOpen) > 0 && !cancellation.IsCancellationRequested)
-            await Task.Delay(10, CancellationToken.None);
-        return Volatile.Read(ref _savesOpen) == 0;
     }
 
     /// <summary>Reads where a player was last; null if the database does not answer.</summary>
@@ -174,7 +164,7 @@ internal sealed partial class PlayerStore(
     {
         var result = migrations.IsOpen ? await TryAsync(token => _table.SaveAsync(request, token), cancellation) : null;
         Count(result?.Outcome);
-        Finish(result ?? Failed(request));
+        _results.EnqueueAlways(result ?? Failed(request));
         if (result is { Outcome: SaveOutcome.Committed })
             leaderboard.Tell(request, result);
     }
@@ -183,12 +173,6 @@ internal sealed partial class PlayerStore(
     {
         if (outcome == SaveOutcome.Fenced)
             metrics.FenceRefused();
-    }
-
-    private void Finish(SaveResult result)
-    {
-        _results.EnqueueAlways(result);
-        Interlocked.Decrement(ref _savesOpen);
     }
 
     // Null if the database did not answer.
@@ -204,6 +188,11 @@ internal sealed partial class PlayerStore(
         {
             Works = false;
             Warn(exception);
+            return null;
+        }
+        catch (InvalidDataException exception)
+        {
+            Log.Unreadable(logger, exception.Message);
             return null;
         }
         catch (OperationCanceledException) when (cancellation.IsCancellationRequested)
@@ -236,5 +225,8 @@ internal sealed partial class PlayerStore(
     {
         [LoggerMessage(LogLevel.Error, "The database did not take a request (failure {Count} since the start): {Problem}")]
         public static partial void DatabaseFailed(ILogger logger, long count, string problem);
+
+        [LoggerMessage(LogLevel.Error, "A stored row cannot be read, so its load is refused and the row is left as it is: {Problem}")]
+        public static partial void Unreadable(ILogger logger, string problem);
     }
 }

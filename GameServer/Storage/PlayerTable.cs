@@ -19,22 +19,23 @@ internal sealed class PlayerTable(NpgsqlDataSource database, string server, Guid
     private const int InventoryBytes = 4 * Inventory.ItemCount;
 
     /// <summary>
-    /// Claims a player for this incarnation, if it holds the fence of the player's region: the player's epoch grows by one, so that whoever had it before
-    /// cannot write any more. Throws what the database throws.
+    /// Claims a player for this incarnation, if it holds the fence of the player's region. The player goes on at the next epoch, but only a save writes that:
+    /// a claim that is slow or whose answer is lost must not make a live player's row stale. Throws what the database throws.
     /// </summary>
+    /// <exception cref="InvalidDataException">The inventory holds items that this build does not know.</exception>
     public Task<PlayerLoad> ClaimAsync(LoadPlayer request, CancellationToken cancellation) =>
         database.RunSerializableAsync((connection, token) => ClaimAsync(connection, request, token), cancellation);
 
     /// <summary>Writes players in one transaction that checks, and raises if need be, the region's fence. Throws what the database throws.</summary>
     public Task<SaveResult> SaveAsync(SaveRegion request, CancellationToken cancellation) =>
-        database.RunSerializableAsync((connection, token) => SaveAsync(connection, request, token), cancellation);
+        database.RunSerializableAsync((connection, token) => SaveAsync(connection, request, token), cancellation, ExtraTime(request));
 
     /// <summary>Reads a region's ground and lumps, after raising its fence: a former owner writes nothing any more. Throws what the database throws.</summary>
     public Task<RegionLoad> LoadAsync(LoadRegion request, CancellationToken cancellation) => database.RunSerializableAsync(
         async (connection, token) => await HoldsFenceAsync(connection, request.Region, request.Epoch, token)
             ? await RegionTable.ReadAsync(connection, request, token)
             : new RegionLoad(request.Region, request.Epoch, SaveOutcome.Fenced, IsNew: false, [], []),
-        cancellation);
+        cancellation, StorageLimits.RegionLoadExtraTime);
 
     /// <summary>
     /// Notes that these players are with us, so that nobody else claims their rows, and returns those whose rows have a higher epoch: they are somewhere
@@ -83,13 +84,12 @@ internal sealed class PlayerTable(NpgsqlDataSource database, string server, Guid
             return Answer(LoadOutcome.Claimed, epoch: 1);
         }
 
-        return await TryRaiseAsync(connection, request, row.Epoch, cancellation)
-            ? Answer(LoadOutcome.Claimed, row.Epoch + 1)
-            : Answer(LoadOutcome.Failed, row.Epoch);
+        var inventory = ReadInventory(request.Player, row.Inventory);
+        await NoteSessionAsync(connection, request, cancellation);
+        return Answer(LoadOutcome.Claimed, row.Epoch + 1) with { Inventory = inventory, Progress = row.Progress };
 
         PlayerLoad Answer(LoadOutcome outcome, ulong epoch) =>
-            new(request.Connection, request.Player, request.Session, outcome, epoch, region.IsNone ? cell : region, row?.Place, row?.Inventory ?? default,
-                row?.Progress ?? default);
+            new(request.Connection, request.Player, request.Session, outcome, epoch, region.IsNone ? cell : region, row?.Place, default);
     }
 
     private static async Task<bool> IsBannedAsync(NpgsqlConnection connection, PlayerId player, CancellationToken cancellation)
@@ -143,23 +143,19 @@ internal sealed class PlayerTable(NpgsqlDataSource database, string server, Guid
         await command.ExecuteNonQueryAsync(cancellation);
     }
 
-    private async Task<bool> TryRaiseAsync(NpgsqlConnection connection, LoadPlayer request, ulong read, CancellationToken cancellation)
+    private async Task NoteSessionAsync(NpgsqlConnection connection, LoadPlayer request, CancellationToken cancellation)
     {
         await using var command = new NpgsqlCommand(
-            """
-            UPDATE players SET epoch = epoch + 1, session = $2, online_incarnation = $3, updated_at = now()
-            WHERE player = $1 AND epoch = $4
-            """, connection)
+            "UPDATE players SET session = $2, online_incarnation = $3, updated_at = now() WHERE player = $1", connection)
         {
             Parameters =
             {
                 new NpgsqlParameter<long> { TypedValue = (long)request.Player.Value },
                 new NpgsqlParameter<long> { TypedValue = (long)request.Session },
                 new NpgsqlParameter<Guid> { TypedValue = incarnation },
-                new NpgsqlParameter<long> { TypedValue = (long)read },
             },
         };
-        return await command.ExecuteNonQueryAsync(cancellation) == 1;
+        await command.ExecuteNonQueryAsync(cancellation);
     }
 
     private async Task<SaveResult> SaveAsync(NpgsqlConnection connection, SaveRegion request, CancellationToken cancellation)
@@ -167,12 +163,12 @@ internal sealed class PlayerTable(NpgsqlDataSource database, string server, Guid
         if (!await HoldsFenceAsync(connection, request.Region, request.Epoch, cancellation))
             return new SaveResult(request.Region, request.Epoch, request.Number, SaveOutcome.Fenced, []);
 
-        // The last save of a server that ends can overtake the one before.
+        // A save that timed out can still reach the database after its repetition and the next one.
         var notes = await JournalTable.ReadAsync(connection, [request.Region], cancellation);
         if (notes.TryGetValue(request.Region, out var note) && note.Epoch == request.Epoch && note.Number > request.Number)
             return new SaveResult(request.Region, request.Epoch, request.Number, SaveOutcome.Committed, []);
 
-        await using var batch = new NpgsqlBatch(connection);
+        await using var batch = new NpgsqlBatch(connection) { Timeout = connection.CommandTimeout + (int)ExtraTime(request).TotalSeconds };
         foreach (var player in request.Players)
             batch.BatchCommands.Add(Update(player));
         RegionTable.AddTo(batch, request);
@@ -188,6 +184,9 @@ internal sealed class PlayerTable(NpgsqlDataSource database, string server, Guid
 
         return new SaveResult(request.Region, request.Epoch, request.Number, SaveOutcome.Committed, stale);
     }
+
+    // A save is repeated unchanged, so with a fixed time-out one that has grown during an outage would fail for ever.
+    private static TimeSpan ExtraTime(SaveRegion save) => StorageLimits.SaveTimePerRow * (save.Players.Count + save.Chunks.Count + save.Lumps.Count);
 
     private NpgsqlBatchCommand Update(in PlayerSave player) => new(
         """
@@ -290,7 +289,7 @@ internal sealed class PlayerTable(NpgsqlDataSource database, string server, Guid
 
         // Rows from before regions could be divided name the whole of one.
         return new Row(
-            (ulong)reader.GetInt64(0), (ulong)reader.GetInt64(1), place, ReadInventory(reader.GetFieldValue<byte[]>(5)),
+            (ulong)reader.GetInt64(0), (ulong)reader.GetInt64(1), place, reader.GetFieldValue<byte[]>(5),
             new Progress((uint)Math.Clamp(reader.GetInt64(7), 0, uint.MaxValue), (ulong)reader.GetInt64(8)),
             place is { } at ? region?.PartAt(at, RegionId.LevelMax) : region);
     }
@@ -304,13 +303,16 @@ internal sealed class PlayerTable(NpgsqlDataSource database, string server, Guid
     }
 
     // A shorter row, from before an item was added, has none of the new ones.
-    private static Inventory ReadInventory(ReadOnlySpan<byte> bytes)
+    private static Inventory ReadInventory(PlayerId player, ReadOnlySpan<byte> bytes)
     {
+        if (bytes[Math.Min(bytes.Length & ~3, InventoryBytes)..].ContainsAnyExcept((byte)0))
+            throw new InvalidDataException($"The inventory of player {player} ({bytes.Length} bytes) holds items that this build does not know.");
+
         var inventory = new Inventory();
         for (var i = 0; i < Inventory.ItemCount && bytes.Length >= 4 * (i + 1); i++)
             inventory[i] = BinaryPrimitives.ReadUInt32LittleEndian(bytes[(4 * i)..]);
         return inventory;
     }
 
-    private sealed record Row(ulong Epoch, ulong Session, WorldPosition? Place, Inventory Inventory, Progress Progress, RegionId? Region);
+    private sealed record Row(ulong Epoch, ulong Session, WorldPosition? Place, byte[] Inventory, Progress Progress, RegionId? Region);
 }

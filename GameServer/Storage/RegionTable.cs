@@ -56,8 +56,7 @@ internal static class RegionTable
         var chunks = await ReadAsync(connection, "SELECT chunk, stamp, delta FROM region_chunks WHERE region = $1", whole, Chunk, cancellation);
         chunks.RemoveAll(row => request.Region.Level > 0 && !row.Chunk.IsNone && row.Chunk.Region(request.Region.Level) != request.Region);
         var lumps = await ReadAsync(
-            connection, "SELECT state FROM region_lumps WHERE region = ANY($1) ORDER BY lump", Inside(request.Region), row => row.GetFieldValue<byte[]>(0),
-            cancellation);
+            connection, "SELECT lump, state, region FROM region_lumps WHERE region = ANY($1) ORDER BY lump", Inside(request.Region), Lump, cancellation);
         var notes = await JournalTable.ReadAsync(connection, [.. SharedSpace.Of(request.Region)], cancellation);
         return new RegionLoad(request.Region, request.Epoch, SaveOutcome.Committed, !isMade, chunks, lumps)
         {
@@ -67,9 +66,13 @@ internal static class RegionTable
 
     private static long[] Inside(RegionId region) => [.. SharedSpace.Of(region).Where(id => id.Level >= region.Level).Select(id => (long)id.Packed)];
 
+    // The statement selects by valid ids only.
+    private static LumpSave Lump(NpgsqlDataReader row) =>
+        new((ulong)row.GetInt64(0), row.GetFieldValue<byte[]>(1), RegionId.TryUnpack((ulong)row.GetInt64(2), out var cell) ? cell : default);
+
     private static ChunkEdits Chunk(NpgsqlDataReader row)
     {
-        // A row that names no chunk is one that nobody can use: the region's load counts it as refused.
+        // A row that names no chunk is one that nobody can use: the region stays closed.
         ChunkId.TryUnpack((ulong)row.GetInt64(0), out var chunk);
         return new ChunkEdits(chunk, (ulong)row.GetInt64(1), row.GetFieldValue<byte[]>(2));
     }

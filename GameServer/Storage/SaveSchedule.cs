@@ -17,13 +17,13 @@ namespace PlanetarySurvival.GameServer.Storage;
 /// </summary>
 internal sealed class SaveSchedule(ServerWorld world)
 {
-    /// <summary>While a backup counts, the database only has to be recent.</summary>
+    /// <summary>While replica and journal make writes durable, the database only has to be recent.</summary>
     private const uint TicksPerSave = 5 * ProtocolLimits.TickRate;
 
-    /// <summary>While none counts, the database is what makes things safe: four times a second.</summary>
+    /// <summary>Otherwise the database makes them durable: four times a second.</summary>
     private const uint TicksPerSaveAlone = ProtocolLimits.TickRate / 4;
 
-    /// <summary>Edits and lumps wait no longer than a second: should owner and backup die at once, no more of them is lost.</summary>
+    /// <summary>Edits and item drops wait no longer than a second, which limits what a forfeit loses.</summary>
     private const uint TicksPerSaveOfGround = ProtocolLimits.TickRate;
 
     /// <summary>So many edited chunks are written at once, so that no tick encodes far more.</summary>
@@ -42,35 +42,32 @@ internal sealed class SaveSchedule(ServerWorld world)
             if (region.IsOver)
                 continue;
 
-            if (region.PendingSave is null && region.Acting && IsDue(region))
+            if (region is { PendingSave: { } unsent, SaveSent: false } && (unsent.Journal, unsent.Heir) != region.Note)
+                PrepareAgain(region);
+            else if (region.PendingSave is null && region.Acting && IsDue(region))
                 Prepare(region);
-            if (region.PendingSave is { } save && !region.SaveUnderWay && world.Tick >= region.SaveAgainTick &&
-                (!region.BackupCounts || region.LoggedNumber >= save.Number))
+            if (region.PendingSave is { } save && !region.SaveUnderWay && world.Tick >= region.SaveAgainTick && (region.SaveSent || MayStart(region, save)))
                 Start(region, save);
             region.IsDatabaseSilent |= region.SaveUnderWay && world.Tick - region.SaveStartedTick > SilentTicks;
         }
     }
 
-    /// <summary>Prepares a last save; the region changes no more.</summary>
-    public void Prepare(OwnedRegion region, bool online = true)
+    /// <summary>Takes a checkpoint of the region as it is now: with the rows before it, a complete state.</summary>
+    public void Prepare(OwnedRegion region)
     {
-        BackupProtocol.LogStates(region, evenWithoutAnswers: !online);
-        var rows = new List<PlayerSave>(region.Players.Count + region.Departed.Count);
+        var isClosing = world.StopPhase == StopPhase.Closing;
+        BackupProtocol.LogStates(region);
+        var rows = new List<PlayerSave>(region.Players.Count);
+        if (region.Outgoing.Count > 0)
+            rows.AddRange(region.RecordsInTransit().Select(record => Row(record, online: !isClosing)));
         foreach (var player in region.Players)
         {
-            // From the commit on, the target writes the row; before it is safe that a player arrived, nobody does.
-            player.FollowRow();
-            if (!player.Unsaved && online || player.IsFrozen || player.Epoch < player.RowEpoch)
-                continue;
-
-            rows.Add(Row(player, online));
+            var isOffline = isClosing || player.IsLeaving(world.Tick);
+            if (player.Unsaved || isOffline)
+                rows.Add(Row(player.Record(), online: !isOffline));
             player.Unsaved = false;
         }
 
-        // After these rows nothing comes that a journal would have.
-        var isLast = !online || (region.Sealed && !region.BackupCounts);
-        rows.AddRange(region.Departed);
-        region.Departed.Clear();
         region.SaveSoon = false;
         region.SavedTick = world.Tick;
         var transfers = OpenTransfers.Of(region);
@@ -80,9 +77,15 @@ internal sealed class SaveSchedule(ServerWorld world)
             return;
         }
 
-        region.PendingSave = new SaveRegion(region.Id, region.Epoch, region.Log.Number, rows)
+        // Every save gets a log number of its own. The database then refuses an earlier save that lands after its time-out, and the replica's answer for
+        // this number confirms that it no longer takes itself for the heir, if this save drops it.
+        var number = region.Sealed ? region.Log.Sealed() : region.Log.Saved(region.DatabaseNumber);
+        var (use, heir) = region.Note;
+        region.SaveSent = false;
+        region.PendingSave = new SaveRegion(region.Id, region.Epoch, number, rows)
         {
-            Journal = isLast && region.Outgoing.Count == 0 ? JournalUse.None : region.Use,
+            Journal = use,
+            Heir = heir,
             Chunks = [.. region.Unsaved.Chunks.Keys.Select(Row)],
             Lumps = [.. region.Unsaved.Lumps.Keys.Select(lump => Row(region, lump))],
             Transfers = transfers,
@@ -98,41 +101,9 @@ internal sealed class SaveSchedule(ServerWorld world)
         switch (result.Outcome)
         {
             case SaveOutcome.Committed:
-                region.PendingSave = null;
-                region.DatabaseNumber = Math.Max(region.DatabaseNumber, result.Number);
-                region.NotedUse = save.Journal;
-                region.SavedTransfers = save.Transfers;
-                region.IsDatabaseSilent = false;
-                if (save.Chunks.Count + save.Lumps.Count > 0)
-                {
-                    region.Unsaved.Saved(result.Number);
-
-                    // Nothing comes after the last entry of a region that moves.
-                    if (!region.Sealed)
-                        region.Log.Saved(result.Number);
-                }
-
+                Committed(region, save);
                 foreach (var row in save.Players)
-                {
-                    if (!row.Online && !region.Sealed && !region.Players.Exists(player => player.Id == row.Player))
-                        region.Log.PlayerGone(row.Player);
-
-                    // Who went and came back since is another one than was saved.
-                    if (!world.Players.TryGetValue(row.Player, out var player) || player.Region != region || player.Epoch != row.Epoch)
-                        continue;
-
-                    if (!result.Stale.Contains(row.Player))
-                    {
-                        player.RowEpoch = Math.Max(player.RowEpoch, row.Epoch);
-                    }
-                    else if (!player.IsFrozen)
-                    {
-                        // Somebody with a higher epoch has the row: this copy is not the player any more.
-                        region.Log.PlayerGone(row.Player);
-                        sessions.Drop(player, DenyReason.Elsewhere);
-                    }
-                }
-
+                    RemoveIfGone(region, row, result.Stale.Contains(row.Player), sessions);
                 break;
 
             case SaveOutcome.Fenced:
@@ -148,11 +119,57 @@ internal sealed class SaveSchedule(ServerWorld world)
         }
     }
 
-    /// <summary>The row of a player as it is now.</summary>
-    public static PlayerSave Row(Player player, bool online) =>
-        new(
-            player.Id, player.Epoch, player.Session, player.Region.Id.PartAt(player.Place, RegionId.LevelMax), player.Place, player.Inventory,
-            player.Progress, online);
+    private static void Committed(OwnedRegion region, SaveRegion save)
+    {
+        region.PendingSave = null;
+        region.DatabaseNumber = Math.Max(region.DatabaseNumber, save.Number);
+        region.Noted = (save.Journal, save.Heir);
+        region.SavedTransfers = save.Transfers;
+        region.IsDatabaseSilent = false;
+        if (save.Chunks.Count + save.Lumps.Count == 0)
+            return;
+
+        region.Unsaved.Saved(save.Number);
+
+        // Nothing comes after the last entry of a region that moves.
+        if (!region.Sealed)
+            region.Log.Saved(save.Number);
+    }
+
+    /// <summary>
+    /// A player leaves the world only when its row is exactly its present state (rule J1). A stale row means that the account was deleted, or that the player
+    /// went on elsewhere after a forfeit.
+    /// </summary>
+    private void RemoveIfGone(OwnedRegion region, in PlayerSave row, bool isStale, Connections.ClientSessions sessions)
+    {
+        if (region.Sealed || !world.Players.TryGetValue(row.Player, out var player) || player.Region != region || player.Epoch != row.Epoch)
+            return;
+
+        if (isStale ? !player.IsFrozen : player.IsLeaving(world.Tick) && row == Row(player.Record(), online: false))
+        {
+            region.Log.PlayerGone(row.Player);
+            sessions.Drop(player, DenyReason.Elsewhere);
+        }
+    }
+
+    /// <summary>The save was not sent yet, and names other journals than it should by now.</summary>
+    private void PrepareAgain(OwnedRegion region)
+    {
+        region.PendingSave = null;
+        foreach (var player in region.Players)
+            player.Unsaved = true;
+        Prepare(region);
+    }
+
+    /// <summary>A checkpoint is never ahead of a replica that could be promoted, nor of a journal that it requires.</summary>
+    private static bool MayStart(OwnedRegion region, SaveRegion save) =>
+        (!region.MayBePromoted || region.Log.Acknowledged >= save.Number) && (save.Journal != JournalUse.Needed || region.Log.Journaled >= save.Number);
+
+    private static PlayerSave Row(in PlayerRecord player, bool online)
+    {
+        var place = WorldPosition.From(player.Region.Origin, player.Body.Position);
+        return new(player.Id, player.Epoch, player.Session, player.Region.PartAt(place, RegionId.LevelMax), place, player.Inventory, player.Progress, online);
+    }
 
     private ChunkEdits Row(ChunkId chunk)
     {
@@ -172,15 +189,26 @@ internal sealed class SaveSchedule(ServerWorld world)
     }
 
     private bool IsDue(OwnedRegion region) =>
-        region.SaveSoon || region.Unsaved.Chunks.Count >= UnsavedChunksMax || region.IsNoteDue ||
+        region.SaveSoon || region.Unsaved.Chunks.Count >= UnsavedChunksMax || region.IsNoteDue || HasLeavingPlayer(region) ||
         (region.Unsaved.Any && world.Tick - region.SavedTick >= TicksPerSaveOfGround) ||
-        (region.BackupCounts ? world.Tick - region.SavedTick >= TicksPerSave
+        (region.IsDurableWithoutDatabase ? world.Tick - region.SavedTick >= TicksPerSave
             : region.DatabaseNumber < region.Log.Number && world.Tick - region.SavedTick >= TicksPerSaveAlone);
+
+    private bool HasLeavingPlayer(OwnedRegion region)
+    {
+        foreach (var player in region.Players)
+        {
+            if (player.IsLeaving(world.Tick))
+                return true;
+        }
+
+        return false;
+    }
 
     /// <summary>Not subject to the lease's deadline: the transaction itself checks the fence.</summary>
     private void Start(OwnedRegion region, SaveRegion save)
     {
-        region.SaveUnderWay = true;
+        region.SaveUnderWay = region.SaveSent = true;
         region.SaveStartedTick = world.Tick;
         world.Output.Requests.Add(save);
     }

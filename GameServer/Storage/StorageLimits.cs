@@ -27,6 +27,12 @@ internal static class StorageLimits
     /// <summary>Ended transfers in one statement batch.</summary>
     public const int TransfersBatchMax = 256;
 
+    /// <summary>What each row adds to the time-out of a save.</summary>
+    public static readonly TimeSpan SaveTimePerRow = TimeSpan.FromMilliseconds(10);
+
+    /// <summary>Added to the time-out of a region's load, whose size is unknown. A database that sends nothing for 2 s still fails it.</summary>
+    public static readonly TimeSpan RegionLoadExtraTime = TimeSpan.FromMinutes(5);
+
     /// <summary>Ended transfers are deleted after this.</summary>
     public static readonly TimeSpan TransfersKeptFor = TimeSpan.FromDays(30);
 

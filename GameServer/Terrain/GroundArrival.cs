@@ -41,10 +41,10 @@ internal sealed class GroundArrival
     public GroundArrival(GroundLedger here, RegionId region, GroundLedger replica)
         : this(here, region, replica.Chunks.Select(chunk => new ChunkEdits(chunk, replica.StampOf(chunk), null))) => _replica = replica;
 
-    /// <summary>Chunks whose edits were malformed, or for which the field had no room.</summary>
-    public int Refused { get; private set; }
+    /// <summary>The first chunk whose edits were malformed; null if there was none.</summary>
+    public ChunkId? Malformed { get; private set; }
 
-    /// <summary>Takes the next ones in. True once all are there.</summary>
+    /// <summary>Takes the next ones in. True once all were tried.</summary>
     public bool Step()
     {
         for (var left = BytesPerTick; left > 0 && _edits.TryDequeue(out var edits);)
@@ -54,7 +54,7 @@ internal sealed class GroundArrival
 
             var delta = edits.Stamp == 0 ? ChunkDelta.None : edits.Delta is { } stored ? stored : _replica!.Encode(edits.Chunk);
             if (!_here.TryTake(edits.Chunk, edits.Stamp, isChange: false, delta))
-                Refused++;
+                Malformed ??= edits.Chunk;
             left -= delta.Length;
         }
 

@@ -6,8 +6,8 @@ using PlanetarySurvival.GameServer.Regions;
 namespace PlanetarySurvival.GameServer.Transfers;
 
 /// <summary>
-/// A region's open transfers as its row in the database has them, from the same transaction as its lumps: while no backup counts, this is what makes them safe.
-/// Players are not among them: of a player the row with the highest epoch decides.
+/// A region's open transfers as its row in the database has them, from the same transaction as its players and item drops. With them a checkpoint
+/// is a complete state, which needs no journal.
 /// </summary>
 /// <remarks>Entries of the log, one after the other: Intent, Outcome, Watermark.</remarks>
 internal static class OpenTransfers
@@ -18,17 +18,9 @@ internal static class OpenTransfers
         var buffer = ArrayPool<byte>.Shared.Rent((region.Outgoing.Count + region.Outcomes.Count + region.Watermarks.Count) * RegionLog.EntrySizeMax);
         var writer = new WireWriter(buffer);
         foreach (var (id, transfer) in region.Outgoing)
-        {
-            if (transfer.Traveller.IsLump)
-                RegionLog.Write(ref writer, id, transfer.Intent);
-        }
-
+            RegionLog.Write(ref writer, id, transfer.Intent);
         foreach (var (id, outcome) in region.Outcomes)
-        {
-            if (outcome.Decision.Traveller.IsLump)
-                RegionLog.Write(ref writer, id, outcome.Decision);
-        }
-
+            RegionLog.Write(ref writer, id, outcome.Decision);
         foreach (var lowestOpen in region.Watermarks.Values)
             RegionLog.Write(ref writer, lowestOpen);
         var bytes = buffer.AsSpan(0, writer.Length);

@@ -44,7 +44,9 @@ internal sealed class OutgoingTransfer(TransferId id, TransferIntent intent, Tra
     /// <summary>When the commit or the question was last sent.</summary>
     public uint SentTick { get; set; }
 
-    /// <summary>The player at the commit. On this server it is taken out of its region by the arrival in the next, which may not be safe yet.</summary>
+    /// <summary>
+    /// The player at the commit, or as it was inherited. An arrival on this same server takes it out of the source region before that arrival is durable.
+    /// </summary>
     public PlayerRecord? Committed { get; set; }
 
     /// <summary>The commit as it was first sent: repetitions say the same, whatever has become of the player here.</summary>

@@ -27,7 +27,7 @@ namespace PlanetarySurvival.GameServer.Transfers;
 /// close     lowest id of the source region that is still open (20)
 /// question  Traveller (16), target cell (8), epoch of the asker's region (8)
 /// </code></remarks>
-internal sealed class TransferProtocol(ServerWorld world, Errands errands)
+internal sealed class TransferProtocol(ServerWorld world, Errands errands, TransferRelay relay)
 {
     /// <summary>Ticks between repetitions: 100 ms.</summary>
     private const uint TicksPerRepeat = 9;
@@ -73,9 +73,9 @@ internal sealed class TransferProtocol(ServerWorld world, Errands errands)
     }
 
     /// <summary>Takes over the open intents of a former owner: each is asked about before its traveller does anything (rule T3).</summary>
-    public static void Inherit(OwnedRegion region, TransferId id, in TransferIntent intent)
+    public static void Inherit(OwnedRegion region, TransferId id, in TransferIntent intent, PlayerRecord? record)
     {
-        var transfer = new OutgoingTransfer(id, intent, TransferState.Asking);
+        var transfer = new OutgoingTransfer(id, intent, TransferState.Asking) { Committed = record };
         region.Outgoing.Add(id, transfer);
         if (region.Players.Find(player => Traveller.Of(player.Id, player.Epoch) == transfer.Traveller) is { } present)
             present.Transfer = transfer;
@@ -115,7 +115,7 @@ internal sealed class TransferProtocol(ServerWorld world, Errands errands)
         _crossing.Clear();
         foreach (var player in region.Players)
         {
-            if (player.Transfer is null && player.IsVisible && world.Tick >= player.TransferAfterTick &&
+            if (player.Transfer is null && player.IsVisible && !player.IsLeaving(world.Tick) && world.Tick >= player.TransferAfterTick &&
                 (!player.DrawnTo.IsNone || IsBeyond(region, player.Body.Position)))
                 _crossing.Add(player);
         }
@@ -184,7 +184,7 @@ internal sealed class TransferProtocol(ServerWorld world, Errands errands)
                 case TransferState.Committed when reachable && repeats:
                     SendCommit(region, transfer, owner!);
                     break;
-                case TransferState.Asking when owner is not null && repeats:
+                case TransferState.Committed or TransferState.Asking when owner is not null && repeats:
                     SendQuestion(region, transfer, owner);
                     break;
             }
@@ -197,6 +197,10 @@ internal sealed class TransferProtocol(ServerWorld world, Errands errands)
         if (player?.Transfer != transfer)
         {
             Abort(region, transfer, null);
+        }
+        else if (player.IsLeaving(world.Tick))
+        {
+            Abort(region, transfer, player);
         }
         else if (owner is not null && region.SafeNumber >= Math.Max(transfer.Number, player.ExchangedNumber))
         {
@@ -361,21 +365,8 @@ internal sealed class TransferProtocol(ServerWorld world, Errands errands)
         }
 
         var number = Decide(region, id, arrived: true, Traveller.Of(record.Id, record.Epoch));
-        var player = new Player(record.Id, record.Name, record.Session, record.Epoch + 1, region)
-        {
-            Body = record.Body,
-            Inventory = record.Inventory,
-            Progress = record.Progress,
-            Yaw = record.Yaw,
-            Stance = new Stance(record.Pose),
-            LossCounted = record.LossCounted,
-            LingerUntilTick = world.Tick + (uint)(world.Options.LingerSeconds * ProtocolLimits.TickRate),
-            Time = new TimeBudget(world.Now, microseconds),
-            ArrivalUnconfirmed = from != world.Server,
-            ArrivalNumber = number + 1,
-            Changed = true,
-        };
-        player.StartAt(record.AppliedInput, former?.SafeInput ?? 0);
+        var player = Player.From(record with { Epoch = record.Epoch + 1 }, region, world, former?.SafeInput ?? 0);
+        (player.Time, player.ArrivalUnconfirmed, player.ArrivalNumber) = (new TimeBudget(world.Now, microseconds), from != world.Server, number + 1);
         world.Add(player);
         player.Logged(region.Log.Player(player));
         region.SaveSoon = true;
@@ -429,13 +420,18 @@ internal sealed class TransferProtocol(ServerWorld world, Errands errands)
 
         // A join reads the row: until it says k + 1, the source keeps its record and answers "moving".
         var (arrived, traveller) = outcome.Decision;
-        if (arrived && !traveller.IsLump && world.Players.TryGetValue(traveller.Player, out var player) && player.RowEpoch <= traveller.Epoch)
+        if (arrived && !traveller.IsLump && (region.Noted is null || region.DatabaseNumber < outcome.Number))
             return false;
 
-        var writer = Begin(PeerFrameKind.TransferAnswer, id);
-        outcome.Decision.Write(ref writer);
-        Send(to, writer.Length, region.LeaseUntil);
+        Answer(region, id, outcome.Decision, to);
         return true;
+    }
+
+    private void Answer(OwnedRegion region, TransferId id, in TransferDecision decision, string to)
+    {
+        var writer = Begin(PeerFrameKind.TransferAnswer, id);
+        decision.Write(ref writer);
+        Send(to, writer.Length, region.LeaseUntil);
     }
 
     private void OnAnswer(string from, TransferId id, ref WireReader reader)
@@ -514,6 +510,11 @@ internal sealed class TransferProtocol(ServerWorld world, Errands errands)
         {
             player.Transfer = null;
             player.TransferAfterTick = world.Tick + RetryTicks;
+        }
+        else if (transfer.Committed is { } record && !world.Players.ContainsKey(record.Id))
+        {
+            // It arrived in another region of this server, and that region was lost before the arrival was durable.
+            world.Add(Player.From(record, region, world));
         }
 
         var asked = transfer.CommittedTick == 0;
@@ -606,17 +607,16 @@ internal sealed class TransferProtocol(ServerWorld world, Errands errands)
         if (!reader.Complete || !world.IsCurrent(id.Source, askerEpoch) || world.RegionAround(target) is not { Acting: true } region)
             return;
 
-        if (!region.Outcomes.ContainsKey(id))
+        if (!region.Outcomes.ContainsKey(id) && IsBelowWatermark(region, id))
         {
-            if (IsBelowWatermark(region, id))
-            {
-                // Forgotten: the source had heard the answer before it died, and closed. What it heard is in its log, so it does not ask.
-                return;
-            }
-
-            Decide(region, id, arrived: false, traveller);
+            // The source closed this transfer, so it only asks if a forfeit has rolled it back. It keeps what it has; a player's row then decides.
+            if (askerEpoch > id.Epoch)
+                Answer(region, id, new TransferDecision(Arrived: false, traveller), from);
+            return;
         }
 
+        if (!region.Outcomes.ContainsKey(id))
+            Decide(region, id, arrived: false, traveller);
         if (AnswerIfSafe(region, id, region.Outcomes[id], from))
             NoteAnswered(region, id, from);
     }
@@ -625,8 +625,7 @@ internal sealed class TransferProtocol(ServerWorld world, Errands errands)
         region.Watermarks.TryGetValue(id.Source, out var mark) && id.IsBelow(mark);
 
     /// <summary>
-    /// Without a counted backup a player's intent would be lost with this process, so nobody crosses to another one; on this server both regions share
-    /// its fate, and the player's row decides. The intents of lumps are in the database, too (<see cref="OpenTransfers"/>).
+    /// Players cross to another server only from a region with an in-sync replica: without one, every step of the transfer would wait for the database.
     /// </summary>
     private bool CanReach(OwnedRegion region, string owner) => owner == world.Server || (region.BackupCounts && world.IsLinked(owner));
 
@@ -652,6 +651,9 @@ internal sealed class TransferProtocol(ServerWorld world, Errands errands)
             _toSelf.Enqueue(world.Output.Reserve(FrameSizeMax)[..length].ToArray());
             return;
         }
+
+        if (!world.IsLinked(to))
+            relay.Add(to, world.Output.Reserve(FrameSizeMax)[..length]);
 
         world.Output.Deadline = deadline;
         world.Output.CommitPeer(to, length);

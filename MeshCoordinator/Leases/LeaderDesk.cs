@@ -74,7 +74,7 @@ internal sealed class LeaderDesk(IMeshLog log, TimeProvider time, IOptions<Plann
 
     private HeartbeatAnswer Answer(MeshState state, LeaderMemory memory, ServerReport report)
     {
-        if (state.Find(report.Incarnation) is not { State: not ServerState.Dead })
+        if (state.Find(report.Incarnation) is not { State: not ServerState.Dead } server)
             return new HeartbeatAnswer(state, IsKnown: false, []);
 
         var leases = new List<LeaseJudgement>(report.Held.Length + report.Expected.Length);
@@ -82,7 +82,7 @@ internal sealed class LeaderDesk(IMeshLog log, TimeProvider time, IOptions<Plann
             Judge(new RegionEpochPair(held.Region, held.Epoch));
         foreach (var expected in report.Expected)
             Judge(expected);
-        return new HeartbeatAnswer(state, IsKnown: true, leases);
+        return new HeartbeatAnswer(state, IsKnown: true, leases) { Relayed = memory.Reports.RelayedTo(server.Name, state, Now) };
 
         void Judge(RegionEpochPair asked)
         {
@@ -110,7 +110,11 @@ internal sealed class LeaderDesk(IMeshLog log, TimeProvider time, IOptions<Plann
 /// <param name="State">The state that it was judged by.</param>
 /// <param name="IsKnown">False: the incarnation has to register.</param>
 /// <param name="Leases">One for each region that was asked for.</param>
-internal sealed record HeartbeatAnswer(MeshState State, bool IsKnown, IReadOnlyList<LeaseJudgement> Leases);
+internal sealed record HeartbeatAnswer(MeshState State, bool IsKnown, IReadOnlyList<LeaseJudgement> Leases)
+{
+    /// <summary>Frames of other servers for the asker, each with its sender.</summary>
+    public IReadOnlyList<RelayFrame> Relayed { get; init; } = [];
+}
 
 /// <summary>Whether an incarnation may act for what it asked for.</summary>
 internal readonly record struct LeaseJudgement(RegionEpochPair Asked, LeaseDecision Decision);

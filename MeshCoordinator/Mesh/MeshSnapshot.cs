@@ -16,10 +16,11 @@ namespace PlanetarySurvival.MeshCoordinator.Mesh;
 ///    1  BalancingPaused   from version 2 on, as what follows
 ///       Drained     count (2), names
 /// From version 3 on a region says whether it is Dividing, Uniting and Settled (1 each), after its former owners.
+/// From version 4 on it then says whether it is Cold (1). Version 3 is written while no region is, so that older coordinators can read it.
 /// </code></remarks>
 internal static class MeshSnapshot
 {
-    private const byte Version = 3;
+    private const byte Version = 4;
     private const int HeaderBytes = 64;
     private const int NameBytes = 1 + MeshLimits.NameBytesMax;
     private const int ServerBytesMax = 1024;
@@ -32,7 +33,8 @@ internal static class MeshSnapshot
             state.Regions.Values.Sum(r => RegionBytesMax + r.FormerOwners.Length * FormerBytes);
         var buffer = new byte[size];
         var w = new WireWriter(buffer);
-        w.Byte(Version);
+        var version = state.Regions.Values.Any(region => region.Cold) ? Version : (byte)3;
+        w.Byte(version);
         w.UInt64(state.Revision);
         w.UInt64(state.EpochFloor);
         MeshFields.Write(ref w, state.PastCounters);
@@ -47,7 +49,7 @@ internal static class MeshSnapshot
 
         w.UInt16((ushort)state.Regions.Count);
         foreach (var (_, region) in state.Regions)
-            Write(ref w, region);
+            Write(ref w, region, version);
 
         MeshFields.Write(ref w, state.BalancingPaused);
         w.UInt16((ushort)state.Drained.Count);
@@ -125,7 +127,7 @@ internal static class MeshSnapshot
         MeshFields.ReadHolder(ref r), MeshFields.ReadState(ref r), MeshFields.ReadAddresses(ref r), r.UInt32(), r.UInt32(),
         MeshFields.ReadCounters(ref r), MeshFields.ReadBoolean(ref r));
 
-    private static void Write(ref WireWriter w, RegionRecord region)
+    private static void Write(ref WireWriter w, RegionRecord region, byte version)
     {
         w.UInt64(region.Id.Packed);
         w.UInt64(region.Epoch);
@@ -144,6 +146,8 @@ internal static class MeshSnapshot
         MeshFields.Write(ref w, region.Dividing);
         MeshFields.Write(ref w, region.Uniting);
         MeshFields.Write(ref w, region.Settled);
+        if (version >= 4)
+            MeshFields.Write(ref w, region.Cold);
     }
 
     private static RegionRecord ReadRegion(ref WireReader r, byte version)
@@ -171,6 +175,7 @@ internal static class MeshSnapshot
             Dividing = MeshFields.ReadBoolean(ref r),
             Uniting = MeshFields.ReadBoolean(ref r),
             Settled = MeshFields.ReadBoolean(ref r),
+            Cold = version >= 4 && MeshFields.ReadBoolean(ref r),
         };
     }
 

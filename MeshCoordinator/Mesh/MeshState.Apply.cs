@@ -157,6 +157,7 @@ internal sealed partial record MeshState
             Id = c.Region,
             Epoch = EpochFloor + 1,
             Owner = owner.Holder,
+            Cold = true,
             FormerOwners = Generation == 0 ? [] : [new FormerOwner(EpochFloor, IncarnationId.Earlier)],
         };
         return this with { Regions = Regions.SetItem(c.Region, region) };
@@ -197,6 +198,7 @@ internal sealed partial record MeshState
             Dividing = false,
             Uniting = false,
             Settled = false,
+            Cold = region.Owner == owner.Holder ? region.Cold : !(promoted && region.BackupSynced),
             FormerOwners = former,
         });
     }
@@ -215,7 +217,7 @@ internal sealed partial record MeshState
     }
 
     private MeshState SetSynced(MeshCommand.SetSynced c) => Change(c.Region, c.Epoch, r => r.Backup?.Incarnation == c.Backup && r.Open
-        ? (c.Synced ? r : Unasked(r)) with { BackupSynced = c.Synced }
+        ? (c.Synced ? r : Unasked(r)) with { BackupSynced = c.Synced, Cold = r.Cold && !c.Synced }
         : r);
 
     private MeshState Unite(MeshCommand.Unite c)

@@ -41,6 +41,11 @@ internal sealed record RegionRecord
     /// <summary>The owner released it with everything in the database and no transfer out of it open: it can be divided or united.</summary>
     public bool Settled { get; init; }
 
+    /// <summary>
+    /// The owner got the region without being its in-sync replica, so it must load checkpoint and journals (rule R1). Cleared once it has a replica in sync.
+    /// </summary>
+    public bool Cold { get; init; }
+
     /// <summary>Whether something is planned with it that its owner has to do.</summary>
     public bool IsAsked => Moving || Retiring || Dividing || Uniting;
 
@@ -51,7 +56,7 @@ internal sealed record RegionRecord
     public bool Equals(RegionRecord? other) =>
         ReferenceEquals(this, other) || (other is not null && Id == other.Id && Epoch == other.Epoch && Owner == other.Owner &&
         OwnerGone == other.OwnerGone && Backup == other.Backup && BackupSynced == other.BackupSynced && Open == other.Open &&
-        Moving == other.Moving && Retiring == other.Retiring &&
+        Moving == other.Moving && Retiring == other.Retiring && Cold == other.Cold &&
         Dividing == other.Dividing && Uniting == other.Uniting && Settled == other.Settled && FormerOwners.AsSpan().SequenceEqual(other.FormerOwners.AsSpan()));
 
     public override int GetHashCode() => HashCode.Combine(Id, Epoch, Owner, Backup, Open);

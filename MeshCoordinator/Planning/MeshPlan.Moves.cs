@@ -101,7 +101,7 @@ internal sealed partial class MeshPlan
         void Consider(RegionRecord candidate, ServerShare? other)
         {
             var players = reports.PlayersIn(candidate.Id);
-            if (other is null || other == source || !Balance.MayTake(other, source, players))
+            if (other is null || other == source || !Balance.MayTake(other, source, players) || !reports.AreConnected(candidate.Owner, other.Server.Holder))
                 return;
 
             var weight = Balance.Weight(players);

@@ -10,6 +10,7 @@ internal sealed partial class MeshPlan(MeshState state, MeshReports reports, Pla
 
     // In the order of their names.
     private readonly Dictionary<IncarnationId, ServerShare> _shares = [];
+    private readonly ulong _committedRevision = state.Revision;
     private MeshState _state = state;
 
     /// <summary>What was planned so far.</summary>
@@ -110,7 +111,7 @@ internal sealed partial class MeshPlan(MeshState state, MeshReports reports, Pla
                 continue;
 
             var synced = held.SyncedBackup == backup.Incarnation;
-            if (synced != region.BackupSynced)
+            if (reports.KnowsReplica(region, _committedRevision) && synced != region.BackupSynced)
                 Do(new MeshCommand.SetSynced(region.Id, region.Epoch, backup.Incarnation, synced), region.Id, PlanReason.BackupNews);
         }
     }
@@ -154,7 +155,7 @@ internal sealed partial class MeshPlan(MeshState state, MeshReports reports, Pla
         }
     }
 
-    /// <summary>Every region with a live owner gets a backup on another ready server, or none if there is no such server.</summary>
+    /// <summary>Every region with a live owner gets a backup on another ready server that the owner reaches, or none if there is no such server.</summary>
     public void NameBackups()
     {
         foreach (var (_, region) in _state.Regions)
@@ -165,7 +166,7 @@ internal sealed partial class MeshPlan(MeshState state, MeshReports reports, Pla
             if (region.Retiring || region.OwnerGone || !_shares.ContainsKey(region.Owner.Incarnation))
                 continue;
 
-            var current = ShareOf(region.Backup);
+            var current = region.Backup is { } backup && reports.AreConnected(region.Owner, backup) ? ShareOf(backup) : null;
             if (current is { IsReady: true } || (current is { Server.Leaving: false } && IsHandedOver(region)))
                 continue;
 
@@ -232,6 +233,8 @@ internal sealed partial class MeshPlan(MeshState state, MeshReports reports, Pla
         if (!Do(command, reason))
             return;
 
+        if (command is MeshCommand.SetBackup)
+            reports.ReplicaChanges(region);
         if (before is not null)
             Count(before, -1);
         if (_state.Regions.TryGetValue(region, out var after))

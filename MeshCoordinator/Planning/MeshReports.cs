@@ -17,6 +17,12 @@ internal sealed class MeshReports(TimeSpan electedAt, int playersPerRegionMax = 
     private readonly Dictionary<RegionId, TimeSpan> _wanted = [];
     private readonly Dictionary<RegionId, HeardRegion> _regions = [];
 
+    // Servers whose newest heartbeat has frames to pass on: usually none.
+    private readonly HashSet<IncarnationId> _relaying = [];
+
+    // The first revision in which this leader saw each region's present replica.
+    private readonly Dictionary<RegionId, ulong> _replicaSince = [];
+
     // By the region that is divided: when its parts last had many players together, or were new.
     private readonly Dictionary<RegionId, TimeSpan> _crowdedAt = [];
 
@@ -59,6 +65,10 @@ internal sealed class MeshReports(TimeSpan electedAt, int playersPerRegionMax = 
         }
 
         _servers[report.Incarnation] = report;
+        if (report.Relay.IsEmpty)
+            _relaying.Remove(report.Incarnation);
+        else
+            _relaying.Add(report.Incarnation);
         foreach (var region in report.Wanted)
             Want(region, report.At);
 
@@ -88,11 +98,15 @@ internal sealed class MeshReports(TimeSpan electedAt, int playersPerRegionMax = 
                 _servers.Remove(incarnation);
                 _averages.Remove(incarnation);
                 _changedAt.Remove(incarnation);
+                _relaying.Remove(incarnation);
             }
         }
 
         foreach (var region in _regions.Keys.Where(region => !state.Regions.ContainsKey(region)).ToArray())
             _regions.Remove(region);
+
+        foreach (var region in _replicaSince.Keys.Where(region => !state.Regions.ContainsKey(region)).ToArray())
+            _replicaSince.Remove(region);
 
         foreach (var region in _crowdedAt.Keys.Where(region => !Parts(region).Any(state.Regions.ContainsKey)).ToArray())
             _crowdedAt.Remove(region);
@@ -106,6 +120,31 @@ internal sealed class MeshReports(TimeSpan electedAt, int playersPerRegionMax = 
 
     /// <summary>The newest heartbeat of an incarnation; null if it was not heard yet.</summary>
     public ServerReport? Of(IncarnationId incarnation) => _servers.GetValueOrDefault(incarnation);
+
+    /// <summary>False if either server reports that it cannot replicate to the other.</summary>
+    public bool AreConnected(Holder one, Holder other) =>
+        Of(one.Incarnation)?.Unreachable.Contains(other.Server) != true && Of(other.Incarnation)?.Unreachable.Contains(one.Server) != true;
+
+    /// <summary>The frames for a server in recent heartbeats of the others, each with its sender.</summary>
+    public RelayFrame[] RelayedTo(string server, MeshState state, TimeSpan now) => _relaying.Count == 0 ? [] :
+    [
+        .. from incarnation in _relaying
+           let report = _servers[incarnation]
+           where now - report.At <= PlanRules.TrustedWithin && state.Names.ContainsKey(incarnation)
+           from frame in report.Relay
+           where frame.Server == server
+           select frame with { Server = state.Names[incarnation] },
+    ];
+
+    /// <summary>The region gets another replica: what its owner reported so far is about a former one, even if that is the same server.</summary>
+    public void ReplicaChanges(RegionId region) => _replicaSince.Remove(region);
+
+    /// <summary>Whether the owner's newest heartbeat was made with a map that has the region's present replica.</summary>
+    public bool KnowsReplica(RegionRecord region, ulong committedRevision)
+    {
+        _replicaSince.TryAdd(region.Id, committedRevision);
+        return Of(region.Owner.Incarnation)?.AppliedRevision is { } applied && (applied == 0 || applied >= _replicaSince[region.Id]);
+    }
 
     /// <summary>How long an incarnation has been silent while this leader listened.</summary>
     public TimeSpan SilenceOf(IncarnationId incarnation, TimeSpan now)

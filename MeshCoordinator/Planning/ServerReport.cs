@@ -21,7 +21,19 @@ internal sealed record ServerReport(
 
     /// <summary>What it shares power or a network with; empty if it did not say.</summary>
     public string Zone { get; init; } = "";
+
+    /// <summary>The map revision that <see cref="Held"/> was computed from; 0 if the server does not report it.</summary>
+    public ulong AppliedRevision { get; init; }
+
+    /// <summary>Names of the servers that it cannot replicate to.</summary>
+    public ImmutableArray<string> Unreachable { get; init; } = [];
+
+    /// <summary>Frames to pass on, each with its recipient.</summary>
+    public ImmutableArray<RelayFrame> Relay { get; init; } = [];
 }
+
+/// <summary>A frame between two game servers that have no link (rule T3). The coordinator does not look into it.</summary>
+internal readonly record struct RelayFrame(string Server, ReadOnlyMemory<byte> Payload);
 
 /// <summary>One region in a heartbeat.</summary>
 /// <remarks><c>SyncedBackup</c>: The incarnation that holds everything, as the owner says; none if nobody does.</remarks>

@@ -61,6 +61,8 @@ internal sealed partial class MeshCoordinatorService(
         reply.Unknown = !answer.IsKnown;
         reply.Leadership = leaderships.Current();
         reply.Map = maps.IfNewer(answer.State, request.MapRevision, request.MapMark);
+        foreach (var (sender, payload) in answer.Relayed)
+            reply.Relay.Add(new Wire.RelayedFrame { Server = sender, Payload = Google.Protobuf.UnsafeByteOperations.UnsafeWrap(payload) });
         foreach (var (asked, decision) in answer.Leases)
         {
             reply.Leases.Add(new Wire.Lease

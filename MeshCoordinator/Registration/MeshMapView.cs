@@ -167,6 +167,7 @@ internal sealed class MeshMapView
         Moving = region.Moving || region.Retiring,
         Dividing = region.Dividing,
         Uniting = region.Uniting,
+        Cold = region.Cold,
     };
 
     private static ByteString Bytes(IncarnationId incarnation) => ByteString.CopyFrom(incarnation.Value.ToByteArray());

@@ -21,6 +21,9 @@ internal static class MeshRequests
     /// <summary>Players in one heartbeat that are counted.</summary>
     private const int PlayersMax = 10_000;
 
+    /// <summary>Relayed frames in one heartbeat that are read, and the bytes of each.</summary>
+    private const int RelayedMax = 64, RelayedBytesMax = 256;
+
     public static Holder Holder(string server, Google.Protobuf.ByteString incarnation) => new(Name(server), Incarnation(incarnation));
 
     public static IncarnationId Incarnation(Google.Protobuf.ByteString bytes) =>
@@ -55,6 +58,9 @@ internal static class MeshRequests
             incarnation, now, Load(request.Load), Counters(request.Counters), held, wanted, [.. request.Playing.Take(PlayersMax)], request.Draining)
         {
             Expected = Pairs(request.Expected),
+            AppliedRevision = request.AppliedRevision,
+            Unreachable = [.. request.Unreachable.Take(MeshLimits.ServersMax).Select(Name)],
+            Relay = [.. request.Relay.Take(RelayedMax).Select(Relayed)],
             Zone = Encoding.UTF8.GetByteCount(request.Zone) <= MeshLimits.NameBytesMax ? request.Zone
                 : Refuse<string>($"A zone's name is longer than {MeshLimits.NameBytesMax} bytes."),
         };
@@ -95,6 +101,10 @@ internal static class MeshRequests
 
     // Averages are made of these: what is no number would stay in them for good.
     private static double Number(double value) => double.IsFinite(value) && value >= 0 ? value : Refuse<double>($"{value} is no load.");
+
+    private static RelayFrame Relayed(Wire.RelayedFrame frame) => frame.Payload.Length <= RelayedBytesMax
+        ? new RelayFrame(Name(frame.Server), frame.Payload.Memory)
+        : Refuse<RelayFrame>($"A relayed frame is longer than {RelayedBytesMax} bytes.");
 
     private static HeldReport Held(Wire.HeldRegion held) => new(
         Region(held.Region), held.Epoch, held.Players, held.SyncedBackup.IsEmpty ? default : Incarnation(held.SyncedBackup));

@@ -7,10 +7,10 @@ namespace PlanetarySurvival.MeshCoordinator.Storage;
 internal sealed class JournalStore(NpgsqlDataSource database)
 {
     // Who owns the region by now has written nothing yet: it waits, perhaps for several that had its space. Of an open region the owner itself is asked, not an
-    // operator; and the fence of one that is divided belongs to nobody.
+    // operator; and the fence of one that is divided belongs to nobody. With journal = 1 the region still uses every journal that can be read.
     private const string ForfeitSql =
         """
-        UPDATE region_journals SET journal = 0, forfeited_by = $2, forfeited_at = now()
+        UPDATE region_journals SET journal = 1, forfeited_by = $2, forfeited_at = now()
         WHERE region = ANY($3) AND journal = 2 AND epoch < (SELECT epoch FROM region_fences WHERE region = $1 AND incarnation <> $4)
         RETURNING server
         """;

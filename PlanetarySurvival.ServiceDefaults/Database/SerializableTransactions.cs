@@ -11,7 +11,7 @@ public static class SerializableTransactions
     /// <summary>Attempts at one transaction.</summary>
     public const int AttemptsMax = 8;
 
-    /// <summary>All attempts together take no longer.</summary>
+    /// <summary>All attempts together take no longer, unless the caller allows more.</summary>
     public static readonly TimeSpan Timeout = TimeSpan.FromSeconds(5);
 
     // The last is that of two inserts of one key, each of which saw no row.
@@ -24,11 +24,11 @@ public static class SerializableTransactions
     /// </summary>
     public static async Task<T> RunSerializableAsync<T>(
         this NpgsqlDataSource database, Func<NpgsqlConnection, CancellationToken, Task<T>> work, CancellationToken cancellation,
-        [CallerFilePath] string file = "", [CallerMemberName] string method = "")
+        TimeSpan extraTime = default, [CallerFilePath] string file = "", [CallerMemberName] string method = "")
     {
         var (began, attempt, isCommitted) = (Stopwatch.GetTimestamp(), 1, false);
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        timeout.CancelAfter(Timeout);
+        timeout.CancelAfter(Timeout + extraTime);
         try
         {
             for (; ; attempt++)
@@ -51,7 +51,7 @@ public static class SerializableTransactions
         }
         catch (OperationCanceledException exception) when (!cancellation.IsCancellationRequested)
         {
-            throw new NpgsqlException($"The database did not answer within {Timeout.TotalSeconds:0} s.", exception);
+            throw new NpgsqlException($"The database did not answer within {(Timeout + extraTime).TotalSeconds:0} s.", exception);
         }
         finally
         {

@@ -1,21 +1,21 @@
 namespace PlanetarySurvival.World.Edits;
 
-/// <summary>The memory of edits: blocks that are lent and given back. It grows in segments up to its bound and allocates nothing below what it once
+/// <summary>The memory of edits: blocks that are lent and given back. It grows in segments and allocates nothing below what it once
 /// held.</summary>
 internal sealed class DeltaBlocks(int blocksMax)
 {
     private const int SegmentShift = 6;
     private const int SegmentBlocks = 1 << SegmentShift;
 
-    private readonly DeltaBlock[]?[] _segments = new DeltaBlock[]?[(blocksMax + SegmentBlocks - 1) >> SegmentShift];
+    private DeltaBlock[]?[] _segments = new DeltaBlock[]?[(blocksMax + SegmentBlocks - 1) >> SegmentShift];
     private int[] _free = [];
     private int _freeCount;
     private int _everLent;
 
-    /// <summary>The most that are lent at once.</summary>
+    /// <summary>The limit that callers check before they borrow; see <see cref="Voxels.VoxelField.TakesAllDeltas"/> for the exception.</summary>
     public int BlocksMax { get; } = blocksMax;
 
-    /// <summary>How many can still be lent.</summary>
+    /// <summary>How many can still be lent within the limit; negative beyond it.</summary>
     public int Left => BlocksMax - _everLent + _freeCount;
 
     public ref DeltaBlock this[int block] => ref _segments[block >> SegmentShift]![block & (SegmentBlocks - 1)];
@@ -33,10 +33,9 @@ internal sealed class DeltaBlocks(int blocksMax)
 
     private int Extend()
     {
-        if (_everLent == BlocksMax)
-            throw new InvalidOperationException($"All {BlocksMax} blocks of edited voxels are lent.");
-
         var segment = _everLent >> SegmentShift;
+        if (segment == _segments.Length)
+            Array.Resize(ref _segments, 2 * segment);
         if (_segments[segment] is null)
         {
             _segments[segment] = new DeltaBlock[SegmentBlocks];

@@ -79,6 +79,12 @@ public sealed class VoxelField
     /// <summary>Blocks of edited voxels at most.</summary>
     public int EditedBlocksMax { get; }
 
+    /// <summary>
+    /// Whether <see cref="LoadDelta"/>, <see cref="MergeDelta"/> and <see cref="ApplyChange"/> may exceed the limits on edits, which then only stop digging
+    /// and filling. A server sets it, because it must hold every stored edit of a region that it takes over.
+    /// </summary>
+    public bool TakesAllDeltas { get; init; }
+
     /// <summary>Chunks at hand, with voxels of their own.</summary>
     public int Chunks { get; private set; }
 
@@ -379,7 +385,7 @@ public sealed class VoxelField
 
         // In place of its own edits, a chunk has the room of those as well.
         var own = DeltaOf(id);
-        if (!HasRoom(own is null ? 1 : 0, taking != Taking.InPlace || own is null ? blocks : blocks - own.Blocks))
+        if (!TakesAllDeltas && !HasRoom(own is null ? 1 : 0, taking != Taking.InPlace || own is null ? blocks : blocks - own.Blocks))
             return DeltaOutcome.Full;
         if (blocks == 0 && own is null)
             return DeltaOutcome.Taken;

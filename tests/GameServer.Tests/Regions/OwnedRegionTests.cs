@@ -45,9 +45,9 @@ public class OwnedRegionTests
     }
 
     [Fact]
-    public void Nothing_is_safe_by_the_journal_before_the_rows_name_it_unless_the_database_is_silent()
+    public void Nothing_is_safe_by_the_journal_unless_recovery_is_sure_to_read_it()
     {
-        var region = Region();
+        var region = Of(Region().View, usesJournal: true);
         region.Log.SendTo("game-server-1", Backup);
         region.Log.BeginJournal();
         region.Log.Flush(region, new GroundLedger(new VoxelField(new Planet(7, 8000), chunksMax: 1)), new OutputBuffer(), tick: 1);
@@ -57,13 +57,17 @@ public class OwnedRegionTests
         Assert.True(region.BackupCounts);
         Assert.Equal(0UL, region.SafeNumber);
 
-        region.NotedUse = JournalUse.Helps;
+        region.Noted = (JournalUse.Helps, null);
         Assert.Equal(0UL, region.SafeNumber);
-        region.NotedUse = JournalUse.Needed;
+        region.Noted = (JournalUse.Needed, null);
         Assert.Equal(number, region.SafeNumber);
 
-        region.NotedUse = null;
-        region.IsDatabaseSilent = true;
+        region.PendingSave = new SaveRegion(Id, 1, number, []) { Journal = JournalUse.None };
+        Assert.Equal(0UL, region.SafeNumber);
+
+        (region.Noted, region.PendingSave, region.IsDatabaseSilent) = (null, null, true);
+        Assert.Equal(0UL, region.SafeNumber);
+        region.IsHeir = true;
         Assert.Equal(number, region.SafeNumber);
     }
 
@@ -85,7 +89,14 @@ public class OwnedRegionTests
         Assert.Empty(region.Records());
     }
 
-    private static OwnedRegion Region() => new(new RegionView(
-        Id, 1, "game-server-0", Guid.NewGuid(), "game-server-1", Backup, BackupSynced: true, Open: true, Moving: false))
-    { IsLoaded = true };
+    private static OwnedRegion Region() => Of(new RegionView(
+        Id, 1, "game-server-0", Guid.NewGuid(), "game-server-1", Backup, BackupSynced: true, Open: true, Moving: false));
+
+    /// <summary>A loaded region on a server that has nothing else.</summary>
+    internal static OwnedRegion Of(RegionView view, bool usesJournal = false)
+    {
+        var field = new VoxelField(new Planet(7, 8000), chunksMax: 1);
+        var world = new ServerWorld(view.Owner!, view.OwnerIncarnation, field, new SimulationOptions(), new OutputBuffer()) { UsesJournal = usesJournal };
+        return new OwnedRegion(view, world) { IsLoaded = true };
+    }
 }

@@ -125,7 +125,7 @@ public class OneThreadDiggersTests
                 {
                     Body = player.Body with { Position = lump.Body.Place.RelativeTo(region.Origin) + new System.Numerics.Vector3(0.8f, 0.3f, 0) },
                 };
-                beside.StartAt(player.Inputs.Applied, player.SafeInput);
+                beside.Inputs.Reset(player.Inputs.Applied);
                 world.Add(beside);
             }
         }

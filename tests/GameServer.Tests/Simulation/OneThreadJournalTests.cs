@@ -1,6 +1,7 @@
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.GameServer.Mesh;
+using PlanetarySurvival.GameServer.Regions;
 using PlanetarySurvival.GameServer.Simulation;
 using PlanetarySurvival.GameServer.Terrain;
 using PlanetarySurvival.Testing;
@@ -166,7 +167,7 @@ public class OneThreadJournalTests
     }
 
     [Fact]
-    public void A_region_whose_journal_is_gone_for_good_opens_as_the_database_has_it()
+    public void A_region_whose_journal_is_gone_for_good_stays_closed_until_it_is_forfeited()
     {
         var mesh = new OneThreadMesh(servers: 3, seed: 3, hasDisks: true);
         mesh.Run(500);
@@ -176,6 +177,14 @@ public class OneThreadJournalTests
             disk.Lose();
         foreach (var name in mesh.Servers.Keys.ToArray())
             mesh.Start(name);
+        mesh.Run(300);
+
+        Assert.Empty(mesh.Acting());
+        Assert.All(
+            mesh.Servers.Values.SelectMany(server => server.Simulation.Status.Regions),
+            region => Assert.Equal(ClosureReason.JournalDamaged, region.Closure?.Reason));
+
+        mesh.Forfeit();
         mesh.Run(300);
 
         Assert.Equal(0, mesh.Replays);

@@ -392,7 +392,7 @@ internal sealed class OneThreadMesh
                 var isSynced = view.Backup is not null && region.SyncedBackup == view.BackupIncarnation;
                 if (isGranted && isSynced != view.BackupSynced)
                 {
-                    _regions[region.Region] = (isSynced ? view : Unasked(view)) with { BackupSynced = isSynced };
+                    _regions[region.Region] = (isSynced ? view : Unasked(view)) with { BackupSynced = isSynced, Cold = view.Cold && !isSynced };
                     PublishMap();
                 }
             }
@@ -428,7 +428,7 @@ internal sealed class OneThreadMesh
     {
         if (!_disks.TryGetValue(node.Name, out var disk))
             _disks.Add(node.Name, disk = new SimulatedDisk());
-        disk.Begin();
+        disk.Begin(node.Incarnation);
         node.Simulation.JournalBegun();
     }
 
@@ -556,9 +556,9 @@ internal sealed class OneThreadMesh
         if (region.IsNone || !HoldsFence(node, region, load.Regions[region]))
             return Answer(LoadOutcome.Elsewhere);
 
-        row = row with { Epoch = row.Epoch + 1, Session = load.Session, Online = node.Incarnation };
+        row = row with { Session = load.Session, Online = node.Incarnation };
         _rows[load.Player] = row;
-        return Answer(LoadOutcome.Claimed, row with { Region = region });
+        return Answer(LoadOutcome.Claimed, row with { Region = region, Epoch = row.Epoch + 1 });
     }
 
     private bool HoldsFence(Node node, RegionId region, ulong epoch)
@@ -583,33 +583,32 @@ internal sealed class OneThreadMesh
         if (outcome != SaveOutcome.Committed)
             return new RegionLoad(load.Region, load.Epoch, outcome, false, [], []);
 
-        var replayed = new List<Replica>();
-        var notes = JournalNote.SpeakingFor(load.Region, _notes);
-        foreach (var (region, note) in notes.Where(note => note.Value.Use != JournalUse.None))
-        {
-            var tail = Servers[note.Server].Alive ? _disks[note.Server].Read(region, note.Epoch) : null;
-            if (tail is null && note.Use == JournalUse.Needed)
-                return new RegionLoad(load.Region, load.Epoch, SaveOutcome.Failed, false, [], []);
-            if (tail?.Records.Count > 0 && tail.Number >= note.Number)
-                replayed.Add(Replay(region, note, tail));
-        }
-
         var rows = new RegionLoad(
             load.Region, load.Epoch, outcome, !_made.Contains(load.Region.Around(0)),
             [.. _chunks.Where(row => row.Key.Region(load.Region.Level) == load.Region).Select(row => row.Value)],
-            [.. _lumps.Values.Where(row => row.Cell.Overlaps(load.Region)).Select(row => row.State)])
+            [.. _lumps.Where(row => row.Value.Cell.Overlaps(load.Region)).Select(row => new LumpSave(row.Key.Lump, row.Value.State, row.Value.Cell))])
         {
-            Notes = notes,
+            Notes = JournalNote.SpeakingFor(load.Region, _notes),
         };
-        return replayed.Count == 0 ? rows : rows with { Journaled = Take(node, JournalReplay.Complete(rows, replayed, _planet)) };
+        var plan = new RecoveryPlan(rows, _planet);
+        foreach (var read in plan.Reads())
+        {
+            if (Servers[read.Server].Alive)
+                _disks[read.Server].Answer(read);
+            else
+                read.Unavailable();
+        }
+
+        var result = plan.Result();
+        Replays += plan.Used.Count;
+        return result.Journaled is { } replica ? result with { Journaled = Take(node, replica) } : result;
     }
 
-    private Replica Replay(RegionId region, JournalNote note, RegionTail tail)
+    /// <summary>As <c>ops forfeit</c> does it, for every region.</summary>
+    public void Forfeit()
     {
-        Replays++;
-        var replica = JournalReplay.Run(region, note.Epoch, tail.Records, _planet);
-        Assert.True(replica is not null, $"{At}: the journal of {note.Server} does not make {region}");
-        return replica;
+        foreach (var (region, note) in _notes.Where(note => note.Value.Use == JournalUse.Needed).ToArray())
+            _notes[region] = note with { Use = JournalUse.Helps };
     }
 
     private Replica Take(Node node, Replica replica)
@@ -632,7 +631,7 @@ internal sealed class OneThreadMesh
         if (!HoldsFence(node, save.Region, save.Epoch))
             return new SaveResult(save.Region, save.Epoch, save.Number, SaveOutcome.Fenced, []);
 
-        _notes[save.Region] = new JournalNote(save.Epoch, save.Number, node.Name, save.Journal) { Transfers = save.Transfers };
+        _notes[save.Region] = new JournalNote(save.Epoch, save.Number, node.Name, save.Journal) { Transfers = save.Transfers, Heir = save.Heir };
         if (save.Chunks.Count + save.Lumps.Count > 0)
             _made.Add(save.Region.Around(0));
         foreach (var chunk in save.Chunks)
@@ -762,6 +761,7 @@ internal sealed class OneThreadMesh
                     Epoch = view.Epoch + 1,
                     Owner = owner.Name,
                     OwnerIncarnation = owner.Incarnation,
+                    Cold = backup is null,
                 });
             }
             else if (view.BackupIncarnation == dead.Incarnation)

@@ -11,15 +11,17 @@ internal sealed class SimulatedDisk(int recordsPerFile = 400)
 {
     private readonly SortedDictionary<long, List<byte[]>> _files = [];
     private readonly List<byte[]> _unflushed = [];
+    private readonly HashSet<Guid> _incarnations = [];
     private JournalShelf _shelf = new();
 
     public int Files => _files.Count;
 
     public bool HasUnflushed => _unflushed.Count > 0;
 
-    /// <summary>A process begins to write.</summary>
-    public void Begin()
+    /// <summary>A process begins a file.</summary>
+    public void Begin(Guid incarnation)
     {
+        _incarnations.Add(incarnation);
         var file = _files.Count == 0 ? 1 : _files.Keys.Last() + 1;
         _files.Add(file, []);
         _shelf.Add(file);
@@ -68,18 +70,22 @@ internal sealed class SimulatedDisk(int recordsPerFile = 400)
     {
         _files.Clear();
         _unflushed.Clear();
+        _incarnations.Clear();
         _shelf = new JournalShelf();
     }
 
-    public RegionTail Read(RegionId region, ulong epoch)
+    /// <summary>As <c>RegionRecovery.ReadOwnAsync</c>.</summary>
+    public void Answer(JournalRead read)
     {
-        var tail = new RegionTail(region, epoch);
+        var tail = new RegionTail(read.Region, read.Epoch);
         foreach (var bytes in _files.Values.SelectMany(records => records))
         {
             Assert.True(JournalRecord.TryRead(bytes, out var record));
             tail.Add(record);
         }
 
-        return tail;
+        read.Records = tail.Records;
+        if (tail.Records.Count == 0 && read.Incarnation != default && !_incarnations.Contains(read.Incarnation))
+            read.Damaged("It is another volume.");
     }
 }

@@ -84,7 +84,9 @@ public sealed class TransferRulesTests
         _mesh.Run(100);
 
         Assert.True(_sent.Exists(sent => sent.Kind == PeerFrameKind.TransferQuestion && sent.To == _target) || Holder == _target);
-        Assert.Equal(applied, _client.Last.AppliedInput);
+
+        // It stands still in the replica's state, which may lack inputs that were not acknowledged.
+        Assert.InRange(_client.Last.AppliedInput, _client.SafeMax, applied);
 
         _held.Clear();
         ArrivesAndGoesOn();

@@ -23,7 +23,6 @@ public sealed class PlayerStoreTests(WorldDatabase world) : IClassFixture<WorldD
         store.Request(new SaveRegion(new RegionId(0, 0, 3, 0), 1, 1, []));
 
         await Wait.UntilAsync(() => store.Answers == StorageLimits.LoadsQueuedMax + 101, "an answer to each request");
-        Assert.True(await store.SavedAsync(default));
         Assert.Null(await store.ReadPlaceAsync(new PlayerId(5), default));
     }
 

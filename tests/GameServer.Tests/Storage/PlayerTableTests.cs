@@ -88,6 +88,7 @@ public sealed class PlayerTableTests(WorldDatabase world) : IClassFixture<WorldD
 
         var elsewhere = await heir.ClaimAsync(Load(session: 1), default);
         var claimed = await heir.ClaimAsync(Load(session: 1, regionEpoch: 2), default);
+        await heir.SaveAsync(Save(2, claimed.Epoch, online: true), default);
         var late = await deadTable.SaveAsync(Save(1, old.Epoch, online: true, region: other), default);
 
         Assert.Equal(LoadOutcome.Elsewhere, elsewhere.Outcome);
@@ -131,7 +132,7 @@ public sealed class PlayerTableTests(WorldDatabase world) : IClassFixture<WorldD
         var mine = (await table.ClaimAsync(Load(session: 1), default)).Epoch;
         var lost = new PlayerId(Interlocked.Increment(ref s_nextPlayer));
         await table.ClaimAsync(Load(session: 1) with { Player = lost }, default);
-        await table.ClaimAsync(Load(session: 2) with { Player = lost }, default);
+        await world.ExecuteAsync($"UPDATE players SET epoch = 2 WHERE player = {lost.Value}");
 
         var result = await table.SaveAsync(
             new SaveRegion(region, 1, 42, [Row(lost, 1, true, region), Row(_player, mine, true, region)]), default);
@@ -171,6 +172,57 @@ public sealed class PlayerTableTests(WorldDatabase world) : IClassFixture<WorldD
     }
 
     [Fact]
+    public async Task An_inventory_with_items_of_a_newer_build_is_refused_and_kept()
+    {
+        var (_, table) = Server();
+        await table.ClaimAsync(Load(session: 1), default);
+        await world.ExecuteAsync($"UPDATE players SET inventory = inventory || '\\x05000000' WHERE player = {_player.Value}");
+
+        var refusal = await Assert.ThrowsAsync<InvalidDataException>(() => table.ClaimAsync(Load(session: 2), default));
+
+        Assert.Contains(_player.ToString(), refusal.Message, StringComparison.Ordinal);
+        Assert.Equal(4 * Inventory.ItemCount + 4, await world.ScalarAsync<int>($"SELECT length(inventory) FROM players WHERE player = {_player.Value}"));
+    }
+
+    [Fact]
+    public async Task A_claim_that_lands_late_does_not_make_a_live_player_stale()
+    {
+        var (_, table) = Server();
+        var epoch = (await table.ClaimAsync(Load(session: 1), default)).Epoch;
+        await table.ClaimAsync(Load(session: 1), default);
+
+        Assert.Empty((await table.SaveAsync(Save(1, epoch, online: true), default)).Stale);
+    }
+
+    [Fact]
+    public async Task An_heir_is_read_back_unless_an_older_build_has_saved_the_region_since()
+    {
+        var (_, table) = Server();
+        var heir = new Heir("game-server-1", Guid.NewGuid());
+        await table.SaveAsync(new SaveRegion(Region, 1, 1, []) { Journal = JournalUse.Needed, Heir = heir }, default);
+        Assert.Equal(heir, (await JournalTable.ReadAsync(world.Source, [Region], default))[Region].Heir);
+
+        await world.ExecuteAsync($"UPDATE region_journals SET epoch = 2 WHERE region = {(long)Region.Packed}");
+
+        Assert.Null((await JournalTable.ReadAsync(world.Source, [Region], default))[Region].Heir);
+    }
+
+    [Fact]
+    public async Task A_save_with_many_rows_may_take_longer_than_a_small_one()
+    {
+        var (_, table) = Server();
+        await table.ClaimAsync(Load(session: 1), default);
+        await world.ExecuteAsync(
+            $"""
+            CREATE FUNCTION slow() RETURNS trigger AS 'BEGIN PERFORM pg_sleep(5.2); RETURN NEW; END' LANGUAGE plpgsql;
+            CREATE TRIGGER slow BEFORE UPDATE ON players FOR EACH ROW WHEN (NEW.player = {_player.Value}) EXECUTE FUNCTION slow();
+            """);
+        var save = Save(1, 1, online: true) with { Lumps = [.. Enumerable.Range(1, 2000).Select(id => new LumpSave((ulong)id, null, default))] };
+
+        Assert.Equal(SaveOutcome.Committed, (await table.SaveAsync(save, default)).Outcome);
+    }
+
+    [Fact]
     public async Task A_save_that_a_later_one_has_overtaken_changes_nothing()
     {
         var (_, table) = Server();
@@ -192,7 +244,7 @@ public sealed class PlayerTableTests(WorldDatabase world) : IClassFixture<WorldD
         var gone = new PlayerId(Interlocked.Increment(ref s_nextPlayer));
         await former.ClaimAsync(Load(session: 1), default);
         await former.ClaimAsync(Load(session: 1) with { Player = gone }, default);
-        await former.ClaimAsync(Load(session: 2) with { Player = gone }, default);
+        await world.ExecuteAsync($"UPDATE players SET epoch = 2 WHERE player = {gone.Value}");
         var next = new RegionId(0, (int)_player.Value, 5, 0);
 
         var stale = await heir.TakeAsync([new PlayerWhereabouts(_player, 1, next), new PlayerWhereabouts(gone, 1, next)], default);

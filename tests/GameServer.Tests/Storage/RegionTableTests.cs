@@ -50,7 +50,7 @@ public sealed class RegionTableTests(WorldDatabase world) : IClassFixture<WorldD
         var chunk = Assert.Single(load.Chunks);
         Assert.Equal((_chunk, 9ul), (chunk.Chunk, chunk.Stamp));
         Assert.Equal([1, 1], chunk.Delta!);
-        Assert.Equal([3], Assert.Single(load.Lumps));
+        Assert.Equal([3], Assert.Single(load.Lumps).State!);
         Assert.Equal([5, 6], load.Notes[_region].Transfers);
     }
 
@@ -109,11 +109,11 @@ public sealed class RegionTableTests(WorldDatabase world) : IClassFixture<WorldD
 
         Assert.False(part.IsNew);
         Assert.Equal(chunks[1], Assert.Single(part.Chunks).Chunk);
-        Assert.Equal([2], Assert.Single(part.Lumps));
+        Assert.Equal([2], Assert.Single(part.Lumps).State!);
         Assert.Equal([(chunks[0], 3ul), (chunks[1], 4ul)], whole.Chunks.Select(chunk => (chunk.Chunk, chunk.Stamp)).Order());
 
         // The part had no say over what lies in another one.
-        Assert.Equal([[1], [3]], whole.Lumps);
+        Assert.Equal([[1], [3]], whole.Lumps.Select(row => row.State!));
     }
 
     [Fact]

@@ -68,7 +68,7 @@ public class RunningBaseTests
     /// <summary>Two conveyors carry the same iron to and fro between two storages, for ever.</summary>
     private static (OwnedRegion Region, BodyId Conveyor) Region()
     {
-        var region = new OwnedRegion(new RegionView(
+        var region = Regions.OwnedRegionTests.Of(new RegionView(
             RegionId.At(Foot), 1, "game-server-0", Guid.NewGuid(), null, default, BackupSynced: false, Open: true, Moving: false));
         Build(1, "storage", 2.9, 0, new MachineState(0, 0, Units(Material.Iron, 1000)));
         Build(2, "storage", -2.9, 0, new MachineState(0, 0, Units(Material.Iron, 1000)));

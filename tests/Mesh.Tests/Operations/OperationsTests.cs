@@ -104,7 +104,7 @@ public sealed class OperationsTests
 
         await AssertProblemAsync(HttpStatusCode.BadRequest, "'by' has", await http.PutAsync($"{regions}/{waiting}/forfeit?by=", null));
         await using var command = source.CreateCommand(
-            "SELECT region FROM region_journals WHERE journal = 0 AND forfeited_by = 'ada' AND forfeited_at <= now()");
+            "SELECT region FROM region_journals WHERE journal = 1 AND forfeited_by = 'ada' AND forfeited_at <= now()");
         Assert.Equal((long)waiting.Packed, await command.ExecuteScalarAsync());
 
         async Task NoteAsync(RegionId region, int fence, int use)

@@ -1,6 +1,7 @@
 extern alias GameServer;
 
 using GameServer::PlanetarySurvival.GameServer.Journals;
+using GameServer::PlanetarySurvival.GameServer.Regions;
 using GameServer::PlanetarySurvival.GameServer.Simulation;
 using GameServer::PlanetarySurvival.GameServer.Terrain;
 using PlanetarySurvival.Contracts.Players;
@@ -31,6 +32,9 @@ internal sealed class Database(Timeline time, Observer observer, Rule without)
 
     public double AnswersLost { get; set; }
 
+    /// <summary>The share of transactions that time out for the caller and are committed up to three seconds later.</summary>
+    public double LateCommits { get; set; }
+
     public IEnumerable<ChunkEdits> Chunks => _chunks.Values;
 
     public IEnumerable<byte[]> Lumps => _lumps.Values;
@@ -43,9 +47,40 @@ internal sealed class Database(Timeline time, Observer observer, Rule without)
     /// <summary>A player who has played before, and left.</summary>
     public void Add(PlayerId player, PlayerRow row) => _players.Add(player, row);
 
+    /// <summary>An edit that was saved long ago.</summary>
+    public void Add(ChunkEdits chunk) => _chunks[chunk.Chunk] = chunk;
+
+    /// <summary>Writes or deletes the row of an item drop or structure.</summary>
+    public void SetLump(RegionId cell, ulong lump, byte[]? state)
+    {
+        _lumps.Remove((cell, lump));
+        if (state is not null)
+            _lumps.Add((cell, lump), state);
+    }
+
+    /// <summary>As <c>JournalStore.ForfeitAsync</c>.</summary>
+    public void Forfeit(RegionId region)
+    {
+        foreach (var (id, note) in _notes.Where(note => note.Key.Overlaps(region) && note.Value.Use == JournalUse.Needed).ToArray())
+            _notes[id] = note with { Use = JournalUse.Helps };
+    }
+
+    /// <summary>As <c>FenceTable.AskAsync</c>.</summary>
+    public LeaseAnswer Prolong(RegionId region, ulong epoch, Guid asker) =>
+        _fences.GetValueOrDefault(region) is var row && row.Epoch < epoch ? LeaseAnswer.NotYet
+        : row == new FormerOwner(epoch, new IncarnationId(asker)) ? LeaseAnswer.Granted
+        : LeaseAnswer.Refused;
+
     /// <summary>Runs a transaction at some moment, and answers later; null if the asker cannot know what became of it.</summary>
     public void Ask<T>(Process asker, Func<T> transaction, Action<T?> answer) where T : class
     {
+        if (LateCommits > 0 && Answers && time.Chance(LateCommits))
+        {
+            time.After(time.Between(100L, Timeline.Second), () => asker.Do(() => answer(null)));
+            time.After(time.Between(Timeline.Second, 3 * Timeline.Second), () => transaction());
+            return;
+        }
+
         time.After(time.Between(200L, MicrosecondsMax), () =>
         {
             var result = Answers ? transaction() : null;
@@ -81,9 +116,8 @@ internal sealed class Database(Timeline time, Observer observer, Rule without)
         if (region.IsNone || !TryHold(region, load.Regions[region], new IncarnationId(asker)))
             return Answer(LoadOutcome.Elsewhere);
 
-        row = row with { Epoch = row.Epoch + (without == Rule.JoinRaisesTheEpoch ? 0u : 1), Session = load.Session };
-        _players[load.Player] = row;
-        return Answer(LoadOutcome.Claimed);
+        _players[load.Player] = row with { Session = load.Session };
+        return Answer(LoadOutcome.Claimed) with { Epoch = row.Epoch + (without == Rule.JoinRaisesTheEpoch ? 0u : 1) };
 
         PlayerLoad Answer(LoadOutcome outcome) => new(
             load.Connection, load.Player, load.Session, outcome, row.Epoch, region, row.Place, row.Inventory, row.Progress);
@@ -95,7 +129,7 @@ internal sealed class Database(Timeline time, Observer observer, Rule without)
         : new RegionLoad(
             load.Region, load.Epoch, SaveOutcome.Committed, !_made.Contains(load.Region.Around(0)),
             [.. _chunks.Values.Where(row => row.Chunk.Region(load.Region.Level) == load.Region)],
-            [.. _lumps.Where(row => row.Key.Cell.Overlaps(load.Region)).Select(row => row.Value)])
+            [.. _lumps.Where(row => row.Key.Cell.Overlaps(load.Region)).Select(row => new LumpSave(row.Key.Lump, row.Value, row.Key.Cell))])
         {
             Notes = JournalNote.SpeakingFor(load.Region, _notes),
         };
@@ -123,7 +157,10 @@ internal sealed class Database(Timeline time, Observer observer, Rule without)
         if (_notes.GetValueOrDefault(save.Region) is { } note && note.Epoch == save.Epoch && note.Number > save.Number)
             return new SaveResult(save.Region, save.Epoch, save.Number, SaveOutcome.Committed, []);
 
-        _notes[save.Region] = new JournalNote(save.Epoch, save.Number, server, save.Journal) { Transfers = save.Transfers };
+        var heir = without == Rule.HeirIsAsked ? null : save.Heir;
+        _notes[save.Region] = new JournalNote(save.Epoch, save.Number, server, save.Journal) { Transfers = save.Transfers, Heir = heir };
+        if (time.Story is not null)
+            time.Tell($"{server} saves {save.Region}@{save.Epoch} at {save.Number}: {save.Journal}, heir {save.Heir?.Server ?? "none"}");
         if (save.Chunks.Count + save.Lumps.Count > 0)
             _made.Add(save.Region.Around(0));
         foreach (var chunk in save.Chunks)

@@ -1,6 +1,5 @@
 extern alias GameServer;
 
-using GameServer::PlanetarySurvival.GameServer.Backups;
 using GameServer::PlanetarySurvival.GameServer.Journals;
 using GameServer::PlanetarySurvival.GameServer.Simulation;
 using PlanetarySurvival.Contracts.Space;
@@ -13,15 +12,33 @@ internal sealed partial class GameServerProcess
 {
     private readonly SimulatedDisk _disk;
     private bool _isFlushing;
+    private bool _hasFailed;
+
+    /// <summary>As <c>Journal</c> after a failed write or on a full disk: it takes nothing for a while, then begins a file.</summary>
+    public void FailJournal(long microseconds)
+    {
+        if (!IsRunning || _hasFailed || _isFlushing)
+            return;
+
+        Time.Tell($"the journal of {Name} fails for {microseconds / 1000} ms");
+        _hasFailed = true;
+        _disk.Crash(new Random(Time.Pick(int.MaxValue)));
+        _arrived.Enqueue(_simulation.JournalFailed);
+        Later(microseconds, BeginJournal);
+    }
 
     private void BeginJournal()
     {
-        _disk.Begin();
+        _hasFailed = false;
+        _disk.Begin(Incarnation);
         _arrived.Enqueue(_simulation.JournalBegun);
     }
 
     private void Write(byte[] record)
     {
+        if (_hasFailed)
+            return;
+
         _disk.Write(record);
         if (_mesh.Lacks(Rule.SafeOnDisk) && JournalRecord.TryRead(record, out var read))
         {
@@ -57,88 +74,62 @@ internal sealed partial class GameServerProcess
     /// <summary>The rows of a region, with what the journals that they name have beyond them (rule R2).</summary>
     private void Complete(RegionLoad rows)
     {
+        var plan = new RecoveryPlan(rows, ThinWorld.Planet);
         if (rows.Outcome != SaveOutcome.Committed || _mesh.Lacks(Rule.JournalIsRead))
             Loaded(rows);
         else
-            Complete(rows, new Queue<KeyValuePair<RegionId, JournalNote>>(rows.Notes.Where(note => note.Value.Use != JournalUse.None)), []);
+            Complete(plan, plan.Reads().GetEnumerator());
     }
 
-    private void Complete(RegionLoad rows, Queue<KeyValuePair<RegionId, JournalNote>> journals, List<Replica> replayed)
+    private void Complete(RecoveryPlan plan, IEnumerator<JournalRead> reads)
     {
-        if (!journals.TryDequeue(out var next))
+        if (reads.MoveNext())
         {
-            Take(rows, replayed);
+            Ask(reads.Current, () => Complete(plan, reads));
             return;
         }
 
-        var (region, note) = next;
-        AskForJournal(note.Server, region, note.Epoch, records =>
+        var result = plan.Result();
+        var journals = string.Join(", ", plan.Used.Select(used => $"{used.Read.Server} for {used.Read.Region}@{used.Read.Epoch} up to {used.State.Number}"));
+        Time.Tell($"{Name} loads {result.Region}@{result.Epoch} with the journals [{journals}] {result.Closure}");
+        if (result.Journaled is not { } whole)
         {
-            if (records is null && note.Use == JournalUse.Needed)
-            {
-                Loaded(rows with { Outcome = SaveOutcome.Failed });
-                return;
-            }
-
-            if (records is not null && JournalReplay.Run(region, note.Epoch, records, ThinWorld.Planet) is { } replica && replica.Number >= note.Number)
-            {
-                Time.Tell($"{Name} has the journal of {note.Server} for {region}, epoch {note.Epoch}");
-                replayed.Add(replica);
-            }
-
-            Complete(rows, journals, replayed);
-        });
-    }
-
-    private void Take(RegionLoad rows, List<Replica> replayed)
-    {
-        if (replayed.Count == 0)
-        {
-            Time.Tell($"{Name} opens {rows.Region} as the rows have it");
-            Loaded(rows);
+            Loaded(result);
             return;
         }
 
-        var whole = JournalReplay.Complete(rows, replayed, ThinWorld.Planet);
         _mesh.Database.Ask(this, () => _mesh.Database.Take(PlayerWhereabouts.In(whole)), elsewhere =>
         {
             foreach (var player in elsewhere ?? [])
                 whole.Players.Remove(player);
-            Loaded(elsewhere is null ? rows with { Outcome = SaveOutcome.Failed } : rows with { Journaled = whole });
+            Loaded(elsewhere is null ? result with { Outcome = SaveOutcome.Failed, Journaled = null } : result);
         });
     }
 
     private void Loaded(RegionLoad load) => _arrived.Enqueue(() => _simulation.RegionLoaded(load));
 
-    /// <summary>The answer is null if none came in time.</summary>
-    private void AskForJournal(string server, RegionId region, ulong epoch, Action<IReadOnlyList<byte[]>?> answer)
+    private void Ask(JournalRead read, Action answered)
     {
-        if (server == Name)
-        {
-            Later(Time.Between(Timeline.Millisecond, _mesh.DiskMicrosecondsMax), () => answer(_disk.Read(region, epoch).Records));
-            return;
-        }
-
         var isOver = false;
-        if (Map.Server(server) is { Alive: true } && !_mesh.Network.IsCut(Name, server))
+        if (read.Server == Name || (Map.Server(read.Server) is { Alive: true } && !_mesh.Network.IsAnyCut(Name, read.Server)))
+            Time.After(_mesh.Network.Near(), () => _mesh.Servers[read.Server].Do(() => Time.After(_mesh.Network.Near(), Answer(_mesh.DiskOf(read.Server)))));
+        Later(CallMax, () => End(read.Unavailable));
+
+        Action Answer(SimulatedDisk disk)
         {
-            Time.After(_mesh.Network.Near(), () => _mesh.Servers[server].Do(() =>
-            {
-                var records = _mesh.Servers[server]._disk.Read(region, epoch).Records;
-                if (!_mesh.Network.IsCut(server, Name))
-                    Time.After(_mesh.Network.Near(), () => Do(() => End(records)));
-            }));
+            var answer = read with { };
+            disk.Answer(answer);
+            return () => Do(() => End(answer.Problem is { } problem ? () => read.Damaged(problem.Detail) : () => read.Records = answer.Records));
         }
 
-        Later(CallMax, () => End(null));
-
-        void End(IReadOnlyList<byte[]>? records)
+        void End(Action fill)
         {
             if (isOver)
                 return;
 
             isOver = true;
-            answer(records);
+            fill();
+            answered();
         }
     }
 }

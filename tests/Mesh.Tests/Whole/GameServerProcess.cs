@@ -3,7 +3,10 @@ using System.Collections.Immutable;
 using GameServer::PlanetarySurvival.GameServer.Mesh;
 using GameServer::PlanetarySurvival.GameServer.Regions;
 using GameServer::PlanetarySurvival.GameServer.Simulation;
+using GameServer::PlanetarySurvival.GameServer.Storage;
 using GameServer::PlanetarySurvival.GameServer.Terrain;
+using GameServer::PlanetarySurvival.GameServer.Transfers;
+using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Contracts.Tickets;
@@ -27,7 +30,6 @@ internal sealed partial class GameServerProcess : Process
     private const long TickSilenceMax = Timeline.Second;
 
     private static readonly ServerMetrics Metrics = new(UnseenMeters.Factory);
-    private static readonly SimulationOptions Options = new();
     private static readonly TerrainOptions Terrain = new() { RadiusMetres = 0, ChunksMax = 64 };
 
     private readonly WholeMesh _mesh;
@@ -42,19 +44,21 @@ internal sealed partial class GameServerProcess : Process
     private int _underWay;
     private bool _isRegistered;
     private bool _releasing;
+    private long _lastAnswer;
     private long _lastTick = long.MinValue / 2;
 
     public GameServerProcess(WholeMesh mesh, Timeline time, string name, Guid incarnation) : base(time, name)
     {
         _mesh = mesh;
         Incarnation = incarnation;
-        _simulation = new Simulation(name, Incarnation, ThinWorld.Planet, Options, Terrain);
+        _simulation = new Simulation(name, Incarnation, ThinWorld.Planet, mesh.Options, Terrain);
         _schedule = new TickSchedule(Clock, ProtocolLimits.TickRate);
         _coordinator = time.Pick(mesh.Coordinators.Length);
         _disk = mesh.DiskOf(name);
         BeginJournal();
         TickInTime();
         HeartbeatInTime();
+        ProlongInTime();
     }
 
     public Guid Incarnation { get; }
@@ -84,16 +88,10 @@ internal sealed partial class GameServerProcess : Process
         _disk.Crash(new Random(Time.Pick(int.MaxValue)));
     }
 
-    /// <summary>Whether somebody or something is on its way out of a region: then it may be in the journal alone.</summary>
-    public bool HandsOver => _simulation.World.Regions.Any(region => region.Outgoing.Count > 0);
+    /// <summary>All that it holds, for the oracles.</summary>
+    public ServerWorld World => _simulation.World;
 
-    /// <summary>The last thing that it does when it is asked to end.</summary>
-    public void ShutDown()
-    {
-        _simulation.Shutdown();
-        HandOut();
-        Die();
-    }
+    public void Kick(PlayerId player) => _arrived.Enqueue(() => _simulation.Kick(player));
 
     /// <summary>As <c>PeerLinks</c> does it, the simulation hears of the end of a link before it hears of the next.</summary>
     public void PeerUp(PeerLink link, GameServerProcess peer) => _arrived.Enqueue(() =>
@@ -140,6 +138,8 @@ internal sealed partial class GameServerProcess : Process
     private void TickInTime()
     {
         var now = Clock;
+        if (_hasLastTickRun)
+            return;
         if (_schedule.TryBegin(now))
             Tick(now);
         if (IsAlive)
@@ -151,7 +151,9 @@ internal sealed partial class GameServerProcess : Process
         _inbox.DrainInto(_simulation);
         for (var left = _arrived.Count; left > 0; left--)
             _arrived.Dequeue()();
-        _simulation.Step(now, DateTimeOffset.UnixEpoch);
+        _mesh.Ledger.Check(this);
+        _simulation.Step(now, DateTimeOffset.UnixEpoch.AddMicroseconds(Time.Now));
+        _mesh.Ledger.Check(this);
         _lastTick = now;
         if (StopsInTickFor > 0)
         {
@@ -170,6 +172,8 @@ internal sealed partial class GameServerProcess : Process
         for (var i = 0; i < output.Entries.Count; i++)
         {
             var entry = output.Entries[i];
+            if (entry.Connection == OutputEntry.Journal || (entry.Peer is not null && !World.HasJournal))
+                _mesh.Ledger.Logged(output.Bytes(entry));
             if (entry.Connection == OutputEntry.Journal)
             {
                 Write(output.Bytes(entry).ToArray());
@@ -230,6 +234,9 @@ internal sealed partial class GameServerProcess : Process
                 _mesh.Database.Ask(this, () => _mesh.Database.Save(save, Name, Incarnation), answer => _arrived.Enqueue(() => _simulation.RegionSaved(
                     answer ?? new SaveResult(save.Region, save.Epoch, save.Number, SaveOutcome.Failed, []))));
                 break;
+            case LoadFriends load:
+                _arrived.Enqueue(() => _simulation.FriendsLoaded(new FriendsLoad(load.Owner, new HashSet<PlayerId>())));
+                break;
             case GenerateChunk { Blank: var chunk }:
                 Later(Time.Between(Timeline.Millisecond, 50 * Timeline.Millisecond), () =>
                 {
@@ -253,6 +260,8 @@ internal sealed partial class GameServerProcess : Process
 
     private void HeartbeatInTime()
     {
+        if (_hasLastTickRun)
+            return;
         if (!_isRegistered)
         {
             Register();
@@ -296,9 +305,12 @@ internal sealed partial class GameServerProcess : Process
         var report = new ServerReport(
             new IncarnationId(Incarnation), default, new ReportedLoad((uint)status.Players, 1, 0.1, 100),
             new ServerCounters(status.Transfers, status.Disconnects), held,
-            [.. status.Wanted.Where(region => region.Level == 0)], [.. status.Playing.Select(player => player.Value)], Drains)
+            [.. status.Wanted.Where(region => region.Level == 0)], [.. status.Playing.Select(player => player.Value)], Drains || IsTerminating)
         {
             Expected = [.. (ticks ? status.Expected : []).Select(expected => new RegionEpochPair(expected.Region, expected.Epoch))],
+            AppliedRevision = status.MapRevision,
+            Unreachable = [.. status.Unreachable],
+            Relay = [.. status.Relay.Select(frame => new RelayFrame(frame.Server, frame.Payload))],
         };
         var known = Map;
 
@@ -328,7 +340,23 @@ internal sealed partial class GameServerProcess : Process
         foreach (var (asked, decision) in answer.Leases)
             _mesh.Check(this, asked, decision, askedAt);
         var grants = answer.Leases.Select(lease => new LeaseGrant(lease.Asked.Region, lease.Asked.Epoch, Said(lease.Decision), sent));
-        _inbox.Add(map is null ? null : _mesh.Read(map, known, answer.State), [.. grants]);
+        var relayed = answer.Relayed.Select(frame => new RelayedFrame(frame.Server, frame.Payload.ToArray()));
+        _lastAnswer = Clock;
+        _inbox.Add(map is null ? null : _mesh.Read(map, known, answer.State), [.. grants], [.. relayed]);
+    }
+
+    /// <summary>As <c>LeaseProlonging</c>: while no leader answers, the database renews the leases.</summary>
+    private void ProlongInTime()
+    {
+        Later((long)LeaseProlonging.Interval.TotalMicroseconds, ProlongInTime);
+        var (sent, held) = (Clock, Status.Regions.Where(region => region.WasGranted).ToArray());
+        if (held.Length == 0 || sent - _lastTick >= TickSilenceMax || sent - _lastAnswer <= LeaseProlonging.SilenceMin.TotalMicroseconds)
+            return;
+
+        _mesh.Database.Ask(this, () => held.Select(Ask).ToArray(), grants => _inbox.Add(map: null, grants ?? []));
+
+        LeaseGrant Ask(RegionStatus region) =>
+            new(region.Region, region.Epoch, _mesh.Database.Prolong(region.Region, region.Epoch, Incarnation), sent, Lease.ProlongedMicroseconds);
     }
 
     private static LeaseAnswer Said(LeaseDecision decision) => decision switch

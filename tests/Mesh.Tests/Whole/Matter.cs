@@ -1,6 +1,9 @@
 extern alias GameServer;
 
 using GameServer::PlanetarySurvival.GameServer.Bodies;
+using GameServer::PlanetarySurvival.GameServer.Regions;
+using GameServer::PlanetarySurvival.GameServer.Terrain;
+using GameServer::PlanetarySurvival.GameServer.Transfers;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
@@ -11,45 +14,110 @@ using PlanetarySurvival.World.Voxels;
 namespace PlanetarySurvival.Mesh_Tests.Whole;
 
 /// <summary>
-/// Units of each material that are carried or lie about, and that edits put into the ground, less those that they took out. Nothing but gathering changes the
-/// sum, so an edit or an item that is lost or there twice shows.
+/// Units of each material that are carried, stored, built or lie about, and that edits put into the ground, less those that they took out. Only gathering and
+/// burning coal change the sums, and both are left out, so an edit or an item that is lost or doubled shows.
 /// </summary>
-internal static class Matter
+internal sealed class Matter(WholeMesh mesh)
 {
-    /// <summary>What lay about when the regions were opened for the first time.</summary>
-    public static long[] InTheBeginning(IEnumerable<RegionId> regions)
+    private readonly Dictionary<(ChunkId Chunk, ulong Stamp), MaterialAmounts> _chunks = [];
+    private MaterialAmounts _given;
+
+    /// <summary>How often the running mesh was compared.</summary>
+    public int Checks { get; private set; }
+
+    /// <summary>A player starts with this.</summary>
+    public void Give(in Inventory inventory) => GameContent.Standard.AddMaterials(ref _given, inventory);
+
+    /// <summary>Compares what the owners hold now, unless a region is between two owners.</summary>
+    public void CheckOwners()
     {
+        var regions = mesh.Map.Regions.Values.Select(record => mesh.Servers[record.Owner.Server] is { IsAlive: true } server &&
+            server.World.Region(record.Id) is { IsLoaded: true, WasGranted: true } region && region.Epoch == record.Epoch ? region : null).ToArray();
+        if (regions.Length < 4 || regions.Contains(null))
+            return;
+
         var sum = new MaterialAmounts();
-        foreach (var lump in regions.SelectMany(region => SpawnLumps.In(region, ThinWorld.Planet)))
-            lump.AddMaterials(ref sum);
-        return [.. sum];
+        var players = regions.SelectMany(region => region!.Records()).OrderBy(record => record.Epoch).ToArray();
+        foreach (var id in Carriers())
+        {
+            // The source of a transfer may still hold a player that has logged out at the target.
+            var (row, live) = (mesh.Database.Find(id)!, players.LastOrDefault(record => record.Id == id));
+            GameContent.Standard.AddMaterials(ref sum, live.Id == id && live.Epoch >= row.Epoch ? live.Inventory : row.Inventory);
+        }
+
+        foreach (var region in regions)
+            Add(ref sum, region!, regions!);
+        Checks++;
+        Compare(sum, "the owners hold");
     }
 
-    /// <summary>By the rows, without the players who gather.</summary>
-    public static long[] Stored(Database database, IEnumerable<PlayerId> players)
+    /// <summary>Compares what the database holds, after all servers have stopped.</summary>
+    public void CheckRows()
     {
         var sum = new MaterialAmounts();
-        foreach (var player in players)
-            GameContent.Standard.AddMaterials(ref sum, database.Find(player)!.Inventory);
+        foreach (var player in Carriers())
+            GameContent.Standard.AddMaterials(ref sum, mesh.Database.Find(player)!.Inventory);
 
-        foreach (var state in database.Lumps)
+        foreach (var state in mesh.Database.Lumps)
         {
             var reader = new WireReader(state);
             Lump.Read(ref reader).AddMaterials(ref sum);
         }
 
-        var field = new VoxelField(ThinWorld.Planet, chunksMax: 1);
-        foreach (var (chunk, _, bytes) in database.Chunks)
+        var ground = new GroundLedger(new VoxelField(ThinWorld.Planet, chunksMax: 1) { TakesAllDeltas = true });
+        foreach (var (chunk, stamp, bytes) in mesh.Database.Chunks)
         {
-            field.LoadDelta(chunk, bytes);
-            Add(ref sum, chunk, field.DeltaOf(chunk)!);
+            ground.TryTake(chunk, stamp, isChange: false, bytes);
+            Add(ref sum, ground, chunk);
         }
 
-        return [.. sum];
+        Compare(sum, "the database holds");
     }
 
-    private static void Add(ref MaterialAmounts sum, ChunkId chunk, ChunkDelta delta)
+    private IEnumerable<PlayerId> Carriers() => mesh.Players.Where(player => player.Role != Role.Gatherer).Select(player => player.Id);
+
+    private void Compare(MaterialAmounts found, string who)
     {
+        var expected = _given;
+        foreach (var lump in mesh.Map.Regions.Keys.Select(region => region.Around(0)).Distinct().SelectMany(region => SpawnLumps.In(region, ThinWorld.Planet)))
+            lump.AddMaterials(ref expected);
+        expected[(int)Material.Coal] = found[(int)Material.Coal] = 0;
+        long[] before = [.. expected], after = [.. found];
+        if (!before.SequenceEqual(after))
+            mesh.Observer.Lost($"I3: {who} {string.Join(' ', after.Zip(before, (now, then) => $"{now - then:+0;-0;0}"))} units of each material");
+    }
+
+    private void Add(ref MaterialAmounts sum, OwnedRegion region, OwnedRegion[] all)
+    {
+        for (var row = 0; row < region.Bodies.Count; row++)
+        {
+            var lump = region.Bodies[row];
+            var hasArrived = region.Outgoing.Values.Any(transfer => transfer.Traveller == Traveller.Of(lump.Body.Id) &&
+                all.Any(target => target.Id.Overlaps(transfer.Target) && target.Outcomes.GetValueOrDefault(transfer.Id).Decision.Arrived));
+            if (!hasArrived)
+                lump.AddMaterials(ref sum);
+        }
+
+        var ground = mesh.Servers[region.View.Owner!].World.Ground;
+        foreach (var chunk in ground.Of(region.Id))
+            Add(ref sum, ground, chunk);
+    }
+
+    private void Add(ref MaterialAmounts sum, GroundLedger ground, ChunkId chunk)
+    {
+        if (chunk.Y <= ThinWorld.OldEditsY)
+            return;
+        if (!_chunks.TryGetValue((chunk, ground.StampOf(chunk)), out var edits))
+            _chunks.Add((chunk, ground.StampOf(chunk)), edits = Edits(chunk, ground.Encode(chunk)));
+        for (var i = 0; i < MaterialAmounts.MaterialsMax; i++)
+            sum[i] += edits[i];
+    }
+
+    private static MaterialAmounts Edits(ChunkId chunk, ReadOnlySpan<byte> bytes)
+    {
+        var (sum, field) = (new MaterialAmounts(), new VoxelField(ThinWorld.Planet, chunksMax: 1));
+        field.LoadDelta(chunk, bytes);
+        var delta = field.DeltaOf(chunk)!;
         for (var i = 0; i < ChunkId.Voxels; i++)
         {
             if (!delta.TryGet(i, out var density, out var material))
@@ -59,5 +127,7 @@ internal static class Matter
             sum[material] += VoxelContent.Of(density);
             sum[(int)ThinWorld.Planet.MaterialOfVoxel(x, y, z)] -= VoxelContent.Of(ThinWorld.Planet.DensityOfVoxel(x, y, z));
         }
+
+        return sum;
     }
 }

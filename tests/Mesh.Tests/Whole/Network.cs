@@ -20,11 +20,16 @@ internal sealed class Network(Timeline time)
     public void Cut(string from, string to, long microseconds)
     {
         time.Tell($"{from} does not reach {to} for {microseconds / 1000} ms");
-        _cuts[(from, to)] = _cuts.GetValueOrDefault((from, to)) + 1;
-        time.After(microseconds, () =>
-        {
-            if (--_cuts[(from, to)] == 0)
-                _cuts.Remove((from, to));
-        });
+        Cut(from, to);
+        time.After(microseconds, () => Heal(from, to));
+    }
+
+    /// <summary>Nothing gets from one to the other until <see cref="Heal"/>.</summary>
+    public void Cut(string from, string to) => _cuts[(from, to)] = _cuts.GetValueOrDefault((from, to)) + 1;
+
+    public void Heal(string from, string to)
+    {
+        if (--_cuts[(from, to)] == 0)
+            _cuts.Remove((from, to));
     }
 }

@@ -21,9 +21,16 @@ internal sealed class Observer(Timeline time)
     private readonly Dictionary<PlayerId, Life> _lives = [];
     private readonly Dictionary<Guid, SpaceEpochs> _taken = [];
     private readonly Dictionary<TransferId, bool> _outcomes = [];
+    private readonly HashSet<TransferId> _closed = [];
 
     /// <summary>The first thing that must not be.</summary>
     public string? Violation { get; private set; }
+
+    /// <summary>An operator has accepted a loss: from then on only authority and progress are checked.</summary>
+    public bool IsForfeited { get; set; }
+
+    /// <summary>The kinds of action that succeeded.</summary>
+    public HashSet<PlayerActionKind> Actions { get; } = [];
 
     /// <summary>Players that came to another server.</summary>
     public int Transfers { get; private set; }
@@ -54,6 +61,9 @@ internal sealed class Observer(Timeline time)
             case PeerFrameKind.ReplicaAnswer:
                 Took(server, Region(ref reader), reader.UInt64(), reader.UInt64());
                 break;
+            case PeerFrameKind.TransferClose:
+                _closed.Add(TransferId.Read(ref reader));
+                break;
             case PeerFrameKind.TransferAnswer:
                 Answered(server, TransferId.Read(ref reader), reader.Byte() != 0);
                 break;
@@ -79,8 +89,12 @@ internal sealed class Observer(Timeline time)
     public void Followed(SimulatedPlayer player, GameServerProcess server, in Snapshot snapshot)
     {
         var life = Lives(player.Id);
+        life.Number(snapshot);
+        if (snapshot.PlayerEpoch < life.FirstEpoch)
+            return;
+
         if (snapshot.AppliedInput < life.Safe)
-            Fail($"I2: {player.Name} was told that input {life.Safe} is safe, and {server.Name} knows only {snapshot.AppliedInput}");
+            Lost($"I2: {player.Name} was told that input {life.Safe} is safe, and {server.Name} knows only {snapshot.AppliedInput}");
         life.Safe = Math.Max(life.Safe, snapshot.SafeInput);
         if (life.Followed is { } last && !last.HasAuthorityOf(snapshot))
             Pauses.Add((time.Now - life.FollowedAt) * ProtocolLimits.TickRate / Timeline.Second);
@@ -95,6 +109,13 @@ internal sealed class Observer(Timeline time)
         time.Tell($"{server.Name} hears of {ended.Id} of player {ended.Player}: {(ended.Arrived ? "arrived" : "refused")} at {ended.TargetServer}");
         if (ended.Arrived && ended.TargetServer != server.Name)
             Transfers++;
+    }
+
+    /// <summary>Something acknowledged is lost or doubled.</summary>
+    public void Lost(string problem)
+    {
+        if (!IsForfeited)
+            Fail(problem);
     }
 
     public void Fail(string problem)
@@ -153,11 +174,11 @@ internal sealed class Observer(Timeline time)
         taken.Note(region, epoch);
     }
 
-    /// <summary>T6: whoever has the target says the same of a transfer, for ever.</summary>
+    /// <summary>T6: whoever has the target says the same of a transfer until the source has closed it. A relayed query may come later.</summary>
     private void Answered(GameServerProcess server, TransferId id, bool arrived)
     {
-        if (_outcomes.TryGetValue(id, out var before) && before != arrived)
-            Fail($"I2: {server.Name} says of {id} that it {(arrived ? "arrived" : "did not arrive")}, and the opposite was said before");
+        if (_outcomes.TryGetValue(id, out var before) && before != arrived && !_closed.Contains(id))
+            Lost($"I2: {server.Name} says of {id} that it {(arrived ? "arrived" : "did not arrive")}, and the opposite was said before");
         _outcomes[id] = arrived;
     }
 
@@ -177,9 +198,13 @@ internal sealed class Observer(Timeline time)
     {
         private readonly List<Stay> _stays = [];
         private long? _gathered;
+        private ulong _newestEpoch;
 
         /// <summary>The last input that was acknowledged to it.</summary>
         public uint Safe { get; set; }
+
+        /// <summary>Since this epoch the inputs are numbered as they are now: a player that is loaded from its row starts at 0 again.</summary>
+        public ulong FirstEpoch { get; private set; }
 
         /// <summary>The last snapshot that it believed.</summary>
         public Snapshot? Followed { get; set; }
@@ -187,17 +212,28 @@ internal sealed class Observer(Timeline time)
         /// <summary>When that was.</summary>
         public long FollowedAt { get; set; }
 
+        public void Number(in Snapshot snapshot)
+        {
+            if (snapshot.AppliedInput == 0 && snapshot.PlayerEpoch > _newestEpoch)
+                (FirstEpoch, Safe, _gathered) = (snapshot.PlayerEpoch, 0, null);
+            _newestEpoch = Math.Max(_newestEpoch, snapshot.PlayerEpoch);
+        }
+
         public void Show(Observer observer, SimulatedPlayer player, GameServerProcess server, long leftAt, in Snapshot snapshot)
         {
+            Number(snapshot);
+            if (snapshot.PlayerEpoch < FirstEpoch)
+                return;
+
             var own = default(Stay);
             foreach (var stay in _stays)
             {
                 if (stay.First.HasAuthorityOf(snapshot))
                     own = stay;
                 else if (stay.First.PlayerEpoch == snapshot.PlayerEpoch && stay.First.Region.Around(0) != snapshot.Region.Around(0))
-                    observer.Fail($"I2: {player.Name} is in {stay.First.Region} and in {snapshot.Region} at its epoch {snapshot.PlayerEpoch}");
+                    observer.Lost($"I2: {player.Name} is in {stay.First.Region} and in {snapshot.Region} at its epoch {snapshot.PlayerEpoch}");
                 else if (IsBefore(snapshot, stay.First) && leftAt > stay.FirstAt && snapshot.AppliedInput > stay.First.AppliedInput)
-                    observer.Fail(
+                    observer.Lost(
                         $"I2: {server.Name} applies input {snapshot.AppliedInput} of {player.Name} at its epoch {snapshot.PlayerEpoch} " +
                         $"after {stay.First.PlayerEpoch} began");
             }
@@ -207,20 +243,21 @@ internal sealed class Observer(Timeline time)
             if (leftAt < own.FirstAt)
                 (own.First, own.FirstAt) = (snapshot, leftAt);
 
-            if (player.Gathers)
+            if (player.Role == Role.Gatherer)
                 CountGathered(observer, player, server, snapshot);
         }
 
         // Whoever gathers all the time gains a unit with every 45th input, so that units and cooldown together count the inputs whose effect is there.
         private void CountGathered(Observer observer, SimulatedPlayer player, GameServerProcess server, in Snapshot snapshot)
         {
-            if (snapshot.Inventory.Total == 0)
+            // One that comes from its row has units, but no cooldown before its first input.
+            if (snapshot.Inventory.Total == 0 || snapshot.AppliedInput == 0)
                 return;
 
             var effects = 45 * (long)snapshot.Inventory.Total - snapshot.Body.GatherCooldown - snapshot.AppliedInput;
             _gathered ??= effects;
             if (effects != _gathered)
-                observer.Fail($"I2: at {server.Name} input {snapshot.AppliedInput} of {player.Name} comes with the effects of {effects - _gathered} more");
+                observer.Lost($"I2: at {server.Name} input {snapshot.AppliedInput} of {player.Name} comes with the effects of {effects - _gathered} more");
         }
 
         private static bool IsBefore(in Snapshot a, in Snapshot b) =>

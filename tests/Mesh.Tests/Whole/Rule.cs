@@ -42,6 +42,12 @@ public enum Rule
     /// <summary>R1: rows and journals of a region are read when nobody acts for it any more.</summary>
     ReadWhenOpen,
 
+    /// <summary>R1: a replica that was not in sync is never promoted.</summary>
+    ColdLoad,
+
+    /// <summary>R1: recovery also asks for the journal of the replica that the checkpoint names.</summary>
+    HeirIsAsked,
+
     /// <summary>R2: a region whose holders are gone opens with the journal that its rows name.</summary>
     JournalIsRead,
 
@@ -60,7 +66,7 @@ public enum Rule
     /// <summary>T6: only the target says that a player arrived.</summary>
     TargetAnswers,
 
-    /// <summary>J1: who lets a player in raises the epoch of its row, so that nobody from before writes it.</summary>
+    /// <summary>J1: a player that logs in goes on one epoch above its row, so that nobody from before writes the row.</summary>
     JoinRaisesTheEpoch,
 
     /// <summary>I4: a client follows the highest epoch, and nobody below it.</summary>

@@ -1,6 +1,7 @@
 extern alias GameServer;
 
 using GameServer::PlanetarySurvival.GameServer.Simulation;
+using PlanetarySurvival.Client.Snapshots;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Snapshots;
@@ -28,10 +29,12 @@ internal sealed class SimulatedPlayer
     private long _heardAt;
     private long _joinAt;
     private ulong _session;
+    private ulong? _olderSession;
+    private long? _logsOutFor;
 
-    public SimulatedPlayer(WholeMesh mesh, ulong id, bool gathers)
+    public SimulatedPlayer(WholeMesh mesh, ulong id, Role role)
     {
-        (_mesh, Gathers, Id, Name) = (mesh, gathers, new PlayerId(id), $"player-{id}");
+        (_mesh, Role, Id, Name) = (mesh, role, new PlayerId(id), $"player-{id}");
         StepInTime();
     }
 
@@ -39,8 +42,16 @@ internal sealed class SimulatedPlayer
 
     public string Name { get; }
 
-    /// <summary>It does nothing but gather, all the time; others dig.</summary>
-    public bool Gathers { get; }
+    public Role Role { get; }
+
+    /// <summary>How many inputs it has made.</summary>
+    public uint Inputs => (uint)_inputs.Count;
+
+    /// <summary>Where it heads, and the input before which it does not turn again.</summary>
+    public (ushort Yaw, uint Input) Turn { get; set; } = (16384, 0);
+
+    /// <summary>When an input was last acknowledged.</summary>
+    public long AcknowledgedAt { get; private set; }
 
     /// <summary>The newest state of its own that it knows.</summary>
     public ref readonly Snapshot Last => ref _last;
@@ -57,12 +68,12 @@ internal sealed class SimulatedPlayer
     public WorldPosition Place => WorldPosition.From(_last.Region.Origin, _last.Body.Position);
 
     /// <summary>The nearest thing to pick up; 0 if none is in sight.</summary>
-    public ulong NearestBody()
+    public ulong NearestBody(Func<BodyState, bool> isMeant)
     {
         var (nearest, distance) = (0ul, double.MaxValue);
         foreach (var body in _primary is { } primary ? primary.World.Bodies : [])
         {
-            if (body.Place.DistanceMetres(Place) is var metres && metres < distance)
+            if (body.Place.DistanceMetres(Place) is var metres && metres < distance && isMeant(body))
                 (nearest, distance) = (body.Id.Value, metres);
         }
 
@@ -76,13 +87,42 @@ internal sealed class SimulatedPlayer
     }
 
     /// <summary>Its network is gone for a moment and it comes back with a new session.</summary>
-    public void LoseEverything()
+    public void LoseEverything(long microseconds)
     {
         foreach (var path in _paths.Values)
             path.Close();
         _paths.Clear();
         _primary = null;
-        _joinAt = _mesh.Time.Now + JoinEvery;
+        _joinAt = _mesh.Time.Now + microseconds;
+    }
+
+    /// <summary>It says goodbye, at once or when all its inputs are acknowledged, and comes back as a new client.</summary>
+    public void LogOut(long awayFor, bool waits)
+    {
+        _logsOutFor = waits ? awayFor : null;
+        if (waits)
+            return;
+
+        _mesh.Time.Tell($"{Name} logs out with input {_last.SafeInput} of {_inputs.Count} acknowledged");
+        foreach (var path in _paths.Values)
+            path.SendReliably([(byte)MessageKind.Leave]);
+        LoseEverything(awayFor);
+        Forget();
+    }
+
+    /// <summary>It logs in on another device; the connections of the first stay open.</summary>
+    public void ChangeDevice()
+    {
+        _mesh.Time.Tell($"{Name} logs in on another device");
+        _paths.Clear();
+        (_primary, _joinAt) = (null, _mesh.Time.Now);
+        Forget();
+    }
+
+    private void Forget()
+    {
+        _inputs.Clear();
+        (_last, Turn) = (default, (Turn.Yaw, 0));
     }
 
     public void Receive(PlayerPath path, long leftAt, byte[] message)
@@ -92,6 +132,10 @@ internal sealed class SimulatedPlayer
 
         if (Welcome.TryRead(message, out var welcome))
         {
+            // As the SDK: when two logins in a row are welcomed at an older epoch, a forfeit has rolled the player back.
+            if (_primary is null && welcome.PlayerEpoch <= _last.PlayerEpoch && _olderSession is { } older && older < _session)
+                Forget();
+            _olderSession = _primary is null ? _olderSession ?? _session : null;
             Follow(path, leftAt, new Snapshot(0, welcome.Region, welcome.RegionEpoch, welcome.PlayerEpoch, welcome.AppliedInput, 0, default, default));
         }
         else if (path.World.TryRead(message, out var snapshot))
@@ -99,6 +143,10 @@ internal sealed class SimulatedPlayer
             path.Seen = path.Seen.With(snapshot.Tick);
             _mesh.Observer.Shown(this, path.Server, leftAt, snapshot);
             Follow(path, leftAt, snapshot);
+        }
+        else if (ActionAnswer.TryRead(message, out var answer) && answer is { Refusal: ActionRefusal.None, Sequence: > 0 } && answer.Sequence <= _inputs.Count)
+        {
+            _mesh.Observer.Actions.Add(_inputs[(int)answer.Sequence - 1].Action.Kind);
         }
     }
 
@@ -140,11 +188,14 @@ internal sealed class SimulatedPlayer
             _joinAt = now + StandbyGrace;
         }
 
+        if (_logsOutFor is { } away && _last.Tick > 0 && IsSettled)
+            LogOut(away, waits: false);
         if (_primary is null && now >= _joinAt)
             Join();
 
-        for (var i = 0; i < InputsPerStep && !IsDone && _last.Tick > 0 && _inputs.Count - _last.SafeInput < ProtocolLimits.InputsOutstandingMax - 1; i++)
-            _inputs.Add(Gathers ? Behaviours.Gather(this, (uint)_inputs.Count + 1) : Behaviours.Dig(this, (uint)_inputs.Count + 1));
+        var plays = !IsDone && _logsOutFor is null && _last.Tick > 0;
+        for (var i = 0; i < InputsPerStep && plays && _inputs.Count - _last.SafeInput < ProtocolLimits.InputsOutstandingMax - 1; i++)
+            _inputs.Add(Behaviours.Input(this, (uint)_inputs.Count + 1));
         if (_primary is not { } primary || _inputs.Count == 0)
             return;
 
@@ -197,8 +248,18 @@ internal sealed class SimulatedPlayer
                 $"{Name} follows {path.Server.Name} at its epoch {shown.PlayerEpoch} into {shown.Region}@{shown.RegionEpoch}, from input {shown.AppliedInput}");
         }
 
+        // It was loaded from its row: numbering starts again, and inputs that were not acknowledged are dropped.
+        if (shown.AppliedInput == 0 && shown.PlayerEpoch > _last.PlayerEpoch)
+            Forget();
+
+        // A new client goes on from the input that it is told. After a failover it may have to repeat those of its predecessor.
+        while (_inputs.Count < shown.AppliedInput)
+            _inputs.Add(Behaviours.Idle(this));
+        if (shown.SafeInput > _last.SafeInput)
+            AcknowledgedAt = _mesh.Time.Now;
+
         _mesh.Observer.Followed(this, path.Server, shown);
-        _primary = path;
+        (_primary, _olderSession) = (path, null);
         _heardAt = _mesh.Time.Now;
         _lastLeftAt = leftAt;
 

@@ -11,6 +11,9 @@ internal static class ThinWorld
     /// <summary>The pole lies in the middle of a region's height, so that four regions meet there and not eight.</summary>
     public const int RadiusMetres = 9000;
 
+    /// <summary>Chunks at or below this height are far from every player; tests put old edits there.</summary>
+    public const int OldEditsY = 330;
+
     private static readonly ConcurrentDictionary<ChunkId, ChunkVoxels> Chunks = new();
 
     public static Planet Planet { get; } = new(7, RadiusMetres);

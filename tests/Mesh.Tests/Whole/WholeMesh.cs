@@ -1,5 +1,8 @@
 extern alias GameServer;
+using GameServer::PlanetarySurvival.GameServer.Journals;
 using GameServer::PlanetarySurvival.GameServer.Mesh;
+using GameServer::PlanetarySurvival.GameServer.Regions;
+using GameServer::PlanetarySurvival.GameServer.Simulation;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.GameServer.Tests.Simulation;
@@ -10,14 +13,13 @@ using Wire = GameServer::PlanetarySurvival.Contracts.Mesh;
 namespace PlanetarySurvival.Mesh_Tests.Whole;
 
 /// <summary>
-/// Three coordinators, three game servers, players and a database in one thread, from a seed. What decides is the code that runs in production; time, the
+/// Three coordinators, game servers, players and a database in one thread, from a seed. What decides is the code that runs in production; time, the
 /// network, the database and Raft are simulated, and as bad as they may be.
 /// </summary>
 internal sealed class WholeMesh
 {
     public const long DiskMicrosecondsUsually = 8 * Timeline.Millisecond;
 
-    private const int ServerCount = 3;
     private const int CoordinatorCount = 3;
     private const long TendEvery = 50 * Timeline.Millisecond;
     private const long ElectAgainAfter = 300 * Timeline.Millisecond;
@@ -26,14 +28,13 @@ internal sealed class WholeMesh
     /// <summary>Until everybody plays.</summary>
     private const long Beginning = 2 * Timeline.Second;
 
-    /// <summary>The longest way back: 2 s until a silent server is missed, 3.3 s of waiting for its permission, and a player who looks for a server.</summary>
-    private const long Recovery = 12 * Timeline.Second;
+    /// <summary>The longest way back: 10 s for which a silent replica is awaited, 3.3 s for its owner's lease, and a player who looks for a server.</summary>
+    private const long Recovery = 20 * Timeline.Second;
 
     /// <summary>Until the last input is safe: five seconds of them may have waited.</summary>
     private const long Settling = 8 * Timeline.Second;
 
-    /// <summary>For the last transactions.</summary>
-    private const long Saving = 300 * Timeline.Millisecond;
+    private const long CountEvery = 500 * Timeline.Millisecond;
 
     private readonly AgreedLog _log;
     private readonly Dictionary<(string, string), PeerLink> _links = [];
@@ -42,19 +43,23 @@ internal sealed class WholeMesh
     private readonly Rule _without;
     private int _connections;
 
-    public WholeMesh(int seed, Rule without = Rule.None, TextWriter? story = null)
+    public WholeMesh(int seed, Rule without = Rule.None, TextWriter? story = null, int servers = 3)
     {
         (_seed, _without) = (seed, without);
         Time = new Timeline(seed, story);
         Network = new Network(Time);
         Observer = new Observer(Time);
+        Ledger = new PlayerLedger(Observer);
+        Matter = new Matter(this);
+        Options = new SimulationOptions { LingerSeconds = Time.Chance(0.5) ? 1 : 30 };
         Database = new Database(Time, Observer, without);
         _log = new AgreedLog(Time, without);
         Coordinators = [.. Enumerable.Range(0, CoordinatorCount).Select(i => new Coordinator(this, Time, _log.Add($"mesh-coordinator-{i}"), Database))];
-        for (var i = 0; i < ServerCount; i++)
+        for (var i = 0; i < servers; i++)
             Start($"game-server-{i}");
         _log.Elect(Coordinators[0].Log);
         TendInTime();
+        CountInTime();
     }
 
     public Timeline Time { get; }
@@ -63,7 +68,16 @@ internal sealed class WholeMesh
 
     public Observer Observer { get; }
 
+    public PlayerLedger Ledger { get; }
+
+    public Matter Matter { get; }
+
+    public SimulationOptions Options { get; }
+
     public Database Database { get; }
+
+    /// <summary>Whether a disk was destroyed: only then may a region need a forfeit.</summary>
+    public bool HasLostDisk { get; private set; }
 
     /// <summary>The longest that a disk takes to write.</summary>
     public long DiskMicrosecondsMax { get; set; } = DiskMicrosecondsUsually;
@@ -75,25 +89,36 @@ internal sealed class WholeMesh
 
     public List<SimulatedPlayer> Players { get; } = [];
 
+    /// <summary>The committed regions, each as its owner holds it; null where the owner does not.</summary>
+    public IEnumerable<OwnedRegion?> Owned => Map.Regions.Values.Select(region => Servers[region.Owner.Server].World.Region(region.Id));
+
     /// <summary>Null, or what went wrong and when.</summary>
-    /// <param name="storm">For how long there is trouble; then everything has to be well again soon.</param>
-    /// <param name="hasTrouble">False: they are fine days.</param>
-    public string? Run(long storm, bool hasTrouble = true)
+    /// <param name="duration">For how long there are faults; then everything has to be well again soon.</param>
+    /// <param name="faults">Starts them; null for none.</param>
+    public string? Run(long duration, Action<Storm>? faults)
     {
-        for (var i = 1ul; i <= 4; i++)
+        for (var i = 1ul; i <= 6; i++)
             Join(i);
         RunFor(Beginning);
-        if (hasTrouble)
-            new Storm(this, Time.Now + storm).Begin();
-        RunFor(storm);
+        var storm = new Storm(this, Time.Now + duration);
+        faults?.Invoke(storm);
+        RunFor(duration);
 
-        Time.Tell("the trouble is over");
+        Time.Tell("the faults are over");
+        if (storm.Partition is [_, ..] partition)
+        {
+            var since = Time.Now;
+            RunUntil(Recovery, () => Stalled(since), "a partition between two game servers stalls players");
+            partition.ForEach(cut => Network.Heal(cut.From, cut.To));
+        }
+
+        ForfeitInTime();
         RunUntil(Recovery, Troubles, "there is trouble left");
         foreach (var player in Players)
             player.IsDone = true;
         RunUntil(Settling, Unsettled, "not everything was settled");
         if (Observer.Violation is null)
-            CompareMatter();
+            StopAll();
         return Observer.Violation is { } violation ? $"seed {_seed}, {Time.Now / 1e6:0.000} s: {violation}" : null;
     }
 
@@ -122,9 +147,11 @@ internal sealed class WholeMesh
             !read.Regions.Select(region => (region.Region, region.Epoch, region.OwnerIncarnation, region.BackupIncarnation)).SequenceEqual(
                 state.Regions.Values.Select(region => (region.Id, region.Epoch, region.Owner.Incarnation.Value, region.Backup?.Incarnation.Value ?? default))))
             Observer.Fail($"the map of revision {state.Revision} is read as another one with what was known of revision {known.Revision}");
-        return Lacks(Rule.ReadWhenOpen)
-            ? new MeshView(read.Revision, read.Servers, read.Regions.Select(region => region with { Open = true })) { Mark = read.Mark }
-            : read;
+        if (!Lacks(Rule.ReadWhenOpen) && !Lacks(Rule.ColdLoad))
+            return read;
+
+        var regions = read.Regions.Select(region => Lacks(Rule.ColdLoad) ? region with { Cold = false } : region with { Open = true });
+        return new MeshView(read.Revision, read.Servers, regions) { Mark = read.Mark };
     }
 
     /// <summary>The disk of a server, which all its processes write on, one after the other.</summary>
@@ -156,13 +183,6 @@ internal sealed class WholeMesh
         return asked.FirstOrDefault(server => server.Name == owner);
     }
 
-    /// <summary>
-    /// Whether a game server may go without taking anything with it that only it has: each region has two live holders, and nobody is about to exchange one.
-    /// </summary>
-    public bool CanLoseOne() => !Troubles().Any() && !_log.IsBusy && Servers.Values.All(server => server is { IsRunning: true, Drains: false }) &&
-        Map.Servers.Values.All(server => server.State == ServerState.Ready && Servers[server.Name].Incarnation == server.Incarnation.Value) &&
-        Map.Regions.Values.CountBy(region => region.Owner).Max(owner => owner.Value) <= 2;
-
     /// <summary>Some region is to be divided, or united with its siblings, if that can be.</summary>
     public void Reshape()
     {
@@ -185,14 +205,20 @@ internal sealed class WholeMesh
     }
 
     /// <summary>A game server dies without a word, and starts again later. Its parent may tell the coordinators, or be gone itself.</summary>
-    public void Kill(GameServerProcess server, bool isReported, bool inTick, long restartAfter)
+    public void Kill(GameServerProcess server, bool isReported, bool inTick, long restartAfter, bool losesDisk = false)
     {
         if (inTick)
             server.DiesInTick = true;
         else
             server.Die();
 
-        Time.After(restartAfter, () => StartAfter(server));
+        Restart(server, restartAfter, isReported, losesDisk);
+    }
+
+    /// <summary>A game server starts again, some time after it has ended.</summary>
+    public void Restart(GameServerProcess server, long restartAfter, bool isReported, bool losesDisk = false)
+    {
+        Time.After(restartAfter, () => StartAfter(server, losesDisk));
         if (isReported)
             Time.After(Time.Between(5 * Timeline.Millisecond, 300 * Timeline.Millisecond), () => ReportExit(server, Time.Pick(CoordinatorCount)));
     }
@@ -262,12 +288,25 @@ internal sealed class WholeMesh
     }
 
     // It may have to end its tick first, and its successor has the same disk.
-    private void StartAfter(GameServerProcess former)
+    private void StartAfter(GameServerProcess former, bool losesDisk)
     {
         if (former.IsAlive)
-            Time.After(Timeline.Millisecond, () => StartAfter(former));
-        else
-            Start(former.Name);
+        {
+            Time.After(5 * Timeline.Millisecond, () => StartAfter(former, losesDisk));
+            return;
+        }
+
+        if (Servers[former.Name] != former)
+            return;
+
+        if (losesDisk)
+        {
+            Time.Tell($"{former.Name} gets an empty disk");
+            DiskOf(former.Name).Lose();
+            HasLostDisk = true;
+        }
+
+        Start(former.Name);
     }
 
     private void Start(string name)
@@ -279,12 +318,35 @@ internal sealed class WholeMesh
 
     private void Join(ulong id)
     {
-        // Who gathers should not fall into what others dig.
-        var gathers = id % 2 == 0;
-        var (x, z) = (Time.Between(-12.0, 12.0), Time.Between(-12.0, 12.0) + (gathers ? 0 : 60));
-        var place = ThinWorld.Beside(x, z);
-        Database.Add(new PlayerId(id), new Database.PlayerRow(0, 0, RegionId.At(place, RegionId.LevelMax), place, default));
-        Players.Add(new SimulatedPlayer(this, id, gathers));
+        // The roles keep apart, so that nobody falls into what others dig. The two builders, 5 and 6, start within reach of each other.
+        var role = id > 4 ? Role.Builder : id % 2 == 0 ? Role.Gatherer : Role.Digger;
+        var place = role == Role.Builder
+            ? ThinWorld.Beside(Time.Between(0.0, 2.0), Time.Between(-61.0, -60.0))
+            : ThinWorld.Beside(Time.Between(-3.0, 3.0), Time.Between(-12.0, 12.0) + (role == Role.Digger ? 60 : 0));
+        var (player, kit, progress) = (new PlayerId(id), Behaviours.Kit(role), new Progress(0, ulong.MaxValue));
+        Database.Add(player, new Database.PlayerRow(0, 0, RegionId.At(place, RegionId.LevelMax), place, kit, progress));
+        Ledger.Open(player, kit, progress);
+        Matter.Give(kit);
+        Players.Add(new SimulatedPlayer(this, id, role));
+    }
+
+    private void CountInTime() => Time.After(CountEvery, () =>
+    {
+        Matter.CheckOwners();
+        CountInTime();
+    });
+
+    /// <summary>An operator gives up journals that are gone. Without a destroyed disk no region may ask for that.</summary>
+    private void ForfeitInTime()
+    {
+        foreach (var region in Owned.Where(region => HasLostDisk && region?.Closure?.Reason == ClosureReason.JournalDamaged))
+        {
+            Time.Tell($"an operator forfeits {region!.Id}");
+            Observer.IsForfeited = true;
+            Database.Forfeit(region.Id);
+        }
+
+        Time.After(Timeline.Second, ForfeitInTime);
     }
 
     private void RunFor(long microseconds) => Time.RunUntil(Time.Now + microseconds, () => Observer.Violation is not null);
@@ -330,19 +392,36 @@ internal sealed class WholeMesh
             Observer.Fail($"{complaint}: {string.Join("; ", problems())}");
     }
 
-    // Every server writes what it has and ends, so that all there is lies in the database.
-    private void CompareMatter()
+    // All servers stop at once, sometimes after the coordinators. Then the database alone must hold the world.
+    private void StopAll()
     {
-        RunUntil(Settling, () => Servers.Values.Where(server => server.HandsOver).Select(server => server.Name), "there is no end of transfers");
-        foreach (var server in Servers.Values)
-            server.ShutDown();
-        RunFor(Saving);
+        RunUntil(Settling, () => Owned.Where(region => region?.Outgoing.Count > 0).Select(region => $"{region!.Id}"), "there is no end of transfers");
 
-        var (before, after) = (
-            Matter.InTheBeginning(Map.Regions.Keys), Matter.Stored(Database, Players.Where(player => !player.Gathers).Select(player => player.Id)));
-        if (!before.SequenceEqual(after))
-            Observer.Fail($"I3: of each material there were {string.Join(' ', before)} units, and there are {string.Join(' ', after)}");
+        // A migration that the coordinators leave half done does need the former owner's journal.
+        if (Time.Chance(0.5) && !_log.IsBusy && !Map.Regions.Values.Any(region => region.IsAsked) && Owned.All(region => region?.Noted is not null))
+        {
+            Time.Tell("the coordinators stop");
+            Array.ForEach(Coordinators, coordinator => coordinator.Die());
+        }
+
+        foreach (var server in Servers.Values)
+            Time.After(Time.Between(0, 200 * Timeline.Millisecond), server.Terminate);
+        RunUntil(Recovery, () => Servers.Values.Where(server => server.IsAlive).Select(server => server.Name), "servers do not stop");
+
+        if (Observer.Violation is not null)
+            return;
+
+        var needed = Map.Regions.Keys.SelectMany(region => JournalNote.SpeakingFor(region, Database.Notes)).Where(note => note.Value.Use == JournalUse.Needed);
+        foreach (var (region, note) in needed)
+            Observer.Fail($"after an orderly stop {region} needs the journal of {note.Server}");
+        Matter.CheckRows();
     }
+
+    // A region that waits for a journal across the partition stays closed, and transfers into it wait.
+    private IEnumerable<string> Stalled(long since) =>
+        from player in Players
+        where player.AcknowledgedAt < since + Timeline.Second && !Owned.Any(region => region?.Closure is not null)
+        select $"{player.Name} has input {player.Last.AppliedInput} applied and {player.Last.SafeInput} safe";
 
     private IEnumerable<string> Unsettled() =>
         from player in Players where !player.IsSettled select $"{player.Name} has input {player.Last.AppliedInput} applied and {player.Last.SafeInput} safe";
@@ -356,7 +435,12 @@ internal sealed class WholeMesh
             if (region is not { Open: true, BackupSynced: true, OwnerGone: false } ||
                 Servers[region.Owner.Server].Incarnation != region.Owner.Incarnation.Value)
                 yield return $"{region}";
+            else if (Servers[region.Owner.Server].World.Region(id) is not { Acting: true })
+                yield return $"{region.Owner.Server} does not act for {id}: {Servers[region.Owner.Server].World.Region(id)?.Closure}";
         }
+
+        foreach (var server in Servers.Values.Where(server => server is not { IsRunning: true, IsTerminating: false, DiesInTick: false }))
+            yield return $"{server.Name} does not run";
 
         foreach (var server in Servers.Values.Where(server => server.Status.ExpectsRegion))
             yield return $"{server.Name} expects a region that does not come";

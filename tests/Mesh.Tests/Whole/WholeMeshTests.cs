@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Globalization;
+using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Testing;
 
@@ -17,22 +18,12 @@ public sealed class WholeMeshTests(ITestOutputHelper output)
     private const int SoakSeeds = 1000;
     private const long Storm = 8 * Timeline.Second;
 
-    /// <summary>Seeds that failed once, and what was wrong. With each new kind of trouble their storms become others.</summary>
-    private static readonly Dictionary<int, string> FailedOnce = new()
-    {
-        [110] = "a player was let in where its region was not",
-        [260] = "the same, and it lost what had been acknowledged",
-        [226] = "all coordinators had lost their logs: a journal was read while its owner still acted",
-        [664] = "a region that stayed with its owner was waited for by its backup",
-        [768] = "a copy from over the border hid edits that its new owner had as the backup",
-    };
-
     [Fact]
     public void Without_trouble_players_cross_borders_and_nobody_notices()
     {
         var mesh = new WholeMesh(1);
 
-        Assert.Null(mesh.Run(Storm, hasTrouble: false));
+        Assert.Null(mesh.Run(Storm, faults: null));
         Assert.True(mesh.Observer.Transfers >= 4, $"{mesh.Observer.Transfers} transfers");
         Assert.All(mesh.Servers.Values, server => Assert.Equal(0ul, server.Status.Disconnects));
 
@@ -51,7 +42,7 @@ public sealed class WholeMeshTests(ITestOutputHelper output)
             mesh.Time.After(3 * Timeline.Second - 1, () => lost = Lost());
             for (var second = 3; second < 9; second++)
                 mesh.Time.After(second * Timeline.Second, mesh.Reshape);
-            Assert.Null(mesh.Run(Storm, hasTrouble: false));
+            Assert.Null(mesh.Run(Storm, faults: null));
             Assert.Equal(lost, Lost());
             pauses.AddRange(mesh.Observer.Pauses);
 
@@ -73,21 +64,27 @@ public sealed class WholeMeshTests(ITestOutputHelper output)
             return;
         }
 
-        var usually = Told("PLANETARY_SEEDS") is { } more ? Number(more) : without == Rule.None ? Soak.Or(20, SoakSeeds) : SoakSeeds;
-        if (without != Rule.None)
-            Assert.Fail($"Seeds that break without {without}: {string.Join(", ", Broken(Enumerable.Range(1, usually), without).Keys)}");
-
-        var (clock, transfers, takeOvers, simulated) = (Stopwatch.StartNew(), 0, 0, 0L);
-        var broken = Broken(Enumerable.Range(1, usually).Union(FailedOnce.Keys), Rule.None, mesh =>
+        // A soak run takes a range that was never run before; the usual run is the same each time.
+        var first = Told("PLANETARY_FIRST_SEED") is { } told ? Number(told) : Soak.Or(1, Random.Shared.Next(1_000_000, 2_000_000_000));
+        var count = Told("PLANETARY_SEEDS") is { } more ? Number(more) : without == Rule.None ? Soak.Or(20, SoakSeeds) : SoakSeeds;
+        var (clock, transfers, takeOvers, counts, forfeits, simulated) = (Stopwatch.StartNew(), 0, 0, 0, 0, 0L);
+        var actions = new ConcurrentDictionary<PlayerActionKind, int>();
+        var broken = Broken(Enumerable.Range(first, count), without, mesh =>
         {
             Interlocked.Add(ref transfers, mesh.Observer.Transfers);
             Interlocked.Add(ref takeOvers, mesh.Observer.TakeOvers);
+            Interlocked.Add(ref counts, mesh.Matter.Checks);
+            Interlocked.Add(ref forfeits, mesh.Observer.IsForfeited ? 1 : 0);
             Interlocked.Add(ref simulated, mesh.Time.Now / Timeline.Second);
+            foreach (var kind in mesh.Observer.Actions)
+                actions.AddOrUpdate(kind, 1, (_, seeds) => seeds + 1);
         });
 
-        output.WriteLine($"{clock.Elapsed.TotalSeconds:0} s for {simulated} simulated ones: {transfers} transfers, {takeOvers} take-overs.");
+        output.WriteLine(
+            $"{count} seeds from {first}: {clock.Elapsed.TotalSeconds:0} s for {simulated} simulated ones, {transfers} transfers, {takeOvers} failovers, " +
+            $"{counts} counts of matter, {forfeits} seeds with a forfeit. Seeds in which an action succeeded: {string.Join(' ', actions.OrderBy(a => a.Key))}");
         Assert.True(broken.Count == 0, string.Join('\n', broken.Values));
-        Assert.True(transfers > usually && takeOvers > usually, "too little happened to show anything");
+        Assert.True(transfers > count && takeOvers > count && counts > count, "too little happened to show anything");
     }
 
     [Fact]
@@ -95,8 +92,8 @@ public sealed class WholeMeshTests(ITestOutputHelper output)
     {
         using var one = new StringWriter();
         using var other = new StringWriter();
-        new WholeMesh(5, story: one).Run(Storm);
-        new WholeMesh(5, story: other).Run(Storm);
+        Swarm(5, Rule.None, out _, one);
+        Swarm(5, Rule.None, out _, other);
 
         Assert.Equal(one.ToString(), other.ToString());
     }
@@ -104,29 +101,31 @@ public sealed class WholeMeshTests(ITestOutputHelper output)
     /// <summary>The observer misses each of these rules: among the seeds of a soak run are some that break without it.</summary>
     [Theory]
     [InlineData(Rule.NewIncarnation, 1)]
-    [InlineData(Rule.CountFromSending, 78)]
-    [InlineData(Rule.DeadlineOfOutput, 38)]
-    [InlineData(Rule.ReadBarrier, 14)]
-    [InlineData(Rule.WaitBeforeOpening, 3)]
-    [InlineData(Rule.ProofOfDeath, 19)]
-    [InlineData(Rule.Fence, 42)]
-    [InlineData(Rule.FenceBySpace, 632)]
-    [InlineData(Rule.NewGeneration, 9)]
-    [InlineData(Rule.SafeAtTheBackup, 5)]
-    [InlineData(Rule.SafeOnDisk, 2)]
-    [InlineData(Rule.ReadWhenOpen, 1290)]
-    [InlineData(Rule.JournalIsRead, 8)]
-    [InlineData(Rule.IntentIsSafe, 58)]
-    [InlineData(Rule.OpenTransfersAreAskedAbout, 283)]
-    [InlineData(Rule.ArrivalIsSafe, 611)]
+    [InlineData(Rule.CountFromSending, 1)]
+    [InlineData(Rule.DeadlineOfOutput, 1)]
+    [InlineData(Rule.ReadBarrier, 1)]
+    [InlineData(Rule.WaitBeforeOpening, 1)]
+    [InlineData(Rule.ProofOfDeath, 1)]
+    [InlineData(Rule.Fence, 1)]
+    [InlineData(Rule.FenceBySpace, 1)]
+    [InlineData(Rule.NewGeneration, 1)]
+    [InlineData(Rule.SafeAtTheBackup, 1)]
+    [InlineData(Rule.SafeOnDisk, 1)]
+    [InlineData(Rule.ReadWhenOpen, 1)]
+    [InlineData(Rule.ColdLoad, 1)]
+    [InlineData(Rule.HeirIsAsked, 1)]
+    [InlineData(Rule.JournalIsRead, 1)]
+    [InlineData(Rule.IntentIsSafe, 1)]
+    [InlineData(Rule.OpenTransfersAreAskedAbout, 1)]
+    [InlineData(Rule.ArrivalIsSafe, 1)]
     [InlineData(Rule.TargetRefuses, 1)]
-    [InlineData(Rule.TargetAnswers, 14)]
+    [InlineData(Rule.TargetAnswers, 1)]
     [InlineData(Rule.JoinRaisesTheEpoch, 1)]
     [InlineData(Rule.FollowTheHighestEpoch, 1)]
     public void Without_one_of_the_rules_the_mesh_breaks(Rule without, int firstSeed)
     {
         // The first seed only spares the search through storms that are known to be mild.
-        var (seed, violation) = Enumerable.Range(firstSeed, SoakSeeds).Select(seed => (seed, Violation: new WholeMesh(seed, without).Run(Storm)))
+        var (seed, violation) = Enumerable.Range(firstSeed, 40).Select(seed => (seed, Violation: Swarm(seed, without, out _)))
             .FirstOrDefault(found => found.Violation is not null);
 
         output.WriteLine($"{without}, seed {seed}: {violation}");
@@ -142,8 +141,7 @@ public sealed class WholeMeshTests(ITestOutputHelper output)
         var cores = new ParallelOptions { MaxDegreeOfParallelism = Environment.ProcessorCount };
         Parallel.ForEach(seeds, cores, seed =>
         {
-            var mesh = new WholeMesh(seed, without);
-            if (mesh.Run(Storm) is { } violation)
+            if (Swarm(seed, without, out var mesh) is { } violation)
                 broken[seed] = violation;
             look?.Invoke(mesh);
         });
@@ -155,7 +153,42 @@ public sealed class WholeMeshTests(ITestOutputHelper output)
         var path = Path.Combine(Path.GetTempPath(), $"seed-{seed}.txt");
         using var story = File.CreateText(path);
         output.WriteLine($"The story is in {path}.");
-        return new WholeMesh(seed, without, story).Run(Storm);
+        return Swarm(seed, without, out _, story);
+    }
+
+    /// <summary>Most seeds have three servers; some have two or four, and some a storm that is twice as long.</summary>
+    private static string? Swarm(int seed, Rule without, out WholeMesh mesh, TextWriter? story = null)
+    {
+        mesh = new WholeMesh(seed, without, story, servers: (seed % 7) switch { 5 => 2, 6 => 4, _ => 3 });
+        try
+        {
+            return mesh.Run(seed % 5 == 4 ? 2 * Storm : Storm, storm => Begin(storm, without));
+        }
+        catch (Exception exception)
+        {
+            return $"seed {seed}, {mesh.Time.Now / 1e6:0.000} s: {exception}";
+        }
+    }
+
+    /// <summary>A mesh that lacks a rule gets the faults that the rule is there for, which keeps the search short.</summary>
+    private static void Begin(Storm s, Rule without)
+    {
+        Action[] faults = without switch
+        {
+            Rule.CountFromSending or Rule.DeadlineOfOutput or Rule.WaitBeforeOpening or Rule.ProofOfDeath or Rule.Fence => [s.StopLong, s.Relog, s.Relog],
+            Rule.ReadBarrier => [s.Part],
+            Rule.FenceBySpace or Rule.NewGeneration => [s.Reshape, s.Reshape, s.Reshape, s.LoseLogs, s.SlowDatabase],
+            Rule.ReadWhenOpen => [s.LoseLogs, s.CutFromCoordinators, s.Relog],
+            Rule.ColdLoad => [s.CutServers, s.CutServers, s.CutFromCoordinators, s.Drain, s.KillServer],
+            Rule.HeirIsAsked => [s.LoseDatabase, s.KillServer, s.KillServer, s.KillSeveral],
+            Rule.SafeOnDisk or Rule.JournalIsRead => [s.SlowDisks, s.KillSeveral],
+            Rule.None => [],
+            _ => [s.CutServers, s.CutServers, s.KillServer],
+        };
+        if (faults.Length == 0)
+            s.Swarm();
+        else
+            s.Mix(900 * Timeline.Millisecond, faults);
     }
 
     private static string? Told(string variable) => Environment.GetEnvironmentVariable(variable) is { Length: > 0 } told ? told : null;

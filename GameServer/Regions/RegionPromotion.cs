@@ -1,0 +1,60 @@
+using PlanetarySurvival.GameServer.Backups;
+using PlanetarySurvival.GameServer.Connections;
+using PlanetarySurvival.GameServer.Players;
+using PlanetarySurvival.GameServer.Simulation;
+using PlanetarySurvival.GameServer.Transfers;
+
+namespace PlanetarySurvival.GameServer.Regions;
+
+/// <summary>Turns a replica, or a replayed journal, into the state of a region that this server now owns.</summary>
+internal static class RegionPromotion
+{
+    public static void Run(ServerWorld world, OwnedRegion region, Replica replica, RegionLoading loading, ClientSessions sessions)
+    {
+        if (!loading.TryBegin(region, replica))
+            return;
+
+        foreach (var (id, outcome) in replica.Outcomes)
+            region.Outcomes.Add(id, new TransferOutcome(outcome, 0, world.Tick));
+        foreach (var (source, mark) in replica.Watermarks)
+            region.Watermarks.Add(source, mark);
+
+        // A sealed state of an older epoch than the last: the owner that it was handed over to has died since.
+        var onPurpose = replica.Sealed && replica.Epoch + 1 == region.Epoch;
+        foreach (var record in replica.Players.Values)
+        {
+            if (Promote(world, region, record, onPurpose, replica.IsOurs) is { } player)
+                sessions.Arrived(player);
+        }
+
+        foreach (var (id, intent) in replica.Intents)
+        {
+            var isKnown = replica.Players.TryGetValue(intent.Traveller.Player, out var record) && Traveller.Of(record.Id, record.Epoch) == intent.Traveller;
+            TransferProtocol.Inherit(region, id, intent, isKnown ? record : null);
+        }
+
+        region.FreezeLeavingLumps();
+    }
+
+    private static Player? Promote(ServerWorld world, OwnedRegion region, in PlayerRecord record, bool onPurpose, bool isOurs)
+    {
+        // The same player can be here already, from a transfer that the former owner did not live to hear of: the higher epoch is the player.
+        if (world.Players.TryGetValue(record.Id, out var present))
+        {
+            if (present.Epoch > record.Epoch)
+                return null;
+            world.Remove(present);
+        }
+
+        // A session died with the former owner, whether or not its client comes back; after a move on purpose it goes on.
+        var isLost = !onPurpose && !record.LossCounted;
+        if (isLost)
+            world.Disconnects++;
+
+        var player = Player.From(record, region, world);
+        player.LossCounted |= isLost;
+        player.ArrivalUnconfirmed = onPurpose && !isOurs;
+        world.Add(player);
+        return player;
+    }
+}

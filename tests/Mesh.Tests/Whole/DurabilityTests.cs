@@ -1,0 +1,143 @@
+extern alias GameServer;
+
+using GameServer::PlanetarySurvival.GameServer.Regions;
+using GameServer::PlanetarySurvival.GameServer.Terrain;
+using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.MeshCoordinator.Mesh;
+using PlanetarySurvival.Testing;
+using PlanetarySurvival.World.Voxels;
+
+namespace PlanetarySurvival.Mesh_Tests.Whole;
+
+/// <summary>Fault schedules that are aimed at one way of losing or doubling acknowledged data, or of stalling players.</summary>
+public sealed class DurabilityTests
+{
+    private const long Second = Timeline.Second;
+
+    private static readonly byte[] OneBlock = [1, 1, 0, 0, 0, 1, 0, 0, 0x1E, 0xF0, 1, 0];
+
+    private static readonly Dictionary<string, Func<Storm, Action[]>> Mixes = new()
+    {
+        ["logouts with a slow database"] = s => [s.Relog, s.Relog, s.Kick, s.ChangeDevice, s.LosePlayer, s.SlowDatabase],
+        ["logouts in a partition"] = s => [s.Relog, s.Relog, s.CutServers],
+        ["failovers without a crash"] = s => [s.StopLong, s.CutFromCoordinators, s.Drain, s.CutServers],
+        ["crashes during transfers"] = s => [s.StopLong, s.CutFromCoordinators, s.KillServer, s.Reshape, s.Drain, s.CutServers],
+        ["crashes during a database outage"] = s => [s.KillServer, s.KillSeveral, s.LoseDatabase, s.SlowDatabase],
+        ["crashes with failing disks"] = s => [s.FailJournal, s.FailJournal, s.KillSeveral, s.Terminate, s.LoseDatabase],
+    };
+
+    public static TheoryData<string> MixNames => [.. Mixes.Keys];
+
+    [Theory]
+    [MemberData(nameof(MixNames))]
+    public void Nothing_acknowledged_is_lost_or_doubled(string mix)
+    {
+        foreach (var seed in Enumerable.Range(1, Soak.Or(2, 60)))
+        {
+            using var story = new StringWriter();
+            var violation = new WholeMesh(seed, story: story).Run(8 * Second, storm => storm.Mix(900 * Timeline.Millisecond, Mixes[mix](storm)));
+            Assert.True(violation is null, $"{violation}\n{story}");
+        }
+    }
+
+    [Theory]
+    [InlineData(2)]
+    [InlineData(3)]
+    public void A_replica_that_only_its_owner_cannot_reach_is_replaced_within_three_seconds(int servers)
+    {
+        var mesh = new WholeMesh(1, servers: servers);
+
+        Assert.Null(mesh.Run(6 * Second, storm =>
+        {
+            var region = PlayedRegion(mesh);
+            storm.Separate(region.Owner.Server, region.Backup!.Value.Server, bothWays: true);
+            mesh.Time.After(3 * Second, () =>
+            {
+                var now = mesh.Map.Regions[region.Id];
+                Assert.Equal((region.Owner, servers > 2), (now.Owner, now.BackupSynced));
+                Assert.NotEqual(region.Backup, now.Backup);
+            });
+        }));
+    }
+
+    /// <summary>The second crash takes every server, so the promoted replica's journal is the only copy of what it acknowledged.</summary>
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_replica_promoted_during_a_database_outage_acknowledges_and_loses_nothing(bool losesItsDisk)
+    {
+        var mesh = new WholeMesh(2);
+
+        Assert.Null(mesh.Run(8 * Second, _ =>
+        {
+            var region = PlayedRegion(mesh);
+            mesh.Database.Answers = false;
+            mesh.Kill(mesh.Servers[region.Owner.Server], isReported: true, inTick: false, restartAfter: Second);
+            mesh.Time.After(4 * Second, () =>
+            {
+                var promoted = mesh.Servers[region.Backup!.Value.Server];
+                var players = promoted.World.Region(region.Id)!.Players;
+                Assert.Contains(mesh.Players, player => players.Exists(one => one.Id == player.Id) && player.AcknowledgedAt > mesh.Time.Now - Second / 2);
+                foreach (var server in mesh.Servers.Values.ToArray())
+                    mesh.Kill(server, isReported: true, inTick: false, Second, losesDisk: losesItsDisk && server == promoted);
+                mesh.Database.Answers = true;
+            });
+        }));
+        Assert.Equal(losesItsDisk, mesh.Observer.IsForfeited);
+    }
+
+    [Fact]
+    public void A_failover_keeps_all_edited_chunks_beyond_the_limit_of_one_server()
+    {
+        const int perRegion = VoxelField.EditedChunksMax / 4 + 100;
+        var mesh = new WholeMesh(3, servers: 2);
+        foreach (var (x, z, i) in from x in new[] { 1, -1 } from z in new[] { 1, -1 } from i in Enumerable.Range(0, perRegion) select (x, z, i))
+            mesh.Database.Add(new ChunkEdits(new ChunkId(x * (10 + i % 60), ThinWorld.OldEditsY - i / 3600, z * (10 + i / 60 % 60)), 1, OneBlock));
+
+        Assert.Null(mesh.Run(3 * Second, _ =>
+        {
+            mesh.Kill(mesh.Servers["game-server-0"], isReported: true, inTick: false, restartAfter: 3 * Second);
+            mesh.Time.After(2 * Second, () =>
+            {
+                Assert.All(mesh.Owned, region => Assert.True(region!.Acting));
+                Assert.Equal(4 * perRegion, mesh.Servers["game-server-1"].World.Ground.Chunks.Count(chunk => chunk.Y <= ThinWorld.OldEditsY));
+            });
+        }));
+    }
+
+    [Fact]
+    public void A_region_with_an_unreadable_chunk_stays_closed_until_the_row_is_repaired()
+    {
+        var mesh = new WholeMesh(4);
+        var chunk = new ChunkId(10, ThinWorld.OldEditsY, 10);
+        mesh.Database.Add(new ChunkEdits(chunk, 1, [9, 9]));
+
+        Assert.Null(mesh.Run(Second, _ =>
+        {
+            var closed = Assert.Single(mesh.Owned, region => !region!.Acting)!;
+            Assert.Equal((chunk.Region(0), ClosureReason.UnreadableData), (closed.Id, closed.Closure?.Reason));
+            Assert.Contains($"{(long)chunk.Packed} of region_chunks", closed.Closure!.Detail, StringComparison.Ordinal);
+            Assert.Equal([9, 9], mesh.Database.Chunks.Single(row => row.Chunk == chunk).Delta);
+            mesh.Database.Add(new ChunkEdits(chunk, 1, OneBlock));
+        }));
+    }
+
+    [Fact]
+    public void A_region_with_a_structure_of_an_unknown_kind_stays_closed_and_keeps_the_row()
+    {
+        var mesh = new WholeMesh(5);
+        var cell = RegionId.At(ThinWorld.Beside(5, 5), RegionId.LevelMax);
+        byte[] unknown = [7, 0, 0, 0, 0, 0, 0, 0, 63, 1, .. new byte[90]];
+        mesh.Database.SetLump(cell, 7, unknown);
+
+        Assert.Null(mesh.Run(Second, _ =>
+        {
+            var closed = Assert.Single(mesh.Owned, region => !region!.Acting)!;
+            Assert.Equal((cell.Around(0), ClosureReason.UnreadableData), (closed.Id, closed.Closure?.Reason));
+            Assert.Contains(unknown, mesh.Database.Lumps);
+            mesh.Database.SetLump(cell, 7, null);
+        }));
+    }
+
+    private static RegionRecord PlayedRegion(WholeMesh mesh) => mesh.Map.Regions[mesh.Owned.MaxBy(region => region!.Players.Count)!.Id];
+}

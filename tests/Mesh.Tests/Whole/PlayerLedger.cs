@@ -1,0 +1,115 @@
+extern alias GameServer;
+
+using System.Runtime.CompilerServices;
+using GameServer::PlanetarySurvival.GameServer.Backups;
+using GameServer::PlanetarySurvival.GameServer.Players;
+using GameServer::PlanetarySurvival.GameServer.Transfers;
+using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Protocol;
+
+namespace PlanetarySurvival.Mesh_Tests.Whole;
+
+/// <summary>
+/// Records every state of every player on every server. Whenever a player goes on under a new authority (transfer, promotion, replay or login), it must go on
+/// from a state that it really had, item by item, and not from one before its last acknowledged input.
+/// </summary>
+internal sealed class PlayerLedger(Observer observer)
+{
+    private readonly Dictionary<PlayerId, Account> _accounts = [];
+    private readonly ConditionalWeakTable<Player, Copy> _copies = [];
+
+    public void Open(PlayerId player, in Inventory inventory, Progress progress) =>
+        _accounts.Add(player, new Account { States = { new State(0, 0, inventory, progress) } });
+
+    /// <summary>A trade is logged in the middle of a tick, so the log has states that <see cref="Check"/> does not see.</summary>
+    public void Logged(ReadOnlySpan<byte> entries)
+    {
+        foreach (var (player, account) in _accounts)
+        {
+            ReadOnlySpan<byte> start = [(byte)LogEntryKind.Player, (byte)player.Value, 0, 0, 0, 0, 0, 0, 0];
+            for (var rest = entries; rest.IndexOf(start) is >= 0 and var at; rest = rest[(at + 1)..])
+            {
+                var reader = new WireReader(rest[(at + 1)..]);
+                if (PlayerRecord.Read(ref reader) is var record && !reader.Failed)
+                    account.States.Add(State.Of(record));
+            }
+        }
+    }
+
+    /// <summary>Called before and after each tick.</summary>
+    public void Check(GameServerProcess server)
+    {
+        // A transfer within one server replaces the player in the same tick that applies its last input.
+        foreach (var region in server.World.Regions)
+        {
+            foreach (var transfer in region.Outgoing.Values)
+            {
+                if (transfer is { State: TransferState.Committed, Committed: { } sent } && transfer.CommittedTick == server.World.Tick)
+                    _accounts[sent.Id].States.Add(State.Of(sent));
+            }
+        }
+
+        foreach (var player in server.World.Players.Values)
+        {
+            var (account, now) = (_accounts[player.Id], new State(player.Epoch, player.Inputs.Applied, player.Inventory, player.Progress));
+            if (!_copies.TryGetValue(player, out var copy))
+                _copies.Add(player, copy = new Copy(now, account.States.Count));
+            if (now != copy.Last)
+                account.States.Add(copy.Last = now);
+            if (player is not { Region.Acting: true, IsVisible: true, IsFrozen: false })
+                continue;
+
+            if (!copy.IsChecked)
+                Begin(server, player, account, copy);
+            if (player.Epoch >= account.FirstEpoch)
+                account.Acknowledged = Math.Max(account.Acknowledged, player.SafeInput);
+        }
+    }
+
+    private void Begin(GameServerProcess server, Player player, Account account, Copy copy)
+    {
+        var first = copy.First;
+        copy.IsChecked = true;
+
+        // A row does not say which input it includes: numbering starts again at 0.
+        var isKnown = account.States.Take(copy.StatesBefore).Any(state =>
+            state.Epoch >= account.FirstEpoch && state.Applied >= account.Acknowledged && (first.Applied == 0 || first.Applied == state.Applied) &&
+            state.Inventory == first.Inventory && state.Progress == first.Progress);
+        if (!isKnown)
+        {
+            observer.Lost(
+                $"I3: player {player.Id} goes on at {server.Name} in {player.Region.Id}@{player.Region.Epoch}, epoch {first.Epoch}, from input {first.Applied} " +
+                $"with {first.Inventory.Total} units; it had no such state since its acknowledged input {account.Acknowledged}");
+        }
+
+        account.States.Add(first);
+        if (first.Applied == 0 && first.Epoch > account.FirstEpoch)
+            (account.FirstEpoch, account.Acknowledged) = (first.Epoch, 0);
+    }
+
+    private readonly record struct State(ulong Epoch, uint Applied, Inventory Inventory, Progress Progress)
+    {
+        public static State Of(in PlayerRecord record) => new(record.Epoch, record.AppliedInput, record.Inventory, record.Progress);
+    }
+
+    private sealed class Account
+    {
+        public List<State> States { get; } = [];
+
+        /// <summary>Since this epoch the inputs are numbered as they are now.</summary>
+        public ulong FirstEpoch { get; set; }
+
+        public uint Acknowledged { get; set; }
+    }
+
+    private sealed class Copy(State first, int statesBefore)
+    {
+        public State First { get; } = first;
+
+        public int StatesBefore { get; } = statesBefore;
+
+        public State Last { get; set; } = first;
+
+        public bool IsChecked { get; set; }
+    }
+}
