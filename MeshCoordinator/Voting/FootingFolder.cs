@@ -1,5 +1,6 @@
 using System.Buffers.Binary;
 using System.Text.Json;
+using PlanetarySurvival.ServiceDefaults;
 
 namespace PlanetarySurvival.MeshCoordinator.Voting;
 
@@ -34,7 +35,7 @@ internal sealed class FootingFolder(string root)
     /// <summary>Replaces what was written; on disk when it returns.</summary>
     public void Write(Footing footing)
     {
-        Directory.CreateDirectory(root);
+        DurableFolder.Create(root);
         var path = Path.Combine(root, FileName);
         using (var file = new FileStream(path + ".new", FileMode.Create))
         {
@@ -42,7 +43,7 @@ internal sealed class FootingFolder(string root)
             file.Flush(flushToDisk: true);
         }
 
-        File.Move(path + ".new", path, overwrite: true);
+        DurableFolder.Replace(path + ".new", path);
     }
 
     /// <summary>Where the log of a life lies.</summary>
@@ -58,7 +59,7 @@ internal sealed class FootingFolder(string root)
         }
 
         var life = Guid.NewGuid();
-        Directory.CreateDirectory(FolderOf(life));
+        DurableFolder.Create(FolderOf(life));
         return life;
     }
 

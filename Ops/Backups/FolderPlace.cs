@@ -1,3 +1,5 @@
+using PlanetarySurvival.ServiceDefaults;
+
 namespace PlanetarySurvival.Ops.Backups;
 
 /// <summary>A folder of this machine, or one that is mounted.</summary>
@@ -7,7 +9,7 @@ internal sealed class FolderPlace(string folder) : BackupPlace
 
     public override async Task WriteAsync(string name, string file, CancellationToken cancellation)
     {
-        Directory.CreateDirectory(folder);
+        DurableFolder.Create(folder);
         var (path, unfinished) = (Path.Combine(folder, name), Path.Combine(folder, "unfinished"));
         await using (var from = File.OpenRead(file))
         await using (var to = File.Create(unfinished))
@@ -16,7 +18,7 @@ internal sealed class FolderPlace(string folder) : BackupPlace
             to.Flush(flushToDisk: true);
         }
 
-        File.Move(unfinished, path, overwrite: true);
+        DurableFolder.Replace(unfinished, path);
     }
 
     public override Task ReadAsync(string name, string file, CancellationToken cancellation)
