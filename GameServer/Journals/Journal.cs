@@ -119,7 +119,7 @@ internal sealed partial class Journal(
 
         var former = _handle;
         (_file, _handle) = files.Begin();
-        _length = JournalFormat.Beginning.Length;
+        _length = JournalFormat.Beginning.Length + JournalFormat.CommitMarkerSize;
         former?.Dispose();
         if (_problem is not null)
             Log.Begun(logger);
@@ -134,10 +134,8 @@ internal sealed partial class Journal(
         {
             var began = time.GetTimestamp();
             Volatile.Write(ref _writingSince, began);
-            RandomAccess.Write(_handle!, _parts, _length);
-            RandomAccess.FlushToDisk(_handle!);
+            var length = files.Append(_handle!, _length, _parts) - _length;
             Volatile.Write(ref _writingSince, 0);
-            var length = _taken.Sum(record => (long)record.Length);
             _length += length;
             metrics.JournalFlushed(length, time.GetElapsedTime(began));
             Answer();

@@ -1,18 +1,23 @@
 using System.Globalization;
+using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
 using Microsoft.Win32.SafeHandles;
 using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.ServiceDefaults;
 
 namespace PlanetarySurvival.GameServer.Journals;
 
 /// <summary>The files of this server's journal, those that former processes left included. Safe for use by several threads.</summary>
-internal sealed class JournalFiles(IOptions<JournalOptions> options)
+internal sealed partial class JournalFiles(IOptions<JournalOptions> options, ILogger<JournalFiles>? logger = null)
 {
     private const string Extension = ".journal";
 
     private readonly string? _folder = string.IsNullOrWhiteSpace(options.Value.Folder) ? null : Path.GetFullPath(options.Value.Folder);
     private readonly Lock _lock = new();
     private readonly JournalShelf _shelf = new();
+    private long _firstOwn = long.MaxValue;
+    private long _lastNoted;
+    private byte[] _commitMarker = [];
 
     /// <summary>Whether this server was given a folder.</summary>
     public bool IsOn => _folder is not null;
@@ -20,16 +25,45 @@ internal sealed class JournalFiles(IOptions<JournalOptions> options)
     /// <summary>Bytes of all files.</summary>
     public long Bytes => Existing().Sum(file => new FileInfo(PathOf(file)) is { Exists: true } info ? info.Length : 0);
 
-    /// <summary>Begins the next file. Throws what the disk throws.</summary>
+    /// <summary>Creates the next file and makes its header and name durable. Throws what the disk throws.</summary>
     public (long File, SafeFileHandle Handle) Begin()
     {
-        Directory.CreateDirectory(_folder!);
+        DurableFolder.Create(_folder!);
         var file = Existing().LastOrDefault() + 1;
-        var handle = File.OpenHandle(PathOf(file), FileMode.CreateNew, FileAccess.Write, FileShare.Read | FileShare.Delete);
-        RandomAccess.Write(handle, JournalFormat.Beginning, 0);
         lock (_lock)
-            _shelf.Add(file);
-        return (file, handle);
+        {
+            _firstOwn = Math.Min(_firstOwn, file);
+            _commitMarker = JournalFormat.CommitMarker(_firstOwn);
+        }
+
+        var handle = File.OpenHandle(PathOf(file), FileMode.CreateNew, FileAccess.Write, FileShare.Read | FileShare.Delete);
+        try
+        {
+            lock (_lock)
+                _shelf.Add(file);
+            RandomAccess.Write(handle, (byte[])[.. JournalFormat.Beginning, .. _commitMarker], 0);
+            RandomAccess.FlushToDisk(handle);
+            DurableFolder.Flush(_folder!);
+            return (file, handle);
+        }
+        catch
+        {
+            handle.Dispose();
+            throw;
+        }
+    }
+
+    /// <summary>Writes a batch of frames, flushes it, and appends a commit marker. Returns the file's new length. Throws what the disk throws.</summary>
+    public long Append(SafeFileHandle handle, long length, List<ReadOnlyMemory<byte>> frames)
+    {
+        RandomAccess.Write(handle, frames, length);
+        RandomAccess.FlushToDisk(handle);
+        foreach (var frame in frames)
+            length += frame.Length;
+
+        // Written after the flush, so that it cannot reach the disk before the batch. The next flush covers it.
+        RandomAccess.Write(handle, _commitMarker, length);
+        return length + _commitMarker.Length;
     }
 
     /// <summary>Notes a record that is on disk.</summary>
@@ -39,23 +73,22 @@ internal sealed class JournalFiles(IOptions<JournalOptions> options)
             _shelf.Add(file, record);
     }
 
-    /// <summary>Looks into what was there before this process, so that it can go some day. Throws what the disk throws.</summary>
+    /// <summary>Indexes the files of former processes for retention, once each. Throws if the folder cannot be listed.</summary>
     public void NoteFormer(CancellationToken cancellation)
     {
-        foreach (var file in Existing())
+        foreach (var file in Existing().Where(file => file > _lastNoted))
         {
             lock (_lock)
             {
-                if (_shelf.Files.Contains(file))
+                if (file >= _firstOwn)
                     return;
             }
 
             cancellation.ThrowIfCancellationRequested();
-            ReadOnlySpan<byte> rest = ReadShared(file);
             lock (_lock)
                 _shelf.Add(file);
-            for (var isJournal = JournalFormat.TryBegin(ref rest); isJournal && JournalFormat.TryNext(ref rest, out var record);)
-                Note(file, record);
+            Scan(file, (in record, _) => Note(file, record), damaged: null);
+            _lastNoted = file;
         }
     }
 
@@ -66,7 +99,7 @@ internal sealed class JournalFiles(IOptions<JournalOptions> options)
             return [.. _shelf.Undecided()];
     }
 
-    /// <summary>Deletes files that are not needed; returns how many. Throws what the disk throws.</summary>
+    /// <summary>Deletes files that are not needed, but never one that was found damaged; returns how many. Throws what the disk throws.</summary>
     /// <param name="isSettled">Whether the rows of a region say that its log at an epoch is needed no more.</param>
     public int RemoveUnneeded(Func<RegionId, ulong, bool> isSettled)
     {
@@ -78,18 +111,77 @@ internal sealed class JournalFiles(IOptions<JournalOptions> options)
         return unneeded.Count;
     }
 
-    /// <summary>What there is of a region at an epoch. Throws what the disk throws.</summary>
+    /// <summary>Reads the newest state of a region at an epoch. A torn tail is left out. Throws if the folder cannot be listed.</summary>
+    /// <exception cref="InvalidDataException">
+    /// A file is corrupt, unreadable or of an unknown format, and no later record proves that this hides nothing of that region and epoch.
+    /// </exception>
     public RegionTail Read(RegionId region, ulong epoch)
     {
         var tail = new RegionTail(region, epoch);
+        var suspects = new List<(long File, JournalDamage Damage)>();
+        var (current, lastWithEpoch) = (0L, long.MaxValue);
         foreach (var file in Existing())
         {
-            ReadOnlySpan<byte> rest = ReadShared(file);
-            for (var isJournal = JournalFormat.TryBegin(ref rest); isJournal && JournalFormat.TryNext(ref rest, out var record);)
-                tail.Add(record);
+            current = file;
+            Scan(file, Add, Suspect);
         }
 
-        return tail;
+        return suspects is [var first, ..]
+            ? throw new InvalidDataException(
+                $"The journal file {PathOf(first.File)} cannot be read at offset {first.Damage.Offset}: {first.Damage.Problem}. " +
+                $"It may hold records of region {region}, epoch {epoch}.")
+            : tail;
+
+        // An epoch belongs to one process, so only the files of that process can hide its records.
+        void Suspect(JournalDamage damage, long firstFileOfWriter)
+        {
+            if (firstFileOfWriter <= lastWithEpoch)
+                suspects.Add((current, damage));
+        }
+
+        void Add(in JournalRecord record, long firstFileOfWriter)
+        {
+            if (record.Region != region || record.Epoch > epoch)
+                return;
+
+            // Damage hides nothing if the epoch began after it, or if the log goes on after it without a gap or with a complete copy.
+            lastWithEpoch = record.Epoch == epoch ? current : lastWithEpoch;
+            if (record.Epoch < epoch || tail.Add(record))
+                suspects.Clear();
+            else
+                suspects.RemoveAll(suspect => suspect.File < firstFileOfWriter);
+        }
+    }
+
+    private void Scan(long file, RecordFound found, Action<JournalDamage, long>? damaged)
+    {
+        ReadOnlySpan<byte> bytes = [];
+        try
+        {
+            bytes = ReadShared(file);
+        }
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
+        {
+            Report(new JournalDamage(0, exception.Message.TrimEnd('.')), firstFileOfWriter: 0);
+        }
+
+        for (var reader = new JournalReader(bytes); reader.Next();)
+        {
+            if (reader.Damage is { } damage)
+                Report(damage, reader.FirstFileOfWriter);
+            else
+                found(reader.Record, reader.FirstFileOfWriter);
+        }
+
+        void Report(JournalDamage damage, long firstFileOfWriter)
+        {
+            bool isNew;
+            lock (_lock)
+                isNew = _shelf.Keep(file);
+            if (isNew)
+                Log.Damaged(logger ?? NullLogger<JournalFiles>.Instance, PathOf(file), damage.Offset, damage.Problem);
+            damaged?.Invoke(damage, firstFileOfWriter);
+        }
     }
 
     private long[] Existing()
@@ -106,13 +198,13 @@ internal sealed class JournalFiles(IOptions<JournalOptions> options)
     }
 
     // The newest may be written meanwhile, an old one deleted since nobody needs it.
-    private byte[] ReadShared(long file)
+    private ReadOnlySpan<byte> ReadShared(long file)
     {
         try
         {
             using var stream = new FileStream(PathOf(file), FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete);
             var bytes = new byte[stream.Length];
-            return bytes[..stream.ReadAtLeast(bytes, bytes.Length, throwOnEndOfStream: false)];
+            return bytes.AsSpan(0, stream.ReadAtLeast(bytes, bytes.Length, throwOnEndOfStream: false));
         }
         catch (FileNotFoundException)
         {
@@ -121,4 +213,13 @@ internal sealed class JournalFiles(IOptions<JournalOptions> options)
     }
 
     private string PathOf(long file) => Path.Combine(_folder!, file.ToString("D10", CultureInfo.InvariantCulture) + Extension);
+
+    private delegate void RecordFound(in JournalRecord record, long firstFileOfWriter);
+
+    private static partial class Log
+    {
+        [LoggerMessage(LogLevel.Error,
+            "The journal file {Path} cannot be read at offset {Offset}: {Problem}. The file is kept; a region that may need it stays closed.")]
+        public static partial void Damaged(ILogger logger, string path, int offset, string problem);
+    }
 }

@@ -10,9 +10,14 @@ internal sealed class JournalShelf
 {
     private readonly Dictionary<(RegionId Region, ulong Epoch), Stream> _streams = [];
     private readonly SortedDictionary<long, HashSet<(RegionId Region, ulong Epoch)>> _files = [];
+    private readonly HashSet<long> _damaged = [];
 
-    /// <summary>The files that are known, oldest first.</summary>
-    public IReadOnlyCollection<long> Files => _files.Keys;
+    // The newest file may still be written.
+    private IEnumerable<KeyValuePair<long, HashSet<(RegionId Region, ulong Epoch)>>> Removable =>
+        _files.SkipLast(1).Where(file => !_damaged.Contains(file.Key));
+
+    /// <summary>Exempts a damaged file from retention. False if it was exempt already.</summary>
+    public bool Keep(long file) => _damaged.Add(file);
 
     /// <summary>A file exists, perhaps with nothing in it.</summary>
     public void Add(long file) => _files.TryAdd(file, []);
@@ -38,14 +43,14 @@ internal sealed class JournalShelf
 
     /// <summary>Regions whose rows decide whether old files can go.</summary>
     public IEnumerable<RegionId> Undecided() =>
-        _files.SkipLast(1).SelectMany(file => file.Value.Where(key => IsNeededFor(file.Key, key)).Select(key => key.Region)).Distinct();
+        Removable.SelectMany(file => file.Value.Where(key => IsNeededFor(file.Key, key)).Select(key => key.Region)).Distinct();
 
     /// <summary>Files that nobody needs, the newest never being one of them; they are forgotten.</summary>
     /// <param name="isSettled">Whether the rows of a region say that its log at an epoch is needed no more.</param>
     public List<long> TakeUnneeded(Func<RegionId, ulong, bool> isSettled)
     {
         var unneeded = new List<long>();
-        foreach (var (file, keys) in _files.SkipLast(1))
+        foreach (var (file, keys) in Removable)
         {
             if (!keys.Any(key => IsNeededFor(file, key) && !isSettled(key.Region, key.Epoch)))
                 unneeded.Add(file);

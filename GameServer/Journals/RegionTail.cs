@@ -21,10 +21,11 @@ internal sealed class RegionTail(RegionId region, ulong epoch)
     /// <summary>Of the last entry.</summary>
     public ulong Number => _wholeNumber;
 
-    public void Add(in JournalRecord record)
+    /// <summary>Takes the next record of the journal. True if <see cref="Records"/> now ends with it.</summary>
+    public bool Add(in JournalRecord record)
     {
         if (record.Region != region || record.Epoch != epoch)
-            return;
+            return false;
 
         var follows = _whole.Count > 0 && record.Number - record.Count == _wholeNumber;
         if (record.BeginsCopy)
@@ -32,7 +33,7 @@ internal sealed class RegionTail(RegionId region, ulong epoch)
         else if (_growing is not null && record.Number - record.Count != _growingNumber)
             _growing = null;
         if (!follows && _growing is null)
-            return;
+            return false;
 
         var bytes = new byte[JournalRecord.HeaderSize + record.Entries.Length];
         record.Write(bytes);
@@ -43,11 +44,12 @@ internal sealed class RegionTail(RegionId region, ulong epoch)
         }
 
         if (_growing is null)
-            return;
+            return follows;
 
         _growing.Add(bytes);
         _growingNumber = record.Number;
         if (record.CompletesCopy)
             (_whole, _wholeNumber, _growing) = (_growing, _growingNumber, null);
+        return follows || record.CompletesCopy;
     }
 }
