@@ -1,5 +1,6 @@
 using Microsoft.Extensions.Options;
 using PlanetarySurvival.GameServer.Simulation;
+using PlanetarySurvival.ServiceDefaults;
 
 namespace PlanetarySurvival.GameServer;
 
@@ -32,8 +33,11 @@ internal static class ServerProcess
         }
 
         var ticks = app.Services.GetRequiredService<TickLoop>();
+        var gate = app.Services.GetRequiredService<MigrationGate>();
         await app.WaitForShutdownAsync();
-        var code = ticks.Failure is null ? Stopped : TickFailed;
+        foreach (var conflict in gate.Conflicts)
+            await Console.Error.WriteLineAsync($"The game server cannot start: {conflict}");
+        var code = gate.Conflicts.Count > 0 ? NotStarted : ticks.Failure is null ? Stopped : TickFailed;
         await app.DisposeAsync();
         return code;
     }

@@ -21,6 +21,12 @@ public sealed class Planet
     /// <summary>No ground is further from the mean surface, in metres, on any planet.</summary>
     public const int ReliefMetresMax = TerrainRecipe.ReliefMetresMax;
 
+    /// <summary>
+    /// The version of the terrain generator. It is raised whenever a seed and a radius give other voxels than before, because stored edits are deltas
+    /// against those voxels.
+    /// </summary>
+    public const int GeneratorVersion = 1;
+
     private readonly TerrainRecipe _recipe;
     private readonly TerrainShell _shell;
 

@@ -1,4 +1,6 @@
 using Microsoft.Extensions.Diagnostics.HealthChecks;
+using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.World.Content;
 
 namespace PlanetarySurvival.GameServer.Storage;
 
@@ -13,6 +15,7 @@ internal static class StorageSetup
         builder.AddWorldDatabase(settings => settings.DisableHealthChecks = true);
         builder.AddSharedCache();
         builder.AddMigrations(typeof(StorageSetup).Assembly);
+        builder.Services.AddSingleton<IWorldCheck>(services => ActivatorUtilities.CreateInstance<WorldCheck>(services, GameContent.Standard));
 
         builder.Services.AddSingleton<Leaderboard>();
         builder.Services.AddSingleton<PlayerStore>();

@@ -1,4 +1,5 @@
 using PlanetarySurvival.MeshCoordinator.Voting;
+using PlanetarySurvival.ServiceDefaults;
 
 namespace PlanetarySurvival.MeshCoordinator.Storage;
 
@@ -9,6 +10,7 @@ internal static class StorageSetup
     {
         builder.AddWorldDatabase(settings => settings.DisableHealthChecks = true);
         builder.AddMigrations(typeof(StorageSetup).Assembly);
+        builder.Services.AddSingleton<IWorldCheck, RadiusCheck>();
         builder.Services.AddSingleton<IGenerations, GenerationStore>();
         builder.Services.AddSingleton<FenceStore>();
         builder.Services.AddSingleton<JournalStore>();

@@ -4,8 +4,10 @@ using Npgsql;
 
 namespace PlanetarySurvival.ServiceDefaults;
 
-/// <summary>Tries until the migrations are applied, then opens the gate.</summary>
-internal sealed partial class MigrationWorker(MigrationRun run, MigrationGate gate, ILogger<MigrationWorker> logger) : BackgroundService
+/// <summary>Tries until the migrations are applied and the world is checked, then opens the gate or stops the program.</summary>
+internal sealed partial class MigrationWorker(
+    MigrationRun run, IEnumerable<IWorldCheck> checks, MigrationGate gate, IHostApplicationLifetime lifetime, ILogger<MigrationWorker> logger)
+    : BackgroundService
 {
     private static readonly TimeSpan PauseMin = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan PauseMax = TimeSpan.FromSeconds(5);
@@ -22,7 +24,7 @@ internal sealed partial class MigrationWorker(MigrationRun run, MigrationGate ga
             {
                 foreach (var name in await run.ApplyAsync(stoppingToken))
                     Log.Applied(logger, name);
-                gate.Open();
+                await CheckAndOpenAsync(stoppingToken);
                 return;
             }
             catch (OperationCanceledException) when (stoppingToken.IsCancellationRequested)
@@ -45,6 +47,25 @@ internal sealed partial class MigrationWorker(MigrationRun run, MigrationGate ga
         }
     }
 
+    private async Task CheckAndOpenAsync(CancellationToken cancellation)
+    {
+        var conflicts = new List<string>();
+        foreach (var check in checks)
+            conflicts.AddRange(await check.FindConflictsAsync(cancellation));
+        if (conflicts.Count == 0)
+        {
+            gate.Open();
+            return;
+        }
+
+        gate.Conflicts = conflicts;
+        foreach (var conflict in conflicts)
+            Log.Refused(logger, conflict);
+
+        // Stopping a host that is still starting would end it with a cancellation exception.
+        lifetime.ApplicationStarted.Register(lifetime.StopApplication);
+    }
+
     private static async Task<bool> TryPauseAsync(TimeSpan pause, CancellationToken cancellation)
     {
         await Task.Delay(pause, cancellation).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
@@ -55,6 +76,9 @@ internal sealed partial class MigrationWorker(MigrationRun run, MigrationGate ga
     {
         [LoggerMessage(LogLevel.Information, "Migration {Name} was applied.")]
         public static partial void Applied(ILogger logger, string name);
+
+        [LoggerMessage(LogLevel.Critical, "This service cannot run on the stored world and stops: {Conflict}")]
+        public static partial void Refused(ILogger logger, string conflict);
 
         [LoggerMessage(LogLevel.Warning, "The tables cannot be brought up to date; trying on. {Problem}")]
         public static partial void CannotApply(ILogger logger, string problem);

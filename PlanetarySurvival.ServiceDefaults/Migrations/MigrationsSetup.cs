@@ -22,7 +22,9 @@ public static class MigrationsSetup
         builder.Services.AddSingleton<MigrationGate>();
         builder.Services.AddHostedService(services => new MigrationWorker(
             new MigrationRun(services.GetRequiredService<NpgsqlDataSource>(), program, migrations),
+            services.GetServices<IWorldCheck>(),
             services.GetRequiredService<MigrationGate>(),
+            services.GetRequiredService<IHostApplicationLifetime>(),
             services.GetRequiredService<ILogger<MigrationWorker>>()));
         builder.Services.AddHealthChecks().AddCheck<MigrationHealthCheck>("migrations");
         return builder;

@@ -49,7 +49,7 @@ internal sealed class TestServer : IAsyncDisposable
 
     public static async Task<TestServer> StartAsync(
         string name = "game-server-0", bool ticks = true, IEnumerable<string>? coordinators = null, string? database = null,
-        string? cache = null, Ports? ports = null, Guid? incarnation = null)
+        string? cache = null, Ports? ports = null, Guid? incarnation = null, string[]? settings = null)
     {
         ports ??= new Ports();
         var id = incarnation ?? Guid.NewGuid();
@@ -63,6 +63,7 @@ internal sealed class TestServer : IAsyncDisposable
             $"--Endpoints:Query={ports.Query}",
             $"--ConnectionStrings:world={database ?? $"Host=127.0.0.1;Port={nowhere};Username=nobody;Timeout=1"}",
             $"--ConnectionStrings:cache={cache ?? $"127.0.0.1:{nowhere}"},connectTimeout=100",
+            .. settings ?? [],
         ]);
         builder.AddServiceDefaults();
         builder.Logging.ClearProviders();

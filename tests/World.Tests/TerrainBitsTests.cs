@@ -1,11 +1,12 @@
 using System.Diagnostics;
+using System.Security.Cryptography;
 using PlanetarySurvival.World.Terrain;
 
 namespace PlanetarySurvival.World.Tests;
 
 /// <summary>
 /// The world's build for .NET 8, run by this runtime with vectors of each width that the machine has: the golden bits every time (invariant I5). To
-/// accept other bits, run with PLANETARY_GOLDEN=write, and raise ProtocolLimits.Version once clients are released.
+/// accept other bits, run with PLANETARY_GOLDEN=write, and raise ProtocolLimits.Version and, for other terrain, Planet.GeneratorVersion.
 /// </summary>
 public class TerrainBitsTests
 {
@@ -35,6 +36,16 @@ public class TerrainBitsTests
         var (output, lanes) = await RunAsync(settings, "walk", WalkTicks.ToString(System.Globalization.CultureInfo.InvariantCulture));
         AssertWidth(lanes, lanesMost);
         AssertGolden("walk.txt", output, isFirst: settings.Length == 0);
+    }
+
+    [Fact]
+    public void Other_terrain_needs_another_generator_version()
+    {
+        // Add a line for a new version and never change one: worlds record the version, and their edits are deltas against that terrain.
+        var hashesByVersion = new Dictionary<int, string> { [1] = "ff861280597ecc2c37821e5966cd21c6d3bb7743a2f573e6545d90eed3c91b41" };
+        var golden = File.ReadAllBytes(Path.Combine(GoldenTests.Root, "tests", "World.Tests", "Golden", "terrain.txt"));
+
+        Assert.Equal(hashesByVersion[Planet.GeneratorVersion], Convert.ToHexStringLower(SHA256.HashData(golden)));
     }
 
     // The settings are those of x64. Elsewhere the width is what it is, and the bits are the same all the more.

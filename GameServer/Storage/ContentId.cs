@@ -1,0 +1,25 @@
+using PlanetarySurvival.World.Content;
+
+namespace PlanetarySurvival.GameServer.Storage;
+
+/// <summary>How stored rows refer to a piece of content: the key of <c>world_content</c>.</summary>
+internal readonly record struct ContentId(string Kind, int Number)
+{
+    public static ContentId Item(int number) => new("item", number);
+
+    public static ContentId Structure(int number) => new("structure", number);
+
+    public static ContentId Recipe(int number) => new("recipe", number);
+
+    public static ContentId Technology(int number) => new("technology", number);
+
+    /// <summary>Every piece of the content, with its name.</summary>
+    public static Dictionary<ContentId, string> NamesIn(GameContent content) =>
+        content.Items.Select(item => (Item(item.Item.Number), item.Name))
+            .Concat(content.Structures.Select(structure => (Structure(structure.Item.Number), structure.Name)))
+            .Concat(content.Recipes.Select(recipe => (Recipe(recipe.Number), recipe.Name)))
+            .Concat(content.Technologies.Select(technology => (Technology(technology.Number), technology.Name)))
+            .ToDictionary();
+
+    public override string ToString() => $"{Kind} {Number}";
+}

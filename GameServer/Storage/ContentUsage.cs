@@ -1,0 +1,92 @@
+using System.Buffers.Binary;
+using Npgsql;
+using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.GameServer.Bodies;
+using PlanetarySurvival.GameServer.Structures;
+using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.World.Content;
+
+namespace PlanetarySurvival.GameServer.Storage;
+
+/// <summary>Finds the content that stored players, item drops and structures refer to, including numbers that this build does not know.</summary>
+internal sealed class ContentUsage(NpgsqlDataSource database, GameContent content)
+{
+    /// <summary>Rows per query, so that no query of a large world runs into the command time-out.</summary>
+    public const int PageRows = 2000;
+
+    // See the layout of Lump.
+    private const int ItemOffset = 8;
+    private const int StructureOffset = Lump.SizeMax - Structure.SizeMax;
+
+    private readonly HashSet<ContentId> _used = [];
+
+    /// <summary>Reads all rows of <c>players</c> and <c>region_lumps</c>. Throws what the database throws.</summary>
+    public async Task<HashSet<ContentId>> ScanAsync(CancellationToken cancellation)
+    {
+        await ScanAsync("players", "player", "$1", "inventory, technologies", row => AddPlayer(row.GetFieldValue<byte[]>(1), row.GetInt64(2)), cancellation);
+        await ScanAsync("region_lumps", "region, lump", "$1, $2", "state", row => AddLump(row.GetFieldValue<byte[]>(2)), cancellation);
+        return _used;
+    }
+
+    private async Task ScanAsync(string table, string key, string lastKey, string columns, Action<NpgsqlDataReader> add, CancellationToken cancellation)
+    {
+        var last = new object[key.Count(',') + 1];
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        for (var (rows, isFirst) = (PageRows, true); rows == PageRows; isFirst = false)
+        {
+            await using var command = isFirst
+                ? connection.Command($"SELECT {key}, {columns} FROM {table} ORDER BY {key} LIMIT {PageRows}")
+                : connection.Command($"SELECT {key}, {columns} FROM {table} WHERE ({key}) > ({lastKey}) ORDER BY {key} LIMIT {PageRows}", last);
+            await using var reader = await command.ExecuteReaderAsync(cancellation);
+            for (rows = 0; await reader.ReadAsync(cancellation); rows++)
+            {
+                reader.GetValues(last);
+                add(reader);
+            }
+        }
+    }
+
+    private void AddPlayer(ReadOnlySpan<byte> inventory, long technologies)
+    {
+        for (var item = 0; item < inventory.Length / sizeof(uint); item++)
+        {
+            if (BinaryPrimitives.ReadUInt32LittleEndian(inventory[(item * sizeof(uint))..]) > 0)
+                _used.Add(ContentId.Item(item));
+        }
+
+        for (var technology = 0; technology < Progress.TechnologiesMax; technology++)
+        {
+            if ((technologies >> technology & 1) != 0)
+                _used.Add(ContentId.Technology(technology));
+        }
+    }
+
+    // Lump.Read cannot be used: it fails on the very numbers that are looked for. A malformed row is reported when its region is loaded.
+    private void AddLump(ReadOnlySpan<byte> state)
+    {
+        if (state.Length < StructureOffset)
+            return;
+
+        var number = state[ItemOffset];
+        _used.Add(number < Inventory.ItemCount ? ContentId.Item(number) : ContentId.Structure(number));
+        if (content.FindStructure(number) is not { } kind)
+            return;
+
+        var reader = new WireReader(state[StructureOffset..]);
+        _ = reader.UInt64();
+        if (kind.Machine is { } machine)
+        {
+            var (recipe, _) = (reader.UInt16(), reader.UInt32());
+            if (machine.Work == MachineWork.Make)
+                _used.Add(ContentId.Recipe(recipe));
+        }
+
+        var contents = Inventory.Read(ref reader);
+        for (var item = 0; item < Inventory.ItemCount && !reader.Failed; item++)
+        {
+            if (contents[item] > 0)
+                _used.Add(ContentId.Item(item));
+        }
+    }
+}
