@@ -1,0 +1,101 @@
+using System.Security.Cryptography;
+using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.GameServer.Mesh;
+using PlanetarySurvival.GameServer.Regions;
+using PlanetarySurvival.GameServer.Simulation;
+using PlanetarySurvival.GameServer.Storage;
+using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.Testing;
+using PlanetarySurvival.World;
+
+namespace PlanetarySurvival.GameServer.Tests.Storage;
+
+/// <summary>Opens the eight regions at the north pole of a stored world with a real server's storage and simulation, and lists what is in them.</summary>
+internal static class OpenedWorld
+{
+    private const ulong Epoch = 2;
+    private static readonly DateTimeOffset s_time = new(2026, 1, 1, 0, 0, 0, TimeSpan.Zero);
+    private static readonly RegionId[] s_regions =
+        [.. from x in new[] { -1, 0 } from y in new[] { 3, 4 } from z in new[] { -1, 0 } select new RegionId(0, x, y, z)];
+
+    /// <summary>One line for each edited chunk, item drop, structure and player. The time of day stands still, so machines do not work.</summary>
+    public static async Task<string[]> DescribeAsync(string database, string journalFolder)
+    {
+        await using var server = await TestServer.StartAsync(
+            ticks: false, database: database, settings: ["--Planet:Seed=7", $"--Journal:Folder={journalFolder}"]);
+        var (simulation, store, gate) = (server.Get<GameServer.Simulation.Simulation>(), server.Get<PlayerStore>(), server.Get<MigrationGate>());
+        await Wait.UntilAsync(() => gate.IsOpen || gate.Conflicts.Count > 0, "the server has checked the world");
+        Assert.Empty(gate.Conflicts);
+        simulation.MapChanged(new MeshView(
+            1, [server.View],
+            s_regions.Select(region => new RegionView(region, Epoch, server.Name, server.Incarnation, null, default, false, Open: true, Moving: false))));
+
+        var now = 0L;
+        await Wait.UntilAsync(Tick, "all regions are loaded");
+        Assert.Equal(0, (long)simulation.World.GroundRefused);
+        var lines = Describe(simulation.World, server.Get<Planet>()).ToList();
+
+        var table = new PlayerTable(server.Get<Npgsql.NpgsqlDataSource>(), server.Name, server.Incarnation);
+        for (var id = 1ul; id <= 3; id++)
+        {
+            var request = new LoadPlayer(1, new PlayerId(id), long.MaxValue, s_regions[0], s_regions.ToDictionary(region => region, _ => Epoch));
+            var row = await table.ClaimAsync(request, default);
+            lines.Add($"row of player {id}: {row.Outcome} at {row.Place?.X} {row.Place?.Y} {row.Place?.Z}, {Describe(row.Inventory, row.Progress)}");
+        }
+
+        return [.. lines];
+
+        // No lease is granted, so nothing moves.
+        bool Tick()
+        {
+            store.DrainInto(simulation);
+            simulation.Step(now += 11_111, s_time);
+            foreach (var load in simulation.Output.Requests.OfType<LoadRegion>())
+                store.Request(load);
+            simulation.Output.Clear();
+            return simulation.World.Regions.Count(region => region.IsLoaded) == s_regions.Length;
+        }
+    }
+
+    /// <summary>The same for a running world, without the rows of players.</summary>
+    public static IEnumerable<string> Describe(ServerWorld world, Planet planet) =>
+        world.Regions.SelectMany(region => Describe(world, planet, region)).Order(StringComparer.Ordinal);
+
+    private static IEnumerable<string> Describe(ServerWorld world, Planet planet, OwnedRegion region)
+    {
+        foreach (var chunk in world.Ground.Of(region.Id))
+            yield return $"chunk {chunk.X} {chunk.Y} {chunk.Z}: voxels {HashVoxels(world, planet, chunk)}";
+
+        foreach (var lump in Enumerable.Range(0, region.Bodies.Count).Select(row => region.Bodies[row]))
+        {
+            yield return lump.Structure is { } built
+                ? $"structure {lump.Body.Id.Value}: kind {lump.Item.Number} of {built.Owner.Value}, recipe {built.State.Recipe}, {Describe(built.Contents)}"
+                : $"drop {lump.Body.Id.Value}: {lump.Units} of item {lump.Item.Number}";
+        }
+
+        foreach (var player in region.Players)
+            yield return $"player {player.Id.Value}: {Describe(player.Inventory, player.Progress)}";
+    }
+
+    private static string Describe(Inventory inventory, Progress progress) =>
+        $"{Describe(inventory)}, experience {progress.Experience}, technologies {progress.Technologies:x}";
+
+    private static string Describe(Inventory inventory) =>
+        $"items [{string.Join(' ', Enumerable.Range(0, Inventory.ItemCount).Where(i => inventory[i] > 0).Select(i => $"{i}:{inventory[i]}"))}]";
+
+    // The edits on top of what the seed generates.
+    private static string HashVoxels(ServerWorld world, Planet planet, ChunkId chunk)
+    {
+        var (delta, voxels) = (world.Field.DeltaOf(chunk)!, new byte[2 * ChunkId.Voxels]);
+        for (var i = 0; i < ChunkId.Voxels; i++)
+        {
+            var (x, y, z) = (chunk.X * 32 + (i & 31), chunk.Y * 32 + (i >> 5 & 31), chunk.Z * 32 + (i >> 10));
+            (voxels[2 * i], voxels[2 * i + 1]) = delta.TryGet(i, out var density, out var material)
+                ? ((byte)density, material)
+                : ((byte)planet.DensityOfVoxel(x, y, z), (byte)planet.MaterialOfVoxel(x, y, z));
+        }
+
+        return Convert.ToHexStringLower(SHA256.HashData(voxels), 0, 8);
+    }
+}

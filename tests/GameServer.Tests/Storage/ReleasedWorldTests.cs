@@ -1,0 +1,36 @@
+using Npgsql;
+using PlanetarySurvival.Testing;
+
+namespace PlanetarySurvival.GameServer.Tests.Storage;
+
+public sealed class ReleasedWorldTests
+{
+    [Theory]
+    [InlineData("dd1dfa4", "journal")]
+    [InlineData("dd1dfa4", "rows")]
+    public async Task A_released_world_opens_with_everything_that_its_own_build_found(string release, string source)
+    {
+        await using var postgres = await PostgresServer.StartAsync();
+        await using (var database = NpgsqlDataSource.Create($"{postgres.ConnectionString};Application Name=PostgreSQL only"))
+        {
+            var sql = await File.ReadAllTextAsync(Fixtures.PathOf(release, "world.sql"));
+            await using var fill = database.CreateCommand(source == "rows" ? sql + "UPDATE public.region_journals SET journal = 0" : sql);
+            await fill.ExecuteNonQueryAsync();
+        }
+
+        var journal = Directory.CreateTempSubdirectory("planetary-journal-");
+        try
+        {
+            foreach (var file in source == "rows" ? [] : Directory.GetFiles(Fixtures.PathOf(release, "journal")))
+                File.Copy(file, Path.Combine(journal.FullName, Path.GetFileName(file)));
+
+            var found = await OpenedWorld.DescribeAsync(postgres.ConnectionString, journal.FullName);
+
+            Assert.Equal(await File.ReadAllLinesAsync(Fixtures.PathOf(release, $"expected-{source}.txt")), found);
+        }
+        finally
+        {
+            journal.Delete(recursive: true);
+        }
+    }
+}

@@ -1,0 +1,43 @@
+using Npgsql;
+using PlanetarySurvival.GameServer.Storage;
+using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.Testing;
+using PlanetarySurvival.World;
+using PlanetarySurvival.World.Content;
+
+namespace PlanetarySurvival.Ops.Tests.Backups;
+
+public sealed class ReleasedBackupTests(BackedUpWorld world) : IClassFixture<BackedUpWorld>
+{
+    [Fact]
+    public async Task A_backup_of_dd1dfa4_is_restored_and_the_next_backup_carries_the_planet_that_it_adopted()
+    {
+        var (database, place) = (await world.CreateEmptyAsync(), world.NewPlace());
+
+        var restored = await world.RestoreAsync(database, Fixtures.PathOf("dd1dfa4", "backup"));
+
+        Assert.Equal((0, ""), (restored.Code, restored.Errors));
+        Assert.Equal("3 players, 6 chunks, 42 bodies", await BackedUpWorld.ScalarAsync<string>(
+            database,
+            """
+            SELECT (SELECT count(*) FROM players) || ' players, ' || (SELECT count(*) FROM region_chunks) || ' chunks, ' ||
+                (SELECT count(*) FROM region_lumps) || ' bodies'
+            """));
+        Assert.Empty(await StartAsync(database, seed: 7));
+
+        Assert.Equal(0, (await world.OpsAsync("backup", "--database", database, "--to", place)).Code);
+        var other = await world.CreateEmptyAsync();
+        Assert.Equal(0, (await world.RestoreAsync(other, place)).Code);
+
+        Assert.Equal("storage", await BackedUpWorld.ScalarAsync<string>(other, "SELECT name FROM world_content WHERE kind = 'structure' AND number = 32"));
+        Assert.Equal(["Planet:Seed is 42, but the world was created with 7."], await StartAsync(other, seed: 42));
+    }
+
+    /// <summary>What a game server does with the database when it starts.</summary>
+    private static async Task<IReadOnlyList<string>> StartAsync(string database, ulong seed)
+    {
+        await using var source = NpgsqlDataSource.Create(database);
+        await new MigrationRun(source, "GameServer", Migration.ReadAll(typeof(WorldCheck).Assembly)).ApplyAsync(default);
+        return await new WorldCheck(source, new Planet(seed, 8000), GameContent.Standard).FindConflictsAsync(default);
+    }
+}
