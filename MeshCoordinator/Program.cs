@@ -7,6 +7,7 @@ using PlanetarySurvival.MeshCoordinator.Planning;
 using PlanetarySurvival.MeshCoordinator.Registration;
 using PlanetarySurvival.MeshCoordinator.Storage;
 using PlanetarySurvival.MeshCoordinator.Voting;
+using PlanetarySurvival.ServiceDefaults;
 using PlanetarySurvival.ServiceDefaults.Gossip;
 
 var builder = WebApplication.CreateBuilder(args);
@@ -33,4 +34,7 @@ app.MapVoting();
 app.MapRegistration();
 app.MapOperations();
 app.MapGossip();
+
+var (log, gate) = (app.Services.GetRequiredService<RaftLog>(), app.Services.GetRequiredService<MigrationGate>());
 app.Run();
+return log.ExecuteTask is { IsFaulted: true } || gate.Conflicts.Count > 0 ? 1 : 0;

@@ -5,9 +5,14 @@ using PlanetarySurvival.MeshCoordinator.Mesh;
 
 namespace PlanetarySurvival.MeshCoordinator.Consensus;
 
-/// <summary>Applies committed entries in order, and keeps snapshots in its folder.</summary>
+/// <summary>
+/// Applies committed entries in order, and keeps snapshots in its folder. It halts for good at an entry or snapshot that it cannot read: a state
+/// without it would differ from that of the other coordinators, and a leader with that state could give a region a second owner.
+/// </summary>
 internal sealed partial class MeshStateMachine(DirectoryInfo folder, long entriesPerSnapshot, Action changed, ILogger logger) : SimpleStateMachine(folder)
 {
+    private readonly UnreadableFile _unreadable = new(folder.Parent!.FullName);
+    private readonly TaskCompletionSource<InvalidDataException> _halted = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private volatile MeshState _applied = MeshState.Empty;
     private long _entriesApplied;
 
@@ -15,13 +20,15 @@ internal sealed partial class MeshStateMachine(DirectoryInfo folder, long entrie
 
     public long EntriesApplied => Volatile.Read(ref _entriesApplied);
 
+    /// <summary>Completes with the reason when the state machine halts.</summary>
+    public Task<InvalidDataException> Halted => _halted.Task;
+
     protected override async ValueTask RestoreAsync(FileInfo snapshotFile, CancellationToken token)
     {
+        ThrowIfHalted();
         var bytes = await File.ReadAllBytesAsync(snapshotFile.FullName, token);
-
-        // Going on from an unreadable snapshot would be going on from another world.
         if (!MeshSnapshot.TryRead(bytes, out var state))
-            throw new InvalidDataException($"The snapshot {snapshotFile.FullName} ({bytes.Length} bytes) cannot be read.");
+            throw Halt(_unreadable.KeepSnapshot(snapshotFile.Name, bytes));
 
         _applied = state;
         Log.Restored(logger, state.Revision);
@@ -33,6 +40,8 @@ internal sealed partial class MeshStateMachine(DirectoryInfo folder, long entrie
 
     protected override ValueTask<bool> ApplyAsync(LogEntry entry, CancellationToken token)
     {
+        ThrowIfHalted();
+
         // A new leader's first entry is empty.
         if (entry.TryGetPayload(out var payload) && !payload.IsEmpty && !entry.IsConfiguration)
             Apply(payload, entry.Index);
@@ -42,22 +51,29 @@ internal sealed partial class MeshStateMachine(DirectoryInfo folder, long entrie
 
     private void Apply(in ReadOnlySequence<byte> payload, long index)
     {
-        if (MeshLogEntry.TryRead(payload.IsSingleSegment ? payload.FirstSpan : payload.ToArray(), out var commands))
-            _applied = _applied.Apply(commands);
-        else
-            Log.Unreadable(logger, index, payload.Length);
+        if (!MeshLogEntry.TryRead(payload.IsSingleSegment ? payload.FirstSpan : payload.ToArray(), out var commands))
+            throw Halt(_unreadable.KeepEntry(index, payload.ToArray()));
 
+        _applied = _applied.Apply(commands);
         Interlocked.Increment(ref _entriesApplied);
         changed();
+    }
+
+    private InvalidDataException Halt(InvalidDataException reason)
+    {
+        _halted.TrySetResult(reason);
+        return reason;
+    }
+
+    private void ThrowIfHalted()
+    {
+        if (Halted.IsCompleted)
+            throw new InvalidDataException(Halted.Result.Message);
     }
 
     private static partial class Log
     {
         [LoggerMessage(LogLevel.Information, "The mesh state was restored from a snapshot at revision {Revision}.")]
         public static partial void Restored(ILogger logger, ulong revision);
-
-        // Every coordinator of the same version skips it alike, so that they still agree.
-        [LoggerMessage(LogLevel.Critical, "Log entry {Index} of {Length} bytes cannot be read and is skipped: coordinators of different versions are running.")]
-        public static partial void Unreadable(ILogger logger, long index, long length);
     }
 }

@@ -53,7 +53,7 @@ internal sealed partial class RaftLog : BackgroundService, IMeshLog, IAsyncDispo
 
     public long EntriesApplied => _machine?.EntriesApplied ?? 0;
 
-    public LeadingTerm? Leading => _leading is { IsOver: false } leading ? leading : null;
+    public LeadingTerm? Leading => _leading is { IsOver: false } leading && !IsHalted ? leading : null;
 
     public ulong Term => (ulong)(_cluster?.Term ?? 0);
 
@@ -62,9 +62,11 @@ internal sealed partial class RaftLog : BackgroundService, IMeshLog, IAsyncDispo
         ? index
         : HeardLeader;
 
-    public bool IsCaughtUp => _disk is { } disk && disk.LastAppliedIndex >= disk.LastCommittedEntryIndex;
+    public bool IsCaughtUp => !IsHalted && _disk is { } disk && disk.LastAppliedIndex >= disk.LastCommittedEntryIndex;
 
     public event Action? Changed;
+
+    private bool IsHalted => _machine is { Halted.IsCompleted: true };
 
     public override async Task StopAsync(CancellationToken cancellationToken)
     {
@@ -88,17 +90,35 @@ internal sealed partial class RaftLog : BackgroundService, IMeshLog, IAsyncDispo
     /// <summary>Comes in, joins the voters and follows the elections. A log that cannot be read and an address that is taken end the program.</summary>
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
+        using var running = CancellationTokenSource.CreateLinkedTokenSource(stoppingToken);
         try
         {
+            if (_folder.Read().Life is var life && life != Guid.Empty)
+                new UnreadableFile(_folder.FolderOf(life)).ThrowIfStillUnreadable();
+
             _members = await ResolveAsync(stoppingToken);
             await OpenAsync(await _entrance.EnterAsync(stoppingToken), stoppingToken);
             var timeouts = new RaftTimeouts(_cluster!, _options, IsMajorityRunning, SilenceOf, _time, _logger);
-            await await Task.WhenAny(timeouts.RunAsync(stoppingToken), FollowElectionsAsync(stoppingToken), KeepAcquaintedAsync(stoppingToken));
+            await await Task.WhenAny(
+                _machine!.Halted, timeouts.RunAsync(running.Token), FollowElectionsAsync(running.Token), KeepAcquaintedAsync(running.Token));
         }
         catch (OperationCanceledException) when (stoppingToken.IsCancellationRequested)
         {
             _leading = null;
         }
+        catch (Exception) when (IsHalted)
+        {
+            // The library wraps the state machine's exception; the reason itself is thrown below.
+        }
+
+        if (!IsHalted)
+            return;
+
+        // The host stops this service last, and until then the Raft port would go on voting.
+        await running.CancelAsync();
+        if (_cluster is { } cluster)
+            await cluster.StopAsync(CancellationToken.None);
+        throw await _machine!.Halted;
     }
 
     public async ValueTask DisposeAsync()
@@ -137,8 +157,21 @@ internal sealed partial class RaftLog : BackgroundService, IMeshLog, IAsyncDispo
         if (entry.Founds)
             Invite(entry.Footing.Voters.Remove(_options.SelfIndex));
 
+        // The library has created its files by now, but does not flush their names.
+        foreach (var created in Directory.GetDirectories(folder, "*", SearchOption.AllDirectories).Append(folder))
+            DurableFolder.Flush(created);
+
         var cluster = new RaftCluster(Configure()) { AuditTrail = _disk };
-        await cluster.StartAsync(cancellation);
+        try
+        {
+            await cluster.StartAsync(cancellation);
+        }
+        catch
+        {
+            await cluster.DisposeAsync();
+            throw;
+        }
+
         _cluster = cluster;
         Log.Listens(_logger, _options.Self, entry.Footing.Group.Generation, _machine.Applied.Revision);
     }

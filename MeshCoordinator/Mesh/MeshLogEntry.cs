@@ -14,6 +14,7 @@ namespace PlanetarySurvival.MeshCoordinator.Mesh;
 /// Numbers are little-endian, texts have their length in one byte, what may be absent is preceded by a byte that is 0 or 1.</remarks>
 internal static class MeshLogEntry
 {
+    // A new command or field needs a new version, written only once every coordinator reads it: an entry that cannot be read stops a coordinator.
     private const byte Version = 1;
 
     // Name, address and every fixed field of the largest command fit several times over.
