@@ -3,6 +3,7 @@ using System.Globalization;
 using Microsoft.Extensions.Logging;
 using PlanetarySurvival.AppHost.Engines;
 using PlanetarySurvival.AppHost.Secrets;
+using PlanetarySurvival.ServiceDefaults;
 
 namespace PlanetarySurvival.AppHost.Database;
 
@@ -74,6 +75,7 @@ internal sealed class PostgresFolder(string folder, PostgresPrograms programs)
         }
 
         Directory.Move(unfinished, folder);
+        DurableFolder.Flush(Path.GetDirectoryName(Path.GetFullPath(folder))!);
 
         async Task RunAsync(string[] command, string? input)
         {

@@ -1,3 +1,5 @@
+using PlanetarySurvival.ServiceDefaults;
+
 namespace PlanetarySurvival.AppHost.Secrets;
 
 /// <summary>One secret a file, readable for its owner only.</summary>
@@ -19,7 +21,8 @@ internal static class SecretFile
         // Written beside and moved, so that a start that is killed here leaves no half of it.
         var drawn = draw();
         Write(path + ".new", drawn);
-        File.Move(path + ".new", path, overwrite: true);
+        DurableFolder.Replace(path + ".new", path);
+        DurableFolder.Flush(dataFolder);
         return drawn;
     }
 
@@ -35,5 +38,7 @@ internal static class SecretFile
 
         using var writer = new StreamWriter(path, options);
         writer.Write(text);
+        writer.Flush();
+        ((FileStream)writer.BaseStream).Flush(flushToDisk: true);
     }
 }
