@@ -14,6 +14,12 @@ internal sealed class BackupProtocol(ServerWorld world)
     /// <summary>States of players go into the log 30 times a second; what must not wait is logged at once.</summary>
     private const uint TicksPerState = 3;
 
+    /// <summary>Copies of terrain pause while a link has this much queued: an eighth of what would break it.</summary>
+    private const int BacklogBytesMax = 1 << 20;
+
+    // By peer, the bytes that its link had queued when the tick began, and those of this tick.
+    private readonly Dictionary<string, int> _backlog = new(StringComparer.Ordinal);
+
     private readonly Dictionary<RegionId, Replica> _replicas = [];
 
     // Those to which not everything has come yet. What was there before stays until then.
@@ -159,10 +165,19 @@ internal sealed class BackupProtocol(ServerWorld world)
                 LogStates(region);
             // Without permission nothing may leave, and what did not leave must not count as sent. Nor may a region that is not all here yet be taken for
             // whole.
-            if (!region.IsOver && region.IsLoaded && world.Now < region.LeaseUntil)
-                region.Log.Flush(region, world.Ground, world.Output, world.Tick);
+            if (region.IsOver || !region.IsLoaded || world.Now >= region.LeaseUntil)
+                continue;
+
+            var peer = region.Log.Replica?.Server ?? world.Server;
+            var queued = _backlog.GetValueOrDefault(peer);
+            _backlog[peer] = queued + region.Log.Flush(region, world.Ground, world.Output, world.Tick, BacklogBytesMax - queued);
         }
+
+        _backlog.Clear();
     }
+
+    /// <summary>Before a tick: how much a link has queued.</summary>
+    public void NoteBacklog(string peer, int bytes) => _backlog[peer] = bytes;
 
     /// <summary>Logs every state that changed since it was last logged; a player with too many answers awaited waits, unless it is the last chance.</summary>
     public static void LogStates(OwnedRegion region, bool evenWithoutAnswers = false)

@@ -263,9 +263,15 @@ internal sealed class RegionLog
     /// <summary>
     /// Hands this tick's entries to the output, and what backup and journal still need: they are new, or the backup said so or has not answered for a second.
     /// </summary>
-    public void Flush(OwnedRegion region, GroundLedger ground, OutputBuffer output, uint tick)
+    /// <param name="region">Whose log this is.</param>
+    /// <param name="ground">The server's terrain edits.</param>
+    /// <param name="output">Gets the frames and journal records.</param>
+    /// <param name="tick">The present tick.</param>
+    /// <param name="room">Bytes that the link to the replica can take; a copy of the terrain pauses without room.</param>
+    /// <returns>Bytes of entries that were handed out.</returns>
+    public int Flush(OwnedRegion region, GroundLedger ground, OutputBuffer output, uint tick, int room = CopyBytesPerTick)
     {
-        if (Acknowledged >= Number || _pendingCount > 0)
+        if (Acknowledged >= Number || _pendingCount > 0 || _toCopy is not null)
             _waitingSinceTick = tick;
         else if (tick - _waitingSinceTick > AnswerTicksMax)
             SendAll();
@@ -294,15 +300,17 @@ internal sealed class RegionLog
 
         var copies = _toCopy is not null;
         if (_toCopy is { } chunks)
-            Copy(region, ground, chunks);
+            Copy(region, ground, chunks, Math.Min(room, CopyBytesPerTick));
 
         // What was wanted anew meanwhile had no room: this is no beginning, and no end.
         if (Backup != default && _pendingCount > 0)
             Write(region, output, reset && !_sendAll, _pendingCount, _pending.AsSpan(0, _pendingLength));
         if (IsJournaled && _pendingCount > 0)
             Write(region, output, begins: rewrite && !_writeAll, completes: copies && _toCopy is null && !_writeAll);
+        var length = _pendingLength;
         (_pendingLength, _pendingCount) = (0, 0);
         _isWritingAll &= _toCopy is not null;
+        return length;
     }
 
     // It precedes this tick's entries on the link, so the answer to those also confirms that a revocation has arrived.
@@ -340,9 +348,9 @@ internal sealed class RegionLog
         _toCopy = new Queue<ChunkId>(ground.Of(region.Id).Union(region.Unsaved.Chunks.Keys));
     }
 
-    private void Copy(OwnedRegion region, GroundLedger ground, Queue<ChunkId> chunks)
+    private void Copy(OwnedRegion region, GroundLedger ground, Queue<ChunkId> chunks, int bytes)
     {
-        for (var end = _pendingLength + CopyBytesPerTick; _pendingLength < end && chunks.TryDequeue(out var chunk);)
+        for (var end = _pendingLength + bytes; _pendingLength < end && chunks.TryDequeue(out var chunk);)
             Ground(chunk, ground.StampOf(chunk), isChange: false, isSaved: !region.Unsaved.Chunks.ContainsKey(chunk), ground.Encode(chunk));
         if (chunks.Count > 0)
             return;

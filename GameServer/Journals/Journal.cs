@@ -216,7 +216,7 @@ internal sealed partial class Journal(
     private static partial class Log
     {
         [LoggerMessage(
-            LogLevel.Error, "The journal takes nothing: {Problem} Play goes on; should owner and backup of a region die now, its last seconds are lost.")]
+            LogLevel.Error, "Journal writes are failing: {Problem} Until they work again, inputs are acknowledged only after a database commit.")]
         public static partial void Failed(ILogger logger, string problem);
 
         [LoggerMessage(LogLevel.Information, "The journal is written again.")]

@@ -12,7 +12,7 @@ internal static class JournalLimits
     /// <summary>Records that are written and flushed together.</summary>
     public const int RecordsAtOnceMax = 1024;
 
-    /// <summary>A write that takes longer is not waited for: what is acknowledged meanwhile is with the backup, as without a journal.</summary>
+    /// <summary>A write that takes longer is not waited for: acknowledgements wait for the database meanwhile.</summary>
     public static readonly TimeSpan SlowAfter = TimeSpan.FromSeconds(1);
 
     /// <summary>After a failure the next file is tried so much later.</summary>

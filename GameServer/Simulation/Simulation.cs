@@ -146,6 +146,9 @@ public sealed class Simulation
         _ghosts.PeerUp();
     }
 
+    /// <summary>Before a tick: the bytes that a link has not sent yet. Copies to replicas wait for a slow link.</summary>
+    public void PeerBacklog(string peer, int bytes) => _backups.NoteBacklog(peer, bytes);
+
     /// <summary>A link broke.</summary>
     public void PeerDown(string peer, Guid peerIncarnation)
     {

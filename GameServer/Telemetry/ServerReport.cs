@@ -22,7 +22,7 @@ namespace PlanetarySurvival.GameServer.Telemetry;
 /// <param name="Clients">Connections, standby ones included.</param>
 /// <param name="Transfers">Players that came from another process.</param>
 /// <param name="Disconnects">Sessions that were lost.</param>
-/// <param name="GroundRefused">Stored chunks and lumps that could not be taken in: malformed, or more than there is room for.</param>
+/// <param name="GroundRefused">Region loads that were refused because of stored data that cannot be read.</param>
 /// <param name="Regions">The map gives these to this process.</param>
 internal sealed record ServerReport(
     string Name, Guid Incarnation, uint Tick, double TicksPerSecond, double TickMillisecondsP50, double TickMillisecondsP99,

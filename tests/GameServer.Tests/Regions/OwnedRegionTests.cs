@@ -72,6 +72,43 @@ public class OwnedRegionTests
     }
 
     [Fact]
+    public void A_copy_to_a_replica_waits_for_a_slow_link_and_does_not_start_again()
+    {
+        var (region, output) = (Region(), new OutputBuffer());
+        var ground = new GroundLedger(new VoxelField(new Planet(7, 8000), chunksMax: 1));
+        Assert.True(ground.TryTake(ChunkId.At(Id.Origin), 1, isChange: false, [1, 1, 0, 0, 0, 1, 0, 0, 0x1E, 0xF0, 1, 0]));
+        region.Players.Add(new Player(new PlayerId(5), "x", 1, 3, region));
+        region.Log.SendTo("game-server-1", Backup);
+        region.Log.Flush(region, ground, output, tick: 1, room: 0);
+
+        for (var tick = 2u; tick < 300; tick++)
+            Assert.Equal(0, region.Log.Flush(region, ground, output, tick, room: 0));
+
+        Assert.True(region.Log.Flush(region, ground, output, tick: 300) > 0);
+        region.Log.Answered(region.Log.Number);
+        Assert.True(region.Log.IsCaughtUp);
+    }
+
+    [Fact]
+    public void An_action_is_acknowledged_however_many_states_await_their_answers()
+    {
+        var player = new Player(new PlayerId(5), "x", 1, 3, Region());
+        for (var input = 1u; input <= 20; input++)
+        {
+            player.Inputs.Reset(input);
+            player.Exchanged(number: input);
+        }
+
+        player.NoteSafe(20);
+
+        Assert.Equal(20u, player.SafeInput);
+    }
+
+    [Fact]
+    public void Chunk_versions_of_two_generations_differ() =>
+        Assert.NotEqual(Region().Log.NextStamp((1ul << 40) + 1), Region().Log.NextStamp((2ul << 40) + 1));
+
+    [Fact]
     public void Whoever_left_for_another_region_of_this_server_is_told_of_until_it_is_here_again()
     {
         var region = Region();

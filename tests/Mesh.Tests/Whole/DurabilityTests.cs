@@ -86,6 +86,61 @@ public sealed class DurabilityTests
         Assert.Equal(losesItsDisk, mesh.Observer.IsForfeited);
     }
 
+    /// <summary>The replica misses the map that replaces it, and is the only server left when the owner crashes.</summary>
+    [Theory]
+    [InlineData(Rule.None)]
+    [InlineData(Rule.ColdLoad)]
+    public void A_replica_that_was_replaced_is_not_promoted(Rule without)
+    {
+        var mesh = new WholeMesh(6, without);
+
+        var violation = mesh.Run(8 * Second, _ =>
+        {
+            var region = PlayedRegion(mesh);
+            var stale = region.Backup!.Value.Server;
+            mesh.Network.Cut(region.Owner.Server, stale, 4 * Second);
+            foreach (var coordinator in mesh.Coordinators)
+                mesh.Network.Cut(coordinator.Name, stale, 4 * Second);
+            mesh.Time.After(3 * Second, () =>
+            {
+                foreach (var server in mesh.Servers.Values.Where(server => server.Name != stale).ToArray())
+                    mesh.Kill(server, isReported: true, inTick: false, restartAfter: 3 * Second);
+            });
+        });
+
+        Assert.True(violation is null == (without == Rule.None), violation);
+    }
+
+    /// <summary>Two servers register with coordinators that have lost their logs, never get the new map, and go on under their old leases.</summary>
+    [Theory]
+    [InlineData(Rule.None)]
+    [InlineData(Rule.ReadWhenOpen)]
+    public void A_journal_is_not_read_while_its_owner_still_acknowledges(Rule without)
+    {
+        var violations = Enumerable.Range(1, without == Rule.None ? Soak.Or(2, 60) : 60).Select(seed =>
+        {
+            var mesh = new WholeMesh(seed, without);
+            return mesh.Run(4 * Second, _ =>
+            {
+                var region = PlayedRegion(mesh);
+                mesh.LoseLogs(electAfter: Timeline.Millisecond);
+                CutOnceRegistered(mesh, region.Owner.Server);
+                CutOnceRegistered(mesh, region.Backup!.Value.Server);
+            });
+        });
+
+        var violation = violations.FirstOrDefault(found => found is not null);
+        Assert.True(violation is null == (without == Rule.None), violation);
+
+        static void CutOnceRegistered(WholeMesh mesh, string server)
+        {
+            if (mesh.Map.Servers.ContainsKey(server))
+                Array.ForEach(mesh.Coordinators, coordinator => mesh.Network.Cut(server, coordinator.Name, 3 * Second));
+            else
+                mesh.Time.After(Timeline.Millisecond, () => CutOnceRegistered(mesh, server));
+        }
+    }
+
     [Fact]
     public void A_failover_keeps_all_edited_chunks_beyond_the_limit_of_one_server()
     {

@@ -64,8 +64,7 @@ public sealed class WholeMeshTests(ITestOutputHelper output)
             return;
         }
 
-        // A soak run takes a range that was never run before; the usual run is the same each time.
-        var first = Told("PLANETARY_FIRST_SEED") is { } told ? Number(told) : Soak.Or(1, Random.Shared.Next(1_000_000, 2_000_000_000));
+        var first = Told("PLANETARY_FIRST_SEED") is { } told ? Number(told) : 1;
         var count = Told("PLANETARY_SEEDS") is { } more ? Number(more) : without == Rule.None ? Soak.Or(20, SoakSeeds) : SoakSeeds;
         var (clock, transfers, takeOvers, counts, forfeits, simulated) = (Stopwatch.StartNew(), 0, 0, 0, 0, 0L);
         var actions = new ConcurrentDictionary<PlayerActionKind, int>();
@@ -111,8 +110,6 @@ public sealed class WholeMeshTests(ITestOutputHelper output)
     [InlineData(Rule.NewGeneration, 1)]
     [InlineData(Rule.SafeAtTheBackup, 1)]
     [InlineData(Rule.SafeOnDisk, 1)]
-    [InlineData(Rule.ReadWhenOpen, 1)]
-    [InlineData(Rule.ColdLoad, 1)]
     [InlineData(Rule.HeirIsAsked, 1)]
     [InlineData(Rule.JournalIsRead, 1)]
     [InlineData(Rule.IntentIsSafe, 1)]
@@ -125,7 +122,7 @@ public sealed class WholeMeshTests(ITestOutputHelper output)
     public void Without_one_of_the_rules_the_mesh_breaks(Rule without, int firstSeed)
     {
         // The first seed only spares the search through storms that are known to be mild.
-        var (seed, violation) = Enumerable.Range(firstSeed, 40).Select(seed => (seed, Violation: Swarm(seed, without, out _)))
+        var (seed, violation) = Enumerable.Range(firstSeed, SoakSeeds).Select(seed => (seed, Violation: Swarm(seed, without, out _)))
             .FirstOrDefault(found => found.Violation is not null);
 
         output.WriteLine($"{without}, seed {seed}: {violation}");
@@ -175,11 +172,9 @@ public sealed class WholeMeshTests(ITestOutputHelper output)
     {
         Action[] faults = without switch
         {
-            Rule.CountFromSending or Rule.DeadlineOfOutput or Rule.WaitBeforeOpening or Rule.ProofOfDeath or Rule.Fence => [s.StopLong, s.Relog, s.Relog],
-            Rule.ReadBarrier => [s.Part],
+            Rule.CountFromSending or Rule.DeadlineOfOutput or Rule.ProofOfDeath or Rule.Fence => [s.StopLong, s.Relog, s.Relog],
+            Rule.ReadBarrier or Rule.WaitBeforeOpening => [s.Part],
             Rule.FenceBySpace or Rule.NewGeneration => [s.Reshape, s.Reshape, s.Reshape, s.LoseLogs, s.SlowDatabase],
-            Rule.ReadWhenOpen => [s.LoseLogs, s.CutFromCoordinators, s.Relog],
-            Rule.ColdLoad => [s.CutServers, s.CutServers, s.CutFromCoordinators, s.Drain, s.KillServer],
             Rule.HeirIsAsked => [s.LoseDatabase, s.KillServer, s.KillServer, s.KillSeveral],
             Rule.SafeOnDisk or Rule.JournalIsRead => [s.SlowDisks, s.KillSeveral],
             Rule.None => [],

@@ -14,7 +14,7 @@ public static partial class CodeRules
         "GameServer/Borders/", "GameServer/Chat/", "GameServer/Players/", "GameServer/Regions/", "GameServer/Snapshots/", "GameServer/Terrain/Ground",
         "GameServer/Transfers/", "GameServer/Journals/JournalFormat.cs", "GameServer/Journals/JournalNote.cs", "GameServer/Journals/JournalRecord.cs",
         "GameServer/Journals/JournalReplay.cs", "GameServer/Journals/JournalShelf.cs", "GameServer/Journals/RegionTail.cs",
-        "GameServer/Journals/JournalReader.cs",
+        "GameServer/Journals/JournalReader.cs", "GameServer/Journals/RecoveryPlan.cs", "GameServer/Journals/StoredRows.cs",
         "GameServer/Simulation/Simulation.cs", "GameServer/Simulation/ServerWorld.cs", "GameServer/Simulation/StatusBoard.cs",
         "GameServer/Connections/ClientSessions.cs", "GameServer/Storage/SaveSchedule.cs", "MeshCoordinator/Mesh/MeshState",
         "PlanetarySurvival.ServiceDefaults/Gossip/Membership/", "MeshCoordinator/Cluster/ScaleDown.cs",
