@@ -70,16 +70,14 @@ internal sealed class RegionHandOver(ServerWorld world, SaveSchedule saves)
     /// </summary>
     private static void MakeFinal(OwnedRegion region) => region.WritesFinal |= IsInDatabase(region);
 
-    /// <summary>Whether the server may exit without leaving anything in its journal alone.</summary>
+    /// <summary>Whether the server may exit without leaving anything in a journal alone. A promoted replica waits for its lease first.</summary>
     public bool IsClosed => world.StopPhase == StopPhase.Closing && world.Regions.TrueForAll(
-        region => !MayWrite(region) || (region.IsFinal && IsInDatabase(region)));
-
-    // A region that was never loaded or granted has no state of its own: its checkpoint must keep naming the journals of its former owners.
-    private static bool MayWrite(OwnedRegion region) => region is { IsOver: false, IsLoaded: true, WasGranted: true };
+        region => region.IsOver || !region.IsLoaded || (region.IsFinal && IsInDatabase(region)));
 
     private void Close(OwnedRegion region)
     {
-        if (!MayWrite(region))
+        // A region that was never loaded or granted has no state of its own: its checkpoint must keep naming the journals of its former owners.
+        if (!region.IsLoaded || !region.WasGranted)
             return;
 
         if (!region.Sealed)

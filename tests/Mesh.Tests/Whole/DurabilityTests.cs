@@ -120,12 +120,17 @@ public sealed class DurabilityTests
         var violations = Enumerable.Range(1, without == Rule.None ? Soak.Or(2, 60) : 60).Select(seed =>
         {
             var mesh = new WholeMesh(seed, without);
-            return mesh.Run(4 * Second, _ =>
+            return mesh.Run(5 * Second, storm =>
             {
-                var region = PlayedRegion(mesh);
-                mesh.LoseLogs(electAfter: Timeline.Millisecond);
-                CutOnceRegistered(mesh, region.Owner.Server);
-                CutOnceRegistered(mesh, region.Backup!.Value.Server);
+                // After a failover, the new log gives regions to other servers than those that have them.
+                storm.KillServer();
+                mesh.Time.After(4 * Second, () =>
+                {
+                    var region = PlayedRegion(mesh);
+                    mesh.LoseLogs(electAfter: Timeline.Millisecond);
+                    CutOnceRegistered(mesh, region.Owner.Server);
+                    CutOnceRegistered(mesh, (region.Backup ?? region.Owner).Server);
+                });
             });
         });
 
@@ -194,5 +199,5 @@ public sealed class DurabilityTests
         }));
     }
 
-    private static RegionRecord PlayedRegion(WholeMesh mesh) => mesh.Map.Regions[mesh.Owned.MaxBy(region => region!.Players.Count)!.Id];
+    private static RegionRecord PlayedRegion(WholeMesh mesh) => mesh.Map.Regions[mesh.Owned.MaxBy(region => region?.Players.Count)!.Id];
 }

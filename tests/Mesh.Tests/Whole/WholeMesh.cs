@@ -441,6 +441,8 @@ internal sealed class WholeMesh
 
         foreach (var server in Servers.Values.Where(server => server is not { IsRunning: true, IsTerminating: false, DiesInTick: false }))
             yield return $"{server.Name} does not run";
+        foreach (var server in Map.Servers.Values.Where(server => server.State == ServerState.Suspect))
+            yield return $"{server.Name} is suspected";
 
         foreach (var server in Servers.Values.Where(server => server.Status.ExpectsRegion))
             yield return $"{server.Name} expects a region that does not come";

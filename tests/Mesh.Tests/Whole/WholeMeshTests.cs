@@ -100,25 +100,25 @@ public sealed class WholeMeshTests(ITestOutputHelper output)
     /// <summary>The observer misses each of these rules: among the seeds of a soak run are some that break without it.</summary>
     [Theory]
     [InlineData(Rule.NewIncarnation, 1)]
-    [InlineData(Rule.CountFromSending, 1)]
-    [InlineData(Rule.DeadlineOfOutput, 1)]
+    [InlineData(Rule.CountFromSending, 11)]
+    [InlineData(Rule.DeadlineOfOutput, 13)]
     [InlineData(Rule.ReadBarrier, 1)]
-    [InlineData(Rule.WaitBeforeOpening, 1)]
+    [InlineData(Rule.WaitBeforeOpening, 2)]
     [InlineData(Rule.ProofOfDeath, 1)]
-    [InlineData(Rule.Fence, 1)]
-    [InlineData(Rule.FenceBySpace, 1)]
+    [InlineData(Rule.Fence, 10)]
+    [InlineData(Rule.FenceBySpace, 6)]
     [InlineData(Rule.NewGeneration, 1)]
-    [InlineData(Rule.SafeAtTheBackup, 1)]
+    [InlineData(Rule.SafeAtTheBackup, 2)]
     [InlineData(Rule.SafeOnDisk, 1)]
-    [InlineData(Rule.HeirIsAsked, 1)]
+    [InlineData(Rule.HeirIsAsked, 7)]
     [InlineData(Rule.JournalIsRead, 1)]
     [InlineData(Rule.IntentIsSafe, 1)]
-    [InlineData(Rule.OpenTransfersAreAskedAbout, 1)]
-    [InlineData(Rule.ArrivalIsSafe, 1)]
+    [InlineData(Rule.OpenTransfersAreAskedAbout, 7)]
+    [InlineData(Rule.ArrivalIsSafe, 20)]
     [InlineData(Rule.TargetRefuses, 1)]
-    [InlineData(Rule.TargetAnswers, 1)]
+    [InlineData(Rule.TargetAnswers, 18)]
     [InlineData(Rule.JoinRaisesTheEpoch, 1)]
-    [InlineData(Rule.FollowTheHighestEpoch, 1)]
+    [InlineData(Rule.FollowTheHighestEpoch, 2)]
     public void Without_one_of_the_rules_the_mesh_breaks(Rule without, int firstSeed)
     {
         // The first seed only spares the search through storms that are known to be mild.
@@ -173,13 +173,15 @@ public sealed class WholeMeshTests(ITestOutputHelper output)
         Action[] faults = without switch
         {
             Rule.CountFromSending or Rule.DeadlineOfOutput or Rule.ProofOfDeath or Rule.Fence => [s.StopLong, s.Relog, s.Relog],
-            Rule.ReadBarrier or Rule.WaitBeforeOpening => [s.Part],
+            Rule.ReadBarrier or Rule.WaitBeforeOpening => [s.Relog],
             Rule.FenceBySpace or Rule.NewGeneration => [s.Reshape, s.Reshape, s.Reshape, s.LoseLogs, s.SlowDatabase],
             Rule.HeirIsAsked => [s.LoseDatabase, s.KillServer, s.KillServer, s.KillSeveral],
             Rule.SafeOnDisk or Rule.JournalIsRead => [s.SlowDisks, s.KillSeveral],
             Rule.None => [],
             _ => [s.CutServers, s.CutServers, s.KillServer],
         };
+        if (without is Rule.ReadBarrier or Rule.WaitBeforeOpening)
+            s.Part();
         if (faults.Length == 0)
             s.Swarm();
         else
