@@ -22,4 +22,7 @@ internal static class Cells
         string.IsNullOrEmpty(word)
             ? new Text(absent, new Style(absentColor ?? Color.Default))
             : new Text(string.Concat(word.Where(c => !char.IsControl(c)).Take(160)), new Style(color ?? Color.Default));
+
+    /// <summary>Like <see cref="Word"/>, but never cut off.</summary>
+    public static Text Sentence(string text, Color color) => new(string.Concat(text.Where(c => !char.IsControl(c))), new Style(color));
 }

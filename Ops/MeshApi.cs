@@ -74,6 +74,9 @@ internal sealed class MeshApi : IDisposable
             parsed.GetValue(Secret) ?? Environment.GetEnvironmentVariable(SecretVariable))
         : AtGateway(parsed, "/coordinator/v1/mesh/");
 
+    /// <summary>Whether <see cref="OfCoordinators"/> goes through the gateway.</summary>
+    public static bool UsesGateway(ParseResult parsed) => parsed.GetValue(Coordinator) is null;
+
     /// <summary>What is shown at a path.</summary>
     public async Task<T> ReadAsync<T>(string path, JsonTypeInfo<T> shape, CancellationToken cancellation)
     {

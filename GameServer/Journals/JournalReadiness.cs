@@ -1,16 +1,18 @@
 using Microsoft.Extensions.Diagnostics.HealthChecks;
+using PlanetarySurvival.GameServer.Telemetry;
 
 namespace PlanetarySurvival.GameServer.Journals;
 
-/// <summary>Degraded, not unhealthy: while the disk takes nothing, or a region waits for another server's journal, everything else goes on.</summary>
-internal sealed class JournalReadiness(Journal journal, RegionRecovery recovery) : IHealthCheck
+/// <summary>Degraded while journal writes fail or a region stays closed. Never unhealthy: the server's other regions keep running.</summary>
+internal sealed class JournalReadiness(Journal journal, Simulation.Simulation simulation) : IHealthCheck
 {
     /// <inheritdoc/>
     public Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken cancellationToken = default)
     {
-        var problems = recovery.Awaited.Select(awaited => $"Region {awaited.Region} waits for the journal of {awaited.Server}.").Order().ToList();
+        var problems = ClosureLog.ClosedIn(simulation.Status)
+            .Select(closed => $"Region {closed.Region} stays closed: {closed.Closure.Detail}").Order().ToList();
         if (journal.Problem is { } problem)
-            problems.Insert(0, $"The journal takes nothing: {problem}");
+            problems.Insert(0, $"Journal writes are failing: {problem}");
         return Task.FromResult(problems.Count == 0 ? HealthCheckResult.Healthy() : HealthCheckResult.Degraded(string.Join(' ', problems)));
     }
 }

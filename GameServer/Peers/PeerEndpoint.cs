@@ -7,6 +7,7 @@ using PlanetarySurvival.GameServer.Mesh;
 using PlanetarySurvival.GameServer.Operators;
 using PlanetarySurvival.GameServer.Simulation;
 using PlanetarySurvival.GameServer.Storage;
+using PlanetarySurvival.GameServer.Telemetry;
 using PlanetarySurvival.ServiceDefaults;
 using PlanetarySurvival.World;
 using Wire = PlanetarySurvival.Contracts.Mesh;
@@ -67,6 +68,9 @@ internal sealed class PeerEndpoint(
             var place = presence.Place.RelativeTo(default);
             reply.Places.Add([place.X, place.Y, place.Z]);
         }
+
+        foreach (var (region, closure) in ClosureLog.ClosedIn(simulation.Status))
+            reply.Closed.Add(new Wire.ClosedRegion { Region = region.Packed, Reason = ServerMetrics.SnakeCase(closure.Reason), Detail = closure.Detail });
 
         return Task.FromResult(reply);
     }

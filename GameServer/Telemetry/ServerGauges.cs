@@ -3,6 +3,7 @@ using PlanetarySurvival.GameServer.Connections;
 using PlanetarySurvival.GameServer.Journals;
 using PlanetarySurvival.GameServer.Peers;
 using PlanetarySurvival.GameServer.Players;
+using PlanetarySurvival.GameServer.Regions;
 using PlanetarySurvival.GameServer.Simulation;
 
 namespace PlanetarySurvival.GameServer.Telemetry;
@@ -26,6 +27,8 @@ internal sealed class ServerGauges
         meter.CreateObservableGauge(
             "active_regions", () => simulation.Status.Regions.Count(region => region.Acting), description: "Regions that this server acts for.");
         meter.CreateObservableGauge(
+            "closed_regions", () => Closed(simulation.Status), description: "Regions that this server owns and keeps closed, by reason.");
+        meter.CreateObservableGauge(
             "terrain_chunks_loaded", () => simulation.Status.Chunks, description: "Chunks of terrain in memory.");
         meter.CreateObservableCounter(
             "player_refusals_total", () => Refused(simulation.Status.Refusals), description: "What players' clients were refused, by reason.");
@@ -46,6 +49,9 @@ internal sealed class ServerGauges
 
     private static IEnumerable<Measurement<long>> Refused(RefusalCounts counts) =>
         Enum.GetValues<Refusal>().Select(reason => new Measurement<long>(counts[(int)reason], ServerMetrics.ReasonLabel(reason)));
+
+    private static IEnumerable<Measurement<int>> Closed(SimulationStatus status) => Enum.GetValues<ClosureReason>()
+        .Select(reason => new Measurement<int>(status.Regions.Count(region => region.Closure?.Reason == reason), ServerMetrics.ReasonLabel(reason)));
 
     private static double LatencyMilliseconds(PeerLinks peers) => peers.Links
         .Select(link => link.RoundTrip?.TotalMilliseconds)

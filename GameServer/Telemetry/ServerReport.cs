@@ -35,7 +35,13 @@ internal sealed record ServerReport(
 /// <param name="Acting">Whether permission stands.</param>
 /// <param name="Players">Players with a client.</param>
 /// <param name="BackupSynced">Whether another server holds everything.</param>
-internal sealed record RegionReport(string Id, ulong Epoch, bool Acting, int Players, bool BackupSynced);
+/// <param name="Closed">Why it stays closed; null if it is open or only loading.</param>
+internal sealed record RegionReport(string Id, ulong Epoch, bool Acting, int Players, bool BackupSynced, ClosureReport? Closed);
+
+/// <summary>Why a region stays closed.</summary>
+/// <param name="Reason">journal_unavailable, journal_damaged or unreadable_data.</param>
+/// <param name="Detail">One sentence that names the server, file or row.</param>
+internal sealed record ClosureReport(string Reason, string Detail);
 
 /// <summary>A player in <c>GET /v1/players</c>.</summary>
 /// <param name="Player">The id.</param>
@@ -64,7 +70,8 @@ internal sealed class ServerReporter(
             ticks.Late, ticks.Skipped, status.MapRevision, mesh.IsRegistered, mesh.IsDraining, status.Players, status.Entities,
             connections.Count, status.Transfers, status.Disconnects, status.GroundRefused,
             [.. status.Regions.Select(region => new RegionReport(
-                region.Region.ToString(), region.Epoch, region.Acting, region.Players, region.SyncedBackup != default))]);
+                region.Region.ToString(), region.Epoch, region.Acting, region.Players, region.SyncedBackup != default,
+                region.Closure is { } closure ? new ClosureReport(ServerMetrics.SnakeCase(closure.Reason), closure.Detail) : null))]);
     }
 
     /// <summary>The players that are simulated here.</summary>

@@ -18,6 +18,7 @@ internal static class TelemetrySetup
         builder.Services.AddSingleton<TransferTraces>();
         builder.Services.AddSingleton<Chronicle>();
         builder.Services.AddHostedService(services => services.GetRequiredService<Chronicle>());
+        builder.Services.AddHostedService<ClosureLog>();
         builder.Services.AddHttpContextAccessor();
         builder.Services.ConfigureHttpJsonOptions(json => json.SerializerOptions.NumberHandling = JsonNumberHandling.Strict);
         builder.Services.AddOpenApi(document => document.Introduce(

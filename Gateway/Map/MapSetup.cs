@@ -1,3 +1,4 @@
+using Microsoft.AspNetCore.Authorization;
 using Microsoft.Extensions.Options;
 using PlanetarySurvival.Gateway.Admission;
 
@@ -12,12 +13,20 @@ internal static class MapSetup
         builder.Services.AddOptions<MeshOptions>().BindConfiguration(MeshOptions.Section).ValidateDataAnnotations().ValidateOnStart();
         builder.Services.AddSingleton(services =>
             new MeshBoard(services.GetRequiredService<IOptions<MeshOptions>>().Value.Coordinators.Length));
+        builder.Services.AddSingleton<ClosureBoard>();
         builder.Services.AddHostedService<MeshPoller>();
         builder.Services.AddHealthChecks().AddCheck<MapHealthCheck>("map");
     }
 
     public static void MapMesh(this WebApplication app) =>
-        app.MapGet("/v1/mesh", (MeshBoard board) => Results.Json(MeshReport.Of(board.Current), GatewayJson.Default.MeshReport))
+        app.MapGet("/v1/mesh", ShowAsync)
             .RequireAuthorization(AdmissionSetup.LocalDevelopmentOrToken)
             .WithSummary("The mesh now: who leads, the game servers, the regions, and how many play").Produces<MeshReport>();
+
+    // Any player's token may read the page. The detail of a closure names files and rows, so it needs an API key.
+    private static async Task<IResult> ShowAsync(HttpContext context, MeshBoard board, ClosureBoard closures, IAuthorizationService authorization)
+    {
+        var withDetails = (await authorization.AuthorizeAsync(context.User, context, AdmissionSetup.LocalDevelopmentOrKey)).Succeeded;
+        return Results.Json(MeshReport.Of(board.Current, closures, withDetails), GatewayJson.Default.MeshReport);
+    }
 }

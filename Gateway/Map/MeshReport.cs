@@ -7,15 +7,18 @@ internal sealed record MeshReport(
     string? Leader, ulong Term, ulong Revision, ulong Players, ulong Transfers, ulong Disconnects,
     IReadOnlyList<ServerReport> Servers, IReadOnlyList<RegionReport> Regions)
 {
-    public static MeshReport Of(MeshSnapshot mesh)
+    public static MeshReport Of(MeshSnapshot mesh, ClosureBoard closures, bool withDetails)
     {
         var owned = mesh.Regions.CountBy(region => region.Owner).ToDictionary();
         return new(
             mesh.Leader, mesh.Term, mesh.Revision, mesh.Players, mesh.Transfers, mesh.Disconnects,
             [.. mesh.Servers.Select(server => new ServerReport(server.Name, Word(server.State), server.Players, owned.GetValueOrDefault(server.Name)))],
-            [.. mesh.Regions.Select(region => new RegionReport(
-                region.Id.ToString(), NullIfEmpty(region.Owner), NullIfEmpty(region.Backup), region.Epoch, region.Players))]);
+            [.. mesh.Regions.Select(region => Of(region, closures.Of(region), withDetails))]);
     }
+
+    private static RegionReport Of(MeshRegion region, ClosedRegion? closed, bool withDetails) => new(
+        region.Id.ToString(), NullIfEmpty(region.Owner), NullIfEmpty(region.Backup), region.Epoch, region.Players, region.IsOpen && closed is null,
+        closed is null ? null : new ClosureReport(closed.Reason, withDetails ? closed.Detail : null));
 
     private static string? NullIfEmpty(string name) => name.Length == 0 ? null : name;
 
@@ -33,5 +36,8 @@ internal sealed record MeshReport(
 /// <summary>A game server; regions are those that it owns.</summary>
 internal sealed record ServerReport(string Name, string State, uint Players, int Regions);
 
-/// <summary>A region; owner and backup are null if there is none.</summary>
-internal sealed record RegionReport(string Id, string? Owner, string? Backup, ulong Epoch, uint Players);
+/// <summary>A region; owner and backup are null if there is none. It is not open while it changes owner, or while its owner keeps it closed.</summary>
+internal sealed record RegionReport(string Id, string? Owner, string? Backup, ulong Epoch, uint Players, bool Open, ClosureReport? Closed);
+
+/// <summary>Why an owner keeps a region closed: journal_unavailable, journal_damaged or unreadable_data. The detail is null without an API key.</summary>
+internal sealed record ClosureReport(string Reason, string? Detail);

@@ -8,7 +8,7 @@ using PlanetarySurvival.Gateway.Tickets;
 namespace PlanetarySurvival.Gateway.MissionControl;
 
 /// <summary>Asks all game servers where their players are, as long as somebody looks, and tells everybody who does the same.</summary>
-internal sealed class LiveView(MeshBoard board, GameServerCalls servers, AlertReader alerts) : BackgroundService
+internal sealed class LiveView(MeshBoard board, ClosureBoard closures, GameServerCalls servers, AlertReader alerts) : BackgroundService
 {
     /// <summary>Who comes later has to wait until one of these goes.</summary>
     public const int WatchersMax = 50;
@@ -84,7 +84,7 @@ internal sealed class LiveView(MeshBoard board, GameServerCalls servers, AlertRe
             var looks = await Task.WhenAll(mesh.Servers.Select(server =>
                 server.IsInService ? servers.LookAsync(server, stoppingToken) : Task.FromResult<LookReply?>(null)));
             var now = JsonSerializer.SerializeToUtf8Bytes(
-                MeshNews.Of(mesh, looks, alerts.IsThere ? firing : []), GatewayJson.Default.MeshNews);
+                MeshNews.Of(mesh, looks, alerts.IsThere ? firing : [], closures), GatewayJson.Default.MeshNews);
             Interlocked.Exchange(ref _next, NewPromise()).SetResult(new Picture(revision, regions, now));
         }
     }

@@ -6,14 +6,23 @@ namespace PlanetarySurvival.Gateway.MissionControl;
 
 /// <summary>The mesh now, without its regions. The leader is null if nobody leads, alerts are null if AlertManager does not answer.</summary>
 internal sealed record MeshNews(
-    string? Leader, ulong Term, ulong Players, ulong Transfers, ulong Disconnects, IReadOnlyList<ServerNews> Servers, IReadOnlyList<Alert>? Alerts)
+    string? Leader, ulong Term, ulong Players, ulong Transfers, ulong Disconnects, IReadOnlyList<ServerNews> Servers, IReadOnlyList<Alert>? Alerts,
+    IReadOnlyList<ClosureNews> Closed)
 {
     /// <param name="mesh">As the coordinators know it.</param>
     /// <param name="looks">What each of its servers said; null for one that did not answer.</param>
     /// <param name="alerts">Those that fire.</param>
-    public static MeshNews Of(MeshSnapshot mesh, IReadOnlyList<LookReply?> looks, IReadOnlyList<Alert>? alerts) => new(
-        mesh.Leader, mesh.Term, mesh.Players, mesh.Transfers, mesh.Disconnects, [.. mesh.Servers.Zip(looks, ServerNews.Of)], alerts);
+    /// <param name="closures">The regions that stay closed.</param>
+    public static MeshNews Of(MeshSnapshot mesh, IReadOnlyList<LookReply?> looks, IReadOnlyList<Alert>? alerts, ClosureBoard closures) => new(
+        mesh.Leader, mesh.Term, mesh.Players, mesh.Transfers, mesh.Disconnects, [.. mesh.Servers.Zip(looks, ServerNews.Of)], alerts,
+        [.. from region in mesh.Regions
+            let closed = closures.Of(region)
+            where closed is not null
+            select new ClosureNews(region.Id.ToString(), region.Owner, closed.Reason, closed.Detail)]);
 }
+
+/// <summary>A region that its owner keeps closed.</summary>
+internal sealed record ClosureNews(string Id, string Owner, string Reason, string Detail);
 
 /// <summary>A game server.</summary>
 /// <param name="Name">The resource's.</param>

@@ -26,6 +26,7 @@ internal static class MissionControlSetup
     {
         builder.Services.AddSingleton<LiveView>();
         builder.Services.AddHostedService(services => services.GetRequiredService<LiveView>());
+        builder.Services.AddHostedService<ClosurePoller>();
     }
 
     public static void MapMissionControl(this WebApplication app)

@@ -1,3 +1,5 @@
+using PlanetarySurvival.Ops.Mesh;
+
 namespace PlanetarySurvival.Ops.Coordinators;
 
 /// <summary>A game server, as <c>/v1/mesh/servers</c> shows it.</summary>
@@ -5,9 +7,10 @@ internal sealed record Server(
     string Name, string State, bool Drained, string Zone, int Regions, int Backups, uint Players, double Strain, double TickMillisecondsP99, double CpuCores,
     double MemoryMegabytes, double SentMegabits, double ReceivedMegabits);
 
-/// <summary>A region, as <c>/v1/mesh/regions</c> shows it.</summary>
+/// <summary>A region, as <c>/v1/mesh/regions</c> shows it. <c>Closed</c> is added from the gateway's <c>/v1/mesh</c>.</summary>
 internal sealed record Region(
-    string Id, ulong Epoch, string Owner, string? Backup, bool BackupSynced, bool Open, bool Moving, uint Players, bool Dividing, bool Uniting);
+    string Id, ulong Epoch, string Owner, string? Backup, bool BackupSynced, bool Open, bool Moving, uint Players, bool Dividing, bool Uniting,
+    Closure? Closed = null);
 
 /// <summary>All servers and regions.</summary>
 internal sealed record MeshMap(IReadOnlyList<Server> Servers, IReadOnlyList<Region> Regions);

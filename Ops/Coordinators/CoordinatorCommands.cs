@@ -18,15 +18,19 @@ internal static class CoordinatorCommands
                 parsed,
                 new MeshMap(
                     await coordinator.ReadAsync("servers", OpsJson.Default.IReadOnlyListServer, cancellation),
-                    await coordinator.ReadAsync("regions", OpsJson.Default.IReadOnlyListRegion, cancellation)),
-                OpsJson.Default.MeshMap, CoordinatorTables.Of));
+                    await WithClosuresAsync(parsed, await coordinator.ReadAsync("regions", OpsJson.Default.IReadOnlyListRegion, cancellation), cancellation)),
+                OpsJson.Default.MeshMap, map => CoordinatorTables.Of(map, knowsClosures: MeshApi.UsesGateway(parsed))));
 
         var region = new Argument<string>("region") { Description = "Such as 0:12,-3,4." };
         yield return Asking(
             new Command("region", "Shows a region and who has owned it so far.") { region, Showing.Json },
-            async (coordinator, parsed, cancellation) => output.Show(
-                parsed, await coordinator.ReadAsync($"regions/{Escaped(parsed, region)}", OpsJson.Default.RegionHistory, cancellation),
-                OpsJson.Default.RegionHistory, CoordinatorTables.Of));
+            async (coordinator, parsed, cancellation) =>
+            {
+                var history = await coordinator.ReadAsync($"regions/{Escaped(parsed, region)}", OpsJson.Default.RegionHistory, cancellation);
+                if (history.Now is { } now)
+                    history = history with { Now = (await WithClosuresAsync(parsed, [now], cancellation))[0] };
+                output.Show(parsed, history, OpsJson.Default.RegionHistory, shown => CoordinatorTables.Of(shown, knowsClosures: MeshApi.UsesGateway(parsed)));
+            });
 
         var by = new Option<string>("--by") { Description = "Who decides it; it is written down.", DefaultValueFactory = _ => Environment.UserName };
         yield return Doing(
@@ -70,6 +74,17 @@ internal static class CoordinatorCommands
                 using var coordinator = MeshApi.OfCoordinators(parsed);
                 await act(coordinator, parsed, cancellation);
             });
+    }
+
+    // To a coordinator, "open" only means that the owner may have the lease. The gateway asks the owners whether they could load their regions.
+    private static async Task<IReadOnlyList<Region>> WithClosuresAsync(ParseResult parsed, IReadOnlyList<Region> regions, CancellationToken cancellation)
+    {
+        if (!MeshApi.UsesGateway(parsed))
+            return regions;
+
+        using var gateway = MeshApi.OfGateway(parsed);
+        var closures = (await gateway.ReadAsync("mesh", OpsJson.Default.MeshReport, cancellation)).Regions.ToLookup(one => one.Id, one => one.Closed);
+        return [.. regions.Select(region => closures[region.Id].FirstOrDefault() is { } closed ? region with { Open = false, Closed = closed } : region)];
     }
 
     private static string Escaped(ParseResult parsed, Argument<string> argument) => Uri.EscapeDataString(parsed.GetRequiredValue(argument));

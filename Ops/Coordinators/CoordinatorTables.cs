@@ -1,4 +1,5 @@
 using System.Globalization;
+using PlanetarySurvival.Ops.Mesh;
 using Spectre.Console;
 using Spectre.Console.Rendering;
 
@@ -7,7 +8,7 @@ namespace PlanetarySurvival.Ops.Coordinators;
 /// <summary>What coordinators answer as tables.</summary>
 internal static class CoordinatorTables
 {
-    public static IRenderable Of(MeshMap map) => new Rows(Of(map.Servers), Of(map.Regions));
+    public static IRenderable Of(MeshMap map, bool knowsClosures) => new Rows(Of(map.Servers), Of(map.Regions, knowsClosures));
 
     public static IRenderable Of(IEnumerable<Server> servers)
     {
@@ -27,20 +28,22 @@ internal static class CoordinatorTables
         return new Rows(table, new Text("Regions it owns and backs up; tick in ms at 99 %; out and in in Mbit/s.", new Style(decoration: Decoration.Dim)));
     }
 
-    public static IRenderable Of(IReadOnlyList<Region> regions)
+    public static IRenderable Of(IReadOnlyList<Region> regions, bool knowsClosures)
     {
         var table = Cells.New("Region", "Owner", "Backup", "Epoch", "Players", "State");
         foreach (var region in regions)
         {
             table.AddRow(
                 Cells.Word(region.Id), Cells.Word(region.Owner), Cells.Word(region.Backup, "none", Color.Yellow), Cells.Number(region.Epoch),
-                Cells.Number(region.Players), Cells.Word(State(region)));
+                Cells.Number(region.Players), Cells.Word(State(region, knowsClosures), color: region.Closed is null ? null : Color.Red));
         }
 
-        return table;
+        return new Rows(table, knowsClosures
+            ? MeshTables.Closures(regions.Select(region => (region.Id, region.Closed)))
+            : new Text("A coordinator does not know whether an owner keeps a region closed; the gateway does.", new Style(decoration: Decoration.Dim)));
     }
 
-    public static IRenderable Of(RegionHistory region)
+    public static IRenderable Of(RegionHistory region, bool knowsClosures)
     {
         var owners = Cells.New("Since", "Epoch", "Owner");
         foreach (var owner in region.Owners ?? [])
@@ -50,7 +53,7 @@ internal static class CoordinatorTables
         }
 
         return new Rows(
-            region.Now is { } now ? Of([now]) : new Text("The region is not active."),
+            region.Now is { } now ? Of([now], knowsClosures) : new Text("The region is not active."),
             region.Owners is null ? new Text("The database does not answer: who had it before is not known now.") : owners);
     }
 
@@ -65,9 +68,9 @@ internal static class CoordinatorTables
             plan.Steps.Count == 0 ? new Text("There is nothing to do.") : steps);
     }
 
-    private static string State(Region region) =>
+    private static string State(Region region, bool knowsClosures) =>
         !region.Open ? "closed" : region.Moving ? "moving" : region.Dividing ? "dividing" : region.Uniting ? "uniting"
-        : region.Backup is not null && !region.BackupSynced ? "copying" : "open";
+        : region.Backup is not null && !region.BackupSynced ? "copying" : knowsClosures ? "open" : "assigned";
 
     private static Text Number(double value, string format) => new Text(value.ToString(format, CultureInfo.InvariantCulture)).RightJustified();
 }

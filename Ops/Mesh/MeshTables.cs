@@ -6,7 +6,14 @@ namespace PlanetarySurvival.Ops.Mesh;
 /// <summary>A mesh as tables: totals, servers, regions.</summary>
 internal static class MeshTables
 {
-    public static IRenderable Of(MeshReport mesh) => new Rows(Totals(mesh), Servers(mesh), Regions(mesh.Regions));
+    public static IRenderable Of(MeshReport mesh) => new Rows(Totals(mesh), Servers(mesh), Regions(mesh.Regions), Closures(mesh));
+
+    public static IRenderable Closures(MeshReport mesh) => Closures(mesh.Regions.Select(region => (region.Id, region.Closed)));
+
+    /// <summary>One line for each region that stays closed.</summary>
+    public static IRenderable Closures(IEnumerable<(string Id, Closure? Closed)> regions) => new Rows(regions
+        .Where(region => region.Closed is not null)
+        .Select(region => Cells.Sentence($"Region {region.Id} stays closed ({region.Closed!.Reason}). {region.Closed.Detail}".TrimEnd(), Color.Red)));
 
     public static Table Totals(MeshReport mesh) => Cells.New("Leader", "Term", "Revision", "Players", "Transfers", "Disconnects").AddRow(
         Cells.Word(mesh.Leader, "none", Color.Red),

@@ -22,7 +22,8 @@ internal static class TopTables
         var regions = Math.Max(RegionsMin, lines - FrameLines - report.Servers.Count - 2 * (report.Alerts?.Count ?? 0));
         var busiest = report.Mesh.Regions.OrderByDescending(region => region.Players).ThenBy(region => region.Id, StringComparer.Ordinal).Take(regions);
         return new Rows(
-            MeshTables.Totals(report.Mesh), Alerts(report), CoordinatorTables.Of(Sorted(report.Servers, order)), MeshTables.Regions(busiest));
+            MeshTables.Totals(report.Mesh), Alerts(report), MeshTables.Closures(report.Mesh),
+            CoordinatorTables.Of(Sorted(report.Servers, order)), MeshTables.Regions(busiest));
     }
 
     private static IRenderable Alerts(TopReport report)

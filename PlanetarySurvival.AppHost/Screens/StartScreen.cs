@@ -7,11 +7,12 @@ using PlanetarySurvival.AppHost.Watching;
 
 namespace PlanetarySurvival.AppHost.Screens;
 
-/// <summary>Says on one screen where to look, once everything is up.</summary>
+/// <summary>Says on one screen where to look, once everything is up, and from then on which regions stay closed.</summary>
 internal sealed class StartScreen(
     LocalLaunch launch, ResourceNotificationService notifications, DistributedApplicationModel model, IHostApplicationLifetime lifetime) : BackgroundService
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan BetweenClosureChecks = TimeSpan.FromSeconds(3);
 
     private readonly Dictionary<string, CustomResourceSnapshot> _snapshots = [];
 
@@ -30,8 +31,17 @@ internal sealed class StartScreen(
             }
 
             await up;
-            Print();
-            await Task.Delay(Timeout.Infinite, stoppingToken);
+            using var http = new HttpClient(new SocketsHttpHandler { UseProxy = false }) { Timeout = BetweenClosureChecks };
+            var closures = new ClosureNotices(http, [.. GameServers()]);
+            Print(closures, await closures.ReadChangesAsync(stoppingToken));
+
+            // A region is loaded when it is needed, so it can turn out to be closed long after the start.
+            while (true)
+            {
+                await Task.Delay(BetweenClosureChecks, stoppingToken);
+                foreach (var line in await closures.ReadChangesAsync(stoppingToken))
+                    Console.WriteLine(line);
+            }
         }
         catch (OperationCanceledException)
         {
@@ -73,7 +83,12 @@ internal sealed class StartScreen(
         ? snapshot.HealthStatus == HealthStatus.Healthy ? "healthy" : "not ready yet"
         : snapshot?.State?.Text ?? "unknown";
 
-    private void Print()
+    private IEnumerable<(string Name, int Port)> GameServers() =>
+        from resource in model.Resources
+        where Port(resource.Name, "game") is not null
+        select (resource.Name, Port(resource.Name, "http")!.Value);
+
+    private void Print(ClosureNotices closures, IReadOnlyList<string> closed)
     {
         var writer = new StringWriter(CultureInfo.InvariantCulture);
 
@@ -93,12 +108,15 @@ internal sealed class StartScreen(
         lock (_snapshots)
         {
             foreach (var resource in Shown())
-                writer.WriteLine($"  {resource.Name,-20} {Describe(_snapshots.GetValueOrDefault(resource.Name)),-14} {Ports(resource)}");
+            {
+                var state = closures.CountOf(resource.Name) > 0 ? "degraded" : Describe(_snapshots.GetValueOrDefault(resource.Name));
+                writer.WriteLine($"  {resource.Name,-20} {state,-14} {Ports(resource)}");
+            }
         }
 
         writer.WriteLine();
 
-        foreach (var remark in launch.Remarks)
+        foreach (var remark in closed.Concat(launch.Remarks))
             writer.WriteLine($"  {remark}");
 
         writer.WriteLine($"  World       {launch.DataFolder}   (--fresh discards it)");

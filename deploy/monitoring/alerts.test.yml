@@ -84,6 +84,20 @@ tests:
           - exp_labels: { severity: warning, job: gateway, instance: gateway, check: map }
             exp_annotations: { summary: 'gateway goes on without a part of it: map.' }
 
+  - name: A region that stays closed for a minute, but not one that waits for a restart
+    interval: 15s
+    input_series:
+      - { series: 'closed_regions{job="game-server", instance="game-server-0", reason="journal_unavailable"}', values: '5+0x20' }
+      - { series: 'closed_regions{job="game-server", instance="game-server-0", reason="journal_damaged"}', values: '0+0x20' }
+      - { series: 'closed_regions{job="game-server", instance="game-server-1", reason="journal_unavailable"}', values: '1 1 0+0x18' }
+    alert_rule_test:
+      - { alertname: RegionClosed, eval_time: 45s }
+      - alertname: RegionClosed
+        eval_time: 1m
+        exp_alerts:
+          - exp_labels: { severity: critical, job: game-server, instance: game-server-0, reason: journal_unavailable }
+            exp_annotations: { summary: 'game-server-0 keeps 5 of its regions closed: journal_unavailable.' }
+
   - name: A write that the fence refused is told for ten minutes
     interval: 15s
     input_series:

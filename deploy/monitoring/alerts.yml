@@ -46,6 +46,14 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} goes on without a part of it: {{ $labels.check }}."
 
+      # A restarting server makes regions wait for its journal for a few seconds.
+      - alert: RegionClosed
+        expr: closed_regions > 0
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.instance }} keeps {{ $value }} of its regions closed: {{ $labels.reason }}."
+
       # The fence held, so nothing is damaged.
       - alert: FenceRefused
         expr: increase(fence_refusals_total[10m]) > 0

@@ -45,11 +45,14 @@ internal sealed class TestServer : IAsyncDisposable
     /// <summary>As it would stand in the map.</summary>
     public ServerView View => new(Name, Incarnation, Alive: true, Ready: true, "127.0.0.1", (ushort)GamePort, GrpcAddress);
 
+    /// <summary>What it has logged.</summary>
+    public CapturedLogs Logs => _app.Services.GetServices<ILoggerProvider>().OfType<CapturedLogs>().Single();
+
     public T Get<T>() where T : notnull => _app.Services.GetRequiredService<T>();
 
     public static async Task<TestServer> StartAsync(
         string name = "game-server-0", bool ticks = true, IEnumerable<string>? coordinators = null, string? database = null,
-        string? cache = null, Ports? ports = null, Guid? incarnation = null, string[]? settings = null)
+        string? cache = null, Ports? ports = null, Guid? incarnation = null, string[]? settings = null, Action<IServiceCollection>? configure = null)
     {
         ports ??= new Ports();
         var id = incarnation ?? Guid.NewGuid();
@@ -78,6 +81,8 @@ internal sealed class TestServer : IAsyncDisposable
         builder.AddPeers();
         builder.AddMesh();
         builder.AddQuery();
+        builder.Services.AddSingleton<ILoggerProvider, CapturedLogs>();
+        configure?.Invoke(builder.Services);
         if (!ticks)
         {
             foreach (var service in builder.Services.Where(IsTickLoopOrNeedsIt).ToArray())

@@ -38,6 +38,25 @@ public sealed class MeshPageTests(GatewayFixture fixture)
     }
 
     [Fact]
+    public async Task A_region_that_its_owner_keeps_closed_is_not_open_although_nobody_watches_the_live_map()
+    {
+        fixture.Mesh.Reset();
+        CloseSecondRegion();
+        await fixture.Gateway.FollowsAsync(fixture.Mesh);
+
+        await Wait.UntilAsync(async () => !(await RegionAsync()).GetProperty("open").GetBoolean(), "the closure shows");
+        Assert.Equal("""{"reason":"journal_damaged","detail":"File 7 is corrupt."}""", (await RegionAsync()).GetProperty("closed").GetRawText());
+
+        // What a former owner says does not count.
+        fixture.Mesh.Change(map => map.Regions[1] = FakeMesh.Entry(FakeMesh.RegionIds[1], fixture.Mesh.Servers[2], fixture.Mesh.Servers[0]));
+        await fixture.Gateway.FollowsAsync(fixture.Mesh);
+        Assert.EndsWith("\"open\":true,\"closed\":null}", (await RegionAsync()).GetRawText());
+
+        async Task<JsonElement> RegionAsync() =>
+            (await fixture.Gateway.MeshAsync()).GetProperty("regions").EnumerateArray().Single(region => region.GetProperty("id").GetString() == "0:-1,3,0");
+    }
+
+    [Fact]
     public async Task A_server_that_came_back_shows_once_and_one_that_did_not_shows_dead()
     {
         var gateway = fixture.Gateway;
@@ -115,9 +134,21 @@ public sealed class MeshPageTests(GatewayFixture fixture)
             fixture.Mesh, fixture.Database.ConnectionString,
             new Dictionary<string, string> { ["ASPNETCORE_ENVIRONMENT"] = "Production", ["DOTNET_ENVIRONMENT"] = "Production" });
         var (_, token) = await gateway.LogInAsync(fixture.NewName());
+        CloseSecondRegion();
 
         await AssertNeedsTokenAsync($"http://127.0.0.1:{gateway.Http}", token);
+
+        // A player learns the reason of a closure, but no file names.
+        using var player = new HttpClient { DefaultRequestHeaders = { Authorization = new AuthenticationHeaderValue("Bearer", token) } };
+        await Wait.UntilAsync(
+            async () => (await player.GetStringAsync($"http://127.0.0.1:{gateway.Http}/v1/mesh")).Contains("""{"reason":"journal_damaged","detail":null}"""),
+            "the closure shows without its detail");
     }
+
+    private void CloseSecondRegion() => fixture.Mesh.Servers[1].Look = new LookReply
+    {
+        Closed = { new ClosedRegion { Region = FakeMesh.RegionIds[1].Packed, Reason = "journal_damaged", Detail = "File 7 is corrupt." } },
+    };
 
     private static async Task AssertNeedsTokenAsync(string address, string token)
     {

@@ -22,6 +22,7 @@ public sealed class MissionControlTests(GatewayFixture fixture)
             Degraded = { "redis" },
             Players = { 0x1_0000_0007 },
             Places = { 1.04f, -8000.26f, 3 },
+            Closed = { new ClosedRegion { Region = Mesh.FakeMesh.RegionIds[1].Packed, Reason = "unreadable_data", Detail = "Row 7." } },
         };
         await fixture.Gateway.FollowsAsync(fixture.Mesh);
         using var socket = await OpenAsync();
@@ -33,6 +34,8 @@ public sealed class MissionControlTests(GatewayFixture fixture)
             server.GetRawText());
 
         Assert.False((await ReadAsync(socket)).TryGetProperty("regions", out _));
+        const string closed = """[{"id":"0:-1,3,0","owner":"game-server-1","reason":"unreadable_data","detail":"Row 7."}]""";
+        await Wait.UntilAsync(async () => (await ReadAsync(socket)).GetProperty("closed").GetRawText() == closed, "the closure shows");
         fixture.Mesh.Change(map => map.Regions[0].Owner = "");
         JsonElement news;
         while (!(news = await ReadAsync(socket)).TryGetProperty("regions", out _))

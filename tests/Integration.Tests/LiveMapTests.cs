@@ -13,6 +13,8 @@ public sealed class LiveMapTests(MeshApplication mesh, Chromium chromium, ITestO
     private const int Servers = 20;
     private const int PlayersPerServer = 100;
 
+    private const string Detail = "The item <i>storage</i> is unknown.";
+
     // Writes down how many points each call of the last frame drew, and the milliseconds of each frame's script.
     private const string Spy = """
         const [{ drawArrays }, request] = [WebGL2RenderingContext.prototype, requestAnimationFrame];
@@ -53,6 +55,8 @@ public sealed class LiveMapTests(MeshApplication mesh, Chromium chromium, ITestO
         var took = (await page.EvaluateAsync<double[]>("took")).Order().ToArray();
         output.WriteLine($"Script of {took.Length} frames: median {took[took.Length / 2]:0.0} ms, p90 {took[took.Length * 9 / 10]:0.0} ms.");
 
+        await Expect(page.Locator("#closed li")).ToHaveTextAsync($"0:0,4,0 on game-server-1: unreadable data{Detail}");
+
         await page.Keyboard.PressAsync("Tab");
         await Expect(page.Locator("#globe")).ToBeFocusedAsync();
         foreach (var key in (string[])["Tab", "Enter", "h"])
@@ -86,8 +90,9 @@ public sealed class LiveMapTests(MeshApplication mesh, Chromium chromium, ITestO
             let players = Enumerable.Range(server * PlayersPerServer, PlayersPerServer)
             let places = players.SelectMany(Direction).Select(share => (int)(10 * radiusMetres * share))
             select new { name = $"game-server-{server}", state = "ready", ticksPerSecond = 90, cpu = 1, degraded = Array.Empty<string>(), players, places };
+        var (alerts, closed) = (Array.Empty<string>(), new[] { new { id = "0:0,4,0", owner = "game-server-1", reason = "unreadable_data", detail = Detail } });
         return JsonSerializer.Serialize(
-            new { leader = "one", term = 1, players = Servers * PlayersPerServer, transfers = 0, disconnects = 0, servers, alerts = Array.Empty<string>() });
+            new { leader = "one", term = 1, players = Servers * PlayersPerServer, transfers = 0, disconnects = 0, servers, alerts, closed });
 
         double[] Direction(int player)
         {

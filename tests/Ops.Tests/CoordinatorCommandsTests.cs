@@ -82,6 +82,37 @@ public class CoordinatorCommandsTests
         Assert.Contains("2026-12-18 09:00:00 UTC", output);
     }
 
+    [Fact]
+    public async Task The_map_never_calls_a_region_open_that_its_owner_keeps_closed()
+    {
+        const string regions = """
+            [{"id":"0:1,4,0","epoch":3,"owner":"a","backup":null,"backup_synced":false,"open":true,"moving":false,"players":0,"dividing":false,"uniting":false},
+             {"id":"0:2,4,0","epoch":3,"owner":"a","backup":null,"backup_synced":false,"open":true,"moving":false,"players":0,"dividing":false,"uniting":false}]
+            """;
+        await using var server = CannedServer.Json(new Dictionary<string, string>
+        {
+            ["/coordinator/v1/mesh/servers"] = "[]",
+            ["/coordinator/v1/mesh/regions"] = regions,
+            ["/v1/mesh/servers"] = "[]",
+            ["/v1/mesh/regions"] = regions,
+            ["/v1/mesh"] = """
+                {"leader":null,"term":0,"revision":0,"players":0,"transfers":0,"disconnects":0,"servers":[],"regions":[
+                 {"id":"0:1,4,0","owner":"a","backup":null,"epoch":3,"players":0,"closed":{"reason":"journal_damaged","detail":"File [7] is \u001bcorrupt."}},
+                 {"id":"0:2,4,0","owner":"a","backup":null,"epoch":3,"players":0}]}
+                """,
+        });
+
+        var (code, output, errors) = await RunAsync("map", "--gateway", server.Address);
+        Assert.Equal((0, ""), (code, errors));
+        Assert.Matches("0:1,4,0 .* closed .*\n.*0:2,4,0 .* open ", output);
+        Assert.Contains("Region 0:1,4,0 stays closed (journal_damaged). File [7] is corrupt.", output);
+        Assert.Matches("(?s)\"open\": false.*journal_damaged.*\"open\": true", (await RunAsync("map", "--json", "--gateway", server.Address)).Output);
+
+        var direct = (await RunAsync("map", "--coordinator", server.Address)).Output;
+        Assert.Matches("0:1,4,0 .* assigned ", direct);
+        Assert.DoesNotContain("open", direct);
+    }
+
     [Theory]
     [InlineData("404 Not Found", """{"detail":"There is no server 'x'."}""", "There is no server 'x'.")]
     [InlineData("401 Unauthorized", "", "asks for the mesh's secret")]

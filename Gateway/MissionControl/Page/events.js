@@ -60,6 +60,15 @@ export class Events {
         this.add(`${name} is ${state}`);
     }
 
+    const closed = new Set((before.closed ?? []).map(({ id }) => id));
+    for (const { id, detail } of now.closed ?? []) {
+      if (!closed.delete(id))
+        this.add(`${id} stays closed: ${detail}`);
+    }
+
+    for (const id of closed)
+      this.add(`${id} is no longer reported as closed`);
+
     const disconnects = now.disconnects - before.disconnects;
     if (disconnects > 0)
       this.add(`${disconnects} ${disconnects === 1 ? 'player' : 'players'} lost the connection`);

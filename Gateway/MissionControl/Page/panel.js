@@ -11,6 +11,7 @@ export class Panel {
   #region = null;
   #key = null;
   #mesh = null;
+  #closedShown = '[]';
 
   constructor() {
     element('chosen').querySelector('button').onclick = () => this.#drain();
@@ -24,6 +25,7 @@ export class Panel {
     element('leader').textContent = mesh.leader ?? 'nobody';
     element('leader').classList.toggle('bad', !mesh.leader);
     this.#showAlerts(mesh.alerts);
+    this.#showClosed(mesh.closed ?? []);
 
     const owned = Map.groupBy(regions, region => region.owner);
     const names = new Set(mesh.servers.map(server => server.name));
@@ -94,6 +96,25 @@ export class Panel {
       }));
   }
 
+  // Rebuilt only on a change, so that a file name in it can be selected and copied. Details are inserted as text, never as markup.
+  #showClosed(closed) {
+    const shown = JSON.stringify(closed);
+    if (shown === this.#closedShown)
+      return;
+
+    this.#closedShown = shown;
+    const [heading, list] = element('closed').children;
+    element('closed').hidden = closed.length === 0;
+    heading.textContent = closed.length === 1 ? '1 region stays closed' : `${closed.length} regions stay closed`;
+    list.replaceChildren(...closed.map(({ id, owner, reason, detail }) => {
+      const item = document.createElement('li');
+      const title = document.createElement('b');
+      title.textContent = `${id} on ${owner}: ${reason.replaceAll('_', ' ')}`;
+      item.append(title, detail);
+      return item;
+    }));
+  }
+
   #showChosen(regions) {
     const server = this.#mesh.servers.find(({ name }) => name === this.#chosen);
     if (!server)
@@ -102,7 +123,8 @@ export class Panel {
     const [title, text, button] = element('chosen').children;
     const region = regions.find(({ id }) => id === this.#region);
     const backups = Map.groupBy(regions.filter(({ owner }) => owner === server.name), ({ backup }) => backup || 'nobody');
-    title.textContent = region ? `Region ${region.id}` : server.name;
+    const isClosed = this.#mesh.closed?.some(({ id }) => id === region?.id);
+    title.textContent = region ? `Region ${region.id}${isClosed ? ' (closed)' : ''}` : server.name;
     text.textContent = region
       ? `${region.owner}, backed up by ${region.backup || 'nobody'}, epoch ${region.epoch}`
       : [...backups].map(([backup, { length }]) => `${length} ${length === 1 ? 'region' : 'regions'} backed up by ${backup}`).join('\n') || 'no region';

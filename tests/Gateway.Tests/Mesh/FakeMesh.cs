@@ -40,6 +40,7 @@ internal sealed class FakeMesh : IAsyncDisposable
         {
             server.Locate = request => new LocateReply { RecordRead = request.ReadRecord, Region = request.ReadRecord ? RegionIds[0].Packed : 0 };
             server.LocateCalls = 0;
+            server.Look = new LookReply();
         }
 
         Change(map =>

@@ -1880,6 +1880,14 @@ data:
             annotations:
               summary: "{{ $labels.instance }} goes on without a part of it: {{ $labels.check }}."
   
+          # A restarting server makes regions wait for its journal for a few seconds.
+          - alert: RegionClosed
+            expr: closed_regions > 0
+            for: 1m
+            labels: { severity: critical }
+            annotations:
+              summary: "{{ $labels.instance }} keeps {{ $value }} of its regions closed: {{ $labels.reason }}."
+  
           # The fence held, so nothing is damaged.
           - alert: FenceRefused
             expr: increase(fence_refusals_total[10m]) > 0
@@ -3082,7 +3090,7 @@ spec:
   template:
     metadata:
       labels: { planetary-survival/role: prometheus }
-      annotations: { planetary-survival/settings: "fdde7bcf6060bdeaa00d0168671bb400d883d37ce2ff965a66687258b7da306e" }
+      annotations: { planetary-survival/settings: "7a61b654c4a779f954f590386eabf9dea951c1331d995c4e67fb47f219bb6b91" }
     spec:
       serviceAccountName: prometheus
       enableServiceLinks: false

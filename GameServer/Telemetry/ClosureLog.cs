@@ -1,0 +1,69 @@
+using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.GameServer.Regions;
+using PlanetarySurvival.GameServer.Simulation;
+
+namespace PlanetarySurvival.GameServer.Telemetry;
+
+/// <summary>Logs why a region stays closed: when the cause appears or changes, once a minute while it lasts, and when it ends.</summary>
+internal sealed partial class ClosureLog(Simulation.Simulation simulation, TimeProvider time, ILogger<ClosureLog> logger) : BackgroundService
+{
+    /// <summary>An unchanged closure is logged again after this time, so that the end of a log shows it.</summary>
+    public static readonly TimeSpan RepeatAfter = TimeSpan.FromMinutes(1);
+
+    private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(250);
+
+    private readonly Dictionary<RegionId, (RegionClosure Closure, TimeSpan LoggedAt)> _logged = [];
+
+    /// <summary>The regions that this server owns and keeps closed.</summary>
+    public static IEnumerable<(RegionId Region, RegionClosure Closure)> ClosedIn(SimulationStatus status) =>
+        status.Regions.Where(region => region.Closure is not null).Select(region => (region.Region, region.Closure!));
+
+    /// <summary>Compares the regions with what was logged so far.</summary>
+    /// <param name="regions">All that this server owns.</param>
+    /// <param name="now">Since any fixed moment.</param>
+    public void Compare(IReadOnlyList<RegionStatus> regions, TimeSpan now)
+    {
+        foreach (var region in regions)
+        {
+            if (region.Closure is not { } closure)
+            {
+                if (_logged.Remove(region.Region))
+                    Log.Opened(logger, region.Region);
+            }
+            else if (!_logged.TryGetValue(region.Region, out var last) || last.Closure != closure || now - last.LoggedAt >= RepeatAfter)
+            {
+                _logged[region.Region] = (closure, now);
+                Log.Closed(logger, region.Region, ServerMetrics.SnakeCase(closure.Reason), closure.Detail);
+            }
+        }
+
+        foreach (var id in _logged.Keys)
+        {
+            if (!regions.Any(region => region.Region == id) && _logged.Remove(id))
+                Log.NoLongerOwned(logger, id);
+        }
+    }
+
+    /// <inheritdoc/>
+    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    {
+        var start = time.GetTimestamp();
+        while (!stoppingToken.IsCancellationRequested)
+        {
+            Compare(simulation.Status.Regions, time.GetElapsedTime(start));
+            await Task.Delay(Interval, time, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+    }
+
+    private static partial class Log
+    {
+        [LoggerMessage(LogLevel.Warning, "Region {Region} stays closed ({Reason}): {Detail} See RegionClosed in the runbook.")]
+        public static partial void Closed(ILogger logger, RegionId region, string reason, string detail);
+
+        [LoggerMessage(LogLevel.Information, "Region {Region} is no longer closed: its state is loaded.")]
+        public static partial void Opened(ILogger logger, RegionId region);
+
+        [LoggerMessage(LogLevel.Information, "This server no longer owns the closed region {Region}.")]
+        public static partial void NoLongerOwned(ILogger logger, RegionId region);
+    }
+}
