@@ -14,7 +14,11 @@ internal sealed partial class ClientReceiver(
     ClientSocket socket, ConcurrentDictionary<int, ClientConnection> connections, int connectionsMax, ServerHandshake handshake, ClientInbox inbox,
     ServerMetrics metrics, TimeProvider time, ILogger<ClientConnections> logger)
 {
+    // Anyone can send a request with any version, so the warning must not be a way to fill the log.
+    private static readonly TimeSpan BetweenVersionWarnings = TimeSpan.FromSeconds(10);
+
     private readonly byte[] _answer = new byte[TransportLimits.DatagramBytesMax];
+    private long? _versionWarnedAt;
 
     /// <summary>Runs until the socket is closed.</summary>
     public void Run()
@@ -84,6 +88,8 @@ internal sealed partial class ClientReceiver(
         {
             metrics.ConnectionRefused(outcome.Refused);
             Log.Refused(logger, outcome.Refused);
+            if (outcome.Refused == DenyReason.Version)
+                WarnOfVersion(outcome.Protocol);
         }
 
         // In place before the answer leaves: the client may speak at once, and so may the tick.
@@ -92,7 +98,7 @@ internal sealed partial class ClientReceiver(
             var connection = new ClientConnection((int)admission.Connection, admission.Sealed, socket.RouteTo(admission.Sealed.Address));
             connections[connection.Id] = connection;
             inbox.Admit(connection, admission);
-            Log.Admitted(logger, admission.Ticket.Player, admission.Reason, connection.Id);
+            Log.Admitted(logger, admission.Ticket.Player, admission.Reason, outcome.Protocol, connection.Id);
         }
 
         if (outcome.Length == 0)
@@ -102,10 +108,22 @@ internal sealed partial class ClientReceiver(
         return null;
     }
 
+    private void WarnOfVersion(ushort protocol)
+    {
+        if (_versionWarnedAt is { } last && time.GetElapsedTime(last) < BetweenVersionWarnings)
+            return;
+
+        _versionWarnedAt = time.GetTimestamp();
+        Log.VersionMismatch(logger, protocol, handshake.Protocols);
+    }
+
     private static partial class Log
     {
-        [LoggerMessage(LogLevel.Debug, "Player {Player} ({Reason}) is connection {Connection}.")]
-        public static partial void Admitted(ILogger logger, Contracts.Players.PlayerId player, ConnectReason reason, int connection);
+        [LoggerMessage(LogLevel.Debug, "Player {Player} ({Reason}, protocol {Protocol}) is connection {Connection}.")]
+        public static partial void Admitted(ILogger logger, Contracts.Players.PlayerId player, ConnectReason reason, ushort protocol, int connection);
+
+        [LoggerMessage(LogLevel.Warning, "Refused a client with protocol version {Protocol}; this server accepts {Accepted}.")]
+        public static partial void VersionMismatch(ILogger logger, ushort protocol, VersionRange accepted);
 
         [LoggerMessage(LogLevel.Debug, "A connection was refused: {Reason}.")]
         public static partial void Refused(ILogger logger, DenyReason reason);

@@ -23,7 +23,7 @@ internal sealed class PeerEndpoint(
     /// <inheritdoc/>
     public override Task Link(
         IAsyncStreamReader<Wire.PeerFrame> requestStream, IServerStreamWriter<Wire.PeerFrame> responseStream, ServerCallContext context) =>
-        links.AcceptAsync(requestStream, responseStream, context.CancellationToken);
+        links.AcceptAsync(requestStream, responseStream, context.RequestHeaders, context.CancellationToken);
 
     /// <inheritdoc/>
     public override async Task<Wire.LocateReply> Locate(Wire.LocateRequest request, ServerCallContext context)

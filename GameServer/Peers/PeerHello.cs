@@ -18,40 +18,38 @@ internal enum LinkFrameKind : byte
     Pong = 3,
 }
 
-/// <summary>Who speaks on a link.</summary>
+/// <summary>Who speaks on a link. The layout is the same in every link version.</summary>
 /// <remarks><code>
 /// offset  size  field
 ///      0     1  Kind         0
-///      1     1  Version      3
+///      1     1  Version      of the link, see LinkVersions
 ///      2    16  Incarnation
 ///     18   1+n  Server       name, at most 63 bytes
 /// </code></remarks>
-internal readonly record struct PeerHello(string Server, Guid Incarnation)
+internal readonly record struct PeerHello(string Server, Guid Incarnation, int Version)
 {
     /// <summary>The largest hello in bytes.</summary>
     public const int SizeMax = 19 + ProtocolLimits.ServerNameBytesMax;
-
-    private const byte Version = 4;
 
     /// <summary>Writes the hello and returns its length.</summary>
     public int Write(Span<byte> buffer)
     {
         var writer = new WireWriter(buffer);
         writer.Byte((byte)LinkFrameKind.Hello);
-        writer.Byte(Version);
+        writer.Byte(checked((byte)Version));
         writer.Guid(Incarnation);
         writer.Text(Server);
         return writer.Length;
     }
 
-    /// <summary>Reads a hello. False for anything else.</summary>
+    /// <summary>Reads a hello of any version. False for anything else.</summary>
     public static bool TryRead(ReadOnlySpan<byte> bytes, out PeerHello hello)
     {
         var reader = new WireReader(bytes);
         var kind = (LinkFrameKind)reader.Byte();
         var version = reader.Byte();
         var incarnation = reader.Guid();
-        hello = new PeerHello(reader.Text(ProtocolLimits.ServerNameBytesMax), incarnation);
-        return reader.Complete && kind == LinkFrameKind.Hello && version == Version && hello.Server.Length > 0;
+        hello = new PeerHello(reader.Text(ProtocolLimits.ServerNameBytesMax), incarnation, version);
+        return reader.Complete && kind == LinkFrameKind.Hello && hello.Server.Length > 0;
     }
 }

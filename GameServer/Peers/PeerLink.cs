@@ -40,6 +40,12 @@ internal sealed class PeerLink(string peer, Guid incarnation, BufferPool buffers
     /// <summary>The last measured time to the peer and back; null before the first.</summary>
     public TimeSpan? RoundTrip => Volatile.Read(ref _roundTrip) is > 0 and var microseconds ? TimeSpan.FromMicroseconds(microseconds) : null;
 
+    /// <summary>Bytes that are queued for sending or being sent. The link breaks above <see cref="PeerLimits.OutboundBytesMax"/>.</summary>
+    public int OutboundBytes => Volatile.Read(ref _outboundBytes);
+
+    /// <summary>The link version that both sides agreed on.</summary>
+    public required int Version { get; init; }
+
     /// <summary>Frames and bytes that wait for the tick thread; kept by the owner of the inbound queue.</summary>
     public int InboundFrames;
 
@@ -59,7 +65,7 @@ internal sealed class PeerLink(string peer, Guid incarnation, BufferPool buffers
             return false;
 
         var size = content.Length + 1;
-        if (size > PeerLimits.FrameBytesMax || Volatile.Read(ref _outboundBytes) + size > PeerLimits.OutboundBytesMax)
+        if (size > PeerLimits.FrameBytesMax || OutboundBytes + size > PeerLimits.OutboundBytesMax)
         {
             Break();
             return false;

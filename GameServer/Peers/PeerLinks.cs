@@ -3,6 +3,7 @@ using Google.Protobuf;
 using Grpc.Core;
 using Grpc.Net.Client;
 using Microsoft.Extensions.Options;
+using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.GameServer.Mesh;
 using PlanetarySurvival.GameServer.Simulation;
 using PlanetarySurvival.GameServer.Telemetry;
@@ -17,7 +18,11 @@ namespace PlanetarySurvival.GameServer.Peers;
 /// </summary>
 internal sealed partial class PeerLinks : BackgroundService
 {
+    // Releases without negotiation answer a hello of another version with this text.
+    private const string NoHello = "The first frame is no hello.";
+
     private readonly ServerIdentity _identity;
+    private readonly LinkVersions _versions;
     private readonly MeshInbox _mesh;
     private readonly ServerMetrics _metrics;
     private readonly ILogger<PeerLinks> _logger;
@@ -28,13 +33,15 @@ internal sealed partial class PeerLinks : BackgroundService
     private readonly BoundedQueue<PeerEvent> _inbound = new(int.MaxValue);
     private readonly Lock _lock = new();
     private readonly Dictionary<(string Peer, Guid Incarnation), CancellationTokenSource> _dialled = [];
+    // By peer, the incarnation whose version mismatch has been logged: it is dialled again every second.
+    private readonly Dictionary<string, Guid> _mismatched = new(StringComparer.Ordinal);
     private volatile PeerLink[] _open = [];
     private CancellationToken _stopping = CancellationToken.None;
 
     public PeerLinks(
-        ServerIdentity identity, MeshInbox mesh, IOptions<MeshSecretOptions> secret, ServerMetrics metrics, ILogger<PeerLinks> logger)
+        ServerIdentity identity, LinkVersions versions, MeshInbox mesh, IOptions<MeshSecretOptions> secret, ServerMetrics metrics, ILogger<PeerLinks> logger)
     {
-        (_identity, _mesh, _metrics, _logger) = (identity, mesh, metrics, logger);
+        (_identity, _versions, _mesh, _metrics, _logger) = (identity, versions, mesh, metrics, logger);
         _secret = secret.Value.Secret;
     }
 
@@ -102,7 +109,7 @@ internal sealed partial class PeerLinks : BackgroundService
 
     /// <summary>Serves a stream that a peer opened. Returns when it has ended.</summary>
     public async Task AcceptAsync(
-        IAsyncStreamReader<Wire.PeerFrame> reader, IServerStreamWriter<Wire.PeerFrame> writer, CancellationToken cancellation)
+        IAsyncStreamReader<Wire.PeerFrame> reader, IServerStreamWriter<Wire.PeerFrame> writer, Metadata headers, CancellationToken cancellation)
     {
         var hello = await ReadHelloAsync(reader, cancellation);
         if (string.CompareOrdinal(hello.Server, _identity.Name) >= 0)
@@ -113,7 +120,15 @@ internal sealed partial class PeerLinks : BackgroundService
                 StatusCode.FailedPrecondition, $"{hello.Server} is not known by the incarnation {hello.Incarnation}."));
         }
 
-        if (!await TryRunAsync(hello, reader, writer, greet: true, cancellation))
+        var offered = LinkVersions.In(headers) ?? new VersionRange(hello.Version, hello.Version);
+        if (_versions.Range.NewestShared(offered) is not { } version)
+        {
+            WarnOfMismatch(hello.Server, hello.Incarnation, offered);
+            var problem = $"{_identity.Name} speaks link version {_versions.Range}, {hello.Server} speaks {offered}.";
+            throw new RpcException(new Status(StatusCode.FailedPrecondition, problem), _versions.ToMetadata());
+        }
+
+        if (!await TryRunAsync(hello with { Version = version }, reader, writer, greet: true, cancellation))
             throw new RpcException(new Status(StatusCode.Unavailable, $"{_identity.Name} has no room for {hello.Server} now."));
     }
 
@@ -208,13 +223,21 @@ internal sealed partial class PeerLinks : BackgroundService
     {
         try
         {
-            using var call = new Wire.GameServer.GameServerClient(channel).Link(cancellationToken: cancellation);
-            await call.RequestStream.WriteAsync(Hello(), cancellation);
+            using var call = new Wire.GameServer.GameServerClient(channel).Link(_versions.ToMetadata(), cancellationToken: cancellation);
+            await call.RequestStream.WriteAsync(Hello(_versions.Opening), cancellation);
             var hello = await ReadHelloAsync(call.ResponseStream, cancellation);
-            if (hello != new PeerHello(server.Name, server.Incarnation))
+            if (hello.Server != server.Name || hello.Incarnation != server.Incarnation)
                 return false;
+            if (_versions.Range.Contains(hello.Version))
+                return await TryRunAsync(hello, call.ResponseStream, call.RequestStream, greet: false, cancellation);
 
-            return await TryRunAsync(hello, call.ResponseStream, call.RequestStream, greet: false, cancellation);
+            WarnOfMismatch(server.Name, server.Incarnation, new VersionRange(hello.Version, hello.Version));
+            return false;
+        }
+        catch (RpcException refusal) when (VersionsIn(refusal) is { } spoken)
+        {
+            WarnOfMismatch(server.Name, server.Incarnation, spoken);
+            return false;
         }
         catch (Exception exception) when (exception is RpcException or OperationCanceledException or InvalidOperationException or IOException)
         {
@@ -224,21 +247,38 @@ internal sealed partial class PeerLinks : BackgroundService
         }
     }
 
+    // The peer's versions if they are why it refused; otherwise null.
+    private VersionRange? VersionsIn(RpcException refusal) => LinkVersions.In(refusal.Trailers) ??
+        (refusal.Status.Detail == NoHello && _versions.Opening != LinkVersions.Legacy ? new VersionRange(LinkVersions.Legacy, LinkVersions.Legacy) : null);
+
+    private void WarnOfMismatch(string peer, Guid incarnation, VersionRange spoken)
+    {
+        lock (_lock)
+        {
+            if (_mismatched.GetValueOrDefault(peer) == incarnation)
+                return;
+
+            _mismatched[peer] = incarnation;
+        }
+
+        Log.VersionMismatch(_logger, peer, spoken, _versions.Range);
+    }
+
     // False if the link may not be opened.
     private async Task<bool> TryRunAsync(
         PeerHello hello, IAsyncStreamReader<Wire.PeerFrame> reader, IAsyncStreamWriter<Wire.PeerFrame> writer, bool greet,
         CancellationToken cancellation)
     {
-        var link = new PeerLink(hello.Server, hello.Incarnation, _buffers, Receive);
+        var link = new PeerLink(hello.Server, hello.Incarnation, _buffers, Receive) { Version = hello.Version };
         if (!await TryOpenAsync(link, cancellation))
             return false;
 
-        Log.Up(_logger, link.Peer, link.Incarnation);
+        Log.Up(_logger, link.Peer, link.Incarnation, link.Version);
         try
         {
             // The dialling side begins when it reads this: not before the link is open here.
             if (greet)
-                await writer.WriteAsync(Hello(), cancellation);
+                await writer.WriteAsync(Hello(link.Version), cancellation);
             await link.RunAsync(reader, writer, cancellation);
         }
         finally
@@ -300,10 +340,10 @@ internal sealed partial class PeerLinks : BackgroundService
 
     private bool IsCurrent(string peer, Guid incarnation) => _mesh.Map.Server(peer) is { } server && server.Incarnation == incarnation;
 
-    private Wire.PeerFrame Hello()
+    private Wire.PeerFrame Hello(int version)
     {
         Span<byte> bytes = stackalloc byte[PeerHello.SizeMax];
-        var length = new PeerHello(_identity.Name, _identity.Incarnation).Write(bytes);
+        var length = new PeerHello(_identity.Name, _identity.Incarnation, version).Write(bytes);
         return new Wire.PeerFrame { Payload = ByteString.CopyFrom(bytes[..length]) };
     }
 
@@ -312,15 +352,18 @@ internal sealed partial class PeerLinks : BackgroundService
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         timeout.CancelAfter(PeerLimits.HelloTimeout);
         if (!await reader.MoveNext(timeout.Token) || !PeerHello.TryRead(reader.Current.Payload.Span, out var hello))
-            throw new RpcException(new Status(StatusCode.InvalidArgument, "The first frame is no hello."));
+            throw new RpcException(new Status(StatusCode.InvalidArgument, NoHello));
 
         return hello;
     }
 
     private static partial class Log
     {
-        [LoggerMessage(LogLevel.Information, "The link to {Peer} (incarnation {Incarnation}) is up.")]
-        public static partial void Up(ILogger logger, string peer, Guid incarnation);
+        [LoggerMessage(LogLevel.Information, "The link to {Peer} (incarnation {Incarnation}) is up, with link version {Version}.")]
+        public static partial void Up(ILogger logger, string peer, Guid incarnation, int version);
+
+        [LoggerMessage(LogLevel.Warning, "No link to {Peer}: it speaks link version {PeerVersions}, this server speaks {OwnVersions}.")]
+        public static partial void VersionMismatch(ILogger logger, string peer, VersionRange peerVersions, VersionRange ownVersions);
 
         [LoggerMessage(LogLevel.Information, "The link to {Peer} (incarnation {Incarnation}) is down.")]
         public static partial void Down(ILogger logger, string peer, Guid incarnation);

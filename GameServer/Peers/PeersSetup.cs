@@ -16,6 +16,7 @@ internal static class PeersSetup
             kestrel.Limits.Http2.KeepAlivePingDelay = KeepAlivePingDelay;
             kestrel.Limits.Http2.KeepAlivePingTimeout = KeepAlivePingTimeout;
         });
+        builder.Services.AddSingleton(LinkVersions.Supported);
         builder.Services.AddSingleton<PeerLinks>();
         builder.Services.AddHostedService(services => services.GetRequiredService<PeerLinks>());
         return builder;

@@ -3,8 +3,11 @@ namespace PlanetarySurvival.Contracts.Protocol;
 /// <summary>The protocol between a client and a game server; <c>docs/protocol.md</c> describes it in full.</summary>
 public static class ProtocolLimits
 {
-    /// <summary>Raised by every change of a layout. A server refuses any other version.</summary>
+    /// <summary>Raised by every change of a layout. The version that this build's client speaks, and the newest that its server accepts.</summary>
     public const ushort Version = 5;
+
+    /// <summary>The oldest version that a server accepts.</summary>
+    public const ushort VersionMin = 5;
 
     /// <summary>The largest datagram payload in bytes, in both directions.</summary>
     public const int DatagramBytesMax = 1200;
@@ -104,7 +107,7 @@ public enum DenyReason : byte
     /// <summary>Nothing was given.</summary>
     None = 0,
 
-    /// <summary>The client speaks another <see cref="ProtocolLimits.Version"/>.</summary>
+    /// <summary>The client's version is outside the server's <see cref="ProtocolLimits.VersionMin"/> to <see cref="ProtocolLimits.Version"/>.</summary>
     Version = 1,
 
     /// <summary>The request could not be read.</summary>

@@ -17,7 +17,7 @@ namespace PlanetarySurvival.Contracts.Tickets;
 /// <param name="Name">The player's name.</param>
 /// <remarks><code>
 /// offset  size  field
-///      0     2  Version  ProtocolLimits.Version
+///      0     2  Version  of this layout, 5
 ///      2     8  Player
 ///     10     8  Session
 ///     18     8  Expires  Unix time in ms
@@ -36,11 +36,14 @@ public readonly record struct Ticket(
     /// <summary>The largest ticket in bytes, before sealing.</summary>
     public const int SizeMax = 77 + ProtocolLimits.ServerNameBytesMax + ProtocolLimits.NameBytesMax;
 
+    // Independent of the client protocol: during an upgrade, gateways and servers of both releases must accept each other's tickets.
+    private const ushort LayoutVersion = 5;
+
     /// <summary>Writes the ticket and returns its length.</summary>
     public int Write(Span<byte> buffer)
     {
         var writer = new WireWriter(buffer);
-        writer.UInt16(ProtocolLimits.Version);
+        writer.UInt16(LayoutVersion);
         writer.UInt64(Player.Value);
         writer.UInt64(Session);
         writer.Int64(Expires.ToUnixTimeMilliseconds());
@@ -66,7 +69,7 @@ public readonly record struct Ticket(
         var standby = reader.Byte();
         var server = reader.Text(ProtocolLimits.ServerNameBytesMax);
         var name = reader.Text(ProtocolLimits.NameBytesMax);
-        if (!reader.Complete || version != ProtocolLimits.Version || player.IsNone || standby > 1 || expires is < 0 or > 253_402_300_799_999)
+        if (!reader.Complete || version != LayoutVersion || player.IsNone || standby > 1 || expires is < 0 or > 253_402_300_799_999)
             return false;
 
         ticket = new Ticket(player, session, DateTimeOffset.FromUnixTimeMilliseconds(expires), nonce, secret, standby == 1, server, name);

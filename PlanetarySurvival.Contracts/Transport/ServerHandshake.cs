@@ -45,6 +45,9 @@ public sealed class ServerHandshake : IDisposable
     /// <summary>Proves addresses, also later ones.</summary>
     public AddressCookies Cookies { get; }
 
+    /// <summary>The client protocol versions that are let in.</summary>
+    public VersionRange Protocols { get; init; } = new(ProtocolLimits.VersionMin, ProtocolLimits.Version);
+
     /// <summary>Looks at a request and writes what to answer.</summary>
     /// <param name="datagram">As it came.</param>
     /// <param name="from">Where it came from, and where the answer goes.</param>
@@ -57,7 +60,7 @@ public sealed class ServerHandshake : IDisposable
     {
         if (!ConnectRequest.TryRead(datagram, out var request))
             return default;
-        if (request.Version != ProtocolLimits.Version)
+        if (!Protocols.Contains(request.Version))
             return Refuse(request, DenyReason.Version, answer);
         if (!Cookies.Check(request.Cookie, from, request.Nonce, now))
             return new HandshakeOutcome(
@@ -87,7 +90,7 @@ public sealed class ServerHandshake : IDisposable
     public void Dispose() => _seal.Dispose();
 
     private static HandshakeOutcome Refuse(in ConnectRequest request, DenyReason reason, Span<byte> answer) =>
-        new(new ConnectRefused(request.Connection, request.Nonce, reason).Write(answer), reason, null);
+        new(new ConnectRefused(request.Connection, request.Nonce, reason).Write(answer), reason, null) { Protocol = request.Version };
 
     private DenyReason Check(ReadOnlySpan<byte> datagram, in ConnectRequest request, DateTimeOffset date, out Ticket ticket)
     {
@@ -116,7 +119,7 @@ public sealed class ServerHandshake : IDisposable
         _used.Add(ticket.Nonce, new Use(request.Nonce, accepted));
         _expiring.Enqueue(ticket.Nonce, ticket.Expires);
         var connection = new SealedConnection(keys, request.Connection, from, Cookies, nonce, now);
-        return new HandshakeOutcome(length, DenyReason.None, new HandshakeAdmission(id, ticket, request.Reason, connection));
+        return new HandshakeOutcome(length, DenyReason.None, new HandshakeAdmission(id, ticket, request.Reason, connection)) { Protocol = request.Version };
     }
 
     // Random to everyone else, since the key is, and new each time, since the number is.
@@ -145,7 +148,11 @@ public sealed class ServerHandshake : IDisposable
 /// <param name="Length">Of the answer; 0 if there is none.</param>
 /// <param name="Refused">Why the client is refused, if it is.</param>
 /// <param name="Admission">The new client, if there is one.</param>
-public readonly record struct HandshakeOutcome(int Length, DenyReason Refused, HandshakeAdmission? Admission);
+public readonly record struct HandshakeOutcome(int Length, DenyReason Refused, HandshakeAdmission? Admission)
+{
+    /// <summary>The protocol version of a client that is refused or let in; otherwise 0.</summary>
+    public ushort Protocol { get; init; }
+}
 
 /// <summary>A client that was let in.</summary>
 /// <param name="Connection">The number of the connection: counted from 1, never used again by this process.</param>

@@ -42,6 +42,24 @@ public class HandshakeTests
         AssertRefused(DenyReason.TicketUsed, Ends.Ticket(number: 3));
     }
 
+    [Theory]
+    [InlineData(3, DenyReason.Version)]
+    [InlineData(4, DenyReason.None)]
+    [InlineData(5, DenyReason.None)]
+    [InlineData(6, DenyReason.None)]
+    [InlineData(7, DenyReason.Version)]
+    public void Every_protocol_in_the_servers_range_is_let_in_with_the_same_ticket(ushort protocol, DenyReason expected)
+    {
+        using var server = new ServerHandshake("game-server-0", Guid.NewGuid(), Ends.TicketSecret, new byte[32]) { Protocols = new VersionRange(4, 6) };
+        using var seal = new TicketSeal(Ends.TicketSecret);
+        var (ticket, nonce, request) = (Ends.Ticket(), Guid.NewGuid(), new byte[ConnectRequest.Size]);
+        new ConnectRequest(protocol, ConnectReason.Join, 1, nonce, server.Cookies.Create(Ends.Home, nonce, 0), seal.Seal(ticket)).Write(request, ticket.Secret);
+
+        var outcome = server.Answer(request, Ends.Home, 0, Ends.Date, false, _buffer);
+
+        Assert.Equal((expected, expected == DenyReason.None, protocol), (outcome.Refused, outcome.Admission is not null, outcome.Protocol));
+    }
+
     [Fact]
     public void A_stolen_ticket_lets_nobody_in_and_stays_good_for_its_owner()
     {

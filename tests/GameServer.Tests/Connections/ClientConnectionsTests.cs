@@ -1,3 +1,4 @@
+using Microsoft.Extensions.Logging;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Transport;
 using PlanetarySurvival.GameServer.Connections;
@@ -20,6 +21,23 @@ public class ClientConnectionsTests
         using var second = new UdpClient(server.GamePort, ticket, ConnectReason.Standby);
         Assert.Equal(DenyReason.TicketUsed, await second.OutcomeAsync());
         Assert.True(first.IsConnected);
+    }
+
+    [Fact]
+    public async Task Clients_of_another_version_cause_one_warning_that_names_both_versions()
+    {
+        await using var server = await TestServer.StartAsync(ticks: false);
+        using var client = UdpClient.Standby(server.GamePort);
+        var request = new byte[ConnectRequest.Size];
+        new ConnectRequest(99, ConnectReason.Join, 1, Guid.NewGuid(), Guid.NewGuid(), new byte[200]).Write(request, default);
+
+        client.SendDatagram(request);
+        client.SendDatagram(request);
+        Assert.Null(await client.OutcomeAsync());
+
+        Assert.Equal(
+            [new CapturedLine(LogLevel.Warning, "Refused a client with protocol version 99; this server accepts 5.")],
+            server.Logs.Of(nameof(ClientConnections)).Where(line => line.Level >= LogLevel.Warning));
     }
 
     [Fact]

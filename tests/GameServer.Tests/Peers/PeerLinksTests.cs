@@ -1,5 +1,8 @@
 using System.Text;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
 using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.GameServer.Mesh;
 using PlanetarySurvival.GameServer.Peers;
 using PlanetarySurvival.GameServer.Telemetry;
@@ -37,6 +40,56 @@ public class PeerLinksTests
         Assert.Equal(Enumerable.Range(0, 500).Select(i => $"a{i}"), fromA.Frames);
         Assert.Equal(Enumerable.Range(0, 500).Select(i => $"b{i}"), fromB.Frames);
         await Wait.UntilAsync(() => a.Get<PeerLinks>().Links[0].RoundTrip is not null, "a measured round trip");
+        await Wait.UntilAsync(() => a.Get<PeerLinks>().Links[0].OutboundBytes == 0, "an empty queue");
+    }
+
+    [Fact]
+    public void A_link_counts_the_bytes_that_wait_to_be_sent()
+    {
+        var link = new PeerLink("game-server-1", Guid.NewGuid(), new GameServer.Simulation.BufferPool(), (_, _) => true) { Version = 4 };
+
+        Assert.True(link.TrySend(new byte[99]) && link.TrySend(new byte[9]));
+
+        Assert.Equal(110, link.OutboundBytes);
+    }
+
+    [Fact]
+    public async Task Servers_link_with_the_newest_shared_version_and_warn_once_if_there_is_none()
+    {
+        await using var a = await StartAsync("game-server-0", new VersionRange(3, 6));
+        await using var b = await StartAsync("game-server-1", new VersionRange(4, 5));
+        await using var c = await StartAsync("game-server-2", new VersionRange(6, 8));
+
+        Map([a, b, c], a, b, c);
+
+        await Wait.UntilAsync(() => a.Get<PeerLinks>().Links.Count == 2 && Warnings(b).Any() && Warnings(c).Any(), "two links and a mismatch");
+        await Wait.UntilAsync(() => c.Logs.Of("ServerCallHandler").Count(line => line.Text.Contains("speaks link version")) >= 3, "further attempts");
+        Assert.Equal([("game-server-1", 5), ("game-server-2", 6)], a.Get<PeerLinks>().Links.Select(link => (link.Peer, link.Version)).Order());
+        Assert.Equal((5, 6), (b.Get<PeerLinks>().Links.Single().Version, c.Get<PeerLinks>().Links.Single().Version));
+        Assert.Equal(["No link to game-server-2: it speaks link version 6-8, this server speaks 4-5."], Warnings(b));
+        Assert.Equal(["No link to game-server-1: it speaks link version 4-5, this server speaks 6-8."], Warnings(c));
+
+        static IEnumerable<string> Warnings(TestServer server) =>
+            server.Logs.Of(nameof(PeerLinks)).Where(line => line.Level == LogLevel.Warning).Select(line => line.Text);
+    }
+
+    [Fact]
+    public async Task A_release_without_negotiation_is_sent_exactly_the_hello_that_it_expects()
+    {
+        var versions = new LinkVersions(new VersionRange(3, 6));
+        await using var server = await StartAsync("b", versions.Range);
+        var old = server.View with { Name = "a", Incarnation = Guid.NewGuid() };
+        server.Get<MeshInbox>().Add(new MeshView(1, [old, server.View], []), []);
+        using var channel = MeshChannel.Create(server.GrpcAddress, TestServer.MeshSecret);
+        using var call = new Wire.GameServer.GameServerClient(channel).Link();
+
+        await call.RequestStream.WriteAsync(new Wire.PeerFrame { Payload = Google.Protobuf.ByteString.CopyFrom(LegacyHello('a', old.Incarnation)) });
+
+        Assert.True(await call.ResponseStream.MoveNext(default));
+        Assert.Equal(LegacyHello('b', server.Incarnation), call.ResponseStream.Current.Payload.ToByteArray());
+        Assert.Equal((4, 4), (versions.Opening, LinkVersions.Supported.Opening));
+
+        static byte[] LegacyHello(char name, Guid incarnation) => [0, 4, .. incarnation.ToByteArray(), 1, (byte)name];
     }
 
     [Fact]
@@ -157,10 +210,15 @@ public class PeerLinksTests
         await Assert.ThrowsAsync<Grpc.Core.RpcException>(async () => await client.LocateAsync(new Wire.LocateRequest()));
     }
 
+    private static Task<TestServer> StartAsync(string name, VersionRange versions) => TestServer.StartAsync(
+        name, ticks: false,
+        configure: services => services.AddSingleton(new LinkVersions(versions))
+            .AddLogging(logging => logging.AddFilter<CapturedLogs>("Grpc.AspNetCore.Server.ServerCallHandler", LogLevel.Information)));
+
     private static byte[] Hello(string name)
     {
         var bytes = new byte[PeerHello.SizeMax];
-        return bytes[..new PeerHello(name, Guid.NewGuid()).Write(bytes)];
+        return bytes[..new PeerHello(name, Guid.NewGuid(), LinkVersions.Legacy).Write(bytes)];
     }
 
     // A map of these servers, told to those.
