@@ -51,7 +51,10 @@ public sealed class ClientStatistics
     /// <summary>Those up to the last that survives the loss of any one process.</summary>
     public long InputsSafe { get; internal set; }
 
-    /// <summary>Inputs that were called safe and that a later server did not know; not 0 means that the mesh broke its promise.</summary>
+    /// <summary>
+    /// Inputs that were called safe and that a later server did not know; not 0 means that the mesh broke its promise. If the player is loaded from the
+    /// database with another inventory than the acknowledged one or a later one, all inputs that were safe until then count.
+    /// </summary>
     public long InputsSafeBroken { get; internal set; }
 
     /// <summary>Inputs of which no server can say whether it applied them, and that were given up: the mesh lost more than one process.</summary>
@@ -105,14 +108,14 @@ public sealed class ClientStatistics
             Corrections++;
     }
 
-    internal void Read(Session session, InputRing inputs)
+    internal void Read(Session session, InputRing inputs, AcknowledgedInventory acknowledged)
     {
         var transport = session.Connections;
         (PacketsSent, PacketsReceived) = (transport.PacketsSent, transport.PacketsReceived);
         (BytesSent, BytesReceived) = (transport.BytesSent, transport.BytesReceived);
         (InputsMade, InputsApplied, InputsSafe) =
             (inputs.Made + inputs.CountOffset, inputs.Applied + inputs.CountOffset, inputs.Safe + inputs.CountOffset);
-        (InputsSafeBroken, InputsLost) = (inputs.SafeBroken, inputs.Lost);
+        (InputsSafeBroken, InputsLost) = (inputs.SafeBroken + acknowledged.SafeBroken, inputs.Lost);
         RoundTrip = session.Primary?.RoundTrip ?? TimeSpan.Zero;
     }
 

@@ -132,6 +132,9 @@ public sealed partial class GameClient
 
     private void GoOnFrom(uint applied)
     {
+        if (applied == 0)
+            _acknowledged.Restart();
+
         var numbering = _inputs.CountOffset;
         _inputs.Resume(applied);
         if (_inputs.CountOffset != numbering)
@@ -168,6 +171,7 @@ public sealed partial class GameClient
 
         Statistics.Snapshots++;
         _inputs.Acknowledge(snapshot.AppliedInput, snapshot.SafeInput);
+        _acknowledged.Note(snapshot);
         _actions.Settle(_inputs.Safe, _clock.Now);
         var correction = _predicted.Correct(snapshot, Field!);
         _ownView.Correct(correction);
@@ -219,7 +223,7 @@ public sealed partial class GameClient
             _sender.Send(primary, Pose);
         _session.Send();
         _meter.Measure(_clock.Now, _session.Connections, _session.Primary, _playback);
-        Statistics.Read(_session, _inputs);
+        Statistics.Read(_session, _inputs, _acknowledged);
     }
 
     // Last of all, and what is told is taken off first: a handler may step on, leave or throw.

@@ -32,6 +32,7 @@ public sealed partial class GameClient : IDisposable
     private readonly InputRing _inputs = new();
     private readonly InputSender _sender;
     private readonly PredictedPlayer _predicted;
+    private readonly AcknowledgedInventory _acknowledged;
     private readonly OpenActions _actions = new();
     private readonly NetworkMeter _meter = new();
     private readonly KnownGround _ground = new();
@@ -59,6 +60,7 @@ public sealed partial class GameClient : IDisposable
         _clock = new AwakeClock(time ?? TimeProvider.System);
         _session = new Session(login, options, Statistics, OnMessage);
         _predicted = new PredictedPlayer(_inputs, _surroundings.Structures);
+        _acknowledged = new AcknowledgedInventory(_inputs, _predicted);
         _sender = new InputSender(_inputs, options.PacketsPerStepMax);
         _openGround = options.OpenGround;
         Name = login.Name;
@@ -158,6 +160,8 @@ public sealed partial class GameClient : IDisposable
         if (State is not (ClientState.Idle or ClientState.Left or ClientState.Failed))
             throw new InvalidOperationException($"{Name} is {State} already: call Connect once, and again only after Left or Failed.");
 
+        if (Problem.Reason == ProblemReason.PlayedElsewhere)
+            _acknowledged.Forget();
         _session.Connect();
     }
 

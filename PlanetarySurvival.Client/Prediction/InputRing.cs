@@ -83,14 +83,14 @@ internal sealed class InputRing
     /// </summary>
     public void Resume(uint applied)
     {
+        // The database row has no input number, so 0 says nothing of its age: AcknowledgedInventory judges it.
+        if (applied < Safe && applied > 0)
+            SafeBroken += Safe - applied;
+
         if (applied < Safe && (applied == 0 || applied + 1 < Oldest))
         {
             Lost += Made - Safe;
             BeginAfter(applied);
-        }
-        else if (applied < Safe)
-        {
-            SafeBroken += Safe - applied;
         }
 
         Acknowledge(applied, 0);

@@ -98,6 +98,13 @@ internal sealed class PredictedPlayer(InputRing inputs, SolidStructures structur
         return _now.Body.Position - before;
     }
 
+    /// <summary>The inventory after each input that no server has confirmed.</summary>
+    public IEnumerable<Inventory> UnconfirmedInventories()
+    {
+        for (var sequence = _confirmed + 1; sequence <= _last; sequence++)
+            yield return _after[sequence % Capacity].Inventory;
+    }
+
     private void Replay(in State truth, uint applied, VoxelField field)
     {
         _now = truth;

@@ -45,7 +45,7 @@ public sealed class InputRingTests
         }
 
         ring.Resume(100);
-        Assert.Equal((101u, 10L, 0L, 1000L), (ring.FirstToSend, ring.Lost, ring.SafeBroken, ring.Made + ring.CountOffset));
+        Assert.Equal((101u, 10L, 890L, 1000L), (ring.FirstToSend, ring.Lost, ring.SafeBroken, ring.Made + ring.CountOffset));
         Assert.Throws<ArgumentOutOfRangeException>(() => ring[100]);
         Assert.True(ring.TryAdd(Input(101)));
         Assert.Equal(Input(101), ring[101]);

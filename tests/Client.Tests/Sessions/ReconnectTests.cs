@@ -54,6 +54,45 @@ public sealed class ReconnectTests
         Assert.Equal(stage.Made.Skip(made), second.Acting!.History);
         Assert.Equal(0u, second.Gap);
         Assert.Equal(stage.Made.Count, stage.Client.Statistics.InputsMade);
+        Assert.Equal(0, stage.Client.Statistics.InputsSafeBroken);
+    }
+
+    [Theory]
+    [InlineData(1, false, true)] // older than what was acknowledged
+    [InlineData(2, false, false)] // acknowledged
+    [InlineData(3, false, false)] // seen, but not acknowledged yet
+    [InlineData(4, false, true)] // never seen
+    [InlineData(4, true, false)] // an unacknowledged action may have given it
+    public async Task A_return_from_the_database_breaks_the_promise_unless_it_has_the_acknowledged_inventory_or_a_later_one(
+        uint units, bool digs, bool isBroken)
+    {
+        using var stage = new Stage();
+        var server = await stage.PlayAsync();
+        var player = server.Acting!;
+        for (var carried = 1u; carried <= 3; carried++)
+        {
+            server.MakesSafe = carried < 3;
+            StandUntilApplied();
+            player.Inventory[0] = carried;
+            if (digs && carried == 3)
+                stage.Client.Dig(stage.Client.Feet, 1);
+            StandUntilApplied();
+        }
+
+        stage.Client.Leave();
+        stage.RunUntil(() => stage.Client.State == ClientState.Left, stepping: false);
+        server.Acting = new TestPlayer { Region = player.Region, Body = player.Body, Inventory = player.Inventory, PlayerEpoch = 2 };
+        server.Acting.Inventory[0] = units;
+        stage.Client.Connect();
+        stage.RunUntil(() => stage.Client.State == ClientState.Playing, stepping: false);
+
+        Assert.Equal(isBroken ? player.Safe : 0, stage.Client.Statistics.InputsSafeBroken);
+
+        void StandUntilApplied()
+        {
+            stage.Stand();
+            stage.Settle(server);
+        }
     }
 
     [Fact]
