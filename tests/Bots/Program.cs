@@ -34,6 +34,7 @@ var behaviours = new Option<BehaviourMix>("--behaviours")
 };
 
 var relay = Number("--relay", 50, 0, 100, "Percent of the bots that go through the gateway's relay; the others go to the game servers directly.");
+var relog = Number("--relog", 0.0, 0, 86_400, "Mean seconds after which a bot logs out, comes straight back and checks its inventory; 0 never does.");
 
 var network = new Option<NetworkConditions>("--network")
 {
@@ -61,7 +62,7 @@ prefix.Validators.Add(result =>
 
 var command = new RootCommand("A crowd of players in one process, who walk, talk, dig, build and fight over borders.")
 {
-    gateway, count, duration, report, prefix, seed, behaviours, relay, network, loss, delay, jitter, reorder, duplicate, bandwidth, blackout,
+    gateway, count, duration, report, prefix, seed, behaviours, relay, relog, network, loss, delay, jitter, reorder, duplicate, bandwidth, blackout,
 };
 command.SetAction((arguments, _) => Crowd.RunAsync(new CrowdOptions
 {
@@ -73,6 +74,7 @@ command.SetAction((arguments, _) => Crowd.RunAsync(new CrowdOptions
     Seed = arguments.GetValue(seed),
     Behaviours = arguments.GetValue(behaviours)!,
     RelayPercent = arguments.GetValue(relay),
+    RelogEvery = TimeSpan.FromSeconds(arguments.GetValue(relog)),
     Network = Conditions(arguments),
 }));
 

@@ -39,11 +39,12 @@ internal sealed class Bot : IDisposable
     private int _pauseTicks;
     private string? _failure;
 
-    public Bot(PlayerLogin login, Behaviour behaviour, int seed, Crew crew, bool relayed)
+    public Bot(PlayerLogin login, Behaviour behaviour, int seed, Crew crew, bool relayed, TimeSpan relogEvery)
     {
         (_login, Behaviour, _crew) = (login, behaviour, crew);
         _behaviour = BehaviourMix.Begin(behaviour, seed);
         _tracked = new TrackedMotion((ulong)(uint)seed);
+        Relogging = new Relogging(relogEvery, seed, Ledger);
         _eyes = new Eyes(crew.Measurements);
         _options = new GameClientOptions
         {
@@ -58,6 +59,8 @@ internal sealed class Bot : IDisposable
 
     /// <summary>What it owns by what it was told.</summary>
     public Ledger Ledger { get; } = new();
+
+    public Relogging Relogging { get; }
 
     public GameClient Client { get; private set; }
 
@@ -79,8 +82,17 @@ internal sealed class Bot : IDisposable
         return failure;
     }
 
-    public void Step()
+    /// <param name="mayLogOut">False once the crowd is about to end.</param>
+    public void Step(bool mayLogOut)
     {
+        var returns = Relogging.Count;
+        if (Relogging.TryStep(Client, mayLogOut))
+            return;
+
+        // The time away is no pause and no transfer.
+        if (Relogging.Count != returns)
+            _watch = new PlayerWatch(Client, _crew.Measurements);
+
         if (IsGone)
         {
             StartAgain();
@@ -215,12 +227,17 @@ internal sealed class Bot : IDisposable
                 (nearest, distance) = (other.Id, metres);
         }
 
-        return nearest.IsNone ? null : Client.Trade(nearest, goods, goods);
+        if (nearest.IsNone)
+            return null;
+
+        Relogging.Offered();
+        return Client.Trade(nearest, goods, goods);
     }
 
     /// <summary>Gives what it has the most of. If something else was asked for, that is an offer, to which the other one agrees.</summary>
     private void Agree(GameClient client, in TradeOffer offer)
     {
+        Relogging.Offered();
         var material = new Surroundings(default, client.Inventory).Most.Material;
         Ledger.Ask(client.Trade(offer.Player, new Goods(material, 1), offer.Given), new Deed(PlayerActionKind.Trade, default, Item: material));
     }
@@ -255,7 +272,7 @@ internal sealed class Bot : IDisposable
             // No answer tells what somebody else has given or accepted.
             if (offer.IsDone)
                 Ledger.Forget();
-            else
+            else if (!Relogging.IsUnderway)
                 Agree(client, offer);
         };
         client.StateChanged += state =>

@@ -11,6 +11,7 @@ namespace PlanetarySurvival.Bots.Crowds;
 public sealed class Crowd
 {
     private static readonly TimeSpan GoodbyeMax = TimeSpan.FromSeconds(1.8);
+    private static readonly TimeSpan ReturnMax = TimeSpan.FromSeconds(15);
 
     // The duration begins without those who do not come in although they have a session.
     private static readonly TimeSpan AllInMax = TimeSpan.FromMinutes(1);
@@ -90,6 +91,7 @@ public sealed class Crowd
         try
         {
             Play();
+            FinishRelogs();
             var report = _count.Report(_bots, _pacer.Skipped, eachPlayer: true);
             SayGoodbye();
             end.SetResult(report);
@@ -113,7 +115,7 @@ public sealed class Crowd
             while (_entrance.Ready.TryDequeue(out var bot))
                 _bots.Add(bot);
 
-            Step();
+            Step(mayLogOut: true);
             if (Elapsed < countAt)
                 continue;
 
@@ -133,20 +135,27 @@ public sealed class Crowd
         }
     }
 
+    // A bot that has just logged out would be reported as missing.
+    private void FinishRelogs()
+    {
+        for (var until = Elapsed + ReturnMax; Elapsed < until && _bots.Exists(bot => bot.Relogging.IsUnderway); Step(mayLogOut: false))
+            _pacer.Wait();
+    }
+
     private TimeSpan BeginMeasuring()
     {
         _count.BeginMeasuring();
         return Elapsed;
     }
 
-    private void Step()
+    private void Step(bool mayLogOut)
     {
         _steps++;
         _crew.Ground.Install();
         for (var i = 0; i < _bots.Count; i++)
         {
             var bot = _bots[i];
-            bot.Step();
+            bot.Step(mayLogOut);
             if (bot.TakeFailure() is { } failure)
                 _screen.Say($"{bot.Client.Name} gave up and tries again: {failure}");
             if ((i + _steps) % PictureEvery == 0)

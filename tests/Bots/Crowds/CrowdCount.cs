@@ -41,6 +41,7 @@ internal sealed class CrowdCount(int asked, Crew crew)
             TransferMilliseconds = m.TransferMilliseconds.ToQuantiles(),
             Disconnects = Sum(s => s.SessionsLost),
             Failures = bots.Sum(bot => bot.Failures),
+            Relogs = bots.Sum(bot => bot.Relogging.Count),
             KilobitsPerSecond = new BandwidthReport(m.DownKilobits.ToQuantiles(), m.UpKilobits.ToQuantiles()),
             Age = new AgeReport(m.AgeTicks.ToQuantiles(), m.AgeMilliseconds.ToQuantiles()),
             CorrectionMetres = m.CorrectionMetres.ToQuantiles(),

@@ -38,7 +38,7 @@ internal sealed class CrowdEntrance(CrowdOptions options, Crew crew, GatewayClie
                 return true;
             },
             cancellation);
-        Ready.Enqueue(new Bot(login, _behaviours[number - 1], HashCode(options.Seed, number), crew, GoesThroughRelay(number)));
+        Ready.Enqueue(new Bot(login, _behaviours[number - 1], HashCode(options.Seed, number), crew, GoesThroughRelay(number), options.RelogEvery));
     }
 
     // Spread evenly over the numbers, and so over those of one behaviour.

@@ -36,6 +36,9 @@ public sealed class CrowdOptions
     /// <summary>How many go through the gateway's relay; the others go to the game servers directly.</summary>
     public int RelayPercent { get; init; } = 50;
 
+    /// <summary>Mean time of play after which a bot logs out and straight back in; zero for never.</summary>
+    public TimeSpan RelogEvery { get; init; }
+
     /// <summary>What the network does to the players' datagrams.</summary>
     public NetworkConditions Network { get; init; } = new();
 }

@@ -39,6 +39,9 @@ public sealed record CrowdReport
     /// <summary>Clients that gave up and were replaced by new ones.</summary>
     public required long Failures { get; init; }
 
+    /// <summary>Times that a bot logged out, came straight back and compared its inventory.</summary>
+    public long Relogs { get; init; }
+
     /// <summary>UDP payload of one player in a second.</summary>
     public required BandwidthReport KilobitsPerSecond { get; init; }
 

@@ -20,7 +20,7 @@ public static class CrowdTable
     [
         Text($"{r.Players} of {r.Bots} players in, {TimeSpan.FromSeconds(r.Seconds):hh\\:mm\\:ss}, network {r.Network}"),
         Text($"{r.Transfers} transfers, {r.Disconnects} disconnects, {r.Failures} gave up, {r.Inputs.Lost + r.Inputs.SafeBroken} inputs lost"),
-        Text($"{r.Items.Checks} looks into what players carry, {r.Items.Lost} units lost, {r.Items.Doubled} doubled"),
+        Text($"{r.Items.Checks} looks into what players carry ({r.Relogs} after a logout), {r.Items.Lost} units lost, {r.Items.Doubled} doubled"),
         Text($"{r.Structures.Checks} looks at what players had built, {r.Structures.Lost} units lost, {r.Structures.Doubled} doubled"),
         Text($"{r.Pauses.Count} pauses, the longest {r.Pauses.Select(pause => pause.Milliseconds).DefaultIfEmpty().Max():0} ms"),
         "",

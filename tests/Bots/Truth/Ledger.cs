@@ -35,6 +35,9 @@ public sealed class Ledger(TimeProvider? time = null)
     /// <summary>Whether nothing is open that changes what it has built.</summary>
     public bool IsEstateSettled => !_open.Values.Any(open => Estate.IsAbout(open.Deed));
 
+    /// <summary>Whether every action has its final answer.</summary>
+    public bool IsSettled => _open.Count == 0;
+
     /// <summary>Something was asked for, under that number.</summary>
     public void Ask(uint number, in Deed deed)
     {
@@ -70,9 +73,13 @@ public sealed class Ledger(TimeProvider? time = null)
     /// <summary>Compares what the player has now, once nothing was open for a while.</summary>
     public void Look(in Inventory carried)
     {
-        if (_open.Count > 0 || ++_calm != CalmLooks)
-            return;
+        if (IsSettled && ++_calm == CalmLooks)
+            Compare(carried);
+    }
 
+    /// <summary>Compares at once and goes on from what is carried. For an inventory that is known to be acknowledged.</summary>
+    public void Compare(in Inventory carried)
+    {
         for (var i = 0; i < Inventory.ItemCount; i++)
         {
             if (_isKnown)

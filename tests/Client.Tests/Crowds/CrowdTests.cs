@@ -1,5 +1,7 @@
 using System.Text.Json;
+using PlanetarySurvival.Bots.Behaviours;
 using PlanetarySurvival.Bots.Crowds;
+using PlanetarySurvival.Bots.Reports;
 using PlanetarySurvival.Client.Tests.Stages;
 using PlanetarySurvival.Contracts.Protocol;
 
@@ -40,6 +42,50 @@ public sealed class CrowdTests
             await end.CancelAsync();
             await ticking;
             folder.Delete(recursive: true);
+        }
+    }
+
+    [Fact]
+    public async Task A_bot_that_logs_out_and_in_reports_what_it_does_not_get_back()
+    {
+        using var gateway = new TestGateway(Stage.Player);
+        var logins = 0u;
+        using var server = new TestGameServer("game-server-0", Stage.Player) { ForgetsWhoLeaves = true, Begin = Row };
+        gateway.Target = server;
+        using var end = new CancellationTokenSource();
+        var ticking = TickAsync(server, end.Token);
+        var file = new FileInfo(Path.GetTempFileName());
+        try
+        {
+            await Crowd.RunAsync(new CrowdOptions
+            {
+                Gateway = gateway.Address,
+                Count = 1,
+                Behaviours = BehaviourMix.Parse("cross"),
+                RelogEvery = TimeSpan.FromSeconds(0.3),
+                Duration = TimeSpan.FromSeconds(1),
+                Report = file,
+            });
+
+            var report = CrowdReport.Load(file);
+            Assert.Equal((1, 0, 0), (report.Players, report.Disconnects, report.Failures));
+            Assert.True(report.Relogs > 0 && report.Inputs.SafeBroken > 0, $"{report.Relogs} relogs, {report.Inputs}");
+            Assert.Equal((report.Relogs, 0), (report.Items.Lost, report.Items.Doubled));
+        }
+        finally
+        {
+            await end.CancelAsync();
+            await ticking;
+            file.Delete();
+        }
+
+        // Each login finds one unit less.
+        TestPlayer Row()
+        {
+            var player = TestGameServer.AtSpawn(Stage.Player);
+            player.PlayerEpoch = ++logins;
+            player.Inventory[0] = 1000 - logins;
+            return player;
         }
     }
 

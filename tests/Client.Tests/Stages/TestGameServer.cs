@@ -95,6 +95,9 @@ internal sealed class TestGameServer : IDisposable
 
     public bool LeaveSeen { get; private set; }
 
+    /// <summary>Whether a player who left begins anew with <see cref="Begin"/>, as from its database row.</summary>
+    public bool ForgetsWhoLeaves { get; init; }
+
     /// <summary>Every nth input packet is lost; 0 loses none.</summary>
     public int LoseInputsEvery { get; set; }
 
@@ -216,6 +219,8 @@ internal sealed class TestGameServer : IDisposable
         if (message is [(byte)MessageKind.Leave])
         {
             LeaveSeen = true;
+            if (ForgetsWhoLeaves)
+                Acting = null;
             Disconnect(DenyReason.Left);
             return;
         }
