@@ -32,6 +32,7 @@ return args switch
     ["crashes"] => await TrialFigures.CrashAsync(rounds: 4, seed: Random.Shared.Next(1, 100_000)),
     ["crashes", "short"] => await TrialFigures.CrashAsync(Turn.Short(seed: 1)),
     ["crashes", var rounds, var seed] when IsNumber(rounds, out var number) && IsNumber(seed, out var drawn) => await TrialFigures.CrashAsync(number, drawn),
+    ["upgrade", var checkout] => await RollingUpgrade.RunAsync(checkout),
     ["terrain"] => TerrainFigures.Run(),
     ["voxels"] => Voxels(),
     ["voxels", var hours] when IsNumber(hours, out var number) => VoxelHours.Run(number),
@@ -83,6 +84,8 @@ static int Help()
         crashes [rounds seed]
                            all those hits at random, and only whether anything acknowledged is lost or doubled (4 rounds of three minutes, any seed)
         crashes short      a game server, the leader and then everything are killed once
+        upgrade <folder>   a rolling upgrade from the checkout that is built there to this build, while its bots play; fails if a session or anything
+                           acknowledged is lost (three minutes)
         transport [seconds]
                            a server's processor time for 500 clients at 90 Hz: ours, plain sockets and LiteNetLib in one run (10 s each)
         edge [seconds]     datagrams a second that a core passes on in the gateway's relay, what it adds to a round trip, also under a flood of garbage;

@@ -30,7 +30,10 @@ internal sealed class RunningMesh : IAsyncDisposable
     public string Folder => _data.FullName;
 
     /// <summary>Starts everything and waits until players can come.</summary>
-    public static async Task<RunningMesh> StartAsync(int servers = 3, bool hasDashboard = false)
+    /// <param name="servers">Game servers.</param>
+    /// <param name="hasDashboard">Whether Aspire's dashboard runs.</param>
+    /// <param name="configure">Changes the resources before they start.</param>
+    public static async Task<RunningMesh> StartAsync(int servers = 3, bool hasDashboard = false, Action<IResourceCollection>? configure = null)
     {
         var mesh = new RunningMesh();
         try
@@ -40,6 +43,7 @@ internal sealed class RunningMesh : IAsyncDisposable
                 ["--bots", "0", "--servers", Text(servers), "--monitoring=false", "--ports", "free", "--data", mesh._data.FullName],
                 (options, _) => options.DisableDashboard = !hasDashboard, limit.Token);
             builder.Services.AddLogging(logging => logging.ClearProviders());
+            configure?.Invoke(builder.Resources);
             mesh._application = await builder.BuildAsync(limit.Token);
             await mesh._application.StartAsync(limit.Token);
             await mesh._application.ResourceNotifications.WaitForResourceHealthyAsync("gateway", limit.Token);
@@ -57,12 +61,16 @@ internal sealed class RunningMesh : IAsyncDisposable
     /// <param name="network">One of <see cref="Bots.Network.NetworkConditions.ByName"/>.</param>
     /// <param name="seconds">0 for no end.</param>
     /// <param name="more">Further options of the bots.</param>
-    public Crowd Begin(int bots, string network, int seconds = 0, params ReadOnlySpan<string> more)
+    public Crowd Begin(int bots, string network, int seconds = 0, params ReadOnlySpan<string> more) =>
+        BeginWith(typeof(CrowdReport).Assembly.Location, bots, network, seconds, more);
+
+    /// <summary>The same with the bots' assembly of another build.</summary>
+    public Crowd BeginWith(string assembly, int bots, string network, int seconds, params ReadOnlySpan<string> more)
     {
         var report = new FileInfo(Path.Combine(_data.FullName, "play.json"));
         string[] arguments =
         [
-            typeof(CrowdReport).Assembly.Location, "--gateway", Application.GetEndpoint("gateway", "http").ToString(), "--network", network,
+            assembly, "--gateway", Application.GetEndpoint("gateway", "http").ToString(), "--network", network,
             "--count", Text(bots), "--duration", Text(seconds), "--report", report.FullName, .. more,
         ];
         return new Crowd(Process.Start(new ProcessStartInfo("dotnet", arguments))!, report);
@@ -84,6 +92,9 @@ internal sealed class RunningMesh : IAsyncDisposable
             Signal(int.Parse(child, CultureInfo.InvariantCulture), signal);
         Signal(process, signal);
     }
+
+    /// <summary>The file that the process of a resource runs.</summary>
+    public string? ExecutableOf(string resource) => new FileInfo($"/proc/{Text(ProcessOf(resource))}/exe").LinkTarget;
 
     /// <summary>The memory that the process of a resource takes.</summary>
     public double Megabytes(string resource)

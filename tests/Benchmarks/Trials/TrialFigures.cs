@@ -1,7 +1,6 @@
 using System.Diagnostics;
 using System.Globalization;
 using PlanetarySurvival.Benchmarks.Play;
-using PlanetarySurvival.Bots.Reports;
 
 namespace PlanetarySurvival.Benchmarks.Trials;
 
@@ -26,8 +25,8 @@ internal static class TrialFigures
     /// <summary>Exit code 0 if nothing was lost and every time has reached its goal.</summary>
     public static async Task<int> RunAsync(IReadOnlyList<Trial> trials, int rounds, int bots, int servers)
     {
-        var run = await PlayAsync(Turn.InOrder(trials, rounds), bots, servers);
-        return PrintTimes(run) & PrintPromises(run) ? 0 : 1;
+        var run = await PlayAsync(Turn.InOrder(trials, rounds), bots, servers, _crowd);
+        return PrintTimes(run) & run.Promises.Print() ? 0 : 1;
     }
 
     /// <summary>The crash suite. Exit code 0 if nothing was lost, however long anything took.</summary>
@@ -38,12 +37,17 @@ internal static class TrialFigures
     }
 
     /// <summary>The same with given hits.</summary>
-    public static async Task<int> CrashAsync(IReadOnlyList<Turn> turns) => PrintPromises(await PlayAsync(turns, bots: 18, servers: 3)) ? 0 : 1;
+    public static async Task<int> CrashAsync(IReadOnlyList<Turn> turns)
+    {
+        // Only here do bots log out and in: the trials measure pauses, which a logout would hide.
+        var run = await PlayAsync(turns, bots: 18, servers: 3, [.. _crowd, "--relog", "15"]);
+        return run.Promises.Print() && run.Promises.Report.Relogs > 0 ? 0 : 1;
+    }
 
-    private static async Task<Run> PlayAsync(IReadOnlyList<Turn> turns, int bots, int servers)
+    private static async Task<Run> PlayAsync(IReadOnlyList<Turn> turns, int bots, int servers, string[] options)
     {
         await using var mesh = await RunningMesh.StartAsync(servers);
-        using var crowd = mesh.Begin(bots, "good", more: _crowd);
+        using var crowd = mesh.Begin(bots, "good", more: options);
         var coordinators = MeshMap.Coordinators(mesh.Application, Coordinators);
         await mesh.UntilPlayingAsync(bots, TimeSpan.FromSeconds(60 + 2 * bots));
         await using (var early = await mesh.OpenDatabaseAsync())
@@ -68,11 +72,7 @@ internal static class TrialFigures
         await Task.Delay(Turn.CalmMax);
         await stop.CancelAsync();
         await watching;
-        crowd.End();
-        var report = await crowd.ReportAsync();
-        await using var database = await mesh.OpenDatabaseAsync();
-        var standing = await StandingStructures.CompareAsync(database, [.. report.EachPlayer.Select(player => player.Estate)], Patience);
-        return new Run(hits, report, standing, areBack, await PassedFences.CountAsync(database), alarms.Count);
+        return new Run(hits, await Promises.CollectAsync(mesh, crowd, areBack, Patience), alarms.Count);
     }
 
     private static async Task<Hit> HitAsync(
@@ -166,10 +166,10 @@ internal static class TrialFigures
     private static bool PrintTimes(Run run)
     {
         // A pause belongs to the last hit before it ended.
-        var pauses = run.Report.Pauses.ToLookup(
+        var pauses = run.Promises.Report.Pauses.ToLookup(
             pause => run.Hits.FindLast(hit => hit.At <= pause.From.AddMilliseconds(pause.Milliseconds)), pause => pause.Milliseconds);
 
-        var border = run.Report.TransferMilliseconds;
+        var border = run.Promises.Report.TransferMilliseconds;
         Console.WriteLine();
         Console.WriteLine(string.Create(
             CultureInfo.InvariantCulture, $"from a server's last snapshot to the next one's first: {border.P50:0} ms, {border.P99:0} ms at 99 %"));
@@ -189,31 +189,9 @@ internal static class TrialFigures
         return reached && run.FalseAlarms == 0;
     }
 
-    private static bool PrintPromises(Run run)
-    {
-        var (report, standing) = (run.Report, run.Standing);
-        var machines = report.Structures + standing;
-        Console.WriteLine();
-        Console.WriteLine($"{report.Bots} bots, {(run.AreBack ? "all" : "NOT all")} back at the end, {report.Disconnects} sessions lost, " +
-            $"{report.Transfers} transfers, {report.Inputs.Lost} inputs without an answer");
-        Console.WriteLine($"machines mined {machines.Mined} units and burned {machines.Burned}");
-        (string What, long Count)[] promises =
-        [
-            ($"acknowledged inputs taken back, of {report.Inputs.Safe}", report.Inputs.SafeBroken),
-            ($"units of items lost, in {report.Items.Checks} looks", report.Items.Lost),
-            ("units of items doubled", report.Items.Doubled),
-            ($"structures or units in them lost, in {report.Structures.Checks} taken down and {standing.Checks} left", machines.Lost),
-            ("structures or units in them doubled", machines.Doubled),
-            ("writes that passed a fence", run.PassedFences),
-        ];
-        foreach (var (what, count) in promises)
-            Console.WriteLine($"{what,-70}{count,10}");
-        return run.AreBack && report.Items.Checks > 0 && promises.All(promise => promise.Count == 0);
-    }
-
     private static double Median(double[] values) => values.Order().ElementAt(values.Length / 2);
 
     private sealed record Hit(Trial Trial, string Target, DateTimeOffset At, double Milliseconds);
 
-    private sealed record Run(List<Hit> Hits, CrowdReport Report, EstateCheck Standing, bool AreBack, long PassedFences, int FalseAlarms);
+    private sealed record Run(List<Hit> Hits, Promises Promises, int FalseAlarms);
 }

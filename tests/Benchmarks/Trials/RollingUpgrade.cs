@@ -1,0 +1,151 @@
+using System.Diagnostics;
+using Aspire.Hosting.ApplicationModel;
+using Aspire.Hosting.Testing;
+using PlanetarySurvival.Benchmarks.Play;
+
+namespace PlanetarySurvival.Benchmarks.Trials;
+
+/// <summary>
+/// Starts the mesh from the programs of an older build and replaces them one at a time with this build's, while the older build's bots play. Each resource
+/// starts through a symbolic link, so an upgrade is: turn the link, send SIGTERM, and let the AppHost start the resource again.
+/// </summary>
+internal sealed class RollingUpgrade : IDisposable
+{
+    private const int Bots = 12;
+    private const int Coordinators = 3;
+
+    private static readonly string[] _crowd = ["--behaviours", "cross=4,dig=2,build=2,fight=2,crowd=1,automate=1"];
+
+    // The old restarts meet tables that the new build has migrated and Raft entries that it has written, as a pod may during a rollout. The order of
+    // the game servers makes each build both dial and accept links of the other.
+    private static readonly (string Resource, bool IsNew)[] _steps =
+    [
+        ("mesh-coordinator-2", true), ("mesh-coordinator-1", true), ("mesh-coordinator-0", false), ("mesh-coordinator-0", true),
+        ("game-server-1", true), ("game-server-0", false), ("game-server-2", true), ("game-server-0", true),
+        ("gateway", true),
+    ];
+
+    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan PlayBeforeAndAfter = TimeSpan.FromSeconds(8);
+    private static readonly TimeSpan PlayBetween = TimeSpan.FromSeconds(3);
+
+    private readonly DirectoryInfo _links = Directory.CreateTempSubdirectory("planetary-upgrade-");
+    private readonly Dictionary<string, (string Old, string New)> _programs = [];
+
+    private RollingUpgrade()
+    {
+    }
+
+    /// <summary>Exit code 0 if no session and nothing acknowledged was lost or doubled.</summary>
+    /// <param name="checkout">A checkout of the older release in which the three programs and the bots are built.</param>
+    public static async Task<int> RunAsync(string checkout)
+    {
+        string[] projects = ["MeshCoordinator", "GameServer", "Gateway", "tests/Bots"];
+        if (projects.FirstOrDefault(project => Built(checkout, project) is null) is { } missing)
+        {
+            Console.Error.WriteLine($"{missing} is not built in {checkout}. Run 'dotnet build {missing}' there.");
+            return 1;
+        }
+
+        using var upgrade = new RollingUpgrade();
+        return await upgrade.PlayAsync(checkout) ? 0 : 1;
+    }
+
+    public void Dispose() => _links.Delete(recursive: true);
+
+    private async Task<bool> PlayAsync(string checkout)
+    {
+        await using var mesh = await RunningMesh.StartAsync(configure: resources => StartFrom(checkout, resources));
+        var oldBots = Built(checkout, "tests/Bots") + ".dll";
+        var coordinators = MeshMap.Coordinators(mesh.Application, Coordinators);
+        using var crowd = mesh.BeginWith(oldBots, Bots, "good", seconds: 0, _crowd);
+        if (!await mesh.UntilPlayingAsync(Bots, Patience))
+            throw new TimeoutException("The bots did not all get into the old mesh.");
+
+        foreach (var (resource, (old, _)) in _programs)
+            RequireRuns(mesh, resource, old);
+        await using (var database = await mesh.OpenDatabaseAsync())
+            await PassedFences.WatchAsync(database);
+        await Task.Delay(PlayBeforeAndAfter);
+
+        foreach (var (resource, isNew) in _steps)
+        {
+            var since = Stopwatch.StartNew();
+            await ReplaceAsync(mesh, resource, isNew ? _programs[resource].New : _programs[resource].Old);
+            await MeshMap.UntilAsync(coordinators, map => map.IsSettled, Patience);
+            Console.WriteLine($"{resource} runs the {(isNew ? "new" : "old")} build after {since.ElapsedMilliseconds} ms");
+            await Task.Delay(PlayBetween);
+        }
+
+        await Task.Delay(PlayBeforeAndAfter);
+        var promises = await Promises.CollectAsync(mesh, crowd, await mesh.UntilPlayingAsync(Bots, Patience), Patience);
+
+        // The first crowd only had to stay. This one logs in to the new build, with accounts and rows that the old one made.
+        using var late = mesh.BeginWith(oldBots, Bots, "good", seconds: 1, _crowd);
+        var returned = (await late.ReportAsync()).Players;
+
+        var report = promises.Report;
+        var isKept = promises.Print();
+        Console.WriteLine($"{"sessions lost",-70}{report.Disconnects,10}");
+        Console.WriteLine($"{"old clients that could not log in afterwards",-70}{Bots - returned,10}");
+        return isKept && report is { Disconnects: 0, Failures: 0, Inputs.Lost: 0, Players: Bots } && returned == Bots;
+    }
+
+    private void StartFrom(string checkout, IResourceCollection resources)
+    {
+        foreach (var resource in resources.OfType<ProjectResource>().Where(resource => _steps.Any(step => step.Resource == resource.Name)))
+        {
+            var executable = resource.Annotations.OfType<ExecutableAnnotation>().Last();
+            _programs[resource.Name] = (Built(checkout, Path.GetFileName(executable.Command))!, executable.Command);
+            executable.Command = Link(resource.Name, _programs[resource.Name].Old);
+        }
+    }
+
+    private async Task ReplaceAsync(RunningMesh mesh, string resource, string program)
+    {
+        Link(resource, program);
+        await mesh.UntilReplacedAsync(resource, mesh.Signal(resource, "TERM"), Patience);
+
+        // Not Aspire's health status, which is the former process's for a moment.
+        using var http = mesh.Application.CreateHttpClient(resource, "http");
+        for (var since = Stopwatch.StartNew(); !await IsReadyAsync(http); await Task.Delay(100))
+        {
+            if (since.Elapsed > Patience)
+                throw new TimeoutException($"{resource} does not become ready with {program}.");
+        }
+
+        RequireRuns(mesh, resource, program);
+    }
+
+    private string Link(string resource, string program)
+    {
+        var link = Path.Combine(_links.FullName, resource);
+        File.Delete(link);
+        return File.CreateSymbolicLink(link, program).FullName;
+    }
+
+    private static async Task<bool> IsReadyAsync(HttpClient http)
+    {
+        try
+        {
+            using var answer = await http.GetAsync("/ready");
+            return answer.IsSuccessStatusCode;
+        }
+        catch (HttpRequestException)
+        {
+            return false; // It does not listen yet.
+        }
+    }
+
+    // Otherwise a run could pass without two builds ever having met.
+    private static void RequireRuns(RunningMesh mesh, string resource, string program)
+    {
+        if (mesh.ExecutableOf(resource) is var running && running != program)
+            throw new InvalidOperationException($"{resource} runs {running} instead of {program}. Paths must not contain symbolic links.");
+    }
+
+    /// <summary>The newest executable of a project in a checkout; null if it is not built.</summary>
+    private static string? Built(string checkout, string project) => new DirectoryInfo(Path.Combine(checkout, project, "bin")) is { Exists: true } bin
+        ? bin.EnumerateFiles(Path.GetFileName(project), SearchOption.AllDirectories).MaxBy(file => file.LastWriteTimeUtc)?.FullName
+        : null;
+}
