@@ -138,7 +138,11 @@ public sealed partial class GameClient
         var numbering = _inputs.CountOffset;
         _inputs.Resume(applied);
         if (_inputs.CountOffset != numbering)
+        {
             _actions.GiveUp(all: false);
+            _predicted.ForgetHistory();
+        }
+
         _playback.Restart();
         _followedAt = _clock.Now;
         _session.Primary!.Send(_ground.Tell(Position, Field!), Delivery.Reliable);

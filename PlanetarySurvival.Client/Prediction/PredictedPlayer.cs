@@ -98,6 +98,9 @@ internal sealed class PredictedPlayer(InputRing inputs, SolidStructures structur
         return _now.Body.Position - before;
     }
 
+    /// <summary>Inputs are numbered anew, so a snapshot that agrees with a state kept under the old numbers confirms nothing.</summary>
+    public void ForgetHistory() => _first = uint.MaxValue;
+
     /// <summary>The inventory after each input that no server has confirmed.</summary>
     public IEnumerable<Inventory> UnconfirmedInventories()
     {

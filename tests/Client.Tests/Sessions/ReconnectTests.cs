@@ -96,6 +96,29 @@ public sealed class ReconnectTests
     }
 
     [Fact]
+    public async Task A_return_to_the_state_of_the_previous_login_is_shown_and_not_hidden_by_the_old_prediction()
+    {
+        using var stage = new Stage();
+        var server = stage.Server("game-server-0");
+        stage.Gateway.Target = server;
+        await stage.GatewayClient.CreateAccountAsync("ada", "a long password", TestContext.Current.CancellationToken);
+        stage.Client.Connect();
+        stage.RunUntil(() => stage.Client.State == ClientState.Playing, stepping: false);
+        var row = server.Acting!.Copy();
+        stage.Run(60);
+        stage.Settle(server);
+        Assert.NotEqual(row.Inventory, stage.Client.Inventory);
+
+        stage.Client.Leave();
+        stage.RunUntil(() => stage.Client.State == ClientState.Left, stepping: false);
+        (server.Acting, row.PlayerEpoch) = (row, 2);
+        stage.Client.Connect();
+        stage.RunUntil(() => stage.Client.State == ClientState.Playing, stepping: false);
+
+        Assert.Equal((row.Body, row.Inventory, 60), (stage.Client.Body, stage.Client.Inventory, stage.Client.Statistics.InputsSafeBroken));
+    }
+
+    [Fact]
     public async Task A_new_login_gives_up_the_connections_of_the_old_one()
     {
         using var stage = new Stage();
