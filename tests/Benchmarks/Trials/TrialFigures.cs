@@ -40,7 +40,7 @@ internal static class TrialFigures
     public static async Task<int> CrashAsync(IReadOnlyList<Turn> turns)
     {
         // Only here do bots log out and in: the trials measure pauses, which a logout would hide.
-        var run = await PlayAsync(turns, bots: 18, servers: 3, [.. _crowd, "--relog", "15"]);
+        var run = await PlayAsync(turns, bots: 18, servers: 3, [.. _crowd, "--relog", "8"]);
         return run.Promises.Print() && run.Promises.Report.Relogs > 0 ? 0 : 1;
     }
 

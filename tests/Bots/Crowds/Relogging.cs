@@ -22,6 +22,7 @@ internal sealed class Relogging(TimeSpan every, int seed, Ledger ledger)
     private readonly Random _random = new(seed);
     private Phase _phase;
     private long? _ticksLeft;
+    private long _offerTicksLeft;
 
     private enum Phase
     {
@@ -38,7 +39,7 @@ internal sealed class Relogging(TimeSpan every, int seed, Ledger ledger)
     public bool IsUnderway => _phase != Phase.Playing;
 
     /// <summary>The bot has offered a trade: it stays until the offer has expired.</summary>
-    public void Offered() => _ticksLeft = Math.Max(_ticksLeft ?? 0, OfferTicks);
+    public void Offered() => _offerTicksLeft = OfferTicks;
 
     /// <summary>Steps the client during a logout. False if the bot has to step it itself.</summary>
     /// <param name="client">The bot's present client.</param>
@@ -49,7 +50,8 @@ internal sealed class Relogging(TimeSpan every, int seed, Ledger ledger)
         {
             case Phase.Playing when every > TimeSpan.Zero && mayBegin && client.State == ClientState.Playing:
                 _ticksLeft ??= (long)((0.5 + _random.NextDouble()) * every.TotalSeconds * ProtocolLimits.TickRate);
-                if (--_ticksLeft <= 0)
+                (_ticksLeft, _offerTicksLeft) = (_ticksLeft - 1, _offerTicksLeft - 1);
+                if (_ticksLeft <= 0 && _offerTicksLeft <= 0)
                     (_phase, _ticksLeft) = (Phase.Settling, SettlingTicksMax);
                 return false;
 
