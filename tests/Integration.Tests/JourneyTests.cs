@@ -265,6 +265,42 @@ public class JourneyTests(MeshApplication mesh, Chromium chromium)
     }
 
     [Fact]
+    public async Task Who_logs_out_and_straight_back_in_has_exactly_what_was_acknowledged()
+    {
+        var connection = new NpgsqlConnectionStringBuilder(await mesh.App.GetConnectionStringAsync("world")) { ApplicationName = "PostgreSQL only" };
+        await using var database = NpgsqlDataSource.Create(connection);
+        await using var walker = await Walker.EnterAsync(mesh, "hasty");
+
+        foreach (var saveIsSlow in (bool[])[false, true, false, true])
+        {
+            var before = walker.Read(client => client.Inventory.Total);
+            walker.Behaviour = Walker.AroundThePole;
+            await walker.UntilAsync(client => client.Inventory.Total > before, "has gathered something");
+            await walker.SettleAsync();
+            var acknowledged = walker.Read(client => client.Inventory);
+
+            await (saveIsSlow ? RejoinWhileSavesWaitAsync() : walker.RejoinAsync());
+
+            Assert.Equal(acknowledged, walker.Read(client => client.Inventory));
+        }
+
+        Assert.Equal((0, 0), walker.Read(client => (client.Statistics.InputsSafeBroken, client.Statistics.SessionsLost)));
+
+        // Every save reads this table first and a login does not, so the login overtakes the save of the logout unless the server makes it wait.
+        async Task RejoinWhileSavesWaitAsync()
+        {
+            await using var holder = await database.OpenConnectionAsync();
+            await using var transaction = await holder.BeginTransactionAsync();
+            await using var hold = new NpgsqlCommand("LOCK TABLE region_journals", holder);
+            await hold.ExecuteNonQueryAsync();
+            var rejoining = walker.RejoinAsync();
+            await Task.WhenAny(rejoining, Task.Delay(TimeSpan.FromSeconds(0.5)));
+            await transaction.RollbackAsync();
+            await rejoining;
+        }
+    }
+
+    [Fact]
     public async Task A_stop_and_a_start_of_everything_bring_back_place_inventory_ground_and_machines_with_what_they_made_meanwhile()
     {
         await EnrichAsync("founder", Factory.Takes);

@@ -91,6 +91,27 @@ internal sealed class Walker : IAsyncDisposable
         await UntilAsync(client => client.Statistics.InputsSafe == client.Statistics.InputsMade, "knows all its inputs to be safe");
     }
 
+    /// <summary>Logs out, and joins again in the step that confirms the logout.</summary>
+    public async Task RejoinAsync()
+    {
+        lock (_lock)
+        {
+            Client.StateChanged += Join;
+            Client.Leave();
+        }
+
+        await UntilAsync(client => client.State == ClientState.Playing, "plays again");
+
+        void Join(ClientState state)
+        {
+            if (state != ClientState.Left)
+                return;
+
+            Client.StateChanged -= Join;
+            Client.Connect();
+        }
+    }
+
     public async ValueTask DisposeAsync()
     {
         Read(client =>
