@@ -104,7 +104,7 @@ internal static class StorageFigures
         {
         }
 
-        if (ground.Chunks.Count != rows || arrival.Refused > 0)
+        if (ground.Chunks.Count != rows || arrival.Malformed is not null)
             throw new InvalidOperationException($"{ground.Chunks.Count} of {rows} chunks are back.");
     }
 
