@@ -22,6 +22,7 @@ internal sealed class Session : IDisposable
     private Authority _authority;
     private RelayEntrance? _relay;
     private ulong _login;
+    private ulong? _outdatedLogin;
     private ServerConnection? _candidate;
     private bool _lossCounted;
     private TimeSpan _now;
@@ -145,13 +146,17 @@ internal sealed class Session : IDisposable
     public bool Believe(ServerConnection connection, in Authority authority, bool welcomes, out bool tookOver)
     {
         tookOver = false;
+
+        // One login may meet a stale copy in the middle of a transfer. If the next does too, a forfeit or a restore has rolled the player back.
+        if (welcomes && connection == _candidate && !_authority.YieldsTo(authority) && (_outdatedLogin ??= _login) != _login)
+            _authority = default;
         if (welcomes || connection == Primary ? !_authority.YieldsTo(authority) : !_authority.IsOlderThan(authority))
         {
             _statistics.Refused++;
             return false;
         }
 
-        _authority = authority;
+        (_authority, _outdatedLogin) = (authority, null);
         (connection.HeardAt, connection.ServerWaits) = (_now, false);
         tookOver = connection != Primary;
         if (tookOver)

@@ -57,6 +57,27 @@ public sealed class ReconnectTests
         Assert.Equal(0, stage.Client.Statistics.InputsSafeBroken);
     }
 
+    [Fact]
+    public async Task A_player_that_was_rolled_back_is_followed_from_the_second_login_on()
+    {
+        using var stage = new Stage();
+        var first = await stage.PlayAsync();
+        first.Acting!.PlayerEpoch = 5;
+        stage.Settle(first);
+        var saved = first.Acting.Copy();
+        var second = stage.Server("game-server-1");
+        second.Begin = () => new TestPlayer { Region = saved.Region, Body = saved.Body, PlayerEpoch = 2 };
+        (stage.Gateway.Target, stage.Gateway.Session) = (second, 2);
+        first.Kill();
+        stage.RunUntil(() => second.Acting is not null);
+        stage.Run(90);
+        Assert.Equal(ClientState.Reconnecting, stage.Client.State);
+
+        stage.Gateway.Session = 3;
+        stage.RunUntil(() => stage.Client.State == ClientState.Playing);
+        Assert.Equal(second.Name, stage.Client.Server);
+    }
+
     [Theory]
     [InlineData(1, false, true)] // older than what was acknowledged
     [InlineData(2, false, false)] // acknowledged
