@@ -81,8 +81,17 @@ internal sealed class PeerEndpoint(
     {
         if (!RegionId.TryUnpack(request.Region, out var region))
             throw new RpcException(new Status(StatusCode.InvalidArgument, $"{request.Region} is no region."));
+        if (!MeshMapReading.TryRead(request.Incarnation, out var incarnation))
+            throw new RpcException(new Status(StatusCode.InvalidArgument, "An incarnation has 16 bytes."));
 
-        foreach (var record in await recovery.ReadOwnAsync(region, request.Epoch, context.CancellationToken))
-            await responseStream.WriteAsync(new Wire.JournalPart { Record = UnsafeByteOperations.UnsafeWrap(record) }, context.CancellationToken);
+        try
+        {
+            foreach (var record in await recovery.ReadOwnAsync(region, request.Epoch, context.CancellationToken, incarnation))
+                await responseStream.WriteAsync(new Wire.JournalPart { Record = UnsafeByteOperations.UnsafeWrap(record) }, context.CancellationToken);
+        }
+        catch (InvalidDataException exception)
+        {
+            throw new RpcException(new Status(StatusCode.DataLoss, exception.Message));
+        }
     }
 }

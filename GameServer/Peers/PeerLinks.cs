@@ -8,6 +8,7 @@ using PlanetarySurvival.GameServer.Mesh;
 using PlanetarySurvival.GameServer.Simulation;
 using PlanetarySurvival.GameServer.Telemetry;
 using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.World;
 using Wire = PlanetarySurvival.Contracts.Mesh;
 
 namespace PlanetarySurvival.GameServer.Peers;
@@ -21,7 +22,10 @@ internal sealed partial class PeerLinks : BackgroundService
     // Releases without negotiation answer a hello of another version with this text.
     private const string NoHello = "The first frame is no hello.";
 
+    private const string PlanetHeader = "planet";
+
     private readonly ServerIdentity _identity;
+    private readonly string _planet;
     private readonly LinkVersions _versions;
     private readonly MeshInbox _mesh;
     private readonly ServerMetrics _metrics;
@@ -33,14 +37,16 @@ internal sealed partial class PeerLinks : BackgroundService
     private readonly BoundedQueue<PeerEvent> _inbound = new(int.MaxValue);
     private readonly Lock _lock = new();
     private readonly Dictionary<(string Peer, Guid Incarnation), CancellationTokenSource> _dialled = [];
-    // By peer, the incarnation whose version mismatch has been logged: it is dialled again every second.
+    // By peer, the incarnation whose mismatch has been logged: it is dialled again every second.
     private readonly Dictionary<string, Guid> _mismatched = new(StringComparer.Ordinal);
     private volatile PeerLink[] _open = [];
     private CancellationToken _stopping = CancellationToken.None;
 
     public PeerLinks(
-        ServerIdentity identity, LinkVersions versions, MeshInbox mesh, IOptions<MeshSecretOptions> secret, ServerMetrics metrics, ILogger<PeerLinks> logger)
+        ServerIdentity identity, LinkVersions versions, Planet planet, MeshInbox mesh, IOptions<MeshSecretOptions> secret, ServerMetrics metrics,
+        ILogger<PeerLinks> logger)
     {
+        _planet = FormattableString.Invariant($"seed {planet.Seed}, radius {planet.RadiusMetres}");
         (_identity, _versions, _mesh, _metrics, _logger) = (identity, versions, mesh, metrics, logger);
         _secret = secret.Value.Secret;
     }
@@ -51,6 +57,9 @@ internal sealed partial class PeerLinks : BackgroundService
     /// <summary>Gives the simulation what arrived since the last tick. Called by the tick thread.</summary>
     public void DrainInto(Simulation.Simulation simulation)
     {
+        foreach (var open in _open)
+            simulation.PeerBacklog(open.Peer, open.OutboundBytes);
+
         // What arrives meanwhile waits for the next tick.
         for (var left = _inbound.Count; left > 0 && TryTake(out var inbound); left--)
         {
@@ -118,6 +127,14 @@ internal sealed partial class PeerLinks : BackgroundService
         {
             throw new RpcException(new Status(
                 StatusCode.FailedPrecondition, $"{hello.Server} is not known by the incarnation {hello.Incarnation}."));
+        }
+
+        // The database refuses a server with another planet. While it is away, such a server must not become a replica and be promoted.
+        if (headers.GetValue(PlanetHeader) is { } planet && planet != _planet)
+        {
+            if (IsFirstMismatch(hello.Server, hello.Incarnation))
+                Log.PlanetMismatch(_logger, hello.Server, planet, _planet);
+            throw new RpcException(new Status(StatusCode.FailedPrecondition, $"{_identity.Name} has the planet with {_planet}."));
         }
 
         var offered = LinkVersions.In(headers) ?? new VersionRange(hello.Version, hello.Version);
@@ -223,7 +240,9 @@ internal sealed partial class PeerLinks : BackgroundService
     {
         try
         {
-            using var call = new Wire.GameServer.GameServerClient(channel).Link(_versions.ToMetadata(), cancellationToken: cancellation);
+            var headers = _versions.ToMetadata();
+            headers.Add(PlanetHeader, _planet);
+            using var call = new Wire.GameServer.GameServerClient(channel).Link(headers, cancellationToken: cancellation);
             await call.RequestStream.WriteAsync(Hello(_versions.Opening), cancellation);
             var hello = await ReadHelloAsync(call.ResponseStream, cancellation);
             if (hello.Server != server.Name || hello.Incarnation != server.Incarnation)
@@ -253,15 +272,18 @@ internal sealed partial class PeerLinks : BackgroundService
 
     private void WarnOfMismatch(string peer, Guid incarnation, VersionRange spoken)
     {
+        if (IsFirstMismatch(peer, incarnation))
+            Log.VersionMismatch(_logger, peer, spoken, _versions.Range);
+    }
+
+    private bool IsFirstMismatch(string peer, Guid incarnation)
+    {
         lock (_lock)
         {
-            if (_mismatched.GetValueOrDefault(peer) == incarnation)
-                return;
-
+            var isFirst = _mismatched.GetValueOrDefault(peer) != incarnation;
             _mismatched[peer] = incarnation;
+            return isFirst;
         }
-
-        Log.VersionMismatch(_logger, peer, spoken, _versions.Range);
     }
 
     // False if the link may not be opened.
@@ -361,6 +383,9 @@ internal sealed partial class PeerLinks : BackgroundService
     {
         [LoggerMessage(LogLevel.Information, "The link to {Peer} (incarnation {Incarnation}) is up, with link version {Version}.")]
         public static partial void Up(ILogger logger, string peer, Guid incarnation, int version);
+
+        [LoggerMessage(LogLevel.Warning, "No link to {Peer}: its planet has {PeerPlanet}, this server's has {OwnPlanet} (Planet:Seed, Planet:RadiusMetres).")]
+        public static partial void PlanetMismatch(ILogger logger, string peer, string peerPlanet, string ownPlanet);
 
         [LoggerMessage(LogLevel.Warning, "No link to {Peer}: it speaks link version {PeerVersions}, this server speaks {OwnVersions}.")]
         public static partial void VersionMismatch(ILogger logger, string peer, VersionRange peerVersions, VersionRange ownVersions);

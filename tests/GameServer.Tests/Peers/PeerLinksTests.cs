@@ -74,6 +74,50 @@ public class PeerLinksTests
     }
 
     [Fact]
+    public async Task Servers_with_different_planets_do_not_link()
+    {
+        await using var a = await TestServer.StartAsync("game-server-0", ticks: false, settings: ["--Planet:Seed=41"]);
+        await using var b = await TestServer.StartAsync("game-server-1", ticks: false, settings: ["--Planet:Seed=42"]);
+        Map([a, b], a, b);
+
+        await Wait.UntilAsync(() => b.Logs.Of(nameof(PeerLinks)).Any(line => line.Text.Contains("its planet has seed 41")), "the mismatch is logged");
+
+        Assert.Empty(b.Get<PeerLinks>().Links);
+    }
+
+    [Fact]
+    public async Task A_journal_that_is_damaged_or_on_another_volume_is_reported_as_data_loss()
+    {
+        var folder = Directory.CreateTempSubdirectory("planetary-journal-");
+        await using (var server = await TestServer.StartAsync(ticks: false, settings: [$"--Journal:Folder={folder.FullName}"]))
+        {
+            using var channel = MeshChannel.Create(server.GrpcAddress, TestServer.MeshSecret);
+            Assert.False(await ReadAsync(channel, server.Incarnation));
+            Assert.Contains("volume", await LossAsync(channel, Guid.NewGuid()));
+
+            await File.WriteAllTextAsync(Path.Combine(folder.FullName, "0000000009.journal"), "PSJRNL03 and more");
+            Assert.Contains("PSJRNL03", await LossAsync(channel, server.Incarnation));
+        }
+
+        folder.Delete(recursive: true);
+
+        static async Task<bool> ReadAsync(Grpc.Core.ChannelBase channel, Guid incarnation)
+        {
+            var asked = Google.Protobuf.ByteString.CopyFrom(incarnation.ToByteArray());
+            using var call = new Wire.GameServer.GameServerClient(channel).ReadJournal(
+                new Wire.ReadJournalRequest { Region = new Contracts.Space.RegionId(0, 0, 3, 0).Packed, Epoch = 1, Incarnation = asked });
+            return await call.ResponseStream.MoveNext(default);
+        }
+
+        static async Task<string> LossAsync(Grpc.Core.ChannelBase channel, Guid incarnation)
+        {
+            var refusal = await Assert.ThrowsAsync<Grpc.Core.RpcException>(() => ReadAsync(channel, incarnation));
+            Assert.Equal(Grpc.Core.StatusCode.DataLoss, refusal.StatusCode);
+            return refusal.Status.Detail;
+        }
+    }
+
+    [Fact]
     public async Task A_release_without_negotiation_is_sent_exactly_the_hello_that_it_expects()
     {
         var versions = new LinkVersions(new VersionRange(3, 6));
