@@ -232,9 +232,10 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
                     continue;
                 }
 
+                // A frozen player may have gone on elsewhere. A new login, which knows no higher epoch, would take it for the newest state.
                 if (!region.Acting)
                     TellToWait(client);
-                else if (!client.Welcomed && player.IsVisible)
+                else if (!client.Welcomed && player.IsVisible && !(player.IsFrozen && client.Join is not null))
                     Welcome(region, player, client);
                 if (region.Acting && client.Welcomed && (world.Tick + (uint)client.Connection) % TicksPerOffer == 0)
                     Offer(region, player, client);
