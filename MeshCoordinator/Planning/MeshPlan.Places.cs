@@ -41,7 +41,8 @@ internal sealed partial class MeshPlan
         var zone = ShareOf(region.Owner)?.Zone ?? "";
         return LeastLoaded(share => IsElsewhere(share) && (zone.Length == 0 || share.Zone != zone), Load) ?? LeastLoaded(IsElsewhere, Load);
 
-        bool IsElsewhere(ServerShare share) => share.IsReady && share.Server.Name != region.Owner.Server && reports.AreConnected(region.Owner, share.Server.Holder);
+        bool IsElsewhere(ServerShare share) =>
+            share.IsReady && share.Server.Name != region.Owner.Server && reports.AreConnected(region.Owner, share.Server.Holder);
         static double Load(ServerShare share) => share.Load + share.StandbyLoad;
     }
 

@@ -187,12 +187,15 @@ internal sealed partial class MeshPlan(MeshState state, MeshReports reports, Pla
     }
 
     /// <summary>
-    /// Whether the synced backup is only silent: it holds what was acknowledged, and whoever got the region instead would have to do with journal and
-    /// database.
+    /// Whether the server that holds everything acknowledged is only silent: the in-sync replica, or an owner that was just promoted. Any other server would
+    /// need the former owner's journal.
     /// </summary>
-    private bool IsBackupAwaited(RegionRecord region) =>
-        region is { BackupSynced: true, Backup: { } backup } && _state.Find(backup.Incarnation) is { State: ServerState.Suspect } &&
-        reports.SilenceOf(backup.Incarnation, now) < PlanRules.BackupBackWithin;
+    private bool IsBackupAwaited(RegionRecord region)
+    {
+        var isPromoted = region is { Cold: false, OwnerGone: false } && reports.Held(region) is null;
+        return (region.BackupSynced ? region.Backup : isPromoted ? region.Owner : null) is { } holder &&
+            _state.Find(holder.Incarnation) is { State: ServerState.Suspect } && reports.SilenceOf(holder.Incarnation, now) < PlanRules.BackupBackWithin;
+    }
 
     private ServerShare? Successor(RegionRecord region)
     {
