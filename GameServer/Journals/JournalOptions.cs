@@ -15,7 +15,7 @@ public sealed class JournalOptions
     [Range(1 << 16, 1 << 30)]
     public long FileBytesMax { get; init; } = 64 << 20;
 
-    /// <summary>Bytes of all files together: 8 GB. At the bound nothing is written until old files can go, and acknowledgements wait for the database.</summary>
+    /// <summary>Total size in bytes: 8 GB. At the bound nothing is written until old files can go, and acknowledgements wait for the database.</summary>
     [Range(1 << 20, long.MaxValue)]
     public long BytesMax { get; init; } = 8L << 30;
 }

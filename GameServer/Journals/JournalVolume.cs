@@ -1,6 +1,7 @@
 using System.Text;
 using Microsoft.Extensions.Options;
 using PlanetarySurvival.GameServer.Mesh;
+using PlanetarySurvival.ServiceDefaults;
 
 namespace PlanetarySurvival.GameServer.Journals;
 
@@ -37,7 +38,7 @@ internal sealed partial class JournalVolume(ServerIdentity identity, IOptions<Jo
     // The line break comes first, so that a torn line of an earlier start does not spoil this one. The journal's first file syncs the directory.
     private void Append(string path)
     {
-        Directory.CreateDirectory(Path.GetDirectoryName(path)!);
+        DurableFolder.Create(Path.GetDirectoryName(path)!);
         using var file = new FileStream(path, FileMode.Append, FileAccess.Write, FileShare.Read);
         file.Write(Encoding.ASCII.GetBytes($"\n{identity.Incarnation}"));
         file.Flush(flushToDisk: true);
@@ -45,7 +46,8 @@ internal sealed partial class JournalVolume(ServerIdentity identity, IOptions<Jo
 
     private static partial class Log
     {
-        [LoggerMessage(LogLevel.Warning, "Cannot write {Path}: {Problem} If this server crashes together with a region's owner, that region may need a forfeit.")]
+        [LoggerMessage(
+            LogLevel.Warning, "Cannot write {Path}: {Problem} If this server crashes together with a region's owner, that region may need a forfeit.")]
         public static partial void NotWritten(ILogger logger, string path, string problem);
     }
 }

@@ -23,9 +23,6 @@ internal sealed partial class RegionRecovery(
     // One at a time: each reads all files.
     private readonly SemaphoreSlim _reading = new(1);
 
-    /// <summary>Temporary.</summary>
-    public IEnumerable<(RegionId Region, string Server)> Awaited => files.IsOn ? [] : [];
-
     /// <summary>
     /// The rows as they were read, or better: with what the journal has. Failed if that must be waited for. Where the space was last divided otherwise,
     /// since the coordinators began anew meanwhile, there is a journal for each region that it was then.
@@ -119,7 +116,8 @@ internal sealed partial class RegionRecovery(
 
     private static partial class Log
     {
-        [LoggerMessage(LogLevel.Information, "Region {Region} opens with the journal of {Server}, epoch {Epoch}, up to entry {Number}, with {Players} players.")]
+        [LoggerMessage(
+            LogLevel.Information, "Region {Region} opens with the journal of {Server}, epoch {Epoch}, up to entry {Number}, with {Players} players.")]
         public static partial void Replayed(ILogger logger, string region, string server, ulong epoch, ulong number, int players);
 
         [LoggerMessage(LogLevel.Warning, "The journal of {Server} cannot be read for region {Region}: {Problem}")]

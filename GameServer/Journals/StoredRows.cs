@@ -20,5 +20,6 @@ internal static class StoredRows
     public static InvalidDataException Unreadable(ChunkId chunk) =>
         new(chunk.IsNone ? "A row of region_chunks has an invalid chunk id." : $"Row {(long)chunk.Packed} of region_chunks is malformed.");
 
-    public static InvalidDataException UnreadableTransfers(RegionId region) => new($"The transfers in row {(long)region.Packed} of region_journals are malformed.");
+    public static InvalidDataException UnreadableTransfers(RegionId region) =>
+        new($"The transfers in row {(long)region.Packed} of region_journals are malformed.");
 }

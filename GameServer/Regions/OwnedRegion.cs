@@ -163,7 +163,8 @@ internal sealed class OwnedRegion(RegionView view, ServerWorld world)
     public (JournalUse Use, Heir? Heir) Note =>
         !Log.JournalCounts || IsFinal ? (JournalUse.None, null)
         : BackupCounts ? (JournalUse.Needed, Log.Replica)
-        : (IsJournalNamed && (Noted is null || IsDatabaseSilent || world.Tick - _replicatedTick < ReplicaGraceTicks) ? JournalUse.Needed : JournalUse.Helps, null);
+        : IsJournalNamed && (Noted is null || IsDatabaseSilent || world.Tick - _replicatedTick < ReplicaGraceTicks) ? (JournalUse.Needed, null)
+        : (JournalUse.Helps, null);
 
     /// <summary>Whether the database has yet to say so.</summary>
     public bool IsNoteDue => Noted != Note;

@@ -29,7 +29,7 @@ internal static class Behaviours
     {
         var kit = new Inventory();
         foreach (var kind in role == Role.Builder ? GameContent.Standard.Items : [])
-            kit[kind.Item.Number] = kind.Name switch { "stone" or "soil" or "iron" or "coal" => 1024, "brick" or "iron plate" or "copper wire" => 200, _ => 0u };
+            kit[kind.Item.Number] = kind.Name switch { "stone" or "soil" or "iron" or "coal" => 1024, "brick" or "iron plate" or "copper wire" => 200, _ => 0 };
         return kit;
     }
 

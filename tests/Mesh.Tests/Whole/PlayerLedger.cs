@@ -78,8 +78,8 @@ internal sealed class PlayerLedger(Observer observer)
         if (!isKnown)
         {
             observer.Lost(
-                $"I3: player {player.Id} goes on at {server.Name} in {player.Region.Id}@{player.Region.Epoch}, epoch {first.Epoch}, from input {first.Applied} " +
-                $"with {first.Inventory.Total} units; it had no such state since its acknowledged input {account.Acknowledged}");
+                $"I3: player {player.Id} goes on at {server.Name} in {player.Region.Id}@{player.Region.Epoch}, epoch {first.Epoch}, " +
+                $"from input {first.Applied} with {first.Inventory.Total} units; it had no such state since its acknowledged input {account.Acknowledged}");
         }
 
         account.States.Add(first);
