@@ -28,19 +28,19 @@ internal sealed partial class ClosureLog(Simulation.Simulation simulation, TimeP
             if (region.Closure is not { } closure)
             {
                 if (_logged.Remove(region.Region))
-                    Log.Opened(logger, region.Region);
+                    Log.Opened(logger, region.Region.ToString());
             }
             else if (!_logged.TryGetValue(region.Region, out var last) || last.Closure != closure || now - last.LoggedAt >= RepeatAfter)
             {
                 _logged[region.Region] = (closure, now);
-                Log.Closed(logger, region.Region, ServerMetrics.SnakeCase(closure.Reason), closure.Detail);
+                Log.Closed(logger, region.Region.ToString(), ServerMetrics.SnakeCase(closure.Reason), closure.Detail);
             }
         }
 
         foreach (var id in _logged.Keys)
         {
             if (!regions.Any(region => region.Region == id) && _logged.Remove(id))
-                Log.NoLongerOwned(logger, id);
+                Log.NoLongerOwned(logger, id.ToString());
         }
     }
 
@@ -55,15 +55,16 @@ internal sealed partial class ClosureLog(Simulation.Simulation simulation, TimeP
         }
     }
 
+    // Regions are logged as text: the logging generator recurses over RegionId and crashes dotnet format.
     private static partial class Log
     {
         [LoggerMessage(LogLevel.Warning, "Region {Region} stays closed ({Reason}): {Detail} See RegionClosed in the runbook.")]
-        public static partial void Closed(ILogger logger, RegionId region, string reason, string detail);
+        public static partial void Closed(ILogger logger, string region, string reason, string detail);
 
         [LoggerMessage(LogLevel.Information, "Region {Region} is no longer closed: its state is loaded.")]
-        public static partial void Opened(ILogger logger, RegionId region);
+        public static partial void Opened(ILogger logger, string region);
 
         [LoggerMessage(LogLevel.Information, "This server no longer owns the closed region {Region}.")]
-        public static partial void NoLongerOwned(ILogger logger, RegionId region);
+        public static partial void NoLongerOwned(ILogger logger, string region);
     }
 }
