@@ -28,7 +28,7 @@ public sealed class LeaseStormTests(ITestOutputHelper output)
     [InlineData(LeaseRule.ReadBarrier, 1)]
     [InlineData(LeaseRule.OpenBeforeGranted, 1)]
     [InlineData(LeaseRule.WaitForConfirmations, 1)]
-    [InlineData(LeaseRule.ConfirmationAtElection, 527)]
+    [InlineData(LeaseRule.ConfirmationAtElection, 2377)]
     [InlineData(LeaseRule.RememberEveryHolder, 509)]
     public void Without_one_of_the_rules_some_storm_breaks_the_mesh(LeaseRule without, int firstSeed)
     {

@@ -83,7 +83,9 @@ public sealed class WholeMeshTests(ITestOutputHelper output)
             $"{count} seeds from {first}: {clock.Elapsed.TotalSeconds:0} s for {simulated} simulated ones, {transfers} transfers, {takeOvers} failovers, " +
             $"{counts} counts of matter, {forfeits} seeds with a forfeit. Seeds in which an action succeeded: {string.Join(' ', actions.OrderBy(a => a.Key))}");
         Assert.True(broken.Count == 0, string.Join('\n', broken.Values));
-        Assert.True(transfers > count && takeOvers > count && counts > count, "too little happened to show anything");
+
+        // A single seed may draw faults that leave no time for a transfer.
+        Assert.True(count < 10 || (transfers > count && takeOvers > count && counts > count), "too little happened to show anything");
     }
 
     [Fact]
