@@ -13,6 +13,7 @@ internal sealed class S3Server : IAsyncDisposable
     private static readonly XNamespace Space = "http://s3.amazonaws.com/doc/2006-03-01/";
     private readonly HttpListener _listener = new();
     private readonly ConcurrentDictionary<string, byte[]> _files = new();
+    private readonly CancellationTokenSource _stop = new();
     private readonly Task _serving;
 
     public S3Server()
@@ -27,21 +28,24 @@ internal sealed class S3Server : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        _listener.Stop();
+        await _stop.CancelAsync();
         await _serving;
+
+        // No Stop before Close: Close would bind the port again, which another socket may have taken meanwhile.
         _listener.Close();
+        _stop.Dispose();
     }
 
     private async Task ServeAsync()
     {
-        while (_listener.IsListening)
+        while (true)
         {
             HttpListenerContext context;
             try
             {
-                context = await _listener.GetContextAsync();
+                context = await _listener.GetContextAsync().WaitAsync(_stop.Token);
             }
-            catch (Exception exception) when (exception is HttpListenerException or ObjectDisposedException)
+            catch (OperationCanceledException)
             {
                 return;
             }
