@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using System.Net;
 using System.Net.Http.Json;
 using System.Numerics;
 using System.Security.Authentication;
@@ -331,7 +332,7 @@ public class JourneyTests(MeshApplication mesh, Chromium chromium)
 
     /// <summary>As when another region of the cloud takes over: all programs die at once, and no journal and no log of Raft comes back.</summary>
     [Fact]
-    public async Task With_nothing_left_but_the_database_the_world_opens_as_it_was_saved()
+    public async Task With_nothing_left_but_the_database_the_world_stays_closed_until_a_forfeit_and_then_opens_as_it_was_saved()
     {
         var walker = await Walker.EnterAsync(mesh, "emigrant");
         var programs = mesh.Members;
@@ -350,6 +351,19 @@ public class JourneyTests(MeshApplication mesh, Chromium chromium)
             await mesh.RestartAsync(lostDisks: programs);
         }
 
+        var waiting = await mesh.UntilAsync(
+            now => now.Regions.All(region => region.Open || region.Closed is not null) && now.Regions.Any(region => region.Closed?.Reason == "journal_damaged"),
+            "all regions have owners, and one says that its journal is lost");
+        using var coordinator = mesh.App.CreateHttpClient("mesh-coordinator-0", "http");
+        coordinator.DefaultRequestHeaders.Authorization = new("Bearer", mesh.SettingsOf("mesh-coordinator-0")["Mesh__Secret"]);
+        foreach (var region in waiting.Regions)
+        {
+            // A region that needs no journal has nothing to forfeit.
+            using var answer = await coordinator.PutAsync($"/v1/mesh/regions/{region.Id}/forfeit?by=ada", null);
+            Assert.Contains(answer.StatusCode, (HttpStatusCode[])[HttpStatusCode.NoContent, HttpStatusCode.NotFound]);
+        }
+
+        await mesh.UntilAsync(now => now.Regions.All(region => region.Open), "all regions are open");
         await using var again = await Walker.EnterAsync(mesh, "emigrant");
         Assert.Equal(walker.Client.Inventory, again.Read(client => client.Inventory));
     }

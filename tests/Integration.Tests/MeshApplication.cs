@@ -220,4 +220,7 @@ public sealed record Mesh(
 public sealed record MeshServer(string Name, string State, long Players, long Regions);
 
 /// <summary>A region in the mesh.</summary>
-public sealed record MeshRegion(string Id, string? Owner, string? Backup, long Epoch, long Players);
+public sealed record MeshRegion(string Id, string? Owner, string? Backup, long Epoch, long Players, bool Open, MeshClosure? Closed);
+
+/// <summary>Why a region stays closed.</summary>
+public sealed record MeshClosure(string Reason);
