@@ -1,3 +1,4 @@
+using Npgsql;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.GameServer.Journals;
@@ -212,11 +213,13 @@ public sealed class PlayerTableTests(WorldDatabase world) : IClassFixture<WorldD
     {
         var (_, table) = Server();
         await table.ClaimAsync(Load(session: 1), default);
-        await world.ExecuteAsync(
+        await using var postgresOnly = NpgsqlDataSource.Create($"{world.ConnectionString};Application Name=PostgreSQL only");
+        await using var slowDown = postgresOnly.CreateCommand(
             $"""
             CREATE FUNCTION slow() RETURNS trigger AS 'BEGIN PERFORM pg_sleep(5.2); RETURN NEW; END' LANGUAGE plpgsql;
             CREATE TRIGGER slow BEFORE UPDATE ON players FOR EACH ROW WHEN (NEW.player = {_player.Value}) EXECUTE FUNCTION slow();
             """);
+        await slowDown.ExecuteNonQueryAsync();
         var save = Save(1, 1, online: true) with { Lumps = [.. Enumerable.Range(1, 2000).Select(id => new LumpSave((ulong)id, null, default))] };
 
         Assert.Equal(SaveOutcome.Committed, (await table.SaveAsync(save, default)).Outcome);
