@@ -35,12 +35,12 @@ internal sealed partial class JournalVolume(ServerIdentity identity, IOptions<Jo
     /// <inheritdoc/>
     public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
-    // The line break comes first, so that a torn line of an earlier start does not spoil this one. The journal's first file syncs the directory.
+    // Line breaks on both sides keep a torn write of another start from spoiling this line. The journal's first file syncs the directory.
     private void Append(string path)
     {
         DurableFolder.Create(Path.GetDirectoryName(path)!);
         using var file = new FileStream(path, FileMode.Append, FileAccess.Write, FileShare.Read);
-        file.Write(Encoding.ASCII.GetBytes($"\n{identity.Incarnation}"));
+        file.Write(Encoding.ASCII.GetBytes($"\n{identity.Incarnation}\n"));
         file.Flush(flushToDisk: true);
     }
 

@@ -9,7 +9,9 @@ internal static class TornWrite
 
     /// <summary>The file that a program writes now; null if it keeps no journal.</summary>
     public static string? FileOf(string meshFolder, string program) =>
-        Path.Combine(meshFolder, "world", program, "journal") is var folder && Directory.Exists(folder) ? Directory.GetFiles(folder).Max() : null;
+        Path.Combine(meshFolder, "world", program, "journal") is var folder && Directory.Exists(folder)
+            ? Directory.GetFiles(folder, "*.journal").Max()
+            : null;
 
     /// <summary>Appends a frame whose record is noise, and ends early or has its whole length.</summary>
     public static void Append(string file, int seed)
