@@ -117,40 +117,15 @@ internal sealed partial class JournalFiles(IOptions<JournalOptions> options, ILo
     /// </exception>
     public RegionTail Read(RegionId region, ulong epoch)
     {
-        var tail = new RegionTail(region, epoch);
-        var suspects = new List<(long File, JournalDamage Damage)>();
-        var (current, lastWithEpoch) = (0L, long.MaxValue);
+        var search = new TailSearch(region, epoch);
         foreach (var file in Existing())
-        {
-            current = file;
-            Scan(file, Add, Suspect);
-        }
+            Scan(file, (in record, firstFile) => search.Add(file, record, firstFile), (damage, firstFile) => search.Add(file, damage, firstFile));
 
-        return suspects is [var first, ..]
+        return search.Obstacle is { } obstacle
             ? throw new InvalidDataException(
-                $"The journal file {PathOf(first.File)} cannot be read at offset {first.Damage.Offset}: {first.Damage.Problem}. " +
+                $"The journal file {PathOf(obstacle.File)} cannot be read at offset {obstacle.Damage.Offset}: {obstacle.Damage.Problem}. " +
                 $"It may hold records of region {region}, epoch {epoch}.")
-            : tail;
-
-        // An epoch belongs to one process, so only the files of that process can hide its records.
-        void Suspect(JournalDamage damage, long firstFileOfWriter)
-        {
-            if (firstFileOfWriter <= lastWithEpoch)
-                suspects.Add((current, damage));
-        }
-
-        void Add(in JournalRecord record, long firstFileOfWriter)
-        {
-            if (record.Region != region || record.Epoch > epoch)
-                return;
-
-            // Damage hides nothing if the epoch began after it, or if the log goes on after it without a gap or with a complete copy.
-            lastWithEpoch = record.Epoch == epoch ? current : lastWithEpoch;
-            if (record.Epoch < epoch || tail.Add(record))
-                suspects.Clear();
-            else
-                suspects.RemoveAll(suspect => suspect.File < firstFileOfWriter);
-        }
+            : search.Tail;
     }
 
     private void Scan(long file, RecordFound found, Action<JournalDamage, long>? damaged)
