@@ -64,7 +64,7 @@ internal sealed class Coordinator : Process
     public MeshState Known => _log.Applied;
 
     /// <summary>A game server wants to be known.</summary>
-    public void Register(Holder holder, Action<bool, int?> answer)
+    public void Register(Holder holder, int playersMax, Action<bool, int?> answer)
     {
         var replaced = default(ServerCounters);
         var leads = _desk.TryLead((state, memory, _) =>
@@ -79,7 +79,7 @@ internal sealed class Coordinator : Process
         }
 
         var addresses = new ServerAddresses("127.0.0.1", 7777, "https://127.0.0.1:9190", "http://127.0.0.1:8180");
-        var command = new MeshCommand.Register(holder, addresses, 50, 0, replaced);
+        var command = new MeshCommand.Register(holder, addresses, (uint)playersMax, 0, replaced);
         _log.Propose([command], ok => answer(ok && _log.Applied.IsLive(holder.Incarnation), _log.LeaderIndex));
     }
 

@@ -35,6 +35,8 @@ internal sealed class Database(Timeline time, Observer observer, Rule without)
     /// <summary>The share of transactions that time out for the caller and are committed up to three seconds later.</summary>
     public double LateCommits { get; set; }
 
+    public bool IsHealthy => Answers && AnswersLost == 0;
+
     public IEnumerable<ChunkEdits> Chunks => _chunks.Values;
 
     public IEnumerable<byte[]> Lumps => _lumps.Values;

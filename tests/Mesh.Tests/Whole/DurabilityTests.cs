@@ -14,8 +14,6 @@ public sealed class DurabilityTests
 {
     private const long Second = Timeline.Second;
 
-    private static readonly byte[] OneBlock = [1, 1, 0, 0, 0, 1, 0, 0, 0x1E, 0xF0, 1, 0];
-
     private static readonly Dictionary<string, Func<Storm, Action[]>> Mixes = new()
     {
         ["logouts with a slow database"] = s => [s.Relog, s.Relog, s.Kick, s.ChangeDevice, s.LosePlayer, s.SlowDatabase],
@@ -23,6 +21,8 @@ public sealed class DurabilityTests
         ["failovers without a crash"] = s => [s.StopLong, s.CutFromCoordinators, s.Drain, s.CutServers],
         ["crashes during transfers"] = s => [s.StopLong, s.CutFromCoordinators, s.KillServer, s.Reshape, s.Drain, s.CutServers],
         ["crashes during a database outage"] = s => [s.KillServer, s.KillSeveral, s.LoseDatabase, s.SlowDatabase],
+        ["crashes with corrupt journals"] = s => [s.CorruptDisk, s.CorruptDisk, s.KillServer, s.KillSeveral],
+        ["full servers"] = s => [s.LimitPlayers, s.Relog, s.Ban, s.KillServer],
         ["crashes with failing disks"] = s => [s.FailJournal, s.FailJournal, s.KillSeveral, s.Terminate, s.LoseDatabase],
     };
 
@@ -58,6 +58,18 @@ public sealed class DurabilityTests
                 Assert.NotEqual(region.Backup, now.Backup);
             });
         }));
+    }
+
+    [Fact]
+    public void A_stall_is_noticed_before_the_faults_end()
+    {
+        var mesh = new WholeMesh(1);
+
+        // The database hangs along with the disks, and still counts as healthy.
+        var violation = mesh.Run(8 * Second, _ => mesh.Database.MicrosecondsMax = mesh.DiskMicrosecondsMax = 60 * Second);
+
+        Assert.Contains(" stalls ", violation, StringComparison.Ordinal);
+        Assert.InRange(mesh.Time.Now, 0, 8 * Second);
     }
 
     /// <summary>The second crash takes every server, so the promoted replica's journal is the only copy of what it acknowledged.</summary>
@@ -151,8 +163,7 @@ public sealed class DurabilityTests
     {
         const int perRegion = VoxelField.EditedChunksMax / 4 + 100;
         var mesh = new WholeMesh(3, servers: 2);
-        foreach (var (x, z, i) in from x in new[] { 1, -1 } from z in new[] { 1, -1 } from i in Enumerable.Range(0, perRegion) select (x, z, i))
-            mesh.Database.Add(new ChunkEdits(new ChunkId(x * (10 + i % 60), ThinWorld.OldEditsY - i / 3600, z * (10 + i / 60 % 60)), 1, OneBlock));
+        OldWorld.AddEdits(mesh, perRegion);
 
         Assert.Null(mesh.Run(3 * Second, _ =>
         {
@@ -178,7 +189,7 @@ public sealed class DurabilityTests
             Assert.Equal((chunk.Region(0), ClosureReason.UnreadableData), (closed.Id, closed.Closure?.Reason));
             Assert.Contains($"{(long)chunk.Packed} of region_chunks", closed.Closure!.Detail, StringComparison.Ordinal);
             Assert.Equal([9, 9], mesh.Database.Chunks.Single(row => row.Chunk == chunk).Delta);
-            mesh.Database.Add(new ChunkEdits(chunk, 1, OneBlock));
+            mesh.Database.Add(new ChunkEdits(chunk, 1, OldWorld.OneBlock));
         }));
     }
 

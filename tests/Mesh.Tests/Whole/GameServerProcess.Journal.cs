@@ -34,7 +34,7 @@ internal sealed partial class GameServerProcess
         _arrived.Enqueue(_simulation.JournalBegun);
     }
 
-    private void Write(byte[] record)
+    private void Write(ReadOnlySpan<byte> record)
     {
         if (_hasFailed)
             return;

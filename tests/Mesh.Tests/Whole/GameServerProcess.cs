@@ -51,7 +51,7 @@ internal sealed partial class GameServerProcess : Process
     {
         _mesh = mesh;
         Incarnation = incarnation;
-        _simulation = new Simulation(name, Incarnation, ThinWorld.Planet, mesh.Options, Terrain);
+        _simulation = new Simulation(name, Incarnation, ThinWorld.Planet, mesh.OptionsOf(name), Terrain);
         _schedule = new TickSchedule(Clock, ProtocolLimits.TickRate);
         _coordinator = time.Pick(mesh.Coordinators.Length);
         _disk = mesh.DiskOf(name);
@@ -176,7 +176,7 @@ internal sealed partial class GameServerProcess : Process
                 _mesh.Ledger.Logged(output.Bytes(entry));
             if (entry.Connection == OutputEntry.Journal)
             {
-                Write(output.Bytes(entry).ToArray());
+                Write(output.Bytes(entry));
                 continue;
             }
 
@@ -285,7 +285,7 @@ internal sealed partial class GameServerProcess : Process
     {
         var holder = new Holder(Name, new IncarnationId(Incarnation));
         Call<(bool Ok, int? Leader)>(
-            (coordinator, answer) => coordinator.Register(holder, (ok, leader) => answer((ok, leader))),
+            (coordinator, answer) => coordinator.Register(holder, World.Options.PlayersPerServerMax, (ok, leader) => answer((ok, leader))),
             (asked, reply) =>
             {
                 _isRegistered |= reply is { Ok: true };
@@ -312,6 +312,8 @@ internal sealed partial class GameServerProcess : Process
             Unreachable = [.. status.Unreachable],
             Relay = [.. status.Relay.Select(frame => new RelayFrame(frame.Server, frame.Payload))],
         };
+        if (_mesh.OlderRelease.Contains(Name))
+            report = report with { AppliedRevision = 0, Unreachable = [], Relay = [] };
         var known = Map;
 
         // Permission is counted from here (rule L1).
@@ -340,7 +342,7 @@ internal sealed partial class GameServerProcess : Process
         foreach (var (asked, decision) in answer.Leases)
             _mesh.Check(this, asked, decision, askedAt);
         var grants = answer.Leases.Select(lease => new LeaseGrant(lease.Asked.Region, lease.Asked.Epoch, Said(lease.Decision), sent));
-        var relayed = answer.Relayed.Select(frame => new RelayedFrame(frame.Server, frame.Payload.ToArray()));
+        var relayed = answer.Relayed.Where(_ => !_mesh.OlderRelease.Contains(Name)).Select(frame => new RelayedFrame(frame.Server, frame.Payload.ToArray()));
         _lastAnswer = Clock;
         _inbox.Add(map is null ? null : _mesh.Read(map, known, answer.State), [.. grants], [.. relayed]);
     }

@@ -19,11 +19,20 @@ namespace PlanetarySurvival.Mesh_Tests.Whole;
 /// </summary>
 internal sealed class Matter(WholeMesh mesh)
 {
+    private static readonly Lump[] Spawned = [.. ThinWorld.Regions.SelectMany(region => SpawnLumps.In(region, ThinWorld.Planet))];
+
     private readonly Dictionary<(ChunkId Chunk, ulong Stamp), MaterialAmounts> _chunks = [];
     private MaterialAmounts _given;
+    private int _oldChunksFound;
 
     /// <summary>How often the running mesh was compared.</summary>
     public int Checks { get; private set; }
+
+    /// <summary>How many edited chunks the world began with. They are counted, not read.</summary>
+    public int OldChunks { get; set; }
+
+    /// <summary>The world starts with this.</summary>
+    public void Give(in Lump drop) => drop.AddMaterials(ref _given);
 
     /// <summary>A player starts with this.</summary>
     public void Give(in Inventory inventory) => GameContent.Standard.AddMaterials(ref _given, inventory);
@@ -78,8 +87,12 @@ internal sealed class Matter(WholeMesh mesh)
 
     private void Compare(MaterialAmounts found, string who)
     {
+        if (_oldChunksFound < OldChunks)
+            mesh.Observer.Lost($"I3: {who} {_oldChunksFound} of {OldChunks} old edited chunks");
+        _oldChunksFound = 0;
+
         var expected = _given;
-        foreach (var lump in mesh.Map.Regions.Keys.Select(region => region.Around(0)).Distinct().SelectMany(region => SpawnLumps.In(region, ThinWorld.Planet)))
+        foreach (var lump in Spawned)
             lump.AddMaterials(ref expected);
         expected[(int)Material.Coal] = found[(int)Material.Coal] = 0;
         long[] before = [.. expected], after = [.. found];
@@ -106,7 +119,11 @@ internal sealed class Matter(WholeMesh mesh)
     private void Add(ref MaterialAmounts sum, GroundLedger ground, ChunkId chunk)
     {
         if (chunk.Y <= ThinWorld.OldEditsY)
+        {
+            _oldChunksFound++;
             return;
+        }
+
         if (!_chunks.TryGetValue((chunk, ground.StampOf(chunk)), out var edits))
             _chunks.Add((chunk, ground.StampOf(chunk)), edits = Edits(chunk, ground.Encode(chunk)));
         for (var i = 0; i < MaterialAmounts.MaterialsMax; i++)

@@ -78,6 +78,14 @@ internal sealed class PeerLink(Timeline time, Network network, GameServerProcess
             Break();
     }
 
+    public void Break()
+    {
+        IsBroken = true;
+        time.Tell($"the link of {one.Name} and {other.Name} breaks");
+        foreach (var side in Sides)
+            time.At(Math.Max(side.LastArrival + 1, time.Now + network.Near()), () => side.To.Do(() => side.To.PeerDown(this, side.From)));
+    }
+
     private Side[] Sides => [_one, _other];
 
     private void Carry(Side side, byte[] frame)
@@ -88,14 +96,6 @@ internal sealed class PeerLink(Timeline time, Network network, GameServerProcess
             if (!IsBroken)
                 side.To.Do(() => side.To.PeerFrame(this, side.From, frame));
         });
-    }
-
-    private void Break()
-    {
-        IsBroken = true;
-        time.Tell($"the link of {one.Name} and {other.Name} breaks");
-        foreach (var side in Sides)
-            time.At(Math.Max(side.LastArrival + 1, time.Now + network.Near()), () => side.To.Do(() => side.To.PeerDown(this, side.From)));
     }
 
     private static bool Knows(MeshView map, GameServerProcess server) => Names(map, server) && map.Server(server.Name)!.Alive;

@@ -62,6 +62,12 @@ internal sealed class SimulatedPlayer
     /// <summary>All that it ever did is applied, and safe.</summary>
     public bool IsSettled => _last.SafeInput == _inputs.Count && IsPlaying;
 
+    /// <summary>The server that it sends its inputs to.</summary>
+    public GameServerProcess? Server => _primary?.Server;
+
+    /// <summary>Until then the gateway gives it no ticket.</summary>
+    public long BannedUntil { get; set; }
+
     /// <summary>A server acts for it.</summary>
     public bool IsPlaying => _primary is not null && _mesh.Time.Now - _heardAt < 200 * Timeline.Millisecond;
 
@@ -214,7 +220,7 @@ internal sealed class SimulatedPlayer
     private void Join()
     {
         _joinAt = _mesh.Time.Now + JoinEvery;
-        if (_mesh.FindServerFor(this) is not { } server)
+        if (_mesh.Time.Now < BannedUntil || _mesh.FindServerFor(this) is not { } server)
             return;
 
         var reason = _session == 0 ? ConnectReason.Join : ConnectReason.Resume;

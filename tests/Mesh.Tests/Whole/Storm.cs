@@ -28,10 +28,10 @@ internal sealed class Storm(WholeMesh mesh, long end)
     {
         Action[] all =
         [
-            KillServer, KillServer, KillSeveral, LoseDisk, FailJournal, SlowDisks, Terminate, Drain, HoldUp, StopLong, Part,
-            CutServers, CutServers, CutServersForGood, CutFromCoordinator, CutFromCoordinators,
+            KillServer, KillServer, KillSeveral, LoseDisk, CorruptDisk, FailJournal, SlowDisks, Terminate, LimitPlayers, UseOlderRelease, Drain,
+            HoldUp, StopLong, Part, CutServers, CutServers, CutServersForGood, BreakLinks, RefuseLinks, CutFromCoordinator, CutFromCoordinators,
             Elect, ElectNobody, LoseLeader, RestartCoordinator, LoseLogs, LoseDatabase, SlowDatabase, Reshape, Reshape,
-            CutPlayer, LosePlayer, Relog, Relog, Kick, ChangeDevice,
+            CutPlayer, LosePlayer, Relog, Relog, Kick, Ban, ChangeDevice,
         ];
         var shares = all.Distinct().ToDictionary(fault => fault, _ => Shares[_time.Pick(Shares.Length)]);
 
@@ -64,12 +64,34 @@ internal sealed class Storm(WholeMesh mesh, long end)
 
     public void FailJournal() => AnyServer().FailJournal(Lasting(200 * Millisecond, 3 * Second));
 
-    public void Terminate()
+    public void CorruptDisk() => _mesh.Corrupt(AnyServer().Name);
+
+    public void Terminate() => Terminate(AnyServer());
+
+    /// <summary>A server is restarted with room for few players, and again with the usual limit when the faults end.</summary>
+    public void LimitPlayers()
     {
-        var server = AnyServer();
-        server.Terminate();
-        if (server.IsAlive)
-            _mesh.Restart(server, Lasting(50 * Millisecond, 3 * Second), isReported: true);
+        var (name, limit) = (AnyServer().Name, 1 + _time.Pick(3));
+        if (!_mesh.PlayerLimits.TryAdd(name, limit))
+            return;
+
+        _time.Tell($"{name} is set to take {limit} players");
+        Terminate(_mesh.Servers[name]);
+        _time.At(_end, () =>
+        {
+            _mesh.PlayerLimits.Remove(name);
+            if (_mesh.Servers[name].World.Options.PlayersPerServerMax == limit)
+                Terminate(_mesh.Servers[name]);
+        });
+    }
+
+    /// <summary>Until the faults end, the heartbeats of a server have only the fields of the first release.</summary>
+    public void UseOlderRelease()
+    {
+        var name = AnyServer().Name;
+        _time.Tell($"{name} sends the heartbeats of an older release");
+        _mesh.OlderRelease.Add(name);
+        _time.At(_end, () => _mesh.OlderRelease.Remove(name));
     }
 
     public void Drain()
@@ -105,6 +127,22 @@ internal sealed class Storm(WholeMesh mesh, long end)
             Separate(one, other, bothWays: _time.Chance(0.6));
     }
 
+    /// <summary>As when a send queue overflows: the links of a server end at once, and what is under way is lost.</summary>
+    public void BreakLinks() => _mesh.BreakLinks(AnyServer());
+
+    /// <summary>As a release that shares no link version with the others: it reaches the coordinators and no game server.</summary>
+    public void RefuseLinks()
+    {
+        var (server, microseconds) = (AnyServer(), Lasting(Second, 9 * Second));
+        foreach (var other in _mesh.Servers.Values.Where(other => other != server))
+        {
+            _mesh.Network.Cut(server.Name, other.Name, microseconds);
+            _mesh.Network.Cut(other.Name, server.Name, microseconds);
+        }
+
+        _mesh.BreakLinks(server);
+    }
+
     public void Separate(string one, string other, bool bothWays)
     {
         Partition.AddRange(bothWays ? [(one, other), (other, one)] : [(one, other)]);
@@ -137,12 +175,13 @@ internal sealed class Storm(WholeMesh mesh, long end)
 
     public void ChangeDevice() => AnyPlayer().ChangeDevice();
 
-    public void Kick()
+    public void Kick() => Kick(AnyPlayer());
+
+    public void Ban()
     {
         var player = AnyPlayer();
-        _time.Tell($"{player.Name} is kicked");
-        foreach (var server in _mesh.Servers.Values)
-            _time.After(_mesh.Network.Near(), () => server.Do(() => server.Kick(player.Id)));
+        player.BannedUntil = _time.Now + Lasting(Second, 6 * Second);
+        Kick(player);
     }
 
     public void Elect() => _mesh.Elect(AnyCoordinator().Log.Index);
@@ -159,7 +198,7 @@ internal sealed class Storm(WholeMesh mesh, long end)
     public void SlowDisks()
     {
         _time.Tell("disks are slow");
-        _mesh.DiskMicrosecondsMax = _time.Between(50 * Millisecond, 600 * Millisecond);
+        _mesh.DiskMicrosecondsMax = _time.Between(50 * Millisecond, _time.Chance(0.3) ? 5 * Second : 600 * Millisecond);
         _time.After(Lasting(500 * Millisecond, 4 * Second), () => _mesh.DiskMicrosecondsMax = WholeMesh.DiskMicrosecondsUsually);
     }
 
@@ -232,6 +271,20 @@ internal sealed class Storm(WholeMesh mesh, long end)
         _time.After(Lasting(200 * Millisecond, 4 * Second), () => (database.MicrosecondsMax, database.AnswersLost, database.LateCommits) = (usual, 0, 0));
     }
 
+    private void Kick(SimulatedPlayer player)
+    {
+        _time.Tell($"{player.Name} is kicked");
+        foreach (var server in _mesh.Servers.Values)
+            _time.After(_mesh.Network.Near(), () => server.Do(() => server.Kick(player.Id)));
+    }
+
+    private void Terminate(GameServerProcess server)
+    {
+        server.Terminate();
+        if (server.IsAlive)
+            _mesh.Restart(server, Lasting(50 * Millisecond, 3 * Second), isReported: true);
+    }
+
     private void Kill(GameServerProcess server, bool losesDisk)
     {
         if (server is { IsAlive: true, DiesInTick: false })
@@ -269,5 +322,7 @@ internal sealed class Storm(WholeMesh mesh, long end)
 
     private GameServerProcess AnyServer() => _mesh.Servers.Values.ElementAt(_time.Pick(_mesh.Servers.Count));
 
-    private long Lasting(long least, long most) => Math.Max(Math.Min(_time.Between(least, most), _end - _time.Now), Millisecond);
+    // One fault in ten may last four times as long, so that every time-out of the mesh expires now and then.
+    private long Lasting(long least, long most) =>
+        Math.Max(Math.Min(_time.Between(least, _time.Chance(0.1) ? 4 * most : most), _end - _time.Now), Millisecond);
 }

@@ -18,6 +18,9 @@ internal static class ThinWorld
 
     public static Planet Planet { get; } = new(7, RadiusMetres);
 
+    /// <summary>The four regions that meet at the pole.</summary>
+    public static RegionId[] Regions { get; } = [.. from x in new[] { 1, -1 } from z in new[] { 1, -1 } select RegionId.At(Beside(x, z), 0)];
+
     public static void Generate(ChunkVoxels blank)
     {
         var made = Chunks.GetOrAdd(blank.Id, id => ChunkVoxels.Generate(Planet, id));

@@ -1,5 +1,4 @@
 extern alias GameServer;
-using GameServer::PlanetarySurvival.GameServer.Journals;
 using GameServer::PlanetarySurvival.GameServer.Mesh;
 using GameServer::PlanetarySurvival.GameServer.Regions;
 using GameServer::PlanetarySurvival.GameServer.Simulation;
@@ -16,29 +15,21 @@ namespace PlanetarySurvival.Mesh_Tests.Whole;
 /// Three coordinators, game servers, players and a database in one thread, from a seed. What decides is the code that runs in production; time, the
 /// network, the database and Raft are simulated, and as bad as they may be.
 /// </summary>
-internal sealed class WholeMesh
+internal sealed partial class WholeMesh
 {
     public const long DiskMicrosecondsUsually = 8 * Timeline.Millisecond;
 
     private const int CoordinatorCount = 3;
     private const long TendEvery = 50 * Timeline.Millisecond;
     private const long ElectAgainAfter = 300 * Timeline.Millisecond;
-    private const long LookEvery = 100 * Timeline.Millisecond;
-
-    /// <summary>Until everybody plays.</summary>
-    private const long Beginning = 2 * Timeline.Second;
-
-    /// <summary>The longest way back: 10 s for which a silent replica is awaited, 3.3 s for its owner's lease, and a player who looks for a server.</summary>
-    private const long Recovery = 20 * Timeline.Second;
-
-    /// <summary>Until the last input is safe: five seconds of them may have waited.</summary>
-    private const long Settling = 8 * Timeline.Second;
-
     private const long CountEvery = 500 * Timeline.Millisecond;
 
     private readonly AgreedLog _log;
     private readonly Dictionary<(string, string), PeerLink> _links = [];
     private readonly Dictionary<string, SimulatedDisk> _disks = [];
+    private readonly HashSet<string> _damagedDisks = [];
+    private readonly Liveness _liveness;
+    private readonly int _lingerSeconds;
     private readonly int _seed;
     private readonly Rule _without;
     private int _connections;
@@ -51,7 +42,8 @@ internal sealed class WholeMesh
         Observer = new Observer(Time);
         Ledger = new PlayerLedger(Observer);
         Matter = new Matter(this);
-        Options = new SimulationOptions { LingerSeconds = Time.Chance(0.5) ? 1 : 30 };
+        _liveness = new Liveness(this);
+        _lingerSeconds = Time.Chance(0.5) ? 1 : 30;
         Database = new Database(Time, Observer, without);
         _log = new AgreedLog(Time, without);
         Coordinators = [.. Enumerable.Range(0, CoordinatorCount).Select(i => new Coordinator(this, Time, _log.Add($"mesh-coordinator-{i}"), Database))];
@@ -72,12 +64,13 @@ internal sealed class WholeMesh
 
     public Matter Matter { get; }
 
-    public SimulationOptions Options { get; }
-
     public Database Database { get; }
 
-    /// <summary>Whether a disk was destroyed: only then may a region need a forfeit.</summary>
-    public bool HasLostDisk { get; private set; }
+    /// <summary>Servers that start with room for fewer players than usual.</summary>
+    public Dictionary<string, int> PlayerLimits { get; } = [];
+
+    /// <summary>Servers whose heartbeats lack the fields that were added after the first release.</summary>
+    public HashSet<string> OlderRelease { get; } = [];
 
     /// <summary>The longest that a disk takes to write.</summary>
     public long DiskMicrosecondsMax { get; set; } = DiskMicrosecondsUsually;
@@ -91,36 +84,6 @@ internal sealed class WholeMesh
 
     /// <summary>The committed regions, each as its owner holds it; null where the owner does not.</summary>
     public IEnumerable<OwnedRegion?> Owned => Map.Regions.Values.Select(region => Servers[region.Owner.Server].World.Region(region.Id));
-
-    /// <summary>Null, or what went wrong and when.</summary>
-    /// <param name="duration">For how long there are faults; then everything has to be well again soon.</param>
-    /// <param name="faults">Starts them; null for none.</param>
-    public string? Run(long duration, Action<Storm>? faults)
-    {
-        for (var i = 1ul; i <= 6; i++)
-            Join(i);
-        RunFor(Beginning);
-        var storm = new Storm(this, Time.Now + duration);
-        faults?.Invoke(storm);
-        RunFor(duration);
-
-        Time.Tell("the faults are over");
-        if (storm.Partition is [_, ..] partition)
-        {
-            var since = Time.Now;
-            RunUntil(Recovery, () => Stalled(since), "a partition between two game servers stalls players");
-            partition.ForEach(cut => Network.Heal(cut.From, cut.To));
-        }
-
-        ForfeitInTime();
-        RunUntil(Recovery, Troubles, "there is trouble left");
-        foreach (var player in Players)
-            player.IsDone = true;
-        RunUntil(Settling, Unsettled, "not everything was settled");
-        if (Observer.Violation is null)
-            StopAll();
-        return Observer.Violation is { } violation ? $"seed {_seed}, {Time.Now / 1e6:0.000} s: {violation}" : null;
-    }
 
     public bool Lacks(Rule rule) => _without == rule;
 
@@ -161,6 +124,26 @@ internal sealed class WholeMesh
             _disks.Add(server, disk = new SimulatedDisk(recordsPerFile: 2000));
         return disk;
     }
+
+    public void Corrupt(string server)
+    {
+        var (file, offset) = DiskOf(server).Corrupt(new Random(Time.Pick(int.MaxValue)));
+        Time.Tell($"a bit flips in journal file {file} of {server} at offset {offset}");
+        _damagedDisks.Add(server);
+    }
+
+    public void BreakLinks(GameServerProcess server)
+    {
+        foreach (var ((one, other), link) in _links)
+        {
+            if (!link.IsBroken && (one == server.Name || other == server.Name))
+                link.Break();
+        }
+    }
+
+    /// <summary>Snapshots get the least bandwidth allowed: encoding and decoding them is otherwise a third of a run.</summary>
+    public SimulationOptions OptionsOf(string server) =>
+        new() { LingerSeconds = _lingerSeconds, PlayersPerServerMax = PlayerLimits.GetValueOrDefault(server, 50), SnapshotBytesPerSecondMax = 8_000 };
 
     public PlayerPath Connect(SimulatedPlayer player, GameServerProcess server) => new(this, player, server, ++_connections);
 
@@ -303,7 +286,7 @@ internal sealed class WholeMesh
         {
             Time.Tell($"{former.Name} gets an empty disk");
             DiskOf(former.Name).Lose();
-            HasLostDisk = true;
+            _damagedDisks.Add(former.Name);
         }
 
         Start(former.Name);
@@ -336,21 +319,6 @@ internal sealed class WholeMesh
         CountInTime();
     });
 
-    /// <summary>An operator gives up journals that are gone. Without a destroyed disk no region may ask for that.</summary>
-    private void ForfeitInTime()
-    {
-        foreach (var region in Owned.Where(region => HasLostDisk && region?.Closure?.Reason == ClosureReason.JournalDamaged))
-        {
-            Time.Tell($"an operator forfeits {region!.Id}");
-            Observer.IsForfeited = true;
-            Database.Forfeit(region.Id);
-        }
-
-        Time.After(Timeline.Second, ForfeitInTime);
-    }
-
-    private void RunFor(long microseconds) => Time.RunUntil(Time.Now + microseconds, () => Observer.Violation is not null);
-
     private void TendInTime()
     {
         foreach (var player in Players)
@@ -363,6 +331,7 @@ internal sealed class WholeMesh
                 Tend(servers[i], servers[j]);
         }
 
+        _liveness.Check();
         Time.After(TendEvery, TendInTime);
     }
 
@@ -382,72 +351,5 @@ internal sealed class WholeMesh
             _links.Add(pair, link = new PeerLink(Time, Network, one, other));
             link.Begin();
         }
-    }
-
-    private void RunUntil(long most, Func<IEnumerable<string>> problems, string complaint)
-    {
-        for (var left = most / LookEvery; left > 0 && problems().Any(); left--)
-            RunFor(LookEvery);
-        if (Observer.Violation is null && problems().Any())
-            Observer.Fail($"{complaint}: {string.Join("; ", problems())}");
-    }
-
-    // All servers stop at once, sometimes after the coordinators. Then the database alone must hold the world.
-    private void StopAll()
-    {
-        RunUntil(Settling, () => Owned.Where(region => region?.Outgoing.Count > 0).Select(region => $"{region!.Id}"), "there is no end of transfers");
-
-        // A migration that the coordinators leave half done does need the former owner's journal.
-        if (Time.Chance(0.5) && !_log.IsBusy && !Map.Regions.Values.Any(region => region.IsAsked) && Owned.All(region => region?.Noted is not null))
-        {
-            Time.Tell("the coordinators stop");
-            Array.ForEach(Coordinators, coordinator => coordinator.Die());
-        }
-
-        foreach (var server in Servers.Values)
-            Time.After(Time.Between(0, 200 * Timeline.Millisecond), server.Terminate);
-        RunUntil(Recovery, () => Servers.Values.Where(server => server.IsAlive).Select(server => server.Name), "servers do not stop");
-
-        if (Observer.Violation is not null)
-            return;
-
-        var needed = Map.Regions.Keys.SelectMany(region => JournalNote.SpeakingFor(region, Database.Notes)).Where(note => note.Value.Use == JournalUse.Needed);
-        foreach (var (region, note) in needed)
-            Observer.Fail($"after an orderly stop {region} needs the journal of {note.Server}");
-        Matter.CheckRows();
-    }
-
-    // A region that waits for a journal across the partition stays closed, and transfers into it wait.
-    private IEnumerable<string> Stalled(long since) =>
-        from player in Players
-        where player.AcknowledgedAt < since + Timeline.Second && !Owned.Any(region => region?.Closure is not null)
-        select $"{player.Name} has input {player.Last.AppliedInput} applied and {player.Last.SafeInput} safe";
-
-    private IEnumerable<string> Unsettled() =>
-        from player in Players where !player.IsSettled select $"{player.Name} has input {player.Last.AppliedInput} applied and {player.Last.SafeInput} safe";
-
-    private IEnumerable<string> Troubles()
-    {
-        if (Map.Regions.Count < 4)
-            yield return $"only {Map.Regions.Count} regions are active";
-        foreach (var (id, region) in Map.Regions)
-        {
-            if (region is not { Open: true, BackupSynced: true, OwnerGone: false } ||
-                Servers[region.Owner.Server].Incarnation != region.Owner.Incarnation.Value)
-                yield return $"{region}";
-            else if (Servers[region.Owner.Server].World.Region(id) is not { Acting: true })
-                yield return $"{region.Owner.Server} does not act for {id}: {Servers[region.Owner.Server].World.Region(id)?.Closure}";
-        }
-
-        foreach (var server in Servers.Values.Where(server => server is not { IsRunning: true, IsTerminating: false, DiesInTick: false }))
-            yield return $"{server.Name} does not run";
-        foreach (var server in Map.Servers.Values.Where(server => server.State == ServerState.Suspect))
-            yield return $"{server.Name} is suspected";
-
-        foreach (var server in Servers.Values.Where(server => server.Status.ExpectsRegion))
-            yield return $"{server.Name} expects a region that does not come";
-
-        foreach (var player in Players.Where(player => !player.IsPlaying))
-            yield return $"{player.Name} does not play";
     }
 }

@@ -4,6 +4,7 @@ using System.Globalization;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Testing;
+using PlanetarySurvival.World.Voxels;
 
 namespace PlanetarySurvival.Mesh_Tests.Whole;
 
@@ -102,23 +103,23 @@ public sealed class WholeMeshTests(ITestOutputHelper output)
     /// <summary>The observer misses each of these rules: among the seeds of a soak run are some that break without it.</summary>
     [Theory]
     [InlineData(Rule.NewIncarnation, 1)]
-    [InlineData(Rule.CountFromSending, 11)]
-    [InlineData(Rule.DeadlineOfOutput, 13)]
+    [InlineData(Rule.CountFromSending, 15)]
+    [InlineData(Rule.DeadlineOfOutput, 18)]
     [InlineData(Rule.ReadBarrier, 1)]
     [InlineData(Rule.WaitBeforeOpening, 2)]
     [InlineData(Rule.ProofOfDeath, 1)]
-    [InlineData(Rule.Fence, 10)]
-    [InlineData(Rule.FenceBySpace, 6)]
+    [InlineData(Rule.Fence, 14)]
+    [InlineData(Rule.FenceBySpace, 18)]
     [InlineData(Rule.NewGeneration, 1)]
     [InlineData(Rule.SafeAtTheBackup, 2)]
-    [InlineData(Rule.SafeOnDisk, 1)]
-    [InlineData(Rule.HeirIsAsked, 7)]
+    [InlineData(Rule.SafeOnDisk, 3)]
+    [InlineData(Rule.HeirIsAsked, 23)]
     [InlineData(Rule.JournalIsRead, 1)]
-    [InlineData(Rule.IntentIsSafe, 1)]
+    [InlineData(Rule.IntentIsSafe, 4)]
     [InlineData(Rule.OpenTransfersAreAskedAbout, 7)]
-    [InlineData(Rule.ArrivalIsSafe, 20)]
+    [InlineData(Rule.ArrivalIsSafe, 83)]
     [InlineData(Rule.TargetRefuses, 1)]
-    [InlineData(Rule.TargetAnswers, 18)]
+    [InlineData(Rule.TargetAnswers, 21)]
     [InlineData(Rule.JoinRaisesTheEpoch, 1)]
     [InlineData(Rule.FollowTheHighestEpoch, 2)]
     public void Without_one_of_the_rules_the_mesh_breaks(Rule without, int firstSeed)
@@ -155,10 +156,14 @@ public sealed class WholeMeshTests(ITestOutputHelper output)
         return Swarm(seed, without, out _, story);
     }
 
-    /// <summary>Most seeds have three servers; some have two or four, and some a storm that is twice as long.</summary>
+    /// <summary>Most seeds have three servers; some have two or four, and some a storm that is twice as long, some an old world.</summary>
     private static string? Swarm(int seed, Rule without, out WholeMesh mesh, TextWriter? story = null)
     {
         mesh = new WholeMesh(seed, without, story, servers: (seed % 7) switch { 5 => 2, 6 => 4, _ => 3 });
+        if (seed % 19 == 17)
+            OldWorld.AddEdits(mesh, perRegion: 1 + mesh.Time.Pick(VoxelField.EditedChunksMax / 3));
+        if (seed % 19 == 18)
+            OldWorld.FillRegion(mesh);
         try
         {
             return mesh.Run(seed % 5 == 4 ? 2 * Storm : Storm, storm => Begin(storm, without));

@@ -1,0 +1,42 @@
+extern alias GameServer;
+
+using GameServer::PlanetarySurvival.GameServer.Bodies;
+using GameServer::PlanetarySurvival.GameServer.Terrain;
+using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.World.Bodies;
+
+namespace PlanetarySurvival.Mesh_Tests.Whole;
+
+/// <summary>Fills the database with what long play leaves behind, far from the players, before the mesh starts.</summary>
+internal static class OldWorld
+{
+    /// <summary>The edit of a chunk with one changed block.</summary>
+    public static byte[] OneBlock { get; } = [1, 1, 0, 0, 0, 1, 0, 0, 0x1E, 0xF0, 1, 0];
+
+    /// <summary>Adds edited chunks to each of the four regions at the pole.</summary>
+    public static void AddEdits(WholeMesh mesh, int perRegion)
+    {
+        foreach (var (x, z, i) in from x in new[] { 1, -1 } from z in new[] { 1, -1 } from i in Enumerable.Range(0, perRegion) select (x, z, i))
+            mesh.Database.Add(new ChunkEdits(new ChunkId(x * (10 + i % 60), ThinWorld.OldEditsY - i / 3600, z * (10 + i / 60 % 60)), 1, OneBlock));
+        mesh.Matter.OldChunks += 4 * perRegion;
+    }
+
+    /// <summary>Adds item drops to one region until it has room for only a few more.</summary>
+    public static void FillRegion(WholeMesh mesh)
+    {
+        var (x, z) = (mesh.Time.Chance(0.5) ? 1 : -1, mesh.Time.Chance(0.5) ? 1 : -1);
+        var spawned = SpawnLumps.In(RegionId.At(ThinWorld.Beside(x, z), 0), ThinWorld.Planet).Count();
+        var row = new byte[Lump.SizeMax];
+        for (var i = spawned + mesh.Time.Pick(4); i < RegionBodies.CountMax; i++)
+        {
+            var place = ThinWorld.Beside(x * (500 + i % 32), z * (500 + i / 32));
+            var drop = Lump.AtRest(new BodyId((ulong)i + 1), Material.Stone, 64, place);
+            var writer = new WireWriter(row);
+            (drop with { Body = drop.Body with { IsAsleep = true } }).Write(ref writer);
+            mesh.Database.SetLump(RegionId.At(place, RegionId.LevelMax), drop.Body.Id.Value, row[..writer.Length]);
+            mesh.Matter.Give(drop);
+        }
+    }
+}

@@ -1,0 +1,143 @@
+extern alias GameServer;
+
+using GameServer::PlanetarySurvival.GameServer.Journals;
+using GameServer::PlanetarySurvival.GameServer.Regions;
+using GameServer::PlanetarySurvival.GameServer.Simulation;
+using PlanetarySurvival.MeshCoordinator.Mesh;
+
+namespace PlanetarySurvival.Mesh_Tests.Whole;
+
+/// <summary>The phases of a run (start, faults, recovery, orderly stop), and what must hold at the end of each.</summary>
+internal sealed partial class WholeMesh
+{
+    private const long ForfeitEvery = 500 * Timeline.Millisecond;
+    private const long LookEvery = 100 * Timeline.Millisecond;
+
+    /// <summary>Until everybody plays.</summary>
+    private const long Beginning = 2 * Timeline.Second;
+
+    /// <summary>The longest way back: 10 s for which a silent replica is awaited, 3.3 s for its owner's lease, and a player who looks for a server.</summary>
+    private const long Recovery = 20 * Timeline.Second;
+
+    /// <summary>Until the last input is safe: five seconds of them may have waited.</summary>
+    private const long Settling = 8 * Timeline.Second;
+
+    /// <summary>Null, or what went wrong and when.</summary>
+    /// <param name="duration">For how long there are faults; then everything has to be well again soon.</param>
+    /// <param name="faults">Starts them; null for none.</param>
+    public string? Run(long duration, Action<Storm>? faults)
+    {
+        for (var i = 1ul; i <= 6; i++)
+            Join(i);
+        RunFor(Beginning);
+        var storm = new Storm(this, Time.Now + duration);
+        faults?.Invoke(storm);
+        RunFor(duration);
+
+        Time.Tell("the faults are over");
+        if (storm.Partition is [_, ..] partition)
+        {
+            var since = Time.Now;
+            RunUntil(Recovery, () => Stalled(since), "a partition between two game servers stalls players");
+            partition.ForEach(cut => Network.Heal(cut.From, cut.To));
+        }
+
+        ForfeitInTime();
+        RunUntil(Recovery, Troubles, "there is trouble left");
+        foreach (var player in Players)
+            player.IsDone = true;
+        RunUntil(Settling, Unsettled, "not everything was settled");
+        if (Observer.Violation is null)
+            StopAll();
+        return Observer.Violation is { } violation ? $"seed {_seed}, {Time.Now / 1e6:0.000} s: {violation}" : null;
+    }
+
+    /// <summary>
+    /// An operator gives up journals on damaged disks; no region may ask for that otherwise. It waits until all other regions have recovered, because the checks
+    /// for loss end here.
+    /// </summary>
+    private void ForfeitInTime()
+    {
+        var closed = Owned.Where(region => region is not { Acting: true }).ToArray();
+        if (closed.All(region => region?.Closure is { Reason: ClosureReason.JournalDamaged } closure && _damagedDisks.Any(closure.Detail.Contains)))
+        {
+            foreach (var region in closed)
+            {
+                Time.Tell($"an operator forfeits {region!.Id}");
+                Observer.IsForfeited = true;
+                Database.Forfeit(region.Id);
+            }
+        }
+
+        Time.After(ForfeitEvery, ForfeitInTime);
+    }
+
+    private void RunFor(long microseconds) => Time.RunUntil(Time.Now + microseconds, () => Observer.Violation is not null);
+
+    private void RunUntil(long most, Func<IEnumerable<string>> problems, string complaint)
+    {
+        for (var left = most / LookEvery; left > 0 && problems().Any(); left--)
+            RunFor(LookEvery);
+        if (Observer.Violation is null && problems().Any())
+            Observer.Fail($"{complaint}: {string.Join("; ", problems())}");
+    }
+
+    // All servers stop at once, sometimes after the coordinators. Then the database alone must hold the world.
+    private void StopAll()
+    {
+        RunUntil(Settling, () => Owned.Where(region => region?.Outgoing.Count > 0).Select(region => $"{region!.Id}"), "there is no end of transfers");
+
+        // A migration that the coordinators leave half done does need the former owner's journal.
+        if (Time.Chance(0.5) && !_log.IsBusy && !Map.Regions.Values.Any(region => region.IsAsked) && Owned.All(region => region?.Noted is not null))
+        {
+            Time.Tell("the coordinators stop");
+            Array.ForEach(Coordinators, coordinator => coordinator.Die());
+        }
+
+        foreach (var server in Servers.Values)
+            Time.After(Time.Between(0, 200 * Timeline.Millisecond), server.Terminate);
+        RunUntil(Recovery, () => Servers.Values.Where(server => server.IsAlive).Select(server => server.Name), "servers do not stop");
+
+        if (Observer.Violation is not null)
+            return;
+
+        var needed = Map.Regions.Keys.SelectMany(region => JournalNote.SpeakingFor(region, Database.Notes)).Where(note => note.Value.Use == JournalUse.Needed);
+        foreach (var (region, note) in needed)
+            Observer.Fail($"after an orderly stop {region} needs the journal of {note.Server}");
+        Matter.CheckRows();
+    }
+
+    // A region that waits for a journal across the partition stays closed, and transfers into it wait.
+    private IEnumerable<string> Stalled(long since) =>
+        from player in Players
+        where player.AcknowledgedAt < since + Timeline.Second && !Owned.Any(region => region?.Closure is not null)
+        select $"{player.Name} has input {player.Last.AppliedInput} applied and {player.Last.SafeInput} safe";
+
+    private IEnumerable<string> Unsettled() =>
+        from player in Players where !player.IsSettled select $"{player.Name} has input {player.Last.AppliedInput} applied and {player.Last.SafeInput} safe";
+
+    private IEnumerable<string> Troubles()
+    {
+        if (Map.Regions.Count < 4)
+            yield return $"only {Map.Regions.Count} regions are active";
+        foreach (var (id, region) in Map.Regions)
+        {
+            if (region is not { Open: true, BackupSynced: true, OwnerGone: false } ||
+                Servers[region.Owner.Server].Incarnation != region.Owner.Incarnation.Value)
+                yield return $"{region}";
+            else if (Servers[region.Owner.Server].World.Region(id) is not { Acting: true })
+                yield return $"{region.Owner.Server} does not act for {id}: {Servers[region.Owner.Server].World.Region(id)?.Closure}";
+        }
+
+        foreach (var server in Servers.Values.Where(server => server is not { IsRunning: true, IsTerminating: false, DiesInTick: false }))
+            yield return $"{server.Name} does not run";
+        foreach (var server in Map.Servers.Values.Where(server => server.State == ServerState.Suspect))
+            yield return $"{server.Name} is suspected";
+
+        foreach (var server in Servers.Values.Where(server => server.Status.ExpectsRegion))
+            yield return $"{server.Name} expects a region that does not come";
+
+        foreach (var player in Players.Where(player => !player.IsPlaying))
+            yield return $"{player.Name} does not play";
+    }
+}
