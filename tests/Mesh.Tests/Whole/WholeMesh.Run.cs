@@ -53,8 +53,8 @@ internal sealed partial class WholeMesh
     }
 
     /// <summary>
-    /// An operator gives up journals on damaged disks; no region may ask for that otherwise. It waits until all other regions have recovered, because the checks
-    /// for loss end here.
+    /// An operator gives up journals on damaged disks; no region may ask for that otherwise. It waits until all other regions have recovered, because the
+    /// checks for loss end here.
     /// </summary>
     private void ForfeitInTime()
     {
