@@ -107,7 +107,7 @@ internal sealed class Player(PlayerId id, string name, ulong session, ulong epoc
     public WorldPosition Place => WorldPosition.From(Region.Origin, Body.Position);
 
     /// <summary>A player from a transfer, a replica or a journal. It has no client yet.</summary>
-    public static Player From(in PlayerRecord record, OwnedRegion region, ServerWorld world, uint safeInput = 0)
+    public static Player From(in PlayerRecord record, OwnedRegion region, ServerWorld world)
     {
         var player = new Player(record.Id, record.Name, record.Session, record.Epoch, region)
         {
@@ -120,7 +120,6 @@ internal sealed class Player(PlayerId id, string name, ulong session, ulong epoc
             LingerUntilTick = world.LingerUntilTick,
             Time = TimeBudget.Full(world.Now),
             Changed = true,
-            SafeInput = safeInput,
         };
         player.Inputs.Reset(record.AppliedInput);
         return player;

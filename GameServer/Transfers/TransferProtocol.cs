@@ -359,13 +359,14 @@ internal sealed class TransferProtocol(ServerWorld world, Errands errands, Trans
         var client = default(Connections.Client);
         if (world.Players.TryGetValue(record.Id, out var former))
         {
-            // From a region of ours to another: the frozen one goes when its source hears of the arrival, this one lives from now on.
-            client = former.Client;
+            // The frozen copy at the source, or one that has come back before its departure was answered. It may have logged in anew meanwhile, so neither
+            // the older session's client nor its input numbers carry over.
+            client = former.Client?.Session == record.Session ? former.Client : null;
             world.Remove(former);
         }
 
         var number = Decide(region, id, arrived: true, Traveller.Of(record.Id, record.Epoch));
-        var player = Player.From(record with { Epoch = record.Epoch + 1 }, region, world, former?.SafeInput ?? 0);
+        var player = Player.From(record with { Epoch = record.Epoch + 1 }, region, world);
         (player.Time, player.ArrivalUnconfirmed, player.ArrivalNumber) = (new TimeBudget(world.Now, microseconds), from != world.Server, number + 1);
         world.Add(player);
         player.Logged(region.Log.Player(player));

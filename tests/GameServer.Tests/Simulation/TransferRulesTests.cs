@@ -145,6 +145,30 @@ public sealed class TransferRulesTests
         ArrivesAndGoesOn();
     }
 
+    [Fact]
+    public void A_player_that_returns_after_a_new_login_inherits_nothing_from_its_frozen_copy()
+    {
+        _held.Add((PeerFrameKind.TransferAnswer, _target, null));
+        RunUntilSent(PeerFrameKind.TransferAnswer, _target);
+        var source = _mesh.Servers[_source].Simulation;
+        var (frozen, away) = (source.World.Players[_client.Id], _mesh.Servers[_target].Simulation.World.Players[_client.Id]);
+        Assert.True(frozen is { IsFrozen: true, SafeInput: > 1, Client: not null });
+
+        // A login from the row starts a new session, whose inputs are numbered from 1.
+        var commit = new byte[1024];
+        var writer = new Contracts.Protocol.WireWriter(commit);
+        writer.Byte((byte)PeerFrameKind.TransferCommit);
+        new TransferId(away.Region.Id, away.Region.Epoch, 1000).Write(ref writer);
+        writer.UInt64(frozen.Region.Id.Packed);
+        writer.UInt32(0);
+        (frozen.Record() with { Epoch = away.Epoch + 1, Session = frozen.Session + 1, AppliedInput = 1 }).Write(ref writer);
+        source.PeerMessage(_target, _mesh.Servers[_target].Incarnation, commit[..writer.Length]);
+
+        var back = source.World.Players[_client.Id];
+        Assert.Equal((away.Epoch + 2, 0u), (back.Epoch, back.SafeInput));
+        Assert.Null(back.Client);
+    }
+
     private static TransferId Id(byte[] frame)
     {
         var reader = new Contracts.Protocol.WireReader(frame.AsSpan(1));

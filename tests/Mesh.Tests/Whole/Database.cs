@@ -39,7 +39,7 @@ internal sealed class Database(Timeline time, Observer observer, Rule without)
 
     public IEnumerable<ChunkEdits> Chunks => _chunks.Values;
 
-    public IEnumerable<byte[]> Lumps => _lumps.Values;
+    public IEnumerable<(RegionId Cell, byte[] State)> Lumps => _lumps.Select(row => (row.Key.Cell, row.Value));
 
     /// <summary>What the regions' rows say of themselves.</summary>
     public IReadOnlyDictionary<RegionId, JournalNote> Notes => _notes;

@@ -205,7 +205,7 @@ public sealed class DurabilityTests
         {
             var closed = Assert.Single(mesh.Owned, region => !region!.Acting)!;
             Assert.Equal((cell.Around(0), ClosureReason.UnreadableData), (closed.Id, closed.Closure?.Reason));
-            Assert.Contains(unknown, mesh.Database.Lumps);
+            Assert.Contains((cell, unknown), mesh.Database.Lumps);
             mesh.Database.SetLump(cell, 7, null);
         }));
     }

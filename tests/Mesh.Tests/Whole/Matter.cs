@@ -1,6 +1,8 @@
 extern alias GameServer;
 
 using GameServer::PlanetarySurvival.GameServer.Bodies;
+using GameServer::PlanetarySurvival.GameServer.Journals;
+using GameServer::PlanetarySurvival.GameServer.Mesh;
 using GameServer::PlanetarySurvival.GameServer.Regions;
 using GameServer::PlanetarySurvival.GameServer.Terrain;
 using GameServer::PlanetarySurvival.GameServer.Transfers;
@@ -67,10 +69,14 @@ internal sealed class Matter(WholeMesh mesh)
         foreach (var player in Carriers())
             GameContent.Standard.AddMaterials(ref sum, mesh.Database.Find(player)!.Inventory);
 
-        foreach (var state in mesh.Database.Lumps)
+        var regions = mesh.Map.Regions.Keys.SelectMany(id => JournalNote.SpeakingFor(id, mesh.Database.Notes)).DistinctBy(note => note.Key)
+            .Select(note => WithTransfers(note.Key, note.Value)).ToArray();
+        foreach (var (cell, state) in mesh.Database.Lumps)
         {
             var reader = new WireReader(state);
-            Lump.Read(ref reader).AddMaterials(ref sum);
+            var lump = Lump.Read(ref reader);
+            if (!regions.Any(region => region.Id.Overlaps(cell) && HasArrived(lump, region, regions)))
+                lump.AddMaterials(ref sum);
         }
 
         var ground = new GroundLedger(new VoxelField(ThinWorld.Planet, chunksMax: 1) { TakesAllDeltas = true });
@@ -84,6 +90,19 @@ internal sealed class Matter(WholeMesh mesh)
     }
 
     private IEnumerable<PlayerId> Carriers() => mesh.Players.Where(player => player.Role != Role.Gatherer).Select(player => player.Id);
+
+    // The source keeps an item drop until it hears the answer, and it counts at the target from the arrival on.
+    private static bool HasArrived(Lump lump, OwnedRegion source, OwnedRegion[] all) => source.Outgoing.Values.Any(transfer =>
+        transfer.Traveller == Traveller.Of(lump.Body.Id) &&
+        all.Any(target => target.Id.Overlaps(transfer.Target) && target.Outcomes.GetValueOrDefault(transfer.Id).Decision.Arrived));
+
+    private OwnedRegion WithTransfers(RegionId id, JournalNote checkpoint)
+    {
+        var world = mesh.Servers.Values.First().World;
+        var region = new OwnedRegion(new RegionView(id, checkpoint.Epoch, checkpoint.Server, default, null, default, false, true, false), world);
+        Assert.True(OpenTransfers.TryRestore(checkpoint.Transfers, region, tick: 0));
+        return region;
+    }
 
     private void Compare(MaterialAmounts found, string who)
     {
@@ -104,11 +123,8 @@ internal sealed class Matter(WholeMesh mesh)
     {
         for (var row = 0; row < region.Bodies.Count; row++)
         {
-            var lump = region.Bodies[row];
-            var hasArrived = region.Outgoing.Values.Any(transfer => transfer.Traveller == Traveller.Of(lump.Body.Id) &&
-                all.Any(target => target.Id.Overlaps(transfer.Target) && target.Outcomes.GetValueOrDefault(transfer.Id).Decision.Arrived));
-            if (!hasArrived)
-                lump.AddMaterials(ref sum);
+            if (!HasArrived(region.Bodies[row], region, all))
+                region.Bodies[row].AddMaterials(ref sum);
         }
 
         var ground = mesh.Servers[region.View.Owner!].World.Ground;
