@@ -161,9 +161,9 @@ internal sealed class SaveSchedule(ServerWorld world)
         Prepare(region);
     }
 
-    /// <summary>A checkpoint is never ahead of a replica that could be promoted, nor of a journal that it requires.</summary>
+    /// <summary>A checkpoint is never ahead of a replica that could be promoted, nor of a journal that it names: players could not resume from that.</summary>
     private static bool MayStart(OwnedRegion region, SaveRegion save) =>
-        (!region.MayBePromoted || region.Log.Acknowledged >= save.Number) && (save.Journal != JournalUse.Needed || region.Log.Journaled >= save.Number);
+        (!region.MayBePromoted || region.Log.Acknowledged >= save.Number) && (save.Journal == JournalUse.None || region.Log.Journaled >= save.Number);
 
     private static PlayerSave Row(in PlayerRecord player, bool online)
     {
