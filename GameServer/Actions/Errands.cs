@@ -70,7 +70,7 @@ internal sealed class Errands(ServerWorld world, GroundEdits edits)
             var units = Math.Min(player.Inventory[action.Item.Number], UnitsOf(action.Size));
             if (units == 0)
                 return ActionRefusal.NotCarried;
-            if (region.Bodies.Count == RegionBodies.CountMax)
+            if (region.Bodies.Count >= RegionBodies.CountMax)
                 return ActionRefusal.Full;
 
             player.Inventory[action.Item.Number] -= units;

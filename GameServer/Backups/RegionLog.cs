@@ -350,7 +350,8 @@ internal sealed class RegionLog
 
     private void Copy(OwnedRegion region, GroundLedger ground, Queue<ChunkId> chunks, int bytes)
     {
-        for (var end = _pendingLength + bytes; _pendingLength < end && chunks.TryDequeue(out var chunk);)
+        // After thousands of item drops and structures the terrain waits for the next tick.
+        for (var end = Math.Min(_pendingLength + bytes, PendingBytesMax / 2); _pendingLength < end && chunks.TryDequeue(out var chunk);)
             Ground(chunk, ground.StampOf(chunk), isChange: false, isSaved: !region.Unsaved.Chunks.ContainsKey(chunk), ground.Encode(chunk));
         if (chunks.Count > 0)
             return;

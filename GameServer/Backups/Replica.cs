@@ -272,7 +272,7 @@ internal sealed class Replica(RegionId region, ulong epoch, Planet planet)
                 return false;
         }
 
-        return !reader.Failed && Players.Count <= PlayersMax && Lumps.Count <= RegionBodies.CountMax;
+        return !reader.Failed && Players.Count <= PlayersMax && Lumps.Count <= RegionBodies.RestoredMax;
     }
 
     private bool TryApplyGround(ulong number, ref WireReader reader)

@@ -12,12 +12,19 @@ internal sealed class RegionBodies(RegionId region)
     /// <summary>Lumps and structures in one region; no more can be dropped or built.</summary>
     public const int CountMax = 1024;
 
+    /// <summary>
+    /// A region opens with up to so many: coordinators that have lost their logs unite its parts, however full they are. The bound lets a complete copy fit
+    /// into one frame of the log.
+    /// </summary>
+    public const int RestoredMax = 3 * CountMax;
+
     private readonly Dictionary<BodyId, (Item Item, uint Units)> _contents = [];
     private readonly HashSet<BodyId> _moving = [];
     private readonly List<Lump> _frozen = [];
 
     // 3 MB, so that a region without bodies has none.
     private BodyWorld? _world;
+    private bool _isEnlarged;
 
     /// <summary>How many there are.</summary>
     public int Count => FreeCount + _frozen.Count;
@@ -42,11 +49,14 @@ internal sealed class RegionBodies(RegionId region)
     }
 
     /// <summary>Takes a lump, or says why not; nothing has changed then.</summary>
-    public BodyRefusal Add(in Lump lump)
+    public BodyRefusal Add(in Lump lump) => Count >= CountMax && !TryGet(lump.Body.Id, out _) ? BodyRefusal.RegionFull : Restore(lump);
+
+    /// <summary>The same for a lump that already belongs to the region.</summary>
+    public BodyRefusal Restore(in Lump lump)
     {
         if (TryGet(lump.Body.Id, out _))
             return BodyRefusal.IdTaken;
-        if (Count >= CountMax)
+        if (Count >= RestoredMax)
             return BodyRefusal.RegionFull;
 
         if (lump.Structure is not null)
@@ -59,7 +69,11 @@ internal sealed class RegionBodies(RegionId region)
             return BodyRefusal.None;
         }
 
-        var refusal = (_world ??= new BodyWorld(region, CountMax)).Add(lump.Body);
+        _world ??= new BodyWorld(region, CountMax);
+        if (FreeCount == CountMax && !_isEnlarged)
+            Enlarge();
+
+        var refusal = _world.Add(lump.Body);
         if (refusal == BodyRefusal.None)
             _contents.Add(lump.Body.Id, (lump.Item, lump.Units));
         return refusal;
@@ -100,7 +114,7 @@ internal sealed class RegionBodies(RegionId region)
     public void Thaw(BodyId id)
     {
         if (TryGetFrozen(id, out var lump) && Remove(id))
-            Add(lump.Awake());
+            Restore(lump.Awake());
     }
 
     /// <summary>The lump at a row, if it has moved since it was last asked for here: also once more after it fell asleep.</summary>
@@ -122,6 +136,18 @@ internal sealed class RegionBodies(RegionId region)
     {
         if (FreeCount > 0)
             _world!.Step(field, players, structures);
+    }
+
+    private void Enlarge()
+    {
+        var larger = new BodyWorld(region, RestoredMax);
+        for (var row = 0; row < FreeCount; row++)
+        {
+            if (larger.Add(_world![row]) != BodyRefusal.None)
+                return;
+        }
+
+        (_world, _isEnlarged) = (larger, true);
     }
 
     private bool TryGetFrozen(BodyId id, out Lump lump)

@@ -68,7 +68,7 @@ internal sealed class LumpCopies(ServerWorld world, GhostExchange ghosts)
         var epoch = reader.UInt64();
         var isAll = reader.Byte() != 0;
         if (reader.Failed || !RegionId.TryUnpack(packed, out var region) || !world.IsCurrent(region, epoch) || world.Region(region) is not null ||
-            reader.Remaining > Lump.SizeMax * RegionBodies.CountMax)
+            reader.Remaining > Lump.SizeMax * RegionBodies.RestoredMax)
             return;
 
         // What is told now is newer than all of this region that is not.

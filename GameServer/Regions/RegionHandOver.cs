@@ -104,7 +104,7 @@ internal sealed class RegionHandOver(ServerWorld world, SaveSchedule saves)
             Begin();
         else if (world.Tick - _group[0].SettlesSinceTick > SettleTicksMax)
             GiveUp();
-        else if (!_group[0].Sealed && _group.TrueForAll(CanBeSealed) && _group.Sum(region => region.Bodies.Count) <= RegionBodies.CountMax)
+        else if (!_group[0].Sealed && _group.TrueForAll(CanBeSealed) && (isWhole || _group.Sum(part => part.Bodies.Count) <= RegionBodies.CountMax))
             _group.ForEach(SealWhole);
         else if (_group[0].Sealed)
             Finish();

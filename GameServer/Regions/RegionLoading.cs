@@ -152,7 +152,7 @@ internal sealed class RegionLoading(ServerWorld world)
 
     private static void Take(OwnedRegion region, in Lump lump)
     {
-        if (region.Bodies.Add(lump) is not BodyRefusal.None and var refusal)
+        if (region.Bodies.Restore(lump) is not BodyRefusal.None and var refusal)
             throw new InvalidDataException($"Item drop or structure {(long)lump.Body.Id.Value} (table region_lumps) cannot be placed: {refusal}.");
     }
 }

@@ -15,7 +15,7 @@ internal sealed class LeavingLumps(ServerWorld world)
     /// <summary>Between two looks: what rolls at 10 m/s gets 0.7 m further.</summary>
     private const uint TicksPerLook = 6;
 
-    private readonly IslandBody[] _island = new IslandBody[RegionBodies.CountMax];
+    private readonly IslandBody[] _island = new IslandBody[RegionBodies.RestoredMax];
     private readonly HashSet<BodyId> _decided = [];
     private readonly List<RegionId> _regions = [];
     private readonly List<(BodyId Lump, RegionId Target)> _leaving = [];

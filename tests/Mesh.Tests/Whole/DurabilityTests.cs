@@ -1,5 +1,6 @@
 extern alias GameServer;
 
+using GameServer::PlanetarySurvival.GameServer.Bodies;
 using GameServer::PlanetarySurvival.GameServer.Regions;
 using GameServer::PlanetarySurvival.GameServer.Terrain;
 using PlanetarySurvival.Contracts.Space;
@@ -173,6 +174,20 @@ public sealed class DurabilityTests
                 Assert.All(mesh.Owned, region => Assert.True(region!.Acting));
                 Assert.Equal(4 * perRegion, mesh.Servers["game-server-1"].World.Ground.Chunks.Count(chunk => chunk.Y <= ThinWorld.OldEditsY));
             });
+        }));
+    }
+
+    /// <summary>As after a cold start of the coordinators, when the region was divided and its parts were full.</summary>
+    [Fact]
+    public void A_region_with_more_item_drops_than_players_can_place_opens_and_fails_over()
+    {
+        var mesh = new WholeMesh(7);
+        OldWorld.FillRegion(mesh, RegionBodies.RestoredMax);
+
+        Assert.Null(mesh.Run(Second, _ =>
+        {
+            var full = Assert.Single(mesh.Owned, region => region is { Acting: true, BackupCounts: true, Bodies.Count: > RegionBodies.CountMax })!;
+            mesh.Kill(mesh.Servers[full.View.Owner!], isReported: true, inTick: false, restartAfter: Second);
         }));
     }
 

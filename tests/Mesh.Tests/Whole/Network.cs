@@ -5,11 +5,14 @@ internal sealed class Network(Timeline time)
 {
     private readonly Dictionary<(string From, string To), int> _cuts = [];
 
+    /// <summary>Whether some messages are held up for tens of milliseconds.</summary>
+    public bool HasSpikes { get; set; } = true;
+
     /// <summary>Between machines of one place: mostly well under a millisecond, now and then held up.</summary>
-    public long Near() => time.Chance(0.01) ? time.Between(5 * Timeline.Millisecond, 80 * Timeline.Millisecond) : time.Between(50L, 600);
+    public long Near() => IsSpike(0.01) ? time.Between(5 * Timeline.Millisecond, 80 * Timeline.Millisecond) : time.Between(50L, 600);
 
     /// <summary>To players: some 10 ms with jitter, so that one datagram may overtake another.</summary>
-    public long Far() => time.Chance(0.02) ? time.Between(30 * Timeline.Millisecond, 150 * Timeline.Millisecond) : time.Between(5_000L, 20_000);
+    public long Far() => IsSpike(0.02) ? time.Between(30 * Timeline.Millisecond, 150 * Timeline.Millisecond) : time.Between(5_000L, 20_000);
 
     public bool IsCut(string from, string to) => _cuts.ContainsKey((from, to));
 
@@ -32,4 +35,6 @@ internal sealed class Network(Timeline time)
         if (--_cuts[(from, to)] == 0)
             _cuts.Remove((from, to));
     }
+
+    private bool IsSpike(double probability) => HasSpikes && time.Chance(probability);
 }

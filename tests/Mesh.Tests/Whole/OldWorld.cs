@@ -23,20 +23,25 @@ internal static class OldWorld
         mesh.Matter.OldChunks += 4 * perRegion;
     }
 
-    /// <summary>Adds item drops to one region until it has room for only a few more.</summary>
-    public static void FillRegion(WholeMesh mesh)
+    /// <summary>Adds item drops to one region until it holds so many.</summary>
+    public static void FillRegion(WholeMesh mesh, int count)
     {
         var (x, z) = (mesh.Time.Chance(0.5) ? 1 : -1, mesh.Time.Chance(0.5) ? 1 : -1);
-        var spawned = SpawnLumps.In(RegionId.At(ThinWorld.Beside(x, z), 0), ThinWorld.Planet).Count();
-        var row = new byte[Lump.SizeMax];
-        for (var i = spawned + mesh.Time.Pick(4); i < RegionBodies.CountMax; i++)
+        var spawned = SpawnLumps.In(RegionId.At(ThinWorld.Beside(x, z), 0), ThinWorld.Planet).ToList();
+        spawned.ForEach(drop => Save(mesh, drop));
+        for (var i = spawned.Count; i < count; i++)
         {
-            var place = ThinWorld.Beside(x * (500 + i % 32), z * (500 + i / 32));
-            var drop = Lump.AtRest(new BodyId((ulong)i + 1), Material.Stone, 64, place);
-            var writer = new WireWriter(row);
-            (drop with { Body = drop.Body with { IsAsleep = true } }).Write(ref writer);
-            mesh.Database.SetLump(RegionId.At(place, RegionId.LevelMax), drop.Body.Id.Value, row[..writer.Length]);
+            var drop = Lump.AtRest(new BodyId((ulong)i + 1), Material.Stone, 64, ThinWorld.Beside(x * (500 + i % 32), z * (500 + i / 32)));
+            Save(mesh, drop with { Body = drop.Body with { IsAsleep = true } });
             mesh.Matter.Give(drop);
         }
+    }
+
+    private static void Save(WholeMesh mesh, in Lump drop)
+    {
+        var row = new byte[Lump.SizeMax];
+        var writer = new WireWriter(row);
+        drop.Write(ref writer);
+        mesh.Database.SetLump(RegionId.At(drop.Body.Place, RegionId.LevelMax), drop.Body.Id.Value, row[..writer.Length]);
     }
 }

@@ -1,6 +1,9 @@
+extern alias GameServer;
+
 using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Globalization;
+using GameServer::PlanetarySurvival.GameServer.Bodies;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Testing;
@@ -19,14 +22,18 @@ public sealed class WholeMeshTests(ITestOutputHelper output)
     private const int SoakSeeds = 1000;
     private const long Storm = 8 * Timeline.Second;
 
-    [Fact]
-    public void Without_trouble_players_cross_borders_and_nobody_notices()
+    [Theory]
+    [InlineData(1)]
+    [InlineData(2)]
+    [InlineData(3)]
+    public void Without_trouble_players_cross_borders_and_nobody_notices(int seed)
     {
-        var mesh = new WholeMesh(1);
+        var mesh = new WholeMesh(seed);
+        mesh.Network.HasSpikes = false;
 
-        Assert.Null(mesh.Run(Storm, faults: null));
+        // Lost sessions are counted before the run ends by stopping all servers.
+        Assert.Null(mesh.Run(Storm, _ => mesh.Time.After(Storm, () => Assert.All(mesh.Servers.Values, one => Assert.Equal(0ul, one.Status.Disconnects)))));
         Assert.True(mesh.Observer.Transfers >= 4, $"{mesh.Observer.Transfers} transfers");
-        Assert.All(mesh.Servers.Values, server => Assert.Equal(0ul, server.Status.Disconnects));
 
         // Who walks over a border notices nothing; who stands in a region that moves waits for a release, a commit and two heartbeats.
         output.WriteLine($"Pauses at a change of the server, in ticks: {string.Join(' ', mesh.Observer.Pauses.Order())}");
@@ -103,23 +110,23 @@ public sealed class WholeMeshTests(ITestOutputHelper output)
     /// <summary>The observer misses each of these rules: among the seeds of a soak run are some that break without it.</summary>
     [Theory]
     [InlineData(Rule.NewIncarnation, 1)]
-    [InlineData(Rule.CountFromSending, 15)]
-    [InlineData(Rule.DeadlineOfOutput, 18)]
-    [InlineData(Rule.ReadBarrier, 1)]
+    [InlineData(Rule.CountFromSending, 20)]
+    [InlineData(Rule.DeadlineOfOutput, 23)]
+    [InlineData(Rule.ReadBarrier, 2)]
     [InlineData(Rule.WaitBeforeOpening, 2)]
     [InlineData(Rule.ProofOfDeath, 1)]
     [InlineData(Rule.Fence, 14)]
-    [InlineData(Rule.FenceBySpace, 18)]
+    [InlineData(Rule.FenceBySpace, 33)]
     [InlineData(Rule.NewGeneration, 1)]
     [InlineData(Rule.SafeAtTheBackup, 2)]
     [InlineData(Rule.SafeOnDisk, 3)]
-    [InlineData(Rule.HeirIsAsked, 23)]
+    [InlineData(Rule.HeirIsAsked, 59)]
     [InlineData(Rule.JournalIsRead, 1)]
     [InlineData(Rule.IntentIsSafe, 4)]
-    [InlineData(Rule.OpenTransfersAreAskedAbout, 7)]
-    [InlineData(Rule.ArrivalIsSafe, 83)]
+    [InlineData(Rule.OpenTransfersAreAskedAbout, 20)]
+    [InlineData(Rule.ArrivalIsSafe, 108)]
     [InlineData(Rule.TargetRefuses, 1)]
-    [InlineData(Rule.TargetAnswers, 21)]
+    [InlineData(Rule.TargetAnswers, 27)]
     [InlineData(Rule.JoinRaisesTheEpoch, 1)]
     [InlineData(Rule.FollowTheHighestEpoch, 2)]
     public void Without_one_of_the_rules_the_mesh_breaks(Rule without, int firstSeed)
@@ -163,7 +170,7 @@ public sealed class WholeMeshTests(ITestOutputHelper output)
         if (seed % 19 == 17)
             OldWorld.AddEdits(mesh, perRegion: 1 + mesh.Time.Pick(VoxelField.EditedChunksMax / 3));
         if (seed % 19 == 18)
-            OldWorld.FillRegion(mesh);
+            OldWorld.FillRegion(mesh, RegionBodies.CountMax - 4 + mesh.Time.Pick(6));
         try
         {
             return mesh.Run(seed % 5 == 4 ? 2 * Storm : Storm, storm => Begin(storm, without));
