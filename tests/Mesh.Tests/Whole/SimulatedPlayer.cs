@@ -223,7 +223,7 @@ internal sealed class SimulatedPlayer
         if (_mesh.Time.Now < BannedUntil || _mesh.FindServerFor(this) is not { } server)
             return;
 
-        var reason = _session == 0 ? ConnectReason.Join : ConnectReason.Resume;
+        var reason = _heardAt == 0 ? ConnectReason.Join : ConnectReason.Resume;
         foreach (var path in _paths.Values)
             path.Close();
         _paths.Clear();
