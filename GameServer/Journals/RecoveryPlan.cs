@@ -12,6 +12,7 @@ namespace PlanetarySurvival.GameServer.Journals;
 /// </summary>
 internal sealed class RecoveryPlan(RegionLoad rows, Planet planet)
 {
+    private readonly List<JournalRead> _asked = [];
     private RegionClosure? _closure;
 
     /// <summary>The journals that were replayed.</summary>
@@ -28,7 +29,8 @@ internal sealed class RecoveryPlan(RegionLoad rows, Planet planet)
             if (note.Heir is { } heir && rows.Epoch > note.Epoch + 1)
             {
                 var later = new JournalRead(heir.Server, region, note.Epoch + 1, heir.Incarnation);
-                yield return later;
+                if (IsWorthAsking(later))
+                    yield return later;
                 if (TryReplay(later, leastNumber: 0))
                     continue;
                 if (isNeeded && (later.Problem is not null || later.Records.Count > 0))
@@ -39,7 +41,8 @@ internal sealed class RecoveryPlan(RegionLoad rows, Planet planet)
             }
 
             var own = new JournalRead(note.Server, region, note.Epoch, default);
-            yield return own;
+            if (IsWorthAsking(own))
+                yield return own;
             if (!TryReplay(own, note.Number) && isNeeded)
             {
                 _closure = own.Problem ?? Damaged(own, own.Records.Count == 0 ? "is missing" : $"cannot be replayed up to entry {note.Number}");
@@ -66,6 +69,19 @@ internal sealed class RecoveryPlan(RegionLoad rows, Planet planet)
         {
             return rows with { Outcome = SaveOutcome.Failed, Closure = new RegionClosure(ClosureReason.UnreadableData, exception.Message) };
         }
+    }
+
+    // A divided region has up to 64 journals. A server that did not answer once would cost a time-out for each.
+    private bool IsWorthAsking(JournalRead read)
+    {
+        if (_asked.Exists(earlier => earlier.Server == read.Server && earlier.Problem?.Reason == ClosureReason.JournalUnavailable))
+        {
+            read.Unavailable();
+            return false;
+        }
+
+        _asked.Add(read);
+        return true;
     }
 
     private bool TryReplay(JournalRead read, ulong leastNumber)
