@@ -122,6 +122,16 @@ public sealed class DrillTests(ITestOutputHelper output) : IAsyncDisposable
     /// <summary>Nobody says that it has ended. Its pod comes back only when the node is given up, and players do not wait for that.</summary>
     private async Task LoseNodeAsync()
     {
+        // A region whose replica is just being exchanged would wait for the lost node's journal (rule R2).
+        await Wait.UntilAsync(
+            async () =>
+            {
+                var before = await _mesh.UntilAsync(map => map.Regions.All(region => region.Backup is not null), "all regions have replicas");
+                await Task.Delay(TimeSpan.FromSeconds(3));
+                return (await _mesh.UntilAsync(map => map.Leader is not null, "a leader")).Revision == before.Revision;
+            },
+            "rebalancing has ended", TimeSpan.FromMinutes(1));
+
         var pod = _walkers[0].Read(client => client.Server);
         _node.Lost.Add(pod);
         await _node.KillAsync(pod);

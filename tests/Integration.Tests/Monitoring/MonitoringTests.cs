@@ -56,6 +56,14 @@ public sealed class MonitoringTests
         await AssertToldAsync(mesh, alert => alert.Annotations["summary"] == "game-server-1 has not answered for a minute.");
         mesh.Hang("game-server-1", false);
 
+        // Without its owner and its replica, a region waits for their journals.
+        var whole = await mesh.UntilAsync(
+            now => now.Servers.All(server => server.State == "ready") && now.Regions.All(region => region is { Open: true, Backup: not null }), "all are back");
+        string[] holders = [whole.Regions[0].Owner!, whole.Regions[0].Backup!];
+        await watch.UntilSeenAsync(() => Task.WhenAll(holders.Select(server => HangAsync(mesh, server))), ["RegionClosed"]);
+        Array.ForEach(holders, server => mesh.Hang(server, false));
+        await mesh.UntilAsync(now => now.Regions.All(region => region is { Open: true, Backup: not null }), "all regions are open");
+
         await watch.UntilSeenAsync(() => HangAsync(mesh, "postgres"), ["DatabaseAway"], "Transactions that failed");
         mesh.Hang("postgres", false);
 
