@@ -9,13 +9,19 @@ namespace PlanetarySurvival.GameServer.Regions;
 /// <summary>Turns a replica, or a replayed journal, into the state of a region that this server now owns.</summary>
 internal static class RegionPromotion
 {
+    /// <summary>
+    /// A replica also holds decisions on transfers that were not yet on any disk. They are safe with the first entry of the new log, which counts only as part
+    /// of a complete copy (rules T4, T6).
+    /// </summary>
+    private const ulong FirstEntry = 1;
+
     public static void Run(ServerWorld world, OwnedRegion region, Replica replica, RegionLoading loading, ClientSessions sessions)
     {
         if (!loading.TryBegin(region, replica))
             return;
 
         foreach (var (id, outcome) in replica.Outcomes)
-            region.Outcomes.Add(id, new TransferOutcome(outcome, 0, world.Tick));
+            region.Outcomes.Add(id, new TransferOutcome(outcome, FirstEntry, world.Tick));
         foreach (var (source, mark) in replica.Watermarks)
             region.Watermarks.Add(source, mark);
 
@@ -52,6 +58,9 @@ internal static class RegionPromotion
             world.Disconnects++;
 
         var player = Player.From(record, region, world);
+        var arrival = new TransferDecision(Arrived: true, Traveller.Of(record.Id, record.Epoch - 1));
+        if (region.Outcomes.Values.Any(outcome => outcome.Decision == arrival))
+            player.ArrivalNumber = FirstEntry;
         player.LossCounted |= isLost;
         player.ArrivalUnconfirmed = onPurpose && !isOurs;
         world.Add(player);

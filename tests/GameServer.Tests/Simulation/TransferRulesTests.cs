@@ -109,6 +109,28 @@ public sealed class TransferRulesTests
     }
 
     [Fact]
+    public void T4_an_arrival_that_a_promoted_replica_inherits_is_not_shown_or_answered_before_it_is_safe()
+    {
+        _held.Add((PeerFrameKind.ReplicaAnswer, null, _target));
+        RunUntilSent(PeerFrameKind.TransferCommit, _source);
+        _mesh.Run(10);
+        _held.UnionWith(_mesh.Servers.Keys.Select(server => (PeerFrameKind.ReplicaAnswer, (string?)null, (string?)server)));
+        _mesh.DatabaseAnswers = false;
+        _mesh.Kill(_target);
+        _mesh.Run(90);
+
+        var promoted = _mesh.Acting().Single(owned => owned.Region.Outcomes.Count > 0).Region;
+        Assert.False(Assert.Single(promoted.Players).IsVisible);
+        Assert.True(Assert.Single(promoted.Outcomes).Value.Number > promoted.SafeNumber);
+
+        _held.Clear();
+        _mesh.DatabaseAnswers = true;
+        var (epoch, safe) = (_client.Last.PlayerEpoch, _client.SafeMax);
+        _mesh.Run(90 * 5);
+        Assert.True(_client.Playing && _client.Last.PlayerEpoch > epoch && _client.SafeMax > safe, $"{_client.Last} after {safe} safe inputs");
+    }
+
+    [Fact]
     public void T5_a_player_that_was_sent_away_stands_still_until_the_target_says_what_became_of_it()
     {
         _held.Add((PeerFrameKind.TransferCommit, _source, null));

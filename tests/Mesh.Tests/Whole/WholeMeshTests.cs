@@ -31,13 +31,18 @@ public sealed class WholeMeshTests(ITestOutputHelper output)
         var mesh = new WholeMesh(seed);
         mesh.Network.HasSpikes = false;
 
-        // Lost sessions are counted before the run ends by stopping all servers.
-        Assert.Null(mesh.Run(Storm, _ => mesh.Time.After(Storm, () => Assert.All(mesh.Servers.Values, one => Assert.Equal(0ul, one.Status.Disconnects)))));
-        Assert.True(mesh.Observer.Transfers >= 4, $"{mesh.Observer.Transfers} transfers");
+        // The run ends by stopping all servers, which players do notice.
+        Assert.Null(mesh.Run(Storm, _ => mesh.Time.After(Storm, Check)));
 
-        // Who walks over a border notices nothing; who stands in a region that moves waits for a release, a commit and two heartbeats.
-        output.WriteLine($"Pauses at a change of the server, in ticks: {string.Join(' ', mesh.Observer.Pauses.Order())}");
-        Assert.All(mesh.Observer.Pauses, pause => Assert.InRange(pause, 0, 8));
+        void Check()
+        {
+            Assert.True(mesh.Observer.Transfers >= 4, $"{mesh.Observer.Transfers} transfers");
+            Assert.All(mesh.Servers.Values, server => Assert.Equal(0ul, server.Status.Disconnects));
+
+            // Who walks over a border notices nothing; who stands in a region that moves waits for a release, a commit and two heartbeats.
+            output.WriteLine($"Pauses at a change of the server, in ticks: {string.Join(' ', mesh.Observer.Pauses.Order())}");
+            Assert.All(mesh.Observer.Pauses, pause => Assert.InRange(pause, 0, 8));
+        }
     }
 
     [Fact]
