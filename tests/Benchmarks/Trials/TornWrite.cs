@@ -6,6 +6,7 @@ namespace PlanetarySurvival.Benchmarks.Trials;
 internal static class TornWrite
 {
     private const int RecordBytes = 1000;
+    private const int SectorBytes = 512;
 
     /// <summary>The file that a program writes now; null if it keeps no journal.</summary>
     public static string? FileOf(string meshFolder, string program) =>
@@ -13,12 +14,16 @@ internal static class TornWrite
             ? Directory.GetFiles(folder, "*.journal").Max()
             : null;
 
-    /// <summary>Appends a frame whose record is noise, and ends early or has its whole length.</summary>
+    /// <summary>
+    /// Appends a frame that ends early, or whose last sector was never written. A frame with all its sectors and a wrong checksum would be corruption, which
+    /// keeps the region closed.
+    /// </summary>
     public static void Append(string file, int seed)
     {
         var random = new Random(seed);
         var frame = new byte[2 * sizeof(int) + RecordBytes];
         random.NextBytes(frame);
+        frame.AsSpan(^SectorBytes..).Clear();
         BinaryPrimitives.WriteInt32LittleEndian(frame, RecordBytes);
         using var stream = new FileStream(file, FileMode.Append, FileAccess.Write, FileShare.ReadWrite);
         stream.Write(frame, 0, Math.Min(frame.Length, random.Next(1, 2 * frame.Length)));
