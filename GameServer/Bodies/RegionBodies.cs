@@ -13,8 +13,8 @@ internal sealed class RegionBodies(RegionId region)
     public const int CountMax = 1024;
 
     /// <summary>
-    /// A region opens with up to so many: coordinators that have lost their logs unite its parts, however full they are. The bound lets a complete copy fit
-    /// into one frame of the log.
+    /// The most bodies that a region can load. It exceeds <see cref="CountMax"/> because a cold start merges the parts of a divided region, and is low
+    /// enough for a complete copy to fit into one log frame.
     /// </summary>
     public const int RestoredMax = 3 * CountMax;
 
@@ -51,7 +51,7 @@ internal sealed class RegionBodies(RegionId region)
     /// <summary>Takes a lump, or says why not; nothing has changed then.</summary>
     public BodyRefusal Add(in Lump lump) => Count >= CountMax && !TryGet(lump.Body.Id, out _) ? BodyRefusal.RegionFull : Restore(lump);
 
-    /// <summary>The same for a lump that already belongs to the region.</summary>
+    /// <summary>Adds a body that is loaded or thawed, up to <see cref="RestoredMax"/>.</summary>
     public BodyRefusal Restore(in Lump lump)
     {
         if (TryGet(lump.Body.Id, out _))
