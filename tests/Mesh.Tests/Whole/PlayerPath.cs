@@ -21,6 +21,7 @@ internal sealed class PlayerPath(WholeMesh mesh, SimulatedPlayer player, GameSer
     private readonly long[] _arrivals = new long[3];
     private long _heardAt = mesh.Time.Now;
     private long _arrivalAtServer;
+    private long? _timedOutAt;
     private bool _isOpen;
     private bool _isOver;
 
@@ -32,6 +33,9 @@ internal sealed class PlayerPath(WholeMesh mesh, SimulatedPlayer player, GameSer
     public SeenWorld World { get; } = new();
 
     public SnapshotsSeen Seen { get; set; }
+
+    /// <summary>How long ago the server dropped this connection after a time-out; 0 while it sends keep-alives.</summary>
+    public long SilentFor => _time.Now - _timedOutAt ?? 0;
 
     public void Open(Ticket ticket, ConnectReason reason) => ToServer(() =>
     {
@@ -79,7 +83,7 @@ internal sealed class PlayerPath(WholeMesh mesh, SimulatedPlayer player, GameSer
             _heardAt = _time.Now;
         if (_isOpen && _time.Now - _heardAt > SilenceMax)
         {
-            _isOpen = false;
+            (_isOpen, _timedOutAt) = (false, _time.Now);
             Server.Do(() => Server.ClientDown(this));
         }
     }

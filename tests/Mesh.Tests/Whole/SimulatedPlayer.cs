@@ -30,7 +30,7 @@ internal sealed class SimulatedPlayer
     private long _joinAt;
     private ulong _session;
     private ulong? _olderSession;
-    private long? _logsOutFor;
+    private Func<long>? _logsOutFor;
 
     public SimulatedPlayer(WholeMesh mesh, ulong id, Role role)
     {
@@ -103,7 +103,9 @@ internal sealed class SimulatedPlayer
     }
 
     /// <summary>It says goodbye, at once or when all its inputs are acknowledged, and comes back as a new client.</summary>
-    public void LogOut(long awayFor, bool waits)
+    /// <param name="awayFor">Asked when it leaves, which may be after the faults have ended.</param>
+    /// <param name="waits">Whether it waits for the acknowledgements.</param>
+    public void LogOut(Func<long> awayFor, bool waits)
     {
         _logsOutFor = waits ? awayFor : null;
         if (waits)
@@ -112,7 +114,7 @@ internal sealed class SimulatedPlayer
         _mesh.Time.Tell($"{Name} logs out with input {_last.SafeInput} of {_inputs.Count} acknowledged");
         foreach (var path in _paths.Values)
             path.SendReliably([(byte)MessageKind.Leave]);
-        LoseEverything(awayFor);
+        LoseEverything(awayFor());
         Forget();
     }
 
@@ -158,8 +160,11 @@ internal sealed class SimulatedPlayer
 
     public void Offered(PlayerPath from, OfferStandby offer)
     {
-        if (_paths.GetValueOrDefault(from.Server.Name) != from || !_mesh.Servers.TryGetValue(offer.Server, out var server) ||
-            (_paths.TryGetValue(offer.Server, out var known) && known.Server == server))
+        if (_paths.GetValueOrDefault(from.Server.Name) != from || !_mesh.Servers.TryGetValue(offer.Server, out var server))
+            return;
+
+        // As the SDK: a standby connection is kept unless its server has been silent for too long.
+        if (_paths.TryGetValue(offer.Server, out var known) && known.Server == server && (known == _primary || known.SilentFor < SilenceMax))
             return;
 
         Open(server, new Ticket(Id, offer.Session, DateTimeOffset.MaxValue, _mesh.Time.Id(), default, true, offer.Server, Name), ConnectReason.Standby);

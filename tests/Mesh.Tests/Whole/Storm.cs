@@ -171,7 +171,8 @@ internal sealed class Storm(WholeMesh mesh, long end)
         player.LoseEverything(Lasting(100 * Millisecond, 2 * Second));
     }
 
-    public void Relog() => AnyPlayer().LogOut(Lasting(Millisecond, _time.Chance(0.5) ? 100 * Millisecond : 1500 * Millisecond), waits: _time.Chance(0.5));
+    public void Relog() =>
+        AnyPlayer().LogOut(() => Lasting(Millisecond, _time.Chance(0.5) ? 100 * Millisecond : 1500 * Millisecond), waits: _time.Chance(0.5));
 
     public void ChangeDevice() => AnyPlayer().ChangeDevice();
 
