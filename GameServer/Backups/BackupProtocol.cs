@@ -48,6 +48,13 @@ internal sealed class BackupProtocol(ServerWorld world)
     /// <summary>The regions that <see cref="ExpectsPromotion"/> is about.</summary>
     public IEnumerable<RegionId> Expected => _replicas.Where(replica => Expects(replica.Key, replica.Value)).Select(replica => replica.Key);
 
+    /// <summary>
+    /// An owner releases a region to this server with a checkpoint that needs their journals. A server that stops waits for it and writes the final one.
+    /// </summary>
+    public bool AwaitsMigration => _replicas.Values.Any(replica => replica.IsSealAccepted && IsMigrating(replica) && Expects(replica.Region, replica));
+
+    private bool IsMigrating(Replica replica) => replica.Sealed && _heirOf.TryGetValue(replica.Region, out var epoch) && epoch == replica.Epoch;
+
     private bool Expects(RegionId id, Replica replica) =>
         world.Map.Region(id) is { Owner: { } owner } view && view.BackupIncarnation == world.Incarnation &&
         (replica.Sealed || world.Peers.GetValueOrDefault(owner) != view.OwnerIncarnation);
@@ -224,7 +231,11 @@ internal sealed class BackupProtocol(ServerWorld world)
             _growing.Remove(region);
             _replicas[region] = replica;
             replica.HeardTick = world.Tick;
-            Answer(peer, region, epoch, number, lost: false);
+
+            // A server that is closing accepts no new migration: it may exit before the region arrives.
+            replica.IsSealAccepted = replica.Sealed && (replica.IsSealAccepted || world.StopPhase != StopPhase.Closing);
+            if (replica.IsSealAccepted || !IsMigrating(replica))
+                Answer(peer, region, epoch, number, lost: false);
         }
         else
         {

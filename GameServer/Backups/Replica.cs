@@ -53,6 +53,9 @@ internal sealed class Replica(RegionId region, ulong epoch, Planet planet)
     /// <summary>The owner wrote its last entry: it hands over on purpose and its clients lose nothing.</summary>
     public bool Sealed { get; private set; }
 
+    /// <summary>This server acknowledged the seal before it began to close, so it stays until the migration is over.</summary>
+    public bool IsSealAccepted { get; set; }
+
     /// <summary>This process wrote it.</summary>
     public bool IsOurs { get; private init; }
 

@@ -46,9 +46,12 @@ internal sealed class RegionHandOver(ServerWorld world, SaveSchedule saves)
         // A successor that the checkpoint does not name could acknowledge nothing until the database is back.
         var wouldStall = region is { IsDatabaseSilent: true, BackupCounts: true, IsReplicaNamed: false, WritesFinal: false, Log.JournalCounts: true };
         var moves = region.View.Moving && !wouldStall;
+
+        // The replica learns that it is the heir before it acknowledges the seal, so that it does not exit with the region on its way.
+        var isBeingNamed = region is { BackupCounts: true, IsNoteDue: true, IsDatabaseSilent: false };
         if (region.Sealed && !moves)
             Unseal(region);
-        else if (!region.Sealed && moves && region.Acting)
+        else if (!region.Sealed && moves && region.Acting && !isBeingNamed)
             Seal(region);
 
         if (!region.Sealed)

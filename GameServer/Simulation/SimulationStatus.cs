@@ -35,7 +35,7 @@ public sealed record SimulationStatus(
     /// <summary>Frames for the coordinator to pass on.</summary>
     public IReadOnlyList<Transfers.RelayedFrame> Relay { get; init; } = [];
 
-    /// <summary>In <see cref="StopPhase.Closing"/>: every region has its final checkpoint.</summary>
+    /// <summary>In <see cref="StopPhase.Closing"/>: every region has its final checkpoint, and none is migrating to this server.</summary>
     public bool IsClosed { get; init; }
 
     /// <summary>Region loads that were refused because of stored data that cannot be read.</summary>

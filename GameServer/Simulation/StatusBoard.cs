@@ -78,7 +78,7 @@ internal sealed class StatusBoard(ServerWorld world, ClientSessions sessions, Ba
             Expected = expects ? [.. backups.Expected.Concat(Reshaped()).Select(region => (region, world.Map.Epochs.Of(region) + 1))] : [],
             Unreachable = _reachability.Unreachable(),
             Relay = relay.Current(),
-            IsClosed = handOver.IsClosed,
+            IsClosed = handOver.IsClosed && !backups.AwaitsMigration,
             GroundRefused = world.GroundRefused,
             Refused = refused ?? SimulationStatus.None.Refused,
         });

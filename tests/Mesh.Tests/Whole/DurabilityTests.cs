@@ -2,6 +2,7 @@ extern alias GameServer;
 
 using GameServer::PlanetarySurvival.GameServer.Bodies;
 using GameServer::PlanetarySurvival.GameServer.Regions;
+using GameServer::PlanetarySurvival.GameServer.Simulation;
 using GameServer::PlanetarySurvival.GameServer.Terrain;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.MeshCoordinator.Mesh;
@@ -156,6 +157,42 @@ public sealed class DurabilityTests
                 Array.ForEach(mesh.Coordinators, coordinator => mesh.Network.Cut(server, coordinator.Name, 3 * Second));
             else
                 mesh.Time.After(Timeline.Millisecond, () => CutOnceRegistered(mesh, server));
+        }
+    }
+
+    /// <summary>The owner is not stopping yet when it releases the region, so its checkpoint still names both journals.</summary>
+    [Fact]
+    public void A_stop_of_all_servers_during_a_migration_leaves_final_checkpoints()
+    {
+        var mesh = new WholeMesh(1, servers: 2);
+        var wasChecked = false;
+
+        Assert.Null(mesh.Run(6 * Second, _ =>
+        {
+            mesh.Servers["game-server-0"].Drains = true;
+            StopOnceReleased();
+        }));
+        Assert.True(wasChecked);
+
+        void StopOnceReleased()
+        {
+            if (!mesh.Servers["game-server-0"].World.Regions.Exists(region => region.IsOver))
+            {
+                mesh.Time.After(Timeline.Millisecond, StopOnceReleased);
+                return;
+            }
+
+            Array.ForEach(mesh.Coordinators, coordinator => mesh.Network.Cut("game-server-1", coordinator.Name, Second));
+            foreach (var server in mesh.Servers.Values)
+                server.Terminate();
+            mesh.Time.After(4 * Second, () =>
+            {
+                Assert.DoesNotContain(mesh.Servers.Values, server => server.IsAlive);
+                Assert.All(mesh.Database.Notes.Values, note => Assert.Equal(JournalUse.None, note.Use));
+                wasChecked = true;
+                foreach (var server in mesh.Servers.Values)
+                    mesh.Restart(server, Timeline.Millisecond, isReported: true);
+            });
         }
     }
 
