@@ -34,6 +34,9 @@ internal sealed class PlayerPath(WholeMesh mesh, SimulatedPlayer player, GameSer
 
     public SnapshotsSeen Seen { get; set; }
 
+    /// <summary>The server has dropped this connection, and sends and receives nothing on it any more.</summary>
+    public bool HasTimedOut => _timedOutAt is not null;
+
     /// <summary>How long ago the server dropped this connection after a time-out; 0 while it sends keep-alives.</summary>
     public long SilentFor => _time.Now - _timedOutAt ?? 0;
 
@@ -90,6 +93,9 @@ internal sealed class PlayerPath(WholeMesh mesh, SimulatedPlayer player, GameSer
 
     private void ToClient(int channel, Action arrive)
     {
+        if (HasTimedOut)
+            return;
+
         if (mesh.Network.IsCut(Server.Name, player.Name) || _time.Chance(Loss))
         {
             if (Server.IsAlive && !_isOver)

@@ -69,7 +69,7 @@ internal sealed class SimulatedPlayer
     public long BannedUntil { get; set; }
 
     /// <summary>A server acts for it.</summary>
-    public bool IsPlaying => _primary is not null && _mesh.Time.Now - _heardAt < 200 * Timeline.Millisecond;
+    public bool IsPlaying => _primary is { HasTimedOut: false } && _mesh.Time.Now - _heardAt < 200 * Timeline.Millisecond;
 
     public WorldPosition Place => WorldPosition.From(_last.Region.Origin, _last.Body.Position);
 
