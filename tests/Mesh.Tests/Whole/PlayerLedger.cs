@@ -55,7 +55,12 @@ internal sealed class PlayerLedger(Observer observer)
             if (!_copies.TryGetValue(player, out var copy))
                 _copies.Add(player, copy = new Copy(now, account.States.Count));
             if (now != copy.Last)
+            {
                 account.States.Add(copy.Last = now);
+                if (!copy.IsChecked)
+                    account.Unchecked.Add((now, copy));
+            }
+
             if (player is not { Region.Acting: true, IsVisible: true, IsFrozen: false })
                 continue;
 
@@ -70,12 +75,7 @@ internal sealed class PlayerLedger(Observer observer)
     {
         var first = copy.First;
         copy.IsChecked = true;
-
-        // A row does not say which input it includes: numbering starts again at 0.
-        var isKnown = account.States.Take(copy.StatesBefore).Any(state =>
-            state.Epoch >= account.FirstEpoch && state.Applied >= account.Acknowledged && (first.Applied == 0 || first.Applied == state.Applied) &&
-            state.Inventory == first.Inventory && state.Progress == first.Progress);
-        if (!isKnown)
+        if (!IsKnown(account, copy))
         {
             observer.Lost(
                 $"I3: player {player.Id} goes on at {server.Name} in {player.Region.Id}@{player.Region.Epoch}, epoch {first.Epoch}, " +
@@ -87,6 +87,17 @@ internal sealed class PlayerLedger(Observer observer)
             (account.FirstEpoch, account.Acknowledged) = (first.Epoch, 0);
     }
 
+    // A row does not say which input it includes: numbering starts again at 0. An item may reach a player before its login is durable and checked.
+    private static bool IsKnown(Account account, Copy copy)
+    {
+        var first = copy.First;
+        return account.States.Take(copy.StatesBefore).Any(state =>
+                state.Epoch >= account.FirstEpoch && state.Applied >= account.Acknowledged && (first.Applied == 0 || first.Applied == state.Applied) &&
+                state.Inventory == first.Inventory && state.Progress == first.Progress) ||
+            account.Unchecked.Exists(earlier =>
+                first.Applied == 0 && earlier.State == first && earlier.Of.StatesBefore < copy.StatesBefore && IsKnown(account, earlier.Of));
+    }
+
     private readonly record struct State(ulong Epoch, uint Applied, Inventory Inventory, Progress Progress)
     {
         public static State Of(in PlayerRecord record) => new(record.Epoch, record.AppliedInput, record.Inventory, record.Progress);
@@ -95,6 +106,9 @@ internal sealed class PlayerLedger(Observer observer)
     private sealed class Account
     {
         public List<State> States { get; } = [];
+
+        /// <summary>States that a copy reached before its first one was checked.</summary>
+        public List<(State State, Copy Of)> Unchecked { get; } = [];
 
         /// <summary>Since this epoch the inputs are numbered as they are now.</summary>
         public ulong FirstEpoch { get; set; }
