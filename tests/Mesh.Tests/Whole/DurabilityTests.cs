@@ -35,19 +35,27 @@ public sealed class DurabilityTests
     public void Nothing_acknowledged_is_lost_or_doubled(string mix)
     {
         foreach (var seed in Enumerable.Range(1, Soak.Or(2, 60)))
-        {
-            using var story = new StringWriter();
-            var violation = new WholeMesh(seed, story: story).Run(8 * Second, storm => storm.Mix(900 * Timeline.Millisecond, Mixes[mix](storm)));
-            Assert.True(violation is null, $"{violation}\n{story}");
-        }
+            AssertPasses(mix, seed, 8 * Second);
     }
+
+    /// <summary>Reported against dd1dfa4 with these kinds of fault. A seed draws another schedule whenever the mesh or the simulator changes.</summary>
+    [Theory]
+    [InlineData("logouts with a slow database", 7301011)]
+    [InlineData("logouts with a slow database", 7301008)]
+    [InlineData("logouts in a partition", 7302039)]
+    [InlineData("logouts in a partition", 7302019)]
+    [InlineData("failovers without a crash", 7240072)]
+    [InlineData("failovers without a crash", 7240008)]
+    [InlineData("crashes during transfers", 7210052)]
+    [InlineData("crashes during a database outage", 7220036)]
+    public void A_reported_seed_passes(string mix, int seed) => AssertPasses(mix, seed, 12 * Second);
 
     [Theory]
     [InlineData(2)]
     [InlineData(3)]
     public void A_replica_that_only_its_owner_cannot_reach_is_replaced_within_three_seconds(int servers)
     {
-        var mesh = new WholeMesh(1, servers: servers);
+        var mesh = new WholeMesh(7400000, servers: servers);
 
         Assert.Null(mesh.Run(6 * Second, storm =>
         {
@@ -200,7 +208,7 @@ public sealed class DurabilityTests
     public void A_failover_keeps_all_edited_chunks_beyond_the_limit_of_one_server()
     {
         const int perRegion = VoxelField.EditedChunksMax / 4 + 100;
-        var mesh = new WholeMesh(3, servers: 2);
+        var mesh = new WholeMesh(7500001, servers: 2);
         OldWorld.AddEdits(mesh, perRegion);
 
         Assert.Null(mesh.Run(3 * Second, _ =>
@@ -260,6 +268,13 @@ public sealed class DurabilityTests
             Assert.Contains((cell, unknown), mesh.Database.Lumps);
             mesh.Database.SetLump(cell, 7, null);
         }));
+    }
+
+    private static void AssertPasses(string mix, int seed, long duration)
+    {
+        using var story = new StringWriter();
+        var violation = new WholeMesh(seed, story: story).Run(duration, storm => storm.Mix(900 * Timeline.Millisecond, Mixes[mix](storm)));
+        Assert.True(violation is null, $"{violation}\n{story}");
     }
 
     private static RegionRecord PlayedRegion(WholeMesh mesh) => mesh.Map.Regions[mesh.Owned.MaxBy(region => region?.Players.Count)!.Id];
