@@ -232,7 +232,11 @@ internal sealed partial class MeshPlan(MeshState state, MeshReports reports, Pla
 
     private void Do(MeshCommand command, RegionId region, PlanReason reason)
     {
+        // An owner that is not heard may have crashed, though it is no suspect yet. Only its in-sync replica could then open the region without its journal.
         var before = _state.Regions.GetValueOrDefault(region);
+        if (command is MeshCommand.SetBackup && before is { BackupSynced: true } && !reports.IsRecent(before.Owner.Incarnation, now))
+            return;
+
         if (!Do(command, reason))
             return;
 

@@ -121,6 +121,9 @@ internal sealed class MeshReports(TimeSpan electedAt, int playersPerRegionMax = 
     /// <summary>The newest heartbeat of an incarnation; null if it was not heard yet.</summary>
     public ServerReport? Of(IncarnationId incarnation) => _servers.GetValueOrDefault(incarnation);
 
+    /// <summary>Whether an incarnation sent a heartbeat within <see cref="PlanRules.TrustedWithin"/>.</summary>
+    public bool IsRecent(IncarnationId incarnation, TimeSpan now) => now - Of(incarnation)?.At <= PlanRules.TrustedWithin;
+
     /// <summary>False if either server reports that it cannot replicate to the other.</summary>
     public bool AreConnected(Holder one, Holder other) =>
         Of(one.Incarnation)?.Unreachable.Contains(other.Server) != true && Of(other.Incarnation)?.Unreachable.Contains(one.Server) != true;

@@ -168,6 +168,29 @@ public sealed class DurabilityTests
         }
     }
 
+    /// <summary>Before the coordinators suspect it, its replicas report it as unreachable, and one may begin to drain.</summary>
+    [Theory]
+    [InlineData(2, false)]
+    [InlineData(3, false)]
+    [InlineData(3, true)]
+    public void Regions_do_not_wait_for_a_server_whose_crash_nobody_reports(int servers, bool replicaDrains)
+    {
+        var mesh = new WholeMesh(1, servers: servers);
+
+        Assert.Null(mesh.Run(7 * Second, _ =>
+        {
+            var played = PlayedRegion(mesh);
+            var replica = mesh.Servers[played.Backup!.Value.Server];
+            mesh.Kill(mesh.Servers[played.Owner.Server], isReported: false, inTick: false, restartAfter: 7 * Second);
+            mesh.Time.After(Second, () => replica.Drains = replicaDrains);
+            mesh.Time.After(6 * Second, () =>
+            {
+                Assert.All(mesh.Owned, region => Assert.True(region?.Acting, region?.Closure?.Detail));
+                replica.Drains = false;
+            });
+        }));
+    }
+
     /// <summary>The owner is not stopping yet when it releases the region, so its checkpoint still names both journals.</summary>
     [Fact]
     public void A_stop_of_all_servers_during_a_migration_leaves_final_checkpoints()
