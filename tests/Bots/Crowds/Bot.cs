@@ -85,9 +85,8 @@ internal sealed class Bot : IDisposable
     /// <param name="mayLogOut">False once the crowd is about to end.</param>
     public void Step(bool mayLogOut)
     {
-        // An engineer logs out only while its factory stands: one that is interrupted while it mines hardly ever gets to build.
         var returns = Relogging.Count;
-        if (Relogging.TryStep(Client, mayLogOut && (Behaviour != Behaviour.Automate || (Client.State == ClientState.Playing && !OwnStructures().IsEmpty))))
+        if (Relogging.TryStep(Client, mayLogOut))
             return;
 
         // The time away is no pause and no transfer.
