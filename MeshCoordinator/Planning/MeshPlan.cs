@@ -35,7 +35,7 @@ internal sealed partial class MeshPlan(MeshState state, MeshReports reports, Pla
                 case ServerState.Ready or ServerState.Draining when reports.IsMissed(server.Incarnation, rules, now):
                     Do(new MeshCommand.SetState(server.Incarnation, ServerState.Suspect), PlanReason.Silence);
                     break;
-                case ServerState.Suspect when report is not null && now - report.At <= PlanRules.TrustedWithin:
+                case ServerState.Suspect when report is not null && reports.IsRecent(server.Incarnation, now):
                     var next = drained || report.Draining ? ServerState.Draining : ServerState.Ready;
                     Do(new MeshCommand.SetState(server.Incarnation, next), PlanReason.HeardAgain);
                     break;

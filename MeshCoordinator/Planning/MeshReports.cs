@@ -133,7 +133,7 @@ internal sealed class MeshReports(TimeSpan electedAt, int playersPerRegionMax = 
     [
         .. from incarnation in _relaying
            let report = _servers[incarnation]
-           where now - report.At <= PlanRules.TrustedWithin && state.Names.ContainsKey(incarnation)
+           where IsRecent(incarnation, now) && state.Names.ContainsKey(incarnation)
            from frame in report.Relay
            where frame.Server == server
            select frame with { Server = state.Names[incarnation] },

@@ -10,7 +10,7 @@ internal sealed record PlanRules(
     /// <summary>A settling mesh gets its first regions at the latest after this.</summary>
     public static readonly TimeSpan SettleMax = TimeSpan.FromSeconds(5);
 
-    /// <summary>A suspect is trusted again when it was heard within this.</summary>
+    /// <summary>A heartbeat shows for this long that its server is alive.</summary>
     public static readonly TimeSpan TrustedWithin = TimeSpan.FromMilliseconds(500);
 
     /// <summary>
