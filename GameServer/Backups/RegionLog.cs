@@ -90,7 +90,7 @@ internal sealed class RegionLog
     /// <summary>Entries go into the journal.</summary>
     public bool IsJournaled { get; private set; }
 
-    /// <summary>What is safe must be in the journal. Not after the disk failed or said nothing for a second, until the journal has everything again.</summary>
+    /// <summary>What is safe must be in the journal. False after the disk failed or kept the region waiting for a second, until it answers again.</summary>
     public bool JournalCounts { get; private set; }
 
     /// <summary>The journal holds everything up to this, whatever happens to this process.</summary>
@@ -142,6 +142,9 @@ internal sealed class RegionLog
 
     /// <summary>The disk takes nothing any more, or something got lost on the way to it.</summary>
     public void StopJournal() => (IsJournaled, JournalCounts, _isWritingAll, _journalFrom) = (false, false, false, ulong.MaxValue);
+
+    /// <summary>The disk is slow: the database takes the journal's place until the disk's next answer.</summary>
+    public void BypassJournal() => JournalCounts = false;
 
     /// <summary>The journal has everything up to a number on disk.</summary>
     public void Written(ulong number)

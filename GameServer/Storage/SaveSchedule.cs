@@ -35,6 +35,9 @@ internal sealed class SaveSchedule(ServerWorld world)
     /// <summary>A database that needs longer than half a second is not waited for where play can go on without it.</summary>
     private const uint SilentTicks = ProtocolLimits.TickRate / 2;
 
+    /// <summary>A disk that answers just within a second would otherwise hold each of two checkpoints back for two flushes.</summary>
+    private const uint JournalWaitTicksMax = ProtocolLimits.TickRate;
+
     public void Step()
     {
         foreach (var region in world.Regions)
@@ -42,6 +45,8 @@ internal sealed class SaveSchedule(ServerWorld world)
             if (region.IsOver)
                 continue;
 
+            if (IsHeldBackByJournal(region))
+                region.Log.BypassJournal();
             if (region is { PendingSave: { } unsent, SaveSent: false } && (unsent.Journal, unsent.Heir) != region.Note)
                 PrepareAgain(region);
             else if (region.PendingSave is null && region.Acting && IsDue(region))
@@ -164,6 +169,11 @@ internal sealed class SaveSchedule(ServerWorld world)
     /// <summary>A checkpoint is never ahead of a replica that could be promoted, nor of a journal that it names: players could not resume from that.</summary>
     private static bool MayStart(OwnedRegion region, SaveRegion save) =>
         (!region.MayBePromoted || region.Log.Acknowledged >= save.Number) && (save.Journal == JournalUse.None || region.Log.Journaled >= save.Number);
+
+    /// <summary>Acknowledgements wait for a checkpoint, which has waited too long for the journal.</summary>
+    private bool IsHeldBackByJournal(OwnedRegion region) =>
+        region is { PendingSave: { Journal: not JournalUse.None } save, SaveSent: false, IsDurableWithoutDatabase: false } &&
+        region.Log.Journaled < save.Number && world.Tick - region.SavedTick > JournalWaitTicksMax;
 
     private static PlayerSave Row(in PlayerRecord player, bool online)
     {

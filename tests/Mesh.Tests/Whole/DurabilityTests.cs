@@ -71,6 +71,20 @@ public sealed class DurabilityTests
     }
 
     [Fact]
+    public void A_slow_disk_does_not_stall_regions_without_a_replica()
+    {
+        var mesh = new WholeMesh(6126531, servers: 2);
+
+        Assert.Null(mesh.Run(12 * Second, storm =>
+        {
+            var region = PlayedRegion(mesh);
+            storm.Separate(region.Owner.Server, region.Backup!.Value.Server, bothWays: true);
+            mesh.DiskMicrosecondsMin = mesh.DiskMicrosecondsMax = 950 * Timeline.Millisecond;
+            mesh.Time.After(12 * Second, () => (mesh.DiskMicrosecondsMin, mesh.DiskMicrosecondsMax) = (0, WholeMesh.DiskMicrosecondsUsually));
+        }));
+    }
+
+    [Fact]
     public void A_stall_is_noticed_before_the_faults_end()
     {
         var mesh = new WholeMesh(1);

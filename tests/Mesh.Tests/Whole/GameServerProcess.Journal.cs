@@ -54,7 +54,7 @@ internal sealed partial class GameServerProcess
 
         var count = _disk.Unflushed;
         _isFlushing = true;
-        Later(Time.Between(Timeline.Millisecond / 5, _mesh.DiskMicrosecondsMax), () =>
+        Later(Time.Between(_mesh.DiskMicrosecondsMin, _mesh.DiskMicrosecondsMax), () =>
         {
             _isFlushing = false;
             foreach (var (key, number) in _disk.Flush(count))

@@ -72,6 +72,8 @@ internal sealed partial class WholeMesh
     /// <summary>Servers whose heartbeats lack the fields that were added after the first release.</summary>
     public HashSet<string> OlderRelease { get; } = [];
 
+    public long DiskMicrosecondsMin { get; set; } = Timeline.Millisecond / 5;
+
     /// <summary>The longest that a disk takes to write.</summary>
     public long DiskMicrosecondsMax { get; set; } = DiskMicrosecondsUsually;
 
