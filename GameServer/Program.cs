@@ -1,14 +1,13 @@
 using PlanetarySurvival.GameServer;
 using PlanetarySurvival.GameServer.Connections;
 using PlanetarySurvival.GameServer.Journals;
-using PlanetarySurvival.GameServer.Mesh;
 using PlanetarySurvival.GameServer.Operators;
 using PlanetarySurvival.GameServer.Peers;
 using PlanetarySurvival.GameServer.Query;
-using PlanetarySurvival.GameServer.Simulation;
 using PlanetarySurvival.GameServer.Storage;
 using PlanetarySurvival.GameServer.Telemetry;
 using PlanetarySurvival.GameServer.Terrain;
+using PlanetarySurvival.GameServer.Ticking;
 
 return await ServerProcess.RunAsync(() =>
 {

@@ -1,6 +1,6 @@
 using Microsoft.Extensions.Options;
-using PlanetarySurvival.GameServer.Simulation;
-using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.GameServer.Runtime;
+using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.GameServer;
 

@@ -1,5 +1,5 @@
 using System.Text.Json;
-using System.Text.Json.Serialization.Metadata;
+using System.Text.Json.Serialization;
 using System.Text.Unicode;
 
 namespace PlanetarySurvival.Gateway;
@@ -13,8 +13,11 @@ internal static class JsonBody
     /// <summary>The deepest nesting.</summary>
     public const int DepthMax = 8;
 
+    /// <summary>The format of the gateway's own messages.</summary>
+    public static readonly JsonSerializerOptions Options = new(JsonSerializerDefaults.Web) { MaxDepth = DepthMax, NumberHandling = JsonNumberHandling.Strict };
+
     /// <summary>The body, or the problem to answer with.</summary>
-    public static async Task<(T? Body, IResult? Problem)> ReadAsync<T>(HttpContext context, JsonTypeInfo<T> type) where T : class
+    public static async Task<(T? Body, IResult? Problem)> ReadAsync<T>(HttpContext context) where T : class
     {
         if (!context.Request.HasJsonContentType())
             return (null, Problems.Of(StatusCodes.Status415UnsupportedMediaType, "The body must be application/json."));
@@ -34,18 +37,18 @@ internal static class JsonBody
 
         if (length > SizeMax)
             return (null, TooLarge);
-        return Parse(buffer.AsSpan(0, length), type) is { } body ? (body, null) : (null, Problems.Bad("The body is not the expected JSON."));
+        return Parse<T>(buffer.AsSpan(0, length)) is { } body ? (body, null) : (null, Problems.Bad("The body is not the expected JSON."));
     }
 
     /// <summary>The value, or null for anything else than one of its type in valid UTF-8.</summary>
-    public static T? Parse<T>(ReadOnlySpan<byte> bytes, JsonTypeInfo<T> type) where T : class
+    public static T? Parse<T>(ReadOnlySpan<byte> bytes) where T : class
     {
         if (!Utf8.IsValid(bytes))
             return null;
 
         try
         {
-            return JsonSerializer.Deserialize(bytes, type);
+            return JsonSerializer.Deserialize<T>(bytes, Options);
         }
         catch (JsonException)
         {

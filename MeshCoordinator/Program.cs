@@ -1,14 +1,13 @@
 using Microsoft.Extensions.Options;
+using PlanetarySurvival.Gossip;
 using PlanetarySurvival.MeshCoordinator.Cluster;
 using PlanetarySurvival.MeshCoordinator.Consensus;
-using PlanetarySurvival.MeshCoordinator.Leases;
+using PlanetarySurvival.MeshCoordinator.Leadership;
 using PlanetarySurvival.MeshCoordinator.Operations;
-using PlanetarySurvival.MeshCoordinator.Planning;
 using PlanetarySurvival.MeshCoordinator.Registration;
 using PlanetarySurvival.MeshCoordinator.Storage;
 using PlanetarySurvival.MeshCoordinator.Voting;
-using PlanetarySurvival.ServiceDefaults;
-using PlanetarySurvival.ServiceDefaults.Gossip;
+using PlanetarySurvival.Storage;
 
 var builder = WebApplication.CreateBuilder(args);
 

@@ -5,7 +5,7 @@ using PlanetarySurvival.Ops.Coordinators;
 using PlanetarySurvival.Ops.Mesh;
 using PlanetarySurvival.Ops.Top;
 using PlanetarySurvival.Ops.Traces;
-using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.Ops;
 

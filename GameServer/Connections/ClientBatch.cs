@@ -1,5 +1,5 @@
 using PlanetarySurvival.Contracts.Protocol;
-using PlanetarySurvival.GameServer.Simulation;
+using PlanetarySurvival.Simulation.State;
 
 namespace PlanetarySurvival.GameServer.Connections;
 

@@ -4,10 +4,9 @@ using Microsoft.Extensions.Options;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Tickets;
 using PlanetarySurvival.Contracts.Transport;
-using PlanetarySurvival.GameServer.Mesh;
-using PlanetarySurvival.GameServer.Simulation;
-using PlanetarySurvival.GameServer.Telemetry;
+using PlanetarySurvival.GameServer.Runtime;
 using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.Simulation.State;
 
 namespace PlanetarySurvival.GameServer.Connections;
 

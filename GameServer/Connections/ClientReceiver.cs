@@ -1,8 +1,7 @@
 using System.Collections.Concurrent;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Transport;
-using PlanetarySurvival.GameServer.Simulation;
-using PlanetarySurvival.GameServer.Telemetry;
+using PlanetarySurvival.GameServer.Runtime;
 
 namespace PlanetarySurvival.GameServer.Connections;
 

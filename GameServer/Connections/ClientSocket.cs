@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using PlanetarySurvival.Contracts.Transport;
-using PlanetarySurvival.GameServer.Telemetry;
+using PlanetarySurvival.GameServer.Runtime;
 using PlanetarySurvival.ServiceDefaults;
 
 namespace PlanetarySurvival.GameServer.Connections;

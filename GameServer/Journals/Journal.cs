@@ -1,8 +1,9 @@
 using Microsoft.Extensions.Options;
 using Microsoft.Win32.SafeHandles;
 using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.GameServer.Simulation;
-using PlanetarySurvival.GameServer.Telemetry;
+using PlanetarySurvival.GameServer.Runtime;
+using PlanetarySurvival.Simulation.Recovery;
+using PlanetarySurvival.Simulation.State;
 
 namespace PlanetarySurvival.GameServer.Journals;
 

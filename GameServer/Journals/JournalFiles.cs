@@ -3,7 +3,9 @@ using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
 using Microsoft.Win32.SafeHandles;
 using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.Simulation.Recovery;
+using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.GameServer.Journals;
 

@@ -1,5 +1,4 @@
 using Microsoft.Extensions.Diagnostics.HealthChecks;
-using PlanetarySurvival.GameServer.Telemetry;
 
 namespace PlanetarySurvival.GameServer.Journals;
 
@@ -9,7 +8,7 @@ internal sealed class JournalReadiness(Journal journal, Simulation.Simulation si
     /// <inheritdoc/>
     public Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken cancellationToken = default)
     {
-        var problems = ClosureLog.ClosedIn(simulation.Status)
+        var problems = simulation.Status.ClosedRegions
             .Select(closed => $"Region {closed.Region} stays closed: {closed.Closure.Detail}").Order().ToList();
         if (journal.Problem is { } problem)
             problems.Insert(0, $"Journal writes are failing: {problem}");

@@ -1,8 +1,8 @@
 using Npgsql;
 using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.GameServer.Mesh;
-using PlanetarySurvival.GameServer.Storage;
-using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.GameServer.Runtime;
+using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.GameServer.Journals;
 

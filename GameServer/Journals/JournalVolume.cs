@@ -1,7 +1,7 @@
 using System.Text;
 using Microsoft.Extensions.Options;
-using PlanetarySurvival.GameServer.Mesh;
-using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.GameServer.Runtime;
+using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.GameServer.Journals;
 

@@ -3,10 +3,11 @@ using Grpc.Core;
 using Microsoft.Extensions.Options;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.GameServer.Backups;
 using PlanetarySurvival.GameServer.Mesh;
-using PlanetarySurvival.GameServer.Simulation;
+using PlanetarySurvival.GameServer.Runtime;
 using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.Simulation.Recovery;
+using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.World;
 using Wire = PlanetarySurvival.Contracts.Mesh;
 
@@ -123,18 +124,4 @@ internal sealed partial class RegionRecovery(
         [LoggerMessage(LogLevel.Warning, "The journal of {Server} cannot be read for region {Region}: {Problem}")]
         public static partial void NotRead(ILogger logger, string server, string region, string problem);
     }
-}
-
-/// <summary>A player as a journal has it: with an epoch below its row's it is somewhere else by now.</summary>
-/// <param name="Player">Who.</param>
-/// <param name="Epoch">Of the authority over it.</param>
-/// <param name="Cell">Where it belongs, as <see cref="PlayerSave"/> says it.</param>
-internal readonly record struct PlayerWhereabouts(PlayerId Player, ulong Epoch, RegionId Cell)
-{
-    /// <summary>All players of a region.</summary>
-    public static PlayerWhereabouts[] In(Replica region) =>
-    [
-        .. region.Players.Values.Select(player => new PlayerWhereabouts(
-            player.Id, player.Epoch, region.Region.PartAt(WorldPosition.From(region.Region.Origin, player.Body.Position), RegionId.LevelMax))),
-    ];
 }

@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.GameServer.Simulation;
+using PlanetarySurvival.GameServer.Runtime;
 
 namespace PlanetarySurvival.GameServer.Mesh;
 

@@ -1,7 +1,6 @@
-using PlanetarySurvival.GameServer.Regions;
-using PlanetarySurvival.GameServer.Simulation;
-using PlanetarySurvival.GameServer.Telemetry;
-using PlanetarySurvival.GameServer.Transfers;
+using PlanetarySurvival.GameServer.Runtime;
+using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Transfers;
 
 namespace PlanetarySurvival.GameServer.Mesh;
 

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
-using PlanetarySurvival.GameServer.Simulation;
+using PlanetarySurvival.GameServer.Runtime;
+using PlanetarySurvival.Simulation.State;
 using Wire = PlanetarySurvival.Contracts.Mesh;
 
 namespace PlanetarySurvival.GameServer.Mesh;
@@ -25,9 +26,10 @@ internal sealed class RegionReleases
         return true;
     }
 
-    /// <summary>Those that wait.</summary>
+    /// <summary>Those that wait, sorted: the hash of a tuple differs between processes, and a seed must replay the same order.</summary>
     public Wire.RegionEpoch[] Pending() =>
-        [.. _pending.Select(entry => new Wire.RegionEpoch { Region = entry.Key.Region, Epoch = entry.Key.Epoch, Settled = entry.Value })];
+        [.. _pending.Select(entry => new Wire.RegionEpoch { Region = entry.Key.Region, Epoch = entry.Key.Epoch, Settled = entry.Value })
+            .OrderBy(pair => (pair.Region, pair.Epoch))];
 
     /// <summary>A leader has committed these.</summary>
     public void Done(IEnumerable<Wire.RegionEpoch> released)

@@ -1,8 +1,8 @@
 using System.Diagnostics.CodeAnalysis;
 using PlanetarySurvival.Contracts.Cache;
 using PlanetarySurvival.Contracts.Protocol;
-using PlanetarySurvival.GameServer.Simulation;
-using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.GameServer.Runtime;
+using PlanetarySurvival.Storage;
 using StackExchange.Redis;
 
 namespace PlanetarySurvival.GameServer.Operators;

@@ -1,5 +1,5 @@
 using PlanetarySurvival.Contracts.Players;
-using PlanetarySurvival.GameServer.Simulation;
+using PlanetarySurvival.GameServer.Runtime;
 
 namespace PlanetarySurvival.GameServer.Operators;
 

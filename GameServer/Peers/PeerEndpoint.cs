@@ -5,9 +5,8 @@ using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.GameServer.Journals;
 using PlanetarySurvival.GameServer.Mesh;
 using PlanetarySurvival.GameServer.Operators;
-using PlanetarySurvival.GameServer.Simulation;
+using PlanetarySurvival.GameServer.Runtime;
 using PlanetarySurvival.GameServer.Storage;
-using PlanetarySurvival.GameServer.Telemetry;
 using PlanetarySurvival.ServiceDefaults;
 using PlanetarySurvival.World;
 using Wire = PlanetarySurvival.Contracts.Mesh;
@@ -69,7 +68,7 @@ internal sealed class PeerEndpoint(
             reply.Places.Add([place.X, place.Y, place.Z]);
         }
 
-        foreach (var (region, closure) in ClosureLog.ClosedIn(simulation.Status))
+        foreach (var (region, closure) in simulation.Status.ClosedRegions)
             reply.Closed.Add(new Wire.ClosedRegion { Region = region.Packed, Reason = ServerMetrics.SnakeCase(closure.Reason), Detail = closure.Detail });
 
         return Task.FromResult(reply);

@@ -5,9 +5,9 @@ using Grpc.Net.Client;
 using Microsoft.Extensions.Options;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.GameServer.Mesh;
-using PlanetarySurvival.GameServer.Simulation;
-using PlanetarySurvival.GameServer.Telemetry;
+using PlanetarySurvival.GameServer.Runtime;
 using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.World;
 using Wire = PlanetarySurvival.Contracts.Mesh;
 

@@ -2,9 +2,8 @@ using System.Buffers.Binary;
 using Npgsql;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
-using PlanetarySurvival.GameServer.Bodies;
-using PlanetarySurvival.GameServer.Structures;
-using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Storage;
 using PlanetarySurvival.World.Content;
 
 namespace PlanetarySurvival.GameServer.Storage;
@@ -12,9 +11,6 @@ namespace PlanetarySurvival.GameServer.Storage;
 /// <summary>Finds the content that stored players, item drops and structures refer to, including numbers that this build does not know.</summary>
 internal sealed class ContentUsage(NpgsqlDataSource database, GameContent content)
 {
-    /// <summary>Rows per query, so that no query of a large world runs into the command time-out.</summary>
-    public const int PageRows = 2000;
-
     // See the layout of Lump.
     private const int ItemOffset = 8;
     private const int StructureOffset = Lump.SizeMax - Structure.SizeMax;
@@ -24,20 +20,18 @@ internal sealed class ContentUsage(NpgsqlDataSource database, GameContent conten
     /// <summary>Reads all rows of <c>players</c> and <c>region_lumps</c>. Throws what the database throws.</summary>
     public async Task<HashSet<ContentId>> ScanAsync(CancellationToken cancellation)
     {
-        await ScanAsync("players", "player", "$1", "inventory, technologies", row => AddPlayer(row.GetFieldValue<byte[]>(1), row.GetInt64(2)), cancellation);
-        await ScanAsync("region_lumps", "region, lump", "$1, $2", "state", row => AddLump(row.GetFieldValue<byte[]>(2)), cancellation);
+        await ScanAsync(PlayersSql.Contents, row => AddPlayer(row.GetFieldValue<byte[]>(1), row.GetInt64(2)), cancellation);
+        await ScanAsync(CheckpointsSql.Bodies, row => AddLump(row.GetFieldValue<byte[]>(2)), cancellation);
         return _used;
     }
 
-    private async Task ScanAsync(string table, string key, string lastKey, string columns, Action<NpgsqlDataReader> add, CancellationToken cancellation)
+    private async Task ScanAsync(TableScan scan, Action<NpgsqlDataReader> add, CancellationToken cancellation)
     {
-        var last = new object[key.Count(',') + 1];
+        var last = new object[scan.Key.Length];
         await using var connection = await database.OpenConnectionAsync(cancellation);
-        for (var (rows, isFirst) = (PageRows, true); rows == PageRows; isFirst = false)
+        for (var (rows, isFirst) = (TableScan.PageRows, true); rows == TableScan.PageRows; isFirst = false)
         {
-            await using var command = isFirst
-                ? connection.Command($"SELECT {key}, {columns} FROM {table} ORDER BY {key} LIMIT {PageRows}")
-                : connection.Command($"SELECT {key}, {columns} FROM {table} WHERE ({key}) > ({lastKey}) ORDER BY {key} LIMIT {PageRows}", last);
+            await using var command = isFirst ? connection.Command(scan.FirstPage) : connection.Command(scan.NextPage, last);
             await using var reader = await command.ExecuteReaderAsync(cancellation);
             for (rows = 0; await reader.ReadAsync(cancellation); rows++)
             {

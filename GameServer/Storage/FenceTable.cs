@@ -1,8 +1,7 @@
 using Npgsql;
-using NpgsqlTypes;
 using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.GameServer.Regions;
-using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.GameServer.Storage;
 
@@ -19,12 +18,7 @@ internal sealed class FenceTable(NpgsqlDataSource database, Guid incarnation)
     private async Task<IReadOnlyList<LeaseAnswer>> AskAsync(
         NpgsqlConnection connection, IReadOnlyList<(RegionId Region, ulong Epoch)> pairs, CancellationToken cancellation)
     {
-        await using var command = new NpgsqlCommand("SELECT region, epoch, incarnation FROM region_fences WHERE region = ANY($1)", connection);
-        command.Parameters.Add(new NpgsqlParameter
-        {
-            NpgsqlDbType = NpgsqlDbType.Array | NpgsqlDbType.Bigint,
-            Value = pairs.Select(pair => (long)pair.Region.Packed).ToArray(),
-        });
+        await using var command = connection.Command(FencesSql.Read, pairs.Select(pair => (long)pair.Region.Packed).ToArray());
         var rows = new Dictionary<ulong, (ulong Epoch, Guid Incarnation)>();
         await using var reader = await command.ExecuteReaderAsync(cancellation);
         while (await reader.ReadAsync(cancellation))

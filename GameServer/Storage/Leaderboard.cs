@@ -1,6 +1,6 @@
 using PlanetarySurvival.Contracts.Cache;
-using PlanetarySurvival.GameServer.Simulation;
-using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Storage;
 using StackExchange.Redis;
 
 namespace PlanetarySurvival.GameServer.Storage;

@@ -1,8 +1,8 @@
 using Npgsql;
 using PlanetarySurvival.GameServer.Mesh;
-using PlanetarySurvival.GameServer.Regions;
-using PlanetarySurvival.GameServer.Simulation;
-using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.GameServer.Runtime;
+using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.GameServer.Storage;
 

@@ -1,10 +1,9 @@
 using Npgsql;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.GameServer.Journals;
-using PlanetarySurvival.GameServer.Mesh;
-using PlanetarySurvival.GameServer.Simulation;
-using PlanetarySurvival.GameServer.Telemetry;
-using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.GameServer.Runtime;
+using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.GameServer.Storage;
 

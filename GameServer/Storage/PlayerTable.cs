@@ -3,8 +3,9 @@ using Npgsql;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.GameServer.Journals;
-using PlanetarySurvival.GameServer.Simulation;
-using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.Simulation.Recovery;
+using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.GameServer.Storage;
 
@@ -13,7 +14,7 @@ namespace PlanetarySurvival.GameServer.Storage;
 /// <param name="Place">Where the player was last; null likewise.</param>
 internal sealed record StoredPlace(RegionId? Region, WorldPosition? Place);
 
-/// <summary>The statements on <c>players</c> and <c>region_fences</c>. All writing ones are SERIALIZABLE and compare epochs.</summary>
+/// <summary>The transactions on <c>players</c> and <c>region_fences</c>. All writing ones are SERIALIZABLE and compare epochs.</summary>
 internal sealed class PlayerTable(NpgsqlDataSource database, string server, Guid incarnation)
 {
     private const int InventoryBytes = 4 * Inventory.ItemCount;
@@ -55,8 +56,7 @@ internal sealed class PlayerTable(NpgsqlDataSource database, string server, Guid
     /// <summary>Reads whom a player lets use what it has built. Throws what the database throws.</summary>
     public async Task<HashSet<PlayerId>> ReadFriendsAsync(PlayerId owner, CancellationToken cancellation)
     {
-        await using var command = database.CreateCommand("SELECT friend FROM friends WHERE player = $1");
-        command.Parameters.Add(new NpgsqlParameter<long> { TypedValue = (long)owner.Value });
+        await using var command = database.Command(FriendsSql.Ids, (long)owner.Value);
         await using var reader = await command.ExecuteReaderAsync(cancellation);
         var friends = new HashSet<PlayerId>();
         while (await reader.ReadAsync(cancellation))
@@ -78,14 +78,17 @@ internal sealed class PlayerTable(NpgsqlDataSource database, string server, Guid
         if (region.IsNone || !await HoldsFenceAsync(connection, region, request.Regions[region], cancellation))
             return Answer(LoadOutcome.Elsewhere, row?.Epoch ?? 0);
 
+        var (player, session) = ((long)request.Player.Value, (long)request.Session);
         if (row is null)
         {
-            await InsertAsync(connection, request, cancellation);
+            await using var insert = connection.Command(PlayersSql.Insert, player, session, new byte[InventoryBytes], incarnation);
+            await insert.ExecuteNonQueryAsync(cancellation);
             return Answer(LoadOutcome.Claimed, epoch: 1);
         }
 
         var inventory = ReadInventory(request.Player, row.Inventory);
-        await NoteSessionAsync(connection, request, cancellation);
+        await using var update = connection.Command(PlayersSql.BeginSession, player, session, incarnation);
+        await update.ExecuteNonQueryAsync(cancellation);
         return Answer(LoadOutcome.Claimed, row.Epoch + 1) with { Inventory = inventory, Progress = row.Progress };
 
         PlayerLoad Answer(LoadOutcome outcome, ulong epoch) =>
@@ -94,10 +97,7 @@ internal sealed class PlayerTable(NpgsqlDataSource database, string server, Guid
 
     private static async Task<bool> IsBannedAsync(NpgsqlConnection connection, PlayerId player, CancellationToken cancellation)
     {
-        await using var command = new NpgsqlCommand("SELECT player FROM bans WHERE player = $1 AND until > now()", connection)
-        {
-            Parameters = { new NpgsqlParameter<long> { TypedValue = (long)player.Value } },
-        };
+        await using var command = connection.Command(BansSql.IsBanned, (long)player.Value);
         return await command.ExecuteScalarAsync(cancellation) is not null;
     }
 
@@ -108,54 +108,10 @@ internal sealed class PlayerTable(NpgsqlDataSource database, string server, Guid
             return [];
 
         await using var batch = new NpgsqlBatch(connection);
-        foreach (var player in players)
-        {
-            batch.BatchCommands.Add(new NpgsqlBatchCommand("UPDATE players SET region = $3, online_incarnation = $4 WHERE player = $1 AND epoch <= $2")
-            {
-                Parameters =
-                {
-                    new NpgsqlParameter<long> { TypedValue = (long)player.Player.Value },
-                    new NpgsqlParameter<long> { TypedValue = (long)player.Epoch },
-                    new NpgsqlParameter<long> { TypedValue = (long)player.Cell.Packed },
-                    new NpgsqlParameter<Guid> { TypedValue = incarnation },
-                },
-            });
-        }
-
+        foreach (var (player, epoch, cell) in players)
+            batch.BatchCommands.Add(Commands.ForBatch(PlayersSql.TakeOver, (long)player.Value, (long)epoch, (long)cell.Packed, incarnation));
         await batch.ExecuteNonQueryAsync(cancellation);
         return [.. players.Where((_, i) => batch.BatchCommands[i].RecordsAffected == 0).Select(player => player.Player)];
-    }
-
-    private async Task InsertAsync(NpgsqlConnection connection, LoadPlayer request, CancellationToken cancellation)
-    {
-        await using var command = new NpgsqlCommand(
-            "INSERT INTO players (player, epoch, session, inventory, online_incarnation, updated_at) VALUES ($1, 1, $2, $3, $4, now())",
-            connection)
-        {
-            Parameters =
-            {
-                new NpgsqlParameter<long> { TypedValue = (long)request.Player.Value },
-                new NpgsqlParameter<long> { TypedValue = (long)request.Session },
-                new NpgsqlParameter<byte[]> { TypedValue = new byte[InventoryBytes] },
-                new NpgsqlParameter<Guid> { TypedValue = incarnation },
-            },
-        };
-        await command.ExecuteNonQueryAsync(cancellation);
-    }
-
-    private async Task NoteSessionAsync(NpgsqlConnection connection, LoadPlayer request, CancellationToken cancellation)
-    {
-        await using var command = new NpgsqlCommand(
-            "UPDATE players SET session = $2, online_incarnation = $3, updated_at = now() WHERE player = $1", connection)
-        {
-            Parameters =
-            {
-                new NpgsqlParameter<long> { TypedValue = (long)request.Player.Value },
-                new NpgsqlParameter<long> { TypedValue = (long)request.Session },
-                new NpgsqlParameter<Guid> { TypedValue = incarnation },
-            },
-        };
-        await command.ExecuteNonQueryAsync(cancellation);
     }
 
     private async Task<SaveResult> SaveAsync(NpgsqlConnection connection, SaveRegion request, CancellationToken cancellation)
@@ -188,28 +144,11 @@ internal sealed class PlayerTable(NpgsqlDataSource database, string server, Guid
     // A save is repeated unchanged, so with a fixed time-out one that has grown during an outage would fail for ever.
     private static TimeSpan ExtraTime(SaveRegion save) => StorageLimits.SaveTimePerRow * (save.Players.Count + save.Chunks.Count + save.Lumps.Count);
 
-    private NpgsqlBatchCommand Update(in PlayerSave player) => new(
-        """
-        UPDATE players SET epoch = $2, session = $3, x = $4, y = $5, z = $6, region = $7, inventory = $8, online_incarnation = $9,
-            experience = $10, technologies = $11, updated_at = now()
-        WHERE player = $1 AND epoch <= $2
-        """)
-    {
-        Parameters =
-        {
-            new NpgsqlParameter<long> { TypedValue = (long)player.Player.Value },
-            new NpgsqlParameter<long> { TypedValue = (long)player.Epoch },
-            new NpgsqlParameter<long> { TypedValue = (long)player.Session },
-            new NpgsqlParameter<long> { TypedValue = player.Place.X },
-            new NpgsqlParameter<long> { TypedValue = player.Place.Y },
-            new NpgsqlParameter<long> { TypedValue = player.Place.Z },
-            new NpgsqlParameter<long> { TypedValue = (long)player.Region.Packed },
-            new NpgsqlParameter<byte[]> { TypedValue = Bytes(player.Inventory) },
-            new NpgsqlParameter { Value = player.Online ? incarnation : DBNull.Value, NpgsqlDbType = NpgsqlTypes.NpgsqlDbType.Uuid },
-            new NpgsqlParameter<long> { TypedValue = player.Progress.Experience },
-            new NpgsqlParameter<long> { TypedValue = (long)player.Progress.Technologies },
-        },
-    };
+    private NpgsqlBatchCommand Update(in PlayerSave player) => Commands.ForBatch(
+        PlayersSql.Save, (long)player.Player.Value, (long)player.Epoch, (long)player.Session, player.Place.X, player.Place.Y, player.Place.Z,
+        (long)player.Region.Packed, Bytes(player.Inventory),
+        new NpgsqlParameter { Value = player.Online ? incarnation : DBNull.Value, NpgsqlDbType = NpgsqlTypes.NpgsqlDbType.Uuid },
+        (long)player.Progress.Experience, (long)player.Progress.Technologies);
 
     /// <summary>
     /// Whether the region's fence is exactly ours, after raising it if all that shares its space is lower (rules L3, L6). The others are closed by that: their
@@ -222,63 +161,26 @@ internal sealed class PlayerTable(NpgsqlDataSource database, string server, Guid
 
         var space = SharedSpace.Of(region).Select(id => (long)id.Packed).ToArray();
         // Row 0 stands for all space: whoever acted before the database was restored is below it (rule L7).
-        await using var highest = new NpgsqlCommand("SELECT max(epoch) FROM region_fences WHERE region = ANY($1) OR region = 0", connection)
-        {
-            Parameters = { new NpgsqlParameter<long[]> { TypedValue = space } },
-        };
+        await using var highest = connection.Command(FencesSql.HighestEpoch, space);
         if (await highest.ExecuteScalarAsync(cancellation) is long known && (ulong)known >= epoch)
             return false;
 
-        await using var raise = new NpgsqlBatch(connection)
-        {
-            BatchCommands =
-            {
-                new NpgsqlBatchCommand("UPDATE region_fences SET incarnation = $2 WHERE region = ANY($1)")
-                {
-                    Parameters = { new NpgsqlParameter<long[]> { TypedValue = space }, new NpgsqlParameter<Guid> { TypedValue = Guid.Empty } },
-                },
-                new NpgsqlBatchCommand(
-                    """
-                    INSERT INTO region_fences (region, epoch, incarnation, updated_at) VALUES ($1, $2, $3, now())
-                    ON CONFLICT (region) DO UPDATE
-                    SET epoch = excluded.epoch, incarnation = excluded.incarnation, updated_at = excluded.updated_at
-                    """)
-                {
-                    Parameters =
-                    {
-                        new NpgsqlParameter<long> { TypedValue = (long)region.Packed },
-                        new NpgsqlParameter<long> { TypedValue = (long)epoch },
-                        new NpgsqlParameter<Guid> { TypedValue = incarnation },
-                    },
-                },
-            },
-        };
+        await using var raise = new NpgsqlBatch(connection);
+        raise.BatchCommands.Add(Commands.ForBatch(FencesSql.Close, space, Guid.Empty));
+        raise.BatchCommands.Add(Commands.ForBatch(FencesSql.Raise, (long)region.Packed, (long)epoch, incarnation));
         await raise.ExecuteNonQueryAsync(cancellation);
         return true;
     }
 
     private async Task<bool> IsFenceOursAsync(NpgsqlConnection connection, RegionId region, ulong epoch, CancellationToken cancellation)
     {
-        await using var command = new NpgsqlCommand(
-            "SELECT 1 FROM region_fences WHERE region = $1 AND epoch = $2 AND incarnation = $3", connection)
-        {
-            Parameters =
-            {
-                new NpgsqlParameter<long> { TypedValue = (long)region.Packed },
-                new NpgsqlParameter<long> { TypedValue = (long)epoch },
-                new NpgsqlParameter<Guid> { TypedValue = incarnation },
-            },
-        };
+        await using var command = connection.Command(FencesSql.IsHeld, (long)region.Packed, (long)epoch, incarnation);
         return await command.ExecuteScalarAsync(cancellation) is not null;
     }
 
     private static async Task<Row?> ReadRowAsync(NpgsqlConnection connection, PlayerId player, CancellationToken cancellation)
     {
-        await using var command = new NpgsqlCommand(
-            "SELECT epoch, session, x, y, z, inventory, region, experience, technologies FROM players WHERE player = $1", connection)
-        {
-            Parameters = { new NpgsqlParameter<long> { TypedValue = (long)player.Value } },
-        };
+        await using var command = connection.Command(PlayersSql.Load, (long)player.Value);
         await using var reader = await command.ExecuteReaderAsync(cancellation);
         if (!await reader.ReadAsync(cancellation))
             return null;

@@ -1,7 +1,8 @@
 using PlanetarySurvival.Contracts.Cache;
 using PlanetarySurvival.Contracts.Players;
-using PlanetarySurvival.GameServer.Mesh;
-using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.GameServer.Runtime;
+using PlanetarySurvival.Simulation.Status;
+using PlanetarySurvival.Storage;
 using StackExchange.Redis;
 
 namespace PlanetarySurvival.GameServer.Storage;
@@ -32,11 +33,11 @@ internal sealed class PresenceCache(ServerIdentity identity, Simulation.Simulati
         }
         catch (OperationCanceledException)
         {
-            Update(new Dictionary<PlayerId, Simulation.PlayerPresence>());
+            Update(new Dictionary<PlayerId, PlayerPresence>());
         }
     }
 
-    private void Update(IReadOnlyDictionary<PlayerId, Simulation.PlayerPresence> present)
+    private void Update(IReadOnlyDictionary<PlayerId, PlayerPresence> present)
     {
         if (cache.Connection is not { } redis)
         {

@@ -1,8 +1,8 @@
 using Npgsql;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.GameServer.Journals;
-using PlanetarySurvival.GameServer.Simulation;
-using PlanetarySurvival.GameServer.Terrain;
+using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.GameServer.Storage;
 
@@ -18,32 +18,30 @@ internal static class RegionTable
     {
         var region = (long)save.Region.Around(0).Packed;
         if (save.Chunks.Count + save.Lumps.Count > 0)
-            batch.BatchCommands.Add(Command("INSERT INTO regions_made (region) VALUES ($1) ON CONFLICT (region) DO NOTHING", region));
+            batch.BatchCommands.Add(Commands.ForBatch("INSERT INTO regions_made (region) VALUES ($1) ON CONFLICT (region) DO NOTHING", region));
 
         foreach (var chunk in save.Chunks)
         {
             var id = (long)chunk.Chunk.Packed;
             batch.BatchCommands.Add(chunk.Delta is { } delta
-                ? Command(
+                ? Commands.ForBatch(
                     """
                     INSERT INTO region_chunks (region, chunk, stamp, delta) VALUES ($1, $2, $3, $4)
                     ON CONFLICT (region, chunk) DO UPDATE SET stamp = excluded.stamp, delta = excluded.delta
                     """, region, id, (long)chunk.Stamp, delta)
-                : Command("DELETE FROM region_chunks WHERE region = $1 AND chunk = $2", region, id));
+                : Commands.ForBatch("DELETE FROM region_chunks WHERE region = $1 AND chunk = $2", region, id));
         }
 
         if (save.Lumps.Count == 0)
             return;
 
         // One that rolled on within the region has its row under another part of it.
-        batch.BatchCommands.Add(Command(
-            "DELETE FROM region_lumps WHERE region = ANY($1) AND lump = ANY($2)", Inside(save.Region), save.Lumps.Select(lump => (long)lump.Id).ToArray()));
+        batch.BatchCommands.Add(Commands.ForBatch(CheckpointsSql.DeleteBodies, Inside(save.Region), save.Lumps.Select(lump => (long)lump.Id).ToArray()));
         var there = save.Lumps.Where(lump => lump.State is not null).ToArray();
         if (there.Length > 0)
         {
-            batch.BatchCommands.Add(Command(
-                "INSERT INTO region_lumps (region, lump, state) SELECT * FROM ROWS FROM (unnest($1), unnest($2), unnest($3))",
-                there.Select(lump => (long)lump.Cell.Packed).ToArray(), there.Select(lump => (long)lump.Id).ToArray(),
+            batch.BatchCommands.Add(Commands.ForBatch(
+                CheckpointsSql.InsertBodies, there.Select(lump => (long)lump.Cell.Packed).ToArray(), there.Select(lump => (long)lump.Id).ToArray(),
                 there.Select(lump => lump.State!).ToArray()));
         }
     }
@@ -55,8 +53,7 @@ internal static class RegionTable
         var isMade = (await ReadAsync(connection, "SELECT 1 FROM regions_made WHERE region = $1", whole, _ => true, cancellation)).Count > 0;
         var chunks = await ReadAsync(connection, "SELECT chunk, stamp, delta FROM region_chunks WHERE region = $1", whole, Chunk, cancellation);
         chunks.RemoveAll(row => request.Region.Level > 0 && !row.Chunk.IsNone && row.Chunk.Region(request.Region.Level) != request.Region);
-        var lumps = await ReadAsync(
-            connection, "SELECT lump, state, region FROM region_lumps WHERE region = ANY($1) ORDER BY lump", Inside(request.Region), Lump, cancellation);
+        var lumps = await ReadAsync(connection, CheckpointsSql.ReadBodies, Inside(request.Region), Lump, cancellation);
         var notes = await JournalTable.ReadAsync(connection, [.. SharedSpace.Of(request.Region)], cancellation);
         return new RegionLoad(request.Region, request.Epoch, SaveOutcome.Committed, !isMade, chunks, lumps)
         {
@@ -80,19 +77,11 @@ internal static class RegionTable
     private static async Task<List<T>> ReadAsync<T>(
         NpgsqlConnection connection, string sql, object region, Func<NpgsqlDataReader, T> read, CancellationToken cancellation)
     {
-        await using var command = new NpgsqlCommand(sql, connection) { Parameters = { new NpgsqlParameter { Value = region } } };
+        await using var command = connection.Command(sql, region);
         await using var reader = await command.ExecuteReaderAsync(cancellation);
         var rows = new List<T>();
         while (await reader.ReadAsync(cancellation))
             rows.Add(read(reader));
         return rows;
-    }
-
-    private static NpgsqlBatchCommand Command(string sql, params ReadOnlySpan<object> values)
-    {
-        var command = new NpgsqlBatchCommand(sql);
-        foreach (var value in values)
-            command.Parameters.Add(new NpgsqlParameter { Value = value });
-        return command;
     }
 }

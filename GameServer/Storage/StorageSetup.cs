@@ -1,5 +1,5 @@
 using Microsoft.Extensions.Diagnostics.HealthChecks;
-using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.Storage;
 using PlanetarySurvival.World.Content;
 
 namespace PlanetarySurvival.GameServer.Storage;

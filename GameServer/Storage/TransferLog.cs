@@ -1,8 +1,8 @@
 using Npgsql;
 using PlanetarySurvival.Contracts.Protocol;
-using PlanetarySurvival.GameServer.Mesh;
-using PlanetarySurvival.GameServer.Simulation;
-using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.GameServer.Runtime;
+using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.GameServer.Storage;
 
@@ -91,39 +91,16 @@ internal sealed partial class TransferLog(ServerIdentity identity, NpgsqlDataSou
     /// <summary>A part at a time; the next writing goes on where it is not all.</summary>
     private async Task DeleteOldAsync(CancellationToken cancellation)
     {
-        await using var command = database.CreateCommand(
-            """
-            DELETE FROM authority_transfers WHERE (source, epoch, count) IN
-                (SELECT source, epoch, count FROM authority_transfers WHERE at < $1 ORDER BY at LIMIT $2)
-            """);
-        command.Parameters.Add(new NpgsqlParameter<DateTimeOffset> { TypedValue = time.GetUtcNow() - StorageLimits.TransfersKeptFor });
-        command.Parameters.Add(new NpgsqlParameter<long> { TypedValue = StorageLimits.TransfersBatchMax });
+        await using var command = database.Command(
+            TransfersSql.DeleteOlder, time.GetUtcNow() - StorageLimits.TransfersKeptFor, (long)StorageLimits.TransfersBatchMax);
         if (await command.ExecuteNonQueryAsync(cancellation) < StorageLimits.TransfersBatchMax)
             _deleteAt = time.GetUtcNow() + StorageLimits.BetweenTransferDeletions;
     }
 
-    private NpgsqlBatchCommand Insert(Entry entry) => new(
-        """
-        INSERT INTO authority_transfers
-            (source, epoch, count, player, from_server, to_server, target, arrived, duration_ms, at)
-        VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10)
-        ON CONFLICT (source, epoch, count) DO NOTHING
-        """)
-    {
-        Parameters =
-        {
-            new NpgsqlParameter<long> { TypedValue = (long)entry.Transfer.Id.Source.Packed },
-            new NpgsqlParameter<long> { TypedValue = (long)entry.Transfer.Id.Epoch },
-            new NpgsqlParameter<long> { TypedValue = entry.Transfer.Id.Count },
-            new NpgsqlParameter<long> { TypedValue = (long)entry.Transfer.Player.Value },
-            new NpgsqlParameter<string> { TypedValue = identity.Name },
-            new NpgsqlParameter<string> { TypedValue = entry.Transfer.TargetServer },
-            new NpgsqlParameter<long> { TypedValue = (long)entry.Transfer.TargetRegion.Packed },
-            new NpgsqlParameter<bool> { TypedValue = entry.Transfer.Arrived },
-            new NpgsqlParameter<double> { TypedValue = Milliseconds(entry.Transfer) },
-            new NpgsqlParameter<DateTimeOffset> { TypedValue = entry.At },
-        },
-    };
+    private NpgsqlBatchCommand Insert(Entry entry) => Commands.ForBatch(
+        TransfersSql.Insert, (long)entry.Transfer.Id.Source.Packed, (long)entry.Transfer.Id.Epoch, (long)entry.Transfer.Id.Count,
+        (long)entry.Transfer.Player.Value, identity.Name, entry.Transfer.TargetServer, (long)entry.Transfer.TargetRegion.Packed, entry.Transfer.Arrived,
+        Milliseconds(entry.Transfer), entry.At);
 
     private readonly record struct Entry(TransferEnded Transfer, DateTimeOffset At);
 

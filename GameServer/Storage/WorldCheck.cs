@@ -1,5 +1,5 @@
 using Npgsql;
-using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.Storage;
 using PlanetarySurvival.World;
 using PlanetarySurvival.World.Content;
 
@@ -76,10 +76,7 @@ internal sealed class WorldCheck(NpgsqlDataSource database, Planet planet, GameC
         if (world.Settings?.Format != FormatVersion)
         {
             await using var settings = connection.Command(
-                """
-                INSERT INTO world_settings (id, seed, radius_metres, generator_version, format_version) VALUES (1, $1, $2, $3, $4)
-                ON CONFLICT (id) DO UPDATE SET format_version = excluded.format_version
-                """, (decimal)planet.Seed, planet.RadiusMetres, Planet.GeneratorVersion, FormatVersion);
+                WorldSettingsSql.Save, (decimal)planet.Seed, planet.RadiusMetres, Planet.GeneratorVersion, FormatVersion);
             await settings.ExecuteNonQueryAsync(cancellation);
         }
 
@@ -98,7 +95,7 @@ internal sealed class WorldCheck(NpgsqlDataSource database, Planet planet, GameC
     private static async Task<StoredWorld> ReadAsync(NpgsqlConnection connection, CancellationToken cancellation)
     {
         StoredSettings? settings = null;
-        await using (var command = connection.Command("SELECT seed, radius_metres, generator_version, format_version FROM world_settings"))
+        await using (var command = connection.Command(WorldSettingsSql.Read))
         await using (var row = await command.ExecuteReaderAsync(cancellation))
         {
             if (await row.ReadAsync(cancellation))

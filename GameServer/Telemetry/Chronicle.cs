@@ -1,4 +1,5 @@
-using PlanetarySurvival.GameServer.Simulation;
+using PlanetarySurvival.GameServer.Runtime;
+using PlanetarySurvival.Simulation.State;
 
 namespace PlanetarySurvival.GameServer.Telemetry;
 

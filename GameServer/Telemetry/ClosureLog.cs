@@ -1,6 +1,7 @@
 using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.GameServer.Regions;
-using PlanetarySurvival.GameServer.Simulation;
+using PlanetarySurvival.GameServer.Runtime;
+using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Status;
 
 namespace PlanetarySurvival.GameServer.Telemetry;
 
@@ -13,10 +14,6 @@ internal sealed partial class ClosureLog(Simulation.Simulation simulation, TimeP
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(250);
 
     private readonly Dictionary<RegionId, (RegionClosure Closure, TimeSpan LoggedAt)> _logged = [];
-
-    /// <summary>The regions that this server owns and keeps closed.</summary>
-    public static IEnumerable<(RegionId Region, RegionClosure Closure)> ClosedIn(SimulationStatus status) =>
-        status.Regions.Where(region => region.Closure is not null).Select(region => (region.Region, region.Closure!));
 
     /// <summary>Compares the regions with what was logged so far.</summary>
     /// <param name="regions">All that this server owns.</param>

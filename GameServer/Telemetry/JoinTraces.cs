@@ -1,8 +1,8 @@
 using System.Diagnostics;
 using PlanetarySurvival.Contracts.Protocol;
-using PlanetarySurvival.GameServer.Mesh;
-using PlanetarySurvival.GameServer.Simulation;
+using PlanetarySurvival.GameServer.Runtime;
 using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.Simulation.State;
 
 namespace PlanetarySurvival.GameServer.Telemetry;
 

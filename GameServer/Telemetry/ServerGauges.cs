@@ -1,10 +1,11 @@
 using System.Diagnostics.Metrics;
 using PlanetarySurvival.GameServer.Connections;
 using PlanetarySurvival.GameServer.Journals;
+using PlanetarySurvival.GameServer.Mesh;
 using PlanetarySurvival.GameServer.Peers;
-using PlanetarySurvival.GameServer.Players;
-using PlanetarySurvival.GameServer.Regions;
-using PlanetarySurvival.GameServer.Simulation;
+using PlanetarySurvival.GameServer.Runtime;
+using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Status;
 
 namespace PlanetarySurvival.GameServer.Telemetry;
 

@@ -1,7 +1,7 @@
 using PlanetarySurvival.GameServer.Connections;
 using PlanetarySurvival.GameServer.Mesh;
-using PlanetarySurvival.GameServer.Players;
-using PlanetarySurvival.GameServer.Simulation;
+using PlanetarySurvival.GameServer.Runtime;
+using PlanetarySurvival.Simulation.State;
 
 namespace PlanetarySurvival.GameServer.Telemetry;
 

@@ -1,4 +1,6 @@
 using System.Text.Json.Serialization;
+using PlanetarySurvival.GameServer.Mesh;
+using PlanetarySurvival.GameServer.Runtime;
 using PlanetarySurvival.ServiceDefaults;
 
 namespace PlanetarySurvival.GameServer.Telemetry;

@@ -1,8 +1,7 @@
 using System.Diagnostics;
-using PlanetarySurvival.GameServer.Mesh;
-using PlanetarySurvival.GameServer.Simulation;
-using PlanetarySurvival.GameServer.Transfers;
+using PlanetarySurvival.GameServer.Runtime;
 using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.Simulation.State;
 
 namespace PlanetarySurvival.GameServer.Telemetry;
 

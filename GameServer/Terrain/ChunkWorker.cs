@@ -1,5 +1,6 @@
-using PlanetarySurvival.GameServer.Simulation;
+using PlanetarySurvival.GameServer.Runtime;
 using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.World;
 using PlanetarySurvival.World.Voxels;
 

@@ -1,3 +1,5 @@
+using PlanetarySurvival.Simulation.Terrain;
+
 namespace PlanetarySurvival.GameServer.Terrain;
 
 /// <summary>Adds the worker that generates chunks.</summary>

@@ -1,7 +1,7 @@
 using System.Security.Cryptography;
 using Npgsql;
 using PlanetarySurvival.Contracts.Players;
-using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.Gateway.Accounts;
 
@@ -11,10 +11,7 @@ internal sealed class AccountStore(NpgsqlDataSource database, AccountSeal seal)
     /// <summary>The account of a name, in whatever case; null if there is none. Throws if its password cannot be opened: then nobody gets in.</summary>
     public Task<Account?> FindAsync(string nameKey, CancellationToken cancellation) => database.RunSerializableAsync(async (connection, token) =>
     {
-        await using var command = new NpgsqlCommand("SELECT player, name, password FROM accounts WHERE name_key = $1", connection)
-        {
-            Parameters = { new() { Value = nameKey } },
-        };
+        await using var command = connection.Command(AccountsSql.ByName, nameKey);
         await using var reader = await command.ExecuteReaderAsync(token);
         if (!await reader.ReadAsync(token))
             return null;
@@ -27,7 +24,7 @@ internal sealed class AccountStore(NpgsqlDataSource database, AccountSeal seal)
     public Task<PlayerId?> FindPlayerAsync(string name, CancellationToken cancellation) =>
         database.RunSerializableAsync<PlayerId?>(async (connection, token) =>
         {
-            await using var command = connection.Command("SELECT player FROM accounts WHERE name_key = $1", name.ToLowerInvariant());
+            await using var command = connection.Command(AccountsSql.IdByName, name.ToLowerInvariant());
             return await command.ExecuteScalarAsync(token) is long player ? new PlayerId((ulong)player) : null;
         }, cancellation);
 
@@ -37,18 +34,7 @@ internal sealed class AccountStore(NpgsqlDataSource database, AccountSeal seal)
         var player = DrawPlayer();
         return database.RunSerializableAsync<PlayerId?>(async (connection, token) =>
         {
-            await using var command = new NpgsqlCommand(
-                """
-                INSERT INTO accounts (player, name, name_key, password) VALUES ($1, $2, $3, $4)
-                ON CONFLICT (name_key) DO NOTHING RETURNING player
-                """, connection)
-            {
-                Parameters =
-                {
-                    new() { Value = (long)player.Value }, new() { Value = name }, new() { Value = nameKey },
-                    new() { Value = seal.Seal((long)player.Value, password) },
-                },
-            };
+            await using var command = connection.Command(AccountsSql.Insert, (long)player.Value, name, nameKey, seal.Seal((long)player.Value, password));
             return await command.ExecuteScalarAsync(token) is null ? null : player;
         }, cancellation);
     }
@@ -57,10 +43,7 @@ internal sealed class AccountStore(NpgsqlDataSource database, AccountSeal seal)
     public Task SealAnewAsync(Account account, CancellationToken cancellation) => database.RunSerializableAsync(async (connection, token) =>
     {
         var player = (long)account.Player.Value;
-        await using var command = new NpgsqlCommand("UPDATE accounts SET password = $2 WHERE player = $1", connection)
-        {
-            Parameters = { new() { Value = player }, new() { Value = seal.Seal(player, account.Password) } },
-        };
+        await using var command = connection.Command(AccountsSql.SetPassword, player, seal.Seal(player, account.Password));
         return await command.ExecuteNonQueryAsync(token);
     }, cancellation);
 
@@ -69,28 +52,16 @@ internal sealed class AccountStore(NpgsqlDataSource database, AccountSeal seal)
         database.RunSerializableAsync(async (connection, token) =>
         {
             var id = (long)player.Value;
-            await using var batch = new NpgsqlBatch(connection)
-            {
-                BatchCommands =
-                {
-                    new("UPDATE accounts SET password = $2 WHERE player = $1")
-                    {
-                        Parameters = { new() { Value = id }, new() { Value = seal.Seal(id, password) } },
-                    },
-                    new("DELETE FROM logins WHERE player = $1") { Parameters = { new() { Value = id } } },
-                },
-            };
+            await using var batch = new NpgsqlBatch(connection);
+            batch.BatchCommands.Add(Commands.ForBatch(AccountsSql.SetPassword, id, seal.Seal(id, password)));
+            batch.BatchCommands.Add(Commands.ForBatch(LoginsSql.DeleteOfPlayer, id));
             return await batch.ExecuteNonQueryAsync(token);
         }, cancellation);
 
     /// <summary>Counts the player's next session, notes that a ticket is given for it, and returns it; null if there is no such player.</summary>
     public Task<ulong?> RaiseSessionAsync(PlayerId player, CancellationToken cancellation) => database.RunSerializableAsync<ulong?>(async (connection, token) =>
     {
-        await using var command = new NpgsqlCommand(
-            "UPDATE accounts SET session = session + 1, ticket_at = now() WHERE player = $1 RETURNING session", connection)
-        {
-            Parameters = { new() { Value = (long)player.Value } },
-        };
+        await using var command = connection.Command(AccountsSql.NextSession, (long)player.Value);
         return await command.ExecuteScalarAsync(token) is long session ? (ulong)session : null;
     }, cancellation);
 

@@ -4,8 +4,8 @@ using Npgsql;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Gateway.Admission;
 using PlanetarySurvival.Gateway.Passwords;
-using PlanetarySurvival.Gateway.Sessions;
-using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.Gateway.Tokens;
+using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.Gateway.Accounts;
 
@@ -45,7 +45,7 @@ internal static class AccountsSetup
         HttpContext context, AccountStore accounts, PasswordQueue passwords, RateLimits limits, IOptions<AccountOptions> options,
         CancellationToken cancellation)
     {
-        var (body, problem) = await JsonBody.ReadAsync(context, GatewayJson.Default.Credentials);
+        var (body, problem) = await JsonBody.ReadAsync<Credentials>(context);
         if (body is null)
             return problem!;
         if (body.Problem is { } detail)
@@ -59,7 +59,7 @@ internal static class AccountsSetup
         if (passwords.TryHash(body.Password!, cancellation, options.Value.HasCheapHash(body.NameKey)) is not { } hashing)
             return Busy(context);
         return await accounts.TryCreateAsync(body.Name!, body.NameKey, await hashing, cancellation) is { } player
-            ? Results.Json(new AccountReply(player.ToString()), GatewayJson.Default.AccountReply, statusCode: StatusCodes.Status201Created)
+            ? Results.Json(new AccountReply(player.ToString()), statusCode: StatusCodes.Status201Created)
             : Taken();
     }
 
@@ -80,7 +80,7 @@ internal static class AccountsSetup
         HttpContext context, ClaimsPrincipal user, AccountStore accounts, NpgsqlDataSource database, PasswordQueue passwords, RateLimits limits,
         CancellationToken cancellation)
     {
-        var (body, problem) = await JsonBody.ReadAsync(context, GatewayJson.Default.Credentials);
+        var (body, problem) = await JsonBody.ReadAsync<Credentials>(context);
         if (body is null)
             return problem!;
         if (await ConfirmAsync(context, user, body.Password, accounts, passwords, limits, cancellation) is var (player, refusal) && refusal is not null)
@@ -94,7 +94,7 @@ internal static class AccountsSetup
     private static async Task<IResult> ChangePasswordAsync(
         HttpContext context, ClaimsPrincipal user, AccountStore accounts, PasswordQueue passwords, RateLimits limits, CancellationToken cancellation)
     {
-        var (body, problem) = await JsonBody.ReadAsync(context, GatewayJson.Default.PasswordChange);
+        var (body, problem) = await JsonBody.ReadAsync<PasswordChange>(context);
         if (body is null)
             return problem!;
         if (Credentials.ProblemOf(body.New) is { } detail)

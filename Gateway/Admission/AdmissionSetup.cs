@@ -6,8 +6,7 @@ using Microsoft.AspNetCore.RateLimiting;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.Extensions.Options;
 using PlanetarySurvival.Gateway.Certificates;
-using PlanetarySurvival.Gateway.Operators;
-using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.Gateway.Admission;
 

@@ -1,5 +1,5 @@
 using System.Threading.RateLimiting;
-using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.Gateway.Admission;
 

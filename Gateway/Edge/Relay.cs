@@ -1,7 +1,6 @@
 using System.Net;
 using Microsoft.Extensions.Options;
 using PlanetarySurvival.Contracts.Transport;
-using PlanetarySurvival.Gateway.Tickets;
 using PlanetarySurvival.ServiceDefaults;
 
 namespace PlanetarySurvival.Gateway.Edge;

@@ -1,7 +1,6 @@
 using Microsoft.Extensions.Options;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Transport;
-using PlanetarySurvival.Gateway.Tickets;
 using PlanetarySurvival.ServiceDefaults;
 
 namespace PlanetarySurvival.Gateway.Edge;

@@ -1,6 +1,6 @@
 using Npgsql;
 using PlanetarySurvival.Contracts.Players;
-using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.Gateway.Friends;
 
@@ -13,8 +13,7 @@ internal sealed class FriendStore(NpgsqlDataSource database)
     /// <summary>The names of a player's friends, in their order.</summary>
     public Task<List<string>> NamesAsync(PlayerId player, CancellationToken cancellation) => database.RunSerializableAsync(async (connection, token) =>
     {
-        await using var command = Command(
-            connection, "SELECT name FROM friends JOIN accounts ON accounts.player = friend WHERE friends.player = $1 ORDER BY name_key", player);
+        await using var command = connection.Command(FriendsSql.Names, (long)player.Value);
         await using var reader = await command.ExecuteReaderAsync(token);
         var names = new List<string>();
         while (await reader.ReadAsync(token))
@@ -26,25 +25,19 @@ internal sealed class FriendStore(NpgsqlDataSource database)
     public Task<FriendAnswer> AddAsync(PlayerId player, string nameKey, CancellationToken cancellation) =>
         database.RunSerializableAsync(async (connection, token) =>
         {
-            await using var find = new NpgsqlCommand("SELECT player FROM accounts WHERE name_key = $1", connection)
-            {
-                Parameters = { new() { Value = nameKey } },
-            };
+            await using var find = connection.Command(AccountsSql.IdByName, nameKey);
             if (await find.ExecuteScalarAsync(token) is not long friend || friend == (long)player.Value)
                 return FriendAnswer.NobodyElse;
 
-            await using var insert = Command(
-                connection, "INSERT INTO friends (player, friend) VALUES ($1, $2) ON CONFLICT (player, friend) DO NOTHING", player);
-            insert.Parameters.Add(new() { Value = friend });
+            await using var insert = connection.Command(FriendsSql.Insert, (long)player.Value, friend);
             if (await insert.ExecuteNonQueryAsync(token) == 0)
                 return FriendAnswer.Done;
 
-            await using var count = Command(connection, "SELECT count(*) FROM friends WHERE player = $1", player);
+            await using var count = connection.Command(FriendsSql.Count, (long)player.Value);
             if ((long)(await count.ExecuteScalarAsync(token))! <= FriendsMax)
                 return FriendAnswer.Done;
 
-            await using var delete = Command(connection, "DELETE FROM friends WHERE player = $1 AND friend = $2", player);
-            delete.Parameters.Add(new() { Value = friend });
+            await using var delete = connection.Command(FriendsSql.Delete, (long)player.Value, friend);
             await delete.ExecuteNonQueryAsync(token);
             return FriendAnswer.TooMany;
         }, cancellation);
@@ -53,14 +46,9 @@ internal sealed class FriendStore(NpgsqlDataSource database)
     public Task<bool> RemoveAsync(PlayerId player, string nameKey, CancellationToken cancellation) =>
         database.RunSerializableAsync(async (connection, token) =>
         {
-            await using var command = Command(
-                connection, "DELETE FROM friends WHERE player = $1 AND friend IN (SELECT player FROM accounts WHERE name_key = $2)", player);
-            command.Parameters.Add(new() { Value = nameKey });
+            await using var command = connection.Command(FriendsSql.DeleteByName, (long)player.Value, nameKey);
             return await command.ExecuteNonQueryAsync(token) > 0;
         }, cancellation);
-
-    private static NpgsqlCommand Command(NpgsqlConnection connection, string sql, PlayerId player) =>
-        new(sql, connection) { Parameters = { new() { Value = (long)player.Value } } };
 }
 
 /// <summary>What became of the wish to make somebody a friend.</summary>

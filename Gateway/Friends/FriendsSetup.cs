@@ -1,7 +1,7 @@
 using System.Security.Claims;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Gateway.Admission;
-using PlanetarySurvival.Gateway.Sessions;
+using PlanetarySurvival.Gateway.Tokens;
 
 namespace PlanetarySurvival.Gateway.Friends;
 
@@ -14,7 +14,7 @@ internal static class FriendsSetup
     {
         var friends = app.MapGroup("/v1/friends").RequireAuthorization().RequireRateLimiting(RateLimits.PerAddress);
         friends.MapGet("", (ClaimsPrincipal user, FriendStore store, CancellationToken cancellation) => ForAsync(user, async player =>
-            Results.Json(new FriendsReply(await store.NamesAsync(player, cancellation)), GatewayJson.Default.FriendsReply)))
+            Results.Json(new FriendsReply(await store.NamesAsync(player, cancellation)))))
             .WithSummary("Whom the player lets use what it has built").Produces<FriendsReply>();
         friends.MapPut("{name}", (string name, ClaimsPrincipal user, FriendStore store, CancellationToken cancellation) => ForAsync(user, async player =>
             await store.AddAsync(player, name.ToLowerInvariant(), cancellation) switch

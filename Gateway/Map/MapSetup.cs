@@ -27,6 +27,6 @@ internal static class MapSetup
     private static async Task<IResult> ShowAsync(HttpContext context, MeshBoard board, ClosureBoard closures, IAuthorizationService authorization)
     {
         var withDetails = (await authorization.AuthorizeAsync(context.User, context, AdmissionSetup.LocalDevelopmentOrKey)).Succeeded;
-        return Results.Json(MeshReport.Of(board.Current, closures, withDetails), GatewayJson.Default.MeshReport);
+        return Results.Json(MeshReport.Of(board.Current, closures, withDetails));
     }
 }

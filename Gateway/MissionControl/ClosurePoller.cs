@@ -1,5 +1,4 @@
 using PlanetarySurvival.Gateway.Map;
-using PlanetarySurvival.Gateway.Tickets;
 
 namespace PlanetarySurvival.Gateway.MissionControl;
 

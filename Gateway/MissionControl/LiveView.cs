@@ -3,7 +3,6 @@ using System.Text.Json;
 using PlanetarySurvival.Contracts.Mesh;
 using PlanetarySurvival.Gateway.Map;
 using PlanetarySurvival.Gateway.Monitoring;
-using PlanetarySurvival.Gateway.Tickets;
 
 namespace PlanetarySurvival.Gateway.MissionControl;
 
@@ -77,14 +76,14 @@ internal sealed class LiveView(MeshBoard board, ClosureBoard closures, GameServe
 
             var mesh = board.Current;
             if (mesh.Revision != revision || regions.Length == 0)
-                (revision, regions) = (mesh.Revision, JsonSerializer.SerializeToUtf8Bytes(RegionsNews.Of(mesh), GatewayJson.Default.RegionsNews));
+                (revision, regions) = (mesh.Revision, JsonSerializer.SerializeToUtf8Bytes(RegionsNews.Of(mesh), JsonBody.Options));
             if (alerts.IsThere && Environment.TickCount64 - asked > BetweenAlerts.TotalMilliseconds)
                 (firing, asked) = (await alerts.ReadAsync(stoppingToken), Environment.TickCount64);
 
             var looks = await Task.WhenAll(mesh.Servers.Select(server =>
                 server.IsInService ? servers.LookAsync(server, stoppingToken) : Task.FromResult<LookReply?>(null)));
             var now = JsonSerializer.SerializeToUtf8Bytes(
-                MeshNews.Of(mesh, looks, alerts.IsThere ? firing : [], closures), GatewayJson.Default.MeshNews);
+                MeshNews.Of(mesh, looks, alerts.IsThere ? firing : [], closures), JsonBody.Options);
             Interlocked.Exchange(ref _next, NewPromise()).SetResult(new Picture(revision, regions, now));
         }
     }

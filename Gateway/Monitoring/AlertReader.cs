@@ -32,7 +32,7 @@ internal sealed class AlertReader : IDisposable
 
         try
         {
-            var alerts = await _http.GetFromJsonAsync(Firing, GatewayJson.Default.ManagedAlertArray, cancellation) ?? [];
+            var alerts = await _http.GetFromJsonAsync<ManagedAlert[]>(Firing, JsonBody.Options, cancellation) ?? [];
             return [.. alerts.Select(Alert.Of).OrderBy(alert => (uint)Array.IndexOf(Severities, alert.Severity)).ThenBy(alert => alert.Since)];
         }
         catch (Exception problem) when (problem is HttpRequestException or JsonException ||

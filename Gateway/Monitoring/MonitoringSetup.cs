@@ -7,9 +7,6 @@ namespace PlanetarySurvival.Gateway.Monitoring;
 /// <summary><c>/grafana/…</c> and <c>/prometheus/…</c> for whoever has an API key. What somebody may do there is up to them.</summary>
 internal static class MonitoringSetup
 {
-    private const string Grafana = "/grafana";
-    private const string Prometheus = "/prometheus";
-
     public static void AddMonitoring(this WebApplicationBuilder builder)
     {
         builder.Services.AddOptions<MonitoringOptions>().BindConfiguration(MonitoringOptions.Section).ValidateDataAnnotations().ValidateOnStart();
@@ -17,7 +14,7 @@ internal static class MonitoringSetup
         builder.Services.AddSingleton<IProxyConfigProvider>(services =>
         {
             var addresses = services.GetRequiredService<IOptions<MonitoringOptions>>().Value;
-            (string Path, string? Address)[] programs = [(Grafana, addresses.Grafana), (Prometheus, addresses.Prometheus)];
+            (string Path, string? Address)[] programs = [(MonitoringPaths.Grafana, addresses.Grafana), (MonitoringPaths.Prometheus, addresses.Prometheus)];
             var known = programs.Where(program => !string.IsNullOrEmpty(program.Address)).ToArray();
             return new InMemoryConfigProvider(
                 [.. known.Select(program => Route(program.Path))], [.. known.Select(program => Cluster(program.Path, program.Address!))]);
@@ -29,12 +26,9 @@ internal static class MonitoringSetup
             .WithSummary("The alerts that fire now, the gravest first").Produces<IReadOnlyList<Alert>>()
             .ProducesProblem(StatusCodes.Status404NotFound).ProducesProblem(StatusCodes.Status503ServiceUnavailable);
 
-    /// <summary>Whether a path is one of theirs.</summary>
-    public static bool Has(PathString path) => path.StartsWithSegments(Grafana) || path.StartsWithSegments(Prometheus);
-
     private static async Task<IResult> ShowAlertsAsync(HttpContext context, AlertReader alerts) =>
         !alerts.IsThere ? Problems.Of(StatusCodes.Status404NotFound, "This gateway knows no AlertManager.")
-        : await alerts.ReadAsync(context.RequestAborted) is { } firing ? Results.Json(firing, GatewayJson.Default.IReadOnlyListAlert)
+        : await alerts.ReadAsync(context.RequestAborted) is { } firing ? Results.Json(firing)
         : Problems.ComeBack(context, "AlertManager does not answer.", seconds: 5);
 
     // Grafana compares the host with that of the page that asks. Their pages need scripts and styles, so they get another policy, beside their own.

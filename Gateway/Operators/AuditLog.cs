@@ -1,6 +1,6 @@
 using System.Security.Claims;
 using Npgsql;
-using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.Gateway.Operators;
 

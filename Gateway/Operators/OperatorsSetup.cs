@@ -4,8 +4,8 @@ using Microsoft.AspNetCore.Authentication;
 using Npgsql;
 using PlanetarySurvival.Gateway.Accounts;
 using PlanetarySurvival.Gateway.Admission;
-using PlanetarySurvival.Gateway.Tickets;
-using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.Gateway.Map;
+using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.Gateway.Operators;
 
@@ -37,7 +37,7 @@ internal static class OperatorsSetup
             .WithDescription($"'before' is a time such as 2026-12-23T06:00:00Z; 'top' says how many, {AuditLog.TopMax} at most.")
             .Produces<AuditReply>().ProducesProblem(StatusCodes.Status400BadRequest);
         admin.MapGet("keys", async (NpgsqlDataSource database, CancellationToken cancellation) =>
-            Results.Json(new ApiKeysReply(await ApiKeyRows.ListAsync(database, cancellation)), GatewayJson.Default.ApiKeysReply))
+            Results.Json(new ApiKeysReply(await ApiKeyRows.ListAsync(database, cancellation))))
             .WithSummary("All API keys, without their secrets").Produces<ApiKeysReply>();
         admin.MapPost("keys", CreateKeyAsync)
             .WithSummary("Makes an API key").Accepts<ApiKeyWish>("application/json")
@@ -59,7 +59,7 @@ internal static class OperatorsSetup
             return Unknown(name);
 
         await audit.NoteAsync(user, $"kick {name}", order.Reason!, cancellation);
-        return Results.Json(new KickedReply(await calls.KickAsync(player, cancellation)), GatewayJson.Default.KickedReply);
+        return Results.Json(new KickedReply(await calls.KickAsync(player, cancellation)));
     }
 
     /// <summary>First the ban, then the kick: nobody comes back in between.</summary>
@@ -78,7 +78,7 @@ internal static class OperatorsSetup
         var until = order.Until ?? new DateTimeOffset(9999, 12, 31, 0, 0, 0, TimeSpan.Zero);
         await audit.NoteAsync(user, $"ban {name}", $"until {until.UtcDateTime:u}: {order.Reason}", cancellation);
         await bans.BanAsync(player, until, order.Reason!, cancellation);
-        return Results.Json(new KickedReply(await calls.KickAsync(player, cancellation)), GatewayJson.Default.KickedReply);
+        return Results.Json(new KickedReply(await calls.KickAsync(player, cancellation)));
     }
 
     private static async Task<IResult> LiftAsync(
@@ -100,13 +100,13 @@ internal static class OperatorsSetup
         if (!int.TryParse(top, CultureInfo.InvariantCulture, out var count) || count is < 1 or > AuditLog.TopMax)
             return Problems.Bad($"There are 1 to {AuditLog.TopMax} to ask for.");
 
-        return Results.Json(new AuditReply(await audit.ReadAsync(until, count, cancellation)), GatewayJson.Default.AuditReply);
+        return Results.Json(new AuditReply(await audit.ReadAsync(until, count, cancellation)));
     }
 
     private static async Task<IResult> CreateKeyAsync(
         HttpContext context, ClaimsPrincipal user, NpgsqlDataSource database, AuditLog audit, CancellationToken cancellation)
     {
-        var (wish, problem) = await JsonBody.ReadAsync(context, GatewayJson.Default.ApiKeyWish);
+        var (wish, problem) = await JsonBody.ReadAsync<ApiKeyWish>(context);
         if (wish is null)
             return problem!;
         if (wish.Name is not { Length: > 0 and <= 64 } || wish.Name.Any(char.IsControl))
@@ -118,7 +118,7 @@ internal static class OperatorsSetup
 
         await audit.NoteAsync(user, "create a key", $"{wish.Name}, {role}, for {wish.Days} days", cancellation);
         var key = await ApiKeyRows.CreateAsync(database, wish.Name, role, TimeSpan.FromDays(wish.Days), cancellation);
-        return Results.Json(new ApiKeyReply(key.Id, key.Text), GatewayJson.Default.ApiKeyReply, statusCode: StatusCodes.Status201Created);
+        return Results.Json(new ApiKeyReply(key.Id, key.Text), statusCode: StatusCodes.Status201Created);
     }
 
     private static async Task<IResult> RotateKeyAsync(
@@ -126,7 +126,7 @@ internal static class OperatorsSetup
     {
         await audit.NoteAsync(user, $"give the key {id} another secret", "", cancellation);
         return await ApiKeyRows.RotateAsync(database, id, cancellation) is { } key
-            ? Results.Json(new ApiKeyReply(key.Id, key.Text), GatewayJson.Default.ApiKeyReply)
+            ? Results.Json(new ApiKeyReply(key.Id, key.Text))
             : NoKey(id);
     }
 
@@ -139,7 +139,7 @@ internal static class OperatorsSetup
 
     private static async Task<(OperatorOrder? Order, IResult? Problem)> ReadAsync(HttpContext context)
     {
-        var (order, problem) = await JsonBody.ReadAsync(context, GatewayJson.Default.OperatorOrder);
+        var (order, problem) = await JsonBody.ReadAsync<OperatorOrder>(context);
         return order is null || (order.Reason is { Length: > 0 and <= ReasonLengthMax } && !order.Reason.Any(char.IsControl))
             ? (order, problem)
             : (null, Problems.Bad($"'reason' must say why, in 1 to {ReasonLengthMax} characters. The player reads it."));

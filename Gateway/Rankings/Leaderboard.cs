@@ -1,7 +1,7 @@
 using Npgsql;
 using PlanetarySurvival.Contracts.Cache;
 using PlanetarySurvival.Contracts.Players;
-using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.Storage;
 using StackExchange.Redis;
 
 namespace PlanetarySurvival.Gateway.Rankings;
@@ -79,14 +79,7 @@ internal sealed class Leaderboard(SharedCache cache, NpgsqlDataSource database, 
 
     private Task<SortedSetEntry[]> ReadPlayersAsync() => database.RunSerializableAsync(async (connection, token) =>
     {
-        await using var command = new NpgsqlCommand(
-            """
-            SELECT p.player, p.experience FROM players AS p JOIN accounts AS a ON a.player = p.player
-            WHERE p.experience > 0 ORDER BY p.experience DESC, p.player DESC LIMIT $1
-            """, connection)
-        {
-            Parameters = { new() { Value = CacheKeys.LeaderboardPlayersMax } },
-        };
+        await using var command = connection.Command(PlayersSql.ByExperience, CacheKeys.LeaderboardPlayersMax);
         var players = new List<SortedSetEntry>();
         await using var reader = await command.ExecuteReaderAsync(token);
         while (await reader.ReadAsync(token))
@@ -96,10 +89,7 @@ internal sealed class Leaderboard(SharedCache cache, NpgsqlDataSource database, 
 
     private Task<Dictionary<PlayerId, string?>> ReadNamesAsync(PlayerId[] players) => database.RunSerializableAsync(async (connection, token) =>
     {
-        await using var command = new NpgsqlCommand("SELECT player, name FROM accounts WHERE player = ANY($1)", connection)
-        {
-            Parameters = { new() { Value = players.Select(player => (long)player.Value).ToArray() } },
-        };
+        await using var command = connection.Command(AccountsSql.Names, players.Select(player => (long)player.Value).ToArray());
         var names = players.ToDictionary(player => player, _ => (string?)null);
         await using var reader = await command.ExecuteReaderAsync(token);
         while (await reader.ReadAsync(token))

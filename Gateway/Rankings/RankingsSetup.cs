@@ -18,7 +18,7 @@ internal static class RankingsSetup
             return Problems.Bad($"There are 1 to {Leaderboard.TopMax} to ask for.");
 
         var players = await leaderboard.ReadAsync();
-        return Results.Json(new LeaderboardReply(players.Take(count)), GatewayJson.Default.LeaderboardReply);
+        return Results.Json(new LeaderboardReply(players.Take(count)));
     }
 }
 

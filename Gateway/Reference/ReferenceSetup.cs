@@ -20,11 +20,7 @@ internal static class ReferenceSetup
     public static void AddReference(this WebApplicationBuilder builder)
     {
         builder.Services.AddHttpContextAccessor();
-        builder.Services.ConfigureHttpJsonOptions(json =>
-        {
-            json.SerializerOptions.TypeInfoResolverChain.Insert(0, GatewayJson.Default);
-            json.SerializerOptions.NumberHandling = JsonNumberHandling.Strict;
-        });
+        builder.Services.ConfigureHttpJsonOptions(json => json.SerializerOptions.NumberHandling = JsonNumberHandling.Strict);
         builder.Services.AddOpenApi(document => document
             .Introduce("the gateway", "Accounts, logins and tickets for players, and what operators do with players. Errors are application/problem+json.")
             .AddDocumentTransformer((description, _, _) =>

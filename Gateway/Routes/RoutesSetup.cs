@@ -6,6 +6,7 @@ using PlanetarySurvival.Gateway.Certificates;
 using PlanetarySurvival.Gateway.Map;
 using PlanetarySurvival.Gateway.Operators;
 using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.Storage;
 using Yarp.ReverseProxy.Configuration;
 using Yarp.ReverseProxy.Forwarder;
 using Yarp.ReverseProxy.Model;

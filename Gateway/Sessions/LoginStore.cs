@@ -1,6 +1,6 @@
 using Npgsql;
 using PlanetarySurvival.Contracts.Players;
-using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.Gateway.Sessions;
 
@@ -13,31 +13,14 @@ internal sealed partial class LoginStore(NpgsqlDataSource database, ILogger<Logi
     /// <summary>Logins that one player has at a time. The one that was not renewed for longest gives way.</summary>
     public const int LoginsMax = 10;
 
-    private const string Insert = "INSERT INTO logins (id, player, secret, expires_at) VALUES ($1, $2, $3, now() + INTERVAL '30 days')";
-
-    private const string CleanUp =
-        """
-        DELETE FROM logins WHERE expires_at < now()
-            OR (player = $1 AND id NOT IN (SELECT id FROM logins WHERE player = $1 ORDER BY renewed_at DESC LIMIT $2))
-        """;
-
-    // The half minute is counted from the first time, however often it is asked again.
-    private const string Renew =
-        """
-        UPDATE logins SET secret = $3, former = $2, renewed_at = CASE WHEN secret = $2 THEN now() ELSE renewed_at END
-        FROM accounts WHERE accounts.player = logins.player AND id = $1 AND expires_at > now()
-            AND (secret = $2 OR (former = $2 AND renewed_at > now() - INTERVAL '30 seconds'))
-        RETURNING logins.player, name
-        """;
-
     /// <summary>Begins a login. Throws what the database throws.</summary>
     public async Task<RefreshToken> BeginAsync(PlayerId player, CancellationToken cancellation)
     {
         var first = RefreshToken.Draw(Guid.NewGuid());
-        await ExecuteAsync(Insert, [first.Login, (long)player.Value, first.Hash], cancellation);
+        await ExecuteAsync(LoginsSql.Insert, [first.Login, (long)player.Value, first.Hash], cancellation);
 
         // In a transaction of its own, so that players who log in at once do not stop each other.
-        await ExecuteAsync(CleanUp, [(long)player.Value, LoginsMax], cancellation);
+        await ExecuteAsync(LoginsSql.CleanUp, [(long)player.Value, LoginsMax], cancellation);
         return first;
     }
 
@@ -47,14 +30,14 @@ internal sealed partial class LoginStore(NpgsqlDataSource database, ILogger<Logi
         var next = RefreshToken.Draw(shown.Login);
         var (player, name) = await database.RunSerializableAsync(async (connection, token) =>
         {
-            await using (var renew = connection.Command(Renew, shown.Login, shown.Hash, next.Hash))
+            await using (var renew = connection.Command(LoginsSql.Renew, shown.Login, shown.Hash, next.Hash))
             await using (var reader = await renew.ExecuteReaderAsync(token))
             {
                 if (await reader.ReadAsync(token))
                     return (reader.GetInt64(0), reader.GetString(1));
             }
 
-            await using var end = connection.Command("DELETE FROM logins WHERE id = $1 AND expires_at > now() RETURNING player", shown.Login);
+            await using var end = connection.Command(LoginsSql.Revoke, shown.Login);
             return (await end.ExecuteScalarAsync(token) as long?, (string?)null);
         }, cancellation);
 
@@ -67,7 +50,7 @@ internal sealed partial class LoginStore(NpgsqlDataSource database, ILogger<Logi
 
     /// <summary>Ends a login, whichever of its tokens is shown.</summary>
     public Task EndAsync(RefreshToken shown, CancellationToken cancellation) =>
-        ExecuteAsync("DELETE FROM logins WHERE id = $1", [shown.Login], cancellation);
+        ExecuteAsync(LoginsSql.Delete, [shown.Login], cancellation);
 
     private Task<int> ExecuteAsync(string sql, object[] values, CancellationToken cancellation) => database.RunSerializableAsync(async (connection, token) =>
     {

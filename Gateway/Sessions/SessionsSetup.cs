@@ -4,6 +4,7 @@ using PlanetarySurvival.Gateway.Accounts;
 using PlanetarySurvival.Gateway.Admission;
 using PlanetarySurvival.Gateway.Operators;
 using PlanetarySurvival.Gateway.Passwords;
+using PlanetarySurvival.Gateway.Tokens;
 
 namespace PlanetarySurvival.Gateway.Sessions;
 
@@ -51,7 +52,7 @@ internal static class SessionsSetup
         TimeProvider time, CancellationToken cancellation)
     {
         var began = time.GetUtcNow();
-        var (body, problem) = await JsonBody.ReadAsync(context, GatewayJson.Default.Credentials);
+        var (body, problem) = await JsonBody.ReadAsync<Credentials>(context);
         if (body is null)
             return problem!;
         if (body.Problem is { } detail)
@@ -74,7 +75,7 @@ internal static class SessionsSetup
 
     private static async Task<IResult> RefreshAsync(HttpContext context, PlayerTokens tokens, LoginStore logins, CancellationToken cancellation)
     {
-        var (body, problem) = await JsonBody.ReadAsync(context, GatewayJson.Default.RefreshRequest);
+        var (body, problem) = await JsonBody.ReadAsync<RefreshRequest>(context);
         if (body is null)
             return problem!;
 
@@ -85,7 +86,7 @@ internal static class SessionsSetup
 
     private static async Task<IResult> LogOutAsync(HttpContext context, LoginStore logins, CancellationToken cancellation)
     {
-        var (body, problem) = await JsonBody.ReadAsync(context, GatewayJson.Default.RefreshRequest);
+        var (body, problem) = await JsonBody.ReadAsync<RefreshRequest>(context);
         if (body is null)
             return problem!;
         if (RefreshToken.Of(body.Refresh) is not { } shown)
@@ -99,11 +100,11 @@ internal static class SessionsSetup
         PlayerTokens tokens, PlayerId player, string name, RefreshToken refresh, DateTimeOffset? loginBegan, CancellationToken cancellation)
     {
         var (token, expires) = await tokens.IssueAsync(player, name, loginBegan, cancellation);
-        return Results.Json(new SessionReply(token, expires, player.ToString(), refresh.Text), GatewayJson.Default.SessionReply);
+        return Results.Json(new SessionReply(token, expires, player.ToString(), refresh.Text));
     }
 
     private static async Task<IResult> ShowKeysAsync(TokenKeys keys, CancellationToken cancellation) => Results.Json(
-        new TokenKeysReply([.. (await keys.AllAsync(cancellation)).Select(key => key.Public)]), GatewayJson.Default.TokenKeysReply);
+        new TokenKeysReply([.. (await keys.AllAsync(cancellation)).Select(key => key.Public)]));
 }
 
 /// <summary>A login: the bearer token, until when it is good, for whom, and what gives the next one.</summary>

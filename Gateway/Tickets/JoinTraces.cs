@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using PlanetarySurvival.Contracts.Tickets;
-using PlanetarySurvival.Gateway.Sessions;
+using PlanetarySurvival.Gateway.Tokens;
 using PlanetarySurvival.ServiceDefaults;
 
 namespace PlanetarySurvival.Gateway.Tickets;

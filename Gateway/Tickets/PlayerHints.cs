@@ -1,6 +1,6 @@
 using PlanetarySurvival.Contracts.Cache;
 using PlanetarySurvival.Contracts.Players;
-using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.Storage;
 using StackExchange.Redis;
 
 namespace PlanetarySurvival.Gateway.Tickets;

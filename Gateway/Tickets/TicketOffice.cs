@@ -7,7 +7,7 @@ using PlanetarySurvival.Contracts.Tickets;
 using PlanetarySurvival.Gateway.Accounts;
 using PlanetarySurvival.Gateway.Edge;
 using PlanetarySurvival.Gateway.Map;
-using PlanetarySurvival.Gateway.Sessions;
+using PlanetarySurvival.Gateway.Tokens;
 
 namespace PlanetarySurvival.Gateway.Tickets;
 

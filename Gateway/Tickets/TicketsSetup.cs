@@ -1,8 +1,9 @@
 using System.Security.Claims;
 using PlanetarySurvival.Gateway.Admission;
 using PlanetarySurvival.Gateway.Edge;
+using PlanetarySurvival.Gateway.Map;
 using PlanetarySurvival.Gateway.Operators;
-using PlanetarySurvival.Gateway.Sessions;
+using PlanetarySurvival.Gateway.Tokens;
 
 namespace PlanetarySurvival.Gateway.Tickets;
 
@@ -40,7 +41,7 @@ internal static class TicketsSetup
 
         var (ticket, wait) = await office.IssueAsync(player, name, PlayerTokens.LoginOf(user), cancellation);
         return ticket is not null
-            ? Results.Json(ticket with { Relay = relays.Open(player, context.Request.Host.Host, relay) }, GatewayJson.Default.TicketReply)
+            ? Results.Json(ticket with { Relay = relays.Open(player, context.Request.Host.Host, relay) })
             : wait is not null ? Problems.ComeBack(context, wait, RetryAfterSeconds)
             : Problems.Unauthorized("There is no such player any more.");
     }

@@ -5,7 +5,7 @@ using k8s.Autorest;
 using k8s.Models;
 using Microsoft.Extensions.Options;
 using PlanetarySurvival.MeshCoordinator.Consensus;
-using PlanetarySurvival.MeshCoordinator.Leases;
+using PlanetarySurvival.MeshCoordinator.Leadership;
 
 namespace PlanetarySurvival.MeshCoordinator.Cluster;
 

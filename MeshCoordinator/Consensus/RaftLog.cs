@@ -6,6 +6,7 @@ using Microsoft.Extensions.Options;
 using PlanetarySurvival.MeshCoordinator.Mesh;
 using PlanetarySurvival.MeshCoordinator.Voting;
 using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.MeshCoordinator.Consensus;
 

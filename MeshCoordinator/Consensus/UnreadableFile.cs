@@ -1,5 +1,5 @@
 using PlanetarySurvival.MeshCoordinator.Mesh;
-using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.MeshCoordinator.Consensus;
 

@@ -33,7 +33,9 @@ internal abstract record MeshCommand
             other is not null && Incarnation == other.Incarnation && Leaving == other.Leaving && Counters == other.Counters &&
             Regions.AsSpan().SequenceEqual(other.Regions.AsSpan());
 
+#pragma warning disable RS0030 // A hash code for collections.
         public override int GetHashCode() => HashCode.Combine(Incarnation, Leaving, Regions.Length);
+#pragma warning restore RS0030
     }
 
     /// <summary>Drops a dead or leaving server from the map and adds its counters to those of the past.</summary>

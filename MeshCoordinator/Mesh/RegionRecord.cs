@@ -59,5 +59,7 @@ internal sealed record RegionRecord
         Moving == other.Moving && Retiring == other.Retiring && Cold == other.Cold &&
         Dividing == other.Dividing && Uniting == other.Uniting && Settled == other.Settled && FormerOwners.AsSpan().SequenceEqual(other.FormerOwners.AsSpan()));
 
+#pragma warning disable RS0030 // A hash code for collections.
     public override int GetHashCode() => HashCode.Combine(Id, Epoch, Owner, Backup, Open);
+#pragma warning restore RS0030
 }

@@ -1,7 +1,7 @@
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.Extensions.Options;
 using PlanetarySurvival.MeshCoordinator.Consensus;
-using PlanetarySurvival.MeshCoordinator.Leases;
+using PlanetarySurvival.MeshCoordinator.Leadership;
 using PlanetarySurvival.MeshCoordinator.Mesh;
 using PlanetarySurvival.MeshCoordinator.Planning;
 

@@ -1,6 +1,6 @@
 using Microsoft.AspNetCore.Http.HttpResults;
 using PlanetarySurvival.MeshCoordinator.Consensus;
-using PlanetarySurvival.MeshCoordinator.Leases;
+using PlanetarySurvival.MeshCoordinator.Leadership;
 using PlanetarySurvival.MeshCoordinator.Mesh;
 
 namespace PlanetarySurvival.MeshCoordinator.Operations;

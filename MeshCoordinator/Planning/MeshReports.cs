@@ -1,6 +1,6 @@
 using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Gossip;
 using PlanetarySurvival.MeshCoordinator.Mesh;
-using PlanetarySurvival.ServiceDefaults.Gossip;
 
 namespace PlanetarySurvival.MeshCoordinator.Planning;
 

@@ -1,6 +1,7 @@
 using System.Globalization;
 using Microsoft.Extensions.Options;
 using PlanetarySurvival.MeshCoordinator.Consensus;
+using PlanetarySurvival.MeshCoordinator.Voting;
 using Wire = PlanetarySurvival.Contracts.Mesh;
 
 namespace PlanetarySurvival.MeshCoordinator.Registration;

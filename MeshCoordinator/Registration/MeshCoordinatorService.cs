@@ -1,5 +1,6 @@
 using Grpc.Core;
 using PlanetarySurvival.MeshCoordinator.Consensus;
+using PlanetarySurvival.MeshCoordinator.Leadership;
 using PlanetarySurvival.MeshCoordinator.Leases;
 using PlanetarySurvival.MeshCoordinator.Mesh;
 using Wire = PlanetarySurvival.Contracts.Mesh;

@@ -1,5 +1,6 @@
 using PlanetarySurvival.MeshCoordinator.Consensus;
-using PlanetarySurvival.MeshCoordinator.Mesh;
+using PlanetarySurvival.MeshCoordinator.Telemetry;
+using PlanetarySurvival.MeshCoordinator.Voting;
 
 namespace PlanetarySurvival.MeshCoordinator.Registration;
 

@@ -1,8 +1,7 @@
 using Npgsql;
-using NpgsqlTypes;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.MeshCoordinator.Mesh;
-using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.MeshCoordinator.Storage;
 
@@ -11,12 +10,6 @@ internal sealed class FenceStore(NpgsqlDataSource database)
 {
     /// <summary>The row of no region: a restore writes it, and no region's epoch is raised to less (rule L7).</summary>
     private static readonly RegionId EverySpace = default;
-
-    private const string RaiseSql =
-        """
-        INSERT INTO region_fences (region, epoch, incarnation, updated_at) VALUES ($1, $2, $3, now())
-        ON CONFLICT (region) DO UPDATE SET epoch = excluded.epoch, incarnation = excluded.incarnation, updated_at = excluded.updated_at
-        """;
 
     /// <summary>
     /// Raises the rows of these regions to their epochs and owners where all that shares their space is lower, and returns the rows as they were and as they
@@ -61,34 +54,18 @@ internal sealed class FenceStore(NpgsqlDataSource database)
         return raised;
     }
 
-    private static NpgsqlBatchCommand Close(RegionId[] regions) => new("UPDATE region_fences SET incarnation = $2 WHERE region = ANY($1)")
-    {
-        Parameters =
-        {
-            new NpgsqlParameter<long[]> { TypedValue = [.. regions.Select(id => (long)id.Packed)] },
-            new NpgsqlParameter<Guid> { TypedValue = Guid.Empty },
-        },
-    };
+    private static NpgsqlBatchCommand Close(RegionId[] regions) => Commands.ForBatch(
+        FencesSql.Close, regions.Select(id => (long)id.Packed).ToArray(), Guid.Empty);
 
-    private static NpgsqlBatchCommand Raise(RegionRecord region)
-    {
-        var command = new NpgsqlBatchCommand(RaiseSql);
-        command.Parameters.Add(new NpgsqlParameter<long> { TypedValue = (long)region.Id.Packed });
-        command.Parameters.Add(new NpgsqlParameter<long> { TypedValue = checked((long)region.Epoch) });
-        command.Parameters.Add(new NpgsqlParameter<Guid> { TypedValue = region.Owner.Incarnation.Value });
-        return command;
-    }
+    private static NpgsqlBatchCommand Raise(RegionRecord region) =>
+        Commands.ForBatch(FencesSql.Raise, (long)region.Id.Packed, checked((long)region.Epoch), region.Owner.Incarnation.Value);
 
     /// <summary>The rows of all regions that share space with these, and that of <see cref="EverySpace"/>.</summary>
     private static async Task<Dictionary<RegionId, FormerOwner>> ReadAsync(
         NpgsqlConnection connection, IReadOnlyList<RegionRecord> regions, CancellationToken cancellation)
     {
-        await using var command = new NpgsqlCommand("SELECT region, epoch, incarnation FROM region_fences WHERE region = ANY($1)", connection);
-        command.Parameters.Add(new NpgsqlParameter
-        {
-            NpgsqlDbType = NpgsqlDbType.Array | NpgsqlDbType.Bigint,
-            Value = regions.SelectMany(region => SharedSpace.Of(region.Id)).Append(EverySpace).Select(id => (long)id.Packed).Distinct().ToArray(),
-        });
+        await using var command = connection.Command(
+            FencesSql.Read, regions.SelectMany(region => SharedSpace.Of(region.Id)).Append(EverySpace).Select(id => (long)id.Packed).Distinct().ToArray());
 
         var rows = new Dictionary<RegionId, FormerOwner>();
         await using var reader = await command.ExecuteReaderAsync(cancellation);

@@ -1,33 +1,18 @@
 using Npgsql;
 using PlanetarySurvival.MeshCoordinator.Voting;
-using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.MeshCoordinator.Storage;
 
 /// <summary>The generation in the database.</summary>
 internal sealed partial class GenerationStore(NpgsqlDataSource database, ILogger<GenerationStore> logger, MigrationGate? migrations = null) : IGenerations
 {
-    // Fences without a generation are those of a mesh from before there were any.
-    private const string NextSql =
-        """
-        SELECT coalesce(
-            (SELECT generation + 1 FROM mesh_generation WHERE id = 1),
-            (SELECT CASE WHEN EXISTS (SELECT 1 FROM region_fences) THEN 1 ELSE 0 END))
-        """;
-
-    private const string BeginSql =
-        """
-        INSERT INTO mesh_generation (id, generation, mesh, begun_at) VALUES (1, $1, $2, now())
-        ON CONFLICT (id) DO UPDATE SET generation = excluded.generation, mesh = excluded.mesh, begun_at = excluded.begun_at
-        WHERE mesh_generation.generation = excluded.generation - 1
-        """;
-
     private bool _failing;
 
     public Task<ulong?> NextAsync(CancellationToken cancellation) => TryAsync<ulong?>(
         async () =>
         {
-            await using var command = database.CreateCommand(NextSql);
+            await using var command = database.CreateCommand(FencesSql.NextGeneration);
             return (ulong)Convert.ToInt64(await command.ExecuteScalarAsync(cancellation), System.Globalization.CultureInfo.InvariantCulture);
         },
         null, cancellation);
@@ -35,9 +20,7 @@ internal sealed partial class GenerationStore(NpgsqlDataSource database, ILogger
     public Task<bool> TryBeginAsync(MeshGroup group, CancellationToken cancellation) => TryAsync(
         async () =>
         {
-            await using var command = database.CreateCommand(BeginSql);
-            command.Parameters.Add(new NpgsqlParameter<long> { TypedValue = (long)group.Generation });
-            command.Parameters.Add(new NpgsqlParameter<Guid> { TypedValue = group.Id });
+            await using var command = database.Command(FencesSql.BeginGeneration, (long)group.Generation, group.Id);
             return await command.ExecuteNonQueryAsync(cancellation) == 1;
         },
         false, cancellation);

@@ -1,7 +1,7 @@
 using Microsoft.Extensions.Options;
 using Npgsql;
 using PlanetarySurvival.MeshCoordinator.Planning;
-using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.MeshCoordinator.Storage;
 
@@ -11,11 +11,11 @@ internal sealed class RadiusCheck(NpgsqlDataSource database, IOptions<PlanetOpti
     public async Task<IReadOnlyList<string>> FindConflictsAsync(CancellationToken cancellation)
     {
         await using var connection = await database.OpenConnectionAsync(cancellation);
-        await using var exists = connection.Command("SELECT 1 FROM schema_migration WHERE program = 'GameServer' AND number = 9");
+        await using var exists = connection.Command(WorldSettingsSql.TableExists);
         if (await exists.ExecuteScalarAsync(cancellation) is null)
             return [];
 
-        await using var radius = connection.Command("SELECT radius_metres FROM world_settings");
+        await using var radius = connection.Command(WorldSettingsSql.Radius);
         return await radius.ExecuteScalarAsync(cancellation) is int stored && stored != planet.Value.RadiusMetres
             ? [FormattableString.Invariant($"Planet:RadiusMetres is {planet.Value.RadiusMetres}, but the world was created with {stored}.")]
             : [];

@@ -1,5 +1,5 @@
 using PlanetarySurvival.MeshCoordinator.Voting;
-using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.MeshCoordinator.Storage;
 

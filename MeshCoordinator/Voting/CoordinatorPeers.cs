@@ -1,7 +1,6 @@
 using Grpc.Core;
 using Grpc.Net.Client;
 using Microsoft.Extensions.Options;
-using PlanetarySurvival.MeshCoordinator.Registration;
 using PlanetarySurvival.ServiceDefaults;
 
 namespace PlanetarySurvival.MeshCoordinator.Voting;

@@ -1,6 +1,6 @@
 using System.Buffers.Binary;
 using System.Text.Json;
-using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.MeshCoordinator.Voting;
 

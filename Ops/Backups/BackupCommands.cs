@@ -1,4 +1,5 @@
 using System.CommandLine;
+using PlanetarySurvival.Storage;
 using Spectre.Console;
 
 namespace PlanetarySurvival.Ops.Backups;

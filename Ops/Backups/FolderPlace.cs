@@ -1,4 +1,4 @@
-using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.Ops.Backups;
 

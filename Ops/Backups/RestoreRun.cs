@@ -1,5 +1,6 @@
 using System.Globalization;
 using Npgsql;
+using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.Ops.Backups;
 

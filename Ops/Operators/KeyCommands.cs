@@ -1,7 +1,7 @@
 using System.CommandLine;
 using System.Globalization;
 using Npgsql;
-using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.Storage;
 using Spectre.Console;
 
 namespace PlanetarySurvival.Ops.Operators;

@@ -1,6 +1,6 @@
 using System.Buffers.Binary;
 using Npgsql;
-using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.Ops.Players;
 
@@ -9,17 +9,15 @@ namespace PlanetarySurvival.Ops.Players;
 /// </summary>
 internal static class BuiltStructures
 {
-    // As GameServer writes them: Bodies/Lump, and behind it Structures/Structure, which begins with its owner.
+    // Offsets in a Lump, as the simulation writes it.
     private const int KindOffset = 8;
     private const int PlaceOffset = 13;
-    private const int OwnerOffset = 88;
 
     public static async Task<IReadOnlyList<PlayerStructure>> ReadAsync(NpgsqlDataSource database, long player, CancellationToken cancellation)
     {
         var owner = new byte[8];
         BinaryPrimitives.WriteInt64LittleEndian(owner, player);
-        await using var command = database.CreateCommand($"SELECT state FROM region_lumps WHERE substring(state, {OwnerOffset + 1}, 8) = $1");
-        command.Parameters.Add(new NpgsqlParameter<byte[]> { TypedValue = owner });
+        await using var command = database.Command(CheckpointsSql.BodiesOfOwner, owner);
         await using var reader = await command.ExecuteReaderAsync(cancellation);
         var structures = new List<PlayerStructure>();
         while (await reader.ReadAsync(cancellation))

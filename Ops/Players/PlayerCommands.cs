@@ -1,6 +1,6 @@
 using System.CommandLine;
 using Npgsql;
-using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.Storage;
 using Spectre.Console;
 
 namespace PlanetarySurvival.Ops.Players;
@@ -55,7 +55,7 @@ internal static class PlayerCommands
     private static NpgsqlDataSource Open(ParseResult parsed) => NpgsqlDataSource.Create(Database.Of(parsed).Settings);
 
     private static async Task<long> FindAsync(ParseResult parsed, CancellationToken cancellation) => (long?)await Database.Of(parsed).ReadAsync(
-        "SELECT player FROM accounts WHERE name_key = $1", cancellation, parsed.GetRequiredValue(Name).ToLowerInvariant()) ?? throw Unknown(parsed);
+        AccountsSql.IdByName, cancellation, parsed.GetRequiredValue(Name).ToLowerInvariant()) ?? throw Unknown(parsed);
 
     private static CommandException Unknown(ParseResult parsed) => new(ExitCode.Refused, $"There is no player {parsed.GetRequiredValue(Name)}.");
 }

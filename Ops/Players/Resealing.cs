@@ -1,14 +1,12 @@
 using System.Security.Cryptography;
 using Npgsql;
-using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.Ops.Players;
 
 /// <summary>Seals all passwords with the newest key, some at a time, while players log in.</summary>
 internal static class Resealing
 {
-    private const int AtOnceMax = 500;
-
     /// <summary>Returns how many were sealed anew, and what is wrong with those that do not open. These stay as they are.</summary>
     public static async Task<(int Count, IReadOnlyList<string> Problems)> RunAsync(
         NpgsqlDataSource database, AccountSeal seal, CancellationToken cancellation)
@@ -39,8 +37,7 @@ internal static class Resealing
 
     private static async Task<List<(long Player, string Stored)>> ReadAsync(NpgsqlDataSource database, long after, CancellationToken cancellation)
     {
-        await using var command = database.CreateCommand($"SELECT player, password FROM accounts WHERE player > $1 ORDER BY player LIMIT {AtOnceMax}");
-        command.Parameters.Add(new NpgsqlParameter<long> { TypedValue = after });
+        await using var command = database.Command(AccountsSql.PageOfPasswords, after);
         await using var reader = await command.ExecuteReaderAsync(cancellation);
         var rows = new List<(long, string)>();
         while (await reader.ReadAsync(cancellation))
@@ -54,17 +51,7 @@ internal static class Resealing
     {
         await using var batch = new NpgsqlBatch(connection);
         foreach (var (player, former, anew) in changes)
-        {
-            batch.BatchCommands.Add(new NpgsqlBatchCommand("UPDATE accounts SET password = $3 WHERE player = $1 AND password = $2")
-            {
-                Parameters =
-                {
-                    new NpgsqlParameter<long> { TypedValue = player },
-                    new NpgsqlParameter<string> { TypedValue = former },
-                    new NpgsqlParameter<string> { TypedValue = anew },
-                },
-            });
-        }
+            batch.BatchCommands.Add(Commands.ForBatch(AccountsSql.ReplacePassword, player, former, anew));
 
         return await batch.ExecuteNonQueryAsync(cancellation);
     }

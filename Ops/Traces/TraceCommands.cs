@@ -4,6 +4,7 @@ using Npgsql;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.Storage;
 using Spectre.Console;
 
 namespace PlanetarySurvival.Ops.Traces;
@@ -11,13 +12,6 @@ namespace PlanetarySurvival.Ops.Traces;
 /// <summary><c>ops trace transfer</c>: a player's way through regions and servers, as the game servers wrote it down.</summary>
 internal static class TraceCommands
 {
-    private const int StepsMax = 50;
-
-    private const string Steps =
-        """
-        SELECT source, epoch, count, authority_transfers.player, from_server, target, to_server, arrived, duration_ms, at FROM authority_transfers
-        """;
-
     /// <param name="output">For what was found.</param>
     /// <param name="errors">For what went wrong.</param>
     public static Command Create(IAnsiConsole output, IAnsiConsole errors)
@@ -48,17 +42,15 @@ internal static class TraceCommands
         if (whose.Split('@', '#') is [var region, var epoch, var count] && RegionId.TryParse(region, out var source) &&
             long.TryParse(epoch, CultureInfo.InvariantCulture, out var number) && long.TryParse(count, CultureInfo.InvariantCulture, out var index))
         {
-            Ask("WHERE source = $1 AND epoch = $2 AND count = $3", (long)source.Packed, number, index);
+            Ask(TransfersSql.ById, (long)source.Packed, number, index);
         }
         else if (PlayerId.TryParse(whose, out var player))
         {
-            Ask($"WHERE player = $1 ORDER BY at DESC LIMIT {StepsMax}", (long)player.Value);
+            Ask(TransfersSql.NewestOfPlayer, (long)player.Value);
         }
         else
         {
-            Ask(
-                $"JOIN accounts ON accounts.player = authority_transfers.player WHERE name_key = $1 ORDER BY at DESC LIMIT {StepsMax}",
-                whose.ToLowerInvariant());
+            Ask(TransfersSql.NewestOfName, whose.ToLowerInvariant());
         }
 
         var steps = new List<TransferStep>();
@@ -74,9 +66,9 @@ internal static class TraceCommands
         steps.Reverse();
         return steps;
 
-        void Ask(string which, params object[] values)
+        void Ask(string sql, params object[] values)
         {
-            command.CommandText = $"{Steps} {which}";
+            command.CommandText = sql;
             foreach (var value in values)
                 command.Parameters.Add(new NpgsqlParameter { Value = value });
         }

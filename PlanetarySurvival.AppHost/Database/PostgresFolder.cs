@@ -3,7 +3,7 @@ using System.Globalization;
 using Microsoft.Extensions.Logging;
 using PlanetarySurvival.AppHost.Engines;
 using PlanetarySurvival.AppHost.Secrets;
-using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.AppHost.Database;
 

@@ -106,8 +106,10 @@ public struct Inventory : IEquatable<Inventory>
     /// <inheritdoc/>
     public override readonly bool Equals(object? obj) => obj is Inventory other && Equals(other);
 
+#pragma warning disable RS0030 // A hash code for collections.
     /// <inheritdoc/>
     public override readonly int GetHashCode() => HashCode.Combine(this[0], this[1], this[2], this[3], this[4], this[5], this[6], Total);
+#pragma warning restore RS0030
 
     /// <summary>Whether the same amounts are carried.</summary>
     public static bool operator ==(Inventory left, Inventory right) => left.Equals(right);

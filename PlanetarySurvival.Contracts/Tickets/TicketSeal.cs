@@ -40,7 +40,9 @@ public sealed class TicketSeal : IDisposable
         plain = plain[..ticket.Write(plain)];
         var sealedTicket = new byte[NonceSize + TagSize + plain.Length];
         var nonce = sealedTicket.AsSpan(0, NonceSize);
+#pragma warning disable RS0030 // A nonce must be unpredictable.
         RandomNumberGenerator.Fill(nonce);
+#pragma warning restore RS0030
         _key.Seal(nonce, plain, sealedTicket.AsSpan(NonceSize + TagSize), sealedTicket.AsSpan(NonceSize, TagSize), Purpose);
         return sealedTicket;
     }

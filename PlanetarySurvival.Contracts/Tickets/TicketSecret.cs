@@ -18,7 +18,9 @@ public readonly record struct TicketSecret(Guid First, Guid Second)
     public static TicketSecret Create()
     {
         Span<byte> bytes = stackalloc byte[Size];
+#pragma warning disable RS0030 // A key must be unpredictable.
         RandomNumberGenerator.Fill(bytes);
+#pragma warning restore RS0030
         return From(bytes);
     }
 

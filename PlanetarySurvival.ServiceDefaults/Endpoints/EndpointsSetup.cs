@@ -61,7 +61,8 @@ public static class EndpointsSetup
         return builder;
     }
 
-    internal static void AddEndpointOptions(this IHostApplicationBuilder builder) =>
+    /// <summary>Binds and validates <see cref="EndpointOptions"/>.</summary>
+    public static void AddEndpointOptions(this IHostApplicationBuilder builder) =>
         builder.Services.AddOptions<EndpointOptions>()
             .BindConfiguration(EndpointOptions.Section).ValidateDataAnnotations().ValidateOnStart();
 

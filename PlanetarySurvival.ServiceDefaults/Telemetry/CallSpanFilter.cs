@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using Npgsql;
 using OpenTelemetry;
 
 namespace PlanetarySurvival.ServiceDefaults;
@@ -10,6 +9,9 @@ namespace PlanetarySurvival.ServiceDefaults;
 /// </summary>
 internal sealed class CallSpanFilter : BaseProcessor<Activity>
 {
+    private const string SerializationFailure = "40001";
+    private const string DeadlockDetected = "40P01";
+
     public override void OnStart(Activity data)
     {
         var isOutsideTrace = data.ParentSpanId == default || data.Parent is { Recorded: false };
@@ -24,7 +26,7 @@ internal sealed class CallSpanFilter : BaseProcessor<Activity>
     public override void OnEnd(Activity data)
     {
         if (data.Status == ActivityStatusCode.Error &&
-            data.GetTagItem("db.response.status_code") is PostgresErrorCodes.SerializationFailure or PostgresErrorCodes.DeadlockDetected)
+            data.GetTagItem("db.response.status_code") is SerializationFailure or DeadlockDetected)
             data.SetStatus(ActivityStatusCode.Unset);
     }
 }

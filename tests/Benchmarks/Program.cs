@@ -11,6 +11,7 @@ using PlanetarySurvival.Benchmarks.Start;
 using PlanetarySurvival.Benchmarks.Transport;
 using PlanetarySurvival.Benchmarks.Trials;
 using PlanetarySurvival.Benchmarks.World;
+using PlanetarySurvival.Integration.Tests.Crashes;
 
 if (!OperatingSystem.IsLinux())
 {
@@ -29,9 +30,6 @@ return args switch
     ["trials", var name] when Trial.Named(name) is { Count: > 0 } trials => await TrialFigures.RunAsync(trials, rounds: 10, bots: 24, servers: 3),
     ["trials", var name, var rounds, var bots, var servers] when Trial.Named(name) is { Count: > 0 } trials && IsNumber(rounds, out var number) &&
         IsNumber(bots, out var crowd) && IsNumber(servers, out var count) => await TrialFigures.RunAsync(trials, number, crowd, count),
-    ["crashes"] => await TrialFigures.CrashAsync(rounds: 4, seed: Random.Shared.Next(1, 100_000)),
-    ["crashes", "short"] => await TrialFigures.CrashAsync(Turn.Short(seed: 1)),
-    ["crashes", var rounds, var seed] when IsNumber(rounds, out var number) && IsNumber(seed, out var drawn) => await TrialFigures.CrashAsync(number, drawn),
     ["upgrade", var checkout] => await RollingUpgrade.RunAsync(checkout),
     ["terrain"] => TerrainFigures.Run(),
     ["voxels"] => Voxels(),
@@ -81,9 +79,6 @@ static int Help()
                            how long until others act, how long players stand still, and what is lost, while players cross borders all the time and 2 % of
                            their datagrams get lost (10 rounds, 24 bots, 3 servers); a calm round is a minute,
                            of which it says what a game server takes of a core
-        crashes [rounds seed]
-                           all those hits at random, and only whether anything acknowledged is lost or doubled (4 rounds of three minutes, any seed)
-        crashes short      a game server, the leader and then everything are killed once
         upgrade <folder>   a rolling upgrade from the checkout that is built there to this build, while its bots play; fails if a session or anything
                            acknowledged is lost (three minutes)
         transport [seconds]

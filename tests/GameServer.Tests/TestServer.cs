@@ -4,14 +4,15 @@ using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using PlanetarySurvival.GameServer.Connections;
 using PlanetarySurvival.GameServer.Journals;
-using PlanetarySurvival.GameServer.Mesh;
 using PlanetarySurvival.GameServer.Operators;
 using PlanetarySurvival.GameServer.Peers;
 using PlanetarySurvival.GameServer.Query;
-using PlanetarySurvival.GameServer.Simulation;
+using PlanetarySurvival.GameServer.Runtime;
 using PlanetarySurvival.GameServer.Storage;
 using PlanetarySurvival.GameServer.Telemetry;
 using PlanetarySurvival.GameServer.Terrain;
+using PlanetarySurvival.GameServer.Ticking;
+using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.GameServer.Tests;

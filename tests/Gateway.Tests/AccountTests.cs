@@ -5,7 +5,7 @@ using System.Text;
 using System.Text.Json;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Gateway.Passwords;
-using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.Gateway.Tests;
 

@@ -1,4 +1,3 @@
-using PlanetarySurvival.Gateway.Accounts;
 using PlanetarySurvival.Gateway.Passwords;
 
 namespace PlanetarySurvival.Gateway.Tests;

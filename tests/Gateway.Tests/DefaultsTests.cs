@@ -9,6 +9,7 @@ using Grpc.Core;
 using PlanetarySurvival.Contracts.Mesh;
 using PlanetarySurvival.Gateway.Tests.Mesh;
 using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.Gateway.Tests;
 

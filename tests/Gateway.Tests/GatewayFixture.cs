@@ -1,6 +1,6 @@
 using Npgsql;
 using PlanetarySurvival.Gateway.Tests.Mesh;
-using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.Gateway.Tests;
 

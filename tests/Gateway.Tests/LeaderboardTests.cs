@@ -4,7 +4,7 @@ using System.Text.Json;
 using Npgsql;
 using PlanetarySurvival.Contracts.Cache;
 using PlanetarySurvival.Contracts.Players;
-using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.Storage;
 using StackExchange.Redis;
 
 namespace PlanetarySurvival.Gateway.Tests;
@@ -71,7 +71,7 @@ public sealed class LeaderboardTests(GatewayFixture fixture)
     {
         var database = await fixture.Database.CreateDatabaseAsync($"leaderboard-{Guid.NewGuid():n}");
         await using (var source = NpgsqlDataSource.Create(database))
-            await new MigrationRun(source, "Gateway", Migration.ReadAll(typeof(GatewayJson).Assembly)).ApplyAsync(default);
+            await new MigrationRun(source, "Gateway", Migration.ReadAll(typeof(JsonBody).Assembly)).ApplyAsync(default);
         await ExecuteAsync(database, "CREATE TABLE players (player INT8 PRIMARY KEY, experience INT8 NOT NULL)");
 
         foreach (var (index, (name, experience)) in players.Index())

@@ -3,7 +3,7 @@ using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Gateway.Map;
 using PlanetarySurvival.Gateway.Passwords;
 using PlanetarySurvival.Gateway.Tickets;
-using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.Gateway.Tests;
 

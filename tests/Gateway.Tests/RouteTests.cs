@@ -5,7 +5,7 @@ using System.Text;
 using Npgsql;
 using PlanetarySurvival.Contracts.Mesh;
 using PlanetarySurvival.Gateway.Tests.Mesh;
-using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.Gateway.Tests;
 

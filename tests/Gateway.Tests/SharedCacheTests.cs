@@ -5,7 +5,7 @@ using PlanetarySurvival.Contracts.Cache;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Gateway.Admission;
 using PlanetarySurvival.Gateway.Tickets;
-using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.Storage;
 using StackExchange.Redis;
 
 namespace PlanetarySurvival.Gateway.Tests;

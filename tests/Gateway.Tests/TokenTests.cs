@@ -9,8 +9,8 @@ using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
 using Microsoft.Extensions.Time.Testing;
 using Npgsql;
-using PlanetarySurvival.Gateway.Sessions;
-using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.Gateway.Tokens;
+using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.Gateway.Tests;
 
@@ -138,7 +138,7 @@ public sealed class TokenTests(GatewayFixture fixture)
     private async Task<NpgsqlDataSource> CreateAsync()
     {
         var database = NpgsqlDataSource.Create(await fixture.Database.CreateDatabaseAsync($"keys-{Guid.NewGuid():n}"));
-        await new MigrationRun(database, "Gateway", Migration.ReadAll(typeof(GatewayJson).Assembly)).ApplyAsync(Cancellation);
+        await new MigrationRun(database, "Gateway", Migration.ReadAll(typeof(JsonBody).Assembly)).ApplyAsync(Cancellation);
         return database;
     }
 

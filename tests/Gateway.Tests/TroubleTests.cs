@@ -4,7 +4,7 @@ using System.Text.Json;
 using Npgsql;
 using PlanetarySurvival.Contracts.Mesh;
 using PlanetarySurvival.Gateway.Passwords;
-using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.Storage;
 using StackExchange.Redis;
 
 namespace PlanetarySurvival.Gateway.Tests;
@@ -110,7 +110,7 @@ public sealed class TroubleTests(GatewayFixture fixture)
         await using var connection = new NpgsqlConnection(database);
         await connection.OpenAsync();
         await using var command = new NpgsqlCommand("SELECT count(*) FROM schema_migration", connection);
-        Assert.Equal((long)Migration.ReadAll(typeof(GatewayJson).Assembly).Count, await command.ExecuteScalarAsync());
+        Assert.Equal((long)Migration.ReadAll(typeof(JsonBody).Assembly).Count, await command.ExecuteScalarAsync());
         foreach (var gateway in gateways)
             await gateway.DisposeAsync();
     }

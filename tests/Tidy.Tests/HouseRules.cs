@@ -13,6 +13,9 @@ public class HouseRules
     public void Projects_use_only_what_the_conventions_allow() => AssertKept(ProjectRules.References);
 
     [Fact]
+    public void The_documented_project_graph_is_the_real_one() => AssertKept(ProjectRules.DocumentedGraph);
+
+    [Fact]
     public void Every_project_is_in_the_solution() => AssertKept(ProjectRules.Solution);
 
     [Fact]
@@ -37,7 +40,10 @@ public class HouseRules
     public void No_exception_is_swallowed() => AssertKept(CodeRules.EmptyCatches);
 
     [Fact]
-    public void Cores_that_decide_are_pure() => AssertKept(CodeRules.ImpureCores);
+    public void Folders_form_no_cycle() => AssertKept(LayerRules.FolderCycles);
+
+    [Fact]
+    public void The_SQL_of_a_shared_table_is_in_Storage() => AssertKept(LayerRules.SharedTables);
 
     [Fact]
     public void Lines_fit_the_screen() => AssertKept(CodeRules.LongLines);

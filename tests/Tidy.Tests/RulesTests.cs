@@ -19,12 +19,20 @@ public class RulesTests
         ProjectRules.References,
         "Gateway/Gateway.csproj:2: Gateway must not use GameServer.",
         ("Gateway/Gateway.csproj", "<Project><ItemGroup>\n<ProjectReference Include=\"../GameServer/GameServer.csproj\" />\n</ItemGroup></Project>"),
-        ("GameServer/GameServer.csproj", "<Project><ProjectReference Include=\"..\\PlanetarySurvival.World\\PlanetarySurvival.World.csproj\" /></Project>"),
+        ("GameServer/GameServer.csproj", "<Project><ProjectReference Include=\"..\\PlanetarySurvival.Gossip\\PlanetarySurvival.Gossip.csproj\" /></Project>"),
         ("tests/Any.Tests/Any.Tests.csproj", "<Project><ProjectReference Include=\"../../Gateway/Gateway.csproj\" /></Project>"));
 
     [Fact]
     public void A_project_without_a_place_in_the_table_is_found() => AssertFound(
         ProjectRules.References, "New/New.csproj:1: New is not in the table of who may use whom (ProjectRules.MayUse).", ("New/New.csproj", "<Project />"));
+
+    [Fact]
+    public void A_reference_that_the_documented_graph_lacks_is_found() => AssertFound(
+        ProjectRules.DocumentedGraph,
+        "docs/architecture.md:1: The project graph lacks: B -> C",
+        ("docs/architecture.md", "A  -> B\n"),
+        ("A/A.csproj", "<Project><ProjectReference Include=\"../B/B.csproj\" /></Project>"),
+        ("B/B.csproj", "<Project><ProjectReference Include=\"../C/PlanetarySurvival.C.csproj\" /></Project>"));
 
     [Fact]
     public void A_project_outside_the_solution_is_found() => AssertFound(
@@ -114,12 +122,30 @@ public class RulesTests
     [InlineData("// catch { }")]
     public void A_handled_exception_is_not_found(string code) => Assert.Empty(CodeRules.EmptyCatches(SourceTree.Of(("A.cs", code))));
 
+    [Theory]
+    [InlineData("using PlanetarySurvival.Gateway.A;", "A -> B -> C -> A")]
+    [InlineData("var first = new A.First();", "A -> B -> C -> A")]
+    [InlineData("var root = new Root();", "A -> B -> C -> Root.cs -> A")]
+    public void A_cycle_of_folders_is_found(string use, string cycle) => AssertFound(
+        LayerRules.FolderCycles,
+        $"Gateway:1: These folders form a cycle: {cycle}.",
+        ("Gateway/A/First.cs", "using PlanetarySurvival.Gateway.B;\nnamespace PlanetarySurvival.Gateway.A;\nclass First;"),
+        ("Gateway/B/Inner/Second.cs", "using PlanetarySurvival.Gateway.C;\nnamespace PlanetarySurvival.Gateway.B;\n// A.First"),
+        ("Gateway/C/Third.cs", $"namespace PlanetarySurvival.Gateway.C;\n{use}"),
+        ("Gateway/Root.cs", "using PlanetarySurvival.Gateway.A;\ninternal sealed class Root;"));
+
     [Fact]
-    public void A_clock_in_a_pure_core_is_found() => AssertFound(
-        CodeRules.ImpureCores,
-        "GameServer/Regions/A.cs:2: DateTime.UtcNow in a pure core.",
-        ("GameServer/Regions/A.cs", "// Task\nvar a = DateTime.UtcNow;"),
-        ("GameServer/Mesh/B.cs", "var a = DateTime.UtcNow;"));
+    public void A_namespace_that_would_hide_a_cycle_is_found() => AssertFound(
+        LayerRules.FolderCycles,
+        "Gateway/A/First.cs:1: The namespace must be PlanetarySurvival.Gateway.A.",
+        ("Gateway/A/First.cs", "namespace PlanetarySurvival.Gateway;"));
+
+    [Fact]
+    public void SQL_of_a_shared_table_outside_Storage_is_found() => AssertFound(
+        LayerRules.SharedTables,
+        "Gateway/A.cs:2: Several projects use bans: move its SQL to PlanetarySurvival.Storage/Tables.",
+        ("Gateway/A.cs", "\"SELECT 1 FROM audit\"\n\"DELETE FROM bans\""),
+        ("PlanetarySurvival.Storage/B.cs", "\"UPDATE bans SET until = now()\""));
 
     [Fact]
     public void A_long_line_is_found() => AssertFound(

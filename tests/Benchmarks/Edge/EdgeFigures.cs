@@ -5,7 +5,6 @@ using System.Diagnostics.Metrics;
 using System.Globalization;
 using Gateway::PlanetarySurvival.Gateway.Edge;
 using Gateway::PlanetarySurvival.Gateway.Map;
-using Gateway::PlanetarySurvival.Gateway.Tickets;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;

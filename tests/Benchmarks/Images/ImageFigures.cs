@@ -1,9 +1,7 @@
 using System.Diagnostics;
 using System.Globalization;
 using System.Text.Json;
-using Aspire.Hosting.ApplicationModel;
-using Aspire.Hosting.Testing;
-using PlanetarySurvival.Benchmarks.Play;
+using PlanetarySurvival.Integration.Tests.Crashes;
 using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.Benchmarks.Images;

@@ -1,6 +1,6 @@
-using PlanetarySurvival.Mesh_Tests.Planning;
 using PlanetarySurvival.MeshCoordinator.Mesh;
 using PlanetarySurvival.MeshCoordinator.Planning;
+using PlanetarySurvival.MeshCoordinator.Tests.Planning;
 
 namespace PlanetarySurvival.Benchmarks.Planner;
 

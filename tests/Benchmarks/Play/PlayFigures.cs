@@ -1,5 +1,6 @@
 using System.Globalization;
 using PlanetarySurvival.Bots.Reports;
+using PlanetarySurvival.Integration.Tests.Crashes;
 
 namespace PlanetarySurvival.Benchmarks.Play;
 

@@ -2,8 +2,7 @@ using System.Diagnostics;
 using System.Globalization;
 using System.Net.WebSockets;
 using System.Text.Json;
-using Aspire.Hosting.Testing;
-using PlanetarySurvival.Benchmarks.Play;
+using PlanetarySurvival.Integration.Tests.Crashes;
 
 namespace PlanetarySurvival.Benchmarks.Seeing;
 

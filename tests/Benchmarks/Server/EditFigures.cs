@@ -2,10 +2,8 @@ using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Contracts.Tickets;
-using PlanetarySurvival.GameServer.Mesh;
-using PlanetarySurvival.GameServer.Regions;
-using PlanetarySurvival.GameServer.Simulation;
-using PlanetarySurvival.GameServer.Terrain;
+using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.World;
 
 namespace PlanetarySurvival.Benchmarks.Server;
@@ -41,7 +39,7 @@ internal static class EditFigures
     {
         var planet = new Planet(20261123, 8000);
         var (server, backup) = (Guid.NewGuid(), Guid.NewGuid());
-        var simulation = new Simulation("a", server, planet, new SimulationOptions(), new TerrainOptions());
+        var simulation = new Simulation.Simulation("a", server, planet, new SimulationOptions(), new TerrainOptions());
         var seen = new Dictionary<int, uint>();
         var sent = new Sent();
 
@@ -81,7 +79,7 @@ internal static class EditFigures
         return (nanos, sent);
     }
 
-    private static void HandOut(Simulation simulation, Planet planet, Guid backup, Dictionary<int, uint> seen, Sent sent)
+    private static void HandOut(Simulation.Simulation simulation, Planet planet, Guid backup, Dictionary<int, uint> seen, Sent sent)
     {
         var output = simulation.Output;
         var answers = new List<byte[]>();
@@ -107,7 +105,7 @@ internal static class EditFigures
             Answer(simulation, planet, request, sent);
     }
 
-    private static void Take(Simulation simulation, int connection, ReadOnlySpan<byte> bytes, Dictionary<int, uint> seen, Sent sent)
+    private static void Take(Simulation.Simulation simulation, int connection, ReadOnlySpan<byte> bytes, Dictionary<int, uint> seen, Sent sent)
     {
         switch ((MessageKind)bytes[0])
         {
@@ -126,7 +124,7 @@ internal static class EditFigures
         }
     }
 
-    private static void Answer(Simulation simulation, Planet planet, SimulationRequest request, Sent sent)
+    private static void Answer(Simulation.Simulation simulation, Planet planet, SimulationRequest request, Sent sent)
     {
         switch (request)
         {

@@ -8,11 +8,9 @@ using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Contracts.Tickets;
 using PlanetarySurvival.GameServer.Journals;
-using PlanetarySurvival.GameServer.Mesh;
-using PlanetarySurvival.GameServer.Regions;
-using PlanetarySurvival.GameServer.Simulation;
-using PlanetarySurvival.GameServer.Telemetry;
-using PlanetarySurvival.GameServer.Terrain;
+using PlanetarySurvival.GameServer.Runtime;
+using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.World;
 
 namespace PlanetarySurvival.Benchmarks.Server;
@@ -80,7 +78,7 @@ internal static class JournalFigures
         var planet = new Planet(7, 8000);
         var place = planet.SpawnPlace(new PlayerId(1));
         var incarnation = Guid.NewGuid();
-        var simulation = new Simulation("a", incarnation, planet, new SimulationOptions { PlayersPerServerMax = players }, new TerrainOptions());
+        var simulation = new Simulation.Simulation("a", incarnation, planet, new SimulationOptions { PlayersPerServerMax = players }, new TerrainOptions());
         simulation.MapChanged(new MeshView(
             1, [new ServerView("a", incarnation, true, true, "", 1, "")],
             [new RegionView(RegionId.At(place), 1, "a", incarnation, null, default, BackupSynced: false, Open: true, Moving: false)]));
@@ -110,7 +108,7 @@ internal static class JournalFigures
             }
 
             simulation.LeaseAnswered(new LeaseGrant(region.Id, 1, LeaseAnswer.Granted, now));
-            while (region.Acting && connected < players)
+            while (region.IsAuthoritative && connected < players)
             {
                 var ticket = new Ticket(new PlayerId((ulong)++connected), 1, DateTimeOffset.MaxValue, Guid.NewGuid(), default, false, "a", "x");
                 simulation.ClientConnected(connected, ticket, ConnectReason.Join);
@@ -128,7 +126,7 @@ internal static class JournalFigures
         return (waits, files.Bytes - before);
     }
 
-    private static void HandOut(Simulation simulation, Journal journal, WorldPosition place)
+    private static void HandOut(Simulation.Simulation simulation, Journal journal, WorldPosition place)
     {
         var output = simulation.Output;
         foreach (var entry in output.Entries)

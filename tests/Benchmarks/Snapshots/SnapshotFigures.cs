@@ -6,8 +6,7 @@ using PlanetarySurvival.Client.Views;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Snapshots;
-using PlanetarySurvival.GameServer.Connections;
-using PlanetarySurvival.GameServer.Snapshots;
+using PlanetarySurvival.Simulation.State;
 
 namespace PlanetarySurvival.Benchmarks.Snapshots;
 

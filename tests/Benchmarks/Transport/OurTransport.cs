@@ -10,11 +10,10 @@ using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Tickets;
 using PlanetarySurvival.Contracts.Transport;
 using PlanetarySurvival.GameServer.Connections;
-using PlanetarySurvival.GameServer.Mesh;
-using PlanetarySurvival.GameServer.Simulation;
-using PlanetarySurvival.GameServer.Telemetry;
-using PlanetarySurvival.GameServer.Terrain;
+using PlanetarySurvival.GameServer.Runtime;
 using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.World;
 
 namespace PlanetarySurvival.Benchmarks.Transport;
@@ -25,7 +24,7 @@ internal sealed class OurServer : ITransportServer
     public const string Secret = "the secret of a benchmark";
 
     private readonly ServiceProvider _services = new ServiceCollection().AddMetrics().BuildServiceProvider();
-    private readonly Simulation _simulation;
+    private readonly Simulation.Simulation _simulation;
     private readonly ClientConnections _connections;
 
     public OurServer()
@@ -35,7 +34,7 @@ internal sealed class OurServer : ITransportServer
 
         var options = new SimulationOptions { StandbyClientsMax = 2 * TransportFigures.Clients };
         var identity = new ServerIdentity("game-server-0", Guid.NewGuid());
-        _simulation = new Simulation(identity.Name, identity.Incarnation, new Planet(1, 8000), options, new TerrainOptions());
+        _simulation = new Simulation.Simulation(identity.Name, identity.Incarnation, new Planet(1, 8000), options, new TerrainOptions());
         _connections = new ClientConnections(
             identity, Options.Create(new EndpointOptions { Host = "localhost", Game = Port }), Options.Create(new TicketOptions { Secret = Secret }),
             Options.Create(options), new ServerMetrics(_services.GetRequiredService<IMeterFactory>()), TimeProvider.System,

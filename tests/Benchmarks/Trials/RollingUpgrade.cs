@@ -1,7 +1,5 @@
 using System.Diagnostics;
-using Aspire.Hosting.ApplicationModel;
-using Aspire.Hosting.Testing;
-using PlanetarySurvival.Benchmarks.Play;
+using PlanetarySurvival.Integration.Tests.Crashes;
 
 namespace PlanetarySurvival.Benchmarks.Trials;
 
@@ -85,7 +83,7 @@ internal sealed class RollingUpgrade : IDisposable
         var returned = (await late.ReportAsync()).Players;
 
         var report = promises.Report;
-        var isKept = promises.Print();
+        var isKept = promises.Print(Console.WriteLine);
         Console.WriteLine($"{"sessions lost",-70}{report.Disconnects,10}");
         Console.WriteLine($"{"old clients that could not log in afterwards",-70}{Bots - returned,10}");
         return isKept && report is { Disconnects: 0, Failures: 0, Inputs.Lost: 0, Players: Bots } && returned == Bots;

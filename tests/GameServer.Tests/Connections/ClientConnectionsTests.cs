@@ -2,8 +2,7 @@ using Microsoft.Extensions.Logging;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Transport;
 using PlanetarySurvival.GameServer.Connections;
-using PlanetarySurvival.GameServer.Simulation;
-using PlanetarySurvival.GameServer.Telemetry;
+using PlanetarySurvival.GameServer.Runtime;
 using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.GameServer.Tests.Connections;

@@ -5,7 +5,7 @@ using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Tickets;
 using PlanetarySurvival.Contracts.Transport;
-using PlanetarySurvival.GameServer.Simulation;
+using PlanetarySurvival.GameServer.Runtime;
 using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.GameServer.Tests.Connections;

@@ -6,13 +6,11 @@ using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Contracts.Tickets;
-using PlanetarySurvival.GameServer.Backups;
 using PlanetarySurvival.GameServer.Journals;
-using PlanetarySurvival.GameServer.Mesh;
-using PlanetarySurvival.GameServer.Regions;
-using PlanetarySurvival.GameServer.Simulation;
-using PlanetarySurvival.GameServer.Telemetry;
-using PlanetarySurvival.GameServer.Terrain;
+using PlanetarySurvival.GameServer.Runtime;
+using PlanetarySurvival.Simulation.Recovery;
+using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.World;
 
 namespace PlanetarySurvival.GameServer.Tests.Journals;
@@ -24,7 +22,7 @@ internal sealed class JournaledServer : IAsyncDisposable
     private static readonly Planet s_planet = new(7, 8000);
     private static readonly WorldPosition s_place = s_planet.SpawnPlace(new PlayerId(1));
     private readonly ServiceProvider _services = new ServiceCollection().AddMetrics().BuildServiceProvider();
-    private readonly GameServer.Simulation.Simulation _simulation;
+    private readonly Simulation.Simulation _simulation;
     private readonly int _players;
     private long _tick;
     private int _connected;
@@ -37,7 +35,7 @@ internal sealed class JournaledServer : IAsyncDisposable
             Files, Options.Create(options), new ServerMetrics(_services.GetRequiredService<IMeterFactory>()), TimeProvider.System,
             NullLogger<Journal>.Instance);
         var incarnation = Guid.NewGuid();
-        _simulation = new GameServer.Simulation.Simulation("a", incarnation, s_planet, new SimulationOptions(), new TerrainOptions());
+        _simulation = new Simulation.Simulation("a", incarnation, s_planet, new SimulationOptions(), new TerrainOptions());
         _simulation.MapChanged(new MeshView(
             1, [new ServerView("a", incarnation, true, true, "", 1, "")],
             [new RegionView(Region, 1, "a", incarnation, null, default, BackupSynced: false, Open: true, Moving: false)]));
@@ -87,7 +85,7 @@ internal sealed class JournaledServer : IAsyncDisposable
         var now = ++_tick * MicrosecondsPerTick;
         Journal.DrainInto(_simulation);
         _simulation.LeaseAnswered(new LeaseGrant(Region, 1, LeaseAnswer.Granted, now));
-        if (Owned.Acting && _connected < _players)
+        if (Owned.IsAuthoritative && _connected < _players)
         {
             var ticket = new Ticket(new PlayerId((ulong)++_connected), 1, DateTimeOffset.MaxValue, Guid.NewGuid(), default, false, "a", "x");
             _simulation.ClientConnected(_connected, ticket, ConnectReason.Join);

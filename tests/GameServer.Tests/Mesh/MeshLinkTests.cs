@@ -1,7 +1,8 @@
 using System.Net;
 using PlanetarySurvival.GameServer.Mesh;
-using PlanetarySurvival.GameServer.Simulation;
+using PlanetarySurvival.GameServer.Runtime;
 using PlanetarySurvival.GameServer.Tests.Storage;
+using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.GameServer.Tests.Mesh;
@@ -16,7 +17,7 @@ public sealed class MeshLinkTests(WorldDatabase world) : IClassFixture<WorldData
         using var http = new HttpClient { BaseAddress = server.Http };
 
         await Wait.UntilAsync(async () => (await http.GetAsync("/ready")).StatusCode == HttpStatusCode.OK, "readiness");
-        Assert.True(server.Get<GameServer.Simulation.Simulation>().Status.Regions.Single().Acting);
+        Assert.True(server.Get<Simulation.Simulation>().Status.Regions.Single().Acting);
         await server.StopAsync();
 
         var release = coordinator.Releases[^1];
@@ -31,7 +32,7 @@ public sealed class MeshLinkTests(WorldDatabase world) : IClassFixture<WorldData
         await using var coordinator = await OneHandCoordinator.StartAsync();
         (coordinator.OtherServer, coordinator.KeepsAsBackup) = ("game-server-9", true);
         await using var server = await StartAsync(coordinator.Address);
-        await Wait.UntilAsync(() => server.Get<GameServer.Simulation.Simulation>().Status.Regions.Any(region => region.Acting), "permission");
+        await Wait.UntilAsync(() => server.Get<Simulation.Simulation>().Status.Regions.Any(region => region.Acting), "permission");
 
         var (stopping, heartbeats) = (server.StopAsync(), coordinator.HeartbeatCount);
         await Wait.UntilAsync(() => coordinator.HeartbeatCount > heartbeats + 15, "it stays as the backup");
@@ -65,12 +66,12 @@ public sealed class MeshLinkTests(WorldDatabase world) : IClassFixture<WorldData
         var a = await OneHandCoordinator.StartAsync();
         await using var b = await OneHandCoordinator.StartAsync();
         await using var server = await StartAsync(a.Address, b.Address);
-        await Wait.UntilAsync(() => server.Get<GameServer.Simulation.Simulation>().Status.Regions.Any(region => region.Acting), "permission");
+        await Wait.UntilAsync(() => server.Get<Simulation.Simulation>().Status.Regions.Any(region => region.Acting), "permission");
 
         await a.DisposeAsync();
 
         await Wait.UntilAsync(() => b.Registrations == 1 && b.HeartbeatCount > 5, "heartbeats at b");
-        Assert.True(server.Get<GameServer.Simulation.Simulation>().Status.Regions.Single().Acting);
+        Assert.True(server.Get<Simulation.Simulation>().Status.Regions.Single().Acting);
     }
 
     [Fact]

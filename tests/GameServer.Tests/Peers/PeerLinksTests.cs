@@ -5,8 +5,9 @@ using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.GameServer.Mesh;
 using PlanetarySurvival.GameServer.Peers;
-using PlanetarySurvival.GameServer.Telemetry;
+using PlanetarySurvival.GameServer.Runtime;
 using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Testing;
 using Wire = PlanetarySurvival.Contracts.Mesh;
 
@@ -46,7 +47,7 @@ public class PeerLinksTests
     [Fact]
     public void A_link_counts_the_bytes_that_wait_to_be_sent()
     {
-        var link = new PeerLink("game-server-1", Guid.NewGuid(), new GameServer.Simulation.BufferPool(), (_, _) => true) { Version = 4 };
+        var link = new PeerLink("game-server-1", Guid.NewGuid(), new BufferPool(), (_, _) => true) { Version = 4 };
 
         Assert.True(link.TrySend(new byte[99]) && link.TrySend(new byte[9]));
 

@@ -1,7 +1,7 @@
 using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.GameServer.Regions;
 using PlanetarySurvival.GameServer.Storage;
 using PlanetarySurvival.GameServer.Tests.Mesh;
+using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.GameServer.Tests.Storage;
@@ -15,7 +15,7 @@ public sealed class LeaseProlongingTests(WorldDatabase world) : IClassFixture<Wo
         await world.ExecuteAsync("DELETE FROM region_fences");
         await using var coordinator = await OneHandCoordinator.StartAsync();
         await using var server = await TestServer.StartAsync(coordinators: [coordinator.Address], database: world.ConnectionString);
-        var simulation = server.Get<GameServer.Simulation.Simulation>();
+        var simulation = server.Get<Simulation.Simulation>();
         await Wait.UntilAsync(() => simulation.Status.Regions.Any(region => region.Acting), "permission");
 
         coordinator.Leads = false;

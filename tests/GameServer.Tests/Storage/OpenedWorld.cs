@@ -1,11 +1,9 @@
 using System.Security.Cryptography;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.GameServer.Mesh;
-using PlanetarySurvival.GameServer.Regions;
-using PlanetarySurvival.GameServer.Simulation;
 using PlanetarySurvival.GameServer.Storage;
-using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Storage;
 using PlanetarySurvival.Testing;
 using PlanetarySurvival.World;
 
@@ -24,7 +22,7 @@ internal static class OpenedWorld
     {
         await using var server = await TestServer.StartAsync(
             ticks: false, database: database, settings: ["--Planet:Seed=7", $"--Journal:Folder={journalFolder}"]);
-        var (simulation, store, gate) = (server.Get<GameServer.Simulation.Simulation>(), server.Get<PlayerStore>(), server.Get<MigrationGate>());
+        var (simulation, store, gate) = (server.Get<Simulation.Simulation>(), server.Get<PlayerStore>(), server.Get<MigrationGate>());
         await Wait.UntilAsync(() => gate.IsOpen || gate.Conflicts.Count > 0, "the server has checked the world");
         Assert.Empty(gate.Conflicts);
         simulation.MapChanged(new MeshView(
@@ -54,7 +52,7 @@ internal static class OpenedWorld
             foreach (var load in simulation.Output.Requests.OfType<LoadRegion>())
                 store.Request(load);
             simulation.Output.Clear();
-            return simulation.World.Regions.Count(region => region.IsLoaded) == s_regions.Length;
+            return simulation.World.Regions.Count(region => region.Lifecycle.IsLoaded) == s_regions.Length;
         }
     }
 

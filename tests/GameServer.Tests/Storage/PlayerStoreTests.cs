@@ -1,9 +1,9 @@
 using PlanetarySurvival.Contracts.Cache;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.GameServer.Simulation;
 using PlanetarySurvival.GameServer.Storage;
-using PlanetarySurvival.GameServer.Transfers;
+using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Storage;
 using PlanetarySurvival.Testing;
 using StackExchange.Redis;
 
@@ -32,7 +32,7 @@ public sealed class PlayerStoreTests(WorldDatabase world) : IClassFixture<WorldD
         Assert.NotNull(world.Source);
         await using var server = await TestServer.StartAsync(ticks: false, database: world.ConnectionString);
         var store = server.Get<PlayerStore>();
-        await Wait.UntilAsync(() => server.Get<ServiceDefaults.MigrationGate>().IsOpen, "the tables");
+        await Wait.UntilAsync(() => server.Get<MigrationGate>().IsOpen, "the tables");
 
         var region = new RegionId(0, 0, 3, 0);
         store.Request(new LoadPlayer(1, new PlayerId(90), 1, region, new Dictionary<RegionId, ulong> { [region] = 1 }));
@@ -51,7 +51,7 @@ public sealed class PlayerStoreTests(WorldDatabase world) : IClassFixture<WorldD
         await using var server = await TestServer.StartAsync(ticks: false, database: world.ConnectionString);
         using var http = new HttpClient { BaseAddress = server.Http };
         var (store, region) = (server.Get<PlayerStore>(), new RegionId(0, 5, 3, 0));
-        await Wait.UntilAsync(() => server.Get<ServiceDefaults.MigrationGate>().IsOpen, "the tables");
+        await Wait.UntilAsync(() => server.Get<MigrationGate>().IsOpen, "the tables");
         await world.ExecuteAsync($"INSERT INTO region_fences VALUES ({(long)region.Packed}, 2, '{Guid.NewGuid()}', now())");
 
         store.Request(new SaveRegion(region, 1, 1, []));
@@ -69,8 +69,8 @@ public sealed class PlayerStoreTests(WorldDatabase world) : IClassFixture<WorldD
         await using var cache = await AnyCache.StartAsync(isEmbedded);
         await using var server = await TestServer.StartAsync(ticks: false, database: world.ConnectionString, cache: cache.ConnectionString);
         await using var redis = await ConnectionMultiplexer.ConnectAsync(cache.ConnectionString);
-        await Wait.UntilAsync(() => server.Get<ServiceDefaults.MigrationGate>().IsOpen, "the tables");
-        await Wait.UntilAsync(() => server.Get<ServiceDefaults.SharedCache>().Connection is not null, "Redis is connected");
+        await Wait.UntilAsync(() => server.Get<MigrationGate>().IsOpen, "the tables");
+        await Wait.UntilAsync(() => server.Get<SharedCache>().Connection is not null, "Redis is connected");
         var (store, region) = (server.Get<PlayerStore>(), new RegionId(0, isEmbedded ? 1 : 2, 3, 0));
         var players = Enumerable.Range(isEmbedded ? 200 : 300, 3).Select(number => new PlayerId((ulong)number)).ToArray();
         foreach (var player in players[..2])
@@ -97,7 +97,7 @@ public sealed class PlayerStoreTests(WorldDatabase world) : IClassFixture<WorldD
     {
         Assert.NotNull(world.Source);
         await using var server = await TestServer.StartAsync(ticks: false, database: world.ConnectionString);
-        await Wait.UntilAsync(() => server.Get<ServiceDefaults.MigrationGate>().IsOpen, "the tables");
+        await Wait.UntilAsync(() => server.Get<MigrationGate>().IsOpen, "the tables");
         var (source, target) = (new RegionId(0, 0, 3, 0), new RegionId(0, -1, 3, 0));
         await world.ExecuteAsync(
             "INSERT INTO authority_transfers SELECT 1, 1, n, 1, 'a', 'b', 1, true, 1, now() - n * INTERVAL '1 day' FROM generate_series(1, 40) AS n");

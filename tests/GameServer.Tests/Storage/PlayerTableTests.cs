@@ -2,8 +2,9 @@ using Npgsql;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.GameServer.Journals;
-using PlanetarySurvival.GameServer.Simulation;
 using PlanetarySurvival.GameServer.Storage;
+using PlanetarySurvival.Simulation.Recovery;
+using PlanetarySurvival.Simulation.State;
 
 namespace PlanetarySurvival.GameServer.Tests.Storage;
 

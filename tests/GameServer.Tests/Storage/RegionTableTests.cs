@@ -1,8 +1,6 @@
 using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.GameServer.Journals;
-using PlanetarySurvival.GameServer.Simulation;
 using PlanetarySurvival.GameServer.Storage;
-using PlanetarySurvival.GameServer.Terrain;
+using PlanetarySurvival.Simulation.State;
 
 namespace PlanetarySurvival.GameServer.Tests.Storage;
 

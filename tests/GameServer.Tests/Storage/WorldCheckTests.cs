@@ -4,11 +4,9 @@ using Npgsql;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.GameServer.Bodies;
-using PlanetarySurvival.GameServer.Simulation;
 using PlanetarySurvival.GameServer.Storage;
-using PlanetarySurvival.GameServer.Structures;
-using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Storage;
 using PlanetarySurvival.Testing;
 using PlanetarySurvival.World;
 using PlanetarySurvival.World.Automation;
@@ -176,8 +174,8 @@ public sealed class WorldCheckTests(WorldDatabase world) : IClassFixture<WorldDa
     /// <summary>More than a page of rows that sort before the one under test.</summary>
     private Task FillPagesAsync() => world.ExecuteAsync(
         $"""
-        INSERT INTO players (player, epoch, session, inventory, updated_at) SELECT -n, 1, 1, '', now() FROM generate_series(0, {ContentUsage.PageRows}) AS n;
-        INSERT INTO region_lumps SELECT 1, -n, '' FROM generate_series(0, {ContentUsage.PageRows}) AS n
+        INSERT INTO players (player, epoch, session, inventory, updated_at) SELECT -n, 1, 1, '', now() FROM generate_series(0, {TableScan.PageRows}) AS n;
+        INSERT INTO region_lumps SELECT 1, -n, '' FROM generate_series(0, {TableScan.PageRows}) AS n
         """);
 
     private async Task StoreAsync(Lump lump)

@@ -1,6 +1,6 @@
 using Npgsql;
 using PlanetarySurvival.GameServer.Storage;
-using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.Storage;
 using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.GameServer.Tests.Storage;

@@ -4,11 +4,10 @@ using Microsoft.Extensions.Logging;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.GameServer.Mesh;
-using PlanetarySurvival.GameServer.Simulation;
+using PlanetarySurvival.GameServer.Runtime;
 using PlanetarySurvival.GameServer.Telemetry;
-using PlanetarySurvival.GameServer.Transfers;
 using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.GameServer.Tests.Telemetry;

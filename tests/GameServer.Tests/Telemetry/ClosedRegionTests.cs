@@ -2,12 +2,12 @@ using System.Diagnostics.Metrics;
 using System.Net.Http.Json;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Logging;
-using PlanetarySurvival.GameServer.Regions;
-using PlanetarySurvival.GameServer.Simulation;
 using PlanetarySurvival.GameServer.Telemetry;
 using PlanetarySurvival.GameServer.Tests.Mesh;
 using PlanetarySurvival.GameServer.Tests.Storage;
 using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Status;
 using PlanetarySurvival.Testing;
 using Wire = PlanetarySurvival.Contracts.Mesh;
 

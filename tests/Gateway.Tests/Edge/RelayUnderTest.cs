@@ -10,7 +10,6 @@ using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Transport;
 using PlanetarySurvival.Gateway.Edge;
 using PlanetarySurvival.Gateway.Map;
-using PlanetarySurvival.Gateway.Tickets;
 using PlanetarySurvival.ServiceDefaults;
 
 namespace PlanetarySurvival.Gateway.Tests.Edge;

@@ -1,9 +1,5 @@
-extern alias GameServer;
-
-using GameServer::PlanetarySurvival.GameServer.Backups;
-using GameServer::PlanetarySurvival.GameServer.Simulation;
-using GameServer::PlanetarySurvival.GameServer.Transfers;
 using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Simulation.State;
 
 namespace PlanetarySurvival.Mesh_Tests.Whole;
 

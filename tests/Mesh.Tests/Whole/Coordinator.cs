@@ -3,12 +3,13 @@ using Google.Protobuf;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
-using PlanetarySurvival.MeshCoordinator.Leases;
+using PlanetarySurvival.Gossip;
+using PlanetarySurvival.MeshCoordinator.Leadership;
 using PlanetarySurvival.MeshCoordinator.Mesh;
 using PlanetarySurvival.MeshCoordinator.Planning;
 using PlanetarySurvival.MeshCoordinator.Registration;
+using PlanetarySurvival.MeshCoordinator.Telemetry;
 using PlanetarySurvival.ServiceDefaults;
-using PlanetarySurvival.ServiceDefaults.Gossip;
 
 namespace PlanetarySurvival.Mesh_Tests.Whole;
 

@@ -1,13 +1,9 @@
-extern alias GameServer;
-
-using GameServer::PlanetarySurvival.GameServer.Journals;
-using GameServer::PlanetarySurvival.GameServer.Regions;
-using GameServer::PlanetarySurvival.GameServer.Simulation;
-using GameServer::PlanetarySurvival.GameServer.Terrain;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.MeshCoordinator.Mesh;
 using PlanetarySurvival.MeshCoordinator.Storage;
+using PlanetarySurvival.Simulation.Recovery;
+using PlanetarySurvival.Simulation.State;
 
 namespace PlanetarySurvival.Mesh_Tests.Whole;
 

@@ -1,11 +1,6 @@
-extern alias GameServer;
-
-using GameServer::PlanetarySurvival.GameServer.Bodies;
-using GameServer::PlanetarySurvival.GameServer.Regions;
-using GameServer::PlanetarySurvival.GameServer.Simulation;
-using GameServer::PlanetarySurvival.GameServer.Terrain;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.MeshCoordinator.Mesh;
+using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Testing;
 using PlanetarySurvival.World.Voxels;
 
@@ -199,7 +194,7 @@ public sealed class DurabilityTests
             mesh.Time.After(Second, () => replica.Drains = replicaDrains);
             mesh.Time.After(6 * Second, () =>
             {
-                Assert.All(mesh.Owned, region => Assert.True(region?.Acting, region?.Closure?.Detail));
+                Assert.All(mesh.Owned, region => Assert.True(region?.IsAuthoritative, region?.Lifecycle.Closure?.Detail));
                 replica.Drains = false;
             });
         }));
@@ -221,7 +216,7 @@ public sealed class DurabilityTests
 
         void StopOnceReleased()
         {
-            if (!mesh.Servers["game-server-0"].World.Regions.Exists(region => region.IsOver))
+            if (!mesh.Servers["game-server-0"].World.Regions.Exists(region => region.Lease.HasEnded))
             {
                 mesh.Time.After(Timeline.Millisecond, StopOnceReleased);
                 return;
@@ -253,7 +248,7 @@ public sealed class DurabilityTests
             mesh.Kill(mesh.Servers["game-server-0"], isReported: true, inTick: false, restartAfter: 3 * Second);
             mesh.Time.After(2 * Second, () =>
             {
-                Assert.All(mesh.Owned, region => Assert.True(region!.Acting));
+                Assert.All(mesh.Owned, region => Assert.True(region!.IsAuthoritative));
                 Assert.Equal(4 * perRegion, mesh.Servers["game-server-1"].World.Ground.Chunks.Count(chunk => chunk.Y <= ThinWorld.OldEditsY));
             });
         }));
@@ -268,7 +263,8 @@ public sealed class DurabilityTests
 
         Assert.Null(mesh.Run(Second, _ =>
         {
-            var full = Assert.Single(mesh.Owned, region => region is { Acting: true, BackupCounts: true, Bodies.Count: > RegionBodies.CountMax })!;
+            var full = Assert.Single(
+                mesh.Owned, region => region is { IsAuthoritative: true, Durability.HasInSyncReplica: true, Bodies.Count: > RegionBodies.CountMax })!;
             mesh.Kill(mesh.Servers[full.View.Owner!], isReported: true, inTick: false, restartAfter: Second);
         }));
     }
@@ -282,9 +278,9 @@ public sealed class DurabilityTests
 
         Assert.Null(mesh.Run(Second, _ =>
         {
-            var closed = Assert.Single(mesh.Owned, region => !region!.Acting)!;
-            Assert.Equal((chunk.Region(0), ClosureReason.UnreadableData), (closed.Id, closed.Closure?.Reason));
-            Assert.Contains($"{(long)chunk.Packed} of region_chunks", closed.Closure!.Detail, StringComparison.Ordinal);
+            var closed = Assert.Single(mesh.Owned, region => !region!.IsAuthoritative)!;
+            Assert.Equal((chunk.Region(0), ClosureReason.UnreadableData), (closed.Id, closed.Lifecycle.Closure?.Reason));
+            Assert.Contains($"{(long)chunk.Packed} of region_chunks", closed.Lifecycle.Closure!.Detail, StringComparison.Ordinal);
             Assert.Equal([9, 9], mesh.Database.Chunks.Single(row => row.Chunk == chunk).Delta);
             mesh.Database.Add(new ChunkEdits(chunk, 1, OldWorld.OneBlock));
         }));
@@ -300,8 +296,8 @@ public sealed class DurabilityTests
 
         Assert.Null(mesh.Run(Second, _ =>
         {
-            var closed = Assert.Single(mesh.Owned, region => !region!.Acting)!;
-            Assert.Equal((cell.Around(0), ClosureReason.UnreadableData), (closed.Id, closed.Closure?.Reason));
+            var closed = Assert.Single(mesh.Owned, region => !region!.IsAuthoritative)!;
+            Assert.Equal((cell.Around(0), ClosureReason.UnreadableData), (closed.Id, closed.Lifecycle.Closure?.Reason));
             Assert.Contains((cell, unknown), mesh.Database.Lumps);
             mesh.Database.SetLump(cell, 7, null);
         }));

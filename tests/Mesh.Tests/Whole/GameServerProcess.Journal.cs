@@ -1,9 +1,7 @@
-extern alias GameServer;
-
-using GameServer::PlanetarySurvival.GameServer.Journals;
-using GameServer::PlanetarySurvival.GameServer.Simulation;
 using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.GameServer.Tests.Simulation;
+using PlanetarySurvival.Simulation.Recovery;
+using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Tests.Scenarios;
 
 namespace PlanetarySurvival.Mesh_Tests.Whole;
 

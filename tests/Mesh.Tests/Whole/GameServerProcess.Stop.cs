@@ -1,8 +1,8 @@
 extern alias GameServer;
 
-using GameServer::PlanetarySurvival.GameServer.Mesh;
-using GameServer::PlanetarySurvival.GameServer.Simulation;
+using GameServer::PlanetarySurvival.GameServer.Ticking;
 using PlanetarySurvival.MeshCoordinator.Mesh;
+using PlanetarySurvival.Simulation.State;
 
 namespace PlanetarySurvival.Mesh_Tests.Whole;
 

@@ -1,19 +1,22 @@
 extern alias GameServer;
+
 using System.Collections.Immutable;
 using GameServer::PlanetarySurvival.GameServer.Mesh;
-using GameServer::PlanetarySurvival.GameServer.Regions;
-using GameServer::PlanetarySurvival.GameServer.Simulation;
+using GameServer::PlanetarySurvival.GameServer.Runtime;
 using GameServer::PlanetarySurvival.GameServer.Storage;
-using GameServer::PlanetarySurvival.GameServer.Terrain;
-using GameServer::PlanetarySurvival.GameServer.Transfers;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Contracts.Tickets;
+using PlanetarySurvival.MeshCoordinator.Leadership;
 using PlanetarySurvival.MeshCoordinator.Leases;
 using PlanetarySurvival.MeshCoordinator.Mesh;
 using PlanetarySurvival.MeshCoordinator.Planning;
-using ServerMetrics = GameServer::PlanetarySurvival.GameServer.Telemetry.ServerMetrics;
+using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Status;
+using PlanetarySurvival.Simulation.Terrain;
+using PlanetarySurvival.Simulation.Transfers;
+using ServerMetrics = GameServer::PlanetarySurvival.GameServer.Runtime.ServerMetrics;
 
 namespace PlanetarySurvival.Mesh_Tests.Whole;
 
@@ -33,7 +36,7 @@ internal sealed partial class GameServerProcess : Process
     private static readonly TerrainOptions Terrain = new() { RadiusMetres = 0, ChunksMax = 64 };
 
     private readonly WholeMesh _mesh;
-    private readonly Simulation _simulation;
+    private readonly Simulation.Simulation _simulation;
     private readonly TickSchedule _schedule;
     private readonly MeshInbox _inbox = new(Metrics);
     private readonly RegionReleases _releases = new();
@@ -51,7 +54,7 @@ internal sealed partial class GameServerProcess : Process
     {
         _mesh = mesh;
         Incarnation = incarnation;
-        _simulation = new Simulation(name, Incarnation, ThinWorld.Planet, mesh.OptionsOf(name), Terrain);
+        _simulation = new Simulation.Simulation(name, Incarnation, ThinWorld.Planet, mesh.OptionsOf(name), Terrain);
         _schedule = new TickSchedule(Clock, ProtocolLimits.TickRate);
         _coordinator = time.Pick(mesh.Coordinators.Length);
         _disk = mesh.DiskOf(name);

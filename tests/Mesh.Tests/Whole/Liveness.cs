@@ -1,8 +1,6 @@
-extern alias GameServer;
-
-using GameServer::PlanetarySurvival.GameServer.Regions;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.MeshCoordinator.Mesh;
+using PlanetarySurvival.Simulation.State;
 
 namespace PlanetarySurvival.Mesh_Tests.Whole;
 
@@ -27,10 +25,12 @@ internal sealed class Liveness(WholeMesh mesh)
         foreach (var (id, record) in able)
         {
             var region = Held(record);
-            if (!_regions.TryGetValue(id, out var wait) || (region is { Acting: true } && (region.Epoch != wait.Epoch || region.SafeNumber >= wait.Number)))
+            if (!_regions.TryGetValue(id, out var wait) ||
+                (region is { IsAuthoritative: true } && (region.Epoch != wait.Epoch || region.Durability.DurableNumber >= wait.Number)))
                 _regions[id] = new Wait(now, record.Epoch, region?.Log.Number ?? 0);
             else if (now - wait.Since > StallMax)
-                mesh.Observer.Fail($"{id}@{record.Epoch} stalls at {record.Owner.Server}: entry {region?.SafeNumber} of {region?.Log.Number} is safe");
+                mesh.Observer.Fail(
+                    $"{id}@{record.Epoch} stalls at {record.Owner.Server}: entry {region?.Durability.DurableNumber} of {region?.Log.Number} is safe");
         }
 
         foreach (var player in mesh.Players)
@@ -46,7 +46,8 @@ internal sealed class Liveness(WholeMesh mesh)
     private bool CanProgress(RegionRecord record) =>
         record is { Open: true, OwnerGone: false } && mesh.Leader is { IsRunning: true } leader && leader.PartedUntil <= mesh.Time.Now &&
         Reaches(record.Owner, leader.Name) && (record.Backup is not { } replica || (Reaches(replica, leader.Name) && Reaches(replica, record.Owner.Server))) &&
-        Held(record)?.Closure is null && (mesh.Database.IsHealthy || Held(record) is { IsLoaded: true, IsDurableWithoutDatabase: true, IsFinal: false });
+        Held(record)?.Lifecycle.Closure is null &&
+        (mesh.Database.IsHealthy || Held(record) is { Lifecycle.IsLoaded: true, Durability: { IsDurableWithoutDatabase: true, IsFinal: false } });
 
     // A player in a transfer depends on the target region too.
     private bool CanProgress(SimulatedPlayer player, Dictionary<RegionId, RegionRecord> able)
@@ -54,7 +55,7 @@ internal sealed class Liveness(WholeMesh mesh)
         if (player.Server is not { } server || player.Inputs <= player.Last.SafeInput || server.World.Players.GetValueOrDefault(player.Id) is not { } avatar)
             return false;
 
-        var targets = avatar.Region.Outgoing.Values.Where(transfer => transfer.Traveller.Player == player.Id).Select(transfer => transfer.Target);
+        var targets = avatar.Region.Transfers.Outgoing.Values.Where(transfer => transfer.Traveller.Player == player.Id).Select(transfer => transfer.Target);
         return able.GetValueOrDefault(avatar.Region.Id)?.Owner.Incarnation.Value == server.Incarnation &&
             targets.Append(avatar.Region.Id).All(space => able.Values.Any(record => record.Id.Overlaps(space) && IsReached(record.Owner.Server)));
 

@@ -1,14 +1,9 @@
-extern alias GameServer;
-
-using GameServer::PlanetarySurvival.GameServer.Bodies;
-using GameServer::PlanetarySurvival.GameServer.Journals;
-using GameServer::PlanetarySurvival.GameServer.Mesh;
-using GameServer::PlanetarySurvival.GameServer.Regions;
-using GameServer::PlanetarySurvival.GameServer.Terrain;
-using GameServer::PlanetarySurvival.GameServer.Transfers;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Simulation.Bodies;
+using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Transfers;
 using PlanetarySurvival.World.Content;
 using PlanetarySurvival.World.Edits;
 using PlanetarySurvival.World.Voxels;
@@ -43,7 +38,8 @@ internal sealed class Matter(WholeMesh mesh)
     public void CheckOwners()
     {
         var regions = mesh.Map.Regions.Values.Select(record => mesh.Servers[record.Owner.Server] is { IsAlive: true } server &&
-            server.World.Region(record.Id) is { IsLoaded: true, WasGranted: true } region && region.Epoch == record.Epoch ? region : null).ToArray();
+            server.World.Region(record.Id) is { Lifecycle.IsLoaded: true, Lease.WasGranted: true } region &&
+                region.Epoch == record.Epoch ? region : null).ToArray();
         if (regions.Length < 4 || regions.Contains(null))
             return;
 
@@ -92,9 +88,9 @@ internal sealed class Matter(WholeMesh mesh)
     private IEnumerable<PlayerId> Carriers() => mesh.Players.Where(player => player.Role != Role.Gatherer).Select(player => player.Id);
 
     // The source keeps an item drop until it hears the answer, and it counts at the target from the arrival on.
-    private static bool HasArrived(Lump lump, OwnedRegion source, OwnedRegion[] all) => source.Outgoing.Values.Any(transfer =>
+    private static bool HasArrived(Lump lump, OwnedRegion source, OwnedRegion[] all) => source.Transfers.Outgoing.Values.Any(transfer =>
         transfer.Traveller == Traveller.Of(lump.Body.Id) &&
-        all.Any(target => target.Id.Overlaps(transfer.Target) && target.Outcomes.GetValueOrDefault(transfer.Id).Decision.Arrived));
+        all.Any(target => target.Id.Overlaps(transfer.Target) && target.Transfers.Outcomes.GetValueOrDefault(transfer.Id).Decision.Arrived));
 
     private OwnedRegion WithTransfers(RegionId id, JournalNote checkpoint)
     {

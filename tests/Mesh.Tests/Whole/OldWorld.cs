@@ -1,10 +1,8 @@
-extern alias GameServer;
-
-using GameServer::PlanetarySurvival.GameServer.Bodies;
-using GameServer::PlanetarySurvival.GameServer.Terrain;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Simulation.Bodies;
+using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Mesh_Tests.Whole;

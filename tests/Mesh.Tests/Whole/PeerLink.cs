@@ -1,6 +1,4 @@
-extern alias GameServer;
-
-using GameServer::PlanetarySurvival.GameServer.Mesh;
+using PlanetarySurvival.Simulation.State;
 
 namespace PlanetarySurvival.Mesh_Tests.Whole;
 

@@ -1,11 +1,7 @@
-extern alias GameServer;
-
 using System.Runtime.CompilerServices;
-using GameServer::PlanetarySurvival.GameServer.Backups;
-using GameServer::PlanetarySurvival.GameServer.Players;
-using GameServer::PlanetarySurvival.GameServer.Transfers;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Simulation.State;
 
 namespace PlanetarySurvival.Mesh_Tests.Whole;
 
@@ -42,7 +38,7 @@ internal sealed class PlayerLedger(Observer observer)
         // A transfer within one server replaces the player in the same tick that applies its last input.
         foreach (var region in server.World.Regions)
         {
-            foreach (var transfer in region.Outgoing.Values)
+            foreach (var transfer in region.Transfers.Outgoing.Values)
             {
                 if (transfer is { State: TransferState.Committed, Committed: { } sent } && transfer.CommittedTick == server.World.Tick)
                     _accounts[sent.Id].States.Add(State.Of(sent));
@@ -61,7 +57,7 @@ internal sealed class PlayerLedger(Observer observer)
                     account.Unchecked.Add((now, copy));
             }
 
-            if (player is not { Region.Acting: true, IsVisible: true, IsFrozen: false })
+            if (player is not { Region.IsAuthoritative: true, IsVisible: true, IsFrozen: false })
                 continue;
 
             if (!copy.IsChecked)

@@ -1,9 +1,7 @@
-extern alias GameServer;
-
-using GameServer::PlanetarySurvival.GameServer.Simulation;
 using PlanetarySurvival.Client.Snapshots;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Tickets;
+using PlanetarySurvival.Simulation.State;
 
 namespace PlanetarySurvival.Mesh_Tests.Whole;
 

@@ -1,9 +1,5 @@
-extern alias GameServer;
-
-using GameServer::PlanetarySurvival.GameServer.Journals;
-using GameServer::PlanetarySurvival.GameServer.Regions;
-using GameServer::PlanetarySurvival.GameServer.Simulation;
 using PlanetarySurvival.MeshCoordinator.Mesh;
+using PlanetarySurvival.Simulation.State;
 
 namespace PlanetarySurvival.Mesh_Tests.Whole;
 
@@ -58,8 +54,8 @@ internal sealed partial class WholeMesh
     /// </summary>
     private void ForfeitInTime()
     {
-        var closed = Owned.Where(region => region is not { Acting: true }).ToArray();
-        if (closed.All(region => region?.Closure is { Reason: ClosureReason.JournalDamaged } closure && _damagedDisks.Any(closure.Detail.Contains)))
+        var closed = Owned.Where(region => region is not { IsAuthoritative: true }).ToArray();
+        if (closed.All(region => region?.Lifecycle.Closure is { Reason: ClosureReason.JournalDamaged } closure && _damagedDisks.Any(closure.Detail.Contains)))
         {
             foreach (var region in closed)
             {
@@ -85,10 +81,11 @@ internal sealed partial class WholeMesh
     // All servers stop at once, sometimes after the coordinators. Then the database alone must hold the world.
     private void StopAll()
     {
-        RunUntil(Settling, () => Owned.Where(region => region?.Outgoing.Count > 0).Select(region => $"{region!.Id}"), "there is no end of transfers");
+        RunUntil(Settling, () => Owned.Where(region => region?.Transfers.Outgoing.Count > 0).Select(region => $"{region!.Id}"), "there is no end of transfers");
 
         // A migration that the coordinators leave half done does need the former owner's journal.
-        if (Time.Chance(0.5) && !_log.IsBusy && !Map.Regions.Values.Any(region => region.IsAsked) && Owned.All(region => region?.Noted is not null))
+        if (Time.Chance(0.5) && !_log.IsBusy && !Map.Regions.Values.Any(region => region.IsAsked) &&
+            Owned.All(region => region?.Durability.SavedJournals is not null))
         {
             Time.Tell("the coordinators stop");
             Array.ForEach(Coordinators, coordinator => coordinator.Die());
@@ -110,7 +107,7 @@ internal sealed partial class WholeMesh
     // A region that waits for a journal across the partition stays closed, and transfers into it wait.
     private IEnumerable<string> Stalled(long since) =>
         from player in Players
-        where player.AcknowledgedAt < since + Timeline.Second && !Owned.Any(region => region?.Closure is not null)
+        where player.AcknowledgedAt < since + Timeline.Second && !Owned.Any(region => region?.Lifecycle.Closure is not null)
         select $"{player.Name} has input {player.Last.AppliedInput} applied and {player.Last.SafeInput} safe";
 
     private IEnumerable<string> Unsettled() =>
@@ -125,8 +122,8 @@ internal sealed partial class WholeMesh
             if (region is not { Open: true, BackupSynced: true, OwnerGone: false } ||
                 Servers[region.Owner.Server].Incarnation != region.Owner.Incarnation.Value)
                 yield return $"{region}";
-            else if (Servers[region.Owner.Server].World.Region(id) is not { Acting: true })
-                yield return $"{region.Owner.Server} does not act for {id}: {Servers[region.Owner.Server].World.Region(id)?.Closure}";
+            else if (Servers[region.Owner.Server].World.Region(id) is not { IsAuthoritative: true })
+                yield return $"{region.Owner.Server} does not act for {id}: {Servers[region.Owner.Server].World.Region(id)?.Lifecycle.Closure}";
         }
 
         foreach (var server in Servers.Values.Where(server => server is not { IsRunning: true, IsTerminating: false, DiesInTick: false }))

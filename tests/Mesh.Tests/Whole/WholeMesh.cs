@@ -1,12 +1,12 @@
 extern alias GameServer;
+
 using GameServer::PlanetarySurvival.GameServer.Mesh;
-using GameServer::PlanetarySurvival.GameServer.Regions;
-using GameServer::PlanetarySurvival.GameServer.Simulation;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.GameServer.Tests.Simulation;
 using PlanetarySurvival.MeshCoordinator.Leases;
 using PlanetarySurvival.MeshCoordinator.Mesh;
+using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Tests.Scenarios;
 using Wire = GameServer::PlanetarySurvival.Contracts.Mesh;
 
 namespace PlanetarySurvival.Mesh_Tests.Whole;

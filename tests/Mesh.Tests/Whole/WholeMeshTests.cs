@@ -1,11 +1,9 @@
-extern alias GameServer;
-
 using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Globalization;
-using GameServer::PlanetarySurvival.GameServer.Bodies;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Testing;
 using PlanetarySurvival.World.Voxels;
 

@@ -1,7 +1,7 @@
 using System.Reflection;
 using Npgsql;
 using PlanetarySurvival.Ops.Backups;
-using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.Storage;
 using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.Ops.Tests.Backups;

@@ -2,12 +2,11 @@ using Microsoft.Extensions.Logging.Abstractions;
 using Npgsql;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.GameServer.Regions;
-using PlanetarySurvival.GameServer.Simulation;
 using PlanetarySurvival.GameServer.Storage;
 using PlanetarySurvival.MeshCoordinator.Mesh;
 using PlanetarySurvival.MeshCoordinator.Storage;
 using PlanetarySurvival.MeshCoordinator.Voting;
+using PlanetarySurvival.Simulation.State;
 
 namespace PlanetarySurvival.Ops.Tests.Backups;
 

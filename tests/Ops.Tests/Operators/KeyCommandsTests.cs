@@ -1,7 +1,7 @@
 using Npgsql;
 using PlanetarySurvival.Ops.Operators;
 using PlanetarySurvival.Ops.Tests.Backups;
-using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.Ops.Tests.Operators;
 

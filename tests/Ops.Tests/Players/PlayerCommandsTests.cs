@@ -3,13 +3,11 @@ using Npgsql;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.GameServer.Bodies;
-using PlanetarySurvival.GameServer.Simulation;
 using PlanetarySurvival.GameServer.Storage;
-using PlanetarySurvival.GameServer.Structures;
 using PlanetarySurvival.Ops.Players;
 using PlanetarySurvival.Ops.Tests.Backups;
-using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Storage;
 using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Content;
 

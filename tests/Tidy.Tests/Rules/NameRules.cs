@@ -46,7 +46,8 @@ public static partial class NameRules
     }
 
     private static bool IsProgram(string path) =>
-        path.Split('/')[0] is "GameServer" or "MeshCoordinator" or "Gateway" or "PlanetarySurvival.ServiceDefaults";
+        path.Split('/')[0] is "GameServer" or "MeshCoordinator" or "Gateway" or "PlanetarySurvival.ServiceDefaults"
+            or "PlanetarySurvival.Simulation" or "PlanetarySurvival.Storage" or "PlanetarySurvival.Gossip";
 
     [GeneratedRegex(@"\b(?:class|struct|interface|enum|record(?: struct| class)?)\s+(\w+)")]
     private static partial Regex TypeName();

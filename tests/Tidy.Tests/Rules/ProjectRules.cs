@@ -19,10 +19,13 @@ public static partial class ProjectRules
         ["Walk"] = ["PlanetarySurvival.Client"],
         ["GodotPlayer"] = ["PlanetarySurvival.Client"],
         ["Native"] = ["PlanetarySurvival.World"],
-        ["GameServer"] = ["PlanetarySurvival.World", "PlanetarySurvival.Contracts", "PlanetarySurvival.ServiceDefaults"],
-        ["MeshCoordinator"] = ["PlanetarySurvival.Contracts", "PlanetarySurvival.ServiceDefaults"],
-        ["Gateway"] = ["PlanetarySurvival.Contracts", "PlanetarySurvival.ServiceDefaults"],
-        ["Ops"] = ["PlanetarySurvival.Contracts", "PlanetarySurvival.ServiceDefaults"],
+        ["PlanetarySurvival.Simulation"] = ["PlanetarySurvival.World"],
+        ["PlanetarySurvival.Storage"] = ["PlanetarySurvival.ServiceDefaults"],
+        ["PlanetarySurvival.Gossip"] = ["PlanetarySurvival.ServiceDefaults"],
+        ["GameServer"] = ["PlanetarySurvival.Simulation", "PlanetarySurvival.Storage", "PlanetarySurvival.Gossip", "PlanetarySurvival.ServiceDefaults"],
+        ["MeshCoordinator"] = ["PlanetarySurvival.Contracts", "PlanetarySurvival.Storage", "PlanetarySurvival.Gossip", "PlanetarySurvival.ServiceDefaults"],
+        ["Gateway"] = ["PlanetarySurvival.Contracts", "PlanetarySurvival.Storage", "PlanetarySurvival.ServiceDefaults"],
+        ["Ops"] = ["PlanetarySurvival.Contracts", "PlanetarySurvival.Storage", "PlanetarySurvival.ServiceDefaults"],
     };
 
     public static IEnumerable<Problem> References(SourceTree tree)
@@ -47,6 +50,22 @@ public static partial class ProjectRules
                     yield return new(project.Path, line, $"{name} must not use {used}.");
             }
         }
+    }
+
+    public static IEnumerable<Problem> DocumentedGraph(SourceTree tree)
+    {
+        var document = tree.Files.Single(file => file.Path == "docs/architecture.md");
+        var drawn = GraphLine().Matches(document.Text).Select(line => $"{line.Groups[1]} -> {line.Groups[2]}").ToHashSet();
+        var real = (
+            from project in tree.Projects
+            where project.Folder.Split('/')[0] is not ("tests" or "samples")
+            let used = SourceTree.Elements(project, "ProjectReference").Select(reference => reference.Element.Attribute("Include")?.Value).OfType<string>()
+            where used.Any()
+            select $"{ShortName(project.Path)} -> {string.Join(", ", used.Select(ShortName).Order(StringComparer.Ordinal))}").ToHashSet();
+        return real.Except(drawn).Select(line => new Problem(document.Path, 1, $"The project graph lacks: {line}"))
+            .Concat(drawn.Except(real).Select(line => new Problem(document.Path, 1, $"The project graph is wrong in: {line}")));
+
+        static string ShortName(string path) => Path.GetFileNameWithoutExtension(path).Split('.')[^1];
     }
 
     public static IEnumerable<Problem> Solution(SourceTree tree)
@@ -76,6 +95,9 @@ public static partial class ProjectRules
         where project.Name == "PlanetarySurvival.Contracts.csproj"
         from element in SourceTree.Elements(project, "PackageReference")
         select new Problem(project.Path, element.Line, "Contracts has no packages: every game client carries it.");
+
+    [GeneratedRegex(@"^(\w+) +-> (\w+(?:, \w+)*)", RegexOptions.Multiline)]
+    private static partial Regex GraphLine();
 
     [GeneratedRegex(@"^Project\(""[^""]*""\) = ""[^""]*"", ""([^""]*\.csproj)""", RegexOptions.Multiline)]
     private static partial Regex SolutionProject();

@@ -1,0 +1,47 @@
+using Npgsql;
+using NpgsqlTypes;
+using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Storage;
+
+namespace PlanetarySurvival.GameServer.Journals;
+
+/// <summary>The statements on <c>region_journals</c>. Whoever writes holds the region's fence.</summary>
+internal static class JournalTable
+{
+    /// <summary>Adds to a save what its rows say of themselves.</summary>
+    public static NpgsqlBatchCommand Note(SaveRegion save, string server) => Commands.ForBatch(
+        CheckpointsSql.SaveMetadata, (long)save.Region.Packed, (long)save.Epoch, (long)save.Number, server, (long)save.Journal, save.Transfers,
+        new NpgsqlParameter { Value = save.Heir?.Server ?? (object)DBNull.Value, NpgsqlDbType = NpgsqlDbType.Text },
+        new NpgsqlParameter { Value = save.Heir?.Incarnation ?? (object)DBNull.Value, NpgsqlDbType = NpgsqlDbType.Uuid });
+
+    /// <summary>Reads what the rows of these regions say; those of which nothing was written are left out. Throws what the database throws.</summary>
+    public static async Task<Dictionary<RegionId, JournalNote>> ReadAsync(
+        NpgsqlDataSource database, IReadOnlyList<RegionId> regions, CancellationToken cancellation)
+    {
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        return await ReadAsync(connection, regions, cancellation);
+    }
+
+    /// <summary>Likewise, within a transaction.</summary>
+    public static async Task<Dictionary<RegionId, JournalNote>> ReadAsync(
+        NpgsqlConnection connection, IReadOnlyList<RegionId> regions, CancellationToken cancellation)
+    {
+        await using var command = connection.Command(CheckpointsSql.ReadMetadata, regions.Select(id => (long)id.Packed).ToArray());
+        var notes = new Dictionary<RegionId, JournalNote>();
+        await using var reader = await command.ExecuteReaderAsync(cancellation);
+        while (await reader.ReadAsync(cancellation))
+        {
+            if (RegionId.TryUnpack((ulong)reader.GetInt64(0), out var region))
+            {
+                notes[region] = new JournalNote((ulong)reader.GetInt64(1), (ulong)reader.GetInt64(2), reader.GetString(3), (JournalUse)reader.GetInt64(4))
+                {
+                    Transfers = reader.GetFieldValue<byte[]>(5),
+                    Heir = reader.IsDBNull(6) ? null : new Heir(reader.GetString(6), reader.GetGuid(7)),
+                };
+            }
+        }
+
+        return notes;
+    }
+}

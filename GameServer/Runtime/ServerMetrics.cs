@@ -1,0 +1,123 @@
+using System.Diagnostics.Metrics;
+using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Simulation.State;
+
+namespace PlanetarySurvival.GameServer.Runtime;
+
+/// <summary>What is counted as it happens; <c>ServerGauges</c> are read when someone asks. Names are the specification's, without units.</summary>
+/// <remarks>Counters are numbers of ours that are read on demand, so that they cost next to nothing and show 0 before the first event.</remarks>
+internal sealed class ServerMetrics
+{
+    /// <summary>The meter.</summary>
+    public const string MeterName = "PlanetarySurvival.GameServer";
+
+    private static readonly double[] StepBoundsMilliseconds = [0.1, 0.25, 0.5, 1, 2, 3, 4, 6, 8, 10, 11.1, 15, 22, 33, 50, 100];
+    private static readonly double[] TransferBoundsMilliseconds = [11, 22, 33, 50, 75, 100, 150, 250, 500, 1000, 2500, 5000];
+
+    private static readonly double[] RoundTripBoundsMilliseconds = [1, 5, 10, 20, 30, 50, 75, 100, 150, 200, 300, 500, 1000];
+    private static readonly double[] LossBounds = [0, 0.001, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5];
+    private static readonly double[] FlushBoundsMilliseconds = [0.1, 0.25, 0.5, 1, 2, 4, 8, 15, 30, 60, 125, 250, 500, 1000, 5000];
+
+    private readonly long[] _dropped = new long[Enum.GetValues<DropReason>().Length];
+    private readonly long[] _refused = new long[Enum.GetValues<DenyReason>().Length];
+    private readonly Histogram<double> _transferDuration;
+    private readonly Histogram<double> _step;
+    private readonly Histogram<double> _roundTrip;
+    private readonly Histogram<double> _loss;
+    private long _transfers;
+    private long _transferFailures;
+    private readonly Histogram<double> _journalFlush;
+    private long _journalBytes;
+    private long _journalFailures;
+    private long _fenceRefusals;
+
+    public ServerMetrics(IMeterFactory meters)
+    {
+        var meter = meters.Create(MeterName);
+        meter.CreateObservableCounter(
+            "packets_dropped_total", () => ByReason<DropReason>(_dropped), description: "Packets that were not used, by reason.");
+        meter.CreateObservableCounter(
+            "connections_refused_total", () => ByReason<DenyReason>(_refused), description: "Connection requests that were refused, by reason.");
+        meter.CreateObservableCounter(
+            "authority_transfer_count", () => Volatile.Read(ref _transfers), description: "Players that another region's owner took over.");
+        meter.CreateObservableCounter(
+            "authority_transfer_failures", () => Volatile.Read(ref _transferFailures), description: "Transfers that were refused or given up.");
+        _transferDuration = meter.CreateHistogram(
+            "authority_transfer_duration_ms", description: "From the commit of a transfer to its confirmation.",
+            advice: new InstrumentAdvice<double> { HistogramBucketBoundaries = TransferBoundsMilliseconds });
+        _journalFlush = meter.CreateHistogram(
+            "journal_flush_ms", description: "Writing records into the journal until they are on disk.",
+            advice: new InstrumentAdvice<double> { HistogramBucketBoundaries = FlushBoundsMilliseconds });
+        meter.CreateObservableCounter("journal_bytes_total", () => Volatile.Read(ref _journalBytes), description: "Bytes written into the journal.");
+        meter.CreateObservableCounter(
+            "journal_failures_total", () => Volatile.Read(ref _journalFailures), description: "Times that the journal could not be written, or begun.");
+        meter.CreateObservableCounter(
+            "fence_refusals_total", () => Volatile.Read(ref _fenceRefusals),
+            description: "Times that the database refused this server, since another one has the region by now.");
+        _step = meter.CreateHistogram(
+            "physics_step_ms", description: "Duration of a tick.",
+            advice: new InstrumentAdvice<double> { HistogramBucketBoundaries = StepBoundsMilliseconds });
+        _roundTrip = meter.CreateHistogram(
+            "client_round_trip_ms", description: "To a client and back, ten times a second for each.",
+            advice: new InstrumentAdvice<double> { HistogramBucketBoundaries = RoundTripBoundsMilliseconds });
+        _loss = meter.CreateHistogram(
+            "client_loss_ratio", description: "Share of the datagrams lately sent to a client that it lost, ten times a second for each.",
+            advice: new InstrumentAdvice<double> { HistogramBucketBoundaries = LossBounds });
+    }
+
+    /// <summary>Packets that were not used for this reason, since the start.</summary>
+    public long PacketsDropped(DropReason reason) => Volatile.Read(ref _dropped[(int)reason]);
+
+    /// <summary>A packet was not used.</summary>
+    public void PacketDropped(DropReason reason) => Interlocked.Increment(ref _dropped[(int)reason]);
+
+    /// <summary>A client was not let in.</summary>
+    public void ConnectionRefused(DenyReason reason) => Interlocked.Increment(ref _refused[(int)reason]);
+
+    /// <summary>A tick took so long.</summary>
+    public void TickTook(long microseconds) => _step.Record(microseconds / 1000.0);
+
+    /// <summary>The way to a client was measured.</summary>
+    public void PathMeasured(in ClientPath path)
+    {
+        _roundTrip.Record(path.RoundTripMilliseconds);
+        _loss.Record(path.LossShare);
+    }
+
+    /// <summary>So many bytes are on the journal's disk, after so long.</summary>
+    public void JournalFlushed(long bytes, TimeSpan duration)
+    {
+        Interlocked.Add(ref _journalBytes, bytes);
+        _journalFlush.Record(duration.TotalMilliseconds);
+    }
+
+    /// <summary>The journal could not be written.</summary>
+    public void JournalFailed() => Interlocked.Increment(ref _journalFailures);
+
+    /// <summary>The database refused a region, since its fence is another server's.</summary>
+    public void FenceRefused() => Interlocked.Increment(ref _fenceRefusals);
+
+    /// <summary>A transfer ended.</summary>
+    public void TransferEnded(bool arrived, double milliseconds)
+    {
+        if (!arrived)
+        {
+            Interlocked.Increment(ref _transferFailures);
+            return;
+        }
+
+        Interlocked.Increment(ref _transfers);
+        _transferDuration.Record(milliseconds);
+    }
+
+    private static IEnumerable<Measurement<long>> ByReason<TReason>(long[] counts) where TReason : struct, Enum =>
+        Enum.GetValues<TReason>().Select((reason, i) => new Measurement<long>(
+            Volatile.Read(ref counts[i]), ReasonLabel(reason)));
+
+    /// <summary>A reason as a metric says it: in snake case.</summary>
+    internal static KeyValuePair<string, object?> ReasonLabel(Enum reason) => new("reason", SnakeCase(reason));
+
+    /// <summary>The name of a reason in snake case.</summary>
+    internal static string SnakeCase(Enum reason) => string.Concat(
+        reason.ToString().Select((letter, i) => char.IsUpper(letter) && i > 0 ? $"_{char.ToLowerInvariant(letter)}" : $"{char.ToLowerInvariant(letter)}"));
+}

@@ -1,0 +1,119 @@
+using PlanetarySurvival.GameServer.Connections;
+using PlanetarySurvival.GameServer.Journals;
+using PlanetarySurvival.GameServer.Mesh;
+using PlanetarySurvival.GameServer.Operators;
+using PlanetarySurvival.GameServer.Peers;
+using PlanetarySurvival.GameServer.Runtime;
+using PlanetarySurvival.GameServer.Storage;
+using PlanetarySurvival.GameServer.Telemetry;
+using PlanetarySurvival.GameServer.Terrain;
+using PlanetarySurvival.Simulation.State;
+
+namespace PlanetarySurvival.GameServer.Ticking;
+
+/// <summary>
+/// One tick of the process: what has arrived goes in, the simulation makes a step, what it wants goes out. Nothing here waits or takes a
+/// lock that others hold for long.
+/// </summary>
+internal sealed class ServerTick(
+    Simulation.Simulation simulation, MeshInbox mesh, PeerLinks peers, PlayerStore storage, TransferLog transfers, ClientConnections connections,
+    RegionReleases releases, Chronicle chronicle, ChunkWorker terrain, Journal journal, AnnouncementInbox announcements, KickInbox kicks,
+    ServerMetrics metrics, TimeProvider time)
+{
+    /// <summary>The whole tick, in order.</summary>
+    public void Run(long nowMicroseconds)
+    {
+        mesh.DrainInto(simulation);
+        peers.DrainInto(simulation);
+        storage.DrainInto(simulation);
+        journal.DrainInto(simulation);
+        terrain.DrainInto(simulation);
+        connections.DrainInto(simulation);
+        announcements.DrainInto(simulation);
+        kicks.DrainInto(simulation);
+        simulation.Step(nowMicroseconds, time.GetUtcNow());
+        HandOut();
+    }
+
+    /// <summary>After the last tick: peers and clients are told.</summary>
+    public void RunLast()
+    {
+        simulation.Shutdown();
+        HandOut();
+    }
+
+    private void HandOut()
+    {
+        var output = simulation.Output;
+
+        // Read once more: the tick may have been paused in its midst for longer than its permission lasts (invariant I1).
+        var now = MonotonicClock.NowMicroseconds;
+        var entries = output.Entries;
+        for (var i = 0; i < entries.Count; i++)
+        {
+            var entry = entries[i];
+            if (entry.Connection == OutputEntry.Journal)
+                journal.Add(output.Bytes(entry));
+            else if (entry.Peer is null)
+                connections.Send(entry.Connection, output.Bytes(entry), entry.Delivery, entry.Deadline);
+            else if (now < entry.Deadline)
+                peers.Send(entry.Peer, output.Bytes(entry));
+            else
+                metrics.PacketDropped(DropReason.PermissionGone);
+        }
+
+        foreach (var request in output.Requests)
+            HandOut(request);
+
+        journal.Wake();
+        peers.Flush();
+        connections.Flush();
+        output.Clear();
+    }
+
+    private void HandOut(SimulationRequest request)
+    {
+        switch (request)
+        {
+            case DisconnectClient disconnect:
+                connections.Disconnect(disconnect);
+                break;
+            case OfferStandby offer:
+                connections.Offer(offer);
+                break;
+            case LoadPlayer load:
+                storage.Request(load);
+                break;
+            case LoadRegion load:
+                storage.Request(load);
+                break;
+            case LoadFriends load:
+                storage.Request(load);
+                break;
+            case SaveRegion save:
+                storage.Request(save);
+                break;
+            case GenerateChunk generate:
+                terrain.Request(generate);
+                break;
+            case ReleaseRegion release:
+                releases.TryAdd(release);
+                break;
+            case Happening happening:
+                Tell(happening);
+                break;
+            default:
+                throw new InvalidOperationException($"Nobody handles {request.GetType().Name}.");
+        }
+    }
+
+    private void Tell(Happening happening)
+    {
+        chronicle.Add(happening);
+        if (happening is not TransferEnded transfer)
+            return;
+
+        transfers.Add(transfer);
+        metrics.TransferEnded(transfer.Arrived, TransferLog.Milliseconds(transfer));
+    }
+}

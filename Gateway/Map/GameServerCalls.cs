@@ -1,0 +1,77 @@
+using System.Collections.Concurrent;
+using Grpc.Core;
+using Grpc.Net.Client;
+using Microsoft.Extensions.Options;
+using PlanetarySurvival.Contracts.Mesh;
+using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.ServiceDefaults;
+
+namespace PlanetarySurvival.Gateway.Map;
+
+/// <summary>Calls to game servers, over one channel to each. Channels of servers that left the map are closed.</summary>
+internal sealed class GameServerCalls : IDisposable
+{
+    private static readonly TimeSpan DeadlineMin = TimeSpan.FromMilliseconds(800);
+    private static readonly TimeSpan DeadlineMax = TimeSpan.FromSeconds(3);
+    private readonly ConcurrentDictionary<string, (GrpcChannel Channel, GrowingDeadline Deadline)> _channels = new();
+    private readonly string _secret;
+    private readonly MeshBoard _board;
+
+    public GameServerCalls(IOptions<MeshSecretOptions> secret, MeshBoard board)
+    {
+        _secret = secret.Value.Secret;
+        _board = board;
+        _board.Changed += CloseUnused;
+    }
+
+    /// <summary>What the server knows of the player; null if it does not answer.</summary>
+    public Task<LocateReply?> LocateAsync(MeshServer server, PlayerId player, bool readRecord, CancellationToken cancellation) =>
+        AskAsync(server, (client, options) => client.LocateAsync(new LocateRequest { Player = player.Value, ReadRecord = readRecord }, options), cancellation);
+
+    /// <summary>Has the player put out of the world, wherever it is. False if no server knows it.</summary>
+    public async Task<bool> KickAsync(PlayerId player, CancellationToken cancellation)
+    {
+        var replies = await Task.WhenAll(_board.Current.ServersInService.Select(server =>
+            AskAsync(server, (client, options) => client.KickAsync(new KickRequest { Player = player.Value }, options), cancellation)));
+        return replies.Any(reply => reply is { Found: true });
+    }
+
+    /// <summary>How the server is and where its players are; null if it does not answer.</summary>
+    public Task<LookReply?> LookAsync(MeshServer server, CancellationToken cancellation) =>
+        AskAsync(server, (client, options) => client.LookAsync(new LookRequest(), options), cancellation);
+
+    private async Task<T?> AskAsync<T>(
+        MeshServer server, Func<GameServer.GameServerClient, CallOptions, AsyncUnaryCall<T>> call, CancellationToken cancellation) where T : class
+    {
+        var (channel, deadline) = _channels.GetOrAdd(server.Grpc, address => (MeshChannel.Create(address, _secret), new(DeadlineMin, DeadlineMax)));
+        try
+        {
+            return await deadline.CallAsync(
+                until => call(new GameServer.GameServerClient(channel), new CallOptions(deadline: until, cancellationToken: cancellation)));
+        }
+        catch (RpcException) when (!cancellation.IsCancellationRequested)
+        {
+            return null;
+        }
+        catch (ObjectDisposedException)
+        {
+            return null; // It left the map at this moment.
+        }
+    }
+
+    public void Dispose()
+    {
+        _board.Changed -= CloseUnused;
+        foreach (var (channel, _) in _channels.Values)
+            channel.Dispose();
+    }
+
+    private void CloseUnused(MeshSnapshot mesh)
+    {
+        foreach (var address in _channels.Keys)
+        {
+            if (!mesh.Servers.Any(server => server.Grpc == address) && _channels.TryRemove(address, out var unused))
+                unused.Channel.Dispose();
+        }
+    }
+}

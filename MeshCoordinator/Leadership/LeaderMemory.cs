@@ -1,0 +1,15 @@
+using PlanetarySurvival.MeshCoordinator.Consensus;
+using PlanetarySurvival.MeshCoordinator.Leases;
+using PlanetarySurvival.MeshCoordinator.Planning;
+
+namespace PlanetarySurvival.MeshCoordinator.Leadership;
+
+/// <summary>What a leader knows beside the log, for one time of leading. Guarded by the lock of <see cref="LeaderDesk"/>.</summary>
+internal sealed class LeaderMemory(LeadingTerm term, TimeSpan electedAt, int playersPerRegionMax)
+{
+    public LeadingTerm Term { get; } = term;
+
+    public MeshReports Reports { get; } = new(electedAt, playersPerRegionMax);
+
+    public LeaseBook Leases { get; } = new(electedAt);
+}

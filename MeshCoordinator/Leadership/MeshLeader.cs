@@ -1,0 +1,160 @@
+using Microsoft.Extensions.Options;
+using PlanetarySurvival.Gossip;
+using PlanetarySurvival.MeshCoordinator.Consensus;
+using PlanetarySurvival.MeshCoordinator.Mesh;
+using PlanetarySurvival.MeshCoordinator.Planning;
+using PlanetarySurvival.MeshCoordinator.Telemetry;
+using PlanetarySurvival.ServiceDefaults;
+
+namespace PlanetarySurvival.MeshCoordinator.Leadership;
+
+/// <summary>While this coordinator leads: plans, proposes, and opens what the lease rules let open.</summary>
+[LogCategory("PlanetarySurvival.MeshCoordinator.Planning.MeshLeader")]
+internal sealed partial class MeshLeader(
+    IMeshLog log, LeaderDesk desk, GossipView gossip, MeshMetrics metrics, OwnerTraces owners, IOptions<PlanningOptions> planning,
+    IOptions<PlanetOptions> planet, ILogger<MeshLeader> logger) : BackgroundService
+{
+    private static readonly TimeSpan BetweenRounds = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan LongRound = TimeSpan.FromMilliseconds(5);
+    private static readonly TimeSpan BetweenCounts = TimeSpan.FromSeconds(2);
+
+    // Rounds are 50 ms apart. After a gap like this the process itself did not run, and the silence of others proves nothing.
+    private static readonly TimeSpan Sleep = TimeSpan.FromMilliseconds(700);
+
+    private readonly PlanRules _rules = PlanRules.From(planning.Value, planet.Value);
+    private readonly Pulse _pulse = new();
+    private TimeSpan _lastRound;
+    private TimeSpan _lastCount;
+
+    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    {
+        log.Changed += _pulse.Beat;
+        desk.Learned += _pulse.Beat;
+        try
+        {
+            while (true)
+            {
+                await _pulse.WaitAsync(BetweenRounds, stoppingToken);
+                var began = desk.Now;
+                var commands = Round();
+                var took = desk.Now - began;
+                if (commands.Count > 0 && await log.ProposeAsync(commands, stoppingToken))
+                    Report(commands);
+
+                // In a large mesh there is always news. Half of the time belongs to the heartbeats, which wait while a round is made.
+                if (took > LongRound)
+                    await Task.Delay(took, stoppingToken);
+            }
+        }
+        catch (OperationCanceledException) when (stoppingToken.IsCancellationRequested)
+        {
+            // The program stops.
+        }
+        finally
+        {
+            log.Changed -= _pulse.Beat;
+            desk.Learned -= _pulse.Beat;
+        }
+    }
+
+    /// <summary>What this coordinator wants to have committed now; nothing if it does not lead.</summary>
+    public List<MeshCommand> Round()
+    {
+        var commands = new List<MeshCommand>();
+        desk.TryLead((state, memory, now) =>
+        {
+            if (now - _lastRound > Sleep)
+                memory.Reports.SleptUntil(now);
+            _lastRound = now;
+            memory.Reports.Gossip = gossip.Members;
+
+            foreach (var (_, region) in state.Regions)
+            {
+                if (!region.Open && commands.Count < MeshLimits.CommandsPerEntryMax / 2 && memory.Leases.MayOpen(region, now))
+                    commands.Add(new MeshCommand.Open(region.Id, region.Epoch));
+            }
+
+            var opened = state.Apply(commands);
+            var changes = MeshPlanner.Explain(opened, memory.Reports, _rules, now).Take(MeshLimits.CommandsPerEntryMax - commands.Count).ToArray();
+            foreach (var (command, reason) in changes)
+            {
+                commands.Add(command);
+                metrics.Change(reason);
+            }
+
+            owners.Planned(opened, changes, memory.Reports, now);
+
+            if (now - _lastCount >= BetweenCounts)
+            {
+                commands.AddRange(MeshPlanner.Count(state, memory.Reports).Take(MeshLimits.CommandsPerEntryMax - commands.Count));
+                memory.Reports.Trim(state, oldest: now - _rules.QuietAfter);
+                foreach (var (id, _) in state.Regions)
+                    metrics.RegionHas(memory.Reports.PlayersIn(id));
+                _lastCount = now;
+            }
+
+            metrics.Planned(desk.Now - now);
+        });
+        return commands;
+    }
+
+    private void Report(List<MeshCommand> commands)
+    {
+        foreach (var command in commands)
+        {
+            switch (command)
+            {
+                case MeshCommand.TakeOver c:
+                    metrics.TakeOver();
+                    Log.TakeOver(logger, c.Region.ToString(), c.Owner, c.Epoch);
+
+                    // After a planned move nobody else has to be waited for.
+                    if (log.Applied.Regions.GetValueOrDefault(c.Region) is { Open: true } region && region.Epoch == c.Epoch)
+                        owners.Opened(c.Region, c.Epoch);
+                    break;
+                case MeshCommand.Open c:
+                    owners.Opened(c.Region, c.Epoch);
+                    Log.Open(logger, c.Region.ToString(), c.Epoch);
+                    break;
+                case MeshCommand.Move c:
+                    Log.Move(logger, c.Region.ToString(), c.Epoch);
+                    break;
+                case MeshCommand.Stay c:
+                    owners.Stayed(c.Region);
+                    break;
+                case MeshCommand.ReplaceByParts c:
+                    Log.Divided(logger, c.Region.ToString(), c.Epoch);
+                    break;
+                case MeshCommand.ReplaceByWhole c:
+                    Log.United(logger, c.Region.ToString(), c.Epoch);
+                    break;
+                case MeshCommand.SetState c:
+                    Log.State(logger, c.Incarnation, c.State);
+                    break;
+            }
+        }
+    }
+
+    // Regions are passed as text: the logging source generator follows the public members of records and never comes back from
+    // RegionId.Parent, which stops dotnet format with a stack overflow.
+    private static partial class Log
+    {
+        [LoggerMessage(LogLevel.Information, "Region {Region} is taken over by incarnation {Owner} at epoch {Epoch}.")]
+        public static partial void TakeOver(ILogger logger, string region, IncarnationId owner, ulong epoch);
+
+        [LoggerMessage(LogLevel.Information, "Region {Region} is open at epoch {Epoch}.")]
+        public static partial void Open(ILogger logger, string region, ulong epoch);
+
+        [LoggerMessage(LogLevel.Information, "Region {Region} at epoch {Epoch} moves to its backup.")]
+        public static partial void Move(ILogger logger, string region, ulong epoch);
+
+        [LoggerMessage(LogLevel.Information, "Region {Region} at epoch {Epoch} is divided into eight.")]
+        public static partial void Divided(ILogger logger, string region, ulong epoch);
+
+        [LoggerMessage(LogLevel.Information, "Region {Region} takes the place of its eight parts, whose epochs went up to {Epoch}.")]
+        public static partial void United(ILogger logger, string region, ulong epoch);
+
+        [LoggerMessage(LogLevel.Information, "Incarnation {Incarnation} is {State} now.")]
+        public static partial void State(ILogger logger, IncarnationId incarnation, ServerState state);
+    }
+}

@@ -1,0 +1,400 @@
+using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.World.Bodies;
+using PlanetarySurvival.World.Crafting;
+using PlanetarySurvival.World.Edits;
+
+namespace PlanetarySurvival.Simulation.Actions;
+
+/// <summary>
+/// What players do beyond a face with their hands: the owner there does it. Material crosses only as lumps, by the transfer rules, so that it is never lost and
+/// never there twice: what was dug or taken comes into the player's hands as lumps, and what is filled goes there as one. If nobody can take a lump, it lies
+/// where it came from. Who is to trade beyond a face is called over.
+/// </summary>
+/// <remarks>Two frames. The request of a dig, take or trade, once the input that asks is safe:
+/// <code>
+/// offset  size  field
+///      0     1  Kind          13
+///      1     8  Region        the player's
+///      9     8  Epoch         of that region
+///     17     8  Target        the region in which it is done
+///     25     8  Player
+///     33     8  PlayerEpoch
+///     41     4  Sequence      of the input that asks
+///     45    17  PlayerAction
+///     62    24  X, Y, Z       the middle of the ball that is dug, 1/1024 m, world
+/// </code>
+/// The answer, also to a fill:
+/// <code>
+/// offset  size  field
+///      0     1  Kind          14
+///      1     8  Player
+///      9     1  Lumps         that come after it
+///     10     n  ActionAnswer  for the player
+/// </code></remarks>
+internal sealed class Errands(ServerWorld world, GroundEdits edits)
+{
+    /// <summary>Errands that are not answered; more are refused.</summary>
+    private const int OpenMax = 4096;
+
+    /// <summary>A client waits for three seconds, and then knows that it does not know.</summary>
+    private const uint OpenTicksMax = 5 * ProtocolLimits.TickRate / 2;
+
+    private const double VoxelMetres = ChunkId.VoxelUnits / (double)WorldPosition.UnitsPerMetre;
+
+    private const int RequestSize = 45 + PlayerAction.Bytes + 24;
+    private const int AnswerHeaderSize = 10;
+
+    private readonly List<Errand> _open = [];
+
+    /// <summary>Whether an action will be answered when another region has done it.</summary>
+    public bool IsOpen(PlayerId player, uint sequence) => Find(player, sequence) is not null;
+
+    /// <summary>A player's hand reaches for a place in another region. Nothing was done if this is a refusal.</summary>
+    public ActionRefusal Begin(Player player, in PlayerAction action, WorldPosition place, RegionId target)
+    {
+        if (world.Map.Region(target) is not { Open: true, Owner: { } owner } || !world.IsLinked(owner) || _open.Count == OpenMax)
+            return ActionRefusal.Unreachable;
+
+        // The player's state is the next entry of the log: with it the input is safe that asks.
+        var region = player.Region;
+        var errand = new Errand(player, target, action, place) { Number = region.Log.Number + 1, UntilTick = world.Tick + OpenTicksMax };
+        if (action.Kind == PlayerActionKind.Fill)
+        {
+            var units = Math.Min(player.Inventory[action.Item.Number], UnitsOf(action.Size));
+            if (units == 0)
+                return ActionRefusal.NotCarried;
+            if (region.Bodies.Count >= RegionBodies.CountMax)
+                return ActionRefusal.Full;
+
+            player.Inventory[action.Item.Number] -= units;
+            Send(region, action.Item, units, Above(player.Place), target, new LumpOrder(player.Id, errand.Sequence, action.Size, place));
+            (errand.IsSent, errand.Awaited) = (true, 1);
+        }
+
+        _open.Add(errand);
+        return ActionRefusal.None;
+    }
+
+    /// <summary>Sends what is safe, and forgets what nobody answers.</summary>
+    public void Step()
+    {
+        for (var i = _open.Count - 1; i >= 0; i--)
+        {
+            var errand = _open[i];
+            if (world.Tick >= errand.UntilTick)
+                _open.RemoveAt(i);
+            else if (!errand.IsSent && errand.Region.IsAuthoritative && errand.Region.Durability.DurableNumber >= errand.Number)
+                Send(errand);
+        }
+    }
+
+    /// <summary>One of the two frames arrived.</summary>
+    public void OnFrame(string from, ReadOnlySpan<byte> frame)
+    {
+        if ((PeerFrameKind)frame[0] == PeerFrameKind.Errand)
+            OnRequest(from, frame);
+        else
+            OnAnswer(frame);
+    }
+
+    /// <summary>A lump arrives to be filled in, or for a player. False if that cannot be: then it stays where it was.</summary>
+    public bool TryTake(OwnedRegion region, string from, RegionId source, in Lump lump, in LumpOrder order) =>
+        order.Fills ? TryFill(region, from, source, lump, order) : TryGive(region, lump, order);
+
+    /// <summary>A lump that was sent has arrived.</summary>
+    public void Arrived(in LumpOrder order)
+    {
+        if (order.Fills)
+            CountDown(order);
+    }
+
+    /// <summary>A lump that was sent has not arrived. False if it stays and lies here.</summary>
+    public bool TryPutBack(OwnedRegion region, in Lump lump, in LumpOrder order)
+    {
+        if (!order.Fills || !TryGive(region, lump, order))
+            return false;
+
+        // Without an answer it was never sent.
+        if (Find(order.Player, order.Sequence) is { } errand)
+            End(errand, new ActionAnswer(errand.Sequence, ActionRefusal.Unreachable, 0, 0, default));
+        region.Bodies.Remove(lump.Body.Id);
+        return true;
+    }
+
+    private Errand? Find(PlayerId player, uint sequence)
+    {
+        foreach (var errand in _open)
+        {
+            if (errand.Player == player && errand.Sequence == sequence)
+                return errand;
+        }
+
+        return null;
+    }
+
+    private void Send(Errand errand)
+    {
+        errand.IsSent = true;
+        if (world.Map.Region(errand.Target) is not { Open: true, Owner: { } owner } || !world.IsLinked(owner))
+        {
+            End(errand, new ActionAnswer(errand.Sequence, ActionRefusal.Unreachable, 0, 0, default));
+            return;
+        }
+
+        var frame = world.Output.Reserve(RequestSize);
+        var writer = new WireWriter(frame);
+        writer.Byte((byte)PeerFrameKind.Errand);
+        writer.UInt64(errand.Region.Id.Packed);
+        writer.UInt64(errand.Region.Epoch);
+        writer.UInt64(errand.Target.Packed);
+        writer.UInt64(errand.Player.Value);
+        writer.UInt64(errand.PlayerEpoch);
+        writer.UInt32(errand.Sequence);
+        errand.Action.Write(ref writer);
+        writer.Int64(errand.Place.X);
+        writer.Int64(errand.Place.Y);
+        writer.Int64(errand.Place.Z);
+        Send(owner, frame[..writer.Length], errand.Region.Lease.Deadline);
+    }
+
+    private void Send(string to, ReadOnlySpan<byte> frame, Deadline deadline)
+    {
+        if (to == world.Server)
+        {
+            OnFrame(to, frame.ToArray());
+            return;
+        }
+
+        world.Output.CommitPeer(to, frame.Length, deadline);
+    }
+
+    private void OnRequest(string from, ReadOnlySpan<byte> frame)
+    {
+        var reader = new WireReader(frame[1..]);
+        var isSource = RegionId.TryUnpack(reader.UInt64(), out var source);
+        var sourceEpoch = reader.UInt64();
+        var isTarget = RegionId.TryUnpack(reader.UInt64(), out var target);
+        var (player, playerEpoch, sequence) = (new PlayerId(reader.UInt64()), reader.UInt64(), reader.UInt32());
+        var action = PlayerAction.Read(ref reader);
+        var place = new WorldPosition(reader.Int64(), reader.Int64(), reader.Int64());
+        if (!reader.Complete || !isSource || !isTarget || player.IsNone || !world.IsCurrent(source, sourceEpoch) ||
+            (world.Players.TryGetValue(player, out var present) && present.Epoch > playerEpoch))
+            return;
+
+        var order = new LumpOrder(player, sequence, 0, default);
+        var answer = new ActionAnswer(sequence, ActionRefusal.Unreachable, 0, 0, default);
+        var lumps = 0;
+        if (world.Region(target) is { IsAuthoritative: true } region)
+        {
+            (answer, lumps) = action.Kind switch
+            {
+                PlayerActionKind.Take => Take(region, source, new BodyId(action.Target), order),
+                PlayerActionKind.Trade => (Call(region, source, new PlayerId(action.Target), sequence), 0),
+                _ => Dig(region, source, action, place, order),
+            };
+        }
+
+        Answer(from, player, answer, lumps);
+    }
+
+    private static (ActionAnswer Answer, int Lumps) Take(OwnedRegion region, RegionId source, BodyId id, in LumpOrder order)
+    {
+        if (!region.Bodies.TryGet(id, out var lump) || region.Bodies.IsFrozen(id) || region.Transfers.IsLeaving(id))
+            return (new ActionAnswer(order.Sequence, ActionRefusal.Gone, 0, 0, default), 0);
+
+        region.Transfers.Queue(id, source, order);
+        var gained = new Inventory();
+        gained[lump.Item.Number] = lump.Units;
+        return (new ActionAnswer(order.Sequence, ActionRefusal.None, id.Value, 0, gained), 1);
+    }
+
+    /// <summary>Somebody over there wants to trade with a player of ours, who is to go there.</summary>
+    private ActionAnswer Call(OwnedRegion region, RegionId source, PlayerId id, uint sequence)
+    {
+        var isHere = world.Players.TryGetValue(id, out var player) && player.Region == region;
+        if (isHere)
+            player!.DrawnTo = source;
+        return new ActionAnswer(sequence, isHere ? ActionRefusal.Elsewhere : ActionRefusal.Gone, 0, 0, default);
+    }
+
+    private (ActionAnswer Answer, int Lumps) Dig(OwnedRegion region, RegionId source, in PlayerAction action, WorldPosition place, in LumpOrder order)
+    {
+        var amounts = new MaterialAmounts();
+        var refusal = action.Kind != PlayerActionKind.Dig || !region.Id.Contains(place) || !GroundEdits.TryBall(place, action.Size, out var ball)
+            ? ActionRefusal.Impossible
+            : IsCrowded(region) ? ActionRefusal.Full : edits.Dig(region, ball, ref amounts);
+        return (new ActionAnswer(order.Sequence, refusal, 0, 0, Gained(amounts)), Send(region, amounts, place, source, order));
+    }
+
+    private static Inventory Gained(in MaterialAmounts amounts)
+    {
+        var gained = new Inventory();
+        for (var i = 0; i < Inventory.MaterialCount; i++)
+            gained[i] = (uint)amounts[i];
+        return gained;
+    }
+
+    /// <summary>Makes a lump of each material and sends them. There is room.</summary>
+    /// <returns>How many.</returns>
+    private static int Send(OwnedRegion region, in MaterialAmounts amounts, WorldPosition place, RegionId target, in LumpOrder order)
+    {
+        var lumps = 0;
+        for (var i = 0; i < Inventory.MaterialCount; i++)
+        {
+            if (amounts[i] == 0)
+                continue;
+
+            Send(region, (Material)i, (uint)amounts[i], place, target, order);
+            lumps++;
+        }
+
+        return lumps;
+    }
+
+    private static void Send(OwnedRegion region, Item item, uint units, WorldPosition place, RegionId target, in LumpOrder order)
+    {
+        var lump = Lump.AtRest(region.NextBody(), item, units, place);
+        while (region.Bodies.Add(lump) is not BodyRefusal.None and var refusal)
+        {
+            if (refusal != BodyRefusal.IdTaken)
+                throw new InvalidOperationException($"{region.Id} has no place for {units} units of item {item.Number} at {place}: {refusal}.");
+            lump = Lump.AtRest(region.NextBody(), item, units, place);
+        }
+
+        region.Transfers.Queue(lump.Body.Id, target, order);
+    }
+
+    /// <summary>More than a ball of that size holds: what a cube around it does.</summary>
+    private static uint UnitsOf(byte size)
+    {
+        var edge = size / 8.0 / VoxelMetres;
+        return Math.Min((uint)(edge * edge * edge * PlayerAction.UnitsPerSize), Lump.UnitsMax);
+    }
+
+    /// <summary>A metre above a place, where nothing is in the way of a lump that has to stay.</summary>
+    private static WorldPosition Above(WorldPosition place)
+    {
+        var metres = Math.Max(1, place.DistanceMetres(default));
+        return place.Offset((long)(place.X / metres), (long)(place.Y / metres), (long)(place.Z / metres));
+    }
+
+    /// <summary>Whether there may be no room for a lump of each material.</summary>
+    private static bool IsCrowded(OwnedRegion region) => region.Bodies.Count + Inventory.MaterialCount > RegionBodies.CountMax;
+
+    private void Answer(string to, PlayerId player, in ActionAnswer answer, int lumps)
+    {
+        var frame = world.Output.Reserve(AnswerHeaderSize + ActionAnswer.SizeMax);
+        var writer = new WireWriter(frame);
+        writer.Byte((byte)PeerFrameKind.ErrandAnswer);
+        writer.UInt64(player.Value);
+        writer.Byte((byte)lumps);
+        Send(to, frame[..(AnswerHeaderSize + answer.Write(frame[AnswerHeaderSize..]))], Deadline.None);
+    }
+
+    private void OnAnswer(ReadOnlySpan<byte> frame)
+    {
+        if (frame.Length < AnswerHeaderSize || !ActionAnswer.TryRead(frame[AnswerHeaderSize..], out var answer))
+            return;
+
+        var reader = new WireReader(frame[1..]);
+        if (Find(new PlayerId(reader.UInt64()), answer.Sequence) is not { Answer: null } errand)
+            return;
+
+        errand.Awaited += reader.Byte();
+        End(errand, answer);
+    }
+
+    private void CountDown(in LumpOrder order)
+    {
+        if (Find(order.Player, order.Sequence) is not { } errand)
+            return;
+
+        errand.Awaited--;
+        if (errand.Answer is { } answer)
+            End(errand, answer);
+    }
+
+    /// <summary>Tells the player, once everything is here that the answer speaks of.</summary>
+    private void End(Errand errand, in ActionAnswer answer)
+    {
+        errand.Answer = answer;
+        if (errand.Awaited > 0)
+            return;
+
+        _open.Remove(errand);
+        if (world.Players.TryGetValue(errand.Player, out var player))
+            ActionStage.Tell(world, player, answer);
+    }
+
+    private bool TryGive(OwnedRegion region, in Lump lump, in LumpOrder order)
+    {
+        if (!world.Players.TryGetValue(order.Player, out var player) || player.Region != region || player.IsFrozen || ActionStage.IsFull(player.Inventory))
+            return false;
+
+        player.Inventory[lump.Item.Number] += lump.Units;
+        if (Find(order.Player, order.Sequence)?.Action.Kind == PlayerActionKind.Dig)
+            player.Progress = player.Progress.Gain(Lessons.Digging(lump.Units));
+        player.Unsaved = true;
+        player.LogExchange();
+        CountDown(order);
+        return true;
+    }
+
+    private bool TryFill(OwnedRegion region, string from, RegionId source, in Lump lump, in LumpOrder order)
+    {
+        if (!lump.Item.IsMaterial)
+            return false;
+
+        var carried = new MaterialAmounts();
+        carried[lump.Item.Number] = lump.Units;
+        var refusal = !region.Id.Contains(order.Place) || !GroundEdits.TryBall(order.Place, order.Size, out var ball)
+            ? ActionRefusal.Impossible
+            : IsCrowded(region) ? ActionRefusal.Full : edits.Fill(region, ball, (Material)lump.Item.Number, ref carried);
+        if (refusal != ActionRefusal.None)
+        {
+            Answer(from, order.Player, new ActionAnswer(order.Sequence, refusal, 0, 0, default), 0);
+            return false;
+        }
+
+        // What is left comes back, and with it whatever gave way.
+        var lumps = Send(region, carried, order.Place, source, order with { Size = 0 });
+        var spent = lump.Units - (uint)carried[lump.Item.Number];
+        carried[lump.Item.Number] = 0;
+        Answer(from, order.Player, new ActionAnswer(order.Sequence, refusal, 0, spent, Gained(carried)), lumps);
+        return true;
+    }
+
+    private sealed class Errand(Player player, RegionId target, in PlayerAction action, WorldPosition place)
+    {
+        public PlayerId Player { get; } = player.Id;
+
+        public ulong PlayerEpoch { get; } = player.Epoch;
+
+        /// <summary>The player's.</summary>
+        public OwnedRegion Region { get; } = player.Region;
+
+        public uint Sequence { get; } = player.Inputs.Applied;
+
+        public RegionId Target { get; } = target;
+
+        public PlayerAction Action { get; } = action;
+
+        public WorldPosition Place { get; } = place;
+
+        /// <summary>It leaves when the log is safe up to here.</summary>
+        public ulong Number { get; set; }
+
+        public bool IsSent { get; set; }
+
+        /// <summary>Not answered by then, it is forgotten.</summary>
+        public uint UntilTick { get; init; }
+
+        /// <summary>What is to arrive before the player is told.</summary>
+        public int Awaited { get; set; }
+
+        public ActionAnswer? Answer { get; set; }
+    }
+}

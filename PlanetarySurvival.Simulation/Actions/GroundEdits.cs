@@ -1,0 +1,89 @@
+using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Simulation.Borders;
+using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Structures;
+using PlanetarySurvival.Simulation.Terrain;
+using PlanetarySurvival.World.Edits;
+using PlanetarySurvival.World.Structures;
+
+namespace PlanetarySurvival.Simulation.Actions;
+
+/// <summary>Digs and fills: of a ball, the part that lies in one region of ours.</summary>
+internal sealed class GroundEdits(ServerWorld world, GroundStage ground, GhostExchange ghosts, KnownStructures structures)
+{
+    private const byte FullStrength = 255;
+    private const int RadiusUnitsPerSize = WorldPosition.UnitsPerMetre / 16;
+
+    private readonly TerrainChanges _changes = new();
+
+    /// <summary>The ball of an action. False if players have no such tool.</summary>
+    public static bool TryBall(WorldPosition place, byte size, out TerrainBrush ball)
+    {
+        ball = default;
+        return size is >= PlayerAction.RadiusMin and <= PlayerAction.RadiusMax && TerrainBrush.TrySphere(place, size * RadiusUnitsPerSize, out ball);
+    }
+
+    /// <summary>Takes ground out, unless something is built on it.</summary>
+    public ActionRefusal Dig(OwnedRegion region, in TerrainBrush ball, ref MaterialAmounts gained)
+    {
+        if (IsBuiltOn(ball))
+            return ActionRefusal.Blocked;
+
+        _changes.Clear();
+        return Finish(region, ball, TerrainEdits.Dig(world.Field, ball, FullStrength, ref gained, part: region.Id, changes: _changes));
+    }
+
+    /// <summary>Puts ground in, around the players that stand there, unless something is built there.</summary>
+    public ActionRefusal Fill(OwnedRegion region, in TerrainBrush ball, Material material, ref MaterialAmounts carried)
+    {
+        if (IsBuiltOn(ball))
+            return ActionRefusal.Blocked;
+
+        _changes.Clear();
+        Span<TerrainBrush> spared = stackalloc TerrainBrush[TerrainEdits.SparedMax];
+        var count = 0;
+        foreach (var player in world.Players.Values)
+        {
+            if (!TrySpare(ball, TerrainBrush.Around(player.Body, player.Region.Origin), spared, ref count))
+                return ActionRefusal.Nothing;
+        }
+
+        foreach (var ghost in ghosts.Ghosts)
+        {
+            var body = new PlayerBody { Position = ghost.Place.RelativeTo(region.Origin) };
+            if (!TrySpare(ball, TerrainBrush.Around(body, region.Origin), spared, ref count))
+                return ActionRefusal.Nothing;
+        }
+
+        return Finish(region, ball, TerrainEdits.Fill(
+            world.Field, ball, material, FullStrength, ref carried, spared: spared[..count], part: region.Id, changes: _changes));
+    }
+
+    private bool IsBuiltOn(TerrainBrush ball) => structures.Any(structure => BuildRules.IsBuiltOn(structure.Body, ball));
+
+    /// <summary>False if there are too many to spare.</summary>
+    private static bool TrySpare(in TerrainBrush ball, in TerrainBrush capsule, Span<TerrainBrush> spared, ref int count)
+    {
+        if (!ball.WouldCover(capsule.From, capsule.To, capsule.RadiusUnits))
+            return true;
+        if (count == spared.Length)
+            return false;
+
+        spared[count++] = capsule;
+        return true;
+    }
+
+    private ActionRefusal Finish(OwnedRegion region, in TerrainBrush ball, in EditOutcome outcome)
+    {
+        if (outcome.Refusal != EditRefusal.None)
+            return ActionRefusal.Full;
+        if (outcome.Voxels == 0)
+            return ActionRefusal.Nothing;
+
+        ground.Changed(region, _changes);
+        world.WakeNear(ball.From, ball.RadiusUnits / (double)WorldPosition.UnitsPerMetre);
+        return ActionRefusal.None;
+    }
+}

@@ -1,0 +1,61 @@
+using System.Numerics;
+using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.World;
+
+namespace PlanetarySurvival.Simulation.Actions;
+
+/// <summary>
+/// Does what clients asked for: one input is one step of the player, in order, exactly once. How many a tick takes is the queue's answer
+/// (<see cref="InputQueue"/>); that no client makes more of them than time passes, the budget's (<see cref="TimeBudget"/>).
+/// </summary>
+internal static class InputStage
+{
+    /// <summary>How far a player gets beyond its region while no neighbour takes it over: the wall, in metres beyond the hysteresis.</summary>
+    private const float WallMetres = 4;
+
+    public static void Step(OwnedRegion region, ServerWorld world, ActionStage actions)
+    {
+        foreach (var player in region.Players)
+        {
+            player.Time.Pass(world.Now);
+            player.Conduct.Pass();
+            if (!player.IsFrozen)
+                Step(player, region, world, actions);
+        }
+    }
+
+    private static void Step(Player player, OwnedRegion region, ServerWorld world, ActionStage actions)
+    {
+        if (player.Stance.Take(player.Body, player.Yaw, world.Field, region.Origin, world.Tick) is { } refusal)
+            world.Refuse(player, refusal);
+
+        var without = player.Inputs.TicksWithout;
+        var due = player.Inputs.Due();
+        world.TicksWithoutInput += player.Inputs.TicksWithout - without;
+        if (!player.Time.TrySpend(due, player.Inputs.Waiting))
+            world.Refuse(player, Refusal.InputTooSoon);
+        for (; due > 0; due--)
+            Apply(player, player.Inputs.Take(), region, world, actions);
+    }
+
+    private static void Apply(Player player, in PlayerInput input, OwnedRegion region, ServerWorld world, ActionStage actions)
+    {
+        var before = player.Body;
+        PlayerStep.Apply(ref player.Body, ref player.Inventory, ref player.Progress, input, world.Field, region.Origin, world.Structures);
+        if (IsBeyond(player.Body.Position, region.Id.EdgeMetres, world.Options.TransferHysteresisMetres + WallMetres))
+            player.Body = player.Body with { Position = before.Position, Velocity = Vector3.Zero };
+
+        player.Yaw = input.Yaw;
+        player.Changed = true;
+        player.Unsaved = true;
+        if (input.Action.Kind != PlayerActionKind.None)
+            actions.Apply(player, input.Action);
+    }
+
+    private static bool IsBeyond(Vector3 position, float edge, float wall)
+    {
+        var far = edge + wall;
+        return position.X < -wall || position.Y < -wall || position.Z < -wall || position.X > far || position.Y > far || position.Z > far;
+    }
+}

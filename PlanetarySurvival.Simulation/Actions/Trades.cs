@@ -1,0 +1,112 @@
+using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Simulation.Borders;
+using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.World.Content;
+using PlanetarySurvival.World.Crafting;
+
+namespace PlanetarySurvival.Simulation.Actions;
+
+/// <summary>
+/// What players give each other. Both belong to one region when it happens, and their new states go into its log in the same tick, so that no crash comes
+/// between them. Of two players with a face between them, one goes over first.
+/// </summary>
+internal sealed class Trades(ServerWorld world, GhostExchange ghosts, Errands errands)
+{
+    /// <summary>
+    /// From feet to feet. Of two who are so near, each in its own region, one is at most 1.8 m (this by the root of 2) from the other's region, also where
+    /// regions meet in an edge or a corner: near enough to go there and stay (<see cref="SimulationOptions.TransferHysteresisMetres"/>).
+    /// </summary>
+    private const double ReachMetres = 2.5;
+
+    private const uint OfferTicks = 10 * ProtocolLimits.TickRate;
+
+    /// <summary>Gives at once, accepts what the other player offered, or offers. The caller logs the player's own new state.</summary>
+    public ActionRefusal Try(Player player, in PlayerAction action)
+    {
+        var (given, asked) = (action.Given, action.Asked);
+        if (given.Size + asked.Size == 0 || !IsItem(action.Item.Number) || !IsItem(action.X) || action.Y != asked.Size || action.Target == player.Id.Value)
+            return ActionRefusal.Impossible;
+        if (player.Inventory[given.Item.Number] < given.Units)
+            return ActionRefusal.NotCarried;
+
+        var id = new PlayerId(action.Target);
+        var (region, place) = world.Players.TryGetValue(id, out var other) ? (other.Region.Id, other.Place)
+            : ghosts.TryGet(id, out var ghost) ? (ghost.Region, ghost.Place) : default;
+        if (region.IsNone)
+            return ActionRefusal.Gone;
+        if (player.Place.DistanceMetres(place) > ReachMetres)
+            return ActionRefusal.OutOfReach;
+        if (region != player.Region.Id)
+            return Meet(player, action, region, place);
+
+        // One may be somewhere else already, or not safely here yet; then nobody may hear of it.
+        if (other is not { IsFrozen: false, IsVisible: true } || !player.IsVisible)
+            return ActionRefusal.Elsewhere;
+        if (asked.Size == 0 || IsAccepted(other.Offer, player, given, asked))
+            return Swap(player, other, given, asked);
+
+        player.Offer = (action, world.Tick + OfferTicks);
+        Tell(other, new TradeOffer(player.Id, given, asked, IsDone: false));
+        return ActionRefusal.None;
+    }
+
+    private static bool IsItem(int number) => number is >= 0 and < Inventory.ItemCount && GameContent.Standard.Find(new Item((byte)number)) is not null;
+
+    /// <summary>
+    /// Who is nearer to the other's region goes there. Servers on both sides decide the same, so that two who turn to each other at once do not change places.
+    /// </summary>
+    private ActionRefusal Meet(Player player, in PlayerAction action, RegionId region, WorldPosition place)
+    {
+        var (ours, theirs) = ((region.DistanceMetres(player.Place), player.Id.Value), (player.Region.Id.DistanceMetres(place), action.Target));
+        if (theirs.CompareTo(ours) < 0)
+            return errands.Begin(player, action, place, region);
+
+        player.DrawnTo = region;
+        return ActionRefusal.Elsewhere;
+    }
+
+    private bool IsAccepted((PlayerAction Trade, uint UntilTick) offer, Player by, Goods given, Goods asked) =>
+        world.Tick < offer.UntilTick && offer.Trade.Target == by.Id.Value && offer.Trade.Given == asked && offer.Trade.Asked == given;
+
+    private ActionRefusal Swap(Player player, Player other, Goods given, Goods asked)
+    {
+        var (ours, theirs) = (player.Inventory, other.Inventory);
+        if (theirs[asked.Item.Number] < asked.Units)
+            return ActionRefusal.Gone;
+
+        ours[given.Item.Number] -= given.Units;
+        theirs[asked.Item.Number] -= asked.Units;
+        if (!TryTakeUp(ref ours, asked) || !TryTakeUp(ref theirs, given))
+            return ActionRefusal.Overloaded;
+
+        (player.Inventory, other.Inventory) = (ours, theirs);
+        (player.Offer, other.Offer) = (default, default);
+        other.Unsaved = true;
+        other.LogExchange();
+        Tell(other, new TradeOffer(player.Id, given, asked, IsDone: true));
+        return ActionRefusal.None;
+    }
+
+    /// <summary>What a trade weighs is known beforehand, and a gift is not asked for: so nobody is loaded beyond the limit by one.</summary>
+    private static bool TryTakeUp(ref Inventory inventory, Goods goods)
+    {
+        if (goods.Size == 0)
+            return true;
+        if (CarryRules.IsOverloaded(GameContent.Standard, inventory))
+            return false;
+
+        // No count can run over: a unit weighs a gram at least.
+        inventory[goods.Item.Number] += goods.Units;
+        return !CarryRules.IsOverloaded(GameContent.Standard, inventory);
+    }
+
+    private void Tell(Player player, in TradeOffer offer)
+    {
+        if (player.Client is not { } client)
+            return;
+
+        world.Output.CommitClient(client.Connection, offer.Write(world.Output.Reserve(TradeOffer.Size)), Delivery.Reliable, player.Region.Lease.Deadline);
+    }
+}

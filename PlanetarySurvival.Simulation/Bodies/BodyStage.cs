@@ -1,0 +1,38 @@
+using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.World.Bodies;
+
+namespace PlanetarySurvival.Simulation.Bodies;
+
+/// <summary>Moves the bodies of each region that acts. Players push them, those of other regions of this server too.</summary>
+internal sealed class BodyStage(ServerWorld world)
+{
+    /// <summary>Motion goes into the log 15 times a second: with the way to the backup, a crash sets it back by less than 100 ms.</summary>
+    private const uint TicksPerState = 6;
+
+    private readonly KinematicCapsule[] _players = new KinematicCapsule[BodyWorld.PlayersMax];
+
+    public void Step()
+    {
+        foreach (var region in world.Regions)
+        {
+            if (!region.IsAuthoritative || region.Bodies.Count == 0)
+                continue;
+
+            region.Bodies.Step(world.Field, world.Structures, _players.AsSpan(0, Players(region)));
+            if (world.Tick % TicksPerState == 0)
+                region.Bodies.LogMotion();
+        }
+    }
+
+    private int Players(OwnedRegion region)
+    {
+        var count = 0;
+        foreach (var player in world.Players.Values)
+        {
+            if (count < _players.Length && (player.Region == region || region.Id.DistanceMetres(player.Place) < BodyWorld.MarginMetres))
+                _players[count++] = KinematicCapsule.Of(player.Body, player.Region.Origin);
+        }
+
+        return count;
+    }
+}

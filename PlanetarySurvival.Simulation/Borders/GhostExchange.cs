@@ -1,0 +1,160 @@
+using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Contracts.Snapshots;
+using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Simulation.State;
+
+namespace PlanetarySurvival.Simulation.Borders;
+
+/// <summary>
+/// Read-only copies of what stands near a border: sent to the owners on the other side 30 times a second, and kept here from them until
+/// they are repeated or grow old.
+/// </summary>
+/// <remarks><code>
+/// offset  size  field
+///      0     1  Kind     3
+///      1     8  Region   the sender's
+///      9     8  Epoch
+///     17     n  Players  see GhostList
+/// </code></remarks>
+internal sealed class GhostExchange(ServerWorld world)
+{
+    private const uint TicksPerBatch = 3;
+    private const int HeaderSize = 17;
+
+    /// <summary>Ghosts kept; further ones are not taken in until some grow old.</summary>
+    private const int GhostsMax = 4096;
+
+    /// <summary>A ghost that is not repeated goes after a third of a second.</summary>
+    private const uint GhostTicks = 30;
+
+    private readonly Dictionary<PlayerId, Ghost> _ghosts = [];
+    private readonly List<PlayerId> _old = [];
+    private readonly Dictionary<string, List<RegionId>> _regionsOf = new(StringComparer.Ordinal);
+    private readonly Dictionary<(string Peer, RegionId Region), GhostList> _told = [];
+    private readonly Dictionary<RegionId, GhostList> _heard = [];
+    private readonly List<(PlayerId Id, EntityFrame Frame)> _near = [];
+
+    /// <summary>What stands on the other side of our borders.</summary>
+    public Dictionary<PlayerId, Ghost>.ValueCollection Ghosts => _ghosts.Values;
+
+    /// <summary>A player on the other side of a border; false if there is none.</summary>
+    public bool TryGet(PlayerId player, out Ghost ghost) => _ghosts.TryGetValue(player, out ghost);
+
+    /// <summary>The regions of each other server.</summary>
+    public Dictionary<string, List<RegionId>> Neighbours => _regionsOf;
+
+    public void FollowMap()
+    {
+        _regionsOf.Clear();
+        foreach (var view in world.Map.Regions)
+        {
+            if (view.Owner is not { } owner || owner == world.Server)
+                continue;
+
+            if (!_regionsOf.TryGetValue(owner, out var regions))
+                _regionsOf.Add(owner, regions = []);
+            regions.Add(view.Region);
+        }
+
+        // Regions have other owners now: everybody begins with everything.
+        _told.Clear();
+        foreach (var region in _heard.Keys.Where(region => world.Map.Region(region) is null).ToArray())
+            _heard.Remove(region);
+    }
+
+    /// <summary>A link begins: what was said on the last one may not have come.</summary>
+    public void PeerUp() => _told.Clear();
+
+    public void Step()
+    {
+        if (world.Tick % TicksPerBatch != 0)
+            return;
+
+        foreach (var region in world.Regions)
+        {
+            if (!region.IsAuthoritative || region.Players.Count == 0)
+                continue;
+
+            foreach (var (peer, regions) in _regionsOf)
+            {
+                if (world.Peers.ContainsKey(peer))
+                    Send(region, peer, regions);
+            }
+        }
+
+        RemoveOld();
+    }
+
+    public void OnFrame(ReadOnlySpan<byte> frame)
+    {
+        var reader = new WireReader(frame[1..]);
+        var packed = reader.UInt64();
+        var epoch = reader.UInt64();
+        if (reader.Failed || !RegionId.TryUnpack(packed, out var region) || !world.IsCurrent(region, epoch))
+            return;
+
+        if (!_heard.TryGetValue(region, out var heard))
+            _heard.Add(region, heard = new GhostList());
+        if (!heard.TryRead(frame[HeaderSize..]))
+            return;
+
+        for (var i = 0; i < heard.Count; i++)
+        {
+            var (id, ghost) = heard[i];
+            if (_ghosts.Count < GhostsMax || _ghosts.ContainsKey(id))
+                _ghosts[id] = new Ghost(id, region, ghost.Place.ToWorld(), ghost, world.Tick);
+        }
+    }
+
+    private void Send(OwnedRegion region, string peer, List<RegionId> regions)
+    {
+        _near.Clear();
+        foreach (var player in region.Players)
+        {
+            if (player.IsVisible && !player.IsFrozen && IsNear(player.Place, regions) && _near.Count < GhostList.CountMax)
+                _near.Add((player.Id, new EntityFrame(GridPlace.Of(player.Place), EntityFrame.Yaw(player.Yaw), IsGhost: true, player.Pose)));
+        }
+
+        if (_near.Count == 0)
+            return;
+
+        if (!_told.TryGetValue((peer, region.Id), out var told))
+            _told.Add((peer, region.Id), told = new GhostList());
+        var buffer = world.Output.Reserve(HeaderSize + GhostList.SizeOf(_near.Count));
+        var writer = new WireWriter(buffer);
+        writer.Byte((byte)PeerFrameKind.Ghosts);
+        writer.UInt64(region.Id.Packed);
+        writer.UInt64(region.Epoch);
+        var length = HeaderSize + told.Write(buffer[HeaderSize..], _near);
+        world.Output.CommitPeer(peer, length, region.Lease.Deadline);
+    }
+
+    /// <summary>Whether a place is in the border zone of one of these regions, or inside.</summary>
+    public static bool IsNear(WorldPosition place, List<RegionId> regions)
+    {
+        foreach (var region in regions)
+        {
+            if (region.DistanceMetres(place) < RegionId.BorderZoneMetres)
+                return true;
+        }
+
+        return false;
+    }
+
+    private void RemoveOld()
+    {
+        _old.Clear();
+        foreach (var ghost in _ghosts.Values)
+        {
+            if (world.Tick - ghost.Tick > GhostTicks || world.Players.ContainsKey(ghost.Id))
+                _old.Add(ghost.Id);
+        }
+
+        foreach (var id in _old)
+            _ghosts.Remove(id);
+    }
+}
+
+/// <summary>A read-only copy of a neighbour's player.</summary>
+internal readonly record struct Ghost(PlayerId Id, RegionId Region, WorldPosition Place, EntityFrame Frame, uint Tick);

@@ -1,0 +1,178 @@
+using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.World.Bodies;
+
+namespace PlanetarySurvival.Simulation.Borders;
+
+/// <summary>
+/// Read-only copies of the lumps near a border, for the servers on the other side: those that move 30 times a second, all when one came or went, and once a
+/// second.
+/// </summary>
+/// <remarks><code>
+/// offset  size  field
+///      0     1  Kind    12
+///      1     8  Region  the sender's
+///      9     8  Epoch
+///     17     1  All     1: the receiver forgets the others of this region
+///     18     n  Lumps   see Lump
+/// </code></remarks>
+internal sealed class LumpCopies(ServerWorld world, GhostExchange ghosts)
+{
+    private const uint TicksPerBatch = 3;
+    private const uint TicksPerList = ProtocolLimits.TickRate;
+    private const int HeaderSize = 18;
+
+    /// <summary>Copies kept; further ones are not taken in until some go.</summary>
+    private const int CopiesMax = 4 * RegionBodies.CountMax;
+
+    /// <summary>A copy that is not repeated goes after three seconds.</summary>
+    private const uint CopyTicks = 3 * TicksPerList;
+
+    private readonly Dictionary<BodyId, LumpCopy> _copies = [];
+    private readonly Dictionary<(string Peer, RegionId Region), (ulong Ids, uint Tick)> _told = [];
+    private readonly List<BodyId> _old = [];
+
+    /// <summary>What lies on the other side of our borders.</summary>
+    public Dictionary<BodyId, LumpCopy>.ValueCollection Copies => _copies.Values;
+
+    /// <summary>Grows whenever a structure came or went.</summary>
+    public uint StructuresChanged { get; private set; }
+
+    /// <summary>Finds the copy of a lump.</summary>
+    public bool TryGet(BodyId id, out LumpCopy copy) => _copies.TryGetValue(id, out copy);
+
+    public void Step()
+    {
+        if (world.Tick % TicksPerBatch != 0)
+            return;
+
+        foreach (var region in world.Regions)
+        {
+            foreach (var (peer, regions) in ghosts.Neighbours)
+            {
+                if (region.IsAuthoritative && world.Peers.ContainsKey(peer))
+                    Tell(region, peer, regions);
+            }
+        }
+
+        Forget(default, world.Tick - Math.Min(CopyTicks, world.Tick));
+    }
+
+    public void OnFrame(ReadOnlySpan<byte> frame)
+    {
+        var reader = new WireReader(frame[1..]);
+        var packed = reader.UInt64();
+        var epoch = reader.UInt64();
+        var isAll = reader.Byte() != 0;
+        if (reader.Failed || !RegionId.TryUnpack(packed, out var region) || !world.IsCurrent(region, epoch) || world.Region(region) is not null ||
+            reader.Remaining > Lump.SizeMax * RegionBodies.RestoredMax)
+            return;
+
+        // What is told now is newer than all of this region that is not.
+        if (isAll)
+            Age(region);
+        while (reader.Remaining > 0 && !reader.Failed)
+        {
+            var lump = Lump.Read(ref reader);
+            if (!reader.Failed && lump.Body.IsFinite)
+                Take(region, lump);
+        }
+
+        if (isAll)
+            Forget(region, 0);
+    }
+
+    private void Take(RegionId region, in Lump lump)
+    {
+        var isKnown = _copies.TryGetValue(lump.Body.Id, out var known);
+
+        // One on its way from region to region rests in the one and moves in the other.
+        if (isKnown ? known.Region != region && lump.Body.IsAsleep : _copies.Count == CopiesMax)
+            return;
+
+        if (!isKnown && lump.Structure is not null)
+            StructuresChanged++;
+        _copies[lump.Body.Id] = new LumpCopy(lump, region, world.Tick);
+    }
+
+    private void Age(RegionId region)
+    {
+        _old.Clear();
+        foreach (var (id, copy) in _copies)
+        {
+            if (copy.Region == region)
+                _old.Add(id);
+        }
+
+        foreach (var id in _old)
+            _copies[id] = _copies[id] with { Tick = 0 };
+    }
+
+    private void Forget(RegionId region, uint untilTick)
+    {
+        _old.Clear();
+        foreach (var (id, copy) in _copies)
+        {
+            if ((region.IsNone || copy.Region == region) && (copy.Tick <= untilTick || world.Region(copy.Region) is not null))
+                _old.Add(id);
+        }
+
+        foreach (var id in _old)
+        {
+            if (_copies.Remove(id, out var copy) && copy.Lump.Structure is not null)
+                StructuresChanged++;
+        }
+    }
+
+    private void Tell(OwnedRegion region, string peer, List<RegionId> regions)
+    {
+        var (ids, count, moving) = (0ul, 0, 0);
+        for (var row = 0; row < region.Bodies.Count; row++)
+        {
+            var body = region.Bodies[row].Body;
+            if (!IsNear(region, body.Place, regions))
+                continue;
+
+            ids += body.Id.Value;
+            count++;
+            moving += body.IsAsleep ? 0 : 1;
+        }
+
+        var told = _told.GetValueOrDefault((peer, region.Id));
+        var isAll = told.Ids != ids || (count > 0 && world.Tick - told.Tick >= TicksPerList);
+        if (isAll)
+            _told[(peer, region.Id)] = (ids, world.Tick);
+        if (isAll || moving > 0)
+            Send(region, peer, regions, isAll, isAll ? count : moving);
+    }
+
+    private void Send(OwnedRegion region, string peer, List<RegionId> regions, bool isAll, int count)
+    {
+        var writer = new WireWriter(world.Output.Reserve(HeaderSize + count * Lump.SizeMax));
+        writer.Byte((byte)PeerFrameKind.Lumps);
+        writer.UInt64(region.Id.Packed);
+        writer.UInt64(region.Epoch);
+        writer.Byte(isAll ? (byte)1 : (byte)0);
+        for (var row = 0; row < region.Bodies.Count; row++)
+        {
+            var lump = region.Bodies[row];
+            if ((isAll || !lump.Body.IsAsleep) && IsNear(region, lump.Body.Place, regions))
+                lump.Write(ref writer);
+        }
+
+        world.Output.CommitPeer(peer, writer.Length, region.Lease.Deadline);
+    }
+
+    private static bool IsNear(OwnedRegion region, WorldPosition place, List<RegionId> regions)
+    {
+        // Most lie deep inside.
+        const long zone = RegionId.BorderZoneMetres * WorldPosition.UnitsPerMetre;
+        var far = region.Id.EdgeMetres * (long)WorldPosition.UnitsPerMetre - zone;
+        var (x, y, z) = (place.X - region.Origin.X, place.Y - region.Origin.Y, place.Z - region.Origin.Z);
+        return (x < zone || y < zone || z < zone || x > far || y > far || z > far) && GhostExchange.IsNear(place, regions);
+    }
+}
+
+/// <summary>A read-only copy of a neighbour's lump.</summary>
+internal readonly record struct LumpCopy(Lump Lump, RegionId Region, uint Tick);

@@ -1,0 +1,81 @@
+using PlanetarySurvival.Simulation.Replication;
+using PlanetarySurvival.Simulation.State;
+
+namespace PlanetarySurvival.Simulation.Regions;
+
+/// <summary>Applies the region map: drops the regions that it takes from this process, and opens new ones from a replica, journals or the database.</summary>
+internal sealed class RegionAssignment(ServerWorld world, BackupProtocol replication, RegionLoading loading, RegionPromotion promotion)
+{
+    public void Apply(MeshView map)
+    {
+        var previous = world.Map;
+        world.Map = map;
+        for (var i = world.Regions.Count - 1; i >= 0; i--)
+        {
+            var region = world.Regions[i];
+            if (map.Region(region.Id) is { } view && view.Epoch == region.Epoch && IsOurs(view))
+                region.View = view;
+            else
+                Drop(region);
+        }
+
+        replication.ReshapeReplicas();
+        foreach (var view in map.Regions)
+        {
+            if (IsOurs(view) && world.Region(view.Region) is null)
+                Open(view, previous.Region(view.Region)?.Owner);
+        }
+    }
+
+    public void Loaded(RegionLoad load)
+    {
+        if (load.Journaled is not { } replica)
+            loading.Loaded(load);
+        else if (world.Region(load.Region) is { Lifecycle: { IsLoaded: false, LoadingTerrain: null } } region && region.Epoch == load.Epoch)
+            promotion.Run(region, replica);
+    }
+
+    private bool IsOurs(RegionView view) => view.OwnerIncarnation == world.Incarnation && view.Owner == world.Server;
+
+    private void Open(RegionView view, string? previousOwner)
+    {
+        var region = new OwnedRegion(view, world) { Lifecycle = { LoadAtTick = world.Tick } };
+        world.Regions.Add(region);
+        if (world.HasJournal)
+            region.Log.BeginJournal();
+        var replica = replication.Take(view);
+        region.Lifecycle.PreviousOwner = previousOwner is null ? null : new Inheritance(previousOwner, world.Tick, replica?.HeardTick);
+        if (replica is null)
+            return;
+
+        region.Durability.IsHeir = replication.IsHeirOf(view);
+        promotion.Run(region, replica);
+    }
+
+    /// <summary>The map gave the region to another process or epoch, or retired it.</summary>
+    private void Drop(OwnedRegion region)
+    {
+        region.Lease.End();
+        var next = world.Map.Region(region.Id);
+        if (next is null ? region.Lifecycle.IsLogClosed && world.Map.Epochs.Of(region.Id) > region.Epoch : IsStateNeeded(region, next))
+        {
+            // A region that was still loading from the database can be loaded from there again.
+            var replica = region.Lifecycle.IsLoaded ? Replica.Of(region, world.Planet, world.Ground) : region.Lifecycle.LoadingReplica;
+            if (replica is not null)
+                replication.Keep(replica);
+        }
+
+        for (var i = region.Players.Count - 1; i >= 0; i--)
+            world.HandOver(region.Players[i], (next ?? world.Map.RegionAt(region.Players[i].Place))?.Owner);
+        world.Regions.Remove(region);
+    }
+
+    /// <summary>
+    /// Whether a later epoch continues from this server's state. After a migration this server is the in-sync replica at once, and holds its closed log
+    /// until the new owner's log arrives. If that owner crashes first, the region returns here two epochs later.
+    /// </summary>
+    private bool IsStateNeeded(OwnedRegion region, RegionView next) =>
+        region.Lifecycle.IsLogClosed
+            ? IsOurs(next) || (next.BackupSynced && next.BackupIncarnation == world.Incarnation)
+            : IsOurs(next) && next.Epoch == region.Epoch + 1;
+}

@@ -1,0 +1,184 @@
+using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Simulation.Replication;
+using PlanetarySurvival.Simulation.State;
+
+namespace PlanetarySurvival.Simulation.Regions;
+
+/// <summary>
+/// Regions that are given up on purpose: one last entry in the log, and the release as soon as everything is safe elsewhere. What is to be divided or
+/// united is settled first: nobody is on the way out of it, and the database has all of it.
+/// </summary>
+internal sealed class RegionHandOver(ServerWorld world, SaveSchedule saves)
+{
+    /// <summary>A region that cannot be settled within a second and a half, since a neighbour or the database does not answer, plays on.</summary>
+    private const uint SettleTicksMax = 3 * ProtocolLimits.TickRate / 2;
+
+    /// <summary>Then it is tried again after ten seconds.</summary>
+    private const uint SettleAgainTicks = 10 * ProtocolLimits.TickRate;
+
+    private readonly List<OwnedRegion> _group = new(8);
+
+    public void Step()
+    {
+        foreach (var region in world.Regions)
+        {
+            if (region.Lease.HasEnded)
+                continue;
+
+            if (world.StopPhase == StopPhase.Closing)
+                Close(region);
+            else if (region.View.Dividing)
+                Settle(region.Id, isWhole: true);
+            else if (region.View.Uniting && region.Id == region.Id.Parent.Child(0))
+                Settle(region.Id.Parent, isWhole: false);
+            else if (!region.View.Uniting)
+                Move(region);
+        }
+    }
+
+    private void Move(OwnedRegion region)
+    {
+        var (lifecycle, durability) = (region.Lifecycle, region.Durability);
+        lifecycle.EndQuiescing();
+
+        // A successor that the checkpoint does not name could acknowledge nothing until the database is back.
+        var wouldStall = durability is { IsDatabaseSlow: true, HasInSyncReplica: true, IsReplicaNamed: false } &&
+            !lifecycle.NeedsFinalCheckpoint && region.Log.JournalCounts;
+        var moves = region.View.Moving && !wouldStall;
+
+        // The replica learns that it is the heir before it acknowledges the seal, so that it does not exit with the region on its way.
+        var isBeingNamed = durability is { HasInSyncReplica: true, AreJournalsUnsaved: true, IsDatabaseSlow: false };
+        if (lifecycle.IsLogClosed && !moves)
+            lifecycle.ReopenLog();
+        else if (!lifecycle.IsLogClosed && moves && region.IsAuthoritative && !isBeingNamed)
+            Seal(region);
+
+        if (!lifecycle.IsLogClosed)
+            return;
+
+        if (world.StopPhase == StopPhase.Draining)
+            MakeFinal(region);
+        var isSaved = durability.IsFinal || world.StopPhase == StopPhase.Draining ? IsInDatabase(region) : !durability.AreJournalsUnsaved;
+        var isReplicated = durability.HasInSyncReplica && durability.LoggedNumber >= region.Log.Number && region.Log.ToldNamed == durability.IsReplicaNamed;
+        if (!isSaved && durability.PendingSave is null)
+            saves.Prepare(region);
+        else if (durability.HasInSyncReplica ? isReplicated && (isSaved || durability.IsDatabaseSlow) : isSaved)
+            Release(region, isSettled: false);
+    }
+
+    /// <summary>
+    /// Only after an ordinary checkpoint has shown that the database answers. While a final one is in doubt, neither this owner nor its replica could
+    /// acknowledge anything.
+    /// </summary>
+    private static void MakeFinal(OwnedRegion region) => region.Lifecycle.NeedsFinalCheckpoint |= IsInDatabase(region);
+
+    /// <summary>Whether the server may exit without leaving anything in a journal alone. A promoted replica waits for its lease first.</summary>
+    public bool IsClosed => world.StopPhase == StopPhase.Closing && world.Regions.TrueForAll(
+        region => region.Lease.HasEnded || !region.Lifecycle.IsLoaded || (region.Durability.IsFinal && IsInDatabase(region)));
+
+    private void Close(OwnedRegion region)
+    {
+        // A region that was never loaded or granted has no state of its own: its checkpoint must keep naming the journals of its former owners.
+        if (!region.Lifecycle.IsLoaded || !region.Lease.WasGranted)
+            return;
+
+        if (!region.Lifecycle.IsLogClosed)
+            Seal(region);
+        region.Lifecycle.EndQuiescing();
+        region.Lifecycle.NeedsFinalCheckpoint = true;
+        if (region.Durability.PendingSave is null && !IsInDatabase(region))
+            saves.Prepare(region);
+    }
+
+    /// <summary>The next step of a region that is to be divided, or of all eight parts of one: they are sealed in one tick, and released in one.</summary>
+    private void Settle(RegionId id, bool isWhole)
+    {
+        _group.Clear();
+        foreach (var region in world.Regions)
+        {
+            if (!region.Lease.HasEnded && (isWhole ? region.Id == id : region.Id.Parent == id && region.View.Uniting))
+                _group.Add(region);
+        }
+
+        if (_group.Count != (isWhole ? 1 : 8) || world.Tick < _group[0].Lifecycle.QuiesceAgainTick)
+            return;
+
+        if (!_group[0].Lifecycle.IsQuiescing)
+            Begin();
+        else if (world.Tick - _group[0].Lifecycle.QuiescingSinceTick > SettleTicksMax)
+            GiveUp();
+        else if (!_group[0].Lifecycle.IsLogClosed && _group.TrueForAll(CanBeSealed) &&
+            (isWhole || _group.Sum(part => part.Bodies.Count) <= RegionBodies.CountMax))
+            _group.ForEach(SealWhole);
+        else if (_group[0].Lifecycle.IsLogClosed)
+            Finish();
+    }
+
+    private void Begin()
+    {
+        foreach (var region in _group)
+            region.Lifecycle.BeginQuiescing();
+    }
+
+    private void GiveUp()
+    {
+        foreach (var region in _group)
+        {
+            region.Lifecycle.ReopenLog();
+            region.Lifecycle.PostponeQuiescing(SettleAgainTicks);
+        }
+    }
+
+    /// <summary>Whoever has the parts later could not answer for a transfer that names this region.</summary>
+    private static bool CanBeSealed(OwnedRegion region) =>
+        region is { IsAuthoritative: true, Transfers: { Outgoing.Count: 0, QueuedDrops.Count: 0, Closing.Count: 0 } } &&
+        region.Durability is { HasInSyncReplica: true, PendingSave: null, IsDatabaseSlow: false };
+
+    private void SealWhole(OwnedRegion region)
+    {
+        Seal(region);
+
+        // The row of a lump says in which part it lies, as it is at this moment.
+        for (var row = 0; row < region.Bodies.Count; row++)
+            region.Unsaved.Lumps.TryAdd(region.Bodies[row].Body.Id, region.Log.Number);
+        saves.Prepare(region);
+    }
+
+    private void Finish()
+    {
+        foreach (var region in _group)
+        {
+            MakeFinal(region);
+            if (region.Durability.PendingSave is null && !IsInDatabase(region))
+                saves.Prepare(region);
+        }
+
+        if (!_group.TrueForAll(region => IsInDatabase(region) && region.Durability.LoggedNumber >= region.Log.Number))
+            return;
+
+        foreach (var region in _group)
+            Release(region, isSettled: true);
+    }
+
+    private static bool IsInDatabase(OwnedRegion region) =>
+        region.Durability is { PendingSave: null, AreJournalsUnsaved: false } && region.Durability.DatabaseNumber >= region.Log.Number;
+
+    private void Release(OwnedRegion region, bool isSettled)
+    {
+        region.Lease.End();
+        world.Output.Requests.Add(new ReleaseRegion(region.Id, region.Epoch, isSettled));
+        if (!isSettled)
+        {
+            world.Output.Requests.Add(new RegionHandedOver(
+                region.Id, region.Epoch, region.View.Backup, region.Players.Count, world.Tick - region.Lifecycle.LogClosedTick));
+        }
+    }
+
+    private static void Seal(OwnedRegion region)
+    {
+        BackupProtocol.LogStates(region, evenWithoutAnswers: true);
+        region.Bodies.LogMotion();
+        region.Lifecycle.CloseLog();
+    }
+}

@@ -1,0 +1,145 @@
+using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Simulation.Bodies;
+using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Transfers;
+using PlanetarySurvival.World.Bodies;
+
+namespace PlanetarySurvival.Simulation.Regions;
+
+/// <summary>
+/// Brings the edited ground and the lumps of a region that opens: from the replica that was kept here, else from the database. The region does not act
+/// before it has them; the tick goes on meanwhile.
+/// </summary>
+internal sealed class RegionLoading(ServerWorld world)
+{
+    /// <summary>The database is asked again after half a second.</summary>
+    private const uint TicksPerRetry = ProtocolLimits.TickRate / 2;
+
+    /// <summary>Unreadable rows are read again after ten seconds, since an operator may have repaired them.</summary>
+    private const uint TicksPerRetryOfUnreadable = 10 * ProtocolLimits.TickRate;
+
+    /// <summary>Opens a region from a replica or a replayed journal. False if that holds something that cannot be placed: the region stays closed.</summary>
+    public bool TryBegin(OwnedRegion region, Replica replica)
+    {
+        try
+        {
+            foreach (var lump in replica.Lumps.Values.OrderBy(lump => lump.Body.Id))
+                Take(region, lump);
+        }
+        catch (InvalidDataException exception)
+        {
+            KeepClosed(region, exception);
+            return false;
+        }
+
+        region.Lifecycle.LoadAtTick = null;
+        region.Lifecycle.BeginLoad(new GroundArrival(world.Ground, region.Id, replica.Ground), replica);
+
+        // The log begins anew with the epoch, and so do its numbers.
+        foreach (var chunk in replica.Unsaved.Chunks.Keys)
+            region.Unsaved.Chunks[chunk] = 0;
+        foreach (var lump in replica.Unsaved.Lumps.Keys)
+            region.Unsaved.Lumps[lump] = 0;
+        return true;
+    }
+
+    public void Step()
+    {
+        foreach (var region in world.Regions)
+        {
+            if (region is { IsAuthoritative: true, Lifecycle.PreviousOwner: { } former })
+                TellTakenOver(region, former);
+            if (region.Lifecycle.IsLoaded || region.Lease.HasEnded)
+                continue;
+
+            // While somebody from before may still be acting, rows and journals may still lack what it acknowledges (rule R1).
+            if (region.Lifecycle.LoadAtTick <= world.Tick && region.View.Open)
+            {
+                region.Lifecycle.LoadAtTick = null;
+                world.Output.Requests.Add(new LoadRegion(region.Id, region.Epoch));
+            }
+
+            if (region.Lifecycle.LoadingTerrain?.Step() != true)
+                continue;
+
+            if (region.Lifecycle.LoadingTerrain.Malformed is { } chunk)
+                KeepClosed(region, StoredRows.Unreadable(chunk));
+            else
+                region.Lifecycle.CompleteLoad();
+        }
+    }
+
+    /// <summary>The database answered.</summary>
+    public void Loaded(RegionLoad load)
+    {
+        if (world.Region(load.Region) is not { Lifecycle.IsLoaded: false } region || region.Epoch != load.Epoch)
+            return;
+
+        switch (load.Outcome)
+        {
+            case SaveOutcome.Committed:
+                TakeRows(region, load);
+                break;
+
+            case SaveOutcome.Fenced:
+                region.Lease.End();
+                break;
+
+            case SaveOutcome.Failed:
+                region.Lifecycle.FailLoad(load.Closure, load.Closure?.Reason == ClosureReason.UnreadableData ? TicksPerRetryOfUnreadable : TicksPerRetry);
+                break;
+        }
+    }
+
+    private void TakeRows(OwnedRegion region, RegionLoad load)
+    {
+        try
+        {
+            foreach (var row in load.Lumps)
+                Take(region, StoredRows.ReadLump(row));
+            foreach (var (source, note) in load.Notes)
+            {
+                if (!OpenTransfers.TryRestore(note.Transfers, region, world.Tick))
+                    throw StoredRows.UnreadableTransfers(source);
+            }
+        }
+        catch (InvalidDataException exception)
+        {
+            KeepClosed(region, exception);
+            return;
+        }
+
+        region.Lifecycle.BeginLoad(new GroundArrival(world.Ground, region.Id, load.Chunks));
+        region.Transfers.FreezeLeavingDrops();
+        if (load.IsNew)
+            Seed(region);
+    }
+
+    private void KeepClosed(OwnedRegion region, InvalidDataException cause)
+    {
+        world.GroundRefused++;
+        region.DiscardLoad();
+        region.Lifecycle.FailLoad(new RegionClosure(ClosureReason.UnreadableData, cause.Message), TicksPerRetryOfUnreadable);
+    }
+
+    // It acts since the tick before this one.
+    private void TellTakenOver(OwnedRegion region, in Inheritance former)
+    {
+        region.Lifecycle.PreviousOwner = null;
+        var acting = world.Tick - 1;
+        world.Output.Requests.Add(new RegionTakenOver(
+            region.Id, region.Epoch, former.Server, region.Players.Count, acting - former.GivenTick, acting - former.HeardTick));
+    }
+
+    private void Seed(OwnedRegion region)
+    {
+        foreach (var lump in SpawnLumps.In(region.Id, world.Planet))
+            region.Bodies.Add(lump);
+    }
+
+    private static void Take(OwnedRegion region, in Lump lump)
+    {
+        if (region.Bodies.Restore(lump) is not BodyRefusal.None and var refusal)
+            throw new InvalidDataException($"Item drop or structure {(long)lump.Body.Id.Value} (table region_lumps) cannot be placed: {refusal}.");
+    }
+}

@@ -1,0 +1,66 @@
+using PlanetarySurvival.Simulation.Sessions;
+using PlanetarySurvival.Simulation.State;
+
+namespace PlanetarySurvival.Simulation.Regions;
+
+/// <summary>Turns a replica, or a replayed journal, into the state of a region that this server now owns.</summary>
+internal sealed class RegionPromotion(ServerWorld world, RegionLoading loading, ClientSessions sessions)
+{
+    /// <summary>
+    /// A replica also holds decisions on transfers that were not yet on any disk. They are safe with the first entry of the new log, which counts only as part
+    /// of a complete copy (rules T4, T6).
+    /// </summary>
+    private const ulong FirstEntry = 1;
+
+    public void Run(OwnedRegion region, Replica replica)
+    {
+        if (!loading.TryBegin(region, replica))
+            return;
+
+        foreach (var (id, outcome) in replica.Outcomes)
+            region.Transfers.Outcomes.Add(id, new TransferOutcome(outcome, FirstEntry, world.Tick));
+        foreach (var (source, mark) in replica.Watermarks)
+            region.Transfers.Watermarks.Add(source, mark);
+
+        // A sealed state of an older epoch than the last: the owner that it was handed over to has died since.
+        var onPurpose = replica.Sealed && replica.Epoch + 1 == region.Epoch;
+        foreach (var record in replica.Players.Values)
+        {
+            if (Promote(region, record, onPurpose, replica.IsOurs) is { } player)
+                sessions.Arrived(player);
+        }
+
+        foreach (var (id, intent) in replica.Intents)
+        {
+            var isKnown = replica.Players.TryGetValue(intent.Traveller.Player, out var record) && Traveller.Of(record.Id, record.Epoch) == intent.Traveller;
+            region.Transfers.RestoreIntent(id, intent, isKnown ? record : null);
+        }
+
+        region.Transfers.FreezeLeavingDrops();
+    }
+
+    private Player? Promote(OwnedRegion region, in PlayerRecord record, bool onPurpose, bool isOurs)
+    {
+        // The same player can be here already, from a transfer that the former owner did not live to hear of: the higher epoch is the player.
+        if (world.Players.TryGetValue(record.Id, out var present))
+        {
+            if (present.Epoch > record.Epoch)
+                return null;
+            world.Remove(present);
+        }
+
+        // A session died with the former owner, whether or not its client comes back; after a move on purpose it goes on.
+        var isLost = !onPurpose && !record.LossCounted;
+        if (isLost)
+            world.Disconnects++;
+
+        var player = Player.From(record, region, world);
+        var arrival = new TransferDecision(Arrived: true, Traveller.Of(record.Id, record.Epoch - 1));
+        if (region.Transfers.Outcomes.Values.Any(outcome => outcome.Decision == arrival))
+            player.ArrivalNumber = FirstEntry;
+        player.LossCounted |= isLost;
+        player.ArrivalUnconfirmed = onPurpose && !isOurs;
+        world.Restore(player);
+        return player;
+    }
+}

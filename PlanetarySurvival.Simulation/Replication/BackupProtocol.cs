@@ -1,0 +1,307 @@
+using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Simulation.State;
+
+namespace PlanetarySurvival.Simulation.Replication;
+
+/// <summary>Keeps every region of ours at its backup, and regions of others here as theirs.</summary>
+internal sealed class BackupProtocol(ServerWorld world)
+{
+    private const int AnswerSize = 26;
+
+    /// <summary>States of players go into the log 30 times a second; what must not wait is logged at once.</summary>
+    private const uint TicksPerState = 3;
+
+    /// <summary>Copies of terrain pause while a link has this much queued: an eighth of what would break it.</summary>
+    private const int BacklogBytesMax = 1 << 20;
+
+    // By peer, the bytes that its link had queued when the tick began, and those of this tick.
+    private readonly Dictionary<string, int> _backlog = new(StringComparer.Ordinal);
+
+    private readonly Dictionary<RegionId, Replica> _replicas = [];
+
+    // Those to which not everything has come yet. What was there before stays until then.
+    private readonly Dictionary<RegionId, Replica> _growing = [];
+
+    // The epochs whose checkpoints name this process as their heir.
+    private readonly Dictionary<RegionId, ulong> _heirOf = [];
+
+    /// <summary>
+    /// A region that this server is the backup of is about to lose its owner: it was sealed for its move, or no link leads to its owner any more.
+    /// </summary>
+    public bool ExpectsPromotion
+    {
+        get
+        {
+            foreach (var (id, replica) in _replicas)
+            {
+                if (Expects(id, replica))
+                    return true;
+            }
+
+            return false;
+        }
+    }
+
+    /// <summary>The regions that <see cref="ExpectsPromotion"/> is about.</summary>
+    public IEnumerable<RegionId> Expected => _replicas.Where(replica => Expects(replica.Key, replica.Value)).Select(replica => replica.Key);
+
+    /// <summary>
+    /// An owner releases a region to this server with a checkpoint that needs their journals. A server that stops waits for it and writes the final one.
+    /// </summary>
+    public bool AwaitsMigration => _replicas.Values.Any(replica => replica.IsSealAccepted && IsMigrating(replica) && Expects(replica.Region, replica));
+
+    private bool IsMigrating(Replica replica) => replica.Sealed && _heirOf.TryGetValue(replica.Region, out var epoch) && epoch == replica.Epoch;
+
+    private bool Expects(RegionId id, Replica replica) =>
+        world.Map.Region(id) is { Owner: { } owner } view && view.BackupIncarnation == world.Incarnation &&
+        (replica.Sealed || world.Peers.GetValueOrDefault(owner) != view.OwnerIncarnation);
+
+    /// <summary>Sends each region's log to the backup that the map names, as soon as the link to that very process is up.</summary>
+    public void FollowMap()
+    {
+        foreach (var region in world.Regions)
+            FollowMap(region);
+
+        // A replica that is not kept up to date any more must never be promoted.
+        foreach (var (id, replica) in _replicas.ToArray())
+        {
+            if (!IsAheadOfMap(replica) && !IsOurs(world.Map.Region(id)))
+                _replicas.Remove(id);
+        }
+
+        foreach (var (id, replica) in _growing.ToArray())
+        {
+            if (!IsAheadOfMap(replica) && world.Map.Region(id)?.BackupIncarnation != world.Incarnation)
+                _growing.Remove(id);
+        }
+
+        foreach (var (id, epoch) in _heirOf)
+        {
+            if (world.Map.Epochs.Of(id) > epoch)
+                _heirOf.Remove(id);
+        }
+    }
+
+    /// <summary>Where regions were divided or united, what is kept of the former ones becomes what there is of the new ones.</summary>
+    public void ReshapeReplicas()
+    {
+        foreach (var id in _replicas.Keys.Where(id => world.Map.Region(id) is null).ToArray())
+        {
+            var replica = _replicas[id];
+            if (IsAheadOfMap(replica))
+                continue;
+
+            if (id.Level > 0 && world.Map.Region(id.Parent) is { } whole)
+            {
+                var parts = Enumerable.Range(0, 8).Select(i => _replicas.GetValueOrDefault(whole.Region.Child(i))).OfType<Replica>().ToArray();
+                if (parts.Length == 8)
+                    Reshape(whole, parts);
+            }
+
+            for (var i = 0; i < 8 && id.Level < RegionId.LevelMax; i++)
+            {
+                if (world.Map.Region(id.Child(i)) is { } part)
+                    Reshape(part, [replica]);
+            }
+        }
+    }
+
+    /// <summary>A link came up: what was under way on the former one is lost.</summary>
+    public void PeerUp(string peer)
+    {
+        foreach (var region in world.Regions)
+        {
+            FollowMap(region);
+            if (region.Log.Replica?.Server == peer)
+                region.Log.SendAll();
+        }
+    }
+
+    /// <summary>The replica to open a region with; null if there is none that is sure to hold every acknowledged write (rule R1).</summary>
+    public Replica? Take(RegionView view)
+    {
+        if (!_replicas.TryGetValue(view.Region, out var replica) || replica.Epoch >= view.Epoch)
+            return null;
+
+        _replicas.Remove(view.Region);
+        _growing.Remove(view.Region);
+        return !view.Cold || (replica.IsOurs && replica.Epoch + 1 == view.Epoch) ? replica : null;
+    }
+
+    /// <summary>Whether the checkpoint of the epoch just before this one names this process as its heir.</summary>
+    public bool IsHeirOf(RegionView view) => _heirOf.TryGetValue(view.Region, out var epoch) && epoch + 1 == view.Epoch;
+
+    /// <summary>An owner says whether its checkpoint names this process.</summary>
+    public void OnHeir(ReadOnlySpan<byte> frame)
+    {
+        var reader = new WireReader(frame[1..]);
+        var (packed, epoch, isNamed) = (reader.UInt64(), reader.UInt64(), reader.Byte() != 0);
+        if (!reader.Complete || !RegionId.TryUnpack(packed, out var region) || !world.IsCurrent(region, epoch))
+            return;
+
+        if (isNamed)
+            _heirOf[region] = epoch;
+        else
+            _heirOf.Remove(region);
+    }
+
+    /// <summary>A peer has run its last tick: regions go on without it, also while no coordinator records that.</summary>
+    public void PeerStopped(string peer, Guid incarnation)
+    {
+        world.StoppedPeers[peer] = incarnation;
+        foreach (var region in world.Regions)
+            FollowMap(region);
+    }
+
+    /// <summary>Keeps what we had of a region ourselves, unless its next owner has sent more already: its map may have been ahead of ours.</summary>
+    public void Keep(Replica replica)
+    {
+        if (!_replicas.TryGetValue(replica.Region, out var known) || known.Epoch < replica.Epoch)
+            _replicas[replica.Region] = replica;
+    }
+
+    /// <summary>Writes the states of players that changed, and hands the tick's entries out.</summary>
+    public void Flush()
+    {
+        foreach (var region in world.Regions)
+        {
+            if (region.IsAuthoritative && world.Tick % TicksPerState == 0)
+                LogStates(region);
+            // Without permission nothing may leave, and what did not leave must not count as sent. Nor may a region that is not all here yet be taken for
+            // whole.
+            if (region.Lease.HasEnded || !region.Lifecycle.IsLoaded || world.Now >= region.Lease.Deadline.Microseconds)
+                continue;
+
+            var peer = region.Log.Replica?.Server ?? world.Server;
+            var queued = _backlog.GetValueOrDefault(peer);
+            _backlog[peer] = queued + region.Log.Flush(region, world.Ground, world.Output, world.Tick, BacklogBytesMax - queued);
+        }
+
+        _backlog.Clear();
+    }
+
+    /// <summary>Before a tick: how much a link has queued.</summary>
+    public void NoteBacklog(string peer, int bytes) => _backlog[peer] = bytes;
+
+    /// <summary>Logs every state that changed since it was last logged; a player with too many answers awaited waits, unless it is the last chance.</summary>
+    public static void LogStates(OwnedRegion region, bool evenWithoutAnswers = false)
+    {
+        foreach (var player in region.Players)
+        {
+            if (player.Changed && (player.CanLog || evenWithoutAnswers))
+                player.LogState();
+        }
+    }
+
+    /// <summary>An owner's frame arrived.</summary>
+    public void OnReplica(string peer, ReadOnlySpan<byte> frame)
+    {
+        var reader = new WireReader(frame[1..]);
+        var reset = reader.Byte() != 0;
+        var packed = reader.UInt64();
+        var epoch = reader.UInt64();
+        var number = reader.UInt64();
+        var count = reader.UInt32();
+        if (reader.Failed || !RegionId.TryUnpack(packed, out var region) || !world.IsCurrent(region, epoch))
+            return;
+
+        var known = _replicas.GetValueOrDefault(region);
+        if (known?.Epoch > epoch)
+            return;
+
+        var replica = reset ? new Replica(region, epoch, world.Planet) : _growing.GetValueOrDefault(region) ?? known;
+        if (replica?.Epoch != epoch || (!reset && replica.Number + count != number))
+        {
+            // Something was lost on the way. What is complete here stays until everything has come anew.
+            _growing.Remove(region);
+            Answer(peer, region, epoch, 0, lost: true);
+        }
+        else if (!replica.TryApply(number, count, ref reader))
+        {
+            // One that failed half way is not kept: only one that holds everything may be promoted.
+            _growing.Remove(region);
+            if (replica == known)
+                _replicas.Remove(region);
+        }
+        else if (replica.IsComplete)
+        {
+            _growing.Remove(region);
+            _replicas[region] = replica;
+            replica.HeardTick = world.Tick;
+
+            // A server that is closing accepts no new migration: it may exit before the region arrives.
+            replica.IsSealAccepted = replica.Sealed && (replica.IsSealAccepted || world.StopPhase != StopPhase.Closing);
+            if (replica.IsSealAccepted || !IsMigrating(replica))
+                Answer(peer, region, epoch, number, lost: false);
+        }
+        else
+        {
+            _growing[region] = replica;
+        }
+    }
+
+    /// <summary>The backup's answer arrived.</summary>
+    public void OnAnswer(Guid peerIncarnation, ReadOnlySpan<byte> frame)
+    {
+        var reader = new WireReader(frame[1..]);
+        var packed = reader.UInt64();
+        var epoch = reader.UInt64();
+        var number = reader.UInt64();
+        var lost = reader.Byte() != 0;
+        if (!reader.Complete || !RegionId.TryUnpack(packed, out var id) || world.Region(id) is not { } region ||
+            region.Epoch != epoch || region.Log.Backup != peerIncarnation)
+            return;
+
+        if (lost)
+            region.Log.SendAll();
+        else
+            region.Log.Answered(number);
+    }
+
+    /// <summary>Only the first owner after the change, or who has taken over from it, goes on with what was settled.</summary>
+    private void Reshape(RegionView view, Replica[] settled)
+    {
+        // One of eight siblings before had its turn with all of them, or the next owner has sent more already.
+        var epoch = settled.Max(replica => replica.Epoch);
+        if (_replicas.GetValueOrDefault(view.Region)?.Epoch >= epoch)
+            return;
+
+        var isNext = view.Epoch == epoch + 1 && view.BackupSynced && view.BackupIncarnation == world.Incarnation;
+        if (isNext || (view.OwnerIncarnation == world.Incarnation && view.Epoch - epoch is 1 or 2))
+            Keep(Replica.Of(view.Region, settled, world.Planet));
+    }
+
+    /// <summary>The region was made of others, and its owner's log came before the map that says so.</summary>
+    private bool IsAheadOfMap(Replica replica) => world.Map.Region(replica.Region) is null && world.Map.Epochs.Of(replica.Region) is > 0 and var epoch &&
+        epoch < replica.Epoch;
+
+    private bool IsOurs(RegionView? view) =>
+        view is not null && (view.BackupIncarnation == world.Incarnation || view.OwnerIncarnation == world.Incarnation);
+
+    private void FollowMap(OwnedRegion region)
+    {
+        var view = region.View;
+        var hasStopped = view.Backup is not null && world.StoppedPeers.GetValueOrDefault(view.Backup) == view.BackupIncarnation;
+        if (region.Log.Backup == view.BackupIncarnation && !hasStopped)
+            return;
+
+        // One that is recorded as synced would be promoted, so it counts whether or not it can be reached: nothing is safe before it answers.
+        var isLinked = view.Backup is { } peer && world.Peers.TryGetValue(peer, out var incarnation) && incarnation == view.BackupIncarnation;
+        if (view.Backup is { } name && !hasStopped && (isLinked || view.BackupSynced))
+            region.Log.SendTo(name, view.BackupIncarnation);
+        else
+            region.Log.Stop();
+    }
+
+    private void Answer(string peer, RegionId region, ulong epoch, ulong number, bool lost)
+    {
+        var writer = new WireWriter(world.Output.Reserve(AnswerSize));
+        writer.Byte((byte)PeerFrameKind.ReplicaAnswer);
+        writer.UInt64(region.Packed);
+        writer.UInt64(epoch);
+        writer.UInt64(number);
+        writer.Byte(lost ? (byte)1 : (byte)0);
+        world.Output.CommitPeer(peer, writer.Length, Deadline.None);
+    }
+}

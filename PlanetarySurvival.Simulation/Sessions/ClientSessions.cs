@@ -1,0 +1,438 @@
+using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Contracts.Tickets;
+using PlanetarySurvival.Simulation.Chat;
+using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Terrain;
+
+namespace PlanetarySurvival.Simulation.Sessions;
+
+/// <summary>Brings clients and players together: joins, stand-bys, take-overs, losses, farewells.</summary>
+internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
+{
+    /// <summary>Ticks between looks at where else a client should stand by: half a second.</summary>
+    private const uint TicksPerOffer = 45;
+
+    /// <summary>An offer is repeated with a fresh ticket after 20 s, in case the client lost that connection.</summary>
+    private const uint OfferTicks = 20 * ProtocolLimits.TickRate;
+
+    /// <summary>A client that showed no newer snapshot for a second does not count as playing.</summary>
+    private const uint SeenTicksMax = ProtocolLimits.TickRate;
+
+    /// <summary>Goodbyes to players who are still on their way here are remembered for so long, and so many of them.</summary>
+    private const uint GoodbyeTicks = 10 * ProtocolLimits.TickRate;
+
+    private const int GoodbyesMax = 1024;
+
+    /// <summary>Packets of inputs that a client may send in a tick: as many as it needs to repeat everything.</summary>
+    private const int PacketsPerTick = 4;
+
+    private readonly Dictionary<int, Client> _clients = [];
+    private readonly Dictionary<PlayerId, Client> _byPlayer = [];
+    private readonly Dictionary<PlayerId, (ulong Session, uint UntilTick)> _goodbyes = [];
+    private long _ticksByClock;
+
+    /// <summary>Whether the player's client proves to see what this server sends.</summary>
+    public bool IsPlaying(Player player) =>
+        player.Client is { Seen.Tick: > 0 } client && world.Tick - client.Seen.Tick < SeenTicksMax;
+
+    public void Connected(int connection, in Ticket ticket, ConnectReason reason)
+    {
+        var client = new Client(connection, ticket.Player, ticket.Session, ticket.Name, ticket.Standby, reason)
+        {
+            Join = ticket.Standby ? null : new JoinProgress(ticket.Nonce, ticket.Expires - Ticket.LifetimeMax, world.Tick),
+        };
+        if (_byPlayer.TryGetValue(client.Id, out var former))
+        {
+            if (former.Session > client.Session)
+            {
+                TurnAway(client, DenyReason.Replaced);
+                return;
+            }
+
+            // The same player again: the newer connection has it. If the session is the same, the client has given up the older one itself.
+            Drop(former, former.Session == client.Session ? DenyReason.Idle : DenyReason.Replaced);
+        }
+
+        var player = world.Players.GetValueOrDefault(client.Id);
+        if (player is not null && player.Session > client.Session)
+        {
+            TurnAway(client, DenyReason.Replaced);
+            return;
+        }
+
+        if (player is { IsKicked: true })
+        {
+            TurnAway(client, client.Session > player.Session ? DenyReason.Elsewhere : DenyReason.Kicked);
+            return;
+        }
+
+        if (player is null && _clients.Count - world.Players.Count > world.Options.StandbyClientsMax)
+        {
+            TurnAway(client, DenyReason.Full);
+            return;
+        }
+
+        _clients.Add(connection, client);
+        _byPlayer[client.Id] = client;
+        if (player is not null)
+            Attach(player, client);
+        else if (!client.Standby)
+            world.Output.Requests.Add(client.Claim = Load(client));
+    }
+
+    public void Disconnected(int connection)
+    {
+        if (!_clients.TryGetValue(connection, out var client))
+            return;
+
+        var player = client.Player;
+        TellJoin(client, DenyReason.Idle);
+        Forget(client);
+        if (player is null)
+            return;
+
+        world.Disconnects++;
+        player.LossCounted = true;
+        player.Changed = true;
+        player.LingerUntilTick = world.LingerUntilTick;
+    }
+
+    public void PathChanged(int connection, in ClientPath path)
+    {
+        if (_clients.TryGetValue(connection, out var client))
+            client.Path = path;
+    }
+
+    public void Message(int connection, ReadOnlySpan<byte> message)
+    {
+        if (message.IsEmpty || !_clients.TryGetValue(connection, out var client))
+            return;
+
+        switch ((MessageKind)message[0])
+        {
+            case MessageKind.Input:
+                OnInput(client, message);
+                break;
+
+            case MessageKind.GroundHeld:
+                GroundStage.Held(client, message);
+                break;
+
+            case MessageKind.Say:
+                chat.Say(client, message);
+                break;
+
+            case MessageKind.Leave when message.Length == 1:
+                Leave(client, DenyReason.Left);
+                break;
+        }
+    }
+
+    /// <summary>As if the player had said goodbye, but for the reason that its client is told.</summary>
+    public void Kick(PlayerId id)
+    {
+        if (world.Players.TryGetValue(id, out var player))
+            (player.LingerUntilTick, player.IsKicked) = (world.Tick, true);
+        if (_byPlayer.TryGetValue(id, out var client))
+            Leave(client, DenyReason.Kicked);
+    }
+
+    /// <summary>The player's record was read and claimed, or not.</summary>
+    public void Loaded(PlayerLoad load)
+    {
+        if (!_clients.TryGetValue(load.Connection, out var client) || client.Player is not null)
+            return;
+
+        if (load.Outcome != LoadOutcome.Claimed)
+        {
+            Drop(client, load.Outcome switch
+            {
+                LoadOutcome.Replaced => DenyReason.Replaced,
+                LoadOutcome.Elsewhere => DenyReason.Elsewhere,
+                LoadOutcome.Banned => DenyReason.Kicked,
+                _ => DenyReason.Unavailable,
+            });
+            return;
+        }
+
+        // The row is the newest state only if this server held the region, and did not have the player, from the request until now (rule J1).
+        if (world.Players.ContainsKey(load.Player) || world.Region(load.Region) is not { IsAuthoritative: true } region ||
+            client.Claim?.Regions.GetValueOrDefault(region.Id) != region.Epoch)
+        {
+            Drop(client, DenyReason.Elsewhere);
+            return;
+        }
+
+        if (world.Players.Count >= world.Options.PlayersPerServerMax)
+        {
+            Drop(client, DenyReason.Full);
+            return;
+        }
+
+        var place = load.Place ?? world.Planet.SpawnPlace(load.Player);
+        var player = new Player(load.Player, client.Name, client.Session, load.Epoch, region)
+        {
+            Body = new PlayerBody(place.RelativeTo(region.Origin), default, BodyFlags.None, 0),
+            Inventory = load.Inventory,
+            Progress = load.Progress,
+            Time = TimeBudget.Calm(world.Now),
+            Changed = true,
+        };
+        world.Admit(player);
+        Attach(player, client);
+    }
+
+    /// <summary>A player came to this server by a transfer or a promotion: its client may be standing by.</summary>
+    public void Arrived(Player player)
+    {
+        if (_byPlayer.TryGetValue(player.Id, out var client))
+            client.Claim = null;
+
+        var hasLeft = _goodbyes.TryGetValue(player.Id, out var goodbye) && goodbye.Session >= player.Session && world.Tick < goodbye.UntilTick;
+        if (player is { Client: null, IsKicked: false } && client?.Session >= player.Session && !(hasLeft && goodbye.Session >= client.Session))
+            Attach(player, client);
+        else if (hasLeft)
+            player.LingerUntilTick = world.Tick;
+    }
+
+    /// <summary>Welcomes, snapshots' prerequisites and offers; once a tick for each region that acts.</summary>
+    public void Step()
+    {
+        // By the clock: just when this server leaves ticks out, honest clients send all that they may.
+        var ticks = world.Now * ProtocolLimits.TickRate / 1_000_000;
+        var packets = (int)Math.Clamp((ticks - _ticksByClock) * PacketsPerTick, 0, Client.PacketsMax);
+        _ticksByClock = ticks;
+        foreach (var region in world.Regions)
+        {
+            foreach (var player in region.Players)
+            {
+                // A server that takes the region over must not count an orderly logout as a lost session.
+                if (player.IsLeaving(world.Tick) && !player.LossCounted)
+                    player.LossCounted = player.Changed = true;
+                if (player.Client is not { } client)
+                    continue;
+
+                client.PacketsLeft = Math.Min(client.PacketsLeft + packets, Client.PacketsMax);
+                if (player.Conduct.IsUnbearable)
+                {
+                    // The player stays as after a lost connection, and with it what its client did: coming back at once does not help.
+                    player.LingerUntilTick = world.LingerUntilTick;
+                    Drop(client, DenyReason.Misconduct);
+                    continue;
+                }
+
+                // A frozen player may have gone on elsewhere. A new login, which knows no higher epoch, would take it for the newest state.
+                if (!region.IsAuthoritative)
+                    TellToWait(client);
+                else if (!client.Welcomed && player.IsVisible && !(player.IsFrozen && client.Join is not null))
+                    Welcome(region, player, client);
+                if (region.IsAuthoritative && client.Welcomed && (world.Tick + (uint)client.Connection) % TicksPerOffer == 0)
+                    Offer(region, player, client);
+            }
+        }
+    }
+
+    /// <summary>The map changed: a new backup or a new neighbour is offered at once, since a move may follow soon.</summary>
+    public void FollowMap()
+    {
+        foreach (var region in world.Regions)
+        {
+            foreach (var player in region.Players)
+            {
+                if (region.IsAuthoritative && player.Client is { Welcomed: true } client)
+                    Offer(region, player, client);
+            }
+        }
+    }
+
+    /// <summary>Says goodbye to everyone.</summary>
+    public void Shutdown()
+    {
+        foreach (var client in _clients.Values)
+            Refuse(client.Connection, DenyReason.ShuttingDown);
+        _clients.Clear();
+        _byPlayer.Clear();
+    }
+
+    /// <summary>This server has no authority over the player any more; whoever has will welcome the client.</summary>
+    public void Drop(Player player, DenyReason reason)
+    {
+        var client = player.Client;
+        _goodbyes.Remove(player.Id);
+        world.Depart(player);
+        if (client is not null)
+            Drop(client, reason);
+    }
+
+    // While a region has an open transfer of the player, the row may be older than the player at the transfer's target.
+    private LoadPlayer Load(Client client) => new(
+        client.Connection, client.Id, client.Session, RegionId.At(world.Planet.SpawnPlace(client.Id), RegionId.LevelMax),
+        world.Regions.Where(region => region.IsAuthoritative && !region.Transfers.IsLeaving(client.Id))
+            .ToDictionary(region => region.Id, region => region.Epoch));
+
+    private void Attach(Player player, Client client)
+    {
+        player.Client = client;
+        client.Player = player;
+        client.Claim = null;
+        client.Welcomed = false;
+        client.Seen = default;
+        client.Join = client.Join is { } join ? join with { PlayerTick = world.Tick } : null;
+
+        // It is told what was applied and goes on from there; what another one wanted beyond that is not its wish.
+        player.Inputs.Reset(player.Inputs.Applied);
+        player.Stance.Restart();
+        player.Session = Math.Max(player.Session, client.Session);
+
+        // A lost session counts once, whoever notices: the server that saw the connection go, or else the one that sees the player come back.
+        if (client.Resumes && !player.LossCounted)
+            world.Disconnects++;
+        client.Resumes = false;
+        player.LossCounted = false;
+        player.Changed = player.Unsaved = true;
+    }
+
+    private void OnInput(Client client, ReadOnlySpan<byte> message)
+    {
+        if (client.Player is not { } player)
+            return;
+
+        Span<PlayerInput> inputs = stackalloc PlayerInput[ProtocolLimits.InputsPerPacketMax];
+        if (client.PacketsLeft == 0)
+        {
+            world.Refuse(player, Refusal.PacketTooMany);
+        }
+        else if (!InputPacket.TryRead(message, inputs, out var packet))
+        {
+            world.Refuse(player, Refusal.PacketUnreadable);
+        }
+        else
+        {
+            client.PacketsLeft--;
+            player.Inputs.Add(packet);
+            player.Stance.Claim(packet.Pose, packet.LastSequence);
+            Saw(client, player, packet.Seen);
+        }
+    }
+
+    private void Saw(Client client, Player player, SnapshotsSeen seen)
+    {
+        if (seen.Tick > world.Tick || seen.Tick < client.Seen.Tick || seen == client.Seen)
+            return;
+
+        client.Seen = seen;
+        TellJoin(client, DenyReason.None);
+        if (!player.ArrivalUnconfirmed)
+            return;
+
+        player.ArrivalUnconfirmed = false;
+        world.Transfers++;
+    }
+
+    /// <summary>
+    /// A client says goodbye to every server that it has a connection to, since its player may be between two of them: whichever has it lets
+    /// it go as soon as it may.
+    /// </summary>
+    private void Leave(Client client, DenyReason reason)
+    {
+        if (client.Player is { } player)
+            player.LingerUntilTick = world.Tick;
+        if (client.Player is null or { IsFrozen: true })
+            Remember(client);
+        Drop(client, reason);
+    }
+
+    private void Remember(Client client)
+    {
+        if (_goodbyes.Count == GoodbyesMax)
+        {
+            foreach (var old in _goodbyes.Where(goodbye => world.Tick >= goodbye.Value.UntilTick).Select(goodbye => goodbye.Key).ToArray())
+                _goodbyes.Remove(old);
+        }
+
+        if (_goodbyes.Count < GoodbyesMax)
+            _goodbyes[client.Id] = (client.Session, world.Tick + GoodbyeTicks);
+    }
+
+    private void TellToWait(Client client)
+    {
+        if (client.ToldToWait || !client.Welcomed)
+            return;
+
+        client.ToldToWait = true;
+        world.Output.Reserve(1)[0] = (byte)MessageKind.Wait;
+        world.Output.CommitClient(client.Connection, 1, Delivery.Reliable, Deadline.None);
+    }
+
+    private void Welcome(OwnedRegion region, Player player, Client client)
+    {
+        var welcome = new Welcome(
+            world.Tick, region.Id, region.Epoch, player.Epoch, player.Inputs.Applied, player.Id, world.Incarnation,
+            world.Planet.Seed, (uint)world.Planet.RadiusMetres, world.Server);
+        world.Output.CommitClient(
+            client.Connection, welcome.Write(world.Output.Reserve(Contracts.Protocol.Welcome.SizeMax)), Delivery.Reliable, region.Lease.Deadline);
+        client.Welcomed = true;
+        client.ToldToWait = false;
+        client.Offers.Clear();
+        Offer(region, player, client);
+    }
+
+    /// <summary>Offers the backup of the player's region, and the owners of those that it is near.</summary>
+    private void Offer(OwnedRegion region, Player player, Client client)
+    {
+        OfferServer(player, client, region.View.Backup);
+        var place = player.Place;
+        foreach (var view in world.Map.Regions)
+        {
+            if (view.Region != region.Id && view.Open && view.Region.DistanceMetres(place) < RegionId.BorderZoneMetres)
+                OfferServer(player, client, view.Owner);
+        }
+    }
+
+    private void OfferServer(Player player, Client client, string? name)
+    {
+        var isKnown = name is not null && client.Offers.TryGetValue(name, out var last) && last.Incarnation == world.Map.Server(name)?.Incarnation &&
+            world.Tick - last.Tick < OfferTicks;
+        if (!isKnown)
+            world.Offer(player, client, name);
+    }
+
+    private void Drop(Client client, DenyReason reason)
+    {
+        TurnAway(client, reason);
+        Forget(client);
+    }
+
+    private void TurnAway(Client client, DenyReason reason)
+    {
+        TellJoin(client, reason);
+        Refuse(client.Connection, reason);
+    }
+
+    private void TellJoin(Client client, DenyReason refused)
+    {
+        if (client.Join is not { } join)
+            return;
+
+        client.Join = null;
+        var playerTick = join.PlayerTick ?? world.Tick;
+        world.Output.Requests.Add(new PlayerJoined(
+            client.Id, join.Ticket, join.TicketIssued, client.Player?.Region.Id ?? default, refused, playerTick - join.SinceTick, world.Tick - playerTick));
+    }
+
+    private void Forget(Client client)
+    {
+        _clients.Remove(client.Connection);
+        if (_byPlayer.GetValueOrDefault(client.Id) == client)
+            _byPlayer.Remove(client.Id);
+        if (client.Player is not { } player)
+            return;
+
+        client.Player = null;
+        player.Client = null;
+    }
+
+    private void Refuse(int connection, DenyReason reason) => world.Output.Requests.Add(new DisconnectClient(connection, reason));
+}

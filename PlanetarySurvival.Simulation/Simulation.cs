@@ -1,0 +1,311 @@
+using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Contracts.Tickets;
+using PlanetarySurvival.Simulation.Actions;
+using PlanetarySurvival.Simulation.Bodies;
+using PlanetarySurvival.Simulation.Borders;
+using PlanetarySurvival.Simulation.Chat;
+using PlanetarySurvival.Simulation.Regions;
+using PlanetarySurvival.Simulation.Replication;
+using PlanetarySurvival.Simulation.Sessions;
+using PlanetarySurvival.Simulation.Snapshots;
+using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Status;
+using PlanetarySurvival.Simulation.Structures;
+using PlanetarySurvival.Simulation.Terrain;
+using PlanetarySurvival.Simulation.Transfers;
+using PlanetarySurvival.World;
+using PlanetarySurvival.World.Automation;
+using PlanetarySurvival.World.Voxels;
+
+namespace PlanetarySurvival.Simulation;
+
+/// <summary>
+/// All that this server decides, one tick after the other. Pure: what happens outside comes in by the methods below, on the tick thread,
+/// and what should happen outside goes to the <see cref="Output"/>.
+/// </summary>
+public sealed class Simulation
+{
+    private readonly ServerWorld _world;
+    private readonly ChatStage _chat;
+    private readonly ClientSessions _sessions;
+    private readonly TransferProtocol _transfers;
+    private readonly BackupProtocol _backups;
+    private readonly GhostExchange _ghosts;
+    private readonly LumpCopies _lumps;
+    private readonly KnownStructures _structures;
+    private readonly SnapshotStage _snapshots;
+    private readonly SaveSchedule _saves;
+    private readonly RegionHandOver _handOver;
+    private readonly Friendships _friendships;
+    private readonly BaseStage _bases;
+    private readonly BodyStage _bodies;
+    private readonly RegionLoading _loading;
+    private readonly RegionAssignment _assignment;
+    private readonly GroundCopies _copies;
+    private readonly GroundStage _ground;
+    private readonly ActionStage _actions;
+    private readonly Errands _errands;
+    private readonly TerrainStage _terrain;
+    private readonly StatusBoard _board;
+    private volatile StopPhase _stopPhase;
+
+    /// <summary>A server that knows nothing of the mesh yet.</summary>
+    public Simulation(string server, Guid incarnation, Planet planet, SimulationOptions options, TerrainOptions terrain)
+    {
+        _world = new ServerWorld(server, incarnation, new VoxelField(planet, terrain.ChunksMax) { TakesAllDeltas = true }, options, Output);
+        _chat = new ChatStage(_world);
+        _sessions = new ClientSessions(_world, _chat);
+        _backups = new BackupProtocol(_world);
+        _ghosts = new GhostExchange(_world);
+        _lumps = new LumpCopies(_world, _ghosts);
+        _snapshots = new SnapshotStage(_world, _ghosts, _lumps);
+        _saves = new SaveSchedule(_world);
+        _handOver = new RegionHandOver(_world, _saves);
+        _bases = new BaseStage(_world);
+        _bodies = new BodyStage(_world);
+        _loading = new RegionLoading(_world);
+        _assignment = new RegionAssignment(_world, _backups, _loading, new RegionPromotion(_world, _loading, _sessions));
+        _copies = new GroundCopies(_world);
+        _ground = new GroundStage(_world, _copies);
+        _structures = new KnownStructures(_world, _lumps);
+        var edits = new GroundEdits(_world, _ground, _ghosts, _structures);
+        _errands = new Errands(_world, edits);
+        _friendships = new Friendships(_world);
+        _actions = new ActionStage(
+            _world, edits, _errands, _lumps, new Trades(_world, _ghosts, _errands), new StructureActions(_world, _structures, _friendships));
+        var relay = new TransferRelay(_world);
+        _transfers = new TransferProtocol(_world, _errands, relay);
+        _terrain = new TerrainStage(_world, terrain);
+        _board = new StatusBoard(_world, _sessions, _backups, _handOver, relay);
+    }
+
+    /// <summary>What the ticks want to happen outside; the caller hands it out after each and clears it.</summary>
+    public OutputBuffer Output { get; } = new();
+
+    /// <summary>What others in the process may know; replaced every few ticks, read by any thread.</summary>
+    public SimulationStatus Status => _board.Status;
+
+    /// <summary>One tick: 1/90 s. The stages stand in the order in which they happen.</summary>
+    /// <param name="nowMicroseconds">The lease clock.</param>
+    /// <param name="time">The time of day.</param>
+    public void Step(long nowMicroseconds, DateTimeOffset time)
+    {
+        _world.Tick++;
+        _world.Now = nowMicroseconds;
+        _world.StopPhase = _stopPhase;
+        _world.Time = time.ToUnixTimeMilliseconds() * Base.TicksPerSecond / 1000;
+        _loading.Step();
+        _structures.Step();
+        foreach (var region in _world.Regions)
+            region.BeginTick(nowMicroseconds);
+
+        foreach (var region in _world.Regions)
+        {
+            if (region.IsAuthoritative)
+                InputStage.Step(region, _world, _actions);
+        }
+
+        _bases.Step();
+        _bodies.Step();
+        _errands.Step();
+        _transfers.Step();
+        _handOver.Step();
+        _saves.Step();
+        _backups.Flush();
+        NoteSafeStates();
+        _transfers.SendDurableCloses();
+        _ghosts.Step();
+        _lumps.Step();
+        _copies.Step();
+        _sessions.Step();
+        _snapshots.Step();
+        _ground.Step();
+        _terrain.Step();
+        _board.Step();
+    }
+
+    /// <summary>A client connected and its ticket was good.</summary>
+    public void ClientConnected(int connection, in Ticket ticket, ConnectReason reason) => _sessions.Connected(connection, ticket, reason);
+
+    /// <summary>A client's connection ended, for whatever reason.</summary>
+    public void ClientDisconnected(int connection) => _sessions.Disconnected(connection);
+
+    /// <summary>The transport measured the way to a client.</summary>
+    public void ClientPathChanged(int connection, in ClientPath path) => _sessions.PathChanged(connection, path);
+
+    /// <summary>A client sent something; it need not make sense.</summary>
+    public void ClientMessage(int connection, ReadOnlySpan<byte> message) => _sessions.Message(connection, message);
+
+    /// <summary>A link to a peer is up; frames of a former link do not arrive any more.</summary>
+    public void PeerUp(string peer, Guid peerIncarnation)
+    {
+        _world.Peers[peer] = peerIncarnation;
+        _backups.PeerUp(peer);
+        _copies.PeerUp(peer);
+        _ghosts.PeerUp();
+    }
+
+    /// <summary>Before a tick: the bytes that a link has not sent yet. Copies to replicas wait for a slow link.</summary>
+    public void PeerBacklog(string peer, int bytes) => _backups.NoteBacklog(peer, bytes);
+
+    /// <summary>A link broke.</summary>
+    public void PeerDown(string peer, Guid peerIncarnation)
+    {
+        if (_world.Peers.GetValueOrDefault(peer) == peerIncarnation)
+            _world.Peers.Remove(peer);
+    }
+
+    /// <summary>A peer's simulation sent something.</summary>
+    public void PeerMessage(string peer, Guid peerIncarnation, ReadOnlySpan<byte> frame)
+    {
+        if (frame.IsEmpty || _world.Peers.GetValueOrDefault(peer) != peerIncarnation)
+            return;
+
+        switch ((PeerFrameKind)frame[0])
+        {
+            case PeerFrameKind.Replica:
+                _backups.OnReplica(peer, frame);
+                break;
+            case PeerFrameKind.ReplicaAnswer:
+                _backups.OnAnswer(peerIncarnation, frame);
+                break;
+            case PeerFrameKind.Heir:
+                _backups.OnHeir(frame);
+                break;
+            case PeerFrameKind.Stopped:
+                _backups.PeerStopped(peer, peerIncarnation);
+                break;
+            case PeerFrameKind.Ghosts:
+                _ghosts.OnFrame(frame);
+                break;
+            case PeerFrameKind.Lumps:
+                _lumps.OnFrame(frame);
+                break;
+            case PeerFrameKind.Errand or PeerFrameKind.ErrandAnswer:
+                _errands.OnFrame(peer, frame);
+                break;
+            case PeerFrameKind.GroundList or PeerFrameKind.Ground or PeerFrameKind.GroundWanted:
+                _copies.OnFrame(peer, frame);
+                break;
+            case PeerFrameKind.Chat:
+                _chat.OnFrame(frame);
+                break;
+            default:
+                _transfers.OnFrame(peer, frame);
+                break;
+        }
+    }
+
+    /// <summary>The coordinator passed on a frame from a server that has no link to this one.</summary>
+    public void Relayed(RelayedFrame frame)
+    {
+        if (TransferRelay.MayCarry(frame.Payload))
+            _transfers.OnFrame(frame.Server, frame.Payload);
+    }
+
+    /// <summary>A newer revision of the map.</summary>
+    public void MapChanged(MeshView map)
+    {
+        if (map.Revision <= _world.Map.Revision)
+            return;
+
+        _assignment.Apply(map);
+        _backups.FollowMap();
+        _transfers.ForgetReplacedSources();
+        _ghosts.FollowMap();
+        _copies.FollowMap();
+        _sessions.FollowMap();
+        _board.Publish();
+    }
+
+    /// <summary>A coordinator answered this incarnation's own request.</summary>
+    public void LeaseAnswered(in LeaseGrant grant) => _world.Region(grant.Region)?.Lease.Apply(grant);
+
+    /// <summary>A <see cref="LoadPlayer"/> ended.</summary>
+    public void PlayerLoaded(PlayerLoad load) => _sessions.Loaded(load);
+
+    /// <summary>A <see cref="LoadRegion"/> ended.</summary>
+    public void RegionLoaded(RegionLoad load) => _assignment.Loaded(load);
+
+    /// <summary>A <see cref="LoadFriends"/> ended.</summary>
+    public void FriendsLoaded(FriendsLoad load) => _friendships.Loaded(load);
+
+    /// <summary>A <see cref="SaveRegion"/> ended.</summary>
+    public void RegionSaved(SaveResult result) => _saves.Saved(result, _sessions);
+
+    /// <summary>An operator says something to all players of the mesh; the others are told by their own servers.</summary>
+    public void Announce(string text) => _chat.Announce(text);
+
+    /// <summary>An operator puts a player out. All servers are told: whichever has it, or gets it in the next seconds, saves it and lets it go.</summary>
+    public void Kick(PlayerId player) => _sessions.Kick(player);
+
+    /// <summary>The journal began a file: from now on it takes every region's log, beginning with everything.</summary>
+    public void JournalBegun()
+    {
+        _world.UsesJournal = _world.HasJournal = true;
+        foreach (var region in _world.Regions)
+            region.Log.WriteAll();
+    }
+
+    /// <summary>The journal takes nothing for now, and may have lost something: what it has does not count.</summary>
+    public void JournalFailed()
+    {
+        (_world.UsesJournal, _world.HasJournal) = (true, false);
+        foreach (var region in _world.Regions)
+            region.Log.StopJournal();
+    }
+
+    /// <summary>The journal has a region's log up to a number on disk.</summary>
+    public void JournalWritten(RegionId region, ulong epoch, ulong number)
+    {
+        if (_world.Region(region) is { } ours && ours.Epoch == epoch)
+            ours.Log.Written(number);
+    }
+
+    /// <summary>A <see cref="GenerateChunk"/> was done.</summary>
+    public void ChunkGenerated(ChunkVoxels chunk) => _terrain.Generated(chunk);
+
+    /// <summary>Enters a phase of an orderly stop with the next tick. Any thread may call it.</summary>
+    public void BeginStop(StopPhase phase) => _stopPhase = phase;
+
+    /// <summary>The process is about to go: peers and clients are told. No tick follows.</summary>
+    public void Shutdown()
+    {
+        foreach (var peer in _world.Peers.Keys)
+        {
+            Output.Reserve(1)[0] = (byte)PeerFrameKind.Stopped;
+            Output.CommitPeer(peer, 1, Deadline.None);
+        }
+
+        _sessions.Shutdown();
+    }
+
+    /// <summary>All that this server has; for checks from outside.</summary>
+    internal ServerWorld World => _world;
+
+    /// <summary>Players that this server may move at this moment, and in which region; for checks from outside.</summary>
+    internal IEnumerable<(PlayerId Player, RegionId Region)> Authorities() =>
+        from region in _world.Regions
+        where region.IsAuthoritative
+        from player in region.Players
+        where !player.IsFrozen
+        select (player.Id, region.Id);
+
+    private void NoteSafeStates()
+    {
+        foreach (var region in _world.Regions)
+        {
+            var safe = region.Durability.DurableNumber;
+            foreach (var player in region.Players)
+                player.NoteSafe(safe);
+        }
+
+        foreach (var player in _world.Players.Values)
+        {
+            if (player.Client is null)
+                _sessions.Arrived(player);
+        }
+    }
+}

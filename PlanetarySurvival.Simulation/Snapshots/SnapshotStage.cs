@@ -1,0 +1,103 @@
+using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Contracts.Snapshots;
+using PlanetarySurvival.Simulation.Borders;
+using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.World.Bodies;
+
+namespace PlanetarySurvival.Simulation.Snapshots;
+
+/// <summary>Sends each client what it is to see of this tick: its own player exactly, and what is around it as far as the way to it bears.</summary>
+internal sealed class SnapshotStage(ServerWorld world, GhostExchange ghosts, LumpCopies lumps)
+{
+    private readonly Scene _scene = new();
+
+    public void Step()
+    {
+        Collect();
+        foreach (var region in world.Regions)
+        {
+            if (!region.IsAuthoritative)
+                continue;
+
+            foreach (var player in region.Players)
+            {
+                if (player is { IsVisible: true, Client.Welcomed: true })
+                    Send(player);
+            }
+        }
+    }
+
+    private void Collect()
+    {
+        _scene.Begin(world.Tick);
+        foreach (var region in world.Regions)
+        {
+            if (!region.IsAuthoritative)
+                continue;
+
+            foreach (var player in region.Players)
+            {
+                if (player.IsVisible)
+                    _scene.Show(
+                        EntityTraits.Avatar(player.Id), new EntityFrame(GridPlace.Of(player.Place), EntityFrame.Yaw(player.Yaw), false, player.Pose));
+            }
+
+            for (var row = 0; row < region.Bodies.FreeCount; row++)
+                Show(region.Bodies[row]);
+        }
+
+        ShowLumpsOfOthers();
+
+        foreach (var ghost in ghosts.Ghosts)
+        {
+            if (!world.Players.ContainsKey(ghost.Id))
+                _scene.Show(EntityTraits.Avatar(ghost.Id), ghost.Frame);
+        }
+
+        _scene.End();
+    }
+
+    /// <summary>A lump that changes its region is in both for a moment: it is shown where it moves.</summary>
+    private void ShowLumpsOfOthers()
+    {
+        foreach (var copy in lumps.Copies)
+        {
+            if (!_scene.Shows(copy.Lump.Body.Id))
+                Show(copy.Lump);
+        }
+
+        foreach (var region in world.Regions)
+        {
+            for (var row = region.Bodies.FreeCount; region.IsAuthoritative && row < region.Bodies.Count; row++)
+            {
+                if (!_scene.Shows(region.Bodies[row].Body.Id))
+                    Show(region.Bodies[row]);
+            }
+        }
+    }
+
+    private void Show(in Lump lump)
+    {
+        var (body, shape) = (lump.Body, lump.Body.Shape);
+        var kind = shape.Kind == BodyShapeKind.Sphere ? EntityKind.Ball : EntityKind.Box;
+        _scene.Show(
+            new EntityTraits(kind, body.Id.Value, lump.Item, Half(shape.HalfX), Half(shape.HalfY), Half(shape.HalfZ), lump.Structure?.Owner ?? default),
+            lump.Frame());
+    }
+
+    private static byte Half(float metres) => (byte)MathF.Round(metres * EntityTraits.HalfStepsPerMetre);
+
+    private void Send(Player player)
+    {
+        var client = player.Client!;
+        var region = player.Region;
+        var own = new Snapshot(
+            world.Tick, region.Id, region.Epoch, player.Epoch, player.Inputs.Applied, player.SafeInput, player.Body, player.Inventory,
+            player.Progress);
+        var buffer = world.Output.Reserve(ProtocolLimits.DatagramBytesMax);
+        var viewer = Viewer.Of(player.Id, player.Place, player.Yaw, player.Pose);
+        client.View ??= new ClientView(world.Options.SnapshotBytesPerSecondMax);
+        var length = client.View.Write(buffer, _scene, own, viewer, client.Seen, client.Path);
+        world.Output.CommitClient(client.Connection, length, Delivery.Unreliable, region.Lease.Deadline);
+    }
+}

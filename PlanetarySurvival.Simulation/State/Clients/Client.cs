@@ -1,0 +1,74 @@
+using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Contracts.Space;
+
+namespace PlanetarySurvival.Simulation.State;
+
+/// <summary>A client as the simulation knows it: one connection, shown a ticket, steering a player or standing by for one.</summary>
+internal sealed class Client(int connection, PlayerId id, ulong session, string name, bool standby, ConnectReason reason)
+{
+    /// <summary>Packets of inputs that may come at once, after they were held up on the way.</summary>
+    public const int PacketsMax = 512;
+
+    public int Connection { get; } = connection;
+
+    public PlayerId Id { get; } = id;
+
+    public ulong Session { get; } = session;
+
+    public string Name { get; } = name;
+
+    /// <summary>It came to stand by, with a ticket of another server.</summary>
+    public bool Standby { get; } = standby;
+
+    /// <summary>It said that it lost a session; counted when it first gets its player, and forgotten then.</summary>
+    public bool Resumes { get; set; } = reason == ConnectReason.Resume;
+
+    /// <summary>The player that it steers, or null while it stands by.</summary>
+    public Player? Player { get; set; }
+
+    /// <summary>How far it is on its way in; null once that is told, and for those that stand by.</summary>
+    public JoinProgress? Join { get; set; }
+
+    /// <summary>The request for its player's row; null once the player has been on this server, because the answer may be stale then.</summary>
+    public LoadPlayer? Claim { get; set; }
+
+    /// <summary>Whether it was told that it belongs to this server, for the present authority.</summary>
+    public bool Welcomed { get; set; }
+
+    /// <summary>Whether it was told to wait.</summary>
+    public bool ToldToWait { get; set; }
+
+    /// <summary>The snapshots that it has.</summary>
+    public SnapshotsSeen Seen { get; set; }
+
+    /// <summary>Packets of inputs that it may send now.</summary>
+    public int PacketsLeft { get; set; } = PacketsMax;
+
+    /// <summary>What it sees of the world; null before its first snapshot.</summary>
+    public ClientView? View { get; set; }
+
+    /// <summary>What the way to it bears.</summary>
+    public ClientPath Path { get; set; } = ClientPath.Unknown;
+
+    /// <summary>Servers that it was offered to stand by on: which process, and when.</summary>
+    public Dictionary<string, (Guid Incarnation, uint Tick)> Offers { get; } = [];
+
+    /// <summary>Whether it said which edited chunks it has, since it follows this server.</summary>
+    public bool ToldGround { get; set; }
+
+    /// <summary>The edited chunks that it has, and the stamp of each one's state.</summary>
+    public Dictionary<ChunkId, ulong> Ground { get; } = [];
+
+    /// <summary>It has all that was near a chunk at a revision of the ground: no need to look again.</summary>
+    public (ChunkId Centre, uint Revision) GroundSeen { get; set; }
+
+    /// <summary>Bytes of ground that may leave; grows with time, and may fall below 0 by one message.</summary>
+    public int GroundCredit { get; set; }
+
+    /// <summary>The tick in which everything that it said so far is paid off.</summary>
+    public uint SaidUntilTick { get; set; }
+}
+
+/// <summary>A client on its way in: with which ticket, since when, and when it had its player.</summary>
+internal readonly record struct JoinProgress(Guid Ticket, DateTimeOffset TicketIssued, uint SinceTick, uint? PlayerTick = null);

@@ -1,0 +1,39 @@
+using System.Numerics;
+using PlanetarySurvival.Contracts.Snapshots;
+
+namespace PlanetarySurvival.Simulation.State;
+
+/// <summary>How often a viewer should hear of an entity: a number of ticks that is 1 for what must not lag, and larger for what matters less.</summary>
+internal static class Urgency
+{
+    /// <summary>Others are seen within 150 m.</summary>
+    public const long ViewSteps = 150 * GridPlace.StepsPerMetre;
+
+    /// <summary>And forgotten a little beyond that.</summary>
+    public const long ForgetSteps = 165 * GridPlace.StepsPerMetre;
+
+    /// <summary>What does not move is repeated this often, so that the client goes on having a state to differ from.</summary>
+    public const float RestTicks = 24;
+
+    // Within reach of both players' hands.
+    private const float NearMetres = 3;
+
+    // A headset shows a little more than this to each side, and a head turns by a third of it between two looks.
+    private const float ConeCosine = 0.35f;
+    private const float BehindFactor = 3;
+
+    /// <summary>Ticks between two updates, before the way to the client is considered.</summary>
+    public static float Ticks(in Viewer viewer, SceneEntity entity)
+    {
+        var offset = viewer.To(entity.Now.Place);
+        var metres = offset.Length();
+        if (metres <= NearMetres)
+            return entity.IsAtRest ? RestTicks : 1;
+        if (entity.IsAtRest)
+            return RestTicks;
+
+        // What is twice as far moves half as much in the picture, and so does what is half as fast; a hand waves even where the feet stand.
+        var ticks = MathF.Sqrt(metres / NearMetres) * (entity.Traits.Kind == EntityKind.Avatar ? 1 : 1.5f) / (0.8f + 0.05f * entity.Speed);
+        return Vector3.Dot(offset, viewer.Gaze) < ConeCosine * metres ? ticks * BehindFactor : ticks;
+    }
+}

@@ -1,0 +1,8 @@
+namespace PlanetarySurvival.Simulation.State;
+
+/// <summary>The time on the lease clock from which a message must not be sent (invariant I1). The default value has expired.</summary>
+public readonly record struct Deadline(long Microseconds)
+{
+    /// <summary>For a message that claims no authority over a region.</summary>
+    public static Deadline None => new(long.MaxValue);
+}

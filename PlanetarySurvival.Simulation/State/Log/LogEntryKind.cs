@@ -1,0 +1,41 @@
+namespace PlanetarySurvival.Simulation.State;
+
+/// <summary>What an entry of a region's log says. Values are only ever added.</summary>
+internal enum LogEntryKind : byte
+{
+    /// <summary>A player's state, a PlayerRecord.</summary>
+    Player = 1,
+
+    /// <summary>A player is no longer of this region.</summary>
+    PlayerGone = 2,
+
+    /// <summary>A transfer out is intended.</summary>
+    Intent = 3,
+
+    /// <summary>A transfer out is over.</summary>
+    IntentClosed = 4,
+
+    /// <summary>What became of a transfer in.</summary>
+    Outcome = 5,
+
+    /// <summary>Transfers in below an id are forgotten and refused.</summary>
+    Watermark = 6,
+
+    /// <summary>The last entry: the owner hands over on purpose.</summary>
+    Sealed = 7,
+
+    /// <summary>Edits of a chunk, all or a change.</summary>
+    Ground = 8,
+
+    /// <summary>A lump is there, or moved.</summary>
+    Lump = 9,
+
+    /// <summary>A lump is gone.</summary>
+    LumpGone = 10,
+
+    /// <summary>The database holds everything up to a number.</summary>
+    Saved = 11,
+
+    /// <summary>From here on the backup has everything.</summary>
+    Complete = 12,
+}

@@ -1,0 +1,417 @@
+using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.World.Bodies;
+
+namespace PlanetarySurvival.Simulation.State;
+
+/// <summary>
+/// One ordered, numbered log of all that survives a region's owner (rule T0). It goes to the backup and into the owner's journal. Entries of a tick go
+/// together, and are taken in together or not at all.
+/// </summary>
+/// <remarks>
+/// A backup that is new, or whose link broke, is sent everything anew: what there is, as entries like any others, the edited ground a little in each tick.
+/// What happens meanwhile follows in its order, so that at the <see cref="LogEntryKind.Complete"/> entry the backup has the present state; until
+/// then it keeps the state that it had. The journal is begun in the same way, and again with each new file. Whoever needs no copy takes its entries like
+/// any others: they say what is so already.
+/// A replica frame:
+/// <code>
+/// offset  size  field
+///      0     1  Kind    1
+///      1     1  Reset   1: begin with nothing; everything follows, up to the entry Complete
+///      2     8  Region
+///     10     8  Epoch
+///     18     8  Number  of the last entry in this frame
+///     26     4  Count   entries that follow, each a LogEntryKind and its fields
+/// </code></remarks>
+internal sealed class RegionLog
+{
+    public const int HeaderSize = 30;
+
+    /// <summary>Bytes of entries that may wait for one flush; beyond it the backup is sent everything anew.</summary>
+    private const int PendingBytesMax = 7 << 17;
+
+    /// <summary>Bytes of edited ground that a new backup is sent in one tick: 12 MB a second.</summary>
+    private const int CopyBytesPerTick = 1 << 17;
+
+    private const uint AnswerTicksMax = ProtocolLimits.TickRate;
+
+    /// <summary>Bytes of the largest entry but those of ground.</summary>
+    public const int EntrySizeMax = 1 + PlayerRecord.SizeMax + 2 * TransferId.Size;
+
+    private byte[] _pending = new byte[4096];
+    private int _pendingLength;
+    private int _pendingCount;
+    private bool _sendAll;
+    private Queue<ChunkId>? _toCopy;
+    private uint _waitingSinceTick;
+    private uint _writtenTick;
+    private bool _isWriting;
+    private bool _writeAll;
+    private bool _isWritingAll;
+
+    // What was made durable without the replica, before it was in sync, ends here.
+    private ulong _syncedFrom;
+
+    // The journal's answers count from here on: the end of its first copy.
+    private ulong _journalFrom = ulong.MaxValue;
+
+    /// <summary>The number of the last entry.</summary>
+    public ulong Number { get; private set; }
+
+    /// <summary>The backup's answer covers all entries up to this.</summary>
+    public ulong Acknowledged { get; private set; }
+
+    /// <summary>The process that is sent the log; null if none.</summary>
+    public Heir? Replica { get; private set; }
+
+    /// <summary>Its incarnation; default if none.</summary>
+    public Guid Backup => Replica?.Incarnation ?? default;
+
+    /// <summary>It has answered for everything that was there when it became the backup.</summary>
+    public bool IsSynced { get; private set; }
+
+    /// <summary>It also has what happened while that answer was on its way, so it may be reported as in sync.</summary>
+    public bool IsCaughtUp => IsSynced && Acknowledged >= _syncedFrom;
+
+    /// <summary>Ticks for which the replica has owed an answer without giving one. The first copy to a new replica does not count.</summary>
+    public uint UnansweredTicks { get; private set; }
+
+    /// <summary>Whether the replica was last told that it is the region's heir.</summary>
+    public bool ToldNamed { get; private set; }
+
+    /// <summary>Entries go into the journal.</summary>
+    public bool IsJournaled { get; private set; }
+
+    /// <summary>What is safe must be in the journal. False after the disk failed or kept the region waiting for a second, until it answers again.</summary>
+    public bool JournalCounts { get; private set; }
+
+    /// <summary>The journal holds everything up to this, whatever happens to this process.</summary>
+    public ulong Journaled { get; private set; }
+
+    private ulong ResetNumber { get; set; }
+
+    /// <summary>Sends the log to another process from now on, beginning with everything.</summary>
+    public void SendTo(string name, Guid incarnation)
+    {
+        Replica = new Heir(name, incarnation);
+        UnansweredTicks = 0;
+        _writeAll |= _isWritingAll; // the copy that is under way ends here
+        _toCopy = null;
+        Acknowledged = 0;
+        IsSynced = false;
+        _sendAll = true;
+    }
+
+    /// <summary>Sends everything anew: the link broke, or the backup lost its place. What it has answered for, it still has.</summary>
+    public void SendAll() => _sendAll = Backup != default;
+
+    /// <summary>Sends the log to nobody.</summary>
+    public void Stop()
+    {
+        (Replica, Acknowledged, IsSynced, UnansweredTicks, ToldNamed, _sendAll) = (null, 0, false, 0, false, false);
+        if (!IsJournaled)
+            (_pendingLength, _pendingCount, _toCopy) = (0, 0, null);
+    }
+
+    public void Answered(ulong number)
+    {
+        if (number > Number)
+            return;
+
+        (Acknowledged, UnansweredTicks) = (Math.Max(Acknowledged, number), 0);
+        if (!IsSynced && !_sendAll && _toCopy is null && number >= ResetNumber)
+            (IsSynced, _syncedFrom) = (true, Number);
+    }
+
+    /// <summary>The region opens: it is written into the journal from its first entry on.</summary>
+    public void BeginJournal() => (IsJournaled, JournalCounts, _writeAll, _isWriting) = (true, true, true, true);
+
+    /// <summary>
+    /// A new file begins, with everything; or the disk is there again. A copy that is under way goes on in the new file: one of much ground would never end
+    /// otherwise.
+    /// </summary>
+    public void WriteAll() => (_writeAll, IsJournaled) = (_writeAll || !_isWritingAll, true);
+
+    /// <summary>The disk takes nothing any more, or something got lost on the way to it.</summary>
+    public void StopJournal() => (IsJournaled, JournalCounts, _isWritingAll, _journalFrom) = (false, false, false, ulong.MaxValue);
+
+    /// <summary>The disk is slow: the database takes the journal's place until the disk's next answer.</summary>
+    public void BypassJournal() => JournalCounts = false;
+
+    /// <summary>The journal has everything up to a number on disk.</summary>
+    public void Written(ulong number)
+    {
+        if (number < _journalFrom)
+            return;
+
+        Journaled = Math.Max(Journaled, number);
+        (JournalCounts, _isWriting) = (true, true);
+    }
+
+    public ulong Player(in PlayerRecord player)
+    {
+        var writer = Begin(LogEntryKind.Player);
+        player.Write(ref writer);
+        return End(writer.Length);
+    }
+
+    public ulong PlayerGone(PlayerId player)
+    {
+        var writer = Begin(LogEntryKind.PlayerGone);
+        writer.UInt64(player.Value);
+        return End(writer.Length);
+    }
+
+    public ulong Intent(TransferId id, in TransferIntent intent)
+    {
+        var writer = Begin();
+        Write(ref writer, id, intent);
+        return End(writer.Length);
+    }
+
+    public static void Write(ref WireWriter writer, TransferId id, in TransferIntent intent)
+    {
+        writer.Byte((byte)LogEntryKind.Intent);
+        id.Write(ref writer);
+        intent.Write(ref writer);
+    }
+
+    public ulong IntentClosed(TransferId id)
+    {
+        var writer = Begin(LogEntryKind.IntentClosed);
+        id.Write(ref writer);
+        return End(writer.Length);
+    }
+
+    public ulong Outcome(TransferId id, in TransferDecision decision)
+    {
+        var writer = Begin();
+        Write(ref writer, id, decision);
+        return End(writer.Length);
+    }
+
+    public static void Write(ref WireWriter writer, TransferId id, in TransferDecision decision)
+    {
+        writer.Byte((byte)LogEntryKind.Outcome);
+        id.Write(ref writer);
+        decision.Write(ref writer);
+    }
+
+    public ulong Watermark(TransferId lowestOpen)
+    {
+        var writer = Begin();
+        Write(ref writer, lowestOpen);
+        return End(writer.Length);
+    }
+
+    public static void Write(ref WireWriter writer, TransferId lowestOpen)
+    {
+        writer.Byte((byte)LogEntryKind.Watermark);
+        lowestOpen.Write(ref writer);
+    }
+
+    /// <summary>Names the state of a chunk that the next entry describes. All 64 bits of the epoch count, its generation too.</summary>
+    public ulong NextStamp(ulong epoch) => BodyIds.Mix(0, epoch, Number + 1).Value;
+
+    /// <param name="chunk">Which chunk.</param>
+    /// <param name="stamp">Of the state that follows.</param>
+    /// <param name="isChange">Whether it comes on top of the former state.</param>
+    /// <param name="isSaved">Whether the database has it.</param>
+    /// <param name="delta">All edits of the chunk, or the change.</param>
+    public ulong Ground(ChunkId chunk, ulong stamp, bool isChange, bool isSaved, ReadOnlySpan<byte> delta)
+    {
+        var writer = Begin(LogEntryKind.Ground, 1 + GroundLedger.HeaderSize + delta.Length);
+        writer.UInt64(chunk.Packed);
+        writer.UInt64(stamp);
+        writer.Byte((byte)((isChange ? 1 : 0) | (isSaved ? 2 : 0)));
+        writer.UInt32((uint)delta.Length);
+        writer.Bytes(delta);
+        return End(writer.Length);
+    }
+
+    public ulong Lump(in Lump lump, bool isSaved = false)
+    {
+        var writer = Begin(LogEntryKind.Lump);
+        writer.Byte(isSaved ? (byte)1 : (byte)0);
+        lump.Write(ref writer);
+        return End(writer.Length);
+    }
+
+    public ulong LumpGone(BodyId lump)
+    {
+        var writer = Begin(LogEntryKind.LumpGone);
+        writer.UInt64(lump.Value);
+        return End(writer.Length);
+    }
+
+    public ulong Saved(ulong number)
+    {
+        var writer = Begin(LogEntryKind.Saved);
+        writer.UInt64(number);
+        return End(writer.Length);
+    }
+
+    public ulong Sealed() => End(Begin(LogEntryKind.Sealed).Length);
+
+    /// <summary>
+    /// Hands this tick's entries to the output, and what backup and journal still need: they are new, or the backup said so or has not answered for a second.
+    /// </summary>
+    /// <param name="region">Whose log this is.</param>
+    /// <param name="ground">The server's terrain edits.</param>
+    /// <param name="output">Gets the frames and journal records.</param>
+    /// <param name="tick">The present tick.</param>
+    /// <param name="room">Bytes that the link to the replica can take; a copy of the terrain pauses without room.</param>
+    /// <returns>Bytes of entries that were handed out.</returns>
+    public int Flush(OwnedRegion region, GroundLedger ground, OutputBuffer output, uint tick, int room = CopyBytesPerTick)
+    {
+        if (Acknowledged >= Number || _pendingCount > 0 || _toCopy is not null)
+            _waitingSinceTick = tick;
+        else if (tick - _waitingSinceTick > AnswerTicksMax)
+            SendAll();
+
+        if (_isWriting || Journaled >= Number)
+            (_writtenTick, _isWriting) = (tick, false);
+        else if (tick - _writtenTick > AnswerTicksMax)
+            JournalCounts = false;
+
+        if (Replica is not null && Acknowledged < Number && (IsSynced || _toCopy is null))
+            UnansweredTicks++;
+
+        var reset = Backup != default && _sendAll;
+        if (Replica is not null && (reset || ToldNamed != region.Durability.IsReplicaNamed))
+            TellNamed(region, output);
+
+        var rewrite = IsJournaled && _writeAll;
+        if (reset || rewrite)
+        {
+            // Entries of this tick are contained in the copy; but who is not copied to needs them.
+            if ((reset || Backup == default) && (rewrite || !IsJournaled))
+                (_pendingLength, _pendingCount) = (0, 0);
+            (_sendAll, _writeAll, _isWritingAll) = (false, false, _isWritingAll || rewrite);
+            BeginCopy(region, ground);
+        }
+
+        var copies = _toCopy is not null;
+        if (_toCopy is { } chunks)
+            Copy(region, ground, chunks, Math.Min(room, CopyBytesPerTick));
+
+        // What was wanted anew meanwhile had no room: this is no beginning, and no end.
+        if (Backup != default && _pendingCount > 0)
+            Write(region, output, reset && !_sendAll, _pendingCount, _pending.AsSpan(0, _pendingLength));
+        if (IsJournaled && _pendingCount > 0)
+            Write(region, output, begins: rewrite && !_writeAll, completes: copies && _toCopy is null && !_writeAll);
+        var length = _pendingLength;
+        (_pendingLength, _pendingCount) = (0, 0);
+        _isWritingAll &= _toCopy is not null;
+        return length;
+    }
+
+    // It precedes this tick's entries on the link, so the answer to those also confirms that a revocation has arrived.
+    private void TellNamed(OwnedRegion region, OutputBuffer output)
+    {
+        ToldNamed = region.Durability.IsReplicaNamed;
+        var writer = new WireWriter(output.Reserve(HeaderSize));
+        writer.Byte((byte)PeerFrameKind.Heir);
+        writer.UInt64(region.Id.Packed);
+        writer.UInt64(region.Epoch);
+        writer.Byte(ToldNamed ? (byte)1 : (byte)0);
+        output.CommitPeer(Replica!.Server, writer.Length, Deadline.None);
+    }
+
+    /// <summary>Everything but the ground.</summary>
+    private void BeginCopy(OwnedRegion region, GroundLedger ground)
+    {
+        foreach (var player in region.Records())
+            Player(player);
+        foreach (var transfer in region.Transfers.Outgoing.Values)
+            Intent(transfer.Id, transfer.Intent);
+        foreach (var (id, outcome) in region.Transfers.Outcomes)
+            Outcome(id, outcome.Decision);
+        foreach (var lowestOpen in region.Transfers.Watermarks.Values)
+            Watermark(lowestOpen);
+        for (var row = 0; row < region.Bodies.Count; row++)
+        {
+            var lump = region.Bodies[row];
+            Lump(lump, isSaved: !region.Unsaved.Lumps.ContainsKey(lump.Body.Id));
+        }
+
+        // What is gone here may still be in the database.
+        foreach (var lump in region.Unsaved.Lumps.Keys.Where(lump => !region.Bodies.TryGet(lump, out _)))
+            LumpGone(lump);
+        _toCopy = new Queue<ChunkId>(ground.Of(region.Id).Union(region.Unsaved.Chunks.Keys));
+    }
+
+    private void Copy(OwnedRegion region, GroundLedger ground, Queue<ChunkId> chunks, int bytes)
+    {
+        // After thousands of item drops and structures the terrain waits for the next tick.
+        for (var end = Math.Min(_pendingLength + bytes, PendingBytesMax / 2); _pendingLength < end && chunks.TryDequeue(out var chunk);)
+            Ground(chunk, ground.StampOf(chunk), isChange: false, isSaved: !region.Unsaved.Chunks.ContainsKey(chunk), ground.Encode(chunk));
+        if (chunks.Count > 0)
+            return;
+
+        _toCopy = null;
+        if (region.Lifecycle.IsLogClosed)
+            Sealed();
+        ResetNumber = End(Begin(LogEntryKind.Complete).Length);
+    }
+
+    private void Write(OwnedRegion region, OutputBuffer output, bool reset, int count, ReadOnlySpan<byte> entries)
+    {
+        var writer = new WireWriter(output.Reserve(HeaderSize + entries.Length));
+        writer.Byte((byte)PeerFrameKind.Replica);
+        writer.Byte(reset ? (byte)1 : (byte)0);
+        writer.UInt64(region.Id.Packed);
+        writer.UInt64(region.Epoch);
+        writer.UInt64(Number);
+        writer.UInt32((uint)count);
+        writer.Bytes(entries);
+        output.CommitPeer(Replica!.Server, writer.Length, region.Lease.Deadline);
+    }
+
+    /// <summary>Into the journal, where it claims nothing: it may be written when permission is long over.</summary>
+    private void Write(OwnedRegion region, OutputBuffer output, bool begins, bool completes)
+    {
+        if (completes && _journalFrom == ulong.MaxValue)
+            _journalFrom = ResetNumber;
+        output.CommitJournal(new JournalRecord
+        {
+            Region = region.Id,
+            Epoch = region.Epoch,
+            Number = Number,
+            Count = (uint)_pendingCount,
+            BeginsCopy = begins,
+            CompletesCopy = completes,
+            Entries = _pending.AsSpan(0, _pendingLength),
+        }.Write(output.Reserve(JournalRecord.HeaderSize + _pendingLength)));
+    }
+
+    private WireWriter Begin(LogEntryKind kind, int sizeMax = EntrySizeMax)
+    {
+        var writer = Begin(sizeMax);
+        writer.Byte((byte)kind);
+        return writer;
+    }
+
+    private WireWriter Begin(int sizeMax = EntrySizeMax)
+    {
+        if (_pendingLength + sizeMax > PendingBytesMax)
+        {
+            // Nobody takes them, or far too many at once: backup and journal get everything at the next flush instead.
+            (_pendingLength, _pendingCount, _toCopy) = (0, 0, null);
+            SendAll();
+            (_writeAll, _isWritingAll, _journalFrom) = (IsJournaled, false, ulong.MaxValue);
+        }
+
+        if (_pendingLength + sizeMax > _pending.Length)
+            Array.Resize(ref _pending, Math.Max(_pending.Length * 2, _pendingLength + sizeMax));
+        return new WireWriter(_pending.AsSpan(_pendingLength));
+    }
+
+    private ulong End(int length)
+    {
+        _pendingLength += length;
+        _pendingCount++;
+        return ++Number;
+    }
+}

@@ -1,0 +1,23 @@
+using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Contracts.Space;
+
+namespace PlanetarySurvival.Simulation.State;
+
+/// <summary>Decodes rows of a checkpoint. Each error names table and key, so that an operator can find the row.</summary>
+internal static class StoredRows
+{
+    /// <exception cref="InvalidDataException">The row is malformed, or holds an item or structure that the content does not define.</exception>
+    public static Lump ReadLump(LumpSave row)
+    {
+        var reader = new WireReader(row.State);
+        var lump = Lump.Read(ref reader);
+        return reader.Complete ? lump : throw new InvalidDataException(
+            $"Row {(long)row.Id} of region_lumps is malformed, or holds an item or structure that the content does not define.");
+    }
+
+    public static InvalidDataException Unreadable(ChunkId chunk) =>
+        new(chunk.IsNone ? "A row of region_chunks has an invalid chunk id." : $"Row {(long)chunk.Packed} of region_chunks is malformed.");
+
+    public static InvalidDataException UnreadableTransfers(RegionId region) =>
+        new($"The transfers in row {(long)region.Packed} of region_journals are malformed.");
+}

@@ -1,0 +1,56 @@
+namespace PlanetarySurvival.Simulation.State;
+
+/// <summary>The first byte of what simulations say to each other. Values are only ever added.</summary>
+internal enum PeerFrameKind : byte
+{
+    /// <summary>Entries of a region's log, owner to backup.</summary>
+    Replica = 1,
+
+    /// <summary>Up to where the backup has them.</summary>
+    ReplicaAnswer = 2,
+
+    /// <summary>Entities near a border.</summary>
+    Ghosts = 3,
+
+    /// <summary>A player changes hands.</summary>
+    TransferCommit = 4,
+
+    /// <summary>What became of it.</summary>
+    TransferAnswer = 5,
+
+    /// <summary>The source has heard the answer.</summary>
+    TransferClose = 6,
+
+    /// <summary>A later owner of the source asks what became of it.</summary>
+    TransferQuestion = 7,
+
+    /// <summary>Which chunks near a border are edited.</summary>
+    GroundList = 8,
+
+    /// <summary>Edits of one of them.</summary>
+    Ground = 9,
+
+    /// <summary>What a player says within earshot of a neighbour's.</summary>
+    Chat = 10,
+
+    /// <summary>A lump changes hands.</summary>
+    LumpCommit = 11,
+
+    /// <summary>Lumps near a border.</summary>
+    Lumps = 12,
+
+    /// <summary>A player's hand reaches over a face.</summary>
+    Errand = 13,
+
+    /// <summary>What came of that.</summary>
+    ErrandAnswer = 14,
+
+    /// <summary>The edits of a chunk near a border are asked for.</summary>
+    GroundWanted = 15,
+
+    /// <summary>Whether the region's checkpoint names the replica as its heir: region (8), epoch (8), 0 or 1 (1).</summary>
+    Heir = 16,
+
+    /// <summary>The sender has run its last tick. No fields.</summary>
+    Stopped = 17,
+}

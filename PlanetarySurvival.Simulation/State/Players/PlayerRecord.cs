@@ -1,0 +1,83 @@
+using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Contracts.Space;
+
+namespace PlanetarySurvival.Simulation.State;
+
+/// <summary>All of a player that goes from server to server: in a transfer's commit and in the log to the backup.</summary>
+/// <param name="Id">Who.</param>
+/// <param name="Session">The newest login.</param>
+/// <param name="Epoch">Of the authority over the player.</param>
+/// <param name="Region">Whose origin the body is relative to.</param>
+/// <param name="Body">Where it stands and how it moves.</param>
+/// <param name="Yaw">1/65536 turn.</param>
+/// <param name="Pose">Head, hands and fingers.</param>
+/// <param name="Inventory">What it carries.</param>
+/// <param name="Progress">What it has learned.</param>
+/// <param name="AppliedInput">Sequence of the last input in this state.</param>
+/// <param name="LossCounted">Its client was lost and that is counted.</param>
+/// <param name="Name">At most 32 bytes of UTF-8.</param>
+/// <remarks><code>
+/// offset  size  field
+///      0     8  Id
+///      8     8  Session
+///     16     8  Epoch
+///     24     8  Region
+///     32    28  Body
+///     60     2  Yaw
+///     62    35  Pose
+///     97     4  Experience
+///    101     8  Technologies
+///    109     4  AppliedInput
+///    113     1  LossCounted  0 or 1
+///    114     n  Inventory    only what there is
+///      .   1+n  Name
+/// </code></remarks>
+internal readonly record struct PlayerRecord(
+    PlayerId Id, ulong Session, ulong Epoch, RegionId Region, PlayerBody Body, ushort Yaw, QuantisedPose Pose, Inventory Inventory,
+    Progress Progress, uint AppliedInput, bool LossCounted, string Name)
+{
+    /// <summary>The largest record in bytes.</summary>
+    public const int SizeMax = 115 + Inventory.SizeMax + ProtocolLimits.NameBytesMax;
+
+    /// <summary>The same player in another region: where it stands stays.</summary>
+    public PlayerRecord In(RegionId region) => region == Region ? this : this with
+    {
+        Region = region,
+        Body = Body with { Position = WorldPosition.Rebase(Body.Position, Region.Origin, region.Origin) },
+    };
+
+    public void Write(ref WireWriter writer)
+    {
+        writer.UInt64(Id.Value);
+        writer.UInt64(Session);
+        writer.UInt64(Epoch);
+        writer.UInt64(Region.Packed);
+        Body.Write(ref writer);
+        writer.UInt16(Yaw);
+        Pose.Write(ref writer);
+        writer.UInt32(Progress.Experience);
+        writer.UInt64(Progress.Technologies);
+        writer.UInt32(AppliedInput);
+        writer.Byte(LossCounted ? (byte)1 : (byte)0);
+        Inventory.Write(ref writer);
+        writer.Text(Name);
+    }
+
+    public static PlayerRecord Read(ref WireReader reader)
+    {
+        var id = new PlayerId(reader.UInt64());
+        var session = reader.UInt64();
+        var epoch = reader.UInt64();
+        if (!RegionId.TryUnpack(reader.UInt64(), out var region) || id.IsNone)
+            reader.Fail();
+
+        var body = PlayerBody.Read(ref reader);
+        var yaw = reader.UInt16();
+        var pose = QuantisedPose.Read(ref reader);
+        var progress = new Progress(reader.UInt32(), reader.UInt64());
+        var (appliedInput, lossCounted, inventory) = (reader.UInt32(), reader.Byte() != 0, Inventory.Read(ref reader));
+        return new PlayerRecord(
+            id, session, epoch, region, body, yaw, pose, inventory, progress, appliedInput, lossCounted, reader.Text(ProtocolLimits.NameBytesMax));
+    }
+}

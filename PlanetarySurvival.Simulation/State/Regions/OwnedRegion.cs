@@ -1,0 +1,76 @@
+using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.World.Bodies;
+
+namespace PlanetarySurvival.Simulation.State;
+
+/// <summary>A region that the map assigns to this process at one epoch: its contents, its log, and its state in each protocol.</summary>
+internal sealed class OwnedRegion
+{
+    private uint _bodyCount;
+
+    public OwnedRegion(RegionView view, ServerWorld world)
+    {
+        (Id, Epoch, Origin, View) = (view.Region, view.Epoch, view.Region.Origin, view);
+        Bodies = new RegionBodies(Id, Log, Unsaved);
+        Bases = new RegionBases(this);
+        Lease = new RegionLease(Epoch);
+        Lifecycle = new RegionLifecycle(this, world);
+        Durability = new RegionDurability(this, world);
+        Transfers = new RegionTransfers(this);
+    }
+
+    public RegionId Id { get; }
+
+    public ulong Epoch { get; }
+
+    public WorldPosition Origin { get; }
+
+    /// <summary>The region's newest entry in the map.</summary>
+    public RegionView View { get; set; }
+
+    public List<Player> Players { get; } = [];
+
+    public RegionBodies Bodies { get; private set; }
+
+    /// <summary>The machine networks that its structures form.</summary>
+    public RegionBases Bases { get; }
+
+    public RegionLog Log { get; } = new();
+
+    public UnsavedParts Unsaved { get; } = new();
+
+    public RegionLease Lease { get; }
+
+    public RegionLifecycle Lifecycle { get; }
+
+    public RegionDurability Durability { get; }
+
+    public RegionTransfers Transfers { get; }
+
+    /// <summary>Whether this tick may change the region. Stages check this; output is checked against the lease's deadline again when it is sent.</summary>
+    public bool IsAuthoritative => Lease.IsValid && Lifecycle.IsRunning;
+
+    public void BeginTick(long nowMicroseconds)
+    {
+        Lease.Check(nowMicroseconds);
+        Lifecycle.BeginTick();
+        Durability.BeginTick();
+    }
+
+    /// <summary>All players that the next owner must know: those in transit to another region of this server, then those that are here.</summary>
+    public IEnumerable<PlayerRecord> Records() => Transfers.PlayersInTransit().Concat(Players.Select(player => player.Record()));
+
+    /// <summary>
+    /// An id for a new body, hashed from region, epoch and a counter. Among a million bodies the chance of a collision is 1 in 30 million; if the two meet
+    /// in a region, the later one is refused.
+    /// </summary>
+    public BodyId NextBody() => BodyIds.Mix(Id.Packed, Epoch, ++_bodyCount);
+
+    /// <summary>Discards the bodies, transfers and terrain edits of a failed load. None of them was saved, replicated or shown.</summary>
+    public void DiscardLoad()
+    {
+        Bodies = new RegionBodies(Id, Log, Unsaved);
+        Transfers.Clear();
+        Lifecycle.DiscardTerrain();
+    }
+}

@@ -1,0 +1,75 @@
+namespace PlanetarySurvival.Simulation.State;
+
+/// <summary>The phases of an owned region: it loads, runs, may quiesce for a split or merge, and closes its log before it is released.</summary>
+internal sealed class RegionLifecycle(OwnedRegion region, ServerWorld world)
+{
+    /// <summary>The previous owner, until the takeover has been reported.</summary>
+    public Inheritance? PreviousOwner { get; set; }
+
+    /// <summary>The earliest tick of the next load from the database; null while one is in flight or none is needed.</summary>
+    public uint? LoadAtTick { get; set; }
+
+    /// <summary>Loaded terrain edits that are still being applied.</summary>
+    public GroundArrival? LoadingTerrain { get; private set; }
+
+    /// <summary>The replica that the region is loading from. If the region is lost meanwhile, this is still its only state here.</summary>
+    public Replica? LoadingReplica { get; private set; }
+
+    /// <summary>Why the last load was refused; null once the region is loaded.</summary>
+    public RegionClosure? Closure { get; private set; }
+
+    public bool IsLoaded { get; private set; }
+
+    /// <summary>Whether it was loaded and its log open when this tick began, and its log has not been closed since.</summary>
+    public bool IsRunning { get; private set; }
+
+    /// <summary>No player or rolling item drop starts a transfer, because the region is about to be split or merged.</summary>
+    public bool IsQuiescing { get; private set; }
+
+    public uint QuiescingSinceTick { get; private set; }
+
+    /// <summary>The earliest tick of the next attempt to quiesce.</summary>
+    public uint QuiesceAgainTick { get; private set; }
+
+    /// <summary>The last log entry is written: the region's state no longer changes.</summary>
+    public bool IsLogClosed { get; private set; }
+
+    public uint LogClosedTick { get; private set; }
+
+    /// <summary>The region may get no next owner, because the server stops or the region is split or merged: its checkpoint must need no journal.</summary>
+    public bool NeedsFinalCheckpoint { get; set; }
+
+    public void BeginTick() => IsRunning = IsLoaded && !IsLogClosed;
+
+    public void BeginLoad(GroundArrival terrain, Replica? replica = null) => (LoadingTerrain, LoadingReplica) = (terrain, replica ?? LoadingReplica);
+
+    public void FailLoad(RegionClosure? closure, uint retryTicks) => (Closure, LoadAtTick) = (closure ?? Closure, world.Tick + retryTicks);
+
+    public void DiscardTerrain() => LoadingTerrain = null;
+
+    public void CompleteLoad() => (IsLoaded, LoadingTerrain, LoadingReplica, Closure) = (true, null, null, null);
+
+    public void BeginQuiescing() => (IsQuiescing, QuiescingSinceTick) = (true, world.Tick);
+
+    public void EndQuiescing() => IsQuiescing = false;
+
+    public void PostponeQuiescing(uint ticks) => (IsQuiescing, QuiesceAgainTick) = (false, world.Tick + ticks);
+
+    public void CloseLog()
+    {
+        region.Log.Sealed();
+        (IsLogClosed, LogClosedTick) = (true, world.Tick);
+        region.BeginTick(world.Now);
+    }
+
+    /// <summary>The region stays. A new entry tells the replica so, which would otherwise expect to be promoted.</summary>
+    public void ReopenLog()
+    {
+        if (IsLogClosed)
+            region.Log.Saved(region.Durability.DatabaseNumber);
+        IsLogClosed = NeedsFinalCheckpoint = false;
+    }
+}
+
+/// <summary>A region's previous owner, the tick at which the map reassigned the region, and the tick of that owner's last log frame.</summary>
+internal readonly record struct Inheritance(string Server, uint GivenTick, uint? HeardTick);

@@ -1,0 +1,210 @@
+using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.World;
+using PlanetarySurvival.World.Automation;
+using PlanetarySurvival.World.Structures;
+using PlanetarySurvival.World.Voxels;
+
+namespace PlanetarySurvival.Simulation.State;
+
+/// <summary>What all stages of a tick share: who this server is, what it knows of the mesh, and the regions and players it has.</summary>
+internal sealed class ServerWorld(string server, Guid incarnation, VoxelField field, SimulationOptions options, OutputBuffer output)
+{
+    /// <summary>Half a second: the way to the other server, its first snapshot and back, and a heartbeat.</summary>
+    private const uint HandedOverTicks = 45;
+
+    private readonly SpaceEpochs _knownEpochs = new();
+
+    public string Server { get; } = server;
+
+    public Guid Incarnation { get; } = incarnation;
+
+    public Planet Planet { get; } = field.Planet;
+
+    /// <summary>The ground. Only the tick touches it.</summary>
+    public VoxelField Field { get; } = field;
+
+    /// <summary>What has been built on it, here and beyond the borders.</summary>
+    public SolidStructures Structures { get; } = new();
+
+    /// <summary>Which chunks of it have edits.</summary>
+    public GroundLedger Ground { get; } = new(field);
+
+    public SimulationOptions Options { get; } = options;
+
+    public OutputBuffer Output { get; } = output;
+
+    public MeshView Map { get; set; } = MeshView.Empty;
+
+    /// <summary>The present tick; the first is 1.</summary>
+    public uint Tick { get; set; }
+
+    /// <summary>Clock microseconds at the beginning of the tick.</summary>
+    public long Now { get; set; }
+
+    /// <summary>The time of day at the beginning of the tick, in ticks of a <see cref="Base"/> since 1970: machines work by it, on whichever server.</summary>
+    public long Time { get; set; }
+
+    /// <summary>Regions that the map gives to this process, whether or not a lease stands.</summary>
+    public List<OwnedRegion> Regions { get; } = [];
+
+    /// <summary>Players that this server has authority over.</summary>
+    public Dictionary<PlayerId, Player> Players { get; } = [];
+
+    /// <summary>Links that are up: name and incarnation at the other end.</summary>
+    public Dictionary<string, Guid> Peers { get; } = new(StringComparer.Ordinal);
+
+    /// <summary>
+    /// Players with a client that went to another server, and until when this one still names them: the other's report may come a heartbeat later.
+    /// </summary>
+    public List<(PlayerId Player, uint UntilTick)> HandedOver { get; } = [];
+
+    /// <summary>Whether this server is configured with a journal. Without one, the replica alone makes writes durable.</summary>
+    public bool UsesJournal { get; set; }
+
+    /// <summary>Whether the journal takes writes now.</summary>
+    public bool HasJournal { get; set; }
+
+    /// <summary>How far an orderly stop has come.</summary>
+    public StopPhase StopPhase { get; set; }
+
+    /// <summary>By name, the incarnations of peers that announced their last tick. They can never be promoted.</summary>
+    public Dictionary<string, Guid> StoppedPeers { get; } = new(StringComparer.Ordinal);
+
+    /// <summary>When a player that loses its client now leaves the world.</summary>
+    public uint LingerUntilTick => Tick + (uint)(Options.LingerSeconds * ProtocolLimits.TickRate);
+
+    /// <summary>Region loads that were refused because of stored data that cannot be read.</summary>
+    public int GroundRefused { get; set; }
+
+    public ulong Transfers { get; set; }
+
+    public ulong Disconnects { get; set; }
+
+    /// <summary>Ticks in which a player who went on had no input.</summary>
+    public ulong TicksWithoutInput { get; set; }
+
+    /// <summary>What players' clients were refused.</summary>
+    public RefusalCounts Refusals;
+
+    /// <summary>Something that a player's client said was not taken.</summary>
+    public void Refuse(Player player, Refusal reason)
+    {
+        Refusals[(int)reason]++;
+        player.Conduct.Note(reason);
+    }
+
+    /// <summary>The ground changed there, or what was built on it: what lies near finds out anew what it lies on.</summary>
+    public void WakeNear(WorldPosition place, double radiusMetres)
+    {
+        foreach (var region in Regions)
+            region.Bodies.WakeNear(place, radiusMetres);
+    }
+
+    public OwnedRegion? Region(RegionId id)
+    {
+        foreach (var region in Regions)
+        {
+            if (region.Id == id)
+                return region;
+        }
+
+        return null;
+    }
+
+    /// <summary>Whether a server is this one, or the link to the process that the map names is up.</summary>
+    public bool IsLinked(string owner) =>
+        owner == Server || (Peers.TryGetValue(owner, out var linked) && Map.Server(owner)?.Incarnation == linked);
+
+    /// <summary>The region of ours that is this one or has it inside, or null.</summary>
+    public OwnedRegion? RegionAround(RegionId id) => Map.RegionAround(id) is { } view ? Region(view.Region) : null;
+
+    /// <summary>The region of ours that may act and contains a place, or null.</summary>
+    public OwnedRegion? ActingAt(WorldPosition place) =>
+        Map.RegionAt(place) is { } view && Region(view.Region) is { IsAuthoritative: true } region ? region : null;
+
+    /// <summary>Remembers that an epoch of a region exists, and says whether it is not lower than any known one of that space (invariant I4).</summary>
+    public bool IsCurrent(RegionId region, ulong epoch)
+    {
+        var known = Math.Max(_knownEpochs.Of(region), Map.Epochs.Of(region));
+        if (epoch < known)
+            return false;
+
+        if (epoch > known)
+            _knownEpochs.Note(region, epoch);
+        return true;
+    }
+
+    /// <summary>
+    /// Adds and logs a player who logs in or arrives. It stays invisible until that entry is durable (rule T4): a failover could bring back its previous
+    /// epoch, which a client that has seen this one would ignore.
+    /// </summary>
+    public void Admit(Player player)
+    {
+        Restore(player);
+        player.ArrivalNumber = player.LogState();
+        player.Region.Durability.RequestSave();
+    }
+
+    /// <summary>Removes a player who has logged out or has arrived at another server, and logs that.</summary>
+    public void Depart(Player player, string? to = null)
+    {
+        player.Region.Log.PlayerGone(player.Id);
+        if (to is null)
+            Remove(player);
+        else
+            HandOver(player, to);
+    }
+
+    /// <summary>Adds a player that the region's log already holds.</summary>
+    public void Restore(Player player)
+    {
+        player.SinceTick = Tick;
+        Players.Add(player.Id, player);
+        player.Region.Players.Add(player);
+    }
+
+    /// <summary>
+    /// Gives a player up to another server, which will name it as soon as its client was seen there. The client is told where that is, in case it
+    /// does not stand by there yet.
+    /// </summary>
+    public void HandOver(Player player, string? to)
+    {
+        if (player.Client is { } client)
+        {
+            Offer(player, client, to);
+
+            // What it has of the ground is that server's to change now; when it comes back, it says so anew.
+            client.ToldGround &= to == Server;
+            if (client.Seen.Tick > 0)
+                HandedOver.Add((player.Id, Tick + HandedOverTicks));
+        }
+
+        Remove(player);
+    }
+
+    /// <summary>Has a client offered to stand by at another server that is alive.</summary>
+    public void Offer(Player player, Client client, string? name)
+    {
+        if (name == Server || Map.Server(name) is not { Alive: true } server)
+            return;
+
+        client.Offers[server.Name] = (server.Incarnation, Tick);
+        Output.Requests.Add(new OfferStandby(
+            client.Connection, player.Id, player.Session, player.Name, server.Name, server.GameHost, server.GamePort));
+    }
+
+    /// <summary>Gives a player up: it is elsewhere now, or left. Its client, if any, stands by.</summary>
+    public void Remove(Player player)
+    {
+        Players.Remove(player.Id);
+        player.Region.Players.Remove(player);
+        if (player.Client is not { } client)
+            return;
+
+        player.Client = null;
+        client.Player = null;
+        client.Welcomed = false;
+    }
+}

@@ -1,0 +1,247 @@
+using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.World.Voxels;
+
+namespace PlanetarySurvival.Simulation.State;
+
+/// <summary>Something rare that the simulation wants done outside of the tick.</summary>
+public abstract record SimulationRequest;
+
+/// <summary>Something that ended here: told for the log, the metrics and the traces, and nothing has to be done about it.</summary>
+public abstract record Happening : SimulationRequest;
+
+/// <summary>Close a client's connection, with the reason as its last byte.</summary>
+public sealed record DisconnectClient(int Connection, DenyReason Reason) : SimulationRequest;
+
+/// <summary>Mint a ticket for another server and send it to the client in a <see cref="StandbyOffer"/>.</summary>
+public sealed record OfferStandby(int Connection, PlayerId Player, ulong Session, string Name, string Server, string Host, ushort Port)
+    : SimulationRequest;
+
+/// <summary>
+/// Read and claim the player's record, if the region that it names is one of ours; answered with <see cref="PlayerLoad"/>. Only whoever acts for that region
+/// knows that nobody has the player.
+/// </summary>
+/// <param name="Connection">The client that waits.</param>
+/// <param name="Player">Who.</param>
+/// <param name="Session">Of the client.</param>
+/// <param name="Home">Where a player begins that has no record: the smallest region there.</param>
+/// <param name="Regions">Those that this process acts for, each with its epoch.</param>
+public sealed record LoadPlayer(int Connection, PlayerId Player, ulong Session, RegionId Home, IReadOnlyDictionary<RegionId, ulong> Regions)
+    : SimulationRequest
+{
+    /// <summary>The one of <see cref="Regions"/> that a row's region lies in; none if that is somebody else's.</summary>
+    public RegionId RegionAround(RegionId stored)
+    {
+        while (!stored.IsNone && !Regions.ContainsKey(stored))
+            stored = stored.Parent;
+        return stored;
+    }
+}
+
+/// <summary>Read the edited ground and the lumps of a region, once its fence is ours; answered with <see cref="RegionLoad"/>.</summary>
+public sealed record LoadRegion(RegionId Region, ulong Epoch) : SimulationRequest;
+
+/// <summary>Read whom a player lets use what it has built; answered with <see cref="FriendsLoad"/>.</summary>
+public sealed record LoadFriends(PlayerId Owner) : SimulationRequest;
+
+/// <summary>How a <see cref="LoadFriends"/> ended.</summary>
+/// <param name="Owner">Whose friends.</param>
+/// <param name="Friends">Null if the database did not answer.</param>
+public sealed record FriendsLoad(PlayerId Owner, IReadOnlySet<PlayerId>? Friends);
+
+/// <summary>
+/// Write what changed of a region, in one transaction that checks its fence; answered with <see cref="SaveResult"/>. At most one is under way per region.
+/// </summary>
+/// <param name="Region">Which region.</param>
+/// <param name="Epoch">Of its owner.</param>
+/// <param name="Number">The log number at which all of it was so.</param>
+/// <param name="Players">Rows of players.</param>
+public sealed record SaveRegion(RegionId Region, ulong Epoch, ulong Number, IReadOnlyList<PlayerSave> Players) : SimulationRequest
+{
+    /// <summary>What the rows will say of this server's journal.</summary>
+    public JournalUse Journal { get; init; }
+
+    /// <summary>The replica that the rows will name, if any.</summary>
+    public Heir? Heir { get; init; }
+
+    /// <summary>Edited chunks; those without a delta are deleted.</summary>
+    public IReadOnlyList<ChunkEdits> Chunks { get; init; } = [];
+
+    /// <summary>Lumps; those without a state are deleted.</summary>
+    public IReadOnlyList<LumpSave> Lumps { get; init; } = [];
+
+    /// <summary>Its open transfers.</summary>
+    public byte[] Transfers { get; init; } = [];
+}
+
+/// <summary>
+/// The in-sync replica that a checkpoint names. If it is promoted to the next epoch, it acknowledges writes without waiting for the database, because
+/// recovery asks for its journal too (rule R1).
+/// </summary>
+public sealed record Heir(string Server, Guid Incarnation);
+
+/// <summary>What a region's rows say of its owner's journal.</summary>
+public enum JournalUse : byte
+{
+    /// <summary>The rows are all there is.</summary>
+    None = 0,
+
+    /// <summary>The journal is newer, but all that was acknowledged is in the rows or was forfeited: a region need not wait for it.</summary>
+    Helps = 1,
+
+    /// <summary>What was acknowledged may be in the journal alone: the region opens with it, or not at all (rule R2).</summary>
+    Needed = 2,
+}
+
+/// <summary>Fill a blank with the voxels that the planet has there; answered with the same, filled. Always answered while the process lives.</summary>
+public sealed record GenerateChunk(ChunkVoxels Blank) : SimulationRequest;
+
+/// <summary>Tell the coordinators that this process will never act for the pair again.</summary>
+/// <param name="Region">The region.</param>
+/// <param name="Epoch">Of this process.</param>
+/// <param name="Settled">The database has everything of it, and no transfer out of it is open: it can be divided, or united with others.</param>
+public sealed record ReleaseRegion(RegionId Region, ulong Epoch, bool Settled = false) : SimulationRequest;
+
+/// <summary>A transfer out of a region of ours was confirmed or refused: for the log, the metrics and the traces.</summary>
+/// <param name="Id">Which.</param>
+/// <param name="Player">Whose.</param>
+/// <param name="TargetRegion">Where to.</param>
+/// <param name="TargetServer">Whose it was at the commit; may be this server.</param>
+/// <param name="Arrived">False if it was refused or given up.</param>
+/// <param name="IntentTicks">From the intent to the commit; 0 if it was inherited from a former owner.</param>
+/// <param name="Ticks">From the commit to the answer; 0 if it was inherited.</param>
+public sealed record TransferEnded(
+    TransferId Id, PlayerId Player, RegionId TargetRegion, string TargetServer, bool Arrived, uint IntentTicks, uint Ticks) : Happening;
+
+/// <summary>A transfer into a region of ours was answered for the first time: for the traces.</summary>
+/// <param name="Id">Which.</param>
+/// <param name="Player">Whose.</param>
+/// <param name="TargetRegion">Where to.</param>
+/// <param name="SourceServer">Who is answered; may be this server.</param>
+/// <param name="Arrived">False if it was refused.</param>
+/// <param name="Ticks">From the decision to the answer: until it was safe at the backup and in the database.</param>
+public sealed record TransferTaken(TransferId Id, PlayerId Player, RegionId TargetRegion, string SourceServer, bool Arrived, uint Ticks)
+    : Happening;
+
+/// <summary>A client that came with a ticket of the Gateway sees its player, or does not get that far.</summary>
+/// <param name="Player">Whose.</param>
+/// <param name="Ticket">The ticket's nonce.</param>
+/// <param name="TicketIssued">When the Gateway issued it, by its clock.</param>
+/// <param name="Region">Where the player is; none if it has no player.</param>
+/// <param name="Refused">Why it does not get that far.</param>
+/// <param name="ClaimTicks">From the connection to its player, whose row is read and claimed unless it is here already.</param>
+/// <param name="ShowTicks">From there until the client has a snapshot.</param>
+public sealed record PlayerJoined(
+    PlayerId Player, Guid Ticket, DateTimeOffset TicketIssued, RegionId Region, DenyReason Refused, uint ClaimTicks, uint ShowTicks) : Happening;
+
+/// <summary>A region of ours was handed over on purpose.</summary>
+/// <param name="Region">Which.</param>
+/// <param name="Epoch">Of this process; the next owner has the next.</param>
+/// <param name="To">Who has everything of it.</param>
+/// <param name="Players">Players in it, who wait for the next owner.</param>
+/// <param name="Ticks">From its last tick until everything was safe elsewhere.</param>
+public sealed record RegionHandedOver(RegionId Region, ulong Epoch, string? To, int Players, uint Ticks) : Happening;
+
+/// <summary>A region that another process had is simulated here.</summary>
+/// <param name="Region">Which.</param>
+/// <param name="Epoch">Of this process.</param>
+/// <param name="From">Who had it.</param>
+/// <param name="Players">Players that came with it.</param>
+/// <param name="Ticks">From the map that gave it to this process to its first tick.</param>
+/// <param name="PauseTicks">From the former owner's last word about it to its first tick here; null if this process was not its backup.</param>
+public sealed record RegionTakenOver(RegionId Region, ulong Epoch, string From, int Players, uint Ticks, uint? PauseTicks) : Happening;
+
+/// <summary>A player's row as it is written.</summary>
+/// <param name="Player">Whose.</param>
+/// <param name="Epoch">Of the authority over the player; a row with a higher one is not touched.</param>
+/// <param name="Session">The newest login.</param>
+/// <param name="Region">
+/// Where it belongs: the smallest region there can be, within the one that has the player. So the row says who has it however that is divided later.
+/// </param>
+/// <param name="Place">Where it stands.</param>
+/// <param name="Inventory">What it carries.</param>
+/// <param name="Progress">What it has learned.</param>
+/// <param name="Online">False once the player has left.</param>
+public readonly record struct PlayerSave(
+    PlayerId Player, ulong Epoch, ulong Session, RegionId Region, WorldPosition Place, Inventory Inventory, Progress Progress, bool Online);
+
+/// <summary>A lump's row as it is written.</summary>
+/// <param name="Id">Which lump.</param>
+/// <param name="State">Its bytes; null if it is gone.</param>
+/// <param name="Cell">Where it belongs, as <see cref="PlayerSave"/> says it; none if it is gone.</param>
+public readonly record struct LumpSave(ulong Id, byte[]? State, RegionId Cell);
+
+/// <summary>How a <see cref="LoadRegion"/> ended.</summary>
+/// <param name="Region">The region.</param>
+/// <param name="Epoch">The epoch that asked.</param>
+/// <param name="Outcome">As of a save: read, refused by the fence, or failed.</param>
+/// <param name="IsNew">Nothing of it was ever written.</param>
+/// <param name="Chunks">Its edited chunks.</param>
+/// <param name="Lumps">Rows of its item drops and structures.</param>
+public sealed record RegionLoad(
+    RegionId Region, ulong Epoch, SaveOutcome Outcome, bool IsNew, IReadOnlyList<ChunkEdits> Chunks, IReadOnlyList<LumpSave> Lumps)
+{
+    /// <summary>What the rows say of themselves: those of this region, and of the regions that had its space when it was divided otherwise.</summary>
+    internal IReadOnlyDictionary<RegionId, JournalNote> Notes { get; init; } = new Dictionary<RegionId, JournalNote>();
+
+    /// <summary>The region as a former owner's journal has it, which is newer than the rows; null if the rows are what it opens with.</summary>
+    internal Replica? Journaled { get; init; }
+
+    /// <summary>Why a failed load must not be replaced by an older state; null if only the database did not answer.</summary>
+    internal RegionClosure? Closure { get; init; }
+}
+
+/// <summary>How a <see cref="SaveRegion"/> ended.</summary>
+/// <param name="Region">The region.</param>
+/// <param name="Epoch">The epoch that wrote.</param>
+/// <param name="Number">The region's log number up to which the database now holds everything; meaningful if committed.</param>
+/// <param name="Outcome">Committed, refused by the fence, or failed (nothing written; ask again).</param>
+/// <param name="Stale">Players whose rows belong to a higher epoch: this server has no authority over them any more.</param>
+public sealed record SaveResult(RegionId Region, ulong Epoch, ulong Number, SaveOutcome Outcome, IReadOnlyList<PlayerId> Stale);
+
+/// <summary>See <see cref="SaveResult"/>.</summary>
+public enum SaveOutcome
+{
+    /// <summary>In the database.</summary>
+    Committed,
+
+    /// <summary>The region has a newer owner.</summary>
+    Fenced,
+
+    /// <summary>The database did not take it; nothing was written.</summary>
+    Failed,
+}
+
+/// <summary>How a <see cref="LoadPlayer"/> ended.</summary>
+/// <param name="Connection">The client that waits.</param>
+/// <param name="Player">Who.</param>
+/// <param name="Session">The session that claimed.</param>
+/// <param name="Outcome">Whether the record was claimed.</param>
+/// <param name="Epoch">The epoch at which the player goes on: one above its row's.</param>
+/// <param name="Region">The region that the player belongs to.</param>
+/// <param name="Place">Where the player was last; null for a new player.</param>
+/// <param name="Inventory">What it carries.</param>
+/// <param name="Progress">What it has learned.</param>
+public sealed record PlayerLoad(
+    int Connection, PlayerId Player, ulong Session, LoadOutcome Outcome, ulong Epoch, RegionId Region, WorldPosition? Place, Inventory Inventory,
+    Progress Progress = default);
+
+/// <summary>See <see cref="PlayerLoad"/>.</summary>
+public enum LoadOutcome
+{
+    /// <summary>The record is this server's now.</summary>
+    Claimed,
+
+    /// <summary>Another process acts for the player's region, or nobody does.</summary>
+    Elsewhere,
+
+    /// <summary>A newer session has the record.</summary>
+    Replaced,
+
+    /// <summary>An operator has shut the player out.</summary>
+    Banned,
+
+    /// <summary>The database did not answer, or someone else claimed at the same time.</summary>
+    Failed,
+}

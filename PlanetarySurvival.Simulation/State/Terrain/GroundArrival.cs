@@ -1,0 +1,63 @@
+using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.World.Edits;
+
+namespace PlanetarySurvival.Simulation.State;
+
+/// <summary>All edits of a chunk, as they are stored.</summary>
+/// <param name="Chunk">Which chunk.</param>
+/// <param name="Stamp">See <see cref="GroundLedger"/>.</param>
+/// <param name="Delta">Bytes of its delta; null if there are none any more.</param>
+public readonly record struct ChunkEdits(ChunkId Chunk, ulong Stamp, byte[]? Delta);
+
+/// <summary>
+/// The edits with which a region opens, on their way into the server's field: some in each tick, however many there are. The region acts when all are
+/// there. What the field has already, since it lies near a border or the region was here before, stays as it is.
+/// </summary>
+internal sealed class GroundArrival
+{
+    /// <summary>Bytes of deltas that one tick takes in: at most 2 ms.</summary>
+    private const int BytesPerTick = 256 * 1024;
+
+    private readonly GroundLedger _here;
+    private readonly GroundLedger? _replica;
+    private readonly Queue<ChunkEdits> _edits;
+
+    /// <summary>From the database.</summary>
+    public GroundArrival(GroundLedger here, RegionId region, IEnumerable<ChunkEdits> stored)
+    {
+        _here = here;
+        _edits = new Queue<ChunkEdits>(stored);
+
+        // Copies of what a former owner did and nobody kept.
+        var arriving = _edits.Select(edits => edits.Chunk).ToHashSet();
+        foreach (var chunk in here.Of(region))
+        {
+            if (!arriving.Contains(chunk))
+                _edits.Enqueue(new ChunkEdits(chunk, 0, null));
+        }
+    }
+
+    /// <summary>From a replica of ours.</summary>
+    public GroundArrival(GroundLedger here, RegionId region, GroundLedger replica)
+        : this(here, region, replica.Chunks.Select(chunk => new ChunkEdits(chunk, replica.StampOf(chunk), null))) => _replica = replica;
+
+    /// <summary>The first chunk whose edits were malformed; null if there was none.</summary>
+    public ChunkId? Malformed { get; private set; }
+
+    /// <summary>Takes the next ones in. True once all were tried.</summary>
+    public bool Step()
+    {
+        for (var left = BytesPerTick; left > 0 && _edits.TryDequeue(out var edits);)
+        {
+            if (_here.StampOf(edits.Chunk) == edits.Stamp)
+                continue;
+
+            var delta = edits.Stamp == 0 ? ChunkDelta.None : edits.Delta is { } stored ? stored : _replica!.Encode(edits.Chunk);
+            if (!_here.TryTake(edits.Chunk, edits.Stamp, isChange: false, delta))
+                Malformed ??= edits.Chunk;
+            left -= delta.Length;
+        }
+
+        return _edits.Count == 0;
+    }
+}

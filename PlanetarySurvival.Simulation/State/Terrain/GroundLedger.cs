@@ -1,0 +1,65 @@
+using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.World.Edits;
+using PlanetarySurvival.World.Voxels;
+
+namespace PlanetarySurvival.Simulation.State;
+
+/// <summary>
+/// Which chunks of a field have edits, and a stamp for the state of each: who has the same stamp has the same edits. In the server's own field, regions
+/// of ours are the truth, and what lies near them in regions of others is a copy; each replica has a field of its own.
+/// </summary>
+internal sealed class GroundLedger(VoxelField field)
+{
+    /// <summary>The bytes of one chunk's edits in a log or frame, before the delta.</summary>
+    public const int HeaderSize = 21;
+
+    private readonly Dictionary<ChunkId, ulong> _stamps = [];
+    private byte[] _buffer = [];
+
+    /// <summary>Grows with every change.</summary>
+    public uint Revision { get; private set; }
+
+    /// <summary>Chunks that have edits, in no order.</summary>
+    public Dictionary<ChunkId, ulong>.KeyCollection Chunks => _stamps.Keys;
+
+    /// <summary>The stamp of a chunk; 0 if it is as the planet has it.</summary>
+    public ulong StampOf(ChunkId chunk) => _stamps.GetValueOrDefault(chunk);
+
+    /// <summary>The edited chunks of a region.</summary>
+    public List<ChunkId> Of(RegionId region) => [.. _stamps.Keys.Where(chunk => chunk.Region(region.Level) == region)];
+
+    /// <summary>Notes that an edit made another state of a chunk.</summary>
+    public void Changed(ChunkId chunk, ulong stamp)
+    {
+        Revision++;
+        if (field.DeltaOf(chunk) is null)
+            _stamps.Remove(chunk);
+        else
+            _stamps[chunk] = stamp;
+    }
+
+    /// <summary>Takes a state from elsewhere: all edits of a chunk, or a change on top of those that are here. False if it is none or has no room.</summary>
+    public bool TryTake(ChunkId chunk, ulong stamp, bool isChange, ReadOnlySpan<byte> delta)
+    {
+        if ((isChange ? field.ApplyChange(chunk, delta) : field.LoadDelta(chunk, delta)) != DeltaOutcome.Taken)
+            return false;
+
+        Changed(chunk, stamp);
+        return true;
+    }
+
+    /// <summary>Forgets the edits of a chunk.</summary>
+    public void Forget(ChunkId chunk) => TryTake(chunk, 0, isChange: false, ChunkDelta.None);
+
+    /// <summary>All edits of a chunk, in a buffer that holds them until the next call.</summary>
+    public ReadOnlySpan<byte> Encode(ChunkId chunk)
+    {
+        if (field.DeltaOf(chunk) is not { } delta)
+            return ChunkDelta.None;
+
+        int length;
+        while ((length = delta.Encode(_buffer)) == 0)
+            Array.Resize(ref _buffer, Math.Max(4096, 2 * _buffer.Length));
+        return _buffer.AsSpan(0, length);
+    }
+}

@@ -1,0 +1,37 @@
+using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Contracts.Space;
+
+namespace PlanetarySurvival.Simulation.State;
+
+/// <summary>
+/// What a lump crosses a face for, if it does not just roll: it goes into a player's hands, or into the ground. Only the commit says so. Whoever acts next for
+/// its region does not know it: the lump then has arrived already, or stays and lies there.
+/// </summary>
+/// <param name="Player">Who gets it, or fills with it; none if it rolls.</param>
+/// <param name="Sequence">Of the input that asked for it.</param>
+/// <param name="Size">Radius of the ball that it fills, in 1/16 m; 0 if the player gets it.</param>
+/// <param name="Place">The middle of that ball.</param>
+internal readonly record struct LumpOrder(PlayerId Player, uint Sequence, byte Size, WorldPosition Place)
+{
+    /// <summary>Bytes on the wire.</summary>
+    public const int Bytes = 37;
+
+    public bool IsNone => Player == default;
+
+    /// <summary>Whether the target fills ground with it.</summary>
+    public bool Fills => Size > 0;
+
+    public void Write(ref WireWriter writer)
+    {
+        writer.UInt64(Player.Value);
+        writer.UInt32(Sequence);
+        writer.Byte(Size);
+        writer.Int64(Place.X);
+        writer.Int64(Place.Y);
+        writer.Int64(Place.Z);
+    }
+
+    public static LumpOrder Read(ref WireReader reader) =>
+        new(new PlayerId(reader.UInt64()), reader.UInt32(), reader.Byte(), new WorldPosition(reader.Int64(), reader.Int64(), reader.Int64()));
+}

@@ -1,0 +1,60 @@
+using PlanetarySurvival.Contracts.Space;
+
+namespace PlanetarySurvival.Simulation.State;
+
+/// <summary>How far a transfer has come at its source.</summary>
+internal enum TransferState : byte
+{
+    /// <summary>In the log; the traveller still lives here and the source may abort alone (rule T5).</summary>
+    Intended,
+
+    /// <summary>The commit was sent: only the target can say that the traveller did not arrive (rule T5).</summary>
+    Committed,
+
+    /// <summary>Inherited from a former owner: the target is asked what became of it (rule T3).</summary>
+    Asking,
+}
+
+/// <summary>A transfer out of a region of ours.</summary>
+internal sealed class OutgoingTransfer(TransferId id, TransferIntent intent, TransferState state)
+{
+    public TransferId Id { get; } = id;
+
+    /// <summary>What the log says of it.</summary>
+    public TransferIntent Intent { get; } = intent;
+
+    public Traveller Traveller => Intent.Traveller;
+
+    /// <summary>The cell that it goes to; the region around it is asked.</summary>
+    public RegionId Target => Intent.Target;
+
+    /// <summary>What a lump goes there for.</summary>
+    public LumpOrder Order { get; init; }
+
+    public TransferState State { get; set; } = state;
+
+    /// <summary>The log number of the intent.</summary>
+    public ulong Number { get; init; }
+
+    public uint BeganTick { get; init; }
+
+    public uint CommittedTick { get; set; }
+
+    /// <summary>When the commit or the question was last sent.</summary>
+    public uint SentTick { get; set; }
+
+    /// <summary>
+    /// The player at the commit, or as it was inherited. An arrival on this same server takes it out of the source region before that arrival is durable.
+    /// </summary>
+    public PlayerRecord? Committed { get; set; }
+
+    /// <summary>The commit as it was first sent: repetitions say the same, whatever has become of the player here.</summary>
+    public byte[] Commit { get; set; } = [];
+}
+
+/// <summary>What became of a transfer into a region of ours.</summary>
+/// <param name="Decision">What the log says of it.</param>
+/// <param name="Number">The log number that must be safe before the source is answered (rule T6).</param>
+/// <param name="DecidedTick">When it was decided here.</param>
+/// <param name="IsAnswered">Whether the source was told at least once; a repeated commit is answered again.</param>
+internal readonly record struct TransferOutcome(TransferDecision Decision, ulong Number, uint DecidedTick, bool IsAnswered = false);

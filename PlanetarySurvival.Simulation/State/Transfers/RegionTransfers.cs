@@ -1,0 +1,128 @@
+using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.World.Bodies;
+
+namespace PlanetarySurvival.Simulation.State;
+
+/// <summary>A region's transfers in both directions. Beginning, deciding and closing one also writes its log entry.</summary>
+internal sealed class RegionTransfers(OwnedRegion region)
+{
+    private uint _count;
+
+    /// <summary>Open transfers out of the region.</summary>
+    public Dictionary<TransferId, OutgoingTransfer> Outgoing { get; } = [];
+
+    /// <summary>Ended transfers whose close waits for its log entry to be durable. <c>To</c> is null if the target never heard of the transfer.</summary>
+    public Queue<(TransferId Id, string? To, ulong Number)> Closing { get; } = new();
+
+    /// <summary>Item drops whose transfers begin in this tick.</summary>
+    public List<(BodyId Lump, RegionId Target, LumpOrder Order)> QueuedDrops { get; } = [];
+
+    /// <summary>The earliest tick at which item drops roll out again, after a neighbour had no room for one.</summary>
+    public uint DropsLeaveAtTick { get; set; }
+
+    /// <summary>Decisions on transfers into the region, until their source closes them.</summary>
+    public Dictionary<TransferId, TransferOutcome> Outcomes { get; } = [];
+
+    /// <summary>By source region: lower ids are refused and forgotten (rule T6).</summary>
+    public Dictionary<RegionId, TransferId> Watermarks { get; } = [];
+
+    /// <summary>Queues an item drop for another region and freezes it, so that nobody picks it up here.</summary>
+    public void Queue(BodyId drop, RegionId target, in LumpOrder order)
+    {
+        region.Bodies.Freeze(drop);
+        QueuedDrops.Add((drop, target, order));
+    }
+
+    public OutgoingTransfer Begin(in TransferIntent intent, in LumpOrder order, uint tick)
+    {
+        var id = new TransferId(region.Id, region.Epoch, ++_count);
+        var transfer = new OutgoingTransfer(id, intent, TransferState.Intended) { Number = region.Log.Intent(id, intent), BeganTick = tick, Order = order };
+        Outgoing.Add(id, transfer);
+        return transfer;
+    }
+
+    public void Close(OutgoingTransfer transfer, string? to)
+    {
+        Outgoing.Remove(transfer.Id);
+        Closing.Enqueue((transfer.Id, to, region.Log.IntentClosed(transfer.Id)));
+    }
+
+    /// <summary>The lowest id that this region or its next owner could still ask about: an open transfer, or one whose end is not durable yet.</summary>
+    public TransferId LowestOpen()
+    {
+        var lowest = new TransferId(region.Id, region.Epoch, _count + 1);
+        foreach (var open in Outgoing.Keys)
+            lowest = open.IsBelow(lowest) ? open : lowest;
+        foreach (var (ended, _, _) in Closing)
+            lowest = ended.IsBelow(lowest) ? ended : lowest;
+        return lowest;
+    }
+
+    /// <summary>Records a decision. An arriving player's state is the next entry and an item drop's an earlier one; the answer waits for both.</summary>
+    public void Decide(TransferId id, in TransferDecision decision, uint tick)
+    {
+        var number = region.Log.Outcome(id, decision);
+        Outcomes[id] = new TransferOutcome(decision, decision.Arrived && !decision.Traveller.IsLump ? number + 1 : number, tick);
+    }
+
+    /// <summary>Forgets a source's decisions below an id, and raises its watermark.</summary>
+    public void ForgetBelow(TransferId lowestOpen)
+    {
+        foreach (var old in Outcomes.Keys.Where(known => known.Source == lowestOpen.Source && known.IsBelow(lowestOpen)).ToArray())
+            Outcomes.Remove(old);
+        if (Watermarks.TryGetValue(lowestOpen.Source, out var mark) && !mark.IsBelow(lowestOpen))
+            return;
+
+        Watermarks[lowestOpen.Source] = lowestOpen;
+        region.Log.Watermark(lowestOpen);
+    }
+
+    public bool IsBelowWatermark(TransferId id) => Watermarks.TryGetValue(id.Source, out var mark) && id.IsBelow(mark);
+
+    /// <summary>Whether an item drop has an open transfer. It must not get a second one: it would arrive twice.</summary>
+    public bool IsLeaving(BodyId drop)
+    {
+        foreach (var transfer in Outgoing.Values)
+        {
+            if (transfer.Traveller == Traveller.Of(drop))
+                return true;
+        }
+
+        return false;
+    }
+
+    public bool IsLeaving(PlayerId player) => Outgoing.Values.Any(transfer => !transfer.Traveller.IsLump && transfer.Traveller.Player == player);
+
+    /// <summary>Players that left for another region of this server, and whose transfers are still open.</summary>
+    public IEnumerable<PlayerRecord> PlayersInTransit() => Outgoing.Values
+        .Where(transfer => transfer.Committed is not null && !region.Players.Exists(player => player.Id == transfer.Traveller.Player))
+        .Select(transfer => transfer.Committed!.Value)
+        .OrderBy(record => record.Epoch);
+
+    /// <summary>Takes over a previous owner's open intent. Its player stays frozen until the target has been queried (rule T3).</summary>
+    public void RestoreIntent(TransferId id, in TransferIntent intent, PlayerRecord? record)
+    {
+        var transfer = new OutgoingTransfer(id, intent, TransferState.Asking) { Committed = record };
+        Outgoing.Add(id, transfer);
+        if (region.Players.Find(player => Traveller.Of(player.Id, player.Epoch) == transfer.Traveller) is { } present)
+            present.Transfer = transfer;
+    }
+
+    /// <summary>Freezes the item drops of restored intents, for the same reason.</summary>
+    public void FreezeLeavingDrops()
+    {
+        foreach (var transfer in Outgoing.Values)
+        {
+            if (transfer.Traveller.IsLump)
+                region.Bodies.Freeze(transfer.Traveller.Lump);
+        }
+    }
+
+    public void Clear()
+    {
+        Outgoing.Clear();
+        Outcomes.Clear();
+        Watermarks.Clear();
+    }
+}

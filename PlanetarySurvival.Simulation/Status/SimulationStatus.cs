@@ -1,0 +1,79 @@
+using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Transfers;
+
+namespace PlanetarySurvival.Simulation.Status;
+
+/// <summary>What the simulation tells the rest of the process, made anew every few ticks. Immutable.</summary>
+/// <param name="Tick">The last tick.</param>
+/// <param name="MapRevision">Of the map that the simulation acts by.</param>
+/// <param name="Players">Players that this server acts for and whose clients prove to see snapshots.</param>
+/// <param name="Entities">Players that this server simulates, with or without a client.</param>
+/// <param name="Regions">Regions to ask permission for.</param>
+/// <param name="Wanted">Regions that something is near or in.</param>
+/// <param name="Playing">Players with a client, and for a moment those that were handed over to another server.</param>
+/// <param name="Transfers">Players that arrived from another process and were then seen.</param>
+/// <param name="Disconnects">Sessions that were lost.</param>
+/// <param name="Chunks">Chunks of the ground at hand.</param>
+/// <param name="TicksWithoutInput">Ticks in which a player who went on had no input, all players together.</param>
+/// <param name="Refusals">What players' clients were refused, all together.</param>
+/// <param name="Present">Where each simulated player is.</param>
+public sealed record SimulationStatus(
+    uint Tick, ulong MapRevision, int Players, int Entities, IReadOnlyList<RegionStatus> Regions, IReadOnlyList<RegionId> Wanted,
+    IReadOnlyList<PlayerId> Playing, ulong Transfers, ulong Disconnects, int Chunks, ulong TicksWithoutInput, RefusalCounts Refusals,
+    IReadOnlyDictionary<PlayerId, PlayerPresence> Present)
+{
+    /// <summary>A region will be ours in a moment, or is and waits for its first permission: nobody acts for its players meanwhile.</summary>
+    public bool ExpectsRegion { get; init; }
+
+    /// <summary>Regions that will be ours in a moment, as far as can be told, and the epochs that they will have: permission is asked for beforehand.</summary>
+    public IReadOnlyList<(RegionId Region, ulong Epoch)> Expected { get; init; } = [];
+
+    /// <summary>Servers that this one cannot replicate to.</summary>
+    public IReadOnlyList<string> Unreachable { get; init; } = [];
+
+    /// <summary>Frames for the coordinator to pass on.</summary>
+    public IReadOnlyList<RelayedFrame> Relay { get; init; } = [];
+
+    /// <summary>In <see cref="StopPhase.Closing"/>: every region has its final checkpoint, and none is migrating to this server.</summary>
+    public bool IsClosed { get; init; }
+
+    /// <summary>Region loads that were refused because of stored data that cannot be read.</summary>
+    public int GroundRefused { get; init; }
+
+    /// <summary>What players' clients were refused, for those that ever were.</summary>
+    public IReadOnlyDictionary<PlayerId, RefusalCounts> Refused { get; init; } = new Dictionary<PlayerId, RefusalCounts>();
+
+    /// <summary>The regions that this server owns and keeps closed.</summary>
+    public IEnumerable<(RegionId Region, RegionClosure Closure)> ClosedRegions =>
+        Regions.Where(region => region.Closure is not null).Select(region => (region.Region, region.Closure!));
+
+    /// <summary>Before the first tick.</summary>
+    public static readonly SimulationStatus None = new(0, 0, 0, 0, [], [], [], 0, 0, 0, 0, default, new Dictionary<PlayerId, PlayerPresence>());
+}
+
+/// <summary>A region that the map gives to this process.</summary>
+/// <param name="Region">Which.</param>
+/// <param name="Epoch">The epoch to ask permission for.</param>
+/// <param name="Acting">Whether permission stands now.</param>
+/// <param name="WasGranted">Whether a coordinator ever gave it for this epoch, and nobody took it back.</param>
+/// <param name="Players">Players with a client.</param>
+/// <param name="SyncedBackup">The incarnation that holds everything, or default.</param>
+public readonly record struct RegionStatus(RegionId Region, ulong Epoch, bool Acting, bool WasGranted, int Players, Guid SyncedBackup)
+{
+    /// <summary>Why the region stays closed; null if it is open or only loading.</summary>
+    public RegionClosure? Closure { get; init; }
+}
+
+/// <summary>Where a player is.</summary>
+/// <param name="Region">The region it belongs to.</param>
+/// <param name="Place">Where its feet are.</param>
+/// <param name="Moving">Whether it is between servers.</param>
+/// <param name="SinceTick">Since when it is in this region.</param>
+/// <param name="InputsWaiting">Inputs that are here beforehand.</param>
+/// <param name="TicksWithoutInput">Ticks in which it went on and had no input.</param>
+/// <param name="RoundTripMilliseconds">To its client and back; 0 without one.</param>
+/// <param name="LossShare">Of the datagrams lately sent to its client, 0 to 1.</param>
+public readonly record struct PlayerPresence(
+    RegionId Region, WorldPosition Place, bool Moving, uint SinceTick, int InputsWaiting, uint TicksWithoutInput, float RoundTripMilliseconds, float LossShare);

@@ -1,0 +1,168 @@
+using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Simulation.Borders;
+using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.World.Edits;
+
+namespace PlanetarySurvival.Simulation.Terrain;
+
+/// <summary>
+/// Tells of edits: each change at once to the region's log, to the clients near it and to the neighbours; and to each client, nearest first and as fast as
+/// its way bears it, the edited chunks around it that it does not have as they are.
+/// </summary>
+internal sealed class GroundStage(ServerWorld world, GroundCopies copies)
+{
+    /// <summary>Chunks so far around a player are told of.</summary>
+    private const int NearChunks = 4;
+
+    /// <summary>Between two looks at what a client lacks.</summary>
+    private const uint TicksPerLook = 15;
+
+    // By distance from the one in the middle.
+    private static readonly (int X, int Y, int Z)[] Around =
+    [
+        .. from x in Enumerable.Range(-NearChunks, 2 * NearChunks + 1)
+           from y in Enumerable.Range(-NearChunks, 2 * NearChunks + 1)
+           from z in Enumerable.Range(-NearChunks, 2 * NearChunks + 1)
+           let distance = x * x + y * y + z * z
+           where distance <= NearChunks * NearChunks
+           orderby distance
+           select (x, y, z),
+    ];
+
+    private readonly byte[] _part = new byte[ProtocolLimits.GroundBytesMax];
+
+    /// <summary>A client said which edits it has.</summary>
+    public static void Held(Client client, ReadOnlySpan<byte> message)
+    {
+        Span<GroundStamp> chunks = stackalloc GroundStamp[ProtocolLimits.GroundChunksMax];
+        if (client.Player is null || !GroundHeld.TryRead(message, chunks, out var count))
+            return;
+
+        client.ToldGround = true;
+        client.GroundSeen = default;
+        client.Ground.Clear();
+        foreach (var held in chunks[..count])
+            client.Ground[held.Chunk] = held.Stamp;
+    }
+
+    /// <summary>An edit was made in a region of ours.</summary>
+    public void Changed(OwnedRegion region, TerrainChanges changes)
+    {
+        for (var i = 0; i < changes.Count; i++)
+        {
+            var chunk = changes.Chunk(i);
+            var bytes = changes.Bytes(i);
+            var before = world.Ground.StampOf(chunk);
+            var stamp = region.Log.NextStamp(region.Epoch);
+            region.Unsaved.Chunks[chunk] = region.Log.Ground(chunk, stamp, isChange: true, isSaved: false, bytes);
+            world.Ground.Changed(chunk, stamp);
+            TellClients(chunk, before, bytes);
+            copies.Changed(region, chunk, before, bytes);
+        }
+    }
+
+    public void Step()
+    {
+        foreach (var region in world.Regions)
+        {
+            foreach (var player in region.Players)
+            {
+                if (!region.IsAuthoritative || player.Client is not { ToldGround: true } client)
+                    continue;
+
+                var path = client.Path;
+                client.GroundCredit = Math.Min(client.GroundCredit + path.BytesPerSecondMax / (2 * ProtocolLimits.TickRate), path.BytesPerSecondMax / 4);
+                if ((world.Tick + (uint)client.Connection) % TicksPerLook == 0)
+                    Look(player, client);
+            }
+        }
+    }
+
+    private void TellClients(ChunkId chunk, ulong before, ReadOnlySpan<byte> change)
+    {
+        foreach (var player in world.Players.Values)
+        {
+            // Who has another state, or no room now, gets all of the chunk at a next look.
+            if (player.Client is { ToldGround: true } client && IsNear(player, chunk) && HasRoom(client) &&
+                client.Ground.GetValueOrDefault(chunk) == before && (before != 0 || client.Ground.Count < ProtocolLimits.GroundChunksMax))
+                Send(player, client, new GroundDelta(chunk, world.Ground.StampOf(chunk), isChange: true, change));
+        }
+    }
+
+    private void Look(Player player, Client client)
+    {
+        var centre = ChunkId.At(player.Place);
+        if (client.GroundSeen == (centre, world.Ground.Revision))
+            return;
+
+        var isAll = true;
+        foreach (var (x, y, z) in Around)
+        {
+            var chunk = centre.Neighbour(x, y, z);
+            if (client.Ground.GetValueOrDefault(chunk) == world.Ground.StampOf(chunk))
+                continue;
+            if (!copies.IsKnown(chunk))
+            {
+                isAll = false;
+                continue;
+            }
+
+            if (!HasRoom(client))
+                return;
+
+            if (client.Ground.Count == ProtocolLimits.GroundChunksMax && !client.Ground.ContainsKey(chunk) && !TryForgetFarther(player, client, chunk))
+                return;
+            SendAll(player, client, chunk);
+        }
+
+        if (isAll)
+            client.GroundSeen = (centre, world.Ground.Revision);
+    }
+
+    private void SendAll(Player player, Client client, ChunkId chunk)
+    {
+        var stamp = world.Ground.StampOf(chunk);
+        for (var next = 0; next < ChunkDelta.BlocksMax;)
+        {
+            var isChange = next > 0;
+            var length = world.Field.EncodeDelta(chunk, _part, ref next);
+            Send(player, client, new GroundDelta(chunk, stamp, isChange, _part.AsSpan(0, length)));
+        }
+    }
+
+    /// <summary>Makes room for a nearer chunk: the client forgets the farthest that it has.</summary>
+    private bool TryForgetFarther(Player player, Client client, ChunkId chunk)
+    {
+        var centre = ChunkId.At(player.Place);
+        var farthest = client.Ground.Keys.MaxBy(held => Distance(held, centre));
+        if (Distance(farthest, centre) <= Distance(chunk, centre))
+            return false;
+
+        Send(player, client, new GroundDelta(farthest, 0, isChange: false, ChunkDelta.None));
+        return true;
+    }
+
+    private void Send(Player player, Client client, in GroundDelta delta)
+    {
+        if (delta.Stamp == 0)
+            client.Ground.Remove(delta.Chunk);
+        else
+            client.Ground[delta.Chunk] = delta.Stamp;
+
+        var length = delta.Write(world.Output.Reserve(GroundDelta.HeaderSize + delta.Delta.Length));
+        world.Output.CommitClient(client.Connection, length, Delivery.Bulk, player.Region.Lease.Deadline);
+        client.GroundCredit -= length;
+    }
+
+    /// <summary>Half of what the way bears goes to the ground, a quarter of a second's bytes at once.</summary>
+    private static bool HasRoom(Client client) => client.GroundCredit > 0 && client.Path.BulkBytesWaiting < client.Path.BytesPerSecondMax / 4;
+
+    private static bool IsNear(Player player, ChunkId chunk) => Distance(ChunkId.At(player.Place), chunk) <= NearChunks * NearChunks;
+
+    private static long Distance(ChunkId a, ChunkId b)
+    {
+        long x = a.X - b.X, y = a.Y - b.Y, z = a.Z - b.Z;
+        return x * x + y * y + z * z;
+    }
+}

@@ -1,0 +1,66 @@
+using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.World.Bodies;
+
+namespace PlanetarySurvival.Simulation.Transfers;
+
+/// <summary>
+/// Finds the lumps that lie or roll beyond their region's faces. Those that touch each other go together, when their centre of mass is far enough outside
+/// (<see cref="IslandOwner"/>).
+/// </summary>
+internal sealed class LeavingLumps(ServerWorld world)
+{
+    /// <summary>Between two looks: what rolls at 10 m/s gets 0.7 m further.</summary>
+    private const uint TicksPerLook = 6;
+
+    private readonly IslandBody[] _island = new IslandBody[RegionBodies.RestoredMax];
+    private readonly HashSet<BodyId> _decided = [];
+    private readonly List<RegionId> _regions = [];
+    private readonly List<(BodyId Lump, RegionId Target)> _leaving = [];
+
+    /// <summary>Those that leave a region now, and where to. The list is valid until the next call.</summary>
+    public List<(BodyId Lump, RegionId Target)> Of(OwnedRegion region)
+    {
+        _leaving.Clear();
+        if (world.Tick % TicksPerLook != 0 || world.Tick < region.Transfers.DropsLeaveAtTick)
+            return _leaving;
+
+        _decided.Clear();
+        for (var row = 0; row < region.Bodies.FreeCount; row++)
+        {
+            var body = region.Bodies[row].Body;
+            if (!region.Id.Contains(body.Place) && _decided.Add(body.Island))
+                Decide(region, body.Island);
+        }
+
+        return _leaving;
+    }
+
+    private void Decide(OwnedRegion region, BodyId island)
+    {
+        var count = 0;
+        _regions.Clear();
+        _regions.Add(region.Id);
+        for (var row = 0; row < region.Bodies.FreeCount; row++)
+        {
+            var body = region.Bodies[row].Body;
+            if (body.Island != island)
+                continue;
+
+            _island[count++] = new IslandBody(body.Id, body.Place, (long)(body.MassKilograms * 1000), region.Id, -IslandOwner.HoldTicks);
+            if (world.Map.RegionAt(body.Place) is { Open: true } there && !_regions.Contains(there.Region))
+                _regions.Add(there.Region);
+        }
+
+        var bodies = _island.AsSpan(0, count);
+        var target = IslandOwner.Decide(bodies, System.Runtime.InteropServices.CollectionsMarshal.AsSpan(_regions), world.Tick);
+        if (target == region.Id)
+            return;
+
+        foreach (ref readonly var body in bodies)
+        {
+            if (!region.Transfers.IsLeaving(body.Id))
+                _leaving.Add((body.Id, target));
+        }
+    }
+}

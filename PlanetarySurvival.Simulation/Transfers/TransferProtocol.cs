@@ -1,0 +1,84 @@
+using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Simulation.Actions;
+using PlanetarySurvival.Simulation.State;
+
+namespace PlanetarySurvival.Simulation.Transfers;
+
+/// <summary>
+/// Moves players and item drops between regions (docs/rules.md, T0 to T6). The source logs an intent. Once that is durable, it freezes the entity and sends
+/// the commit. The target logs the arrival and answers once that is durable and, for a player, in the database. The source removes the entity and sends the
+/// close once that is durable. Messages are idempotent and repeated until answered. Two regions of one server take the same steps without the network.
+/// </summary>
+/// <remarks>
+/// A transfer is addressed to a cell, the smallest possible region. The region around that cell decides, so a query finds the decision across splits and
+/// merges. Each frame is a kind and a TransferId (20 bytes), followed by:
+/// <code>
+/// commit    target cell (8), unused µs of the player's TimeBudget (4), PlayerRecord with the source's epoch and the body relative to the target region
+/// lump      target cell (8), Lump, LumpOrder (37): the commit of an item drop
+/// answer    arrived (1), Traveller (16)
+/// close     lowest open id of the source region (20)
+/// question  Traveller (16), target cell (8), epoch of the querying region (8)
+/// </code></remarks>
+internal sealed class TransferProtocol
+{
+    private readonly ServerWorld _world;
+    private readonly TransferChannel _channel;
+    private readonly TransferSource _source;
+    private readonly TransferTarget _target;
+
+    public TransferProtocol(ServerWorld world, Errands errands, TransferRelay relay)
+    {
+        _world = world;
+        _channel = new TransferChannel(world, relay);
+        _source = new TransferSource(world, errands, _channel);
+        _target = new TransferTarget(world, errands, _channel, _source);
+    }
+
+    public void Step()
+    {
+        foreach (var region in _world.Regions)
+        {
+            if (!region.IsAuthoritative)
+                continue;
+
+            _source.Step(region);
+            _target.Step(region);
+        }
+
+        // Frames that these cause are delivered in the next tick.
+        for (var i = _channel.Loopback.Count; i > 0; i--)
+            OnFrame(_world.Server, _channel.Loopback.Dequeue());
+    }
+
+    public void SendDurableCloses() => _source.SendDurableCloses();
+
+    public void ForgetReplacedSources() => _target.ForgetReplacedSources();
+
+    public void OnFrame(string from, ReadOnlySpan<byte> frame)
+    {
+        var reader = new WireReader(frame);
+        var kind = (PeerFrameKind)reader.Byte();
+        var id = TransferId.Read(ref reader);
+        if (reader.Failed)
+            return;
+
+        switch (kind)
+        {
+            case PeerFrameKind.TransferCommit:
+                _target.OnPlayerCommit(from, id, ref reader);
+                break;
+            case PeerFrameKind.LumpCommit:
+                _target.OnDropCommit(from, id, ref reader);
+                break;
+            case PeerFrameKind.TransferAnswer:
+                _source.OnAnswer(from, id, ref reader);
+                break;
+            case PeerFrameKind.TransferClose:
+                _target.OnClose(id, ref reader);
+                break;
+            case PeerFrameKind.TransferQuestion:
+                _target.OnQuery(from, id, ref reader);
+                break;
+        }
+    }
+}

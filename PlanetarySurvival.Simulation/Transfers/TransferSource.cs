@@ -1,0 +1,334 @@
+using System.Buffers.Binary;
+using System.Numerics;
+using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Simulation.Actions;
+using PlanetarySurvival.Simulation.State;
+
+namespace PlanetarySurvival.Simulation.Transfers;
+
+/// <summary>The source's side of the <see cref="TransferProtocol"/>: it begins, commits, aborts and closes transfers.</summary>
+internal sealed class TransferSource(ServerWorld world, Errands errands, TransferChannel channel)
+{
+    /// <summary>An unanswered commit or query is repeated every 100 ms.</summary>
+    private const uint TicksPerRepeat = 9;
+
+    /// <summary>An intent that could not be committed for two seconds is aborted (rule T5).</summary>
+    private const uint IntentTicksMax = 180;
+
+    /// <summary>After a refusal or an abort, a player's next transfer waits for half a second.</summary>
+    private const uint RetryTicks = 45;
+
+    /// <summary>After a target had no room for an item drop, none rolls out of the region for five seconds.</summary>
+    private const uint DropRetryTicks = 5 * ProtocolLimits.TickRate;
+
+    private const int CommitTimeOffset = 1 + TransferId.Size + 8;
+
+    private readonly List<OutgoingTransfer> _scratch = [];
+    private readonly List<Player> _crossing = [];
+    private readonly LeavingLumps _leavingDrops = new(world);
+
+    public void Step(OwnedRegion region)
+    {
+        if (!region.Lifecycle.IsQuiescing)
+            BeginCrossings(region);
+        BeginQueued(region);
+        Continue(region);
+    }
+
+    private void BeginCrossings(OwnedRegion region)
+    {
+        _crossing.Clear();
+        foreach (var player in region.Players)
+        {
+            if (player.Transfer is null && player.IsVisible && !player.IsLeaving(world.Tick) && world.Tick >= player.TransferAfterTick &&
+                (!player.DrawnTo.IsNone || IsBeyond(region, player.Body.Position)))
+                _crossing.Add(player);
+        }
+
+        foreach (var player in _crossing)
+        {
+            // The target is the region that the player stands in, or the one that it acts in if it is near enough not to be transferred back at once.
+            var drawnTo = player.DrawnTo.IsNone ? null : world.Map.Region(player.DrawnTo);
+            var isNear = drawnTo?.Region.DistanceMetres(player.Place) < world.Options.TransferHysteresisMetres;
+            player.DrawnTo = default;
+            if ((isNear ? drawnTo : world.Map.RegionAt(player.Place)) is { Owner: { } owner, Open: true } target && target.Region != region.Id &&
+                CanReach(region, owner))
+                player.Transfer = Begin(region, Traveller.Of(player.Id, player.Epoch), target.Region, player.Place);
+        }
+
+        foreach (var (drop, target) in _leavingDrops.Of(region))
+        {
+            if (world.Map.Region(target)?.Owner is { } owner && world.IsLinked(owner) && region.Bodies.TryGet(drop, out var rolling))
+                Begin(region, Traveller.Of(drop), target, rolling.Body.Place);
+        }
+    }
+
+    private void BeginQueued(OwnedRegion region)
+    {
+        foreach (var (drop, target, order) in region.Transfers.QueuedDrops)
+        {
+            if (region.Bodies.TryGet(drop, out var sent))
+                Begin(region, Traveller.Of(drop), target, order.Fills ? order.Place : sent.Body.Place, order);
+        }
+
+        region.Transfers.QueuedDrops.Clear();
+    }
+
+    private OutgoingTransfer Begin(OwnedRegion region, Traveller entity, RegionId target, WorldPosition place, in LumpOrder order = default) =>
+        region.Transfers.Begin(new TransferIntent(entity, target.PartAt(place, RegionId.LevelMax)), order, world.Tick);
+
+    private void Continue(OwnedRegion region)
+    {
+        _scratch.Clear();
+        _scratch.AddRange(region.Transfers.Outgoing.Values);
+        foreach (var transfer in _scratch)
+        {
+            var target = world.Map.RegionAround(transfer.Target);
+            var owner = target is { Open: true } ? target.Owner : null;
+            var reachable = owner is not null && (transfer.Traveller.IsLump ? world.IsLinked(owner) : CanReach(region, owner));
+            var repeats = world.Tick - transfer.SentTick >= TicksPerRepeat;
+            switch (transfer.State)
+            {
+                case TransferState.Intended when transfer.Traveller.IsLump:
+                    ContinueDrop(region, transfer, reachable ? owner : null);
+                    break;
+                case TransferState.Intended:
+                    ContinuePlayer(region, transfer, target?.Region ?? transfer.Target, reachable ? owner : null);
+                    break;
+                case TransferState.Committed when reachable && repeats:
+                    SendCommit(region, transfer, owner!);
+                    break;
+                case TransferState.Committed or TransferState.Asking when owner is not null && repeats:
+                    SendQuery(region, transfer, owner);
+                    break;
+            }
+        }
+    }
+
+    private void ContinuePlayer(OwnedRegion region, OutgoingTransfer transfer, RegionId target, string? owner)
+    {
+        var player = world.Players.GetValueOrDefault(transfer.Traveller.Player);
+        if (player?.Transfer != transfer)
+        {
+            Abort(region, transfer, null);
+        }
+        else if (player.IsLeaving(world.Tick))
+        {
+            Abort(region, transfer, player);
+        }
+        else if (owner is not null && region.Durability.DurableNumber >= Math.Max(transfer.Number, player.ExchangedNumber))
+        {
+            transfer.Committed = player.Record();
+            Commit(region, transfer, owner, WriteCommit(region, transfer, target, player));
+        }
+        else if (world.Tick - transfer.BeganTick > IntentTicksMax || target.DistanceMetres(player.Place) > world.Options.TransferHysteresisMetres)
+        {
+            Abort(region, transfer, player);
+        }
+    }
+
+    private void ContinueDrop(OwnedRegion region, OutgoingTransfer transfer, string? owner)
+    {
+        if (!region.Bodies.TryGet(transfer.Traveller.Lump, out var drop))
+        {
+            Abort(region, transfer, null);
+        }
+        else if (owner is not null && region.Durability.DurableNumber >= transfer.Number)
+        {
+            region.Bodies.Freeze(drop.Body.Id);
+            Commit(region, transfer, owner, WriteCommit(transfer, drop));
+        }
+        else if (world.Tick - transfer.BeganTick > IntentTicksMax)
+        {
+            Abort(region, transfer, null);
+            KeepDrop(region, transfer);
+        }
+    }
+
+    private void Commit(OwnedRegion region, OutgoingTransfer transfer, string owner, byte[] commit)
+    {
+        transfer.State = TransferState.Committed;
+        transfer.CommittedTick = world.Tick;
+        transfer.Commit = commit;
+        SendCommit(region, transfer, owner);
+    }
+
+    /// <summary>Only the source knows that nothing was sent yet, so it may abort alone (rule T5).</summary>
+    private void Abort(OwnedRegion region, OutgoingTransfer transfer, Player? player)
+    {
+        region.Transfers.Close(transfer, null);
+        if (player is null)
+            return;
+
+        player.Transfer = null;
+        player.TransferAfterTick = world.Tick + RetryTicks;
+    }
+
+    private static byte[] WriteCommit(OwnedRegion region, OutgoingTransfer transfer, RegionId target, Player player)
+    {
+        var record = player.Record() with
+        {
+            Region = target,
+            Body = player.Body with { Position = WorldPosition.Rebase(player.Body.Position, region.Origin, target.Origin) },
+        };
+        Span<byte> buffer = stackalloc byte[TransferChannel.FrameSizeMax];
+        var writer = new WireWriter(buffer);
+        writer.Byte((byte)PeerFrameKind.TransferCommit);
+        transfer.Id.Write(ref writer);
+        writer.UInt64(transfer.Target.Packed);
+        writer.UInt32(0); // at CommitTimeOffset, set for each repetition
+        record.Write(ref writer);
+        return buffer[..writer.Length].ToArray();
+    }
+
+    private static byte[] WriteCommit(OutgoingTransfer transfer, in Lump drop)
+    {
+        Span<byte> buffer = stackalloc byte[TransferChannel.FrameSizeMax];
+        var writer = new WireWriter(buffer);
+        writer.Byte((byte)PeerFrameKind.LumpCommit);
+        transfer.Id.Write(ref writer);
+        writer.UInt64(transfer.Target.Packed);
+        drop.Write(ref writer);
+        transfer.Order.Write(ref writer);
+        return buffer[..writer.Length].ToArray();
+    }
+
+    private void SendCommit(OwnedRegion region, OutgoingTransfer transfer, string owner)
+    {
+        transfer.SentTick = world.Tick;
+        var frame = world.Output.Reserve(TransferChannel.FrameSizeMax);
+        transfer.Commit.CopyTo(frame);
+
+        // The client keeps sending inputs while the player is frozen, and needs that time to catch up at the target.
+        if (!transfer.Traveller.IsLump)
+        {
+            var left = world.Players.GetValueOrDefault(transfer.Traveller.Player)?.Time.Microseconds ?? 0;
+            BinaryPrimitives.WriteInt32LittleEndian(frame[CommitTimeOffset..], left);
+        }
+
+        channel.Send(region, owner, transfer.Commit.Length);
+    }
+
+    private void SendQuery(OwnedRegion region, OutgoingTransfer transfer, string owner)
+    {
+        transfer.SentTick = world.Tick;
+        var writer = channel.Begin(PeerFrameKind.TransferQuestion, transfer.Id);
+        transfer.Intent.Write(ref writer);
+        writer.UInt64(region.Epoch);
+        channel.Send(region, owner, writer.Length);
+    }
+
+    public void OnAnswer(string from, TransferId id, ref WireReader reader)
+    {
+        var decision = TransferDecision.Read(ref reader);
+
+        // The region that now covers the source holds its open transfers.
+        if (!reader.Complete || world.RegionAround(id.Source) is not { IsAuthoritative: true } region)
+            return;
+
+        if (region.Transfers.Outgoing.TryGetValue(id, out var transfer))
+        {
+            if (transfer.State != TransferState.Intended)
+                End(region, transfer, from, decision.Arrived);
+        }
+        else if (!region.Transfers.Closing.Any(closing => closing.Id == id))
+        {
+            // A repeated answer to a closed transfer. Until the end is durable the target must keep its decision: the next owner would query it.
+            SendClose(region, id, from);
+        }
+    }
+
+    /// <summary>Applies the target's decision.</summary>
+    public void End(OwnedRegion region, OutgoingTransfer transfer, string from, bool arrived)
+    {
+        if (transfer.Traveller.IsLump)
+            EndDrop(region, transfer, arrived);
+        else
+            EndPlayer(region, transfer, from, arrived);
+
+        region.Transfers.Close(transfer, from);
+    }
+
+    private void EndDrop(OwnedRegion region, OutgoingTransfer transfer, bool arrived)
+    {
+        if (!arrived)
+        {
+            KeepDrop(region, transfer);
+            region.Transfers.DropsLeaveAtTick = transfer.Order.IsNone ? world.Tick + DropRetryTicks : region.Transfers.DropsLeaveAtTick;
+            return;
+        }
+
+        region.Bodies.Remove(transfer.Traveller.Lump);
+        errands.Arrived(transfer.Order);
+    }
+
+    private void KeepDrop(OwnedRegion region, OutgoingTransfer transfer)
+    {
+        if (region.Bodies.TryGet(transfer.Traveller.Lump, out var drop) && !errands.TryPutBack(region, drop, transfer.Order))
+            region.Bodies.Thaw(drop.Body.Id);
+    }
+
+    private void EndPlayer(OwnedRegion region, OutgoingTransfer transfer, string from, bool arrived)
+    {
+        var player = region.Players.Find(player => player.Transfer == transfer);
+        if (arrived && player is not null)
+        {
+            world.Depart(player, from);
+        }
+        else if (arrived && !region.Players.Exists(present => present.Id == transfer.Traveller.Player))
+        {
+            // The player moved within this server. Had it returned before the answer, it would be here at a higher epoch and must stay in the log.
+            region.Log.PlayerGone(transfer.Traveller.Player);
+        }
+        else if (player is not null)
+        {
+            player.Transfer = null;
+            player.TransferAfterTick = world.Tick + RetryTicks;
+        }
+        else if (transfer.Committed is { } record && !world.Players.ContainsKey(record.Id))
+        {
+            // It arrived in another region of this server, and that region was lost before the arrival was durable.
+            world.Restore(Player.From(record, region, world));
+        }
+
+        var wasInherited = transfer.CommittedTick == 0;
+        var target = world.Map.RegionAround(transfer.Target)?.Region ?? transfer.Target;
+        world.Output.Requests.Add(new TransferEnded(
+            transfer.Id, transfer.Traveller.Player, target, from, arrived, wasInherited ? 0 : transfer.CommittedTick - transfer.BeganTick,
+            wasInherited ? 0 : world.Tick - transfer.CommittedTick));
+    }
+
+    /// <summary>A close is durable before it is sent (rule T6).</summary>
+    public void SendDurableCloses()
+    {
+        foreach (var region in world.Regions)
+        {
+            while (region.IsAuthoritative && region.Transfers.Closing.TryPeek(out var closing) && closing.Number <= region.Durability.DurableNumber)
+            {
+                region.Transfers.Closing.Dequeue();
+                if (closing.To is { } target)
+                    SendClose(region, closing.Id, target);
+            }
+        }
+    }
+
+    private void SendClose(OwnedRegion region, TransferId id, string to)
+    {
+        var writer = channel.Begin(PeerFrameKind.TransferClose, id);
+        region.Transfers.LowestOpen().Write(ref writer);
+        channel.Send(region, to, writer.Length);
+    }
+
+    /// <summary>
+    /// Players cross to another server only from a region with an in-sync replica: without one, every step of the transfer would wait for the database.
+    /// </summary>
+    private bool CanReach(OwnedRegion region, string owner) => owner == world.Server || (region.Durability.HasInSyncReplica && world.IsLinked(owner));
+
+    private bool IsBeyond(OwnedRegion region, Vector3 position)
+    {
+        var margin = world.Options.TransferHysteresisMetres;
+        var far = region.Id.EdgeMetres + margin;
+        return position.X < -margin || position.Y < -margin || position.Z < -margin || position.X > far || position.Y > far || position.Z > far;
+    }
+}

@@ -1,0 +1,193 @@
+using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Simulation.Actions;
+using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.World.Bodies;
+
+namespace PlanetarySurvival.Simulation.Transfers;
+
+/// <summary>The target's side of the <see cref="TransferProtocol"/>: it decides each transfer once and keeps the decision until it is closed.</summary>
+internal sealed class TransferTarget(ServerWorld world, Errands errands, TransferChannel channel, TransferSource outgoing)
+{
+    private const uint ReplacedTicks = 60 * ProtocolLimits.TickRate;
+
+    private readonly List<(TransferId Id, string To)> _answered = [];
+
+    /// <summary>Sends each answer as soon as its decision is durable, without waiting for the commit to be repeated (rule T6).</summary>
+    public void Step(OwnedRegion region)
+    {
+        foreach (var (id, outcome) in region.Transfers.Outcomes)
+        {
+            if (!outcome.IsAnswered && world.Map.Region(id.Source)?.Owner is { } source && AnswerIfDurable(region, id, outcome, source))
+                _answered.Add((id, source));
+        }
+
+        foreach (var (id, source) in _answered)
+            NoteAnswered(region, id, source);
+        _answered.Clear();
+    }
+
+    public void OnPlayerCommit(string from, TransferId id, ref WireReader reader)
+    {
+        var packed = reader.UInt64();
+        var microseconds = (int)Math.Min(reader.UInt32(), int.MaxValue);
+        var record = PlayerRecord.Read(ref reader);
+
+        if (!reader.Complete || Undecided(from, id, packed) is not { } region || !record.Region.Overlaps(region.Id))
+            return;
+
+        var room = world.Players.Count < world.Options.PlayersPerServerMax || from == world.Server;
+        if (!room || world.Players.GetValueOrDefault(record.Id) is { } present && present.Epoch > record.Epoch)
+            Decide(region, id, arrived: false, Traveller.Of(record.Id, record.Epoch));
+        else
+            Arrive(region, id, record.In(region.Id), microseconds, from);
+    }
+
+    public void OnDropCommit(string from, TransferId id, ref WireReader reader)
+    {
+        var packed = reader.UInt64();
+        var drop = Lump.Read(ref reader);
+        var order = LumpOrder.Read(ref reader);
+        if (!reader.Complete || drop.Structure is not null || Undecided(from, id, packed) is not { } region)
+            return;
+
+        // An item drop that returns before its departure was answered proves that it arrived.
+        var entity = Traveller.Of(drop.Body.Id);
+        if (region.Transfers.Outgoing.Values.FirstOrDefault(transfer => transfer.Traveller == entity && transfer.State != TransferState.Intended) is { } left)
+            outgoing.End(region, left, from, arrived: true);
+
+        var arrived = order.IsNone ? region.Bodies.Add(drop, wakes: true) == BodyRefusal.None : errands.TryTake(region, from, id.Source, drop, order);
+        Decide(region, id, arrived, entity);
+    }
+
+    /// <summary>The region that has to decide on a commit, or null. A commit that is already decided is answered again.</summary>
+    private OwnedRegion? Undecided(string from, TransferId id, ulong packed)
+    {
+        // A replaced source is ignored; its successor queries instead (rule T2).
+        if (!RegionId.TryUnpack(packed, out var target) || !world.IsCurrent(id.Source, id.Epoch) ||
+            world.RegionAround(target) is not { IsAuthoritative: true } region)
+            return null;
+
+        if (!region.Transfers.Outcomes.TryGetValue(id, out var known))
+            return region.Transfers.IsBelowWatermark(id) ? null : region;
+
+        if (AnswerIfDurable(region, id, known, from))
+            NoteAnswered(region, id, from);
+        return null;
+    }
+
+    private void Arrive(OwnedRegion region, TransferId id, in PlayerRecord record, int microseconds, string from)
+    {
+        var client = default(Client);
+        if (world.Players.TryGetValue(record.Id, out var former))
+        {
+            // The frozen copy at the source, or one that has come back before its departure was answered. It may have logged in anew meanwhile, so neither
+            // the older session's client nor its input numbers carry over.
+            client = former.Client?.Session == record.Session ? former.Client : null;
+            world.Remove(former);
+        }
+
+        Decide(region, id, arrived: true, Traveller.Of(record.Id, record.Epoch));
+        var player = Player.From(record with { Epoch = record.Epoch + 1 }, region, world);
+        (player.Time, player.ArrivalUnconfirmed) = (new TimeBudget(world.Now, microseconds), from != world.Server);
+        world.Admit(player);
+        if (client is not null)
+            (client.Player, player.Client) = (player, client);
+    }
+
+    private void Decide(OwnedRegion region, TransferId id, bool arrived, Traveller entity) =>
+        region.Transfers.Decide(id, new TransferDecision(arrived, entity), world.Tick);
+
+    private void NoteAnswered(OwnedRegion region, TransferId id, string source)
+    {
+        var outcome = region.Transfers.Outcomes[id];
+        if (outcome.IsAnswered)
+            return;
+
+        region.Transfers.Outcomes[id] = outcome with { IsAnswered = true };
+        if (outcome.Decision.Traveller.IsLump)
+            return;
+
+        // A commit is decided before the tick counter advances, and answered during a tick.
+        var ticks = world.Tick > outcome.DecidedTick ? world.Tick - outcome.DecidedTick - 1 : 0;
+        world.Output.Requests.Add(new TransferTaken(id, outcome.Decision.Traveller.Player, region.Id, source, outcome.Decision.Arrived, ticks));
+    }
+
+    private bool AnswerIfDurable(OwnedRegion region, TransferId id, in TransferOutcome outcome, string to)
+    {
+        if (region.Durability.DurableNumber < outcome.Number)
+            return false;
+
+        // A join reads the row: until it says k + 1, the source keeps its record and answers "moving".
+        var (arrived, entity) = outcome.Decision;
+        if (arrived && !entity.IsLump && (region.Durability.SavedJournals is null || region.Durability.DatabaseNumber < outcome.Number))
+            return false;
+
+        Answer(region, id, outcome.Decision, to);
+        return true;
+    }
+
+    private void Answer(OwnedRegion region, TransferId id, in TransferDecision decision, string to)
+    {
+        var writer = channel.Begin(PeerFrameKind.TransferAnswer, id);
+        decision.Write(ref writer);
+        channel.Send(region, to, writer.Length);
+    }
+
+    /// <summary>
+    /// Forgets decisions whose source was split or merged, in case a close was lost: a source closes all its transfers first. If the coordinators lost
+    /// their logs it may not have, and its successor then queries within a minute.
+    /// </summary>
+    public void ForgetReplacedSources()
+    {
+        foreach (var region in world.Regions)
+        {
+            foreach (var outcomes in region.Transfers.Outcomes.GroupBy(outcome => outcome.Key.Source, outcome => outcome.Value.DecidedTick).ToArray())
+            {
+                var source = outcomes.Key;
+                if (region.IsAuthoritative && world.Map.Region(source) is null && world.Map.Epochs.Of(source) is > 0 and var epoch &&
+                    outcomes.All(decided => world.Tick - decided > ReplacedTicks))
+                    region.Transfers.ForgetBelow(new TransferId(source, epoch, 0));
+            }
+        }
+    }
+
+    public void OnClose(TransferId id, ref WireReader reader)
+    {
+        var lowestOpen = TransferId.Read(ref reader);
+        if (!reader.Complete || lowestOpen.Source != id.Source || !world.IsCurrent(lowestOpen.Source, lowestOpen.Epoch))
+            return;
+
+        foreach (var region in world.Regions)
+        {
+            if (!region.IsAuthoritative || !region.Transfers.Outcomes.ContainsKey(id))
+                continue;
+
+            region.Transfers.Outcomes.Remove(id);
+            region.Transfers.ForgetBelow(lowestOpen);
+        }
+    }
+
+    public void OnQuery(string from, TransferId id, ref WireReader reader)
+    {
+        var (entity, target) = TransferIntent.Read(ref reader);
+        var senderEpoch = reader.UInt64();
+
+        // The query makes its sender's epoch known, so the previous owner's commit is ignored from now on (rule T2).
+        if (!reader.Complete || !world.IsCurrent(id.Source, senderEpoch) || world.RegionAround(target) is not { IsAuthoritative: true } region)
+            return;
+
+        if (!region.Transfers.Outcomes.ContainsKey(id) && region.Transfers.IsBelowWatermark(id))
+        {
+            // The source closed this transfer, so it only asks if a forfeit has rolled it back. It keeps what it has; a player's row then decides.
+            if (senderEpoch > id.Epoch)
+                Answer(region, id, new TransferDecision(Arrived: false, entity), from);
+            return;
+        }
+
+        if (!region.Transfers.Outcomes.ContainsKey(id))
+            Decide(region, id, arrived: false, entity);
+        if (AnswerIfDurable(region, id, region.Transfers.Outcomes[id], from))
+            NoteAnswered(region, id, from);
+    }
+}

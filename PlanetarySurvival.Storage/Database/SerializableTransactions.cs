@@ -1,0 +1,71 @@
+using System.Data;
+using System.Diagnostics;
+using System.Runtime.CompilerServices;
+using Npgsql;
+
+namespace PlanetarySurvival.Storage;
+
+/// <summary>Runs SERIALIZABLE transactions, again from the beginning when another one stopped them: both databases ask for that.</summary>
+public static class SerializableTransactions
+{
+    /// <summary>Attempts at one transaction.</summary>
+    public const int AttemptsMax = 8;
+
+    /// <summary>All attempts together take no longer, unless the caller allows more.</summary>
+    public static readonly TimeSpan Timeout = TimeSpan.FromSeconds(5);
+
+    // The last is that of two inserts of one key, each of which saw no row.
+    private static readonly string[] TryAgain =
+        [PostgresErrorCodes.SerializationFailure, PostgresErrorCodes.DeadlockDetected, PostgresErrorCodes.UniqueViolation];
+
+    /// <summary>
+    /// Runs the work and commits. The work may run several times. Throws <see cref="NpgsqlException"/>: what the database says, or that it was given up since
+    /// others stopped it too often, or since the database did not answer in time. Metrics name the transaction after the method that calls this.
+    /// </summary>
+    public static async Task<T> RunSerializableAsync<T>(
+        this NpgsqlDataSource database, Func<NpgsqlConnection, CancellationToken, Task<T>> work, CancellationToken cancellation,
+        TimeSpan extraTime = default, [CallerFilePath] string file = "", [CallerMemberName] string method = "")
+    {
+        var (began, attempt, isCommitted) = (Stopwatch.GetTimestamp(), 1, false);
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        timeout.CancelAfter(Timeout + extraTime);
+        try
+        {
+            for (; ; attempt++)
+            {
+                try
+                {
+                    var result = await TryAsync(database, work, timeout.Token);
+                    isCommitted = true;
+                    return result;
+                }
+                catch (PostgresException exception) when (TryAgain.Contains(exception.SqlState))
+                {
+                    if (attempt == AttemptsMax)
+                        throw new NpgsqlException($"Other transactions stopped this one {attempt} times; it was given up.", exception);
+
+                    // Random, so that those who met once do not meet again.
+                    await Task.Delay(Random.Shared.Next(1, 10 << Math.Min(attempt, 5)), timeout.Token);
+                }
+            }
+        }
+        catch (OperationCanceledException exception) when (!cancellation.IsCancellationRequested)
+        {
+            throw new NpgsqlException($"The database did not answer within {(Timeout + extraTime).TotalSeconds:0} s.", exception);
+        }
+        finally
+        {
+            TransactionMetrics.Ended(file, method, Stopwatch.GetElapsedTime(began), retries: attempt - 1, isCommitted);
+        }
+    }
+
+    private static async Task<T> TryAsync<T>(
+        NpgsqlDataSource database, Func<NpgsqlConnection, CancellationToken, Task<T>> work, CancellationToken cancellation)
+    {
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        await using var transaction = await connection.BeginTransactionAsync(IsolationLevel.Serializable, cancellation);
+        var result = await work(connection, cancellation);
+        await transaction.CommitAsync(cancellation);
+        return result;
+    }
+}

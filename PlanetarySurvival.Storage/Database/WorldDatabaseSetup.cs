@@ -1,0 +1,54 @@
+using System.Diagnostics;
+using Aspire.Npgsql;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Diagnostics.HealthChecks;
+using Npgsql;
+using PlanetarySurvival.Storage;
+
+namespace Microsoft.Extensions.Hosting;
+
+/// <summary>The database of the world, whether it has one host or several.</summary>
+public static class WorldDatabaseSetup
+{
+    /// <summary>
+    /// What holds where the connection string says nothing else. A host that hangs is left after 4 s: a command is given up after two, and the attempt to
+    /// cancel it after two more. It is asked again after 5 minutes, since what is sent there too early fails. On PostgreSQL only SERIALIZABLE
+    /// transactions are protected from each other, so all are; CockroachDB's are by themselves.
+    /// </summary>
+    private const string Defaults =
+        "Timeout=2;Command Timeout=2;Cancellation Timeout=500;Host Recheck Seconds=300;GSS Encryption Mode=Disable;" +
+        "Options='-c default_transaction_isolation=serializable';";
+
+    /// <summary>Registers a <see cref="NpgsqlDataSource"/> for <c>ConnectionStrings:world</c>.</summary>
+    public static void AddWorldDatabase(this IHostApplicationBuilder builder, Action<NpgsqlSettings>? configureSettings = null)
+    {
+        builder.AddNpgsqlDataSource("world", settings =>
+        {
+            configureSettings?.Invoke(settings);
+
+            // Replaces Aspire's check, which has no time-out and another name than the alerts use.
+            if (!settings.DisableHealthChecks)
+                builder.Services.AddHealthChecks().AddCheck<NpgsqlHealthCheck>("database", HealthStatus.Unhealthy, [], TimeSpan.FromSeconds(2));
+            settings.DisableHealthChecks = true;
+        }, Configure);
+        builder.Services.AddHostedService<HostWatch>();
+    }
+
+    private static void Configure(NpgsqlDataSourceBuilder builder)
+    {
+        var settings = builder.ConnectionStringBuilder;
+        var hasSeveralHosts = settings.Host?.Contains(',', StringComparison.Ordinal) is true;
+
+        // With no other host to turn to, giving up a slow connection early only means starting it again.
+        settings.ConnectionString = Defaults + (hasSeveralHosts ? "" : "Timeout=5;") + settings.ConnectionString;
+
+        // Of several hosts of PostgreSQL one takes writes. All of CockroachDB do, and say so.
+        if (hasSeveralHosts)
+            settings.TargetSessionAttributes ??= "primary";
+
+        // Only queries that belong to a trace get a span: what loops in the background asks many times a second, and would drown the rest.
+        builder.ConfigureTracing(tracing => tracing
+            .ConfigureCommandFilter(_ => Activity.Current is not null)
+            .ConfigureBatchFilter(_ => Activity.Current is not null));
+    }
+}

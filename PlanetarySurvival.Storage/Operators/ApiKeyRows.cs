@@ -1,0 +1,83 @@
+using Npgsql;
+
+namespace PlanetarySurvival.Storage;
+
+/// <summary>The keys of operators and programs in the database. All methods throw what the database throws.</summary>
+public static class ApiKeyRows
+{
+    /// <summary>The longest that a key is good for.</summary>
+    public static readonly TimeSpan LifetimeMax = TimeSpan.FromDays(365);
+
+    // After a rotation both secrets are good for a day, so that its programs can be given the new one in peace.
+    private const string Use =
+        """
+        UPDATE api_keys SET used_at = now()
+        WHERE id = $1 AND expires_at > now() AND (secret = $2 OR (former = $2 AND made_at > now() - INTERVAL '1 day')) RETURNING name, role
+        """;
+
+    /// <summary>Makes a key.</summary>
+    public static async Task<ApiKey> CreateAsync(
+        NpgsqlDataSource database, string name, OperatorRole role, TimeSpan lifetime, CancellationToken cancellation)
+    {
+        var key = ApiKey.Draw();
+        await ExecuteAsync(
+            database, "INSERT INTO api_keys (id, name, role, secret, expires_at) VALUES ($1, $2, $3, $4, $5)",
+            [key.Id, name, $"{role}", key.Hash, DateTime.UtcNow + lifetime], cancellation);
+        return key;
+    }
+
+    /// <summary>Gives a key another secret; null if there is no such key, or it has run out.</summary>
+    public static async Task<ApiKey?> RotateAsync(NpgsqlDataSource database, string id, CancellationToken cancellation)
+    {
+        var key = ApiKey.Draw(id);
+        return await ExecuteAsync(
+            database, "UPDATE api_keys SET former = secret, secret = $2, made_at = now() WHERE id = $1 AND expires_at > now()", [id, key.Hash],
+            cancellation) > 0 ? key : null;
+    }
+
+    /// <summary>Takes a key away at once. False if there is none.</summary>
+    public static async Task<bool> RemoveAsync(NpgsqlDataSource database, string id, CancellationToken cancellation) =>
+        await ExecuteAsync(database, "DELETE FROM api_keys WHERE id = $1", [id], cancellation) > 0;
+
+    /// <summary>Whose key it is and what it lets do; null if it is not good (any more).</summary>
+    public static Task<(string Name, OperatorRole Role)?> UseAsync(NpgsqlDataSource database, ApiKey key, CancellationToken cancellation) =>
+        database.RunSerializableAsync<(string, OperatorRole)?>(async (connection, token) =>
+        {
+            await using var command = connection.Command(Use, key.Id, key.Hash);
+            await using var reader = await command.ExecuteReaderAsync(token);
+            return await reader.ReadAsync(token) && Enum.TryParse<OperatorRole>(reader.GetString(1), out var role) ? (reader.GetString(0), role) : null;
+        }, cancellation);
+
+    /// <summary>All keys, the oldest first.</summary>
+    public static Task<List<ApiKeyRow>> ListAsync(NpgsqlDataSource database, CancellationToken cancellation) =>
+        database.RunSerializableAsync(async (connection, token) =>
+        {
+            await using var command = connection.Command("SELECT id, name, role, made_at, expires_at, used_at FROM api_keys ORDER BY made_at, id");
+            await using var reader = await command.ExecuteReaderAsync(token);
+            var keys = new List<ApiKeyRow>();
+            while (await reader.ReadAsync(token))
+            {
+                keys.Add(new ApiKeyRow(
+                    reader.GetString(0), reader.GetString(1), reader.GetString(2), reader.GetDateTime(3), reader.GetDateTime(4),
+                    reader.IsDBNull(5) ? null : reader.GetDateTime(5)));
+            }
+
+            return keys;
+        }, cancellation);
+
+    private static Task<int> ExecuteAsync(NpgsqlDataSource database, string sql, object[] values, CancellationToken cancellation) =>
+        database.RunSerializableAsync(async (connection, token) =>
+        {
+            await using var command = connection.Command(sql, values);
+            return await command.ExecuteNonQueryAsync(token);
+        }, cancellation);
+}
+
+/// <summary>A key as others may see it.</summary>
+/// <param name="Id">The digits after <see cref="ApiKey.Prefix"/>.</param>
+/// <param name="Name">Whose it is.</param>
+/// <param name="Role">An <see cref="OperatorRole"/>.</param>
+/// <param name="MadeAt">When its newest secret was made.</param>
+/// <param name="ExpiresAt">Until when it is good.</param>
+/// <param name="UsedAt">When it was shown last; null if never.</param>
+public sealed record ApiKeyRow(string Id, string Name, string Role, DateTime MadeAt, DateTime ExpiresAt, DateTime? UsedAt);

@@ -1,0 +1,14 @@
+namespace PlanetarySurvival.Storage;
+
+/// <summary>What an API key lets its holder do. Each role may do what those before it may.</summary>
+public enum OperatorRole
+{
+    /// <summary>For programs: looks at everything and changes nothing.</summary>
+    Service,
+
+    /// <summary>Looks after players and servers.</summary>
+    Operator,
+
+    /// <summary>Gives keys to others, and reads what they did.</summary>
+    Admin,
+}

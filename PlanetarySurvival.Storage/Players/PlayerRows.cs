@@ -1,0 +1,95 @@
+using System.Buffers.Binary;
+using Npgsql;
+
+namespace PlanetarySurvival.Storage;
+
+/// <summary>All rows that speak of one player, whichever program wrote them: to read them, and to delete them.</summary>
+public static class PlayerRows
+{
+    /// <summary>Why <see cref="TryDeleteAsync"/> refuses.</summary>
+    public const string IsHere = "The player is in the world, or was let in within the last minute. Leave, and try again in a minute.";
+
+    private const double UnitsPerMetre = 1024;
+
+    /// <summary>
+    /// Game servers save players by changing their rows. They make one only for who comes with a ticket, which is good for half a minute: what is deleted after
+    /// that stays deleted, whatever is saved late. That a process has the player means nothing any more once others have all its regions.
+    /// </summary>
+    private const string WhetherHere =
+        """
+        SELECT player FROM accounts WHERE player = $1 AND ticket_at > now() - INTERVAL '1 minute'
+        UNION ALL SELECT player FROM players WHERE player = $1 AND online_incarnation IN (SELECT incarnation FROM region_fences)
+        """;
+
+    private static readonly string[] Deletion =
+    [
+        "DELETE FROM players WHERE player = $1",
+        "DELETE FROM friends WHERE player = $1 OR friend = $1",
+        LoginsSql.DeleteOfPlayer,
+        "DELETE FROM bans WHERE player = $1",
+        "UPDATE authority_transfers SET player = 0 WHERE player = $1",
+        "DELETE FROM accounts WHERE player = $1",
+    ];
+
+    /// <summary>Reads what there is about a player; null if there is no such account. Throws what the database throws.</summary>
+    public static Task<PlayerFile?> ReadAsync(NpgsqlDataSource database, long player, CancellationToken cancellation) =>
+        database.RunSerializableAsync(async (connection, token) =>
+        {
+            var accounts = await ReadAsync(
+                connection, "SELECT name, created_at, session FROM accounts WHERE player = $1", player,
+                row => new PlayerFile($"{player:x16}", row.GetString(0), row.GetDateTime(1), row.GetInt64(2)), token);
+            if (accounts is not [var file])
+                return null;
+
+            var states = await ReadAsync(
+                connection, "SELECT x, y, z, experience, technologies, inventory, updated_at FROM players WHERE player = $1", player, State, token);
+            var transfers = await ReadAsync(
+                connection, "SELECT at, from_server, to_server, arrived FROM authority_transfers WHERE player = $1 ORDER BY at DESC LIMIT 10000", player,
+                row => new PlayerTransfer(row.GetDateTime(0), row.GetString(1), row.GetString(2), row.GetBoolean(3)), token);
+            var friends = await ReadAsync(connection, FriendsSql.Names, player,
+                row => row.GetString(0), token);
+            var bans = await ReadAsync(
+                connection, "SELECT until, reason FROM bans WHERE player = $1", player, row => new PlayerBan(row.GetDateTime(0), row.GetString(1)), token);
+            return file with { State = states.FirstOrDefault(), Friends = friends, Transfers = transfers, Ban = bans.FirstOrDefault() };
+        }, cancellation);
+
+    /// <summary>
+    /// Deletes the account and all that there is about the player. What it has built stays, under a number that names nobody any more. False, and nothing
+    /// is deleted, while the player is here or may come in. Throws what the database throws.
+    /// </summary>
+    public static Task<bool> TryDeleteAsync(NpgsqlDataSource database, long player, CancellationToken cancellation) =>
+        database.RunSerializableAsync(async (connection, token) =>
+        {
+            if (await ReadAsync(connection, WhetherHere, player, row => row.GetInt64(0), token) is not [])
+                return false;
+
+            await using var batch = new NpgsqlBatch(connection);
+            foreach (var sql in Deletion)
+                batch.BatchCommands.Add(Commands.ForBatch(sql, player));
+            await batch.ExecuteNonQueryAsync(token);
+            return true;
+        }, cancellation);
+
+    private static PlayerState State(NpgsqlDataReader row)
+    {
+        var (technologies, inventory) = (row.GetInt64(4), row.GetFieldValue<byte[]>(5));
+        return new PlayerState(
+            row.IsDBNull(0) ? null : new PlayerPlace(row.GetInt64(0) / UnitsPerMetre, row.GetInt64(1) / UnitsPerMetre, row.GetInt64(2) / UnitsPerMetre),
+            row.GetInt64(3),
+            [.. Enumerable.Range(0, 64).Where(i => (technologies >> i & 1) != 0)],
+            [.. Enumerable.Range(0, inventory.Length / 4)
+                .Select(i => new PlayerItem(i, BinaryPrimitives.ReadUInt32LittleEndian(inventory.AsSpan(4 * i)))).Where(item => item.Units > 0)],
+            row.GetDateTime(6));
+    }
+
+    private static async Task<List<T>> ReadAsync<T>(
+        NpgsqlConnection connection, string sql, long player, Func<NpgsqlDataReader, T> read, CancellationToken cancellation)
+    {
+        await using var command = connection.Command(sql, player);
+        await using var reader = await command.ExecuteReaderAsync(cancellation);
+        var rows = new List<T>();
+        while (await reader.ReadAsync(cancellation))
+            rows.Add(read(reader));
+        return rows;
+    }
+}

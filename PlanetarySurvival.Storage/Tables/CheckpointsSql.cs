@@ -1,0 +1,37 @@
+namespace PlanetarySurvival.Storage;
+
+/// <summary>The statements on <c>region_journals</c> and <c>region_lumps</c>.</summary>
+public static class CheckpointsSql
+{
+    public const string DeleteBodies = "DELETE FROM region_lumps WHERE region = ANY($1) AND lump = ANY($2)";
+    public const string InsertBodies = "INSERT INTO region_lumps (region, lump, state) SELECT * FROM ROWS FROM (unnest($1), unnest($2), unnest($3))";
+    public const string ReadBodies = "SELECT lump, state, region FROM region_lumps WHERE region = ANY($1) ORDER BY lump";
+
+    // Who owns the region by now has written nothing yet: it waits, perhaps for several that had its space. Of an open region the owner itself is asked, not an
+    // operator; and the fence of one that is divided belongs to nobody. With journal = 1 the region still uses every journal that can be read.
+    public const string ForfeitJournals =
+        """
+        UPDATE region_journals SET journal = 1, forfeited_by = $2, forfeited_at = now()
+        WHERE region = ANY($3) AND journal = 2 AND epoch < (SELECT epoch FROM region_fences WHERE region = $1 AND incarnation <> $4)
+        RETURNING server
+        """;
+
+    public const string SaveMetadata =
+        """
+        INSERT INTO region_journals (region, epoch, number, server, journal, transfers, heir_server, heir_incarnation, heir_epoch)
+        VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $2)
+        ON CONFLICT (region) DO UPDATE SET epoch = excluded.epoch, number = excluded.number, server = excluded.server, journal = excluded.journal,
+            transfers = excluded.transfers, heir_server = excluded.heir_server, heir_incarnation = excluded.heir_incarnation, heir_epoch = excluded.heir_epoch
+        """;
+
+    public const string ReadMetadata =
+        """
+        SELECT region, epoch, number, server, journal, coalesce(transfers, ''), CASE WHEN heir_epoch = epoch THEN heir_server END, heir_incarnation
+        FROM region_journals WHERE region = ANY($1)
+        """;
+
+    // A structure's owner is at byte offset 88 of its state.
+    public const string BodiesOfOwner = "SELECT state FROM region_lumps WHERE substring(state, 89, 8) = $1";
+
+    public static readonly TableScan Bodies = new("region_lumps", ["region", "lump"], "state");
+}

@@ -1,0 +1,15 @@
+namespace PlanetarySurvival.Storage;
+
+/// <summary>The statements on <c>world_settings</c>.</summary>
+public static class WorldSettingsSql
+{
+    public const string Read = "SELECT seed, radius_metres, generator_version, format_version FROM world_settings";
+    public const string TableExists = "SELECT 1 FROM schema_migration WHERE program = 'GameServer' AND number = 9";
+    public const string Radius = "SELECT radius_metres FROM world_settings";
+
+    public const string Save =
+        """
+        INSERT INTO world_settings (id, seed, radius_metres, generator_version, format_version) VALUES (1, $1, $2, $3, $4)
+        ON CONFLICT (id) DO UPDATE SET format_version = excluded.format_version
+        """;
+}

@@ -1,0 +1,26 @@
+using System.Globalization;
+using PlanetarySurvival.Testing;
+
+namespace PlanetarySurvival.Integration.Tests.Crashes;
+
+[Collection("whole mesh")]
+public sealed class CrashTests(ITestOutputHelper output)
+{
+    [Fact]
+    public async Task Nothing_acknowledged_is_lost_or_doubled_while_processes_are_killed()
+    {
+        Assert.SkipUnless(OperatingSystem.IsLinux(), "The crash suite needs /proc and signals.");
+        PostgresServer.Require();
+        var seed = Environment.GetEnvironmentVariable("PLANETARY_CRASH_SEED") is { Length: > 0 } given
+            ? int.Parse(given, CultureInfo.InvariantCulture)
+            : Soak.Or(1, Random.Shared.Next(1, 100_000));
+        output.WriteLine($"PLANETARY_CRASH_SEED={seed} repeats these faults.");
+
+        // Only here do bots log out and in: the benchmarks measure pauses, which a logout would hide.
+        var turns = Soak.IsOn ? Turn.AtRandom(rounds: 4, seed) : Turn.Short(seed);
+        var run = await new FaultInjector(output.WriteLine).PlayAsync(turns, bots: 18, servers: 3, "--relog", "8");
+
+        Assert.True(run.Promises.Print(output.WriteLine), "A promise was broken; the output has the counts.");
+        Assert.True(run.Promises.Report.Relogs > 0, "No bot logged out.");
+    }
+}

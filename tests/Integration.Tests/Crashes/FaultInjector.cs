@@ -1,0 +1,144 @@
+using System.Diagnostics;
+using System.Globalization;
+
+namespace PlanetarySurvival.Integration.Tests.Crashes;
+
+/// <summary>Starts a mesh with bots, kills or suspends its processes, and collects recovery times and losses.</summary>
+/// <param name="report">Receives a line for each fault.</param>
+internal sealed class FaultInjector(Action<string> report)
+{
+    private const int Coordinators = 3;
+    private const string Database = "postgres";
+    private const string Cache = "redis";
+
+    // Most cross borders, some dig, build and fight, so that there is something to lose.
+    private static readonly string[] _crowd = ["--loss", "2", "--behaviours", "cross=12,dig=1,build=1,fight=1,crowd=1,automate=2"];
+
+    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan StoppedFor = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan Outage = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan CalmRound = TimeSpan.FromMinutes(1);
+
+    public async Task<Run> PlayAsync(IReadOnlyList<Turn> turns, int bots, int servers, params string[] botOptions)
+    {
+        await using var mesh = await RunningMesh.StartAsync(servers);
+        using var crowd = mesh.Begin(bots, "good", more: [.. _crowd, .. botOptions]);
+        var coordinators = MeshMap.Coordinators(mesh.Application, Coordinators);
+        await mesh.UntilPlayingAsync(bots, TimeSpan.FromSeconds(60 + 2 * bots));
+        await using (var early = await mesh.OpenDatabaseAsync())
+            await PassedFences.WatchAsync(early);
+
+        var (hits, alarms) = (new List<Hit>(), new FalseAlarms(coordinators, report));
+        using var stop = new CancellationTokenSource();
+        var watching = alarms.WatchAsync(stop.Token);
+        foreach (var turn in turns)
+        {
+            await MeshMap.UntilAsync(coordinators, map => map.IsSettled, Patience);
+            await Task.Delay(turn.Calm);
+            var map = await MeshMap.UntilAsync(coordinators, map => map.IsSettled, Patience);
+            hits.Add(await HitAsync(mesh, turn.Trial, map, coordinators, turn.Choice, alarms));
+            report(string.Create(
+                CultureInfo.InvariantCulture,
+                $"{hits.Count}/{turns.Count} {turn.Trial.Name}: {hits[^1].Target}, others act after {hits[^1].Milliseconds:0} ms"));
+        }
+
+        await MeshMap.UntilAsync(coordinators, map => map.IsSettled, Patience);
+        var areBack = await mesh.UntilPlayingAsync(bots, Patience);
+        await Task.Delay(Turn.CalmMax);
+        await stop.CancelAsync();
+        await watching;
+        return new Run(hits, await Promises.CollectAsync(mesh, crowd, areBack, Patience), alarms.Count);
+    }
+
+    private async Task<Hit> HitAsync(
+        RunningMesh mesh, Trial trial, MeshMap before, IReadOnlyList<HttpClient> coordinators, int choice, FalseAlarms alarms)
+    {
+        var (at, since) = (DateTimeOffset.UtcNow, Stopwatch.StartNew());
+        if (trial.Target == Target.DatabaseForAMinute)
+            return new Hit(trial, Database, at, await OutageAsync(mesh, [.. before.Servers.Select(server => server.Name)]));
+
+        var targets = Targets(trial.Target, before, choice);
+        alarms.Expect(before.Servers.Where(server => targets.Contains(server.Name)));
+        string[] journals = trial.Signal == "KILL" ? [.. targets.Select(target => TornWrite.FileOf(mesh.Folder, target)).OfType<string>()] : [];
+        var processes = targets.Select(target => mesh.Signal(target, trial.Signal)).ToArray();
+        foreach (var journal in journals)
+            TornWrite.Append(journal, choice);
+        await RecoverAsync(mesh, trial.Target, targets, before, coordinators);
+        var milliseconds = since.Elapsed.TotalMilliseconds;
+
+        if (trial.Signal == "STOP")
+        {
+            if (since.Elapsed < StoppedFor)
+                await Task.Delay(StoppedFor - since.Elapsed);
+            foreach (var process in processes)
+                RunningMesh.Signal(process, "CONT");
+        }
+        else
+        {
+            // The next hit may be for the same one.
+            await Task.WhenAll(targets.Zip(processes, (target, process) => mesh.UntilReplacedAsync(target, process, Patience)));
+        }
+
+        return new Hit(trial, string.Join(", ", targets) + (journals.Length > 0 ? $" ({journals.Length} torn)" : ""), at, milliseconds);
+    }
+
+    /// <summary>The database hangs, and then has a minute to make up for.</summary>
+    private async Task<double> OutageAsync(RunningMesh mesh, string[] servers)
+    {
+        var memory = servers.Sum(mesh.Megabytes);
+        mesh.SignalAll(Database, "STOP");
+        await Task.Delay(Outage);
+        memory = servers.Sum(mesh.Megabytes) - memory;
+        mesh.SignalAll(Database, "CONT");
+        report(string.Create(CultureInfo.InvariantCulture, $"a game server took {memory / servers.Length:0} MB more while the database hung"));
+
+        var since = Stopwatch.StartNew();
+        await mesh.UntilSavedAsync(Patience);
+        return since.Elapsed.TotalMilliseconds;
+    }
+
+    private static string[] Targets(Target target, MeshMap map, int choice)
+    {
+        var owners = map.Regions.Select(region => region.Owner).Distinct().Order().ToArray();
+        return target switch
+        {
+            Target.Owner => [owners[choice % owners.Length]],
+            Target.Leader => [map.Self],
+            Target.Database => [Database],
+            Target.Cache => [Cache],
+            Target.Everything =>
+                [.. map.Servers.Select(server => server.Name), .. Enumerable.Range(0, Coordinators).Select(MeshMap.CoordinatorName), Database, Cache],
+            _ => [],
+        };
+    }
+
+    private async Task RecoverAsync(
+        RunningMesh mesh, Target target, string[] hit, MeshMap before, IReadOnlyList<HttpClient> coordinators)
+    {
+        if (target == Target.Nobody)
+            await RestAsync(mesh, [.. before.Servers.Select(server => server.Name)]);
+        await Task.WhenAll(hit.Where(name => name is Database or Cache).Select(name => mesh.UntilBackAsync(name, Patience)));
+        if (target == Target.Leader)
+            await MeshMap.UntilAsync(coordinators, map => map.Term > before.Term, Patience);
+
+        // Divided or united meanwhile counts as well: each has a higher epoch then.
+        var epochs = before.Regions.Where(region => hit.Contains(region.Owner)).ToDictionary(region => region.Id, region => region.Epoch);
+        if (epochs.Count > 0)
+            await MeshMap.UntilAsync(coordinators, map => map.Regions.Where(region => epochs.ContainsKey(region.Id))
+                .All(region => region.Open && region.Epoch > epochs[region.Id]), Patience);
+    }
+
+    // What the servers cost is told by their own processor time, which other work on the machine hardly changes.
+    private async Task RestAsync(RunningMesh mesh, string[] servers)
+    {
+        var (taken, since) = (servers.Sum(server => mesh.ProcessorTime(server).TotalSeconds), Stopwatch.StartNew());
+        await Task.Delay(CalmRound);
+        taken = servers.Sum(server => mesh.ProcessorTime(server).TotalSeconds) - taken;
+        report(string.Create(
+            CultureInfo.InvariantCulture, $"a game server takes {taken / servers.Length / since.Elapsed.TotalSeconds:0.000} of a core"));
+    }
+
+    public sealed record Hit(Trial Trial, string Target, DateTimeOffset At, double Milliseconds);
+
+    public sealed record Run(List<Hit> Hits, Promises Promises, int FalseAlarms);
+}

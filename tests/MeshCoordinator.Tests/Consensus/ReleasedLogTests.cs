@@ -1,0 +1,43 @@
+using System.Formats.Tar;
+using System.IO.Compression;
+using System.Text.Json.Nodes;
+using PlanetarySurvival.MeshCoordinator.Mesh;
+using PlanetarySurvival.Testing;
+
+namespace PlanetarySurvival.MeshCoordinator.Tests.Consensus;
+
+public sealed class ReleasedLogTests
+{
+    [Theory]
+    [InlineData("dd1dfa4")]
+    public async Task A_released_snapshot_and_log_give_the_map_that_their_own_build_had(string release)
+    {
+        await using var group = new RaftGroup(size: 1) { Voters = 1 };
+        await using (var archive = new GZipStream(File.OpenRead(Fixtures.PathOf(release, "coordinator.tar.gz")), CompressionMode.Decompress))
+            await TarFile.ExtractToDirectoryAsync(archive, Directory.CreateDirectory(group.FolderOf(0)).FullName, overwriteFiles: false);
+
+        await group.StartAllAsync();
+
+        AssertContains(
+            JsonNode.Parse(await File.ReadAllTextAsync(Fixtures.PathOf(release, "expected-map.json"))),
+            JsonNode.Parse(MeshMapJson.Write(group.Logs[0]!.Applied)));
+    }
+
+    // Later builds may add fields.
+    private static void AssertContains(JsonNode? expected, JsonNode? actual)
+    {
+        switch (expected)
+        {
+            case JsonObject fields:
+                Assert.All(fields, field => AssertContains(field.Value, actual![field.Key]));
+                break;
+            case JsonArray items:
+                Assert.Equal(items.Count, actual!.AsArray().Count);
+                Assert.All(items, (item, i) => AssertContains(item, actual[i]));
+                break;
+            default:
+                Assert.Equal(expected?.ToJsonString(), actual?.ToJsonString());
+                break;
+        }
+    }
+}

@@ -1,0 +1,166 @@
+using System.Net;
+using System.Net.Http.Headers;
+using System.Text.Json;
+using Npgsql;
+using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.MeshCoordinator.Tests.Registration;
+using PlanetarySurvival.Testing;
+
+namespace PlanetarySurvival.MeshCoordinator.Tests.Operations;
+
+/// <summary>The operators' HTTP API of three real coordinators.</summary>
+[Collection("Coordinator processes")]
+public sealed class OperationsTests
+{
+    [Fact]
+    public async Task A_server_is_emptied_through_any_coordinator_and_its_regions_have_a_history()
+    {
+        await using var database = await PostgresServer.StartAsync();
+        await using var cluster = await CoordinatorCluster.StartAsync(database.ConnectionString);
+        var servers = await StartServersAsync(cluster);
+        using var http = Operator();
+        var follower = cluster.HttpAddress((await cluster.LeaderAsync() + 1) % 3) + "/v1/mesh";
+        await Wait.UntilAsync(async () => await RegionsOfAsync("game-server-1") >= 2, "it has regions", TimeSpan.FromSeconds(40));
+        var region = (await GetAsync(http, $"{follower}/regions?owner=game-server-1"))[0].GetProperty("id").GetString();
+
+        Assert.Equal(HttpStatusCode.NoContent, (await http.PutAsync($"{follower}/servers/game-server-1/drain", null)).StatusCode);
+        await Wait.UntilAsync(async () => await RegionsOfAsync("game-server-1") == 0, "it is empty", TimeSpan.FromSeconds(40));
+        var drained = (await GetAsync(http, $"{follower}/servers")).EnumerateArray().Single(s => s.GetProperty("name").GetString() == "game-server-1");
+        Assert.Equal(("draining", true), (drained.GetProperty("state").GetString(), drained.GetProperty("drained").GetBoolean()));
+
+        await Wait.UntilAsync(
+            async () => (await GetAsync(http, $"{follower}/regions/{region}")).GetProperty("owners") is { ValueKind: JsonValueKind.Array } owners &&
+                owners.GetArrayLength() >= 2 && owners[owners.GetArrayLength() - 1].GetProperty("owner").GetString() == "game-server-1",
+            "both owners are noted");
+
+        Assert.Equal(HttpStatusCode.NoContent, (await http.DeleteAsync($"{follower}/servers/game-server-1/drain")).StatusCode);
+        await Wait.UntilAsync(async () => await RegionsOfAsync("game-server-1") > 0, "it has regions again", TimeSpan.FromSeconds(100));
+        await Task.WhenAll(servers.Select(server => server.KillAsync()));
+
+        async Task<int> RegionsOfAsync(string server) => (await GetAsync(http, $"{follower}/regions?owner={server}")).GetArrayLength();
+    }
+
+    [Fact]
+    public async Task The_plan_is_shown_balancing_is_paused_and_what_is_wrong_is_explained()
+    {
+        await using var database = await PostgresServer.StartAsync();
+        await using var cluster = await CoordinatorCluster.StartAsync(database.ConnectionString);
+        using var http = Operator();
+        var mesh = cluster.HttpAddress(await cluster.LeaderAsync()) + "/v1/mesh";
+
+        Assert.Equal(HttpStatusCode.NoContent, (await http.PutAsync($"{mesh}/balancing/pause", null)).StatusCode);
+        var plan = await GetAsync(http, $"{mesh}/plan");
+        Assert.True(plan.GetProperty("balancing_paused").GetBoolean());
+        Assert.Equal(0, plan.GetProperty("steps").GetArrayLength());
+        Assert.Equal(HttpStatusCode.NoContent, (await http.DeleteAsync($"{mesh}/balancing/pause")).StatusCode);
+        Assert.False((await GetAsync(http, $"{mesh}/map")).GetProperty("balancing_paused").GetBoolean());
+
+        await AssertProblemAsync(HttpStatusCode.NotFound, "There is no server 'nobody'", await http.PutAsync($"{mesh}/servers/nobody/drain", null));
+        await AssertProblemAsync(HttpStatusCode.BadRequest, "'here' is no region", await http.GetAsync($"{mesh}/regions/here"));
+        await AssertProblemAsync(HttpStatusCode.NotFound, "Region 0:7,7,7 is not active", await http.GetAsync($"{mesh}/regions/0:7,7,7"));
+
+        using var stranger = new HttpClient();
+        Assert.Equal(HttpStatusCode.Unauthorized, (await stranger.GetAsync($"{mesh}/servers")).StatusCode);
+        Assert.Equal(HttpStatusCode.Unauthorized, (await stranger.PutAsync($"{mesh}/balancing/pause", null)).StatusCode);
+
+        var map = await stranger.GetAsync($"{mesh}/map");
+        stranger.DefaultRequestHeaders.IfNoneMatch.Add(map.Headers.ETag!);
+        Assert.Equal(HttpStatusCode.NotModified, (await stranger.GetAsync($"{mesh}/map")).StatusCode);
+
+        var paths = (await GetAsync(http, new Uri(new Uri(mesh), "/openapi/v1.json").ToString())).GetProperty("paths").EnumerateObject().ToList();
+        Assert.Equal(
+            [
+                "/v1/gossip", "/v1/mesh/balancing/pause", "/v1/mesh/map", "/v1/mesh/plan", "/v1/mesh/regions", "/v1/mesh/regions/{region}",
+                "/v1/mesh/regions/{region}/forfeit", "/v1/mesh/servers", "/v1/mesh/servers/{server}/drain",
+            ],
+            paths.Select(path => path.Name).Order(StringComparer.Ordinal));
+        Assert.All(paths.SelectMany(path => path.Value.EnumerateObject()), operation => Assert.True(operation.Value.TryGetProperty("summary", out _)));
+        Assert.True(paths.Single(path => path.Name == "/v1/mesh/plan").Value.GetProperty("get").GetProperty("responses").TryGetProperty("401", out _));
+    }
+
+    [Fact]
+    public async Task Only_a_region_that_waits_for_a_journal_can_be_forfeited_and_who_did_it_is_written_down()
+    {
+        await using var database = await PostgresServer.StartAsync();
+        await using var cluster = await CoordinatorCluster.StartAsync(database.ConnectionString);
+        await using var source = NpgsqlDataSource.Create(database.ConnectionString);
+        using var migration = new StreamReader(typeof(OperationsTests).Assembly.GetManifestResourceStream("region-journals.sql")!);
+        await ExecuteAsync(await migration.ReadToEndAsync());
+        using var http = Operator();
+        var regions = cluster.HttpAddress((await cluster.LeaderAsync() + 1) % 3) + "/v1/mesh/regions";
+
+        // The next owner of the first has written nothing yet; the second's owner is at work; the third's rows are all there is.
+        var (waiting, open, whole) = (new RegionId(0, 40, 3, 0), new RegionId(0, 41, 3, 0), new RegionId(0, 42, 3, 0));
+        await NoteAsync(waiting, fence: 5, use: 2);
+        await NoteAsync(open, fence: 4, use: 2);
+        await NoteAsync(whole, fence: 5, use: 0);
+
+        Assert.Equal(HttpStatusCode.NoContent, (await http.PutAsync($"{regions}/{waiting}/forfeit?by=ada", null)).StatusCode);
+        foreach (var region in new[] { waiting, open, whole })
+        {
+            var answer = await http.PutAsync($"{regions}/{region}/forfeit?by=ada", null);
+            await AssertProblemAsync(HttpStatusCode.NotFound, $"Region {region} waits for no journal.", answer);
+        }
+
+        await AssertProblemAsync(HttpStatusCode.BadRequest, "'by' has", await http.PutAsync($"{regions}/{waiting}/forfeit?by=", null));
+        await using var command = source.CreateCommand(
+            "SELECT region FROM region_journals WHERE journal = 1 AND forfeited_by = 'ada' AND forfeited_at <= now()");
+        Assert.Equal((long)waiting.Packed, await command.ExecuteScalarAsync());
+
+        async Task NoteAsync(RegionId region, int fence, int use)
+        {
+            await ExecuteAsync($"INSERT INTO region_journals VALUES ({(long)region.Packed}, 4, 100, 'game-server-7', {use})");
+            await ExecuteAsync($"INSERT INTO region_fences VALUES ({(long)region.Packed}, {fence}, gen_random_uuid(), now())");
+        }
+
+        async Task ExecuteAsync(string sql)
+        {
+            await using var statement = source.CreateCommand(sql);
+            await statement.ExecuteNonQueryAsync();
+        }
+    }
+
+    private static HttpClient Operator() => new(new Patience(new SocketsHttpHandler()))
+    {
+        DefaultRequestHeaders = { Authorization = new AuthenticationHeaderValue("Bearer", CoordinatorCluster.Secret) },
+    };
+
+    private static async Task<FakeGameServer[]> StartServersAsync(CoordinatorCluster cluster)
+    {
+        var servers = Enumerable.Range(0, 3).Select(i => new FakeGameServer(cluster, $"game-server-{i}")).ToArray();
+        foreach (var server in servers)
+            await server.StartAsync();
+        return servers;
+    }
+
+    private static async Task<JsonElement> GetAsync(HttpClient http, string address)
+    {
+        using var answer = JsonDocument.Parse(await http.GetStringAsync(address));
+        return answer.RootElement.Clone();
+    }
+
+    private static async Task AssertProblemAsync(HttpStatusCode status, string detail, HttpResponseMessage answer)
+    {
+        Assert.Equal(status, answer.StatusCode);
+        Assert.Equal("application/problem+json", answer.Content.Headers.ContentType?.MediaType);
+        using var problem = JsonDocument.Parse(await answer.Content.ReadAsStringAsync());
+        Assert.Contains(detail, problem.RootElement.GetProperty("detail").GetString(), StringComparison.Ordinal);
+    }
+
+    /// <summary>Asks again while nobody leads, as whoever is told so should.</summary>
+    private sealed class Patience(HttpMessageHandler inner) : DelegatingHandler(inner)
+    {
+        protected override async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellation)
+        {
+            while (true)
+            {
+                var answer = await base.SendAsync(request, cancellation);
+                if (answer.StatusCode != HttpStatusCode.ServiceUnavailable)
+                    return answer;
+
+                answer.Dispose();
+                await Task.Delay(TimeSpan.FromMilliseconds(500), cancellation);
+            }
+        }
+    }
+}

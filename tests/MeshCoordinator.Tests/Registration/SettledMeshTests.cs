@@ -1,0 +1,89 @@
+using System.Net;
+using Google.Protobuf;
+using Grpc.Core;
+using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.Testing;
+using Wire = PlanetarySurvival.Contracts.Mesh;
+
+namespace PlanetarySurvival.MeshCoordinator.Tests.Registration;
+
+/// <summary>Tests of real coordinators that change nothing, and so share one mesh.</summary>
+[Collection("Coordinator processes")]
+public sealed class SettledMeshTests(SettledMeshTests.SharedMesh mesh) : IClassFixture<SettledMeshTests.SharedMesh>
+{
+    [Fact]
+    public async Task Three_servers_share_the_spawn_regions_and_each_has_a_synced_backup_elsewhere()
+    {
+        var cluster = mesh.Cluster;
+
+        var map = await CoordinatorProcessTests.SettledAsync(cluster, mesh.Servers);
+
+        Assert.Equal(8, map.Regions.Count);
+        Assert.All(map.Regions, region => Assert.NotEqual(region.Owner, region.Backup));
+        Assert.Equal(3, map.Regions.Select(region => region.Owner).Distinct().Count());
+    }
+
+    [Fact]
+    public async Task Callers_without_the_secret_are_turned_away_and_malformed_or_oversized_requests_are_named()
+    {
+        var cluster = mesh.Cluster;
+        var leader = await cluster.LeaderAsync();
+
+        using var stranger = MeshChannel.Create(cluster.GrpcAddress(leader), "the secret of another mesh");
+        var refused = await Assert.ThrowsAsync<RpcException>(async () => await new Wire.MeshCoordinator.MeshCoordinatorClient(stranger).GetMapAsync(new()));
+        Assert.True(refused.StatusCode is StatusCode.Unavailable or StatusCode.Internal);
+
+        var malformed = await Assert.ThrowsAsync<RpcException>(
+            async () => await cluster.Client(leader).HeartbeatAsync(new() { Server = "x", Incarnation = ByteString.CopyFromUtf8("short") }));
+        Assert.Equal(StatusCode.InvalidArgument, malformed.StatusCode);
+
+        var tooLarge = await Assert.ThrowsAsync<RpcException>(
+            async () => await cluster.Client(leader).HeartbeatAsync(new() { Server = new string('x', 1_000_000) }));
+        Assert.Equal(StatusCode.ResourceExhausted, tooLarge.StatusCode);
+        Assert.NotNull(await cluster.TryGetMapAsync(leader));
+    }
+
+    [Fact]
+    public async Task Every_coordinator_is_ready_and_shows_the_map_and_its_metrics()
+    {
+        var cluster = mesh.Cluster;
+        await CoordinatorProcessTests.SettledAsync(cluster, mesh.Servers);
+
+        using var http = new HttpClient();
+        for (var i = 0; i < 3; i++)
+        {
+            var address = cluster.HttpAddress(i);
+            await Wait.UntilAsync(async () => (await http.GetAsync(address + "/ready")).StatusCode == HttpStatusCode.OK, "the coordinator is ready");
+            Assert.Contains("\"0:0,4,0\"", await http.GetStringAsync(address + "/v1/mesh/map"), StringComparison.Ordinal);
+            var metrics = await http.GetStringAsync(address + "/metrics");
+            foreach (var name in (string[])["coordinator_is_leader", "coordinator_term", "coordinator_commits_total",
+                "coordinator_servers", "coordinator_regions"])
+                Assert.Contains($"\n{name}{{}} ", metrics, StringComparison.Ordinal);
+        }
+    }
+
+    public sealed class SharedMesh : IAsyncLifetime
+    {
+        private PostgresServer? _database;
+
+        internal CoordinatorCluster Cluster { get; private set; } = null!;
+
+        internal FakeGameServer[] Servers { get; private set; } = [];
+
+        public async ValueTask InitializeAsync()
+        {
+            _database = await PostgresServer.StartAsync();
+            Cluster = await CoordinatorCluster.StartAsync(_database.ConnectionString);
+            Servers = await CoordinatorProcessTests.StartServersAsync(Cluster);
+        }
+
+        public async ValueTask DisposeAsync()
+        {
+            await Task.WhenAll(Servers.Select(server => server.KillAsync()));
+            if (Cluster is not null)
+                await Cluster.DisposeAsync();
+            if (_database is not null)
+                await _database.DisposeAsync();
+        }
+    }
+}

@@ -1,0 +1,154 @@
+using PlanetarySurvival.Contracts.Space;
+
+namespace PlanetarySurvival.Simulation.Tests.Scenarios;
+
+/// <summary>Regions are divided and united while players play in them. The clients check that nothing acknowledged is taken back.</summary>
+public class OneThreadDivisionTests
+{
+    [Fact]
+    public void A_region_is_divided_and_united_under_its_players_and_nobody_loses_a_session_or_an_input()
+    {
+        var mesh = new OneThreadMesh(servers: 2, seed: 1);
+        var clients = Walkers(mesh);
+        mesh.Run(90 * 5);
+        var region = clients[0].Last.Region;
+        for (var round = 0; round < 2; round++)
+        {
+            mesh.Divide(region);
+            mesh.Run(90 * 5);
+            Assert.DoesNotContain(mesh.Regions, view => view.Region == region);
+            Assert.Contains(clients, client => client.Last.Region.Parent == region);
+
+            Assert.True(mesh.TryUnite(region));
+            mesh.Run(90 * 5);
+            Assert.Contains(mesh.Regions, view => view.Region == region);
+        }
+
+        foreach (var client in clients)
+            client.Stopped = true;
+        mesh.Run(90 * 3);
+
+        Assert.All(clients, client => Assert.Equal((uint)client.Made, client.Last.AppliedInput));
+        Assert.All(clients, client => Assert.Equal((uint)client.Made, client.SafeMax));
+        Assert.Equal(0ul, mesh.Servers.Values.Aggregate(0ul, (sum, node) => sum + node.Simulation.Status.Disconnects));
+        Assert.All(clients, client => Assert.Equal(0, client.Losses));
+    }
+
+    /// <summary>Owner or backup dies at every tick from the order on.</summary>
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void Whoever_dies_around_a_division_takes_nothing_with_it(bool isOwner)
+    {
+        foreach (var ticks in Sweep.Ticks(60))
+        {
+            var mesh = new OneThreadMesh(servers: 3, seed: ticks) { LinkTicksMax = ticks % 6, DatabaseTicksMax = 9 };
+            var clients = Walkers(mesh);
+            mesh.Run(270);
+            var safe = clients.Select(client => client.SafeMax).ToArray();
+            var region = mesh.Regions.Single(view => view.Region == clients[ticks % 6].Last.Region);
+            mesh.Divide(region.Region);
+            mesh.After(ticks, () => mesh.Kill(isOwner ? region.Owner! : region.Backup!));
+            mesh.Run(600);
+
+            Assert.All(clients.Zip(safe), pair => Assert.True(
+                pair.First.Playing && pair.First.SafeMax > pair.Second, $"{mesh.At}: {pair.First.Id} does not go on"));
+        }
+    }
+
+    [Fact]
+    public void A_region_that_cannot_be_settled_plays_on_and_is_divided_later()
+    {
+        var mesh = new OneThreadMesh(servers: 2, seed: 3);
+        var clients = Walkers(mesh);
+        mesh.Run(270);
+        var region = clients[0].Last.Region;
+        mesh.DatabaseAnswers = false;
+        mesh.Divide(region);
+        mesh.Run(90 * 4);
+        var applied = clients.Select(client => client.Last.AppliedInput).ToArray();
+        mesh.Run(90 * 2);
+
+        Assert.Contains(mesh.Regions, view => view.Region == region);
+        Assert.All(clients.Zip(applied), pair => Assert.True(pair.First.Last.AppliedInput > pair.Second + 90, $"{pair.First.Id} stands still"));
+
+        mesh.DatabaseAnswers = true;
+        mesh.Run(90 * 12);
+        Assert.DoesNotContain(mesh.Regions, view => view.Region == region);
+        Assert.All(clients, client => Assert.Equal(0, client.Losses));
+    }
+
+    /// <summary>Regions are divided and united at random, with all that otherwise goes wrong. Single seeds are those that failed once.</summary>
+    [Theory]
+    [InlineData(0, 30)]
+    public void In_random_trouble_nothing_acknowledged_is_taken_back_and_no_material_is_lost_or_doubled(int firstSeed, int seeds)
+    {
+        foreach (var seed in Sweep.Seeds(firstSeed, seeds))
+        {
+            var random = new Random(seed);
+            var mesh = new OneThreadMesh(servers: 3, seed) { LinkTicksMax = random.Next(0, 6), DatabaseTicksMax = random.Next(1, 10) };
+            mesh.Run(60);
+            var before = mesh.Material();
+            var clients = Enumerable.Range(1, 6).Select(i => OneThreadDiggersTests.Digger(mesh, (ulong)i)).ToArray();
+            mesh.Run(180);
+            for (var round = 0; round < 8; round++)
+            {
+                Reshape(mesh, random);
+                mesh.Run(random.Next(1, 250));
+                OneThreadMeshTests.Trouble(mesh, random);
+            }
+
+            mesh.Run(90 * 20);
+            Assert.All(clients, client => Assert.True(client.Playing, $"{mesh.At}: {client.Id} does not play"));
+            OneThreadDiggersTests.Settle(mesh, clients);
+            Assert.True(before.SequenceEqual(mesh.Material()), $"{mesh.At}: {string.Join(' ', before)} became {string.Join(' ', mesh.Material())}");
+        }
+    }
+
+    /// <summary>All servers die at once, wherever regions are divided or about to be.</summary>
+    [Theory]
+    [InlineData(0, 20)]
+    public void After_everything_was_killed_the_journals_of_all_parts_have_what_was_acknowledged(int firstSeed, int seeds)
+    {
+        foreach (var seed in Sweep.Seeds(firstSeed, seeds))
+        {
+            var random = new Random(seed);
+            var mesh = new OneThreadMesh(servers: 3, seed, hasDisks: true)
+            {
+                DatabaseTicksMax = random.Next(1, 10),
+                DiskTicksMax = random.Next(1, 12),
+            };
+            mesh.Run(60);
+            var before = mesh.Material();
+            var clients = Enumerable.Range(1, 6).Select(i => OneThreadDiggersTests.Digger(mesh, (ulong)i)).ToArray();
+            mesh.Run(180);
+            for (var round = 0; round < 4; round++)
+            {
+                Reshape(mesh, random);
+                mesh.Run(random.Next(1, 300));
+                OneThreadJournalTests.KillAll(mesh, beginsAnew: random.Next(2) == 0);
+                mesh.Run(random.Next(400, 900));
+            }
+
+            mesh.Run(90 * 8);
+            OneThreadDiggersTests.Settle(mesh, clients);
+            Assert.True(before.SequenceEqual(mesh.Material()), $"{mesh.At}: {string.Join(' ', before)} became {string.Join(' ', mesh.Material())}");
+        }
+    }
+
+    private static OneThreadClient[] Walkers(OneThreadMesh mesh) => [.. Enumerable.Range(1, 6).Select(i => OneThreadMeshTests.Walker(mesh, (ulong)i))];
+
+    /// <summary>Some region around the pole is divided, or united with its siblings, if that can be.</summary>
+    private static void Reshape(OneThreadMesh mesh, Random random)
+    {
+        var regions = mesh.Regions.Where(view => view is { BackupSynced: true, Moving: false, Dividing: false, Uniting: false }).ToArray();
+        if (regions.Length == 0)
+            return;
+
+        var region = regions[random.Next(regions.Length)].Region;
+        if (region.Level > 0 && random.Next(3) > 0)
+            mesh.TryUnite(region.Parent);
+        else if (region.Level < RegionId.LevelMax)
+            mesh.Divide(region);
+    }
+}

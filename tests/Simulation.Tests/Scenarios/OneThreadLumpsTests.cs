@@ -1,0 +1,86 @@
+using System.Numerics;
+using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.World.Bodies;
+
+namespace PlanetarySurvival.Simulation.Tests.Scenarios;
+
+/// <summary>Lumps that lie or roll beyond their region's faces, at the pole, where eight regions of three servers meet.</summary>
+public class OneThreadLumpsTests
+{
+    [Theory]
+    [InlineData(1)]
+    [InlineData(3)]
+    public void A_lump_that_rolls_over_a_face_belongs_to_the_region_there_and_nobody_loses_sight_of_it(int servers)
+    {
+        var mesh = new OneThreadMesh(servers, seed: 21);
+        var clients = Enumerable.Range(1, 4).Select(i => mesh.Join((ulong)i)).ToArray();
+        mesh.Run(200);
+        var from = mesh.RegionAt(Above(-1.5, 1))!.Region;
+        var lump = Lump.AtRest(new BodyId(77), Material.Iron, 640, -1.5, Above(0, 0).Y / 1024.0, 1);
+        mesh.Lay(from, lump with { Body = lump.Body with { Velocity = new Vector3(12, 0, 0) } });
+        mesh.Run(30);
+
+        mesh.Run(400, () => Assert.All(clients, client => Assert.True(
+            client.BodiesSeen.Any(body => body.Id.Value == 77), $"{mesh.At}: {client.Id} does not see the lump of {Holders(mesh, 77).First()}")));
+        var holder = Assert.Single(Holders(mesh, 77));
+        Assert.NotEqual(from, holder);
+        var arrived = mesh.AllLumps().Single(other => other.Body.Id == lump.Body.Id);
+        Assert.True(holder.Contains(arrived.Body.Place));
+        Assert.Equal((lump.Item.Number, lump.Units), (arrived.Item.Number, arrived.Units));
+    }
+
+    [Fact]
+    public void Lumps_that_lie_on_each_other_go_together()
+    {
+        var mesh = new OneThreadMesh(servers: 2, seed: 22);
+        mesh.Run(100);
+        var region = mesh.RegionAt(Above(-5, 1))!.Region;
+        for (var i = 0; i < 4; i++)
+            mesh.Lay(region, Lump.AtRest(new BodyId((ulong)(70 + i)), Material.Iron, 640, 2.5, Above(0, 0).Y / 1024.0 + i * 0.5, 1));
+        var held = new HashSet<int>();
+        mesh.Run(600, () => held.Add(Enumerable.Range(70, 4).Count(id => Holders(mesh, (ulong)id).Contains(region))));
+
+        Assert.Equal([0, 4], held.Order());
+    }
+
+    /// <summary>Kills, cuts, moves and slow answers at random, while all lumps are kicked to and fro. Single seeds are those that failed once.</summary>
+    [Theory]
+    [InlineData(0, 60)]
+    public void Random_trouble_neither_loses_nor_doubles_a_lump(int firstSeed, int seeds)
+    {
+        foreach (var seed in Sweep.Seeds(firstSeed, seeds))
+        {
+            var random = new Random(seed);
+            var mesh = new OneThreadMesh(servers: 3, seed) { LinkTicksMax = random.Next(0, 6), DatabaseTicksMax = random.Next(1, 10) };
+            mesh.Run(60);
+            var before = Lumps(mesh);
+            for (var round = 0; round < 8; round++)
+            {
+                mesh.Kick(lump => ToThePole(lump) + new Vector3(random.Next(-9, 10), 3, random.Next(-9, 10)));
+                mesh.Run(random.Next(10, 150));
+                OneThreadMeshTests.Trouble(mesh, random);
+            }
+
+            mesh.Run(90 * 12);
+            Assert.True(before.SequenceEqual(Lumps(mesh)), $"{mesh.At}: {before.Length} lumps became {Lumps(mesh).Length}");
+            Assert.All(mesh.Acting(), owned => Assert.All(
+                Enumerable.Range(0, owned.Region.Bodies.Count).Select(row => owned.Region.Bodies[row]),
+                lump => Assert.True(owned.Region.Id.DistanceMetres(lump.Body.Place) < 5, $"{mesh.At}: {owned.Region.Id} has a lump at {lump.Body.Place}")));
+        }
+    }
+
+    private static (BodyId, byte, uint)[] Lumps(OneThreadMesh mesh) =>
+        [.. mesh.AllLumps().Select(lump => (lump.Body.Id, lump.Item.Number, lump.Units)).Order()];
+
+    private static IEnumerable<RegionId> Holders(OneThreadMesh mesh, ulong lump) =>
+        mesh.Acting().Where(owned => owned.Region.Bodies.TryGet(new BodyId(lump), out _)).Select(owned => owned.Region.Id);
+
+    private static Vector3 ToThePole(in Lump lump) => new((float)Math.Clamp(-lump.Body.X, -8, 8), 0, (float)Math.Clamp(-lump.Body.Z, -8, 8));
+
+    private static WorldPosition Above(double x, double z) =>
+        new World.Planet(7, 8000).SpawnPlace(new PlayerId(1)) is var place
+            ? new WorldPosition((long)(x * WorldPosition.UnitsPerMetre), place.Y + 2 * WorldPosition.UnitsPerMetre, (long)(z * WorldPosition.UnitsPerMetre))
+            : default;
+}

@@ -1,0 +1,386 @@
+using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Contracts.Tickets;
+using PlanetarySurvival.Simulation.State;
+
+namespace PlanetarySurvival.Simulation.Tests.Scenarios;
+
+public class OneThreadMeshTests
+{
+    [Fact]
+    public void A_player_walks_across_a_border_and_no_input_is_lost()
+    {
+        var mesh = new OneThreadMesh(servers: 3, seed: 1);
+        var client = Walker(mesh, 1);
+        mesh.Run(90 * 60);
+        client.Stopped = true;
+        mesh.Run(90);
+
+        Assert.True(mesh.TransfersBetweenServers >= 2, $"{mesh.TransfersBetweenServers} transfers");
+        Assert.Equal((uint)client.Made, client.Last.AppliedInput);
+        Assert.Equal((uint)client.Made, client.SafeMax);
+        Assert.Equal(0, client.Losses);
+        Assert.Equal(0ul, mesh.Servers.Values.Aggregate(0ul, (sum, node) => sum + node.Simulation.Status.Disconnects));
+        Assert.Equal((ulong)mesh.TransfersBetweenServers, mesh.Servers.Values.Aggregate(0ul, (sum, node) => sum + node.Simulation.Status.Transfers));
+    }
+
+    [Fact]
+    public void What_a_walker_gathers_and_where_it_stands_is_as_if_there_were_no_borders()
+    {
+        var mesh = new OneThreadMesh(servers: 3, seed: 2);
+        var client = Walker(mesh, 1);
+        var alone = new OneThreadMesh(servers: 1, seed: 2);
+        var other = Walker(alone, 1);
+        mesh.Run(90 * 60);
+        alone.Run(90 * 60);
+        client.Stopped = other.Stopped = true;
+        mesh.Run(90);
+        alone.Run(90);
+
+        // Both made as many inputs as they could; the shorter run is a prefix of the longer.
+        Assert.True(mesh.TransfersBetweenServers >= 2);
+        Assert.Equal(client.Made, other.Made);
+        Assert.Equal(other.Last.Inventory, client.Last.Inventory);
+        Assert.True(Place(client).DistanceMetres(Place(other)) < 0.05, $"{Place(client)} and {Place(other)}");
+    }
+
+    [Fact]
+    public void After_the_death_of_a_server_its_players_go_on_at_the_backup()
+    {
+        var mesh = new OneThreadMesh(servers: 3, seed: 3);
+        var clients = Enumerable.Range(1, 12).Select(i => Walker(mesh, (ulong)i)).ToArray();
+        mesh.Run(90 * 20);
+        var victim = mesh.Servers.Values.First(node => node.Simulation.Status.Players > 0);
+        var before = victim.Simulation.Status.Players;
+        mesh.Kill(victim.Name);
+        mesh.Run(180);
+
+        Assert.True(before > 0);
+        Assert.All(clients, client => Assert.True(client.Playing, $"{mesh.At}: {client.Id} does not play"));
+        Assert.Equal((ulong)clients.Sum(client => client.Losses), mesh.Servers.Values.Where(node => node.Alive)
+            .Aggregate(0ul, (sum, node) => sum + node.Simulation.Status.Disconnects));
+    }
+
+    [Fact]
+    public void A_lost_session_counts_once_however_often_the_player_then_crosses_borders()
+    {
+        var mesh = new OneThreadMesh(servers: 3, seed: 10);
+        var client = Walker(mesh, 1);
+        mesh.Run(90 * 10);
+        client.LoseEverything();
+        mesh.Run(90 * 80);
+
+        Assert.True(mesh.TransfersBetweenServers >= 3);
+        Assert.True(client.Playing);
+        Assert.Equal(1ul, mesh.Servers.Values.Aggregate(0ul, (sum, node) => sum + node.Simulation.Status.Disconnects));
+    }
+
+    [Fact]
+    public void A_region_moves_on_purpose_and_nobody_loses_a_session()
+    {
+        var mesh = new OneThreadMesh(servers: 2, seed: 4);
+        var clients = Enumerable.Range(1, 8).Select(i => Walker(mesh, (ulong)i)).ToArray();
+        mesh.Run(90 * 5);
+        foreach (var region in mesh.Regions.Select(view => view.Region).ToArray())
+        {
+            mesh.Move(region);
+            mesh.Run(90 * 3);
+        }
+
+        Assert.All(mesh.Regions, view => Assert.True(view.Epoch >= 2, $"{view.Region} did not move"));
+        Assert.All(clients, client => Assert.True(client.Playing));
+        Assert.Equal(0ul, mesh.Servers.Values.Aggregate(0ul, (sum, node) => sum + node.Simulation.Status.Disconnects));
+    }
+
+    [Fact]
+    public void Joins_moves_and_deaths_are_told_with_how_long_they_took()
+    {
+        var mesh = new OneThreadMesh(servers: 3, seed: 4);
+        for (ulong id = 1; id <= 8; id++)
+            Walker(mesh, id);
+        mesh.Run(90 * 5);
+        var (joined, refused) = (Joins(isRefused: false), Joins(isRefused: true));
+        Assert.Equal(Enumerable.Range(1, 8).Select(id => new PlayerId((ulong)id)), joined.Select(join => join.Player).Order());
+        Assert.All(joined, join => Assert.True(join is { ClaimTicks: > 0 and < 90, ShowTicks: > 0 and < 90, Region.IsNone: false }, $"{join}"));
+        Assert.All(refused, join => Assert.Equal((DenyReason.Elsewhere, 0u), (join.Refused, join.ShowTicks)));
+
+        var moved = mesh.Regions.First();
+        mesh.Move(moved.Region);
+        mesh.Run(90 * 3);
+        var gone = Assert.Single(mesh.Happenings.OfType<RegionHandedOver>());
+        var came = Assert.Single(mesh.Happenings.OfType<RegionTakenOver>());
+        Assert.Equal((moved.Region, 1ul, moved.Backup), (gone.Region, gone.Epoch, gone.To));
+        Assert.Equal((moved.Region, 2ul, moved.Owner, gone.Players), (came.Region, came.Epoch, came.From, came.Players));
+        Assert.InRange(came.PauseTicks!.Value, gone.Ticks, 90u);
+
+        var lost = mesh.Regions.Where(view => view.Owner == moved.Backup).Select(view => view.Region).ToHashSet();
+        mesh.Kill(moved.Backup!);
+        mesh.Run(90 * 3);
+        var saved = mesh.Happenings.OfType<RegionTakenOver>().Where(region => region.From == moved.Backup).ToArray();
+        Assert.Equal(lost, saved.Select(region => region.Region).ToHashSet());
+        Assert.All(saved, region => Assert.NotNull(region.PauseTicks));
+
+        PlayerJoined[] Joins(bool isRefused) =>
+            [.. mesh.Happenings.OfType<PlayerJoined>().Where(join => join.Refused != DenyReason.None == isRefused)];
+    }
+
+    /// <summary>
+    /// The only process that has acted since the seal dies, at every tick after the move was committed: what players were told before the move,
+    /// and what the new owner told them, is with the former one. The clients themselves check that nothing is taken back.
+    /// </summary>
+    [Theory]
+    [InlineData(3, 3, false)]
+    [InlineData(2, 3, false)]
+    [InlineData(3, 90, false)]
+    [InlineData(3, 3, true)]
+    public void Whoever_dies_right_after_a_planned_move_takes_nothing_with_it(int servers, int mapTicksMax, bool isCut)
+    {
+        foreach (var ticks in Sweep.Ticks(120))
+        {
+            var died = false;
+            Moved(servers, ticks, (mesh, region) =>
+            {
+                mesh.MapTicksMax = mapTicksMax;
+                mesh.Released = _ =>
+                {
+                    var view = mesh.Regions.Single(view => view.Region == region);
+                    if (isCut)
+                        mesh.Cut(view.Owner!, view.Backup!, 150);
+                    mesh.After(ticks, () => mesh.Kill(view.Owner!));
+                    died = true;
+                };
+            });
+            Assert.True(died, $"{ticks} ticks: the region did not move");
+        }
+    }
+
+    [Theory]
+    [InlineData(3)]
+    [InlineData(2)]
+    public void The_target_of_a_planned_move_that_dies_before_it_has_the_region_takes_nothing_with_it(int servers)
+    {
+        foreach (var ticks in Sweep.Ticks(40))
+            Moved(servers, ticks, (mesh, region) =>
+            {
+                var target = mesh.Regions.Single(view => view.Region == region).Backup!;
+                mesh.After(ticks, () => mesh.Kill(target));
+            });
+    }
+
+    /// <summary>A mesh in which the region of a player moves, with trouble to come.</summary>
+    private static void Moved(int servers, int seed, Action<OneThreadMesh, RegionId> trouble)
+    {
+        var mesh = new OneThreadMesh(servers, seed) { LinkTicksMax = seed % 6, DatabaseTicksMax = 9 };
+        var clients = Enumerable.Range(1, 6).Select(i => Walker(mesh, (ulong)i)).ToArray();
+        mesh.Run(270);
+        var safe = clients.Select(client => client.SafeMax).ToArray();
+        var region = clients[seed % 6].Last.Region;
+        trouble(mesh, region);
+        mesh.Move(region);
+        mesh.Run(600);
+
+        Assert.All(clients.Zip(safe), pair => Assert.True(
+            pair.First.Playing && pair.First.SafeMax > pair.Second, $"{mesh.At}: {pair.First.Id} does not go on"));
+    }
+
+    [Fact]
+    public void An_empty_region_moves_too_and_its_new_backup_catches_up()
+    {
+        var mesh = new OneThreadMesh(servers: 2, seed: 9);
+        mesh.Run(90);
+        foreach (var region in mesh.Regions.Select(view => view.Region).ToArray())
+            mesh.Move(region);
+        mesh.Run(90 * 3);
+
+        Assert.All(mesh.Regions, view => Assert.True(view is { Epoch: 2, BackupSynced: true }, $"{view}"));
+    }
+
+    [Fact]
+    public void A_neighbour_that_is_out_of_reach_is_a_wall_and_nothing_is_lost()
+    {
+        var mesh = new OneThreadMesh(servers: 2, seed: 5);
+        var client = Walker(mesh, 3);
+        mesh.Run(90 * 2);
+        mesh.Cut("game-server-0", "game-server-1", 90 * 30);
+        mesh.Run(90 * 40);
+
+        Assert.True(client.Playing);
+        Assert.Equal(0, client.Losses);
+    }
+
+    [Fact]
+    public void Neighbours_see_each_other_across_the_border()
+    {
+        var mesh = new OneThreadMesh(servers: 3, seed: 6);
+        var clients = Enumerable.Range(1, 6).Select(i => Walker(mesh, (ulong)i)).ToArray();
+        mesh.Run(90 * 3);
+
+        Assert.All(clients, client => Assert.Equal(5, client.EntitiesSeen));
+    }
+
+    [Fact]
+    public void Who_leaves_is_gone_and_comes_back_where_it_left()
+    {
+        var mesh = new OneThreadMesh(servers: 2, seed: 7);
+        var client = Walker(mesh, 9);
+        mesh.Run(90 * 10);
+        var place = Place(client);
+        client.Leave();
+        mesh.Run(90);
+
+        Assert.All(mesh.Servers.Values, node => Assert.Empty(node.Simulation.Status.Present));
+        Assert.Equal(0ul, mesh.Servers.Values.Aggregate(0ul, (sum, node) => sum + node.Simulation.Status.Disconnects));
+        Assert.True(mesh.RowOf(client.Id)!.Place!.Value.DistanceMetres(place) < 1);
+        Assert.Null(mesh.RowOf(client.Id)!.Online);
+    }
+
+    [Fact]
+    public void Who_asked_a_server_that_does_not_act_for_its_region_is_let_in_by_the_one_that_does()
+    {
+        var mesh = new OneThreadMesh(servers: 2, seed: 12);
+        mesh.Run(90);
+        var client = Walker(mesh, 1);
+        client.Stopped = true;
+        var home = mesh.Regions.Single(view => view.Region == RegionId.At(new World.Planet(7, 8000).SpawnPlace(client.Id)));
+        var ticket = new Ticket(client.Id, 1, DateTimeOffset.MaxValue, Guid.NewGuid(), default, false, home.Backup!, "x");
+        mesh.Connect(home.Backup!, client, ticket, ConnectReason.Join);
+        mesh.Run(20);
+        client.Stopped = false;
+        mesh.Run(90);
+
+        Assert.True(client.Playing);
+    }
+
+    [Fact]
+    public void Who_makes_inputs_faster_than_time_passes_has_to_go()
+    {
+        var mesh = new OneThreadMesh(servers: 1, seed: 11);
+        var client = Walker(mesh, 1);
+        mesh.Run(90);
+        client.InputsPerTick = 4;
+        var (tick, applied) = (mesh.Tick, client.Last.AppliedInput);
+        while (client.Denied == DenyReason.None && mesh.Tick - tick < 90 * 15)
+            mesh.Run(1);
+
+        mesh.Run(9); // the status is published every nine ticks
+        Assert.Equal(DenyReason.Misconduct, client.Denied);
+        Assert.InRange(client.Last.AppliedInput - applied, 1u, mesh.Tick - tick + 3 * 90);
+        Assert.True(mesh.Servers.Values.Single().Simulation.Status.Refusals[(int)Refusal.InputTooSoon] >= 5);
+    }
+
+    [Theory]
+    [InlineData(4, DenyReason.None)]
+    [InlineData(6, DenyReason.Misconduct)]
+    public void A_server_that_leaves_ticks_out_bears_as_many_packets_a_second_as_any(int packets, DenyReason denied)
+    {
+        var mesh = new OneThreadMesh(servers: 1, seed: 11);
+        var client = Walker(mesh, 1);
+        mesh.Run(90);
+
+        (mesh.TicksPerStep, client.PacketsPerTick) = (2, packets);
+        mesh.Run(90 * 15);
+
+        Assert.Equal(denied, client.Denied);
+    }
+
+    [Fact]
+    public void A_warm_tick_allocates_nothing_but_its_status_and_the_rows_to_save()
+    {
+        var mesh = new OneThreadMesh(servers: 1, seed: 8);
+        for (var i = 1; i <= 24; i++)
+            Walker(mesh, (ulong)i);
+
+        // Once all the way round, so that all of the ground is at hand.
+        mesh.Run(90 * 45);
+
+        mesh.BytesAllocated = 0;
+        mesh.Run(900);
+
+        // Ten times a second the status. Four times, since there is no backup, 24 rows of 208 bytes: 222 bytes a tick.
+        Assert.True(mesh.BytesAllocated / 900 < 800, $"{mesh.BytesAllocated / 900.0:0.0} bytes a tick");
+    }
+
+    /// <summary>
+    /// Kills, cuts, moves and slow answers at random: what was acknowledged is never taken back, and nobody is in two places. Single seeds are
+    /// those that failed once.
+    /// </summary>
+    [Theory]
+    [InlineData(0, 12)]
+    [InlineData(100, 43)]
+    [InlineData(750, 1)]
+    [InlineData(1064, 1)]
+    [InlineData(1114, 1)]
+    [InlineData(1392, 1)]
+    [InlineData(1898, 1)]
+    public void Random_trouble_never_takes_back_what_was_acknowledged(int firstSeed, int seeds)
+    {
+        foreach (var seed in Sweep.Seeds(firstSeed, seeds))
+            Trouble(seed);
+    }
+
+    private static void Trouble(int seed)
+    {
+        var random = new Random(seed);
+        var mesh = new OneThreadMesh(servers: 3, seed) { LinkTicksMax = random.Next(0, 6), DatabaseTicksMax = random.Next(1, 10) };
+        var clients = Enumerable.Range(1, 6).Select(i => Walker(mesh, (ulong)i)).ToArray();
+        mesh.Run(180);
+        for (var round = 0; round < 8; round++)
+        {
+            mesh.Run(random.Next(30, 400));
+            Trouble(mesh, random);
+        }
+
+        mesh.Run(90 * 20);
+        Assert.All(clients, client => Assert.True(client.Playing, $"{mesh.At}: {client.Id} does not play"));
+        foreach (var client in clients)
+            client.Stopped = true;
+        mesh.Run(90 * 12);
+        Assert.All(clients, client => Assert.True(
+            client.Made == client.Last.AppliedInput, $"{mesh.At}: {client.Id} applied {client.Last.AppliedInput} of {client.Made}"));
+    }
+
+    /// <summary>One misfortune: a death and a new beginning, a broken link, a planned move, or a database that does not answer.</summary>
+    internal static void Trouble(OneThreadMesh mesh, Random random)
+    {
+        switch (random.Next(4))
+        {
+            case 0 when mesh.Servers.Values.Count(node => node.Alive) == 3:
+                var name = $"game-server-{random.Next(3)}";
+                mesh.Kill(name);
+                mesh.Run(random.Next(60, 400));
+                mesh.Start(name);
+                break;
+            case 1:
+                var cut = random.Next(3);
+                mesh.Cut($"game-server-{cut}", $"game-server-{(cut + 1) % 3}", random.Next(5, 120));
+                break;
+            case 2:
+                var view = mesh.Regions.ElementAt(random.Next(8));
+                if (view is { BackupSynced: true, Moving: false })
+                    mesh.Move(view.Region);
+                break;
+            case 3:
+                mesh.DatabaseAnswers = false;
+                mesh.Run(random.Next(30, 200));
+                mesh.DatabaseAnswers = true;
+                break;
+        }
+    }
+
+    /// <summary>Walks around the pole in a square of about 60 m, gathering now and then.</summary>
+    internal static OneThreadClient Walker(OneThreadMesh mesh, ulong id)
+    {
+        var client = mesh.Join(id);
+        client.Behaviour = sequence =>
+        {
+            var leg = (sequence + (uint)id * 211) / 900;
+            var buttons = sequence % 50 < 5 ? PlayerButtons.Gather : PlayerButtons.Run;
+            return new PlayerInput(0, 127, (ushort)(leg * 16384 + id * 97), 0, buttons);
+        };
+        return client;
+    }
+
+    private static WorldPosition Place(OneThreadClient client) =>
+        WorldPosition.From(client.Last.Region.Origin, client.Last.Body.Position);
+}

@@ -1,0 +1,219 @@
+using PlanetarySurvival.Simulation.State;
+
+namespace PlanetarySurvival.Simulation.Tests.Scenarios;
+
+/// <summary>
+/// The transfer rules of docs/rules.md, each at the very moment for which it is there: a player walks over a border between two servers, and frames of a
+/// certain kind do not get through.
+/// </summary>
+public sealed class TransferRulesTests
+{
+    private readonly OneThreadMesh _mesh = new(servers: 3, seed: 1);
+    private readonly OneThreadClient _client;
+    private readonly HashSet<(PeerFrameKind Kind, string? From, string? To)> _held = [];
+    private readonly List<(PeerFrameKind Kind, string From, string To, byte[] Frame)> _sent = [];
+    private readonly string _source;
+    private readonly string _target;
+
+    /// <summary>Runs until the player is about to be handed over to another server: the intent was made in the last tick.</summary>
+    public TransferRulesTests()
+    {
+        _client = OneThreadMeshTests.Walker(_mesh, 1);
+        _mesh.Carries = (node, to, frame) =>
+        {
+            _sent.Add(((PeerFrameKind)frame[0], node.Name, to, frame));
+            return !_held.Contains((_sent[^1].Kind, node.Name, null)) && !_held.Contains((_sent[^1].Kind, null, to));
+        };
+        while (Leaving is null)
+            _mesh.Run(1);
+
+        (_source, _target) = (Holder!, Leaving!);
+        _sent.Clear();
+    }
+
+    private string? Holder => _mesh.Servers.Values
+        .FirstOrDefault(node => node.Alive && node.Simulation.Authorities().Any(held => held.Player == _client.Id))?.Name;
+
+    private string? Leaving => _mesh.Acting().SelectMany(owned => owned.Region.Transfers.Outgoing.Values)
+        .Select(transfer => _mesh.Regions.First(view => view.Region.Overlaps(transfer.Target)).Owner).FirstOrDefault(owner => owner != Holder);
+
+    [Fact]
+    public void T1_an_intent_that_the_backup_does_not_have_sends_nobody_away()
+    {
+        _held.Add((PeerFrameKind.ReplicaAnswer, null, _source));
+        _mesh.Run(60);
+
+        Assert.Equal(0, Sent(PeerFrameKind.TransferCommit, _source));
+        Assert.Equal(_source, Holder);
+
+        _held.Clear();
+        ArrivesAndGoesOn();
+    }
+
+    [Fact]
+    public void T2_the_commit_of_an_owner_that_was_replaced_is_not_heard()
+    {
+        _held.Add((PeerFrameKind.TransferCommit, _source, null));
+        RunUntilSent(PeerFrameKind.TransferCommit, _source);
+        var commit = _sent.First(sent => sent.Kind == PeerFrameKind.TransferCommit).Frame;
+
+        // Nobody has asked the target yet: it knows of the next epoch from the map alone, and the former owner lives.
+        _held.Add((PeerFrameKind.TransferQuestion, null, _target));
+        _mesh.Move(_client.Last.Region);
+        _mesh.Run(60);
+        Assert.Equal(2ul, _mesh.Regions.Single(view => view.Region == _client.Last.Region).Epoch);
+        _mesh.Servers[_target].Simulation.PeerMessage(_source, _mesh.Servers[_source].Incarnation, commit);
+        _mesh.Run(10);
+
+        Assert.DoesNotContain(_mesh.Servers[_target].Simulation.Authorities(), held => held.Player == _client.Id);
+
+        _held.Clear();
+        ArrivesAndGoesOn();
+    }
+
+    [Fact]
+    public void T3_whoever_goes_on_for_a_dead_source_moves_the_player_only_when_the_target_has_answered()
+    {
+        _held.Add((PeerFrameKind.TransferCommit, _source, null));
+        RunUntilSent(PeerFrameKind.TransferCommit, _source);
+        _held.Add((PeerFrameKind.TransferAnswer, _target, null));
+        _mesh.Kill(_source);
+        _mesh.Run(20);
+        var applied = _client.Last.AppliedInput;
+        _mesh.Run(100);
+
+        Assert.True(_sent.Exists(sent => sent.Kind == PeerFrameKind.TransferQuestion && sent.To == _target) || Holder == _target);
+
+        // It stands still in the replica's state, which may lack inputs that were not acknowledged.
+        Assert.InRange(_client.Last.AppliedInput, _client.SafeMax, applied);
+
+        _held.Clear();
+        ArrivesAndGoesOn();
+    }
+
+    [Fact]
+    public void T4_nobody_hears_of_an_arrival_that_the_targets_backup_does_not_have()
+    {
+        _held.Add((PeerFrameKind.ReplicaAnswer, null, _target));
+        RunUntilSent(PeerFrameKind.TransferCommit, _source);
+        var epoch = _client.Last.PlayerEpoch;
+        _mesh.Run(60);
+
+        Assert.Equal(_target, Holder);
+        Assert.Equal(0, Sent(PeerFrameKind.TransferAnswer, _target));
+        Assert.Equal(epoch, _client.Last.PlayerEpoch);
+
+        _held.Clear();
+        ArrivesAndGoesOn();
+    }
+
+    [Fact]
+    public void T4_an_arrival_that_a_promoted_replica_inherits_is_not_shown_or_answered_before_it_is_safe()
+    {
+        _held.Add((PeerFrameKind.ReplicaAnswer, null, _target));
+        RunUntilSent(PeerFrameKind.TransferCommit, _source);
+        _mesh.Run(10);
+        _held.UnionWith(_mesh.Servers.Keys.Select(server => (PeerFrameKind.ReplicaAnswer, (string?)null, (string?)server)));
+        _mesh.DatabaseAnswers = false;
+        _mesh.Kill(_target);
+        _mesh.Run(90);
+
+        var promoted = _mesh.Acting().Single(owned => owned.Region.Transfers.Outcomes.Count > 0).Region;
+        Assert.False(Assert.Single(promoted.Players).IsVisible);
+        Assert.True(Assert.Single(promoted.Transfers.Outcomes).Value.Number > promoted.Durability.DurableNumber);
+
+        _held.Clear();
+        _mesh.DatabaseAnswers = true;
+        var (epoch, safe) = (_client.Last.PlayerEpoch, _client.SafeMax);
+        _mesh.Run(90 * 5);
+        Assert.True(_client.Playing && _client.Last.PlayerEpoch > epoch && _client.SafeMax > safe, $"{_client.Last} after {safe} safe inputs");
+    }
+
+    [Fact]
+    public void T5_a_player_that_was_sent_away_stands_still_until_the_target_says_what_became_of_it()
+    {
+        _held.Add((PeerFrameKind.TransferCommit, _source, null));
+        RunUntilSent(PeerFrameKind.TransferCommit, _source);
+        _mesh.Run(10);
+        var applied = _client.Last.AppliedInput;
+
+        // An intent would have been given up after two seconds.
+        _mesh.Run(300);
+        Assert.Equal(applied, _client.Last.AppliedInput);
+
+        _held.Clear();
+        ArrivesAndGoesOn();
+    }
+
+    [Fact]
+    public void T6_a_target_answers_once_the_row_has_the_next_epoch_and_a_commit_that_comes_again_moves_nobody()
+    {
+        _mesh.DatabaseAnswers = false;
+        RunUntilSent(PeerFrameKind.TransferCommit, _source);
+        _mesh.Run(60);
+        Assert.Equal(_target, Holder);
+        Assert.Equal(0, Sent(PeerFrameKind.TransferAnswer, _target));
+
+        _mesh.DatabaseAnswers = true;
+        RunUntilSent(PeerFrameKind.TransferClose, _source);
+        _mesh.Run(5);
+        var (commit, epoch) = (_sent.First(sent => sent.Kind == PeerFrameKind.TransferCommit).Frame, _client.Last.PlayerEpoch);
+        _mesh.Servers[_target].Simulation.PeerMessage(_source, _mesh.Servers[_source].Incarnation, commit);
+        _mesh.Run(2);
+
+        Assert.Equal(epoch, _client.Last.PlayerEpoch);
+        Assert.DoesNotContain(_mesh.Acting().SelectMany(owned => owned.Region.Transfers.Outcomes.Keys), id => id == Id(commit));
+        ArrivesAndGoesOn();
+    }
+
+    [Fact]
+    public void A_player_that_returns_after_a_new_login_inherits_nothing_from_its_frozen_copy()
+    {
+        _held.Add((PeerFrameKind.TransferAnswer, _target, null));
+        RunUntilSent(PeerFrameKind.TransferAnswer, _target);
+        var source = _mesh.Servers[_source].Simulation;
+        var (frozen, away) = (source.World.Players[_client.Id], _mesh.Servers[_target].Simulation.World.Players[_client.Id]);
+        Assert.True(frozen is { IsFrozen: true, SafeInput: > 1, Client: not null });
+
+        // A login from the row starts a new session, whose inputs are numbered from 1.
+        var commit = new byte[1024];
+        var writer = new Contracts.Protocol.WireWriter(commit);
+        writer.Byte((byte)PeerFrameKind.TransferCommit);
+        new TransferId(away.Region.Id, away.Region.Epoch, 1000).Write(ref writer);
+        writer.UInt64(frozen.Region.Id.Packed);
+        writer.UInt32(0);
+        (frozen.Record() with { Epoch = away.Epoch + 1, Session = frozen.Session + 1, AppliedInput = 1 }).Write(ref writer);
+        source.PeerMessage(_target, _mesh.Servers[_target].Incarnation, commit[..writer.Length]);
+
+        var back = source.World.Players[_client.Id];
+        Assert.Equal((away.Epoch + 2, 0u), (back.Epoch, back.SafeInput));
+        Assert.Null(back.Client);
+    }
+
+    private static TransferId Id(byte[] frame)
+    {
+        var reader = new Contracts.Protocol.WireReader(frame.AsSpan(1));
+        return TransferId.Read(ref reader);
+    }
+
+    private int Sent(PeerFrameKind kind, string from) => _sent.Count(sent => sent.Kind == kind && sent.From == from);
+
+    private void RunUntilSent(PeerFrameKind kind, string from)
+    {
+        for (var ticks = 0; Sent(kind, from) == 0; ticks++)
+        {
+            Assert.True(ticks < 300, $"{from} sends no {kind}");
+            _mesh.Run(1);
+        }
+    }
+
+    private void ArrivesAndGoesOn()
+    {
+        var (transfers, safe) = (_mesh.TransfersBetweenServers, _client.SafeMax);
+        _mesh.Run(90 * 20);
+
+        Assert.True(_client.Playing);
+        Assert.True(_client.SafeMax > safe + 90 * 10, $"{_client.SafeMax} inputs are safe, and {safe} were");
+        Assert.True(_mesh.TransfersBetweenServers > transfers || Holder != _source);
+    }
+}

@@ -1,0 +1,146 @@
+using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Contracts.Snapshots;
+using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Simulation.State;
+
+namespace PlanetarySurvival.Simulation.Tests.Snapshots;
+
+public class ClientViewTests
+{
+    private static readonly ClientPath Wide = ClientPath.Unknown with { BytesPerSecondMax = 1_000_000 };
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(2)]
+    [InlineData(3)]
+    [InlineData(4)]
+    public void What_arrives_over_a_bad_link_is_read_and_is_the_truth(int seed)
+    {
+        // 5 % loss, 50 ms ± 20 ms each way, so that many overtake each other; entities come and go.
+        var stage = new SeenStage(seed, players: 40, bodies: 40) { Loss = 0.05, DelayTicks = 4.5, JitterTicks = 1.8 };
+        stage.Run(1_500);
+        Assert.Equal(0, stage.Unread);
+        Assert.InRange(stage.Read, 1_300, 1_500);
+
+        stage.ComesAndGoes = false;
+        stage.Run(90);
+        Assert.Equal(stage.Present(EntityKind.Avatar), stage.World.Avatars.ToArray().Select(avatar => avatar.Id.Value).Order());
+        Assert.Equal(stage.Present(EntityKind.Box), stage.World.Bodies.ToArray().Select(body => body.Id.Value).Order());
+    }
+
+    [Fact]
+    public void A_client_that_hears_nothing_for_long_is_told_everything_anew()
+    {
+        var stage = new SeenStage(5, players: 20, bodies: 0) { DelayTicks = 3 };
+        stage.Run(200);
+        stage.Loss = 1;
+        stage.Run(200);
+        stage.Loss = 0;
+        var read = stage.Read;
+        stage.Run(100);
+        Assert.InRange(stage.Read - read, 90, 100);
+        Assert.Equal(0, stage.Unread);
+    }
+
+    [Fact]
+    public void A_client_that_has_lost_what_it_said_it_has_is_helped_by_its_silence()
+    {
+        var stage = new SeenStage(6, players: 20, bodies: 0) { DelayTicks = 3 };
+        stage.Run(200);
+        stage.Forget();
+        stage.Run(200);
+        Assert.InRange(stage.Unread, 1, SnapshotLimits.TicksKept + 10);
+
+        var unread = stage.Unread;
+        stage.Run(100);
+        Assert.Equal(unread, stage.Unread);
+    }
+
+    [Fact]
+    public void A_change_of_authority_is_told_in_full_at_once()
+    {
+        var stage = new SeenStage(7, players: 5, bodies: 0) { DelayTicks = 3 };
+        stage.Run(50);
+        stage.RegionEpoch = 9;
+        var message = stage.Step();
+        Assert.Equal(0u, new SnapshotReader(message).KnownTick);
+        stage.Run(50);
+        Assert.Equal(0, stage.Unread);
+        Assert.Equal(9ul, stage.Own.RegionEpoch);
+    }
+
+    [Fact]
+    public void A_crowd_beyond_all_bounds_fits_the_datagram_and_nobody_is_forgotten()
+    {
+        var stage = new SeenStage(8, players: 400, bodies: 400) { DelayTicks = 5, Budget = 1_000_000, ComesAndGoes = false };
+        stage.Run(400);
+        Assert.InRange(stage.LargestMessage, 1_100, ProtocolLimits.DatagramBytesMax);
+        Assert.Equal(SnapshotLimits.SlotsMax, stage.World.Avatars.Length + stage.World.Bodies.Length);
+        foreach (var avatar in stage.World.Avatars)
+            Assert.InRange(stage.Tick - avatar.Tick, 0u, 60u);
+    }
+
+    [Fact]
+    public void A_budget_is_kept_and_the_near_are_told_of_most()
+    {
+        var stage = new SeenStage(9, players: 60, bodies: 0) { DelayTicks = 4, Budget = 32_000, ComesAndGoes = false };
+        stage.Run(300);
+        var (before, updates) = (stage.Bytes, new int[61]);
+        for (var tick = 0; tick < 900; tick++)
+        {
+            stage.Run(1);
+            foreach (var avatar in stage.World.AvatarsMoved)
+                updates[avatar.Id.Value]++;
+        }
+
+        Assert.InRange((stage.Bytes - before) / 10, 16_000, 33_000);
+
+        // They stand in a row away from the viewer, by their number.
+        Assert.True(updates[2] + updates[3] + updates[4] > 2 * (updates[58] + updates[59] + updates[60]), string.Join(' ', updates));
+    }
+
+    [Fact]
+    public void Writing_allocates_nothing_once_warm()
+    {
+        var stage = new SeenStage(10, players: 60, bodies: 60) { DelayTicks = 4, ComesAndGoes = false };
+        stage.Run(400);
+        Assert.Equal(0, stage.AllocatedByServer(100));
+    }
+
+    [Fact]
+    public void Random_loss_costs_no_budget_but_a_queue_does()
+    {
+        var budget = new SendBudget(32_000);
+        var whole = budget.BitsPerTick;
+        Follow(ref budget, Wide with { LossShare = 0.05f });
+        Assert.Equal(whole, budget.BitsPerTick);
+
+        Follow(ref budget, Wide with { LossShare = 0.05f, RoundTripMilliseconds = 150 });
+        Assert.InRange(budget.BitsPerTick, SendBudget.BytesPerSecondMin * 8 / 90, whole / 2);
+
+        for (var i = 0; i < 10; i++)
+            Follow(ref budget, Wide);
+        Assert.Equal(whole, budget.BitsPerTick);
+
+        Follow(ref budget, Wide with { BytesPerSecondMax = 20_000 });
+        Assert.Equal(16_000 * 8 / 90, budget.BitsPerTick);
+
+        static void Follow(ref SendBudget budget, ClientPath path)
+        {
+            for (uint tick = 1; tick <= 270; tick++)
+                budget.Follow(tick, path);
+        }
+    }
+
+    [Fact]
+    public void A_viewer_looks_where_the_head_is_turned()
+    {
+        // At the north pole: up +Y, forward +Z, right +X. A quarter turn of the body looks to +X.
+        var pole = WorldPosition.FromMetres(0, 8000, 0);
+        var ahead = Viewer.Of(new PlayerId(1), pole, 0, QuantisedPose.Standing);
+        Assert.InRange(ahead.Gaze.Z, 0.99f, 1.01f);
+        Assert.InRange(ahead.To(GridPlace.Of(pole)).Y, -1.7f, -1.5f);
+        Assert.InRange(Viewer.Of(new PlayerId(1), pole, 16384, QuantisedPose.Standing).Gaze.X, 0.99f, 1.01f);
+    }
+}

@@ -1,0 +1,64 @@
+using Npgsql;
+
+namespace PlanetarySurvival.Storage.Tests.Database;
+
+public sealed class SerializableTransactionsTests
+{
+    [Fact]
+    public async Task Transactions_that_others_stop_run_again_and_none_is_lost()
+    {
+        await using var server = await PostgresServer.StartAsync();
+        await using var database = await CounterAsync(server);
+
+        await Task.WhenAll(Enumerable.Range(0, 6).Select(_ => database.RunSerializableAsync(CountAsync, default)));
+
+        Assert.Equal(6L, await database.RunSerializableAsync(ReadAsync, default));
+    }
+
+    [Fact]
+    public async Task A_transaction_that_is_stopped_each_time_is_given_up_and_says_so()
+    {
+        await using var server = await PostgresServer.StartAsync();
+        await using var database = await CounterAsync(server);
+        var attempts = 0;
+
+        var exception = await Assert.ThrowsAsync<NpgsqlException>(() => database.RunSerializableAsync(
+            async (connection, cancellation) =>
+            {
+                attempts++;
+                await ReadAsync(connection, cancellation);
+                await database.RunSerializableAsync(CountAsync, cancellation);
+                return await CountAsync(connection, cancellation);
+            },
+            default));
+
+        Assert.Equal(SerializableTransactions.AttemptsMax, attempts);
+        Assert.Contains($"stopped this one {attempts} times", exception.Message, StringComparison.Ordinal);
+        Assert.Equal(PostgresErrorCodes.SerializationFailure, Assert.IsType<PostgresException>(exception.InnerException).SqlState);
+        Assert.Equal(attempts, await database.RunSerializableAsync(ReadAsync, default));
+    }
+
+    private static async Task<NpgsqlDataSource> CounterAsync(PostgresServer server)
+    {
+        var database = NpgsqlDataSource.Create(server.ConnectionString);
+        foreach (var sql in (string[])["CREATE TABLE counter (id INT8 PRIMARY KEY, value INT8 NOT NULL)", "INSERT INTO counter (id, value) VALUES (1, 0)"])
+        {
+            await using var command = database.CreateCommand(sql);
+            await command.ExecuteNonQueryAsync();
+        }
+
+        return database;
+    }
+
+    private static async Task<long> ReadAsync(NpgsqlConnection connection, CancellationToken cancellation)
+    {
+        await using var command = new NpgsqlCommand("SELECT value FROM counter WHERE id = 1", connection);
+        return (long)(await command.ExecuteScalarAsync(cancellation))!;
+    }
+
+    private static async Task<long> CountAsync(NpgsqlConnection connection, CancellationToken cancellation)
+    {
+        await using var command = new NpgsqlCommand("UPDATE counter SET value = value + 1 WHERE id = 1 RETURNING value", connection);
+        return (long)(await command.ExecuteScalarAsync(cancellation))!;
+    }
+}

@@ -1,0 +1,110 @@
+using Microsoft.Extensions.Configuration;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+using Npgsql;
+
+namespace PlanetarySurvival.Storage.Tests.Database;
+
+/// <summary>A program with two hosts of the database, each of which has a table with its name.</summary>
+public sealed class WorldDatabaseTests : IAsyncLifetime
+{
+    private PostgresServer? _first;
+    private PostgresServer? _second;
+    private IHost? _program;
+
+    public async ValueTask InitializeAsync()
+    {
+        _first = await StartAsync("first");
+        _second = await StartAsync("second");
+        var builder = Host.CreateEmptyApplicationBuilder(settings: null);
+        builder.Configuration.AddInMemoryCollection(new Dictionary<string, string?>
+        {
+            ["ConnectionStrings:world"] = $"Host=127.0.0.1:{_first.Port},127.0.0.1:{_second.Port};Username=postgres;Database=postgres",
+        });
+        builder.AddWorldDatabase();
+        _program = builder.Build();
+        await _program.StartAsync();
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        if (_program is not null)
+            await _program.StopAsync();
+        _program?.Dispose();
+        foreach (var server in new[] { _first, _second }.OfType<PostgresServer>())
+            await server.DisposeAsync();
+    }
+
+    [Fact]
+    public async Task A_host_that_dies_is_left_and_used_again_when_the_other_one_dies()
+    {
+        await AnswersAsync("first");
+
+        await _first!.StopAsync();
+        await AnswersAsync("second");
+
+        await _first.ResumeAsync();
+        await _second!.StopAsync();
+        await AnswersAsync("first");
+    }
+
+    [Fact]
+    public async Task A_host_that_hangs_is_left()
+    {
+        await AnswersAsync("first");
+
+        _first!.Hang(true);
+        await AnswersAsync("second");
+        _first.Hang(false);
+    }
+
+    /// <summary>As in a cluster, whose other nodes stand still until they have noticed.</summary>
+    [Fact]
+    public async Task A_host_that_hangs_is_left_also_if_the_other_one_hung_for_a_while()
+    {
+        await AnswersAsync("first");
+        _first!.Hang(true);
+        await AnswersAsync("second");
+        _second!.Hang(true);
+        await using var command = _program!.Services.GetRequiredService<NpgsqlDataSource>().CreateCommand("SELECT name FROM host");
+        await Wait.UntilAsync(
+            async () => await Record.ExceptionAsync(() => command.ExecuteScalarAsync()) is NpgsqlException { InnerException: AggregateException },
+            "the hosts are asked anew, in vain");
+
+        _second.Hang(false);
+
+        // Who tries the first host waits two seconds for it.
+        await AnswersAsync("second", eachAttempt: TimeSpan.FromSeconds(1));
+        _first.Hang(false);
+    }
+
+    private static async Task<PostgresServer> StartAsync(string name)
+    {
+        var server = await PostgresServer.StartAsync();
+        await using var source = NpgsqlDataSource.Create(server.ConnectionString);
+        foreach (var sql in (string[])["CREATE TABLE host (name TEXT PRIMARY KEY)", $"INSERT INTO host (name) VALUES ('{name}')"])
+        {
+            await using var command = source.CreateCommand(sql);
+            await command.ExecuteNonQueryAsync();
+        }
+
+        return server;
+    }
+
+    // What is under way when a host is lost fails; the programs ask again.
+    private Task AnswersAsync(string host, TimeSpan? eachAttempt = null) => Wait.UntilAsync(
+        async () =>
+        {
+            using var limit = new CancellationTokenSource(eachAttempt ?? Timeout.InfiniteTimeSpan);
+            try
+            {
+                await using var command = _program!.Services.GetRequiredService<NpgsqlDataSource>().CreateCommand("SELECT name FROM host");
+                return host.Equals(await command.ExecuteScalarAsync(limit.Token));
+            }
+            catch (Exception problem) when (problem is NpgsqlException or OperationCanceledException)
+            {
+                return false;
+            }
+        },
+        $"the {host} host answers");
+}
