@@ -111,7 +111,7 @@ internal sealed partial class MeshPlan(MeshState state, MeshReports reports, Pla
                 continue;
 
             var synced = held.SyncedBackup == backup.Incarnation;
-            if (reports.KnowsReplica(region, _committedRevision) && synced != region.BackupSynced)
+            if (reports.KnowsReplica(region, _committedRevision, now) && synced != region.BackupSynced)
                 Do(new MeshCommand.SetSynced(region.Id, region.Epoch, backup.Incarnation, synced), region.Id, PlanReason.BackupNews);
         }
     }

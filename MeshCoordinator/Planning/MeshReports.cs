@@ -20,8 +20,8 @@ internal sealed class MeshReports(TimeSpan electedAt, int playersPerRegionMax = 
     // Servers whose newest heartbeat has frames to pass on: usually none.
     private readonly HashSet<IncarnationId> _relaying = [];
 
-    // The first revision in which this leader saw each region's present replica.
-    private readonly Dictionary<RegionId, ulong> _replicaSince = [];
+    // When this leader first saw each region's present replica, and whether the owner has reported it as not in sync since.
+    private readonly Dictionary<RegionId, (ulong Revision, TimeSpan At, bool WasBehind)> _replicaSince = [];
 
     // By the region that is divided: when its parts last had many players together, or were new.
     private readonly Dictionary<RegionId, TimeSpan> _crowdedAt = [];
@@ -142,11 +142,17 @@ internal sealed class MeshReports(TimeSpan electedAt, int playersPerRegionMax = 
     /// <summary>The region gets another replica: what its owner reported so far is about a former one, even if that is the same server.</summary>
     public void ReplicaChanges(RegionId region) => _replicaSince.Remove(region);
 
-    /// <summary>Whether the owner's newest heartbeat was made with a map that has the region's present replica.</summary>
-    public bool KnowsReplica(RegionRecord region, ulong committedRevision)
+    /// <summary>
+    /// Whether the owner's newest heartbeat is about the region's present replica. An older release reports no map revision, so its "in sync" counts only
+    /// after a heartbeat that said otherwise, or once no heartbeat from before the change can still arrive.
+    /// </summary>
+    public bool KnowsReplica(RegionRecord region, ulong committedRevision, TimeSpan now)
     {
-        _replicaSince.TryAdd(region.Id, committedRevision);
-        return Of(region.Owner.Incarnation)?.AppliedRevision is { } applied && (applied == 0 || applied >= _replicaSince[region.Id]);
+        var since = _replicaSince.GetValueOrDefault(region.Id, (Revision: committedRevision, At: now, WasBehind: false));
+        since.WasBehind |= Held(region)?.SyncedBackup != region.Backup?.Incarnation;
+        _replicaSince[region.Id] = since;
+        return Of(region.Owner.Incarnation) is { } report &&
+            (report.AppliedRevision > 0 ? report.AppliedRevision >= since.Revision : since.WasBehind || report.At - since.At > PlanRules.HeartbeatDelayMax);
     }
 
     /// <summary>How long an incarnation has been silent while this leader listened.</summary>

@@ -13,6 +13,9 @@ internal sealed record PlanRules(
     /// <summary>A heartbeat shows for this long that its server is alive.</summary>
     public static readonly TimeSpan TrustedWithin = TimeSpan.FromMilliseconds(500);
 
+    /// <summary>A heartbeat reaches the leader within its deadline of 2.7 s or not at all. The rest is margin.</summary>
+    public static readonly TimeSpan HeartbeatDelayMax = TimeSpan.FromSeconds(3);
+
     /// <summary>
     /// A silent server that still answers others by gossip becomes suspect so much later: at 2.7 s, when it stops acting by itself (rule L1).
     /// </summary>
