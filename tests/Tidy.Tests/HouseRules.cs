@@ -46,6 +46,9 @@ public class HouseRules
     public void The_SQL_of_a_shared_table_is_in_Storage() => AssertKept(LayerRules.SharedTables);
 
     [Fact]
+    public void Deterministic_code_takes_no_lock() => AssertKept(CodeRules.LocksInDeterministicCode);
+
+    [Fact]
     public void Lines_fit_the_screen() => AssertKept(CodeRules.LongLines);
 
     [Fact]

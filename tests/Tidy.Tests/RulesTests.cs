@@ -148,6 +148,13 @@ public class RulesTests
         ("PlanetarySurvival.Storage/B.cs", "\"UPDATE bans SET until = now()\""));
 
     [Fact]
+    public void A_lock_in_deterministic_code_is_found() => AssertFound(
+        CodeRules.LocksInDeterministicCode,
+        "PlanetarySurvival.Simulation/A.cs:2: Deterministic code runs on one thread and takes no lock.",
+        ("PlanetarySurvival.Simulation/A.cs", "// lock\nlock (this) { }"),
+        ("GameServer/Mesh/B.cs", "lock (this) { }"));
+
+    [Fact]
     public void A_long_line_is_found() => AssertFound(
         CodeRules.LongLines,
         "A.cs:2: The line has 161 characters; 160 is the most.",

@@ -40,12 +40,26 @@ public static partial class CodeRules
         where line.Item.Length > LineLengthMax
         select new Problem(file.Path, line.Index + 1, $"The line has {line.Item.Length} characters; {LineLengthMax} is the most.");
 
+    /// <summary>BannedSymbols.txt guards the deterministic code, but a lock statement names no symbol that it could ban.</summary>
+    public static IEnumerable<Problem> LocksInDeterministicCode(SourceTree tree) =>
+        from file in tree.CSharp
+        where DeterministicPath().IsMatch(file.Path)
+        from line in file.CodeLines.Index()
+        where LockKeyword().IsMatch(line.Item)
+        select new Problem(file.Path, line.Index + 1, "Deterministic code runs on one thread and takes no lock.");
+
     public static IEnumerable<Problem> Tabs(SourceTree tree) =>
         from file in tree.Files
         where file.Extension is not (".sln" or ".svg")
         from line in file.Lines.Index()
         where line.Item.Contains('\t')
         select new Problem(file.Path, line.Index + 1, "There is a tab; indent with spaces.");
+
+    [GeneratedRegex(@"^(?:PlanetarySurvival\.(?:Simulation|World|Contracts|Gossip/Membership)/|MeshCoordinator/(?:Mesh/|Leases/|Planning/|Cluster/ScaleDown))")]
+    private static partial Regex DeterministicPath();
+
+    [GeneratedRegex(@"\block\b")]
+    private static partial Regex LockKeyword();
 
     [GeneratedRegex(@"\b(?:TODO|FIXME|HACK|XXX|NotImplementedException)\b")]
     private static partial Regex UnfinishedWord();
