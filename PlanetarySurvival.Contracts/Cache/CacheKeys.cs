@@ -2,24 +2,24 @@ using PlanetarySurvival.Contracts.Players;
 
 namespace PlanetarySurvival.Contracts.Cache;
 
-/// <summary>What the programs tell each other through Redis. Any of it can be missing or gone at any time.</summary>
+/// <summary>The Redis keys and channels that the services share. Any entry can be missing or evicted at any time.</summary>
 public static class CacheKeys
 {
-    /// <summary>A sorted set: the players with the most experience, each as 16 hex digits, and how much that is.</summary>
+    /// <summary>A sorted set of the players with the most experience. The member is the player id as 16 hex digits, the score is the experience.</summary>
     public const string Leaderboard = "leaderboard";
 
     /// <summary>
-    /// The highest entry of a <see cref="Leaderboard"/> that has everybody who belongs there. It is lost together with them: what game servers add to an
-    /// empty set after a loss is not taken for the whole.
+    /// A sentinel member with the highest score, which marks the <see cref="Leaderboard"/> as complete. It is lost together with the set, so a partial set that
+    /// game servers write after a loss is not mistaken for the full leaderboard.
     /// </summary>
     public const string LeaderboardFilled = "filled";
 
-    /// <summary>Players in the <see cref="Leaderboard"/>; those with less experience fall out.</summary>
+    /// <summary>The maximum number of players in the <see cref="Leaderboard"/>; those with less experience are removed.</summary>
     public const int LeaderboardPlayersMax = 1000;
 
-    /// <summary>A channel: lines that game servers pass on to all their players.</summary>
+    /// <summary>A pub/sub channel for announcements, which game servers forward to all their players.</summary>
     public const string Announcements = "announcements";
 
-    /// <summary>The name of the game server that a player was seen on last.</summary>
+    /// <summary>The key that holds the name of the game server on which a player was last seen.</summary>
     public static string ServerOf(PlayerId player) => $"player:{player}";
 }

@@ -1,10 +1,10 @@
 namespace PlanetarySurvival.Contracts.Players;
 
-/// <summary>Some of an item: what one side of a trade gives.</summary>
-/// <param name="Item">What; a <see cref="Material"/> is one, too.</param>
-/// <param name="Size">How much, in 64 units of a material or in pieces of what is made; 0 for nothing.</param>
+/// <summary>A quantity of one item: what one side of a trade gives.</summary>
+/// <param name="Item">The item; a <see cref="Material"/> converts implicitly.</param>
+/// <param name="Size">The quantity, in multiples of 64 units for a material or in pieces for a crafted item; 0 for nothing.</param>
 public readonly record struct Goods(Item Item, byte Size)
 {
-    /// <summary>Units as inventories count them.</summary>
+    /// <summary>The quantity in inventory units.</summary>
     public uint Units => Size * Item.UnitsPerSize;
 }

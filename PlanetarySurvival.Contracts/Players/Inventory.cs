@@ -3,13 +3,13 @@ using PlanetarySurvival.Contracts.Protocol;
 
 namespace PlanetarySurvival.Contracts.Players;
 
-/// <summary>What the planet is made of: the first kinds of <see cref="Item"/>. Stored and sent as its number: values are only ever added.</summary>
+/// <summary>The terrain materials, which are the first <see cref="Item"/> numbers. The values are stored and sent, so new ones are only appended.</summary>
 public enum Material : byte
 {
     /// <summary>Loose stone, found everywhere.</summary>
     Stone = 0,
 
-    /// <summary>Sand, found low.</summary>
+    /// <summary>Sand, found at low altitudes.</summary>
     Sand = 1,
 
     /// <summary>Soil, found on plains.</summary>
@@ -21,10 +21,10 @@ public enum Material : byte
     /// <summary>Coal, in seams not far below the ground.</summary>
     Coal = 4,
 
-    /// <summary>Copper ore, in veins of middling depth.</summary>
+    /// <summary>Copper ore, in veins at medium depth.</summary>
     Copper = 5,
 
-    /// <summary>Ice, on heights and where it is cold.</summary>
+    /// <summary>Ice, at high altitudes and in cold areas.</summary>
     Ice = 6,
 
     /// <summary>Titanium ore, rare and deep.</summary>
@@ -32,7 +32,8 @@ public enum Material : byte
 }
 
 /// <summary>
-/// How many units of each <see cref="Item"/> a player carries, by its number. A fixed array, so that a player's state is one block of memory.
+/// The number of units of each <see cref="Item"/> that a player carries, indexed by item number. An inline array, so that a player's state is one block of
+/// memory.
 /// </summary>
 /// <remarks><code>
 /// offset  size  field
@@ -42,21 +43,21 @@ public enum Material : byte
 [InlineArray(ItemCount)]
 public struct Inventory : IEquatable<Inventory>
 {
-    /// <summary>The number of materials that the planet is made of: the first items.</summary>
+    /// <summary>The number of terrain materials. They are the first items.</summary>
     public const int MaterialCount = 8;
 
-    /// <summary>Items that there can be.</summary>
+    /// <summary>The maximum number of item types.</summary>
     public const int ItemCount = 32;
 
-    /// <summary>The fewest bytes on the wire.</summary>
+    /// <summary>The minimum encoded size in bytes.</summary>
     public const int SizeMin = 4;
 
-    /// <summary>The most bytes on the wire.</summary>
+    /// <summary>The maximum encoded size in bytes.</summary>
     public const int SizeMax = SizeMin + 4 * ItemCount;
 
     private uint _first;
 
-    /// <summary>Units of all items together.</summary>
+    /// <summary>The total units of all items.</summary>
     public readonly ulong Total
     {
         get
@@ -68,7 +69,7 @@ public struct Inventory : IEquatable<Inventory>
         }
     }
 
-    /// <summary>Writes only what there is.</summary>
+    /// <summary>Writes the inventory, omitting items with a count of 0.</summary>
     public readonly void Write(ref WireWriter writer)
     {
         var which = 0u;
@@ -82,7 +83,7 @@ public struct Inventory : IEquatable<Inventory>
         }
     }
 
-    /// <summary>Reads what <see cref="Write"/> wrote; failures are the reader's.</summary>
+    /// <summary>Reads what <see cref="Write"/> wrote. Malformed data sets <see cref="WireReader.Failed"/>.</summary>
     public static Inventory Read(ref WireReader reader)
     {
         var inventory = new Inventory();
@@ -96,7 +97,7 @@ public struct Inventory : IEquatable<Inventory>
         return inventory;
     }
 
-    /// <summary>Whether the same amounts are carried.</summary>
+    /// <summary>Whether both inventories hold the same amounts.</summary>
     public readonly bool Equals(Inventory other)
     {
         ReadOnlySpan<uint> ours = this, theirs = other;
@@ -111,9 +112,9 @@ public struct Inventory : IEquatable<Inventory>
     public override readonly int GetHashCode() => HashCode.Combine(this[0], this[1], this[2], this[3], this[4], this[5], this[6], Total);
 #pragma warning restore RS0030
 
-    /// <summary>Whether the same amounts are carried.</summary>
+    /// <summary>Whether both inventories hold the same amounts.</summary>
     public static bool operator ==(Inventory left, Inventory right) => left.Equals(right);
 
-    /// <summary>Whether different amounts are carried.</summary>
+    /// <summary>Whether the inventories hold different amounts.</summary>
     public static bool operator !=(Inventory left, Inventory right) => !left.Equals(right);
 }

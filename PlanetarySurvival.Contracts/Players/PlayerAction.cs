@@ -2,70 +2,73 @@ using PlanetarySurvival.Contracts.Protocol;
 
 namespace PlanetarySurvival.Contracts.Players;
 
-/// <summary>What a player does with a hand or a tool. Sent as its number: values are only ever added.</summary>
+/// <summary>The type of a <see cref="PlayerAction"/>. The values are sent, so new ones are only appended.</summary>
 public enum PlayerActionKind : byte
 {
-    /// <summary>Nothing.</summary>
+    /// <summary>No action.</summary>
     None = 0,
 
-    /// <summary>Takes ground out of a ball.</summary>
+    /// <summary>Removes terrain inside a sphere.</summary>
     Dig = 1,
 
-    /// <summary>Fills a ball with carried material.</summary>
+    /// <summary>Fills a sphere with carried material.</summary>
     Fill = 2,
 
-    /// <summary>Picks up a body.</summary>
+    /// <summary>Picks up an item drop.</summary>
     Take = 3,
 
-    /// <summary>Lays carried items down as a body.</summary>
+    /// <summary>Drops carried items, creating an item drop (a rigid body).</summary>
     Drop = 4,
 
-    /// <summary>Makes items of carried ones by a recipe.</summary>
+    /// <summary>Crafts items from carried ones, using a recipe.</summary>
     Craft = 5,
 
-    /// <summary>Unlocks a technology with experience.</summary>
+    /// <summary>Spends experience to unlock a technology.</summary>
     Learn = 6,
 
-    /// <summary>Gives something to another player, and may ask for something in return.</summary>
+    /// <summary>Gives items to another player, optionally asking for items in return.</summary>
     Trade = 7,
 
-    /// <summary>Builds a structure of carried items.</summary>
+    /// <summary>Builds a structure from carried items.</summary>
     Build = 8,
 
-    /// <summary>Puts carried items into a structure, or only looks into it.</summary>
+    /// <summary>Puts carried items into a structure. With a size of 0 it only queries the contents.</summary>
     Store = 9,
 
     /// <summary>Takes items out of a structure.</summary>
     Fetch = 10,
 
-    /// <summary>Takes a structure apart.</summary>
+    /// <summary>Dismantles a structure.</summary>
     Dismantle = 11,
 
-    /// <summary>Has a machine follow another recipe.</summary>
+    /// <summary>Sets a machine's recipe.</summary>
     Instruct = 12,
 
-    /// <summary>Hits a structure, which falls apart after so many blows.</summary>
+    /// <summary>Deals one damage point to a structure, which is destroyed when the damage reaches its strength.</summary>
     Strike = 13,
 
-    /// <summary>Mends some of the blows that a structure has taken.</summary>
+    /// <summary>Repairs some of a structure's damage.</summary>
     Mend = 14,
 }
 
 /// <summary>
-/// Something that changes more than the player itself. It rides in the <see cref="PlayerInput"/> of the tick in which it is done, and so is applied
-/// exactly once and in order, over losses, borders and deaths of servers, like every input.
+/// An action, such as digging, crafting or trading. It is sent in the <see cref="PlayerInput"/> of the tick in which it is performed, so like every input it is
+/// applied exactly once and in order, despite packet loss, region transfers and server crashes.
 /// </summary>
-/// <param name="Kind">What is done.</param>
-/// <param name="Hand">With which hand.</param>
-/// <param name="Item">Of a fill, drop, trade, store or fetch.</param>
+/// <param name="Kind">The action type.</param>
+/// <param name="Hand">The hand that performs it.</param>
+/// <param name="Item">The item to fill with, drop, trade, store or fetch.</param>
 /// <param name="Size">
-/// Radius of a ball in 1/16 m; how much to drop, give, store or fetch, in 64 units of a material or in pieces; how often to follow a recipe; or
-/// the number of the recipe that a machine is to follow.
+/// Depends on the kind: the sphere radius in 1/16 m; the quantity to drop, give, store or fetch, in multiples of 64 material units or in pieces; the number of
+/// times to craft; or the number of the recipe to set on a machine.
 /// </param>
-/// <param name="X">Where, from the point between the feet after this input's step, along the world's axis; 1/1024 m. Of a trade <see cref="Asked"/>.</param>
-/// <param name="Y">Likewise.</param>
-/// <param name="Z">Likewise.</param>
-/// <param name="Target">The body, recipe, technology, player or kind of structure that is meant; 0 if none.</param>
+/// <param name="X">
+/// The target offset along the world x axis, in 1/1024 m from the point between the feet after this input's movement step. For a trade, the item of
+/// <see cref="Asked"/>.
+/// </param>
+/// <param name="Y">The target offset along the world y axis. For a trade, the size of <see cref="Asked"/>.</param>
+/// <param name="Z">The target offset along the world z axis.</param>
+/// <param name="Target">The id of the body or player, or the number of the recipe, technology or structure type; 0 if none.</param>
 /// <remarks><code>
 /// offset  size  field
 ///      0     1  Kind      1 dig, 2 fill, 3 take, 4 drop, 5 craft, 6 learn, 7 trade, 8 build, 9 store, 10 fetch, 11 dismantle, 12 instruct, 13 strike, 14 mend
@@ -76,10 +79,10 @@ public enum PlayerActionKind : byte
 /// </code></remarks>
 public readonly record struct PlayerAction(PlayerActionKind Kind, Hand Hand, Item Item, byte Size, short X, short Y, short Z, ulong Target)
 {
-    /// <summary>Bytes on the wire.</summary>
+    /// <summary>The encoded size in bytes.</summary>
     public const int Bytes = 17;
 
-    /// <summary>From one action of a player to the next, in inputs: six a second.</summary>
+    /// <summary>The minimum number of inputs from one action of a player to the next, which allows six actions a second.</summary>
     public const int TicksBetween = 15;
 
     /// <summary>The smallest radius of a dig or fill: 0.5 m.</summary>
@@ -88,19 +91,19 @@ public readonly record struct PlayerAction(PlayerActionKind Kind, Hand Hand, Ite
     /// <summary>The largest radius of a dig or fill: 2 m.</summary>
     public const byte RadiusMax = 32;
 
-    /// <summary>Units of material in a <see cref="Size"/> of 1: a voxel full.</summary>
+    /// <summary>The units of material in a <see cref="Size"/> of 1: one full voxel.</summary>
     public const int UnitsPerSize = 64;
 
     private const int RightHand = 0x80;
     private const int ItemMask = Inventory.ItemCount - 1;
 
-    /// <summary>Of a trade: what the player gives.</summary>
+    /// <summary>For a trade: the goods that the player gives.</summary>
     public Goods Given => new(Item, Size);
 
-    /// <summary>Of a trade: what the player asks for in return.</summary>
+    /// <summary>For a trade: the goods that the player asks for in return.</summary>
     public Goods Asked => new(new Item((byte)X), (byte)Y);
 
-    /// <summary>A trade with another player.</summary>
+    /// <summary>Creates a trade with another player.</summary>
     public static PlayerAction Trade(PlayerId other, Goods given, Goods asked) =>
         new(PlayerActionKind.Trade, Hand.Right, given.Item, given.Size, asked.Item.Number, asked.Size, 0, other.Value);
 
@@ -116,7 +119,7 @@ public readonly record struct PlayerAction(PlayerActionKind Kind, Hand Hand, Ite
         writer.UInt64(Target);
     }
 
-    /// <summary>Reads <see cref="Bytes"/> bytes. A kind that does not exist fails.</summary>
+    /// <summary>Reads <see cref="Bytes"/> bytes. Malformed data, such as an unknown kind, sets <see cref="WireReader.Failed"/>.</summary>
     public static PlayerAction Read(ref WireReader reader)
     {
         var kind = (PlayerActionKind)reader.Byte();

@@ -3,26 +3,26 @@ using PlanetarySurvival.Contracts.Protocol;
 
 namespace PlanetarySurvival.Contracts.Players;
 
-/// <summary>What is true of a body at the end of a tick.</summary>
+/// <summary>The movement state of a player's body at the end of a tick.</summary>
 [Flags]
 public enum BodyFlags : byte
 {
-    /// <summary>Nothing.</summary>
+    /// <summary>No flag is set.</summary>
     None = 0,
 
-    /// <summary>The feet touch ground.</summary>
+    /// <summary>The feet touch the ground.</summary>
     OnGround = 1,
 
-    /// <summary>In water to the waist or deeper.</summary>
+    /// <summary>The body is in water to the waist or deeper.</summary>
     InWater = 2,
 
-    /// <summary>The jetpack burns.</summary>
+    /// <summary>The jetpack is firing.</summary>
     Jetting = 4,
 }
 
 /// <summary>
-/// A player's body: what one movement step reads and writes. Position (the point between the feet) is metres relative to the origin of the
-/// region that the player belongs to; velocity is metres a second.
+/// A player's body: the state that one movement step reads and writes. The position (the point between the feet) is in metres relative to the origin of the
+/// player's region; the velocity is in m/s.
 /// </summary>
 /// <remarks><code>
 /// offset  size  field
@@ -34,7 +34,7 @@ public enum BodyFlags : byte
 /// </code></remarks>
 public record struct PlayerBody(Vector3 Position, Vector3 Velocity, BodyFlags Flags, byte GatherCooldown, ushort Fuel = 0)
 {
-    /// <summary>Bytes on the wire.</summary>
+    /// <summary>The encoded size in bytes.</summary>
     public const int Size = 28;
 
     /// <summary>Writes <see cref="Size"/> bytes.</summary>
@@ -47,7 +47,7 @@ public record struct PlayerBody(Vector3 Position, Vector3 Velocity, BodyFlags Fl
         writer.UInt16(Fuel);
     }
 
-    /// <summary>Reads <see cref="Size"/> bytes; failures are the reader's.</summary>
+    /// <summary>Reads <see cref="Size"/> bytes. Malformed data sets <see cref="WireReader.Failed"/>.</summary>
     public static PlayerBody Read(ref WireReader reader) =>
         new(reader.Vector3(), reader.Vector3(), (BodyFlags)reader.Byte(), reader.Byte(), reader.UInt16());
 }

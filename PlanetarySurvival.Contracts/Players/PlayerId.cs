@@ -2,19 +2,19 @@ using System.Globalization;
 
 namespace PlanetarySurvival.Contracts.Players;
 
-/// <summary>A player: 63 random bits that the Gateway drew when the account was made. 0 is nobody. Printed as 16 hex digits.</summary>
+/// <summary>A player id: 63 random bits that the gateway generates when the account is created. 0 means no player. Formatted as 16 hex digits.</summary>
 public readonly record struct PlayerId(ulong Value) : IComparable<PlayerId>
 {
-    /// <summary>Whether this is nobody.</summary>
+    /// <summary>Whether this id is 0, which means no player.</summary>
     public bool IsNone => Value == 0;
 
     /// <summary>Orders by value.</summary>
     public int CompareTo(PlayerId other) => Value.CompareTo(other.Value);
 
-    /// <summary>16 hex digits.</summary>
+    /// <summary>Formats the id as 16 hex digits.</summary>
     public override string ToString() => Value.ToString("x16", CultureInfo.InvariantCulture);
 
-    /// <summary>Reads 16 hex digits.</summary>
+    /// <summary>Parses exactly 16 hex digits. Returns false for any other text.</summary>
     public static bool TryParse(string? text, out PlayerId player)
     {
         player = default;

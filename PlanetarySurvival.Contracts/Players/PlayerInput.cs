@@ -2,11 +2,11 @@ using PlanetarySurvival.Contracts.Protocol;
 
 namespace PlanetarySurvival.Contracts.Players;
 
-/// <summary>What a player presses in one tick.</summary>
+/// <summary>The buttons that a player holds in one tick.</summary>
 [Flags]
 public enum PlayerButtons : byte
 {
-    /// <summary>Nothing.</summary>
+    /// <summary>No button.</summary>
     None = 0,
 
     /// <summary>Jump, if on the ground; in water, swim up and out.</summary>
@@ -18,20 +18,22 @@ public enum PlayerButtons : byte
     /// <summary>Gather loose material from the ground.</summary>
     Gather = 4,
 
-    /// <summary>Burn the jetpack, if there is fuel; in water, swim up.</summary>
+    /// <summary>Fire the jetpack, if there is fuel; in water, swim up.</summary>
     Jetpack = 8,
 
-    /// <summary>The input carries a <see cref="PlayerAction"/>. Follows from that; never set by hand.</summary>
+    /// <summary>
+    /// Marks an encoded input that carries a <see cref="PlayerAction"/>. The encoder sets it and the decoder clears it; do not set it yourself.
+    /// </summary>
     Act = 16,
 }
 
-/// <summary>One tick of a player's wishes. Its sequence number is given by its place in an <see cref="InputPacket"/>.</summary>
-/// <param name="Right">Wish to move right, -127 to 127.</param>
-/// <param name="Forward">Wish to move forward, -127 to 127.</param>
-/// <param name="Yaw">Heading, 1/65536 turn.</param>
-/// <param name="Pitch">1/65536 turn, up is positive.</param>
-/// <param name="Buttons">What is pressed.</param>
-/// <param name="Action">What is done besides; none by default.</param>
+/// <summary>A player's input for one tick. Its sequence number follows from its position in an <see cref="InputPacket"/>.</summary>
+/// <param name="Right">The sideways movement axis, -127 (left) to 127 (right).</param>
+/// <param name="Forward">The forward movement axis, -127 (back) to 127 (forward).</param>
+/// <param name="Yaw">The heading in 1/65536 turn.</param>
+/// <param name="Pitch">The pitch in 1/65536 turn; up is positive.</param>
+/// <param name="Buttons">The buttons held.</param>
+/// <param name="Action">The action performed in this tick; none by default.</param>
 /// <remarks><code>
 /// offset  size  field
 ///      0     1  Right    wish to move right, -127 to 127
@@ -44,13 +46,13 @@ public enum PlayerButtons : byte
 public readonly record struct PlayerInput(
     sbyte Right, sbyte Forward, ushort Yaw, short Pitch, PlayerButtons Buttons, PlayerAction Action = default)
 {
-    /// <summary>Bytes on the wire without an action.</summary>
+    /// <summary>The encoded size in bytes without an action.</summary>
     public const int SizeMin = 7;
 
-    /// <summary>Bytes on the wire with one.</summary>
+    /// <summary>The encoded size in bytes with an action.</summary>
     public const int SizeMax = SizeMin + PlayerAction.Bytes;
 
-    /// <summary>Bytes on the wire.</summary>
+    /// <summary>The encoded size of this input in bytes.</summary>
     public int Size => Action.Kind == PlayerActionKind.None ? SizeMin : SizeMax;
 
     /// <summary>Writes <see cref="Size"/> bytes.</summary>
@@ -66,7 +68,7 @@ public readonly record struct PlayerInput(
             Action.Write(ref writer);
     }
 
-    /// <summary>Reads an input; failures are the reader's.</summary>
+    /// <summary>Reads an input. Malformed data sets <see cref="WireReader.Failed"/>.</summary>
     public static PlayerInput Read(ref WireReader reader)
     {
         var (right, forward, yaw, pitch) = (reader.SByte(), reader.SByte(), reader.UInt16(), reader.Int16());

@@ -4,12 +4,12 @@ using PlanetarySurvival.Contracts.Protocol;
 namespace PlanetarySurvival.Contracts.Players;
 
 /// <summary>
-/// A player's head, hands and fingers as they travel: whole numbers, so that every server and client has the same ones and none is rounded twice.
+/// The pose of a player's head, hands and fingers, quantised for the wire. Integers give every server and client the same values and avoid rounding twice.
 /// </summary>
-/// <param name="Head">Between the eyes.</param>
+/// <param name="Head">The point between the eyes.</param>
 /// <param name="Left">The left controller.</param>
 /// <param name="Right">The right controller.</param>
-/// <param name="Fingers">How far each finger is bent: 4 bits each from thumb to little finger, the left hand first. 0 is straight, 15 a fist.</param>
+/// <param name="Fingers">The bend of each finger, 4 bits each from thumb to little finger, left hand first. 0 is straight, 15 fully bent.</param>
 /// <remarks><code>
 /// offset  size  field
 ///      0    10  Head     see QuantisedPart
@@ -19,13 +19,13 @@ namespace PlanetarySurvival.Contracts.Players;
 /// </code></remarks>
 public readonly record struct QuantisedPose(QuantisedPart Head, QuantisedPart Left, QuantisedPart Right, ulong Fingers)
 {
-    /// <summary>Bytes on the wire.</summary>
+    /// <summary>The encoded size in bytes.</summary>
     public const int Size = 3 * QuantisedPart.Size + 5;
 
-    /// <summary>The bits of ten fingers.</summary>
+    /// <summary>The mask of the 40 bits that hold the ten fingers.</summary>
     public const ulong FingersMask = (1UL << 40) - 1;
 
-    /// <summary>Someone who stands upright and lets the arms hang: what is shown before a client has said anything.</summary>
+    /// <summary>Standing upright with the arms hanging down: the default until a client has sent a pose.</summary>
     public static QuantisedPose Standing { get; } = Of(
         new AvatarPose(
             new TrackedPose(new Vector3(0, 1.62f, 0.08f), Rotation.None),
@@ -33,11 +33,11 @@ public readonly record struct QuantisedPose(QuantisedPart Head, QuantisedPart Le
             new TrackedPose(new Vector3(0.25f, 0.85f, 0.1f), Rotation.None)),
         0);
 
-    /// <summary>Rounds a pose. What is no number, or beyond the range, is brought into it.</summary>
+    /// <summary>Quantises a pose. Coordinates out of range are clamped, NaN becomes 0, and an invalid rotation becomes the identity.</summary>
     public static QuantisedPose Of(in AvatarPose pose, ulong fingers) =>
         new(QuantisedPart.Of(pose.Head), QuantisedPart.Of(pose.Left), QuantisedPart.Of(pose.Right), fingers & FingersMask);
 
-    /// <summary>The pose in metres and quaternions.</summary>
+    /// <summary>Converts the pose to metres and quaternions.</summary>
     public AvatarPose ToPose() => new(Head.ToPose(), Left.ToPose(), Right.ToPose());
 
     /// <summary>Writes <see cref="Size"/> bytes.</summary>
@@ -50,16 +50,16 @@ public readonly record struct QuantisedPose(QuantisedPart Head, QuantisedPart Le
         writer.Byte((byte)(Fingers >> 32));
     }
 
-    /// <summary>Reads <see cref="Size"/> bytes; failures are the reader's.</summary>
+    /// <summary>Reads <see cref="Size"/> bytes. Malformed data sets <see cref="WireReader.Failed"/>.</summary>
     public static QuantisedPose Read(ref WireReader reader) => new(
         QuantisedPart.Read(ref reader), QuantisedPart.Read(ref reader), QuantisedPart.Read(ref reader), reader.UInt32() | ((ulong)reader.Byte() << 32));
 }
 
-/// <summary>One tracked thing of a <see cref="QuantisedPose"/>.</summary>
-/// <param name="X">To the body's right, units of 2 mm.</param>
-/// <param name="Y">Up, units of 2 mm.</param>
-/// <param name="Z">To where the body looks, units of 2 mm.</param>
-/// <param name="Rotation">The three smaller parts of the unit quaternion; see <see cref="SmallestThree"/>.</param>
+/// <summary>The quantised pose of one tracked device in a <see cref="QuantisedPose"/>.</summary>
+/// <param name="X">The offset to the body's right, in units of 2 mm.</param>
+/// <param name="Y">The offset upwards, in units of 2 mm.</param>
+/// <param name="Z">The offset forwards, in units of 2 mm.</param>
+/// <param name="Rotation">The unit quaternion in smallest-three encoding; see <see cref="SmallestThree"/>.</param>
 /// <remarks><code>
 /// offset  size  field
 ///      0     6  X, Y, Z   2 mm, relative to the body: right, up, forward
@@ -67,17 +67,17 @@ public readonly record struct QuantisedPose(QuantisedPart Head, QuantisedPart Le
 /// </code></remarks>
 public readonly record struct QuantisedPart(short X, short Y, short Z, uint Rotation)
 {
-    /// <summary>Bytes on the wire.</summary>
+    /// <summary>The encoded size in bytes.</summary>
     public const int Size = 10;
 
-    /// <summary>Units in a metre.</summary>
+    /// <summary>Position units per metre.</summary>
     public const int UnitsPerMetre = 500;
 
-    /// <summary>Rounds a tracked pose.</summary>
+    /// <summary>Quantises a tracked pose.</summary>
     public static QuantisedPart Of(in TrackedPose pose) =>
         new(Units(pose.Position.X), Units(pose.Position.Y), Units(pose.Position.Z), SmallestThree.Pack(pose.Rotation));
 
-    /// <summary>The pose in metres and a quaternion.</summary>
+    /// <summary>Converts the pose to metres and a quaternion.</summary>
     public TrackedPose ToPose() =>
         new(new Vector3(X, Y, Z) / UnitsPerMetre, SmallestThree.Unpack(Rotation));
 
@@ -90,7 +90,7 @@ public readonly record struct QuantisedPart(short X, short Y, short Z, uint Rota
         writer.UInt32(Rotation);
     }
 
-    /// <summary>Reads <see cref="Size"/> bytes; failures are the reader's.</summary>
+    /// <summary>Reads <see cref="Size"/> bytes. Malformed data sets <see cref="WireReader.Failed"/>.</summary>
     public static QuantisedPart Read(ref WireReader reader) => new(reader.Int16(), reader.Int16(), reader.Int16(), reader.UInt32());
 
     private static short Units(float metres) =>

@@ -1,8 +1,8 @@
 namespace PlanetarySurvival.Contracts.Players;
 
 /// <summary>
-/// A unit quaternion in 32 bits: the largest of its four parts follows from the others, which are at most 1/√2 and take ten bits each. The error is
-/// below a third of a degree, mostly below a sixth.
+/// Smallest-three compression of a unit quaternion into 32 bits. The largest component is derived from the other three, which are at most 1/√2 and take ten
+/// bits each. The error is below a third of a degree, and usually below a sixth.
 /// </summary>
 public static class SmallestThree
 {
@@ -10,7 +10,7 @@ public static class SmallestThree
     private const int Steps = (1 << Bits) - 1;
     private const double Largest = 0.70710678118654752;
 
-    /// <summary>Packs a rotation; what is none becomes <see cref="Rotation.None"/>.</summary>
+    /// <summary>Normalises and packs a rotation. A non-finite or near-zero quaternion is packed as <see cref="Rotation.None"/>.</summary>
     public static uint Pack(in Rotation rotation)
     {
         var length = Math.Sqrt(rotation.LengthSquared);

@@ -2,16 +2,16 @@ using PlanetarySurvival.Contracts.Players;
 
 namespace PlanetarySurvival.Contracts.Protocol;
 
-/// <summary>What became of a <see cref="PlayerAction"/>.</summary>
-/// <param name="Sequence">Of the input that carried it.</param>
-/// <param name="Refusal">Why nothing was done, if so.</param>
-/// <param name="Body">The body that was taken or laid down, or the structure; 0 if none.</param>
+/// <summary>The server's response to a <see cref="PlayerAction"/>.</summary>
+/// <param name="Sequence">The sequence number of the input that carried the action.</param>
+/// <param name="Refusal">Why the action was rejected; <see cref="ActionRefusal.None"/> if it succeeded.</param>
+/// <param name="Body">The id of the item drop that was picked up or created, or of the structure; 0 if none.</param>
 /// <param name="Spent">
-/// Units of the action's item that were filled in, laid down, stored or given away. Of a strike or mend the blows that the structure has taken; 0 if it fell
-/// apart.
+/// The units of the action's item that were used to fill, dropped, stored or given away. For a strike or repair, the structure's damage points; 0 if it was
+/// destroyed.
 /// </param>
-/// <param name="Gained">What came into the inventory.</param>
-/// <param name="Contents">What is in the structure now.</param>
+/// <param name="Gained">The items added to the inventory.</param>
+/// <param name="Contents">The structure's contents after the action.</param>
 /// <remarks><code>
 /// offset  size  field
 ///      0     1  Kind      20
@@ -24,10 +24,10 @@ namespace PlanetarySurvival.Contracts.Protocol;
 /// </code></remarks>
 public readonly record struct ActionAnswer(uint Sequence, ActionRefusal Refusal, ulong Body, uint Spent, Inventory Gained, Inventory Contents = default)
 {
-    /// <summary>The smallest message in bytes.</summary>
+    /// <summary>The minimum message size in bytes.</summary>
     public const int SizeMin = 18 + 2 * Inventory.SizeMin;
 
-    /// <summary>The largest message in bytes.</summary>
+    /// <summary>The maximum message size in bytes.</summary>
     public const int SizeMax = 18 + 2 * Inventory.SizeMax;
 
     /// <summary>Writes the message and returns its length.</summary>
@@ -44,7 +44,7 @@ public readonly record struct ActionAnswer(uint Sequence, ActionRefusal Refusal,
         return writer.Length;
     }
 
-    /// <summary>Reads the message. False for anything else.</summary>
+    /// <summary>Reads the message. Returns false if it is malformed or of another kind.</summary>
     public static bool TryRead(ReadOnlySpan<byte> bytes, out ActionAnswer answer)
     {
         var reader = new WireReader(bytes);
@@ -55,62 +55,63 @@ public readonly record struct ActionAnswer(uint Sequence, ActionRefusal Refusal,
     }
 }
 
-/// <summary>Why an action was not done. Nothing has changed then. Values are only ever added.</summary>
+/// <summary>Why the server rejected an action. A rejected action changes nothing. New values are only appended.</summary>
 public enum ActionRefusal : byte
 {
-    /// <summary>It was done.</summary>
+    /// <summary>The action succeeded.</summary>
     None = 0,
 
-    /// <summary>There is no such size, item, place, recipe, technology, trade or structure.</summary>
+    /// <summary>The size, item, position, recipe, technology, trade or structure is invalid.</summary>
     Impossible = 1,
 
     /// <summary>
-    /// The last action was less than <see cref="PlayerAction.TicksBetween"/> inputs before; or the machines there are still catching up with hours in which
-    /// nobody was near.
+    /// The previous action was fewer than <see cref="PlayerAction.TicksBetween"/> inputs ago, the machines there are still catching up on time in which no
+    /// player was near, or the server is still loading the friend list of the structure's owner. Try again.
     /// </summary>
     TooSoon = 2,
 
-    /// <summary>Too far from the hand, the hand from the head, or one player from the other.</summary>
+    /// <summary>The target is too far from the hand, the hand from the head, or one player from the other.</summary>
     OutOfReach = 3,
 
     /// <summary>
-    /// There is rock between the head, the hand and the place, something stands where a structure is to be built, or one stands on the ground that is to be
-    /// changed.
+    /// Terrain blocks the line from head to hand to target, the building site is occupied, or a structure stands on the terrain to be edited.
     /// </summary>
     Blocked = 4,
 
-    /// <summary>Nothing of the item is carried, or less than the recipe or structure takes.</summary>
+    /// <summary>The player carries none of the item, or less than the recipe or structure requires.</summary>
     NotCarried = 5,
 
-    /// <summary>The body or player is not there: it never was, or somebody else was faster. Or who offered something does not have it any more.</summary>
+    /// <summary>The body or player does not exist, another player took the body first, or the trade partner no longer has the offered goods.</summary>
     Gone = 6,
 
-    /// <summary>
-    /// The place, body or other player belongs to another region than the player, who will belong there soon if it stands within 2 m: try again.
-    /// </summary>
+    /// <summary>The position, body or other player is in another region. A player within 2 m of that region is transferred there shortly: try again.</summary>
     Elsewhere = 7,
 
-    /// <summary>The region keeps no more edits or bodies, the inventory counts no further, or the structure has no room for the item.</summary>
+    /// <summary>The region has reached its limit of edits or bodies, an inventory count would overflow, or the structure has no room for the item.</summary>
     Full = 8,
 
-    /// <summary>There was nothing to dig, no room to fill, nothing of the item to fetch, or the technology is known already.</summary>
+    /// <summary>The action would have no effect: there is nothing to dig, fetch or repair, no room to fill, or the technology is already unlocked.</summary>
     Nothing = 9,
 
-    /// <summary>The place or body belongs to a region that cannot be reached now.</summary>
+    /// <summary>The position or body is in a region that is currently unreachable.</summary>
     Unreachable = 10,
 
-    /// <summary>Who carries more than a player can bear takes nothing up: lay something down first. Of a trade neither may carry so much after it.</summary>
+    /// <summary>
+    /// The player is over the carry limit and must drop something first. A trade is rejected if either player would be over the limit afterwards.
+    /// </summary>
     Overloaded = 11,
 
-    /// <summary>The technology that the recipe needs, or one that the technology builds on, is not known.</summary>
+    /// <summary>The technology that the recipe requires, or a prerequisite of the technology, is not unlocked.</summary>
     Unlearned = 12,
 
-    /// <summary>Less experience is left than the technology takes.</summary>
+    /// <summary>The player has less unspent experience than the technology costs.</summary>
     Inexperienced = 13,
 
-    /// <summary>Only who built the structure may do that.</summary>
+    /// <summary>
+    /// Only the structure's owner may dismantle it, and only the owner and the owner's friends may fetch from it, repair it or set its recipe.
+    /// </summary>
     NotOwner = 14,
 
-    /// <summary>The ground does not bear a structure there.</summary>
+    /// <summary>The terrain does not support a structure there.</summary>
     Unsupported = 15,
 }

@@ -1,14 +1,14 @@
 namespace PlanetarySurvival.Contracts.Protocol;
 
-/// <summary>How a message travels between a client and a game server.</summary>
+/// <summary>The delivery guarantee of a message between a client and a game server.</summary>
 public enum Delivery : byte
 {
-    /// <summary>May be lost, or come after a later one: for what the next tick replaces.</summary>
+    /// <summary>May be lost or reordered. For state that the next tick replaces.</summary>
     Unreliable = 0,
 
-    /// <summary>Comes once and in order, ahead of <see cref="Bulk"/>.</summary>
+    /// <summary>Delivered exactly once and in order, with priority over <see cref="Bulk"/>.</summary>
     Reliable = 1,
 
-    /// <summary>Comes once and in order among its like, with what room the others leave: for much that is not urgent.</summary>
+    /// <summary>Delivered exactly once and in order on a separate stream that uses the remaining bandwidth. For large data that is not urgent.</summary>
     Bulk = 2,
 }

@@ -2,11 +2,11 @@ using PlanetarySurvival.Contracts.Space;
 
 namespace PlanetarySurvival.Contracts.Protocol;
 
-/// <summary>What edits made of one chunk near the player.</summary>
-/// <param name="chunk">Which.</param>
-/// <param name="stamp">Names this state of the chunk; see <see cref="GroundHeld"/>.</param>
-/// <param name="isChange">Whether it comes on top of what the client has; else it replaces all edits of the chunk.</param>
-/// <param name="delta">Bytes of a chunk's delta, at most <see cref="ProtocolLimits.GroundBytesMax"/>.</param>
+/// <summary>The terrain edits of one chunk near the player, sent by the server.</summary>
+/// <param name="chunk">The edited chunk.</param>
+/// <param name="stamp">The chunk version after this message; see <see cref="GroundHeld"/>.</param>
+/// <param name="isChange">True to apply the delta on top of the client's edits of the chunk; false to replace them.</param>
+/// <param name="delta">The encoded chunk delta, at most <see cref="ProtocolLimits.GroundBytesMax"/> bytes.</param>
 /// <remarks><code>
 /// offset  size  field
 ///      0     1  Kind    21
@@ -18,22 +18,22 @@ namespace PlanetarySurvival.Contracts.Protocol;
 /// </code></remarks>
 public readonly ref struct GroundDelta(ChunkId chunk, ulong stamp, bool isChange, ReadOnlySpan<byte> delta)
 {
-    /// <summary>The bytes before the delta.</summary>
+    /// <summary>The number of bytes before the delta.</summary>
     public const int HeaderSize = 20;
 
-    /// <summary>The largest message in bytes.</summary>
+    /// <summary>The maximum message size in bytes.</summary>
     public const int SizeMax = HeaderSize + ProtocolLimits.GroundBytesMax;
 
-    /// <summary>Which chunk.</summary>
+    /// <summary>The edited chunk.</summary>
     public ChunkId Chunk { get; } = chunk;
 
-    /// <summary>Names this state of the chunk.</summary>
+    /// <summary>The chunk version after this message.</summary>
     public ulong Stamp { get; } = stamp;
 
-    /// <summary>Whether it comes on top of what the client has; else it replaces all edits of the chunk.</summary>
+    /// <summary>True to apply the delta on top of the client's edits of the chunk; false to replace them.</summary>
     public bool IsChange { get; } = isChange;
 
-    /// <summary>Bytes of a chunk's delta.</summary>
+    /// <summary>The encoded chunk delta.</summary>
     public ReadOnlySpan<byte> Delta { get; } = delta;
 
     /// <summary>Writes the message and returns its length.</summary>
@@ -49,7 +49,7 @@ public readonly ref struct GroundDelta(ChunkId chunk, ulong stamp, bool isChange
         return writer.Length;
     }
 
-    /// <summary>Reads the message; the delta itself is checked by whoever applies it. False for anything else.</summary>
+    /// <summary>Reads the message. Returns false if it is malformed or of another kind. The delta itself is validated only when it is applied.</summary>
     public static bool TryRead(ReadOnlySpan<byte> bytes, out GroundDelta delta)
     {
         delta = default;

@@ -3,8 +3,8 @@ using PlanetarySurvival.Contracts.Space;
 namespace PlanetarySurvival.Contracts.Protocol;
 
 /// <summary>
-/// Tells a server that the client has begun to follow which edited chunks the client has, so that none is sent twice. Before it, the server sends no
-/// ground; with an empty one, it sends all that is near.
+/// Lists the edited chunks that the client already has, so that a new primary server does not resend them. The server sends no terrain edits until it receives
+/// this message; after an empty list it sends all nearby edits.
 /// </summary>
 /// <remarks><code>
 /// offset  size  field
@@ -14,12 +14,12 @@ namespace PlanetarySurvival.Contracts.Protocol;
 /// </code></remarks>
 public static class GroundHeld
 {
-    /// <summary>The largest message in bytes.</summary>
+    /// <summary>The maximum message size in bytes.</summary>
     public const int SizeMax = 2 + 16 * ProtocolLimits.GroundChunksMax;
 
     /// <summary>Writes the message and returns its length.</summary>
-    /// <param name="buffer">Room for the message.</param>
-    /// <param name="chunks">At most <see cref="ProtocolLimits.GroundChunksMax"/>. The client forgets the edits of all others.</param>
+    /// <param name="buffer">The destination; <see cref="SizeMax"/> bytes are always enough.</param>
+    /// <param name="chunks">At most <see cref="ProtocolLimits.GroundChunksMax"/> chunks. The client must discard the edits of all others.</param>
     public static int Write(Span<byte> buffer, ReadOnlySpan<GroundStamp> chunks)
     {
         var writer = new WireWriter(buffer);
@@ -34,7 +34,9 @@ public static class GroundHeld
         return writer.Length;
     }
 
-    /// <summary>Reads the message into room for <see cref="ProtocolLimits.GroundChunksMax"/> chunks. False for anything else.</summary>
+    /// <summary>
+    /// Reads the message into a span with room for <see cref="ProtocolLimits.GroundChunksMax"/> chunks. Returns false if it is malformed or of another kind.
+    /// </summary>
     public static bool TryRead(ReadOnlySpan<byte> bytes, Span<GroundStamp> chunks, out int count)
     {
         var reader = new WireReader(bytes);
@@ -54,7 +56,7 @@ public static class GroundHeld
     }
 }
 
-/// <summary>One state of a chunk's edits. Two of the same chunk are the same exactly if their stamps are.</summary>
-/// <param name="Chunk">Which chunk.</param>
-/// <param name="Stamp">Never 0 where there are edits.</param>
+/// <summary>A chunk version. Two copies of a chunk's edits are identical exactly if their stamps are equal.</summary>
+/// <param name="Chunk">The chunk.</param>
+/// <param name="Stamp">The version; never 0 for a chunk with edits.</param>
 public readonly record struct GroundStamp(ChunkId Chunk, ulong Stamp);

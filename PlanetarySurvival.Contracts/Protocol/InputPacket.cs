@@ -3,13 +3,13 @@ using PlanetarySurvival.Contracts.Players;
 namespace PlanetarySurvival.Contracts.Protocol;
 
 /// <summary>
-/// What a client sends in every tick: which snapshots it has, the newest pose, and a run of inputs from the first that it does not know to be
-/// applied. A lost packet costs nothing, since the next one repeats it.
+/// The packet that a client sends every tick: snapshot acknowledgements, the latest pose, and consecutive inputs from the first one not known to be applied.
+/// Inputs are sent redundantly, so the next packet makes up for a lost one.
 /// </summary>
-/// <param name="seen">Which snapshots of this connection came.</param>
-/// <param name="pose">Head, hands and fingers now. It moves nothing, so that only the newest counts.</param>
-/// <param name="firstSequence">Of the first input.</param>
-/// <param name="inputs">One a tick, in order.</param>
+/// <param name="seen">The snapshots received on this connection.</param>
+/// <param name="pose">The current pose of head, hands and fingers. It does not affect movement, so only the latest is needed.</param>
+/// <param name="firstSequence">The sequence number of the first input.</param>
+/// <param name="inputs">The inputs, one per tick, in order.</param>
 /// <remarks><code>
 /// offset  size  field
 ///      0     1  Kind           1
@@ -22,25 +22,25 @@ namespace PlanetarySurvival.Contracts.Protocol;
 /// </code></remarks>
 public readonly ref struct InputPacket(SnapshotsSeen seen, QuantisedPose pose, uint firstSequence, ReadOnlySpan<PlayerInput> inputs)
 {
-    /// <summary>The bytes before the inputs.</summary>
+    /// <summary>The number of bytes before the inputs.</summary>
     public const int HeaderSize = 14 + QuantisedPose.Size;
 
-    /// <summary>The largest packet in bytes.</summary>
+    /// <summary>The maximum packet size in bytes.</summary>
     public const int SizeMax = HeaderSize + ProtocolLimits.InputsPerPacketMax * PlayerInput.SizeMax;
 
-    /// <summary>Which snapshots of this connection came.</summary>
+    /// <summary>The snapshots received on this connection.</summary>
     public SnapshotsSeen Seen { get; } = seen;
 
-    /// <summary>Head, hands and fingers now.</summary>
+    /// <summary>The current pose of head, hands and fingers.</summary>
     public QuantisedPose Pose { get; } = pose;
 
-    /// <summary>Sequence of the first input.</summary>
+    /// <summary>The sequence number of the first input.</summary>
     public uint FirstSequence { get; } = firstSequence;
 
-    /// <summary>The inputs, one a tick, in order.</summary>
+    /// <summary>The inputs, one per tick, in order.</summary>
     public ReadOnlySpan<PlayerInput> Inputs { get; } = inputs;
 
-    /// <summary>Sequence of the last input: what orders packets, whatever way they came.</summary>
+    /// <summary>The sequence number of the last input. It orders packets regardless of their order of arrival.</summary>
     public uint LastSequence => FirstSequence + (uint)Inputs.Length - 1;
 
     /// <summary>Writes the packet and returns its length.</summary>
@@ -58,7 +58,9 @@ public readonly ref struct InputPacket(SnapshotsSeen seen, QuantisedPose pose, u
         return writer.Length;
     }
 
-    /// <summary>Reads a packet into a buffer of at least <see cref="ProtocolLimits.InputsPerPacketMax"/> inputs. False for anything else.</summary>
+    /// <summary>
+    /// Reads a packet, using a buffer of at least <see cref="ProtocolLimits.InputsPerPacketMax"/> inputs. Returns false if it is malformed or of another kind.
+    /// </summary>
     public static bool TryRead(ReadOnlySpan<byte> bytes, Span<PlayerInput> inputs, out InputPacket packet)
     {
         packet = default;
@@ -78,15 +80,15 @@ public readonly ref struct InputPacket(SnapshotsSeen seen, QuantisedPose pose, u
     }
 }
 
-/// <summary>Which snapshots a client has: the newest, and which of the 32 ticks before it.</summary>
-/// <param name="Tick">Of the newest; 0 if there is none.</param>
-/// <param name="Mask">Bit i: the snapshot of <paramref name="Tick"/> - 1 - i came too.</param>
+/// <summary>A client's snapshot acknowledgements: the newest tick received, and a bit mask of the 32 ticks before it.</summary>
+/// <param name="Tick">The tick of the newest snapshot; 0 if there is none.</param>
+/// <param name="Mask">Bit i is set if the snapshot of <paramref name="Tick"/> - 1 - i was received.</param>
 public readonly record struct SnapshotsSeen(uint Tick, uint Mask)
 {
-    /// <summary>Whether the snapshot of a tick came.</summary>
+    /// <summary>Whether the snapshot of a tick is acknowledged.</summary>
     public bool Contains(uint tick) => tick != 0 && (tick == Tick || (tick < Tick && Tick - tick <= 32 && (Mask >> (int)(Tick - tick - 1) & 1) != 0));
 
-    /// <summary>The same with one more snapshot, whatever order they come in.</summary>
+    /// <summary>Returns a copy that also acknowledges the given tick. Ticks may be added in any order.</summary>
     public SnapshotsSeen With(uint tick)
     {
         if (tick <= Tick)

@@ -1,51 +1,54 @@
 namespace PlanetarySurvival.Contracts.Protocol;
 
-/// <summary>The protocol between a client and a game server; <c>docs/protocol.md</c> describes it in full.</summary>
+/// <summary>The version and limits of the protocol between a client and a game server; <c>docs/protocol.md</c> describes it in full.</summary>
 public static class ProtocolLimits
 {
-    /// <summary>Raised by every change of a layout. The version that this build's client speaks, and the newest that its server accepts.</summary>
+    /// <summary>The protocol version that this build's client uses, and the newest that its server accepts. Every layout change increments it.</summary>
     public const ushort Version = 5;
 
     /// <summary>The oldest version that a server accepts.</summary>
     public const ushort VersionMin = 5;
 
-    /// <summary>The largest datagram payload in bytes, in both directions.</summary>
+    /// <summary>
+    /// The maximum size of an unreliable message in bytes, in both directions. For the whole datagram see
+    /// <see cref="Transport.TransportLimits.DatagramBytesMax"/>.
+    /// </summary>
     public const int DatagramBytesMax = 1200;
 
-    /// <summary>Ticks a second on server and client.</summary>
+    /// <summary>Ticks per second on server and client.</summary>
     public const int TickRate = 90;
 
-    /// <summary>Inputs in one packet. More than these are waiting only after an interruption; they follow in the next packets.</summary>
+    /// <summary>The maximum number of inputs in one packet. More are pending only after an interruption; they follow in further packets.</summary>
     public const int InputsPerPacketMax = 32;
 
     /// <summary>
-    /// Inputs that a client keeps because no server has said that they are safe (5.7 s). At the bound it makes no new ones and stands still.
+    /// The maximum number of inputs that a client buffers until they are durable (5.7 s). At the limit it stops generating inputs and the player stands still.
     /// </summary>
     public const int InputsOutstandingMax = 512;
 
-    /// <summary>UTF-8 bytes of a player's name.</summary>
+    /// <summary>The maximum length of a player name in UTF-8 bytes.</summary>
     public const int NameBytesMax = 32;
 
-    /// <summary>UTF-8 bytes of a server's name.</summary>
+    /// <summary>The maximum length of a server name in UTF-8 bytes.</summary>
     public const int ServerNameBytesMax = 63;
 
-    /// <summary>UTF-8 bytes of a host name or address.</summary>
+    /// <summary>The maximum length of a host name or address in UTF-8 bytes.</summary>
     public const int HostBytesMax = 255;
 
-    /// <summary>UTF-8 bytes of what a player says at once.</summary>
+    /// <summary>The maximum length of a chat message in UTF-8 bytes.</summary>
     public const int ChatBytesMax = 200;
 
-    /// <summary>Metres within which a player is heard.</summary>
+    /// <summary>The range of chat in metres.</summary>
     public const int EarshotMetres = 150;
 
-    /// <summary>Bytes of edits in one <see cref="GroundDelta"/>. The edits of a chunk that need more come in several.</summary>
+    /// <summary>The maximum size in bytes of the edits in one <see cref="GroundDelta"/>. Larger chunk deltas are split across several messages.</summary>
     public const int GroundBytesMax = 60_000;
 
-    /// <summary>Edited chunks that a client has of its server at a time; the farthest give way.</summary>
+    /// <summary>The maximum number of edited chunks that a server replicates to a client at a time; the farthest are evicted.</summary>
     public const int GroundChunksMax = 250;
 }
 
-/// <summary>The first byte of every message. Client to server below 16, server to client from 16. Values are only ever added.</summary>
+/// <summary>The first byte of every message: below 16 from client to server, 16 and above from server to client. New values are only added.</summary>
 public enum MessageKind : byte
 {
     /// <summary>No message.</summary>
@@ -54,7 +57,7 @@ public enum MessageKind : byte
     /// <summary><see cref="InputPacket"/>, unreliable.</summary>
     Input = 1,
 
-    /// <summary>One byte, reliable: the player leaves on purpose.</summary>
+    /// <summary>One byte, reliable: the player is leaving the game.</summary>
     Leave = 2,
 
     /// <summary><see cref="Protocol.Say"/>, reliable.</summary>
@@ -72,7 +75,7 @@ public enum MessageKind : byte
     /// <summary><see cref="StandbyOffer"/>, reliable.</summary>
     StandbyOffer = 18,
 
-    /// <summary>One byte, reliable: the server lost its permission to act and waits; keep the connection.</summary>
+    /// <summary>One byte, reliable: the server's lease has expired and it is waiting for a renewal. The client should keep the connection.</summary>
     Wait = 19,
 
     /// <summary><see cref="Protocol.ActionAnswer"/>, reliable.</summary>
@@ -91,67 +94,67 @@ public enum MessageKind : byte
 /// <summary>Why a client connects.</summary>
 public enum ConnectReason : byte
 {
-    /// <summary>With a ticket of the Gateway.</summary>
+    /// <summary>To join, with a ticket from the gateway.</summary>
     Join = 0,
 
-    /// <summary>Beforehand, to a server that may take the player over.</summary>
+    /// <summary>To open a standby connection to a server that may take the player over.</summary>
     Standby = 1,
 
-    /// <summary>With a ticket of the Gateway, after a connection was lost.</summary>
+    /// <summary>To reconnect after a lost connection, with a ticket from the gateway.</summary>
     Resume = 2,
 }
 
-/// <summary>Why a server refuses or ends a connection; the one byte of the refusal. Values are only ever added.</summary>
+/// <summary>Why a server refuses or closes a connection. Sent as one byte; new values are only appended.</summary>
 public enum DenyReason : byte
 {
-    /// <summary>Nothing was given.</summary>
+    /// <summary>No reason was given.</summary>
     None = 0,
 
     /// <summary>The client's version is outside the server's <see cref="ProtocolLimits.VersionMin"/> to <see cref="ProtocolLimits.Version"/>.</summary>
     Version = 1,
 
-    /// <summary>The request could not be read.</summary>
+    /// <summary>The request is malformed.</summary>
     Malformed = 2,
 
-    /// <summary>The ticket is not one of ours.</summary>
+    /// <summary>The ticket failed validation: it was not issued for this mesh or this kind of connection, or the proof of its secret is wrong.</summary>
     TicketInvalid = 3,
 
-    /// <summary>The ticket is too old.</summary>
+    /// <summary>The ticket has expired.</summary>
     TicketExpired = 4,
 
-    /// <summary>The ticket was used before.</summary>
+    /// <summary>The ticket was already used.</summary>
     TicketUsed = 5,
 
-    /// <summary>The ticket names another server.</summary>
+    /// <summary>The ticket is for another server.</summary>
     TicketElsewhere = 6,
 
     /// <summary>The server is full.</summary>
     Full = 7,
 
-    /// <summary>The player or the place is not here (any more): ask the Gateway for a new ticket.</summary>
+    /// <summary>The player or the region is not, or no longer, on this server. Request a new ticket from the gateway.</summary>
     Elsewhere = 8,
 
     /// <summary>The account connected again with a newer session.</summary>
     Replaced = 9,
 
-    /// <summary>The server shuts down.</summary>
+    /// <summary>The server is shutting down.</summary>
     ShuttingDown = 10,
 
-    /// <summary>Nothing was heard for too long, or a standby connection is no longer needed.</summary>
+    /// <summary>The connection timed out, or a standby connection is no longer needed.</summary>
     Idle = 11,
 
-    /// <summary>The player's record could not be read or claimed: ask the Gateway again.</summary>
+    /// <summary>The player's record could not be loaded or claimed. Request a new ticket from the gateway.</summary>
     Unavailable = 12,
 
-    /// <summary>Goodbye, as the player asked.</summary>
+    /// <summary>The player asked to leave.</summary>
     Left = 13,
 
-    /// <summary>The client went on breaking the rules: inputs faster than time, floods, or packets that nobody can read.</summary>
+    /// <summary>The client exceeded the violation limit by sending inputs faster than real time, packet floods or malformed packets.</summary>
     Misconduct = 14,
 
-    /// <summary>The other side did not take what it was sent.</summary>
+    /// <summary>The peer acknowledged data too slowly, and the send queue overflowed.</summary>
     TooSlow = 15,
 
-    /// <summary>An operator has put the player out. Whether it may come back, the Gateway says.</summary>
+    /// <summary>An operator kicked the player. The gateway decides whether the player may rejoin.</summary>
     Kicked = 16,
 }

@@ -3,7 +3,7 @@ using PlanetarySurvival.Contracts.Players;
 
 namespace PlanetarySurvival.Contracts.Protocol;
 
-/// <summary>Something that a player says to those around.</summary>
+/// <summary>A chat message from a client to nearby players.</summary>
 /// <param name="Text">1 to <see cref="ProtocolLimits.ChatBytesMax"/> bytes of UTF-8 without control characters.</param>
 /// <remarks><code>
 /// offset  size  field
@@ -12,7 +12,7 @@ namespace PlanetarySurvival.Contracts.Protocol;
 /// </code></remarks>
 public readonly record struct Say(string Text)
 {
-    /// <summary>The largest message in bytes.</summary>
+    /// <summary>The maximum message size in bytes.</summary>
     public const int SizeMax = 2 + ProtocolLimits.ChatBytesMax;
 
     /// <summary>Writes the message and returns its length.</summary>
@@ -24,7 +24,7 @@ public readonly record struct Say(string Text)
         return writer.Length;
     }
 
-    /// <summary>Reads the message. False for anything else.</summary>
+    /// <summary>Reads the message. Returns false if it is malformed or of another kind.</summary>
     public static bool TryRead(ReadOnlySpan<byte> bytes, out Say say)
     {
         var reader = new WireReader(bytes);
@@ -33,7 +33,7 @@ public readonly record struct Say(string Text)
         return reader.Complete && kind == MessageKind.Say && IsSayable(say.Text);
     }
 
-    /// <summary>Whether a text can be said: 1 to <see cref="ProtocolLimits.ChatBytesMax"/> bytes of UTF-8 without control characters.</summary>
+    /// <summary>Whether a text is a valid chat message: 1 to <see cref="ProtocolLimits.ChatBytesMax"/> bytes of UTF-8 without control characters.</summary>
     public static bool IsSayable(string text)
     {
         foreach (var character in text)
@@ -46,10 +46,10 @@ public readonly record struct Say(string Text)
     }
 }
 
-/// <summary>What a player within <see cref="ProtocolLimits.EarshotMetres"/> said, or an operator to all.</summary>
-/// <param name="Player">Who; nobody for an operator.</param>
-/// <param name="Name">The speaker's name; empty for an operator.</param>
-/// <param name="Text">As in <see cref="Say"/>.</param>
+/// <summary>A chat message from a player within <see cref="ProtocolLimits.EarshotMetres"/>, or an operator's announcement to all players.</summary>
+/// <param name="Player">The sender; 0 for an operator.</param>
+/// <param name="Name">The sender's name; empty for an operator.</param>
+/// <param name="Text">The text, with the same limits as in <see cref="Say"/>.</param>
 /// <remarks><code>
 /// offset  size  field
 ///      0     1  Kind    22
@@ -59,7 +59,7 @@ public readonly record struct Say(string Text)
 /// </code></remarks>
 public readonly record struct ChatLine(PlayerId Player, string Name, string Text)
 {
-    /// <summary>The largest message in bytes.</summary>
+    /// <summary>The maximum message size in bytes.</summary>
     public const int SizeMax = 11 + ProtocolLimits.NameBytesMax + ProtocolLimits.ChatBytesMax;
 
     /// <summary>Writes the message and returns its length.</summary>
@@ -73,7 +73,7 @@ public readonly record struct ChatLine(PlayerId Player, string Name, string Text
         return writer.Length;
     }
 
-    /// <summary>Reads the message. False for anything else.</summary>
+    /// <summary>Reads the message. Returns false if it is malformed or of another kind.</summary>
     public static bool TryRead(ReadOnlySpan<byte> bytes, out ChatLine line)
     {
         var reader = new WireReader(bytes);

@@ -3,8 +3,8 @@ using PlanetarySurvival.Contracts.Tickets;
 namespace PlanetarySurvival.Contracts.Protocol;
 
 /// <summary>
-/// "Open a second connection there": to the owner of the region that the player nears, or to the backup of the one it is in. The ticket
-/// is good for that server alone.
+/// Asks the client to open a standby connection, either to the owner of a region that the player is approaching or to the replica of the player's region. The
+/// ticket is valid for that server only.
 /// </summary>
 /// <remarks><code>
 /// offset  size  field
@@ -18,7 +18,7 @@ namespace PlanetarySurvival.Contracts.Protocol;
 /// </code></remarks>
 public readonly record struct StandbyOffer(string Server, string Host, ushort Port, TicketSecret Secret, ReadOnlyMemory<byte> Ticket)
 {
-    /// <summary>The largest message in bytes.</summary>
+    /// <summary>The maximum message size in bytes.</summary>
     public const int SizeMax = 39 + ProtocolLimits.ServerNameBytesMax + ProtocolLimits.HostBytesMax + TicketSeal.SealedSizeMax;
 
     /// <summary>Writes the message and returns its length.</summary>
@@ -35,7 +35,7 @@ public readonly record struct StandbyOffer(string Server, string Host, ushort Po
         return writer.Length;
     }
 
-    /// <summary>Reads the message. False for anything else.</summary>
+    /// <summary>Reads the message. Returns false if it is malformed or of another kind.</summary>
     public static bool TryRead(ReadOnlySpan<byte> bytes, out StandbyOffer offer)
     {
         offer = default;

@@ -3,13 +3,13 @@ using PlanetarySurvival.Contracts.Players;
 namespace PlanetarySurvival.Contracts.Protocol;
 
 /// <summary>
-/// Another player offers a trade, which stands for ten seconds: who gives what is asked for, and asks for what is given, has accepted it. Or the other one
-/// gave something already: a gift, or what this player asked for in an offer of its own.
+/// Notifies the client of a trade. An offer is valid for ten seconds; the player accepts it with the mirrored trade action. A completed trade is a gift from
+/// the other player, or the acceptance of this player's own offer.
 /// </summary>
-/// <param name="Player">Who gives and asks.</param>
-/// <param name="Given">What comes from the other player; its size is 0 if nothing does.</param>
-/// <param name="Asked">What goes to the other player, likewise.</param>
-/// <param name="IsDone">Whether it has happened.</param>
+/// <param name="Player">The other player.</param>
+/// <param name="Given">The goods from the other player; the size is 0 if there are none.</param>
+/// <param name="Asked">The goods for the other player; the size is 0 if there are none.</param>
+/// <param name="IsDone">True for a completed trade, false for an offer.</param>
 /// <remarks><code>
 /// offset  size  field
 ///      0     1  Kind       23
@@ -22,7 +22,7 @@ namespace PlanetarySurvival.Contracts.Protocol;
 /// </code></remarks>
 public readonly record struct TradeOffer(PlayerId Player, Goods Given, Goods Asked, bool IsDone)
 {
-    /// <summary>The message in bytes.</summary>
+    /// <summary>The encoded size in bytes.</summary>
     public const int Size = 14;
 
     /// <summary>Writes the message and returns its length.</summary>
@@ -39,7 +39,7 @@ public readonly record struct TradeOffer(PlayerId Player, Goods Given, Goods Ask
         return writer.Length;
     }
 
-    /// <summary>Reads the message. False for anything else.</summary>
+    /// <summary>Reads the message. Returns false if it is malformed or of another kind.</summary>
     public static bool TryRead(ReadOnlySpan<byte> bytes, out TradeOffer offer)
     {
         var reader = new WireReader(bytes);

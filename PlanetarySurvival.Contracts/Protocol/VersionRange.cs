@@ -1,6 +1,6 @@
 namespace PlanetarySurvival.Contracts.Protocol;
 
-/// <summary>The versions of a protocol that a build speaks. Two releases can run side by side while their ranges overlap.</summary>
+/// <summary>The protocol versions that a build supports. Two releases can run side by side while their ranges overlap.</summary>
 /// <param name="Min">The oldest version.</param>
 /// <param name="Max">The newest version.</param>
 public readonly record struct VersionRange(int Min, int Max)
@@ -11,6 +11,6 @@ public readonly record struct VersionRange(int Min, int Max)
     /// <summary>The newest version that is in both ranges; null if they do not overlap.</summary>
     public int? NewestShared(VersionRange other) => Math.Min(Max, other.Max) is var newest && newest >= Math.Max(Min, other.Min) ? newest : null;
 
-    /// <summary>"4" or "4-6".</summary>
+    /// <summary>Formats the range as "4" or "4-6".</summary>
     public override string ToString() => Min == Max ? FormattableString.Invariant($"{Min}") : FormattableString.Invariant($"{Min}-{Max}");
 }

@@ -4,8 +4,8 @@ using PlanetarySurvival.Contracts.Space;
 namespace PlanetarySurvival.Contracts.Protocol;
 
 /// <summary>
-/// "You belong to me": sent by a server when it begins to act for the player, over a new connection or over one that stood by. The client
-/// follows it if its epochs are not lower than those known, and sends its inputs there from <see cref="AppliedInput"/> + 1 on.
+/// Sent by a server when it becomes authoritative for the player, on a new or a standby connection. If the epochs are not lower than those it knows, the client
+/// makes that connection its primary and sends inputs there, starting at <see cref="AppliedInput"/> + 1.
 /// </summary>
 /// <remarks><code>
 /// offset  size  field
@@ -25,7 +25,7 @@ public readonly record struct Welcome(
     uint Tick, RegionId Region, ulong RegionEpoch, ulong PlayerEpoch, uint AppliedInput, PlayerId Player, Guid Incarnation,
     ulong PlanetSeed, uint PlanetRadiusMetres, string Server)
 {
-    /// <summary>The largest message in bytes.</summary>
+    /// <summary>The maximum message size in bytes.</summary>
     public const int SizeMax = 70 + ProtocolLimits.ServerNameBytesMax;
 
     /// <summary>Writes the message and returns its length.</summary>
@@ -46,7 +46,7 @@ public readonly record struct Welcome(
         return writer.Length;
     }
 
-    /// <summary>Reads the message. False for anything else.</summary>
+    /// <summary>Reads the message. Returns false if it is malformed or of another kind.</summary>
     public static bool TryRead(ReadOnlySpan<byte> bytes, out Welcome welcome)
     {
         welcome = default;

@@ -3,24 +3,25 @@ using System.Buffers.Binary;
 namespace PlanetarySurvival.Contracts.Snapshots;
 
 /// <summary>
-/// Reads what <see cref="BitWriter"/> wrote, from bytes that are not trusted. Running past the end sets <see cref="Failed"/> and yields zeros;
-/// nothing throws.
+/// Reads the output of <see cref="BitWriter"/> from untrusted bytes. Reading past the end sets <see cref="Failed"/> and returns zeros; it never throws.
 /// </summary>
 public ref struct BitReader(ReadOnlySpan<byte> bytes)
 {
     private readonly ReadOnlySpan<byte> _bytes = bytes;
     private int _bit;
 
-    /// <summary>Whether any read so far did not fit.</summary>
+    /// <summary>Whether a read has failed or <see cref="Fail"/> was called.</summary>
     public bool Failed { get; private set; }
 
-    /// <summary>Whether everything was read and fitted, and the last byte was filled with zeros: what a message checks last.</summary>
+    /// <summary>
+    /// Whether all bits were consumed without a failure and the last byte is padded with zeros. This is a decoder's final check, and it consumes the padding.
+    /// </summary>
     public bool Complete => !Failed && _bytes.Length * 8 - _bit is >= 0 and < 8 and var rest && Read(rest) == 0;
 
     /// <summary>Marks the message as malformed.</summary>
     public void Fail() => Failed = true;
 
-    /// <summary>So many bits, 0 to 64.</summary>
+    /// <summary>Reads 0 to 64 bits.</summary>
     public ulong Read(int bits)
     {
         if (Failed || bits > _bytes.Length * 8 - _bit)
@@ -37,20 +38,20 @@ public ref struct BitReader(ReadOnlySpan<byte> bytes)
         return bits == 64 ? value : value & ((1UL << bits) - 1);
     }
 
-    /// <summary>The next bits, at most 31, without taking them; zeros behind the end.</summary>
+    /// <summary>Returns the next bits, at most 31, without consuming them. Bits past the end are zero.</summary>
     public readonly uint Peek(int bits) => (uint)(Word(_bit >> 3) >> (_bit & 7)) & ((1u << bits) - 1);
 
-    /// <summary>Takes bits that were looked at.</summary>
+    /// <summary>Consumes bits, usually after <see cref="Peek"/>.</summary>
     public void Skip(int bits)
     {
         _bit += bits;
         Failed |= _bit > _bytes.Length * 8;
     }
 
-    /// <summary>One bit.</summary>
+    /// <summary>Reads one bit.</summary>
     public bool Bit() => Read(1) != 0;
 
-    /// <summary>See <see cref="BitWriter.Number"/>.</summary>
+    /// <summary>Reads a number written by <see cref="BitWriter.Number"/>.</summary>
     public uint Number()
     {
         var more = 0;
@@ -63,10 +64,10 @@ public ref struct BitReader(ReadOnlySpan<byte> bytes)
         return Failed ? 0 : (uint)value;
     }
 
-    /// <summary>See <see cref="BitWriter.Signed"/>.</summary>
+    /// <summary>Reads a number written by <see cref="BitWriter.Signed"/>.</summary>
     public int Signed() => Unfolded(Number());
 
-    /// <summary>The reverse of <see cref="BitWriter.Folded"/>.</summary>
+    /// <summary>Zigzag decoding: the inverse of <see cref="BitWriter.Folded"/>.</summary>
     public static int Unfolded(uint folded) => (int)(folded >> 1) ^ -(int)(folded & 1);
 
     private readonly ulong Word(int first)

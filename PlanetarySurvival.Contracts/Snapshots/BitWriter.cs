@@ -4,8 +4,7 @@ using System.Numerics;
 namespace PlanetarySurvival.Contracts.Snapshots;
 
 /// <summary>
-/// Writes fields of any number of bits, the lowest bit first, into a buffer that the caller made large enough; one that is not is a mistake of
-/// ours and throws.
+/// Writes bit fields, least significant bit first, into a caller-supplied buffer. A buffer that is too small is a programming error and causes an exception.
 /// </summary>
 public ref struct BitWriter(Span<byte> buffer)
 {
@@ -14,10 +13,10 @@ public ref struct BitWriter(Span<byte> buffer)
     private int _openBits;
     private int _bytes;
 
-    /// <summary>Bits written so far.</summary>
+    /// <summary>The number of bits written so far.</summary>
     public readonly int Bits => _bytes * 8 + _openBits;
 
-    /// <summary>The lowest bits of a value, 0 to 64; the others must be 0.</summary>
+    /// <summary>Writes the lowest 0 to 64 bits of a value. Its higher bits must be 0.</summary>
     public void Write(ulong value, int bits)
     {
         _open |= value << _openBits;
@@ -33,12 +32,12 @@ public ref struct BitWriter(Span<byte> buffer)
         _open = _openBits == 0 ? 0 : value >> (bits - _openBits);
     }
 
-    /// <summary>One bit.</summary>
+    /// <summary>Writes one bit.</summary>
     public void Bit(bool value) => Write(value ? 1UL : 0, 1);
 
     /// <summary>
-    /// A number that is mostly small: as many ones as <c>value + 1</c> has bits after its first, a zero, and those bits. 0 takes one bit, 1 and 2 take
-    /// three.
+    /// Writes a usually small number in an exponential-Golomb code: a 1 for each bit of <c>value + 1</c> below its leading bit, a 0, and then those bits. 0
+    /// takes one bit; 1 and 2 take three.
     /// </summary>
     public void Number(uint value)
     {
@@ -48,13 +47,13 @@ public ref struct BitWriter(Span<byte> buffer)
         Write(one - (1UL << more), more);
     }
 
-    /// <summary>The same for a number of either sign: 0, -1, 1, -2, 2 … are written as 0, 1, 2, 3, 4 …</summary>
+    /// <summary>Writes a signed number: zigzag-encoded by <see cref="Folded"/>, then as by <see cref="Number"/>.</summary>
     public void Signed(int value) => Number(Folded(value));
 
-    /// <summary>0, -1, 1, -2, 2 … as 0, 1, 2, 3, 4 …: what is near 0 stays small.</summary>
+    /// <summary>Zigzag encoding: maps 0, -1, 1, -2, 2 … to 0, 1, 2, 3, 4 …, so that values near 0 stay small.</summary>
     public static uint Folded(int value) => (uint)(value << 1 ^ value >> 31);
 
-    /// <summary>Bits that another writer wrote and finished.</summary>
+    /// <summary>Appends bits from the finished output of another writer.</summary>
     public void Copy(scoped ReadOnlySpan<byte> source, int bits)
     {
         for (; bits >= 64; bits -= 64, source = source[8..])
@@ -63,7 +62,7 @@ public ref struct BitWriter(Span<byte> buffer)
             Write(source[0], Math.Min(bits, 8));
     }
 
-    /// <summary>Fills the last byte with zeros and returns the length in bytes.</summary>
+    /// <summary>Pads the last byte with zeros and returns the length in bytes.</summary>
     public int Finish()
     {
         for (; _openBits > 0; _openBits -= 8, _open >>= 8)

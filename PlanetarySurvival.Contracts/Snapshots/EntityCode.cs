@@ -3,33 +3,33 @@ using PlanetarySurvival.Contracts.Players;
 namespace PlanetarySurvival.Contracts.Snapshots;
 
 /// <summary>
-/// Other entities in a snapshot, as whole numbers that are told by their difference to what both sides expect. Of an avatar's feet and of a body that is
-/// that the motion goes on, of head, hands and fingers that nothing has changed.
+/// The codec for other entities in a snapshot. It delta-compresses their quantised state against a prediction that both sides compute: linear extrapolation for
+/// an avatar's position and yaw and for rigid bodies, and no change for head, hands and fingers.
 /// </summary>
 public static class EntityCode
 {
-    /// <summary>More than any entity takes.</summary>
+    /// <summary>An upper bound on the encoded size of an entity in bytes.</summary>
     public const int BytesMax = 256;
 
     private const int HandBits = 20;
     private const int RotationMask = 1023;
 
-    /// <summary>Where an avatar is.</summary>
+    /// <summary>The code for avatar positions.</summary>
     public static readonly WidthCode Feet = new([1, 5, 4, 4, 4, 4, 4, 4, 4, 7, 8, 8, 8, 8, 8, 8]);
 
-    /// <summary>An avatar's yaw.</summary>
+    /// <summary>The code for avatar yaws.</summary>
     public static readonly WidthCode Yaw = new([1, 3, 2, 8, 7, 7, 5, 5, 6, 8, 8, 8, 8, 8, 8, 8]);
 
-    /// <summary>Where head and hands are, and bodies.</summary>
+    /// <summary>The code for the positions of heads, hands and rigid bodies.</summary>
     public static readonly WidthCode Places = new([7, 6, 3, 3, 2, 2, 3, 5, 6, 7, 7, 7, 7, 7, 7, 7]);
 
-    /// <summary>How head, hands and bodies are turned.</summary>
+    /// <summary>The code for the rotations of heads, hands and rigid bodies.</summary>
     public static readonly WidthCode Turns = new([7, 4, 3, 2, 3, 4, 3, 3, 4, 5, 8, 8, 8, 8, 8, 8]);
 
-    /// <summary>Fingers, and what changes less.</summary>
+    /// <summary>The code for fingers and rarely changing fields.</summary>
     public static readonly WidthCode Rest = new([1, 3, 3, 3, 4, 7, 7, 8, 8, 8, 8, 8, 8, 7, 7, 7]);
 
-    /// <summary>Writes all of an entity.</summary>
+    /// <summary>Writes an entity's full state, without a baseline.</summary>
     public static void WriteWhole(ref BitWriter bits, in EntityTraits traits, in EntityFrame frame)
     {
         bits.Number((uint)traits.Kind);
@@ -47,7 +47,7 @@ public static class EntityCode
         WriteChange(ref bits, traits.Kind, Unknown, Unknown, frame);
     }
 
-    /// <summary>Reads all of an entity; failures are the reader's.</summary>
+    /// <summary>Reads an entity's full state. Malformed data sets <see cref="BitReader.Failed"/>.</summary>
     public static EntityFrame ReadWhole(ref BitReader bits, out EntityTraits traits)
     {
         var kind = bits.Number();
@@ -63,12 +63,12 @@ public static class EntityCode
         return ReadChange(ref bits, traits.Kind, Unknown, Unknown);
     }
 
-    /// <summary>Writes how an entity differs from what is expected of it.</summary>
-    /// <param name="bits">Takes it.</param>
-    /// <param name="kind">What the entity is.</param>
-    /// <param name="then">A state that the client has.</param>
-    /// <param name="earlier">One that it has too, as much older again; the same one if it has none.</param>
-    /// <param name="now">How the entity is.</param>
+    /// <summary>Writes an entity as a delta against the state predicted from its baselines.</summary>
+    /// <param name="bits">The destination.</param>
+    /// <param name="kind">The entity type.</param>
+    /// <param name="then">The baseline: a state that the client has.</param>
+    /// <param name="earlier">A second baseline, twice as old as <paramref name="then"/>; pass <paramref name="then"/> again if the client has none.</param>
+    /// <param name="now">The current state.</param>
     public static void WriteChange(ref BitWriter bits, EntityKind kind, in EntityFrame then, in EntityFrame earlier, in EntityFrame now)
     {
         var place = GoneOn(then.Place, earlier.Place);
@@ -94,7 +94,7 @@ public static class EntityCode
         WriteFingers(ref bits, before.Fingers >> HandBits, pose.Fingers >> HandBits);
     }
 
-    /// <summary>Reads what <see cref="WriteChange"/> wrote; failures are the reader's.</summary>
+    /// <summary>Reads what <see cref="WriteChange"/> wrote. Malformed data sets <see cref="BitReader.Failed"/>.</summary>
     public static EntityFrame ReadChange(ref BitReader bits, EntityKind kind, in EntityFrame then, in EntityFrame earlier)
     {
         Span<int> change = stackalloc int[5];

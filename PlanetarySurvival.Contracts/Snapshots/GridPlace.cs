@@ -3,23 +3,23 @@ using PlanetarySurvival.Contracts.Space;
 namespace PlanetarySurvival.Contracts.Snapshots;
 
 /// <summary>
-/// A place as snapshots know it: whole steps of 2 mm from the planet's centre. One frame for everybody, so that a region's border changes no number.
+/// A position in snapshots: integer steps of 2 mm from the planet's centre. All regions share this frame, so crossing a region boundary changes no value.
 /// </summary>
-/// <param name="X">Steps along the world's x.</param>
-/// <param name="Y">Steps along the world's y.</param>
-/// <param name="Z">Steps along the world's z.</param>
+/// <param name="X">Steps along the world x axis.</param>
+/// <param name="Y">Steps along the world y axis.</param>
+/// <param name="Z">Steps along the world z axis.</param>
 public readonly record struct GridPlace(int X, int Y, int Z)
 {
-    /// <summary>Steps in a metre.</summary>
+    /// <summary>Steps per metre.</summary>
     public const int StepsPerMetre = 500;
 
-    /// <summary>The nearest step.</summary>
+    /// <summary>Rounds a world position to the nearest step.</summary>
     public static GridPlace Of(WorldPosition place) => new(Steps(place.X), Steps(place.Y), Steps(place.Z));
 
-    /// <summary>The place in the world's units, to the nearest.</summary>
+    /// <summary>Converts to the nearest <see cref="WorldPosition"/>.</summary>
     public WorldPosition ToWorld() => new(Units(X), Units(Y), Units(Z));
 
-    /// <summary>Metres to another place.</summary>
+    /// <summary>Returns the distance to another position in metres.</summary>
     public float MetresTo(in GridPlace other)
     {
         double x = X - other.X, y = Y - other.Y, z = Z - other.Z;

@@ -5,14 +5,14 @@ using PlanetarySurvival.Contracts.Space;
 
 namespace PlanetarySurvival.Contracts.Snapshots;
 
-/// <summary>The player's own state in a snapshot.</summary>
+/// <summary>The codec for the receiving player's own state in a snapshot. It is lossless, because the client's prediction continues from that state.</summary>
 public static class OwnCode
 {
     private const int WidthBits = 6;
     private const int ItemBits = 5;
     private const float SecondsPerTick = 1f / ProtocolLimits.TickRate;
 
-    /// <summary>Writes it by the difference to a snapshot that the client has, or in full if that has tick 0.</summary>
+    /// <summary>Writes the state as a delta against a baseline snapshot that the client has, or in full if the baseline's tick is 0.</summary>
     public static void Write(ref BitWriter bits, in Snapshot own, in Snapshot known)
     {
         var age = known.Tick == 0 ? 0 : own.Tick - known.Tick;
@@ -38,7 +38,7 @@ public static class OwnCode
             WriteGains(ref bits, own, known);
     }
 
-    /// <summary>Reads what follows the age; failures are the reader's.</summary>
+    /// <summary>Reads the state; the caller has already read the baseline's age. Malformed data sets <see cref="BitReader.Failed"/>.</summary>
     public static Snapshot Read(ref BitReader bits, uint tick, in Snapshot known)
     {
         var own = known with { Tick = tick };

@@ -3,21 +3,21 @@ using PlanetarySurvival.Contracts.Space;
 
 namespace PlanetarySurvival.Contracts.Snapshots;
 
-/// <summary>What a snapshot says of the player whom it is sent to: exactly what the server has, to the bit.</summary>
-/// <param name="Tick">Of the server, never 0.</param>
-/// <param name="Region">The region that the player is in.</param>
-/// <param name="RegionEpoch">Of the region's owner.</param>
-/// <param name="PlayerEpoch">Of the authority over the player; a lower one than known is refused.</param>
-/// <param name="AppliedInput">Sequence of the last input that this state contains.</param>
-/// <param name="SafeInput">Sequence of the last input that survives the loss of any one process.</param>
-/// <param name="Body">Relative to <paramref name="Region"/>.</param>
-/// <param name="Inventory">What is carried.</param>
-/// <param name="Progress">What was learned.</param>
+/// <summary>The part of a snapshot that describes the receiving player: the server's authoritative state, bit for bit.</summary>
+/// <param name="Tick">The server tick; never 0.</param>
+/// <param name="Region">The player's region.</param>
+/// <param name="RegionEpoch">The epoch of the region's owner.</param>
+/// <param name="PlayerEpoch">The epoch of the authority over the player. A client rejects one lower than it knows.</param>
+/// <param name="AppliedInput">The sequence number of the last input included in this state.</param>
+/// <param name="SafeInput">The sequence number of the last durable input, which survives the loss of any one process.</param>
+/// <param name="Body">The player's body, relative to <paramref name="Region"/>.</param>
+/// <param name="Inventory">The player's inventory.</param>
+/// <param name="Progress">The player's experience and technologies.</param>
 public record struct Snapshot(
     uint Tick, RegionId Region, ulong RegionEpoch, ulong PlayerEpoch, uint AppliedInput, uint SafeInput, PlayerBody Body, Inventory Inventory,
     Progress Progress = default)
 {
-    /// <summary>Whether the same owner speaks for the same region and player.</summary>
+    /// <summary>Whether both snapshots have the same authority: the same region, region epoch and player epoch.</summary>
     public readonly bool HasAuthorityOf(in Snapshot other) =>
         Region == other.Region && RegionEpoch == other.RegionEpoch && PlayerEpoch == other.PlayerEpoch;
 }

@@ -1,33 +1,33 @@
 namespace PlanetarySurvival.Contracts.Snapshots;
 
-/// <summary>The bounds of what snapshots can say.</summary>
+/// <summary>The limits of the snapshot format.</summary>
 public static class SnapshotLimits
 {
-    /// <summary>Others that a client knows at a time; each has a slot of its own.</summary>
+    /// <summary>The maximum number of other entities that a client tracks at a time. Each occupies one slot.</summary>
     public const int SlotsMax = 255;
 
-    /// <summary>Ticks for which server and client remember states, so that newer ones can be told by their difference.</summary>
+    /// <summary>The number of ticks for which server and client keep states as baselines for delta compression.</summary>
     public const int TicksKept = 1 << AgeBits;
 
-    /// <summary>The most that slot, kind of change and age of an entity take.</summary>
+    /// <summary>The maximum number of bits for an entity's slot, change type and baseline age.</summary>
     public const int PrefixBitsMax = 15 + 5 + 11;
 
-    /// <summary>Bits of an age in ticks.</summary>
+    /// <summary>The number of bits of a baseline age in ticks.</summary>
     public const int AgeBits = 6;
 }
 
-/// <summary>What a snapshot says of a slot. Sent as its number: values are only ever added.</summary>
+/// <summary>How a snapshot updates a slot. The values are sent, so new ones are only appended.</summary>
 public enum EntityChange : byte
 {
-    /// <summary>It differs from where it was on the way to, between two states that the client has.</summary>
+    /// <summary>A delta against the extrapolation of two baselines that the client has.</summary>
     GoesOn = 0,
 
-    /// <summary>It differs from one state that the client has.</summary>
+    /// <summary>A delta against one baseline that the client has.</summary>
     Changes = 1,
 
-    /// <summary>In full: the client may not know it yet.</summary>
+    /// <summary>The full state, because the client may not know the entity yet.</summary>
     Appears = 2,
 
-    /// <summary>It is out of sight, or no more.</summary>
+    /// <summary>The entity has left the client's interest set or no longer exists.</summary>
     Vanishes = 3,
 }

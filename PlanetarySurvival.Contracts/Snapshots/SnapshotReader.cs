@@ -3,8 +3,8 @@ using PlanetarySurvival.Contracts.Protocol;
 namespace PlanetarySurvival.Contracts.Snapshots;
 
 /// <summary>
-/// Reads a snapshot step by step, since what it says depends on states that only the receiver has: the player's own state first, then each slot.
-/// Whatever the bytes are, nothing throws; <see cref="Complete"/> says at the end whether they were a snapshot.
+/// Reads a snapshot incrementally, because decoding needs baselines that only the receiver has: first the player's own state, then each slot. It never throws
+/// on malformed bytes; check <see cref="Complete"/> at the end.
 /// </summary>
 public ref struct SnapshotReader
 {
@@ -12,7 +12,7 @@ public ref struct SnapshotReader
     private int _nextSlot;
     private int _left;
 
-    /// <summary>Reads the head.</summary>
+    /// <summary>Reads the header.</summary>
     public SnapshotReader(ReadOnlySpan<byte> message)
     {
         _bits = new BitReader(message);
@@ -26,25 +26,25 @@ public ref struct SnapshotReader
         KnownTick = age == 0 ? 0 : Tick - age;
     }
 
-    /// <summary>Of the server, when everything was as it says.</summary>
+    /// <summary>The server tick that the snapshot describes.</summary>
     public uint Tick { get; }
 
-    /// <summary>Tick of the snapshot that the player's own state differs from; 0 if it stands for itself.</summary>
+    /// <summary>The tick of the baseline for the player's own state; 0 if that state is sent in full.</summary>
     public uint KnownTick { get; }
 
-    /// <summary>Whether the bytes are no snapshot, as far as they were read.</summary>
+    /// <summary>Whether the bytes read so far are malformed.</summary>
     public readonly bool Failed => _bits.Failed;
 
-    /// <summary>Whether everything was read and fitted.</summary>
+    /// <summary>Whether the whole snapshot was read without a failure.</summary>
     public bool Complete => _left == 0 && _bits.Complete;
 
-    /// <summary>The player's own state, given that of <see cref="KnownTick"/>.</summary>
+    /// <summary>Reads the player's own state, given the snapshot of <see cref="KnownTick"/> as the baseline, or <c>default</c> if that tick is 0.</summary>
     public Snapshot Own(in Snapshot known) => OwnCode.Read(ref _bits, Tick, known);
 
-    /// <summary>The next slot that something is said of. False at the end, and after a failure.</summary>
-    /// <param name="slot">Which.</param>
-    /// <param name="change">What follows: <see cref="Whole"/>, <see cref="Change"/> or nothing.</param>
-    /// <param name="age">Ticks since the state that it differs from; to the one before that it is as long again.</param>
+    /// <summary>Advances to the next updated slot. Returns false at the end and after a failure.</summary>
+    /// <param name="slot">The slot index.</param>
+    /// <param name="change">The update type, which determines the next call: <see cref="Whole"/>, <see cref="Change"/> or none.</param>
+    /// <param name="age">The age of the baseline in ticks. The second baseline of <see cref="EntityChange.GoesOn"/> is twice as old.</param>
     public bool TryNext(out int slot, out EntityChange change, out uint age)
     {
         (slot, change, age) = (0, EntityChange.Vanishes, 0);
@@ -69,9 +69,9 @@ public ref struct SnapshotReader
         return !_bits.Failed;
     }
 
-    /// <summary>An entity that appears.</summary>
+    /// <summary>Reads the full state of an entity that appears.</summary>
     public EntityFrame Whole(out EntityTraits traits) => EntityCode.ReadWhole(ref _bits, out traits);
 
-    /// <summary>An entity that differs from states that are known; see <see cref="EntityCode.WriteChange"/>.</summary>
+    /// <summary>Reads an entity that is delta-compressed against baselines; see <see cref="EntityCode.WriteChange"/>.</summary>
     public EntityFrame Change(EntityKind kind, in EntityFrame then, in EntityFrame earlier) => EntityCode.ReadChange(ref _bits, kind, then, earlier);
 }

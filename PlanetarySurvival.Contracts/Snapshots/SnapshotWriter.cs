@@ -2,7 +2,7 @@ using PlanetarySurvival.Contracts.Protocol;
 
 namespace PlanetarySurvival.Contracts.Snapshots;
 
-/// <summary>Writes one snapshot: first the player's own state, then what changed of others, by ascending slot.</summary>
+/// <summary>Writes one snapshot: first the player's own state, then the updates of other entities in ascending slot order.</summary>
 public ref struct SnapshotWriter
 {
     private readonly Span<byte> _buffer;
@@ -11,10 +11,10 @@ public ref struct SnapshotWriter
     private int _nextSlot;
     private int _count;
 
-    /// <summary>Begins with the player's own state.</summary>
-    /// <param name="buffer">At least <see cref="ProtocolLimits.DatagramBytesMax"/>.</param>
-    /// <param name="own">The player's state now.</param>
-    /// <param name="known">A snapshot of the last 63 ticks with the same authority that the client has; tick 0 for none.</param>
+    /// <summary>Writes the header and the player's own state.</summary>
+    /// <param name="buffer">The destination, at least <see cref="ProtocolLimits.DatagramBytesMax"/> bytes.</param>
+    /// <param name="own">The player's current state.</param>
+    /// <param name="known">The baseline: an acknowledged snapshot from the last 63 ticks with the same authority; tick 0 for none.</param>
     public SnapshotWriter(Span<byte> buffer, in Snapshot own, in Snapshot known)
     {
         _buffer = buffer;
@@ -26,22 +26,22 @@ public ref struct SnapshotWriter
         _ageMin = known.Tick == 0 ? 1 : (int)(own.Tick - known.Tick);
     }
 
-    /// <summary>Bits so far.</summary>
+    /// <summary>The number of bits written so far.</summary>
     public readonly int Bits => _bits.Bits;
 
-    /// <summary>An entity that the client may not know yet, in full.</summary>
+    /// <summary>Writes the full state of an entity that the client may not know yet.</summary>
     public void Appear(int slot, in EntityTraits traits, in EntityFrame frame)
     {
         Begin(slot, EntityChange.Appears);
         EntityCode.WriteWhole(ref _bits, traits, frame);
     }
 
-    /// <summary>An entity that was encoded before, by <see cref="EntityCode"/>.</summary>
-    /// <param name="slot">Where the client keeps it.</param>
-    /// <param name="change">How it is told.</param>
-    /// <param name="age">Ticks since the state that it differs from, not fewer than for the player's own state; 0 if it appears.</param>
-    /// <param name="code">Its bits.</param>
-    /// <param name="bits">How many.</param>
+    /// <summary>Writes an entity that was already encoded by <see cref="EntityCode"/>.</summary>
+    /// <param name="slot">The entity's slot on the client.</param>
+    /// <param name="change">The update type.</param>
+    /// <param name="age">The age of the baseline in ticks, at least that of the own state's baseline; 0 for an entity that appears.</param>
+    /// <param name="code">The encoded entity.</param>
+    /// <param name="bits">The length of <paramref name="code"/> in bits.</param>
     public void Copy(int slot, EntityChange change, int age, scoped ReadOnlySpan<byte> code, int bits)
     {
         Begin(slot, change);
@@ -50,10 +50,10 @@ public ref struct SnapshotWriter
         _bits.Copy(code, bits);
     }
 
-    /// <summary>An entity that is out of sight, or no more.</summary>
+    /// <summary>Writes that an entity has left the client's interest set or no longer exists.</summary>
     public void Vanish(int slot) => Begin(slot, EntityChange.Vanishes);
 
-    /// <summary>Ends the message and returns its length.</summary>
+    /// <summary>Finishes the message and returns its length.</summary>
     public int Finish()
     {
         var length = _bits.Finish();

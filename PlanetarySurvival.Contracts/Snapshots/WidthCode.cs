@@ -3,16 +3,19 @@ using System.Numerics;
 namespace PlanetarySurvival.Contracts.Snapshots;
 
 /// <summary>
-/// Groups of small numbers that are about equally large: first how many bits the largest of them needs, by a prefix code that was made from how often
-/// each occurs, then all of them with so many bits.
+/// A codec for groups of small integers of similar magnitude. It writes the bit width of the largest zigzag-encoded value with a canonical prefix code built
+/// from measured frequencies, then every value at that width.
 /// </summary>
-/// <param name="lengths">Bits of the code for each width, 0 to 14, and last for a larger one, which follows in 6 bits. Codes of equal length ascend.</param>
+/// <param name="lengths">
+/// The code length in bits for each width from 0 to 14, then for the escape code, after which a larger width follows in 6 bits. Codes of equal length are
+/// assigned in ascending order.
+/// </param>
 public sealed class WidthCode(ReadOnlySpan<byte> lengths)
 {
-    /// <summary>The longest code.</summary>
+    /// <summary>The maximum code length in bits.</summary>
     public const int LengthMax = 8;
 
-    /// <summary>The last entry: the width itself follows.</summary>
+    /// <summary>The index of the escape code, which is followed by the width itself.</summary>
     public const int Escape = 15;
 
     private const int WidthBits = 6;
@@ -21,7 +24,7 @@ public sealed class WidthCode(ReadOnlySpan<byte> lengths)
     private readonly byte[] _codes = Codes(lengths);
     private readonly byte[] _widths = Widths(lengths);
 
-    /// <summary>The code of a width, or of <see cref="Escape"/>, as it travels: its first bit first.</summary>
+    /// <summary>Returns the code of a width, or of <see cref="Escape"/>, as a string of bits in wire order.</summary>
     public string CodeOf(int width) => string.Concat(Enumerable.Range(0, _lengths[width]).Select(bit => _codes[width] >> bit & 1));
 
     /// <summary>Writes a group.</summary>
@@ -49,7 +52,7 @@ public sealed class WidthCode(ReadOnlySpan<byte> lengths)
             bits.Write(BitWriter.Folded(number), width);
     }
 
-    /// <summary>Reads a group; failures are the reader's, and yield zeros.</summary>
+    /// <summary>Reads a group. Malformed data sets <see cref="BitReader.Failed"/> and yields zeros.</summary>
     public void Read(ref BitReader bits, scoped Span<int> numbers)
     {
         var entry = _widths[bits.Peek(LengthMax)];

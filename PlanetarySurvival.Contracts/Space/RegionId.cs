@@ -4,27 +4,27 @@ using System.Globalization;
 namespace PlanetarySurvival.Contracts.Space;
 
 /// <summary>
-/// One cube of space: a cell of an octree whose level 0 has edges of 2000 m, level 1 of 1000 m and level 2 of 500 m.
-/// Printed as <c>level:x,y,z</c>, for example <c>0:12,-3,4</c>; cell (0,0,0) has its lowest corner at the planet's centre.
+/// Identifies a region: a cubic octree cell with 2000 m edges at level 0, 1000 m at level 1 and 500 m at level 2. Formatted as <c>level:x,y,z</c>, for example
+/// <c>0:12,-3,4</c>. Cell (0,0,0) has its minimum corner at the planet's centre.
 /// </summary>
 /// <remarks>
-/// Packed into 64 bits: level (2 bits, from bit 60), then x, y, z (20 bits each, offset by 2^19), so that ids sort by level, x, y, z.
-/// The default value is no region.
+/// Packed into 64 bits: level (2 bits, from bit 60), then x, y, z (20 bits each, offset by 2^19), so that ids sort by level, x, y, z. Bit 62 marks a valid id;
+/// the default value means no region.
 /// </remarks>
 public readonly record struct RegionId : IComparable<RegionId>
 {
-    /// <summary>The deepest level: 500 m.</summary>
+    /// <summary>The deepest level, with 500 m edges.</summary>
     public const int LevelMax = 2;
 
-    /// <summary>The edge of a level 0 region in metres.</summary>
+    /// <summary>The edge length of a level 0 region in metres.</summary>
     public const int EdgeMetresMax = 2000;
 
-    /// <summary>The width of the zone on both sides of a shared face in which neighbours see each other's entities, in metres.</summary>
+    /// <summary>The width in metres of the zone on each side of a region boundary in which entities are replicated to the neighbour.</summary>
     public const int BorderZoneMetres = 100;
 
     /// <summary>
-    /// Coordinates of level 2 lie in [-<see cref="CoordinateLimit"/>, <see cref="CoordinateLimit"/>), those of level 1 within half of it and those of
-    /// level 0 within a quarter: all levels fill the same cube, so that every region has its eight children.
+    /// Level 2 coordinates lie in [-<see cref="CoordinateLimit"/>, <see cref="CoordinateLimit"/>), level 1 coordinates in half that range and level 0
+    /// coordinates in a quarter. All levels therefore cover the same cube, and a region's eight children are always in range.
     /// </summary>
     public const int CoordinateLimit = 1 << 19;
 
@@ -37,37 +37,40 @@ public readonly record struct RegionId : IComparable<RegionId>
 
     private RegionId(ulong packed) => Packed = packed;
 
-    /// <summary>Names a cell; throws <see cref="ArgumentOutOfRangeException"/> for a level or coordinate that does not exist.</summary>
+    /// <summary>Creates a region id. Throws <see cref="ArgumentOutOfRangeException"/> if the level or a coordinate is out of range.</summary>
     public RegionId(int level, int x, int y, int z)
     {
         if (!IsValid(level, x, y, z))
-            throw new ArgumentOutOfRangeException(nameof(level), $"There is no region {level}:{x},{y},{z}.");
+        {
+            throw new ArgumentOutOfRangeException(
+                nameof(level), $"Region {level}:{x},{y},{z} is out of range: levels are 0 to {LevelMax}, coordinates lie in [-2^(17+level), 2^(17+level)).");
+        }
 
         Packed = Present | ((ulong)level << LevelShift) | (Pack(x) << (2 * CoordinateBits)) | (Pack(y) << CoordinateBits) | Pack(z);
     }
 
-    /// <summary>The 64-bit form that is sent and stored; 0 is no region.</summary>
+    /// <summary>The 64-bit form that is sent and stored; 0 means no region.</summary>
     public ulong Packed { get; }
 
-    /// <summary>Whether this is no region.</summary>
+    /// <summary>Whether this is the default value, which means no region.</summary>
     public bool IsNone => Packed == 0;
 
     /// <summary>0, 1 or 2: edges of 2000, 1000 or 500 m.</summary>
     public int Level => (int)((Packed >> LevelShift) & 3);
 
-    /// <summary>The cell's x coordinate in units of its own edge.</summary>
+    /// <summary>The x coordinate in edge lengths of this level.</summary>
     public int X => Unpack(Packed >> (2 * CoordinateBits));
 
-    /// <summary>The cell's y coordinate in units of its own edge.</summary>
+    /// <summary>The y coordinate in edge lengths of this level.</summary>
     public int Y => Unpack(Packed >> CoordinateBits);
 
-    /// <summary>The cell's z coordinate in units of its own edge.</summary>
+    /// <summary>The z coordinate in edge lengths of this level.</summary>
     public int Z => Unpack(Packed);
 
-    /// <summary>The edge in metres.</summary>
+    /// <summary>The edge length in metres.</summary>
     public int EdgeMetres => EdgeMetresMax >> Level;
 
-    /// <summary>The lowest corner. Positions inside a region are floats relative to it.</summary>
+    /// <summary>The minimum corner. Positions inside a region are floats relative to it.</summary>
     public WorldPosition Origin => new(X * EdgeUnits, Y * EdgeUnits, Z * EdgeUnits);
 
     /// <summary>The centre of the cube.</summary>
@@ -75,18 +78,18 @@ public readonly record struct RegionId : IComparable<RegionId>
 
     private long EdgeUnits => (long)EdgeMetres * WorldPosition.UnitsPerMetre;
 
-    /// <summary>The region of a level that contains a position; <c>default</c> if the position lies outside the octree.</summary>
+    /// <summary>Returns the region of a level that contains a position; <c>default</c> outside the octree. Throws for a level other than 0 to 2.</summary>
     public static RegionId At(WorldPosition position, int level = 0)
     {
         if ((uint)level > LevelMax)
-            throw new ArgumentOutOfRangeException(nameof(level), $"There is no level {level}.");
+            throw new ArgumentOutOfRangeException(nameof(level), $"Level {level} is out of range: levels are 0 to {LevelMax}.");
 
         var edge = (long)(EdgeMetresMax >> level) * WorldPosition.UnitsPerMetre;
         var (x, y, z) = (FloorDivide(position.X, edge), FloorDivide(position.Y, edge), FloorDivide(position.Z, edge));
         return IsValid(level, x, y, z) ? new RegionId(level, (int)x, (int)y, (int)z) : default;
     }
 
-    /// <summary>Reads the 64-bit form. False for bits that name no region.</summary>
+    /// <summary>Unpacks the 64-bit form. Returns false if it is not a valid region id.</summary>
     public static bool TryUnpack(ulong packed, out RegionId region)
     {
         region = new RegionId(packed);
@@ -97,33 +100,35 @@ public readonly record struct RegionId : IComparable<RegionId>
         return false;
     }
 
-    /// <summary>The region that this one is an eighth of; <c>default</c> at level 0.</summary>
+    /// <summary>The parent in the octree; <c>default</c> at level 0.</summary>
     public RegionId Parent => Level == 0 ? default : new RegionId(Level - 1, X >> 1, Y >> 1, Z >> 1);
 
-    /// <summary>One of the eight halves-of-edge cubes inside; bit 0 of the index is x, bit 1 y, bit 2 z.</summary>
+    /// <summary>Returns one of the eight children; bit 0 of the index selects x, bit 1 y and bit 2 z. Throws at the deepest level.</summary>
     public RegionId Child(int index)
     {
         if (Level == LevelMax || (uint)index > 7)
-            throw new ArgumentOutOfRangeException(nameof(index), $"Region {this} has no child {index}.");
+            throw new ArgumentOutOfRangeException(nameof(index), $"Region {this} has no child {index}: only levels 0 and 1 have children, numbered 0 to 7.");
 
         return new RegionId(Level + 1, (X << 1) | (index & 1), (Y << 1) | ((index >> 1) & 1), (Z << 1) | ((index >> 2) & 1));
     }
 
-    /// <summary>The region of this level or a coarser one that this one is in; itself at its own level.</summary>
+    /// <summary>Returns the ancestor at a coarser level, or this region at its own level. Throws for a finer level.</summary>
     public RegionId Around(int level)
     {
         if ((uint)level > (uint)Level)
-            throw new ArgumentOutOfRangeException(nameof(level), $"No region of level {level} is around {this}.");
+            throw new ArgumentOutOfRangeException(nameof(level), $"Region {this} has no ancestor at level {level}: the level must be 0 to {Level}.");
 
         var shift = Level - level;
         return new RegionId(level, X >> shift, Y >> shift, Z >> shift);
     }
 
-    /// <summary>The part of this region, at this level or a finer one, that contains a position, or is nearest to one outside.</summary>
+    /// <summary>
+    /// Returns the descendant at a level that contains a position or is nearest to it; this region at its own level. Throws for a coarser level.
+    /// </summary>
     public RegionId PartAt(WorldPosition position, int level)
     {
         if (level < Level)
-            throw new ArgumentOutOfRangeException(nameof(level), $"Region {this} has no parts of level {level}.");
+            throw new ArgumentOutOfRangeException(nameof(level), $"Region {this} has no descendant at level {level}: the level must be {Level} to {LevelMax}.");
 
         var (low, last) = (Origin, EdgeUnits - 1);
         return At(
@@ -132,14 +137,14 @@ public readonly record struct RegionId : IComparable<RegionId>
             level);
     }
 
-    /// <summary>The cell of the same level this many cells away; <c>default</c> outside the octree.</summary>
+    /// <summary>Returns the region of the same level at an offset in cells; <c>default</c> outside the octree.</summary>
     public RegionId Neighbour(int dx, int dy, int dz) =>
         IsValid(Level, (long)X + dx, (long)Y + dy, (long)Z + dz) ? new RegionId(Level, X + dx, Y + dy, Z + dz) : default;
 
-    /// <summary>Whether the position lies in the cube (lower faces belong to it, upper ones to the neighbour).</summary>
+    /// <summary>Whether the region contains the position (lower faces inclusive, upper faces exclusive).</summary>
     public bool Contains(WorldPosition position) => !IsNone && At(position, Level) == this;
 
-    /// <summary>Whether the two cubes share space: they are the same, or one lies inside the other.</summary>
+    /// <summary>Whether the two regions overlap: they are equal, or one contains the other.</summary>
     public bool Overlaps(RegionId other)
     {
         var (coarse, fine) = Level <= other.Level ? (this, other) : (other, this);
@@ -147,10 +152,10 @@ public readonly record struct RegionId : IComparable<RegionId>
         return fine.X >> shift == coarse.X && fine.Y >> shift == coarse.Y && fine.Z >> shift == coarse.Z;
     }
 
-    /// <summary>Whether two different cubes that share no space touch at a face, an edge or a corner.</summary>
+    /// <summary>Whether the two regions touch at a face, an edge or a corner without overlapping.</summary>
     public bool Touches(RegionId other) => !Overlaps(other) && GapUnits(other) == 0;
 
-    /// <summary>Metres from a position to the nearest point of the cube; 0 inside.</summary>
+    /// <summary>Returns the distance in metres from a position to the nearest point of the region; 0 inside.</summary>
     public double DistanceMetres(WorldPosition position)
     {
         var origin = Origin;
@@ -163,11 +168,11 @@ public readonly record struct RegionId : IComparable<RegionId>
     /// <summary>Orders by level, then x, y, z.</summary>
     public int CompareTo(RegionId other) => Packed.CompareTo(other.Packed);
 
-    /// <summary><c>level:x,y,z</c>.</summary>
+    /// <summary>Formats the id as <c>level:x,y,z</c>, or <c>none</c>.</summary>
     public override string ToString() =>
         IsNone ? "none" : string.Create(CultureInfo.InvariantCulture, $"{Level}:{X},{Y},{Z}");
 
-    /// <summary>Reads <c>level:x,y,z</c>. False for any other text or a cell that does not exist.</summary>
+    /// <summary>Parses <c>level:x,y,z</c>. Returns false for any other text and for values out of range.</summary>
     public static bool TryParse([NotNullWhen(true)] string? text, out RegionId region)
     {
         region = default;

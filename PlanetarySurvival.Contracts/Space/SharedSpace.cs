@@ -1,9 +1,9 @@
 namespace PlanetarySurvival.Contracts.Space;
 
-/// <summary>Which regions of the octree overlap: at most 73 for any, however many are active.</summary>
+/// <summary>Enumerates the octree regions that overlap a region: at most 73, however many regions are active.</summary>
 public static class SharedSpace
 {
-    /// <summary>The region itself, those around it and those inside it.</summary>
+    /// <summary>Returns the region's ancestors, the region itself and its descendants.</summary>
     public static IEnumerable<RegionId> Of(RegionId region)
     {
         for (var outer = region.Parent; !outer.IsNone; outer = outer.Parent)
@@ -14,7 +14,7 @@ public static class SharedSpace
             yield return inner;
     }
 
-    /// <summary>The smallest regions there can be, that this one is made of.</summary>
+    /// <summary>Returns the deepest-level regions that make up the region.</summary>
     public static IEnumerable<RegionId> CellsOf(RegionId region) => Of(region).Where(shared => shared.Level == RegionId.LevelMax);
 
     private static IEnumerable<RegionId> Inside(RegionId region)

@@ -4,16 +4,16 @@ using PlanetarySurvival.Contracts.Protocol;
 namespace PlanetarySurvival.Contracts.Tickets;
 
 /// <summary>
-/// What lets a client in: this player, with this session, on this server, until then, once. Sealed by <see cref="TicketSeal"/>; clients
-/// carry it without reading it.
+/// A single-use connect token that admits one player's session to one server until it expires. <see cref="TicketSeal"/> encrypts it, so it is opaque to
+/// clients.
 /// </summary>
-/// <param name="Player">Whom it lets in.</param>
-/// <param name="Session">Counts the player's logins; the newest one has the avatar.</param>
-/// <param name="Expires">Until when.</param>
-/// <param name="Nonce">Random, so that a server recognises a ticket that was used before.</param>
-/// <param name="Secret">Random, given to the client beside the ticket: the connection's keys come from it.</param>
-/// <param name="Standby">Whether it only lets a client stand by, since the server may take the player over.</param>
-/// <param name="Server">The server that it is good for.</param>
+/// <param name="Player">The player to admit.</param>
+/// <param name="Session">The player's login counter; the newest session controls the avatar.</param>
+/// <param name="Expires">The expiry time.</param>
+/// <param name="Nonce">A random value by which a server detects reuse of the ticket.</param>
+/// <param name="Secret">A random secret that the client receives alongside the ticket. The connection keys are derived from it.</param>
+/// <param name="Standby">Whether the ticket is for a standby connection only, to a server that may take the player over.</param>
+/// <param name="Server">The name of the server for which the ticket is valid.</param>
 /// <param name="Name">The player's name.</param>
 /// <remarks><code>
 /// offset  size  field
@@ -30,10 +30,10 @@ namespace PlanetarySurvival.Contracts.Tickets;
 public readonly record struct Ticket(
     PlayerId Player, ulong Session, DateTimeOffset Expires, Guid Nonce, TicketSecret Secret, bool Standby, string Server, string Name)
 {
-    /// <summary>The longest that a ticket may be good for.</summary>
+    /// <summary>The maximum lifetime of a ticket.</summary>
     public static readonly TimeSpan LifetimeMax = TimeSpan.FromSeconds(30);
 
-    /// <summary>The largest ticket in bytes, before sealing.</summary>
+    /// <summary>The maximum ticket size in bytes, before encryption.</summary>
     public const int SizeMax = 77 + ProtocolLimits.ServerNameBytesMax + ProtocolLimits.NameBytesMax;
 
     // Independent of the client protocol: during an upgrade, gateways and servers of both releases must accept each other's tickets.
@@ -55,7 +55,7 @@ public readonly record struct Ticket(
         return writer.Length;
     }
 
-    /// <summary>Reads a ticket. False for anything else.</summary>
+    /// <summary>Reads a decrypted ticket. Returns false if it is malformed or has another layout version.</summary>
     public static bool TryRead(ReadOnlySpan<byte> bytes, out Ticket ticket)
     {
         ticket = default;

@@ -4,10 +4,7 @@ using PlanetarySurvival.Contracts.Transport;
 
 namespace PlanetarySurvival.Contracts.Tickets;
 
-/// <summary>
-/// Seals and opens tickets with AES-256-GCM under a key that only the Gateway and the game servers hold. Not safe for use by several
-/// threads at once.
-/// </summary>
+/// <summary>Encrypts and decrypts tickets with AES-256-GCM, under a key that only the gateway and the game servers hold. Not thread-safe.</summary>
 /// <remarks><code>
 /// offset  size  field
 ///      0    12  nonce   random
@@ -16,7 +13,7 @@ namespace PlanetarySurvival.Contracts.Tickets;
 /// </code></remarks>
 public sealed class TicketSeal : IDisposable
 {
-    /// <summary>The largest sealed ticket in bytes.</summary>
+    /// <summary>The maximum size of an encrypted ticket in bytes.</summary>
     public const int SealedSizeMax = 256;
 
     private const int NonceSize = SealKey.NonceSize;
@@ -33,7 +30,7 @@ public sealed class TicketSeal : IDisposable
         _key = new SealKey(HKDF.DeriveKey(HashAlgorithmName.SHA256, Encoding.UTF8.GetBytes(secret), SealKey.KeySize, info: Purpose));
     }
 
-    /// <summary>Seals a ticket.</summary>
+    /// <summary>Encrypts and authenticates a ticket.</summary>
     public byte[] Seal(in Ticket ticket)
     {
         Span<byte> plain = stackalloc byte[Ticket.SizeMax];
@@ -47,7 +44,7 @@ public sealed class TicketSeal : IDisposable
         return sealedTicket;
     }
 
-    /// <summary>Opens a sealed ticket. False for anything that was not sealed with this key.</summary>
+    /// <summary>Decrypts a ticket. Returns false if it is malformed or was not encrypted with this key.</summary>
     public bool TryOpen(ReadOnlySpan<byte> sealedTicket, out Ticket ticket)
     {
         ticket = default;

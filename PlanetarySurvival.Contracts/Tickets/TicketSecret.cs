@@ -4,17 +4,17 @@ using PlanetarySurvival.Contracts.Protocol;
 namespace PlanetarySurvival.Contracts.Tickets;
 
 /// <summary>
-/// Thirty-two random bytes that lie in a sealed ticket and are given to its client beside it: the keys of the connection come from them. Shows
-/// nothing of itself in logs.
+/// The 32 random bytes from which the connection keys are derived. They are inside the encrypted ticket, and the client receives them alongside it.
+/// <see cref="ToString"/> redacts them, so they do not appear in logs.
 /// </summary>
 /// <param name="First">The first half.</param>
 /// <param name="Second">The second half.</param>
 public readonly record struct TicketSecret(Guid First, Guid Second)
 {
-    /// <summary>Bytes.</summary>
+    /// <summary>The size in bytes.</summary>
     public const int Size = 32;
 
-    /// <summary>A new one.</summary>
+    /// <summary>Generates a cryptographically random secret.</summary>
     public static TicketSecret Create()
     {
         Span<byte> bytes = stackalloc byte[Size];
@@ -24,17 +24,17 @@ public readonly record struct TicketSecret(Guid First, Guid Second)
         return From(bytes);
     }
 
-    /// <summary>From thirty-two bytes.</summary>
+    /// <summary>Creates a secret from 32 bytes.</summary>
     public static TicketSecret From(ReadOnlySpan<byte> bytes) => new(new Guid(bytes[..16]), new Guid(bytes[16..Size]));
 
-    /// <summary>Writes the thirty-two bytes.</summary>
+    /// <summary>Copies the 32 bytes to a span.</summary>
     public void CopyTo(Span<byte> bytes)
     {
         First.TryWriteBytes(bytes);
         Second.TryWriteBytes(bytes[16..]);
     }
 
-    /// <summary>The thirty-two bytes.</summary>
+    /// <summary>Returns the 32 bytes as a new array.</summary>
     public byte[] ToArray()
     {
         var bytes = new byte[Size];
@@ -42,7 +42,7 @@ public readonly record struct TicketSecret(Guid First, Guid Second)
         return bytes;
     }
 
-    /// <summary>Says that it is one, not which.</summary>
+    /// <summary>Returns a placeholder that does not reveal the secret.</summary>
     public override string ToString() => "(secret)";
 
     internal static TicketSecret Read(ref WireReader reader) => new(reader.Guid(), reader.Guid());

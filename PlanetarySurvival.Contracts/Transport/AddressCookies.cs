@@ -4,17 +4,18 @@ using System.Security.Cryptography;
 namespace PlanetarySurvival.Contracts.Transport;
 
 /// <summary>
-/// Values that only someone can know who received them at an address, made without remembering anything: HMAC-SHA-256 under a key of the process.
+/// Stateless address-validation cookies, which prove that a peer receives datagrams at an address: HMAC-SHA-256 under a per-process key. Times are in
+/// microseconds.
 /// </summary>
-/// <param name="key">Random bytes, new with each process.</param>
+/// <param name="key">Random bytes, new for each process.</param>
 public sealed class AddressCookies(byte[] key)
 {
     private const long SlotMicros = 8_000_000;
 
-    /// <summary>The cookie for this address and nonce now.</summary>
+    /// <summary>Creates the cookie for an address and a nonce at the given time.</summary>
     public Guid Create(in NetworkAddress address, Guid nonce, long now) => Compute(address, nonce, now / SlotMicros);
 
-    /// <summary>Whether the cookie was made for this address and nonce, 8 to 16 s ago at most.</summary>
+    /// <summary>Whether the cookie was created for this address and nonce and has not expired. A cookie is valid for 8 to 16 s.</summary>
     public bool Check(Guid cookie, in NetworkAddress address, Guid nonce, long now) =>
         cookie == Compute(address, nonce, now / SlotMicros) || cookie == Compute(address, nonce, now / SlotMicros - 1);
 

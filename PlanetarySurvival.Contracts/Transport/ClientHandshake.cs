@@ -3,27 +3,30 @@ using PlanetarySurvival.Contracts.Tickets;
 
 namespace PlanetarySurvival.Contracts.Transport;
 
-/// <summary>A client's way in: send <see cref="Write"/> until <see cref="Read"/> has the connection or the refusal.</summary>
-/// <param name="reason">Why it connects.</param>
-/// <param name="ticket">Sealed.</param>
-/// <param name="secret">The ticket's.</param>
-/// <param name="connection">The number by which it wants to be addressed; different for each of its connections.</param>
-/// <param name="nonce">Random, new for every connection.</param>
+/// <summary>
+/// The client side of the handshake. Send the output of <see cref="Write"/> and pass responses to <see cref="Read"/> until <see cref="Connection"/> or
+/// <see cref="Refused"/> is set. Times are in microseconds.
+/// </summary>
+/// <param name="reason">Why the client connects.</param>
+/// <param name="ticket">The encrypted ticket.</param>
+/// <param name="secret">The ticket's secret.</param>
+/// <param name="connection">The client's connection id; different for each of its connections.</param>
+/// <param name="nonce">A random value, new for every connection.</param>
 public sealed class ClientHandshake(ConnectReason reason, byte[] ticket, TicketSecret secret, uint connection, Guid nonce)
 {
     private Guid _cookie;
     private long _writtenAt = long.MinValue / 2;
 
-    /// <summary>By which the server addresses the client: in bytes 1 to 4 of each datagram.</summary>
+    /// <summary>The client's connection id, which the server writes into bytes 1 to 4 of each datagram.</summary>
     public uint Number => connection;
 
     /// <summary>The connection, once the server has accepted.</summary>
     public SealedConnection? Connection { get; private set; }
 
-    /// <summary>Why the server refused; null while it has not.</summary>
+    /// <summary>Why the server refused the connection; null if it has not.</summary>
     public DenyReason? Refused { get; private set; }
 
-    /// <summary>Writes the request if it is time to send it (again) and returns its length, or 0.</summary>
+    /// <summary>Writes the request if it is due to be sent or resent. Returns its length, or 0 if nothing is due.</summary>
     public int Write(Span<byte> datagram, long now)
     {
         if (Connection is not null || Refused is not null || now - _writtenAt < TransportLimits.RequestMicros)
@@ -33,7 +36,7 @@ public sealed class ClientHandshake(ConnectReason reason, byte[] ticket, TicketS
         return new ConnectRequest(ProtocolLimits.Version, reason, connection, nonce, _cookie, ticket).Write(datagram, secret);
     }
 
-    /// <summary>Takes an answer; what does not belong to this request is ignored.</summary>
+    /// <summary>Processes a response. Datagrams that do not match this request are ignored.</summary>
     public void Read(ReadOnlySpan<byte> datagram, long now)
     {
         if (Connection is not null || Refused is not null)

@@ -2,10 +2,10 @@ using PlanetarySurvival.Contracts.Protocol;
 
 namespace PlanetarySurvival.Contracts.Transport;
 
-/// <summary>"Show that datagrams reach you there": the request has to come again with this cookie.</summary>
-/// <param name="Connection">The number that the client chose.</param>
-/// <param name="Nonce">The client's.</param>
-/// <param name="Cookie">To be sent back from the same address within 8 s.</param>
+/// <summary>The server's address-validation challenge. The client must repeat its request with this cookie.</summary>
+/// <param name="Connection">The client's connection id.</param>
+/// <param name="Nonce">The client's nonce.</param>
+/// <param name="Cookie">The cookie, to be returned from the same address within 8 s.</param>
 /// <remarks><code>
 /// offset  size  field
 ///      0     1  Kind        2
@@ -15,10 +15,10 @@ namespace PlanetarySurvival.Contracts.Transport;
 /// </code></remarks>
 public readonly record struct ConnectChallenge(uint Connection, Guid Nonce, Guid Cookie)
 {
-    /// <summary>Bytes.</summary>
+    /// <summary>The encoded size in bytes.</summary>
     public const int Size = 37;
 
-    /// <summary>Writes the answer and returns its length.</summary>
+    /// <summary>Writes the message and returns its length.</summary>
     public int Write(Span<byte> buffer)
     {
         var writer = new WireWriter(buffer);
@@ -29,7 +29,7 @@ public readonly record struct ConnectChallenge(uint Connection, Guid Nonce, Guid
         return writer.Length;
     }
 
-    /// <summary>Reads the answer. False for anything else.</summary>
+    /// <summary>Reads the message. Returns false if it is malformed or of another kind.</summary>
     public static bool TryRead(ReadOnlySpan<byte> bytes, out ConnectChallenge answer)
     {
         var reader = new WireReader(bytes);
@@ -39,10 +39,10 @@ public readonly record struct ConnectChallenge(uint Connection, Guid Nonce, Guid
     }
 }
 
-/// <summary>"No." Believed only with the client's nonce, which nobody knows who does not see its datagrams.</summary>
-/// <param name="Connection">The number that the client chose.</param>
-/// <param name="Nonce">The client's.</param>
-/// <param name="Reason">Why not.</param>
+/// <summary>The server's refusal of a connection. The client accepts it only with its own nonce, which an off-path attacker cannot know.</summary>
+/// <param name="Connection">The client's connection id.</param>
+/// <param name="Nonce">The client's nonce.</param>
+/// <param name="Reason">Why the connection is refused.</param>
 /// <remarks><code>
 /// offset  size  field
 ///      0     1  Kind        4
@@ -52,10 +52,10 @@ public readonly record struct ConnectChallenge(uint Connection, Guid Nonce, Guid
 /// </code></remarks>
 public readonly record struct ConnectRefused(uint Connection, Guid Nonce, DenyReason Reason)
 {
-    /// <summary>Bytes.</summary>
+    /// <summary>The encoded size in bytes.</summary>
     public const int Size = 22;
 
-    /// <summary>Writes the answer and returns its length.</summary>
+    /// <summary>Writes the message and returns its length.</summary>
     public int Write(Span<byte> buffer)
     {
         var writer = new WireWriter(buffer);
@@ -66,7 +66,7 @@ public readonly record struct ConnectRefused(uint Connection, Guid Nonce, DenyRe
         return writer.Length;
     }
 
-    /// <summary>Reads the answer. False for anything else.</summary>
+    /// <summary>Reads the message. Returns false if it is malformed or of another kind.</summary>
     public static bool TryRead(ReadOnlySpan<byte> bytes, out ConnectRefused answer)
     {
         var reader = new WireReader(bytes);
@@ -76,12 +76,14 @@ public readonly record struct ConnectRefused(uint Connection, Guid Nonce, DenyRe
     }
 }
 
-/// <summary>"Come in." With the ticket's secret, the nonces and the incarnation both sides have the keys of the connection.</summary>
-/// <param name="Connection">The number that the client chose.</param>
-/// <param name="ServerConnection">The number by which the server wants to be addressed.</param>
-/// <param name="ServerNonce">Random, new for every connection.</param>
-/// <param name="Incarnation">Of the server's process.</param>
-/// <param name="Proof">The tag of an empty text, sealed as datagram 0 of the server with all bytes before it as associated data.</param>
+/// <summary>
+/// The server's acceptance of a connection. Both sides derive the connection keys from the ticket's secret, the two nonces and the incarnation.
+/// </summary>
+/// <param name="Connection">The client's connection id.</param>
+/// <param name="ServerConnection">The server's connection id, which the client writes into its datagrams.</param>
+/// <param name="ServerNonce">A random value, new for every connection.</param>
+/// <param name="Incarnation">The incarnation of the server process.</param>
+/// <param name="Proof">The tag of an empty plaintext, encrypted as the server's datagram 0 with all preceding bytes as associated data.</param>
 /// <remarks><code>
 /// offset  size  field
 ///      0     1  Kind              3
@@ -93,13 +95,13 @@ public readonly record struct ConnectRefused(uint Connection, Guid Nonce, DenyRe
 /// </code></remarks>
 public readonly record struct ConnectAccepted(uint Connection, uint ServerConnection, Guid ServerNonce, Guid Incarnation, Guid Proof)
 {
-    /// <summary>Bytes.</summary>
+    /// <summary>The encoded size in bytes.</summary>
     public const int Size = 57;
 
-    /// <summary>The bytes that the proof vouches for.</summary>
+    /// <summary>The offset of the proof, which authenticates all bytes before it.</summary>
     public const int ProofOffset = 41;
 
-    /// <summary>Writes the answer and returns its length.</summary>
+    /// <summary>Writes the message and returns its length.</summary>
     public int Write(Span<byte> buffer)
     {
         var writer = new WireWriter(buffer);
@@ -112,7 +114,7 @@ public readonly record struct ConnectAccepted(uint Connection, uint ServerConnec
         return writer.Length;
     }
 
-    /// <summary>Reads the answer. False for anything else.</summary>
+    /// <summary>Reads the message. Returns false if it is malformed or of another kind.</summary>
     public static bool TryRead(ReadOnlySpan<byte> bytes, out ConnectAccepted answer)
     {
         var reader = new WireReader(bytes);

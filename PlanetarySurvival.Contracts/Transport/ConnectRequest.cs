@@ -4,13 +4,13 @@ using PlanetarySurvival.Contracts.Tickets;
 
 namespace PlanetarySurvival.Contracts.Transport;
 
-/// <summary>A client asks to come in: first without a cookie, then with the one that the server answered.</summary>
+/// <summary>A client's connection request, sent first without a cookie and then with the cookie from the server's challenge.</summary>
 /// <param name="version">The client's protocol version.</param>
-/// <param name="reason">Why it connects.</param>
-/// <param name="connection">The number by which the client wants to be addressed.</param>
-/// <param name="nonce">Random, new for every connection.</param>
-/// <param name="cookie">Of the <see cref="ConnectChallenge"/>.</param>
-/// <param name="ticket">Sealed by the gateway or a game server.</param>
+/// <param name="reason">Why the client connects.</param>
+/// <param name="connection">The client's connection id.</param>
+/// <param name="nonce">A random value, new for every connection.</param>
+/// <param name="cookie">The cookie from the <see cref="ConnectChallenge"/>; zeros at first.</param>
+/// <param name="ticket">The encrypted ticket, issued by the gateway or a game server.</param>
 /// <remarks><code>
 /// offset  size  field
 ///      0     1  Kind        1
@@ -25,7 +25,7 @@ namespace PlanetarySurvival.Contracts.Transport;
 /// </code></remarks>
 public readonly ref struct ConnectRequest(ushort version, ConnectReason reason, uint connection, Guid nonce, Guid cookie, ReadOnlySpan<byte> ticket)
 {
-    /// <summary>Every request has this size, so that whatever the server answers is smaller.</summary>
+    /// <summary>The size of every request in bytes. It exceeds that of any response, which prevents traffic amplification.</summary>
     public const int Size = 320;
 
     private const int ProofOffset = Size - 16;
@@ -33,19 +33,19 @@ public readonly ref struct ConnectRequest(ushort version, ConnectReason reason, 
     /// <summary>The client's protocol version.</summary>
     public ushort Version { get; } = version;
 
-    /// <summary>Why it connects.</summary>
+    /// <summary>Why the client connects.</summary>
     public ConnectReason Reason { get; } = reason;
 
-    /// <summary>The number by which the client wants to be addressed.</summary>
+    /// <summary>The client's connection id.</summary>
     public uint Connection { get; } = connection;
 
     /// <summary>The client's nonce.</summary>
     public Guid Nonce { get; } = nonce;
 
-    /// <summary>What proves the client's address.</summary>
+    /// <summary>The cookie that validates the client's address.</summary>
     public Guid Cookie { get; } = cookie;
 
-    /// <summary>The sealed ticket.</summary>
+    /// <summary>The encrypted ticket.</summary>
     public ReadOnlySpan<byte> Ticket { get; } = ticket;
 
     /// <summary>Writes the request and returns its length.</summary>
@@ -65,7 +65,7 @@ public readonly ref struct ConnectRequest(ushort version, ConnectReason reason, 
         return Size;
     }
 
-    /// <summary>Reads a request. False for anything else; the version, the cookie and the proof are not checked here.</summary>
+    /// <summary>Reads a request. Returns false if it is malformed. The version, the cookie and the proof are not checked here.</summary>
     public static bool TryRead(ReadOnlySpan<byte> bytes, out ConnectRequest request)
     {
         request = default;
@@ -87,7 +87,9 @@ public readonly ref struct ConnectRequest(ushort version, ConnectReason reason, 
         return true;
     }
 
-    /// <summary>Whether whoever made these bytes knows the secret: a stolen ticket alone lets nobody in, and uses nothing up.</summary>
+    /// <summary>
+    /// Whether the request's proof shows that the sender knows the secret. A stolen ticket alone can therefore neither connect nor be used up.
+    /// </summary>
     public static bool IsProven(ReadOnlySpan<byte> bytes, in TicketSecret secret)
     {
         Span<byte> proof = stackalloc byte[16];

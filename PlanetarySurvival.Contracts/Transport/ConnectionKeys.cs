@@ -4,17 +4,17 @@ using PlanetarySurvival.Contracts.Tickets;
 namespace PlanetarySurvival.Contracts.Transport;
 
 /// <summary>
-/// The two keys of a connection. They come from the ticket's secret and from what is new in every connection on either side, so that no key is
-/// ever made twice, whichever side repeats itself: not by a reconnect, a restarted server or a ticket that is shown again.
+/// The two keys of a connection. They are derived from the ticket's secret and fresh values from both sides, so no key is ever reused, even after a reconnect,
+/// a server restart or a replayed ticket.
 /// </summary>
-/// <param name="ClientToServer">Seals what the client sends.</param>
-/// <param name="ServerToClient">Seals what the server sends.</param>
+/// <param name="ClientToServer">Encrypts the client's datagrams.</param>
+/// <param name="ServerToClient">Encrypts the server's datagrams.</param>
 public readonly record struct ConnectionKeys(SealKey ClientToServer, SealKey ServerToClient)
 {
     private static readonly byte[] ClientPurpose = "planetary-survival client to server v1"u8.ToArray();
     private static readonly byte[] ServerPurpose = "planetary-survival server to client v1"u8.ToArray();
 
-    /// <summary>HKDF-SHA-256 (RFC 5869) of the secret, salted with both nonces and the incarnation.</summary>
+    /// <summary>Derives the keys from the secret with HKDF-SHA-256 (RFC 5869), salted with both nonces and the incarnation.</summary>
     public static ConnectionKeys Derive(in TicketSecret secret, Guid clientNonce, Guid serverNonce, Guid incarnation)
     {
         Span<byte> salt = stackalloc byte[48];
@@ -26,7 +26,7 @@ public readonly record struct ConnectionKeys(SealKey ClientToServer, SealKey Ser
         return new ConnectionKeys(Derive(material, salt, ClientPurpose), Derive(material, salt, ServerPurpose));
     }
 
-    /// <summary>The proof in a <see cref="ConnectAccepted"/> with these first bytes: datagram 0 of the server, with nothing in it.</summary>
+    /// <summary>Computes the proof for an encoded <see cref="ConnectAccepted"/>: the tag of the server's empty datagram 0.</summary>
     public Guid Prove(ReadOnlySpan<byte> accepted)
     {
         Span<byte> tag = stackalloc byte[SealKey.TagSize];

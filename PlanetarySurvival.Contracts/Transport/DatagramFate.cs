@@ -1,20 +1,20 @@
 namespace PlanetarySurvival.Contracts.Transport;
 
-/// <summary>What became of a datagram of a connection.</summary>
+/// <summary>The outcome of receiving a datagram on a connection.</summary>
 public enum DatagramFate
 {
-    /// <summary>It was taken in.</summary>
+    /// <summary>The datagram was accepted.</summary>
     Taken,
 
-    /// <summary>Its length or what stands in it cannot be.</summary>
+    /// <summary>Its length or content is invalid.</summary>
     Malformed,
 
-    /// <summary>It came before, or is too old to tell.</summary>
+    /// <summary>It is a duplicate, or older than the replay window.</summary>
     Repeated,
 
-    /// <summary>The other side did not make it, or it was changed on its way.</summary>
+    /// <summary>Authentication failed: the peer did not send it, or it was modified in transit.</summary>
     Forged,
 
-    /// <summary>A piece in it lies beyond the stream's window; it counts as lost.</summary>
+    /// <summary>It has a fragment beyond the stream's receive window, and counts as lost.</summary>
     BeyondWindow,
 }

@@ -1,6 +1,6 @@
 namespace PlanetarySurvival.Contracts.Transport;
 
-/// <summary>The first byte of every datagram. Values are only ever added.</summary>
+/// <summary>The first byte of every datagram. New values are only appended.</summary>
 public enum DatagramKind : byte
 {
     /// <summary><see cref="ConnectRequest"/>, from a client.</summary>
@@ -15,12 +15,12 @@ public enum DatagramKind : byte
     /// <summary><see cref="ConnectRefused"/>.</summary>
     Refused = 4,
 
-    /// <summary><see cref="SealedConnection"/>: everything after the handshake, in both directions.</summary>
+    /// <summary>An encrypted datagram of a <see cref="SealedConnection"/>: all traffic after the handshake, in both directions.</summary>
     Sealed = 5,
 
-    /// <summary><see cref="RelayRoute"/> and another datagram, from a client to a relay.</summary>
+    /// <summary>A <see cref="RelayRoute"/> followed by another datagram, from a client to a relay.</summary>
     Relayed = 6,
 
-    /// <summary><see cref="RelayLabel"/> and another datagram, between relays and game servers.</summary>
+    /// <summary>A <see cref="RelayLabel"/> followed by another datagram, between relays and game servers.</summary>
     Labelled = 7,
 }

@@ -1,26 +1,26 @@
 namespace PlanetarySurvival.Contracts.Transport;
 
-/// <summary>What stands in a sealed datagram, one after the other. Values are only ever added.</summary>
+/// <summary>The type of a frame. An encrypted datagram holds a sequence of frames. New values are only appended.</summary>
 public enum FrameKind : byte
 {
     /// <summary>An unreliable message: the rest of the datagram.</summary>
     Message = 1,
 
-    /// <summary>A piece of the reliable stream.</summary>
+    /// <summary>A fragment of the reliable stream.</summary>
     Reliable = 2,
 
-    /// <summary>A piece of the bulk stream, only from a server.</summary>
+    /// <summary>A fragment of the bulk stream; only a server sends it.</summary>
     Bulk = 3,
 
-    /// <summary>Nothing but the wish for an acknowledgement.</summary>
+    /// <summary>Requests an acknowledgement and has no payload.</summary>
     Ping = 4,
 
-    /// <summary>Eight bytes to be sent back: they prove that datagrams reach the client at its new address.</summary>
+    /// <summary>16 bytes that the client must echo, to prove that it receives datagrams at its new address.</summary>
     PathChallenge = 5,
 
-    /// <summary>Those eight bytes.</summary>
+    /// <summary>The echo of those 16 bytes.</summary>
     PathAnswer = 6,
 
-    /// <summary>One byte, a <see cref="Protocol.DenyReason"/>: the connection is over.</summary>
+    /// <summary>One byte, a <see cref="Protocol.DenyReason"/>: the connection is closed.</summary>
     Closed = 7,
 }

@@ -3,8 +3,8 @@ using System.Buffers.Binary;
 namespace PlanetarySurvival.Contracts.Transport;
 
 /// <summary>
-/// What a relay writes before each datagram to a game server, and the server before each answer: whose it is. So neither has to remember anything of the
-/// other. It never leaves the data centre; <see cref="RelaySeal"/> makes and checks it.
+/// The relay header, which precedes each datagram between a relay and a game server and carries the client's address, so that neither keeps state about the
+/// other. It never leaves the data centre. <see cref="RelaySeal"/> creates and verifies it.
 /// </summary>
 /// <remarks><code>
 /// offset  size  field
@@ -17,12 +17,12 @@ namespace PlanetarySurvival.Contracts.Transport;
 /// </code></remarks>
 public static class RelayLabel
 {
-    /// <summary>Bytes before the datagram.</summary>
+    /// <summary>The header size in bytes.</summary>
     public const int Size = TagOffset + 8;
 
     internal const int TagOffset = 23;
 
-    /// <summary>Whether a datagram claims to have a label.</summary>
+    /// <summary>Whether a datagram starts with a relay header. This does not verify the tag.</summary>
     public static bool IsOn(ReadOnlySpan<byte> datagram) => datagram.Length > Size && datagram[0] == (byte)DatagramKind.Labelled;
 
     internal static void WriteAddress(in NetworkAddress client, Span<byte> label)

@@ -2,10 +2,10 @@ using System.Buffers.Binary;
 
 namespace PlanetarySurvival.Contracts.Transport;
 
-/// <summary>Lets a player's datagrams through every relay for a day, to whichever server. Clients carry it without reading it.</summary>
-/// <param name="Expires">Unix time in seconds.</param>
-/// <param name="Holder">Stands for the player, and tells nobody who that is.</param>
-/// <param name="Tag">Proves that a gateway made it.</param>
+/// <summary>A relay token, which lets a player send through any relay to any server for a day. It is opaque to clients.</summary>
+/// <param name="Expires">The expiry as Unix time in seconds.</param>
+/// <param name="Holder">A pseudonym that does not reveal the player's id.</param>
+/// <param name="Tag">Proves that a gateway issued the token.</param>
 /// <remarks><code>
 /// offset  size  field
 ///      0     4  Expires  Unix time in s, a whole hour
@@ -14,10 +14,10 @@ namespace PlanetarySurvival.Contracts.Transport;
 /// </code></remarks>
 public readonly record struct RelayPass(uint Expires, uint Holder, ulong Tag)
 {
-    /// <summary>Bytes.</summary>
+    /// <summary>The encoded size in bytes.</summary>
     public const int Size = 16;
 
-    /// <summary>Writes the sixteen bytes.</summary>
+    /// <summary>Writes the 16 bytes.</summary>
     public void Write(Span<byte> buffer)
     {
         BinaryPrimitives.WriteUInt32LittleEndian(buffer, Expires);
@@ -25,7 +25,7 @@ public readonly record struct RelayPass(uint Expires, uint Holder, ulong Tag)
         BinaryPrimitives.WriteUInt64LittleEndian(buffer[8..], Tag);
     }
 
-    /// <summary>From at least sixteen bytes, whatever they are.</summary>
+    /// <summary>Reads a token from at least 16 bytes, without verifying it.</summary>
     public static RelayPass Read(ReadOnlySpan<byte> bytes) => new(
         BinaryPrimitives.ReadUInt32LittleEndian(bytes), BinaryPrimitives.ReadUInt32LittleEndian(bytes[4..]),
         BinaryPrimitives.ReadUInt64LittleEndian(bytes[8..]));

@@ -4,9 +4,9 @@ using System.Text;
 
 namespace PlanetarySurvival.Contracts.Transport;
 
-/// <summary>What a client writes before each datagram that a relay shall pass on.</summary>
-/// <param name="Server">Whom it is for; see <see cref="NumberOf"/>.</param>
-/// <param name="Pass">As the gateway gave it.</param>
+/// <summary>The routing header that a client puts before each datagram that it sends through a relay.</summary>
+/// <param name="Server">The destination server; see <see cref="NumberOf"/>.</param>
+/// <param name="Pass">The relay token from the gateway.</param>
 /// <remarks><code>
 /// offset  size  field
 ///      0     1  Kind      6
@@ -16,13 +16,13 @@ namespace PlanetarySurvival.Contracts.Transport;
 /// </code></remarks>
 public readonly record struct RelayRoute(ulong Server, RelayPass Pass)
 {
-    /// <summary>Bytes before the datagram.</summary>
+    /// <summary>The header size in bytes.</summary>
     public const int Size = 9 + RelayPass.Size;
 
-    /// <summary>The number that stands for a server, by its name.</summary>
+    /// <summary>Returns the number that identifies a server: the first eight bytes of the SHA-256 of its name.</summary>
     public static ulong NumberOf(string server) => BinaryPrimitives.ReadUInt64LittleEndian(SHA256.HashData(Encoding.UTF8.GetBytes(server)));
 
-    /// <summary>Writes what comes before the datagram.</summary>
+    /// <summary>Writes the header.</summary>
     public void Write(Span<byte> buffer)
     {
         buffer[0] = (byte)DatagramKind.Relayed;
@@ -30,7 +30,7 @@ public readonly record struct RelayRoute(ulong Server, RelayPass Pass)
         Pass.Write(buffer[9..]);
     }
 
-    /// <summary>Reads where a datagram wants to go. False if it is none for a relay, too large or empty; the pass is not checked here.</summary>
+    /// <summary>Reads the header. Returns false if the datagram is of another kind, too large or without payload. The token is not verified here.</summary>
     public static bool TryRead(ReadOnlySpan<byte> datagram, out RelayRoute route)
     {
         var isOne = datagram.Length is > Size and <= TransportLimits.DatagramBytesMax && datagram[0] == (byte)DatagramKind.Relayed;

@@ -6,12 +6,12 @@ using PlanetarySurvival.Contracts.Players;
 namespace PlanetarySurvival.Contracts.Transport;
 
 /// <summary>
-/// Makes and checks passes of players and labels of datagrams, under keys that gateways and game servers derive from the secret of the tickets. It remembers
-/// nothing, and any number of threads may use it.
+/// Creates and verifies relay tokens and relay headers, under keys that gateways and game servers derive from the ticket secret. It authenticates but does not
+/// encrypt. Stateless and thread-safe.
 /// </summary>
 public sealed class RelaySeal
 {
-    /// <summary>A pass is good for at least so long. Who plays on comes in anew then.</summary>
+    /// <summary>The minimum lifetime of a relay token. A client that plays longer reconnects to get a new one.</summary>
     public static readonly TimeSpan PassLifetime = TimeSpan.FromHours(24);
 
     private const long HourSeconds = 3600;
@@ -19,14 +19,14 @@ public sealed class RelaySeal
     private readonly SipHash _passes;
     private readonly SipHash _labels;
 
-    /// <summary>Derives the keys (HKDF-SHA-256, RFC 5869) from the secret of the tickets.</summary>
+    /// <summary>Derives the keys (HKDF-SHA-256, RFC 5869) from the shared ticket secret.</summary>
     public RelaySeal(string ticketSecret)
     {
         var keys = HKDF.DeriveKey(HashAlgorithmName.SHA256, Encoding.UTF8.GetBytes(ticketSecret), 32, info: Purpose);
         (_passes, _labels) = (new SipHash(keys.AsSpan(0, 16)), new SipHash(keys.AsSpan(16)));
     }
 
-    /// <summary>A pass. All that a player gets within an hour are the same, so that asking for many is of no use.</summary>
+    /// <summary>Issues a relay token. A player gets the same token throughout each clock hour, so requesting more gains nothing.</summary>
     public RelayPass Issue(PlayerId player, DateTimeOffset date)
     {
         var expires = (uint)((date + PassLifetime).ToUnixTimeSeconds() / HourSeconds * HourSeconds + HourSeconds);
@@ -37,17 +37,17 @@ public sealed class RelaySeal
         return new RelayPass(expires, holder, TagOf(expires, holder));
     }
 
-    /// <summary>Whether a gateway made the pass; it may have expired.</summary>
+    /// <summary>Whether a gateway issued the token. This does not check the expiry.</summary>
     public bool IsGenuine(in RelayPass pass) => pass.Tag == TagOf(pass.Expires, pass.Holder);
 
-    /// <summary>Writes the label of a client.</summary>
+    /// <summary>Writes the relay header for a client's address.</summary>
     public void Label(in NetworkAddress client, Span<byte> label)
     {
         RelayLabel.WriteAddress(client, label);
         BinaryPrimitives.WriteUInt64LittleEndian(label[RelayLabel.TagOffset..], _labels.Tag(label[1..RelayLabel.TagOffset]));
     }
 
-    /// <summary>Reads the label before a datagram. False if neither a relay nor a game server wrote it, or nothing comes after it.</summary>
+    /// <summary>Reads a datagram's relay header. Returns false if the header is missing, fails authentication or is followed by no payload.</summary>
     public bool TryRead(ReadOnlySpan<byte> datagram, out NetworkAddress client)
     {
         client = default;

@@ -2,16 +2,16 @@ using System.Security.Cryptography;
 
 namespace PlanetarySurvival.Contracts.Transport;
 
-/// <summary>Seals and opens with AES-256-GCM (NIST SP 800-38D) under one key. Allocates nothing. Not safe for use by several threads at once.</summary>
+/// <summary>Authenticated encryption with AES-256-GCM (NIST SP 800-38D) under one key. Does not allocate. Not thread-safe.</summary>
 public sealed class SealKey : IDisposable
 {
-    /// <summary>Bytes of a key.</summary>
+    /// <summary>The key size in bytes.</summary>
     public const int KeySize = 32;
 
-    /// <summary>Bytes of a nonce; never the same twice under one key.</summary>
+    /// <summary>The nonce size in bytes. A nonce must never be reused with the same key.</summary>
     public const int NonceSize = 12;
 
-    /// <summary>Bytes by which sealing makes longer.</summary>
+    /// <summary>The size of the authentication tag in bytes.</summary>
     public const int TagSize = 16;
 
     private const int DoubtedTexts = 256;
@@ -21,14 +21,14 @@ public sealed class SealKey : IDisposable
     /// <summary>Copies the key.</summary>
     public SealKey(ReadOnlySpan<byte> key) => _aes = new AesGcm(key, TagSize);
 
-    /// <summary>Seals; <paramref name="ciphertext"/> is as long as <paramref name="plaintext"/> and may be the same memory.</summary>
+    /// <summary>Encrypts and authenticates. <paramref name="ciphertext"/> is as long as <paramref name="plaintext"/> and may be the same memory.</summary>
     public void Seal(ReadOnlySpan<byte> nonce, ReadOnlySpan<byte> plaintext, Span<byte> ciphertext, Span<byte> tag, ReadOnlySpan<byte> associated) =>
         _aes.Encrypt(nonce, plaintext, ciphertext, tag, associated);
 
-    /// <summary>Opens what was sealed with this key; false, and nothing in <paramref name="plaintext"/>, for anything else.</summary>
+    /// <summary>Verifies and decrypts. Returns false and clears <paramref name="plaintext"/> if authentication fails.</summary>
     /// <remarks>
-    /// The library's way to open throws at a wrong tag, and anybody could make us throw 50,000 times a second. So it throws once; after that, and until
-    /// many good texts have come, each is opened in a way that costs twice as much and never throws.
+    /// <see cref="AesGcm"/> throws on a wrong tag, so an attacker could cause 50,000 exceptions a second. After the first failure this method therefore uses a
+    /// path that costs twice as much but does not throw on a wrong tag, until 256 consecutive messages have been valid.
     /// </remarks>
     public bool TryOpen(
         ReadOnlySpan<byte> nonce, ReadOnlySpan<byte> ciphertext, ReadOnlySpan<byte> tag, Span<byte> plaintext, ReadOnlySpan<byte> associated)

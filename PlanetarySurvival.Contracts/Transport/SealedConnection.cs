@@ -4,8 +4,8 @@ using PlanetarySurvival.Contracts.Protocol;
 namespace PlanetarySurvival.Contracts.Transport;
 
 /// <summary>
-/// One end of a connection after its handshake: messages go in and sealed datagrams come out, and the other way round. It knows no clock and no
-/// network: the caller brings both, asks for what is due at least once a tick, and uses it from one thread at a time. Allocates nothing once warm.
+/// One end of an encrypted connection after the handshake: turns messages into datagrams and back. It has no clock or socket. The caller passes the time in
+/// microseconds, moves the datagrams, and calls <see cref="WriteDue"/> at least once a tick. Not thread-safe. Does not allocate after warm-up.
 /// </summary>
 /// <remarks><code>
 /// offset  size  field
@@ -20,13 +20,13 @@ namespace PlanetarySurvival.Contracts.Transport;
 /// </code></remarks>
 public sealed class SealedConnection : IDisposable
 {
-    /// <summary>Bytes around an unreliable message.</summary>
+    /// <summary>The number of bytes that a datagram adds to an unreliable message.</summary>
     public const int Overhead = HeaderSize + AnswerSize + 1 + SealKey.TagSize;
 
-    /// <summary>A closed end says so at least as often …</summary>
+    /// <summary>The minimum number of times that a closing end sends its close frame.</summary>
     public const int ClosesMin = 4;
 
-    /// <summary>… and once in so long.</summary>
+    /// <summary>The interval between close frames in microseconds.</summary>
     public const long CloseMicros = 50_000;
 
     internal const int MaskBits = 32;
@@ -85,47 +85,47 @@ public sealed class SealedConnection : IDisposable
         (HeardAt, _sentAt, _newestAt, _bulkAt, _challengedAt) = (now, now, now, now, now - ChallengeMicros);
     }
 
-    /// <summary>The server's end.</summary>
-    /// <param name="keys">Owned by the connection from now on.</param>
-    /// <param name="remote">The number that the client chose.</param>
-    /// <param name="address">Where the client is.</param>
-    /// <param name="cookies">To prove a new address of the client.</param>
-    /// <param name="nonce">The server's of this connection.</param>
-    /// <param name="now">The time.</param>
+    /// <summary>Creates the server's end.</summary>
+    /// <param name="keys">The keys; the connection takes ownership.</param>
+    /// <param name="remote">The client's connection id.</param>
+    /// <param name="address">The client's address.</param>
+    /// <param name="cookies">Used to validate a new client address.</param>
+    /// <param name="nonce">The server's nonce for this connection.</param>
+    /// <param name="now">The time in microseconds.</param>
     public SealedConnection(in ConnectionKeys keys, uint remote, in NetworkAddress address, AddressCookies cookies, Guid nonce, long now)
         : this(keys.ServerToClient, keys.ClientToServer, remote, isServer: true, now) => (Address, _cookies, _nonce) = (address, cookies, nonce);
 
-    /// <summary>The client's end.</summary>
-    /// <param name="keys">Owned by the connection from now on.</param>
-    /// <param name="remote">The number that the server chose.</param>
-    /// <param name="now">The time.</param>
+    /// <summary>Creates the client's end.</summary>
+    /// <param name="keys">The keys; the connection takes ownership.</param>
+    /// <param name="remote">The server's connection id.</param>
+    /// <param name="now">The time in microseconds.</param>
     public SealedConnection(in ConnectionKeys keys, uint remote, long now)
         : this(keys.ClientToServer, keys.ServerToClient, remote, isServer: false, now)
     {
     }
 
-    /// <summary>Where the client is, as far as that is proven.</summary>
+    /// <summary>The client's last validated address.</summary>
     public NetworkAddress Address { get; private set; }
 
-    /// <summary>When the last good datagram came.</summary>
+    /// <summary>The time at which the last authentic datagram was received, in microseconds.</summary>
     public long HeardAt { get; private set; }
 
-    /// <summary>Why the other side ended the connection; null while it has not.</summary>
+    /// <summary>Why the peer closed the connection; null if it has not.</summary>
     public DenyReason? Ended { get; private set; }
 
-    /// <summary>Smoothed; 0 before it was measured.</summary>
+    /// <summary>The smoothed round-trip time in microseconds; 0 before the first measurement.</summary>
     public long RoundTripMicros => _budget.RoundTripMicros;
 
-    /// <summary>Share of the datagrams that were sent and lost, lately.</summary>
+    /// <summary>The fraction of recently sent datagrams that were lost.</summary>
     public float LossShare => _budget.LossShare;
 
-    /// <summary>What the way bears now.</summary>
+    /// <summary>The bandwidth that congestion control currently allows, in bytes per second.</summary>
     public int BytesPerSecond => _budget.BytesPerSecond;
 
-    /// <summary>Bytes of bulk that the other side has not confirmed.</summary>
+    /// <summary>The number of queued bulk bytes that the peer has not acknowledged.</summary>
     public int BulkBytesWaiting => _bulkOut.BytesWaiting;
 
-    /// <summary>The number by which a datagram addresses its receiver; false if it is none of a connection.</summary>
+    /// <summary>Reads the receiver's connection id from a datagram. Returns false if its kind or length is not that of an encrypted datagram.</summary>
     public static bool TryReadAddressee(ReadOnlySpan<byte> datagram, out uint connection)
     {
         var isOne = datagram.Length is >= HeaderSize + AnswerSize + SealKey.TagSize and <= TransportLimits.DatagramBytesMax &&
@@ -134,25 +134,35 @@ public sealed class SealedConnection : IDisposable
         return isOne;
     }
 
-    /// <summary>Queues a message that must arrive. False if the other side has not taken what was sent before: the connection is lost then.</summary>
+    /// <summary>
+    /// Queues a reliable or bulk message of 1 to 65,536 bytes; anything else throws. Returns false if the send queue is full, in which case the caller must
+    /// treat the connection as lost.
+    /// </summary>
     public bool TrySend(ReadOnlySpan<byte> message, Delivery delivery)
     {
         if (message.IsEmpty || message.Length > TransportLimits.ServerMessageBytesMax || delivery == Delivery.Unreliable)
-            throw new ArgumentException($"A message of {message.Length} bytes cannot be sent as {delivery} here.", nameof(message));
+        {
+            throw new ArgumentException(
+                $"Cannot queue {message.Length} bytes as {delivery}: expected Reliable or Bulk, and 1 to {TransportLimits.ServerMessageBytesMax} bytes.",
+                nameof(message));
+        }
 
         return (delivery == Delivery.Bulk ? _bulkOut : _reliableOut).TryAdd(message);
     }
 
-    /// <summary>Makes a datagram with an unreliable message, and with what else waits and fits. Returns its length; 0 if nothing may be sent.</summary>
+    /// <summary>
+    /// Writes a datagram with an unreliable message of 1 to 1200 bytes and any pending frames that fit; other sizes throw. Returns its length, or 0 if the
+    /// connection is closing or too many datagrams are unacknowledged.
+    /// </summary>
     public int Write(ReadOnlySpan<byte> message, Span<byte> datagram, long now)
     {
         if (message.IsEmpty || message.Length > ProtocolLimits.DatagramBytesMax)
-            throw new ArgumentException($"A message of {message.Length} bytes does not fit into a datagram.", nameof(message));
+            throw new ArgumentException($"Unreliable messages have 1 to {ProtocolLimits.DatagramBytesMax} bytes, not {message.Length}.", nameof(message));
 
         return _closing is null && CanSend ? Seal(message, datagram, now) : 0;
     }
 
-    /// <summary>Makes the next datagram that is due without a message: ask until it returns 0.</summary>
+    /// <summary>Writes the next due datagram without an unreliable message, and returns its length. Call it until it returns 0.</summary>
     public int WriteDue(Span<byte> datagram, long now)
     {
         _budget.Judge(now);
@@ -166,7 +176,9 @@ public sealed class SealedConnection : IDisposable
         return isDue && CanSend ? Seal(default, datagram, now) : 0;
     }
 
-    /// <summary>Makes a datagram to an address from which the client was heard and that is not proven; 0 if there is none or it was just asked.</summary>
+    /// <summary>
+    /// Writes a path challenge for a client address that is not validated yet. Returns its length, or 0 if there is no such address or no challenge is due.
+    /// </summary>
     public int WriteChallenge(Span<byte> datagram, long now, out NetworkAddress to)
     {
         to = _candidate.GetValueOrDefault();
@@ -180,10 +192,10 @@ public sealed class SealedConnection : IDisposable
         return Finish(datagram, writer.Length, now);
     }
 
-    /// <summary>Takes in a datagram of this connection; <see cref="TryTake"/> gives what was in it.</summary>
-    /// <param name="datagram">As it came.</param>
-    /// <param name="from">Where it came from; a client need not say.</param>
-    /// <param name="now">The time.</param>
+    /// <summary>Processes a datagram of this connection. <see cref="TryTake"/> returns the messages in it.</summary>
+    /// <param name="datagram">The datagram as received.</param>
+    /// <param name="from">The sender's address; a client may pass <c>default</c>.</param>
+    /// <param name="now">The time in microseconds.</param>
     public DatagramFate Receive(ReadOnlySpan<byte> datagram, in NetworkAddress from, long now)
     {
         _message = default;
@@ -221,7 +233,9 @@ public sealed class SealedConnection : IDisposable
         return Read(opened, from, now, act: true);
     }
 
-    /// <summary>Takes the next message that has come whole; valid until the next call.</summary>
+    /// <summary>
+    /// Returns the next complete message, or false if there is none. The span is valid until the next call of this method or <see cref="Receive"/>.
+    /// </summary>
     public bool TryTake(out ReadOnlySpan<byte> message, out Delivery delivery)
     {
         delivery = Delivery.Reliable;
@@ -238,20 +252,20 @@ public sealed class SealedConnection : IDisposable
         return !message.IsEmpty;
     }
 
-    /// <summary>Whether the other side sent a longer message than it may.</summary>
+    /// <summary>Whether the peer sent a message above the size limit.</summary>
     public bool IsBroken => _reliableIn.IsBroken || _bulkIn.IsBroken;
 
-    /// <summary>Ends the connection: from now on only that is said, a few times, until <see cref="HasLingered"/>.</summary>
+    /// <summary>Closes the connection. From then on it sends only close frames; keep it until <see cref="HasLingered"/> is true.</summary>
     public void Close(DenyReason reason, long now)
     {
         if (_closing is null)
             (_closing, _closingSince, _closedAt) = (reason, now, now - CloseMicros);
     }
 
-    /// <summary>Whether it was closed here.</summary>
+    /// <summary>Whether <see cref="Close"/> was called on this end.</summary>
     public bool IsClosing => _closing is not null;
 
-    /// <summary>Whether the other side had time enough to hear that it is closed.</summary>
+    /// <summary>Whether the linger time of 2 s has passed since <see cref="Close"/>, so that the peer has had time to receive a close frame.</summary>
     public bool HasLingered(long now) => _closing is not null && now - _closingSince > LingerMicros;
 
     /// <inheritdoc/>

@@ -6,12 +6,12 @@ using PlanetarySurvival.Contracts.Tickets;
 namespace PlanetarySurvival.Contracts.Transport;
 
 /// <summary>
-/// Lets clients in. Remembers nothing of anyone before the address is proven and the ticket is good, checks what is cheap first, and never answers
-/// with more bytes than came. For use by one thread.
+/// The server side of the handshake. It keeps no per-client state until the address and the ticket are validated, runs the cheap checks first, and never
+/// responds with more bytes than it received. Not thread-safe.
 /// </summary>
 public sealed class ServerHandshake : IDisposable
 {
-    /// <summary>Tickets that are remembered as used until they expire; at the limit nobody new is let in.</summary>
+    /// <summary>The maximum number of used tickets that are remembered until they expire. At the limit new connections are refused.</summary>
     public const int TicketsRememberedMax = 65_536;
 
     // Clocks of the hosts may differ by so much.
@@ -26,11 +26,11 @@ public sealed class ServerHandshake : IDisposable
     private readonly PriorityQueue<Guid, DateTimeOffset> _expiring = new();
     private uint _lastConnection;
 
-    /// <summary>For one process of a server.</summary>
-    /// <param name="server">Its name, as tickets give it.</param>
-    /// <param name="incarnation">The process.</param>
-    /// <param name="ticketSecret">Shared with whoever seals tickets.</param>
-    /// <param name="key">32 random bytes that were never used before and that nobody else knows.</param>
+    /// <summary>Creates the handshake handler for one server process.</summary>
+    /// <param name="server">The server's name, as it appears in tickets.</param>
+    /// <param name="incarnation">The incarnation of the process.</param>
+    /// <param name="ticketSecret">The secret shared with the ticket issuers.</param>
+    /// <param name="key">32 secret random bytes that have never been used before.</param>
     public ServerHandshake(string server, Guid incarnation, string ticketSecret, byte[] key)
     {
         if (key.Length != 32)
@@ -42,19 +42,19 @@ public sealed class ServerHandshake : IDisposable
         _budget = new HandshakeBudget(BinaryPrimitives.ReadUInt64LittleEndian(SHA256.HashData(key)));
     }
 
-    /// <summary>Proves addresses, also later ones.</summary>
+    /// <summary>Validates client addresses, during the handshake and after an address change.</summary>
     public AddressCookies Cookies { get; }
 
-    /// <summary>The client protocol versions that are let in.</summary>
+    /// <summary>The client protocol versions that are accepted.</summary>
     public VersionRange Protocols { get; init; } = new(ProtocolLimits.VersionMin, ProtocolLimits.Version);
 
-    /// <summary>Looks at a request and writes what to answer.</summary>
-    /// <param name="datagram">As it came.</param>
-    /// <param name="from">Where it came from, and where the answer goes.</param>
+    /// <summary>Processes a connection request and writes the response, if any.</summary>
+    /// <param name="datagram">The datagram as received.</param>
+    /// <param name="from">The sender's address, to which the response goes.</param>
     /// <param name="now">The time in microseconds.</param>
-    /// <param name="date">The time of day.</param>
-    /// <param name="isFull">Whether nobody new may come in.</param>
-    /// <param name="answer">Room for the answer.</param>
+    /// <param name="date">The wall-clock time, for ticket expiry.</param>
+    /// <param name="isFull">True to refuse new connections.</param>
+    /// <param name="answer">The buffer for the response.</param>
     public HandshakeOutcome Answer(
         ReadOnlySpan<byte> datagram, in NetworkAddress from, long now, DateTimeOffset date, bool isFull, Span<byte> answer)
     {
@@ -144,19 +144,19 @@ public sealed class ServerHandshake : IDisposable
     private readonly record struct Use(Guid ClientNonce, ConnectAccepted Answer);
 }
 
-/// <summary>What a request leads to.</summary>
-/// <param name="Length">Of the answer; 0 if there is none.</param>
-/// <param name="Refused">Why the client is refused, if it is.</param>
-/// <param name="Admission">The new client, if there is one.</param>
+/// <summary>The result of processing a connection request.</summary>
+/// <param name="Length">The length of the response; 0 if there is none.</param>
+/// <param name="Refused">Why the client was refused; <see cref="DenyReason.None"/> if it was not.</param>
+/// <param name="Admission">The newly accepted connection, if there is one.</param>
 public readonly record struct HandshakeOutcome(int Length, DenyReason Refused, HandshakeAdmission? Admission)
 {
-    /// <summary>The protocol version of a client that is refused or let in; otherwise 0.</summary>
+    /// <summary>The protocol version of a client that was refused or newly accepted; otherwise 0.</summary>
     public ushort Protocol { get; init; }
 }
 
-/// <summary>A client that was let in.</summary>
-/// <param name="Connection">The number of the connection: counted from 1, never used again by this process.</param>
-/// <param name="Ticket">What it showed.</param>
-/// <param name="Reason">Why it came.</param>
+/// <summary>A newly accepted connection.</summary>
+/// <param name="Connection">The server's connection id, counted from 1 and never reused by this process.</param>
+/// <param name="Ticket">The ticket that the client presented.</param>
+/// <param name="Reason">Why the client connected.</param>
 /// <param name="Sealed">The server's end of the connection.</param>
 public sealed record HandshakeAdmission(uint Connection, Ticket Ticket, ConnectReason Reason, SealedConnection Sealed);

@@ -1,19 +1,19 @@
 namespace PlanetarySurvival.Contracts.Transport;
 
 /// <summary>
-/// Token buckets for whoever comes, in memory that is fixed: who shares a place in the table by chance shares the budget, and nobody can choose the place
-/// without the process's seed. For use by one thread.
+/// A rate limiter: token buckets in a fixed-size hash table. Keys that collide share a bucket, and an attacker cannot choose a bucket without knowing the seed.
+/// Not thread-safe.
 /// </summary>
-/// <param name="seed">Random.</param>
-/// <param name="places">In the table.</param>
+/// <param name="seed">A random, secret hash seed.</param>
+/// <param name="places">The number of buckets.</param>
 public sealed class TrafficBudget(ulong seed, int places)
 {
     private readonly Bucket[] _buckets = new Bucket[places];
 
-    /// <summary>Takes one from the budget; false if it is used up.</summary>
-    /// <param name="owner">Whose budget.</param>
-    /// <param name="burst">So many may come at once,</param>
-    /// <param name="perSecond">and so many a second.</param>
+    /// <summary>Takes one token. Returns false if the bucket is empty.</summary>
+    /// <param name="owner">The key, such as a client's address.</param>
+    /// <param name="burst">The bucket's capacity.</param>
+    /// <param name="perSecond">The refill rate in tokens per second.</param>
     /// <param name="now">The time in microseconds.</param>
     public bool TryTake((ulong High, ulong Low) owner, int burst, int perSecond, long now)
     {

@@ -1,36 +1,36 @@
 namespace PlanetarySurvival.Contracts.Transport;
 
-/// <summary>Sizes and times that both sides of a connection keep. Times are in microseconds.</summary>
+/// <summary>The size and time limits that both ends of a connection observe. Times are in microseconds.</summary>
 public static class TransportLimits
 {
-    /// <summary>The largest datagram in bytes of UDP payload: with its headers it fits the 1280 bytes that every IPv6 path carries.</summary>
+    /// <summary>The maximum UDP payload in bytes. With the IP and UDP headers it fits the minimum IPv6 MTU of 1280 bytes.</summary>
     public const int DatagramBytesMax = 1232;
 
-    /// <summary>Bytes of a message that a piece holds. Two full pieces fill a datagram, and one fits beside a snapshot of 600 bytes.</summary>
+    /// <summary>The maximum fragment payload in bytes. Two full fragments fill a datagram, and one fits alongside a 600-byte snapshot.</summary>
     public const int PieceBytesMax = 592;
 
-    /// <summary>Reliable pieces that are on their way at once.</summary>
+    /// <summary>The maximum number of reliable fragments in flight.</summary>
     public const int ReliableWindow = 64;
 
-    /// <summary>Bulk pieces that are on their way at once.</summary>
+    /// <summary>The maximum number of bulk fragments in flight.</summary>
     public const int BulkWindow = 256;
 
-    /// <summary>Bytes of a reliable or bulk message from a server.</summary>
+    /// <summary>The maximum size of a reliable or bulk message from a server in bytes.</summary>
     public const int ServerMessageBytesMax = 65_536;
 
-    /// <summary>Bytes of a reliable message from a client.</summary>
+    /// <summary>The maximum size of a reliable message from a client in bytes.</summary>
     public const int ClientMessageBytesMax = 4096;
 
-    /// <summary>Who has sent nothing for so long says that it is there.</summary>
+    /// <summary>An end that has sent nothing for this long sends a keep-alive ping.</summary>
     public const int KeepAliveMicros = 500_000;
 
-    /// <summary>What asks for an answer gets an acknowledgement within this time, also when there is nothing else to say.</summary>
+    /// <summary>The maximum delay before a datagram with frames is acknowledged, even if there is nothing else to send.</summary>
     public const int AcknowledgeMicros = 20_000;
 
-    /// <summary>Datagrams that may come before an acknowledgement is sent at once: its mask names 33.</summary>
+    /// <summary>After this many unacknowledged datagrams an acknowledgement is sent immediately. One acknowledgement covers 33 datagrams.</summary>
     public const int AcknowledgeDatagrams = 16;
 
-    /// <summary>A client repeats its request as often while no answer comes.</summary>
+    /// <summary>The interval at which a client resends its connection request until it gets a response.</summary>
     public const int RequestMicros = 250_000;
 
     /// <summary>Pieces that wait for their turn or for an acknowledgement; a side that does not take more is cut off.</summary>
