@@ -6,7 +6,7 @@ using PlanetarySurvival.World.Terrain;
 
 namespace PlanetarySurvival.World;
 
-/// <summary>One planet: a seed and a radius give every voxel of it. Immutable, so any number of threads may ask at once.</summary>
+/// <summary>A procedural planet, of which a seed and a radius determine every voxel. Immutable and thread-safe.</summary>
 public sealed class Planet
 {
     /// <summary>The smallest radius in metres.</summary>
@@ -15,14 +15,14 @@ public sealed class Planet
     /// <summary>The largest radius in metres.</summary>
     public const int RadiusMetresMax = 1_000_000;
 
-    /// <summary>Players begin in a square around the north pole; half of its edge in metres.</summary>
+    /// <summary>Half the edge length in metres of the square around the north pole in which players spawn.</summary>
     public const int SpawnSpreadMetres = 30;
 
-    /// <summary>No ground is further from the mean surface, in metres, on any planet.</summary>
+    /// <summary>The maximum distance of terrain from the mean surface on any planet, in metres.</summary>
     public const int ReliefMetresMax = TerrainRecipe.ReliefMetresMax;
 
     /// <summary>
-    /// The version of the terrain generator. It is raised whenever a seed and a radius give other voxels than before, because stored edits are deltas
+    /// The version of the terrain generator. It is raised whenever the same seed and radius give different voxels than before, because stored edits are deltas
     /// against those voxels.
     /// </summary>
     public const int GeneratorVersion = 1;
@@ -30,15 +30,15 @@ public sealed class Planet
     private readonly TerrainRecipe _recipe;
     private readonly TerrainShell _shell;
 
-    /// <summary>Makes the planet; throws <see cref="ArgumentOutOfRangeException"/> for a radius that no planet has.</summary>
-    /// <param name="seed">Any number; each gives another planet.</param>
+    /// <summary>Creates a planet. Throws <see cref="ArgumentOutOfRangeException"/> if the radius is out of range.</summary>
+    /// <param name="seed">Any number; each gives a different planet.</param>
     /// <param name="radiusMetres">From <see cref="RadiusMetresMin"/> to <see cref="RadiusMetresMax"/>.</param>
     public Planet(ulong seed, int radiusMetres)
     {
         if (radiusMetres is < RadiusMetresMin or > RadiusMetresMax)
         {
             throw new ArgumentOutOfRangeException(
-                nameof(radiusMetres), radiusMetres, $"A planet's radius is {RadiusMetresMin} to {RadiusMetresMax} m.");
+                nameof(radiusMetres), radiusMetres, $"The planet's radius must be {RadiusMetresMin} to {RadiusMetresMax} m.");
         }
 
         Seed = seed;
@@ -47,17 +47,17 @@ public sealed class Planet
         _shell = new TerrainShell(_recipe);
     }
 
-    /// <summary>Makes the same planet everywhere.</summary>
+    /// <summary>The generator seed. The same seed and radius give the same planet on every machine.</summary>
     public ulong Seed { get; }
 
     /// <summary>Metres from the centre to the mean surface, 1,000 to 1,000,000.</summary>
     public int RadiusMetres { get; }
 
-    /// <summary>Metres from the centre to the surface of the water; what is lower and not rock is wet.</summary>
+    /// <summary>The sea level in metres from the centre. Everything below it that is not rock is under water.</summary>
     public double WaterMetres => RadiusMetres + TerrainRecipe.WaterMetres;
 
     /// <summary>
-    /// What a chunk is, found from bounds without generating a voxel; <see cref="ChunkKind.Mixed"/> where the bounds do not decide.
+    /// Classifies a chunk from density bounds without generating voxels. Returns <see cref="ChunkKind.Mixed"/> if the bounds are inconclusive.
     /// </summary>
     public ChunkKind Classify(ChunkId chunk)
     {
@@ -67,21 +67,21 @@ public sealed class Planet
             : TerrainBounds.Mine.Classify(_recipe, chunk);
     }
 
-    /// <summary>Generates a chunk's voxels, each the same bits as <see cref="DensityOfVoxel"/> and <see cref="MaterialOfVoxel"/>.</summary>
-    /// <param name="chunk">Which chunk.</param>
-    /// <param name="density"><see cref="ChunkId.Voxels"/> values; voxel (i, j, k) of the chunk is at i + 32 j + 1024 k.</param>
-    /// <param name="material">The same for <see cref="Material"/>.</param>
+    /// <summary>Generates a chunk's voxels, bit-identical to <see cref="DensityOfVoxel"/> and <see cref="MaterialOfVoxel"/>.</summary>
+    /// <param name="chunk">The chunk to generate.</param>
+    /// <param name="density">Receives <see cref="ChunkId.Voxels"/> densities; voxel (i, j, k) of the chunk is at i + 32 j + 1024 k.</param>
+    /// <param name="material">Receives the <see cref="Material"/> values in the same order.</param>
     public void Generate(ChunkId chunk, Span<sbyte> density, Span<byte> material) =>
         GenerateBy(LaneWidth.Best, chunk, density, material);
 
-    /// <summary>The density of one voxel before any edit, in units of <see cref="VoxelDensity"/>.</summary>
+    /// <summary>Returns the density of one voxel without edits, in <see cref="VoxelDensity"/> units.</summary>
     public sbyte DensityOfVoxel(int x, int y, int z)
     {
         var square = TerrainShell.MiddleSquare(x, y, z);
         return _shell.IsAir(square) ? VoxelDensity.Min : _shell.IsRock(square) ? VoxelDensity.Max : TerrainPoint.Density(_recipe, x, y, z);
     }
 
-    /// <summary>What a voxel is made of before any edit, if it is rock; what rock would be there, if it is not.</summary>
+    /// <summary>Returns the material of one voxel without edits. For air, it is the material that rock would have there.</summary>
     public Material MaterialOfVoxel(int x, int y, int z)
     {
         var square = TerrainShell.MiddleSquare(x, y, z);
@@ -89,21 +89,22 @@ public sealed class Planet
     }
 
     /// <summary>
-    /// Signed density at a place: positive in rock, negative in air, about metres to the surface near it and never more than two; interpolated
-    /// between the eight voxels around, before any edit.
+    /// Returns the signed density at a position without edits: positive in rock and negative in air. Near the surface it approximates the distance in metres,
+    /// and it saturates at two. It is interpolated from the eight surrounding voxels.
     /// </summary>
     /// <param name="origin">The frame's origin, usually a region's.</param>
-    /// <param name="position">Metres relative to it.</param>
+    /// <param name="position">The position in metres relative to the origin.</param>
     public float Density(WorldPosition origin, Vector3 position) =>
         (float)new BaseCell(this).DepthMetres(DoubleVector.From(origin) + DoubleVector.From(position));
 
     /// <summary>
-    /// The highest ground straight up or down from a place (along the line through the planet's centre). From the centre itself, up is towards the
-    /// north pole.
+    /// Returns the highest surface point, without edits, on the ray from the planet's centre through a position. For the centre itself it uses the north pole.
     /// </summary>
     public WorldPosition Surface(WorldPosition towards) => Surface(DoubleVector.From(towards));
 
-    /// <summary>About the same, as maps show it: mostly to a metre, without caves and below overhangs, and ten times faster.</summary>
+    /// <summary>
+    /// Approximates <see cref="Surface(WorldPosition)"/> for maps: usually accurate to a metre, without caves or overhangs, and ten times faster.
+    /// </summary>
     public WorldPosition SurfaceRoughly(WorldPosition towards)
     {
         var direction = DoubleVector.From(towards).NormalizedOr(new DoubleVector(0, 1, 0));
@@ -111,9 +112,7 @@ public sealed class Planet
         return WorldPosition.FromMetres(ground.X, ground.Y, ground.Z);
     }
 
-    /// <summary>
-    /// What lies loose on the ground at the highest place above or below one: veins of iron, hollows of sand, stone, and soil between them.
-    /// </summary>
+    /// <summary>Returns the loose material on the surface above or below a position: iron in veins, sand in hollows, stone, or soil between them.</summary>
     public Material MaterialAt(WorldPosition place)
     {
         const double voxelsPerMetre = 1 / ChunkId.VoxelMetres;
@@ -122,7 +121,8 @@ public sealed class Planet
     }
 
     /// <summary>
-    /// Where a new player begins: on the ground near the north pole (0, radius, 0), where several regions meet, spread over a few dozen metres by id.
+    /// Returns a new player's spawn position: on the surface near the north pole (0, radius, 0), where several regions meet, offset by up to
+    /// <see cref="SpawnSpreadMetres"/> along x and z according to the id.
     /// </summary>
     public WorldPosition SpawnPlace(PlayerId player)
     {
@@ -160,7 +160,7 @@ public sealed class Planet
                 generator.Fill<Lanes1>(_recipe, chunk, density, material);
                 break;
             default:
-                throw new ArgumentOutOfRangeException(nameof(lanes), lanes, "There are 1, 4, 8 or 16 lanes.");
+                throw new ArgumentOutOfRangeException(nameof(lanes), lanes, "The number of SIMD lanes must be 1, 4, 8 or 16.");
         }
     }
 

@@ -7,17 +7,17 @@ using PlanetarySurvival.World.Voxels;
 
 namespace PlanetarySurvival.World;
 
-/// <summary>One tick of one player: what the server decides and the client predicts, from the same code and to the same bits.</summary>
+/// <summary>The simulation of one player for one tick. The server and the client's prediction run this same code with bit-identical results.</summary>
 public static class PlayerStep
 {
-    /// <summary>Applies one input: movement, then gathering. Its action is not among that. Every input and every body is taken; none does harm.</summary>
-    /// <param name="body">Relative to <paramref name="origin"/>.</param>
-    /// <param name="inventory">Gains what is gathered.</param>
-    /// <param name="progress">Gains experience by it.</param>
-    /// <param name="input">The player's wishes in this tick.</param>
-    /// <param name="field">The ground.</param>
+    /// <summary>Applies one input: movement, then gathering. It does not apply the input's action. Any input and body values are safe to pass.</summary>
+    /// <param name="body">The player's body, relative to <paramref name="origin"/>.</param>
+    /// <param name="inventory">Receives the gathered items.</param>
+    /// <param name="progress">Receives the experience for gathering.</param>
+    /// <param name="input">The player's input for this tick.</param>
+    /// <param name="field">The terrain.</param>
     /// <param name="origin">The origin of the region that the player belongs to.</param>
-    /// <param name="structures">What has been built there; null is nothing.</param>
+    /// <param name="structures">The structures to collide with; null for none.</param>
     public static void Apply(
         ref PlayerBody body, ref Inventory inventory, ref Progress progress, in PlayerInput input, VoxelField field, WorldPosition origin,
         SolidStructures? structures = null)

@@ -3,9 +3,9 @@ using PlanetarySurvival.World.Content;
 namespace PlanetarySurvival.World.Automation;
 
 /// <content>
-/// Who gets power. If generators and batteries together cannot feed everybody who has something to do, the machines work in their order as far as the
-/// generators go, and batteries are not charged. So nothing changes until somebody begins or ends to need power. Batteries that were charged by what is left
-/// over would be enough for one tick and empty after it, over and over: each tick would be an event.
+/// Power distribution. If generators and batteries together cannot supply every machine that has work, machines run in service order as far as the generators'
+/// output allows, and batteries are not charged. The state then changes only when a machine starts or stops needing power. Charging batteries from the
+/// remainder would power the grid for one tick and drain them again, repeatedly, making every tick an event.
 /// </content>
 public sealed partial class Base
 {

@@ -5,16 +5,16 @@ using PlanetarySurvival.World.Edits;
 namespace PlanetarySurvival.World.Automation;
 
 /// <summary>
-/// The machines of a base at work. From one event to the next (a cycle ends, a battery is full or empty) all machines go on as they are, so time is passed in
-/// jumps from event to event: a base that nobody was near for hours catches up to the very state that it would have if somebody had watched each tick. What
-/// happens follows from the states alone, and machines that want the same thing are served in their order.
+/// A discrete-event simulation of a base (a network of machines). Between events (a cycle ends, a battery becomes full or empty) no machine changes what it
+/// does, so time advances from event to event. A base that was unattended for hours catches up to exactly the state that simulating every tick would give. The
+/// outcome depends only on the machines' states, and machines that compete for a resource are served in list order.
 /// </summary>
 public sealed partial class Base
 {
-    /// <summary>Ticks of a base in a second.</summary>
+    /// <summary>Base ticks per second.</summary>
     public const int TicksPerSecond = 10;
 
-    /// <summary>After a day without anybody near, a base stands still: more is never caught up with.</summary>
+    /// <summary>The maximum number of ticks that an unattended base catches up on: one day. After that it is idle.</summary>
     public const uint SleepTicksMax = 24 * 60 * 60 * TicksPerSecond;
 
     private const long Never = long.MaxValue;
@@ -33,9 +33,9 @@ public sealed partial class Base
     private readonly int[] _ended;
     private long _tick;
 
-    /// <summary>Sets the machines of a base going where they were left.</summary>
-    /// <param name="content">What there is.</param>
-    /// <param name="machines">In the order in which they are served, such as that in which they were built.</param>
+    /// <summary>Resumes a base from its machines' saved states.</summary>
+    /// <param name="content">The game content.</param>
+    /// <param name="machines">The machines in service order, for example in build order. A machine's row is its index in this list.</param>
     public Base(GameContent content, IEnumerable<Machine> machines)
     {
         (_content, _machines) = (content, [.. machines]);
@@ -53,20 +53,20 @@ public sealed partial class Base
         SharePower();
     }
 
-    /// <summary>Materials that miners brought in since this object was made.</summary>
+    /// <summary>The materials that miners have extracted since this object was created.</summary>
     public MaterialAmounts Mined => Sum(MachineWork.Mine);
 
-    /// <summary>Materials that generators burned since this object was made.</summary>
+    /// <summary>The materials that generators have burned since this object was created.</summary>
     public MaterialAmounts Burned => Sum(MachineWork.Burn);
 
     /// <summary>The state of the machine in a row.</summary>
     public MachineState this[int row] => new(_goods[row].Recipe, _progress[row], _goods[row].Contents);
 
-    /// <summary>Whether the machine in a row is at work.</summary>
+    /// <summary>Whether the machine in a row is running.</summary>
     public bool IsWorking(int row) => _dueTicks[row] != Never;
 
-    /// <summary>Lets time pass. However it is divided into calls, the result is the same.</summary>
-    /// <returns>In how many jumps it passed: each ends with an event, or with the time.</returns>
+    /// <summary>Advances the simulation. The result does not depend on how the time is split across calls.</summary>
+    /// <returns>The number of jumps taken. Each ends at an event or at the end of the interval.</returns>
     public int Advance(uint ticks)
     {
         var (end, jumps) = (_tick + ticks, 0);
@@ -91,7 +91,7 @@ public sealed partial class Base
         return jumps;
     }
 
-    /// <summary>Puts units of an item into the machine or storage in a row, and returns how many found room.</summary>
+    /// <summary>Puts units of an item into the machine or storage in a row, and returns how many fit.</summary>
     public uint Put(int row, Item item, uint units)
     {
         if (item.IsStructure)
@@ -104,7 +104,7 @@ public sealed partial class Base
         return units;
     }
 
-    /// <summary>Takes units of an item out of the machine or storage in a row, and returns how many there were.</summary>
+    /// <summary>Takes units of an item out of the machine or storage in a row, and returns how many were taken.</summary>
     public uint Take(int row, Item item, uint units)
     {
         if (item.IsStructure)

@@ -7,21 +7,23 @@ using PlanetarySurvival.World.Structures;
 namespace PlanetarySurvival.World.Automation;
 
 /// <summary>
-/// Which structures are one base, and how they are connected in it. It follows from where they stand alone, so nobody wires anything: a machine has power from
-/// the nearest pole in reach, and a conveyor leads from what it begins at to what it ends at. Nothing is connected through the faces of the smallest regions
-/// that there can be. So a base is always in one region, however space is divided.
+/// Groups structures into bases (machine networks) and derives their connections from their positions alone, so players wire nothing. A machine draws power
+/// from the nearest pole in range, and a conveyor connects the structures at its two ends. No connection crosses the boundary of a deepest-level region, so a
+/// base is always in one region however regions are split.
 /// </summary>
 public static class BaseLayout
 {
-    /// <summary>More structures are not in one base: all of them are written down whenever somebody changes one.</summary>
+    /// <summary>The maximum number of structures in one base. It is limited because changing one structure saves all of them.</summary>
     public const int StructuresMax = 128;
 
-    /// <summary>So far from a structure a conveyor may begin or end to be connected with it.</summary>
+    /// <summary>The maximum gap between the end of a conveyor and a structure that it connects to.</summary>
     public const double ConveyorGapMetres = 1;
 
-    /// <summary>Finds the bases. Who is connected with nobody is one, too.</summary>
-    /// <param name="structures">In the order in which they are served. Each with the smallest region that it belongs to: it may stand beyond its faces.</param>
-    /// <returns>The members of each base, in that order.</returns>
+    /// <summary>Groups structures into bases. An unconnected structure forms a base of its own.</summary>
+    /// <param name="structures">
+    /// The structures in service order, each with the deepest-level region that it belongs to; it may stand outside that region.
+    /// </param>
+    /// <returns>The members of each base, in service order.</returns>
     public static IReadOnlyList<BaseMember[]> Connect(IEnumerable<(StructureKind Kind, BodyRecord Body, RegionId Cell)> structures)
     {
         Site[] sites = [.. structures.Select(structure => new Site(structure.Kind, structure.Body, structure.Cell))];

@@ -1,8 +1,8 @@
 namespace PlanetarySurvival.World.Automation;
 
-/// <summary>A structure in a base; its fields say of it what those of <see cref="Machine"/> say.</summary>
-/// <param name="Structure">Which one of those that were asked about.</param>
-/// <param name="Grid">Number of its power grid, from 0; null without a pole in reach.</param>
-/// <param name="From">Row in the base of what a conveyor begins at; its own if it leads nowhere, and for all other kinds.</param>
-/// <param name="To">Row in the base of what a conveyor leads to; likewise.</param>
+/// <summary>A structure's connections in a base. The fields correspond to those of <see cref="Machine"/>.</summary>
+/// <param name="Structure">The structure's index in the list passed to <see cref="BaseLayout"/>.</param>
+/// <param name="Grid">The index of its power grid; null if no pole is in range.</param>
+/// <param name="From">The row of a conveyor's source. For an unconnected conveyor and all other structures, the structure's own row.</param>
+/// <param name="To">The row of a conveyor's destination; otherwise as for <paramref name="From"/>.</param>
 public readonly record struct BaseMember(int Structure, int? Grid, int From, int To);

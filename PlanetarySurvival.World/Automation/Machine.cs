@@ -3,11 +3,11 @@ using PlanetarySurvival.World.Content;
 
 namespace PlanetarySurvival.World.Automation;
 
-/// <summary>A machine or a storage as it stands in a base, and how it is connected.</summary>
-/// <param name="Kind">What it is.</param>
-/// <param name="State">How it was left.</param>
-/// <param name="Grid">Number of the power grid that it belongs to, from 0; null without a power pole in reach.</param>
-/// <param name="From">Row of the machine or storage that a conveyor begins at; no other kind has one.</param>
-/// <param name="To">Row of the machine or storage that a conveyor leads to; no other kind has one.</param>
-/// <param name="Ground">What a miner brings out in a cycle.</param>
+/// <summary>A machine or storage in a base, with its connections.</summary>
+/// <param name="Kind">The structure type.</param>
+/// <param name="State">The saved state.</param>
+/// <param name="Grid">The index of its power grid; null if no power pole is in range.</param>
+/// <param name="From">For a conveyor, the row of its source machine or storage; otherwise unused.</param>
+/// <param name="To">For a conveyor, the row of its destination machine or storage; otherwise unused.</param>
+/// <param name="Ground">For a miner, the items that it extracts per cycle.</param>
 public sealed record Machine(StructureKind Kind, MachineState State = default, int? Grid = null, int From = 0, int To = 0, Inventory Ground = default);

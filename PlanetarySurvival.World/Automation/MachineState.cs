@@ -5,12 +5,12 @@ using PlanetarySurvival.World.Content;
 namespace PlanetarySurvival.World.Automation;
 
 /// <summary>
-/// What changes of a machine: all that has to be kept of it while nobody is near. A new one has the default. Content may change between two looks at it: a
-/// recipe that its kind does not follow stands for the first one that it does, and progress beyond the end for the last tick before it.
+/// The mutable state of a machine: all that is saved while no player is near. A new machine has the default value. The game content may change between save and
+/// load: an unsupported recipe is replaced by the machine's first one, and progress is clamped to the last tick of the cycle.
 /// </summary>
-/// <param name="Recipe">Number of the recipe that it follows; of a miner that of the material under it.</param>
-/// <param name="Progress">Ticks that the present cycle has been worked on; of a battery its energy.</param>
-/// <param name="Contents">What is in it.</param>
+/// <param name="Recipe">The number of the current recipe; for a miner, the number of the material under it.</param>
+/// <param name="Progress">The ticks completed in the current cycle; for a battery, its stored energy.</param>
+/// <param name="Contents">The items in the machine.</param>
 /// <remarks><code>
 /// offset  size  field
 ///      0     2  Recipe
@@ -19,13 +19,13 @@ namespace PlanetarySurvival.World.Automation;
 /// </code></remarks>
 public readonly record struct MachineState(ushort Recipe, uint Progress, Inventory Contents)
 {
-    /// <summary>The most bytes that it takes.</summary>
+    /// <summary>The maximum encoded size in bytes.</summary>
     public const int SizeMax = 6 + Inventory.SizeMax;
 
-    /// <summary>More than this of an item finds room nowhere. So no count can run over.</summary>
+    /// <summary>The maximum units of one item in any machine, which keeps the counts from overflowing.</summary>
     public const uint UnitsMax = 1 << 30;
 
-    /// <summary>Writes it.</summary>
+    /// <summary>Writes the state.</summary>
     public void Write(ref WireWriter writer)
     {
         writer.UInt16(Recipe);
@@ -33,7 +33,7 @@ public readonly record struct MachineState(ushort Recipe, uint Progress, Invento
         Contents.Write(ref writer);
     }
 
-    /// <summary>Reads what <see cref="Write"/> wrote. Items that do not exist and amounts that cannot be are failures of the reader.</summary>
+    /// <summary>Reads what <see cref="Write"/> wrote. Unknown items and amounts above <see cref="UnitsMax"/> set <see cref="WireReader.Failed"/>.</summary>
     public static MachineState Read(ref WireReader reader, GameContent content)
     {
         var state = new MachineState(reader.UInt16(), reader.UInt32(), Inventory.Read(ref reader));

@@ -4,23 +4,23 @@ using PlanetarySurvival.Contracts.Space;
 namespace PlanetarySurvival.World.Bodies;
 
 /// <summary>
-/// Everything about one body, to the bit: what is handed over a border, stored, and given to <see cref="BodyWorld.Add"/>. Not in it are the impulses
-/// of its contacts, which the solver finds again within a few ticks.
+/// The exact state of one rigid body, as it is transferred between regions, stored and passed to <see cref="BodyWorld.Add"/>. It omits the contact impulses
+/// (warm-start data), which the solver recovers within a few ticks.
 /// </summary>
-/// <param name="Id">Which body.</param>
-/// <param name="Shape">Its form and size.</param>
-/// <param name="MassKilograms">Spread evenly through the shape.</param>
-/// <param name="Friction">Coulomb's coefficient; of two surfaces the geometric mean counts.</param>
-/// <param name="Restitution">The share of the speed of approach with which it bounces, 0 to 1; of two surfaces the larger counts.</param>
-/// <param name="X">The centre, metres from the planet's centre.</param>
-/// <param name="Y">The centre, metres from the planet's centre.</param>
-/// <param name="Z">The centre, metres from the planet's centre.</param>
+/// <param name="Id">The body's id.</param>
+/// <param name="Shape">Its shape and size.</param>
+/// <param name="MassKilograms">Its mass, distributed uniformly.</param>
+/// <param name="Friction">The Coulomb friction coefficient. A contact uses the geometric mean of both surfaces.</param>
+/// <param name="Restitution">The coefficient of restitution, 0 to 1. A contact uses the larger of both surfaces.</param>
+/// <param name="X">The centre's x in metres from the planet's centre.</param>
+/// <param name="Y">The centre's y in metres from the planet's centre.</param>
+/// <param name="Z">The centre's z in metres from the planet's centre.</param>
 /// <param name="Rotation">A unit quaternion (x, y, z, w).</param>
-/// <param name="Velocity">Metres a second.</param>
-/// <param name="Spin">Radians a second about the axes of the world.</param>
-/// <param name="Island">The lowest id of the contact island that it was in at the end of the last tick; 0 for a new body.</param>
-/// <param name="RestTicks">Ticks for which it has been at rest.</param>
-/// <param name="IsAsleep">Whether it sleeps, with the others of its island.</param>
+/// <param name="Velocity">The linear velocity in m/s.</param>
+/// <param name="Spin">The angular velocity in rad/s about the world axes.</param>
+/// <param name="Island">The lowest body id in its contact island at the end of the last tick; 0 or its own id for a new body.</param>
+/// <param name="RestTicks">The number of ticks for which it has been at rest.</param>
+/// <param name="IsAsleep">Whether it is asleep, together with the rest of its island.</param>
 public readonly record struct BodyRecord(
     BodyId Id,
     BodyShape Shape,
@@ -37,13 +37,13 @@ public readonly record struct BodyRecord(
     ushort RestTicks,
     bool IsAsleep)
 {
-    /// <summary>A body at rest, not turned, awake.</summary>
+    /// <summary>Creates an awake body with zero velocity and the identity rotation.</summary>
     public static BodyRecord AtRest(BodyId id, BodyShape shape, float massKilograms, double x, double y, double z) =>
         new(id, shape, massKilograms, 0.6f, 0, x, y, z, new Vector4(0, 0, 0, 1), default, default, id, 0, false);
 
-    /// <summary>Whether its place is one, and so can be shown. What else it needs to be taken in, <see cref="BodyWorld.Add"/> judges.</summary>
+    /// <summary>Whether the position is finite, so that the body can be shown. <see cref="BodyWorld.Add"/> validates the other fields.</summary>
     public bool IsFinite => double.IsFinite(X) && double.IsFinite(Y) && double.IsFinite(Z);
 
-    /// <summary>The centre, rounded to the unit of the wire.</summary>
+    /// <summary>The centre, rounded to a <see cref="WorldPosition"/> unit.</summary>
     public WorldPosition Place => WorldPosition.FromMetres(X, Y, Z);
 }

@@ -1,37 +1,37 @@
 namespace PlanetarySurvival.World.Bodies;
 
-/// <summary>What a body's surface is.</summary>
+/// <summary>The type of a body's collision shape.</summary>
 public enum BodyShapeKind : byte
 {
-    /// <summary>None: no body has it.</summary>
+    /// <summary>No shape; invalid for a body.</summary>
     None = 0,
 
-    /// <summary>A ball.</summary>
+    /// <summary>A sphere.</summary>
     Sphere = 1,
 
-    /// <summary>A box, along the body's own axes.</summary>
+    /// <summary>A box aligned with the body's local axes.</summary>
     Box = 2,
 }
 
-/// <summary>A body's size: half of its edges in metres; for a sphere each is the radius.</summary>
+/// <summary>A body's collision shape, with half extents in metres. For a sphere all three equal the radius.</summary>
 public readonly record struct BodyShape(BodyShapeKind Kind, float HalfX, float HalfY, float HalfZ)
 {
-    /// <summary>The smallest radius or half edge in metres.</summary>
+    /// <summary>The minimum radius or half extent in metres.</summary>
     public const float HalfMetresMin = 0.05f;
 
-    /// <summary>The largest radius of a sphere in metres. The density of voxels tells no distance over two metres.</summary>
+    /// <summary>The maximum sphere radius in metres. It is limited because voxel densities encode distances only up to two metres.</summary>
     public const float SphereRadiusMetresMax = 1;
 
-    /// <summary>The largest half edge of a box in metres.</summary>
+    /// <summary>The maximum half extent of a box in metres.</summary>
     public const float BoxHalfMetresMax = 2;
 
-    /// <summary>A ball of a radius in metres.</summary>
+    /// <summary>Creates a sphere from its radius in metres.</summary>
     public static BodyShape Sphere(float radius) => new(BodyShapeKind.Sphere, radius, radius, radius);
 
-    /// <summary>A box of half edges in metres.</summary>
+    /// <summary>Creates a box from its half extents in metres.</summary>
     public static BodyShape Box(float halfX, float halfY, float halfZ) => new(BodyShapeKind.Box, halfX, halfY, halfZ);
 
-    /// <summary>Whether such a body can be: a known kind, sizes within the bounds, and one radius if it is a sphere.</summary>
+    /// <summary>Whether the kind is known, the sizes are within the limits, and a sphere's three extents are equal.</summary>
     public bool IsValid => Kind switch
     {
         BodyShapeKind.Sphere => HalfX is >= HalfMetresMin and <= SphereRadiusMetresMax && HalfY == HalfX && HalfZ == HalfX,

@@ -4,7 +4,7 @@ using PlanetarySurvival.World.Space;
 
 namespace PlanetarySurvival.World.Bodies;
 
-/// <summary>Which bodies touch each other, and so wake and sleep together.</summary>
+/// <summary>Contact islands: bodies that touch each other wake and sleep together.</summary>
 public sealed partial class BodyWorld
 {
     // Slower than this is at rest: what the solver leaves of gravity in one substep is less.

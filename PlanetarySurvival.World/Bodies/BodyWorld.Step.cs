@@ -4,7 +4,7 @@ using PlanetarySurvival.World.Voxels;
 
 namespace PlanetarySurvival.World.Bodies;
 
-/// <summary>One tick of the bodies.</summary>
+/// <summary>The physics step.</summary>
 public sealed partial class BodyWorld
 {
     // Contacts are made this far before bodies touch, and further for fast ones.
@@ -56,11 +56,12 @@ public sealed partial class BodyWorld
     private int _playerCount;
     private int _playerPairCount;
 
-    /// <summary>Advances by 1/90 s. Allocates nothing.</summary>
-    /// <param name="field">The ground, as it is in this tick.</param>
-    /// <param name="players">The players where they are in this tick; they push and are not pushed. At most <see cref="PlayersMax"/> are
-    /// felt.</param>
-    /// <param name="structures">What has been built there; null is nothing.</param>
+    /// <summary>Advances the simulation by 1/90 s. Does not allocate.</summary>
+    /// <param name="field">The terrain in this tick.</param>
+    /// <param name="players">
+    /// The players in this tick. They are kinematic: they push bodies and are not pushed. Only the first <see cref="PlayersMax"/> are used.
+    /// </param>
+    /// <param name="structures">The structures to collide with; null for none.</param>
     public void Step(VoxelField field, ReadOnlySpan<KinematicCapsule> players, SolidStructures? structures = null)
     {
         ArgumentNullException.ThrowIfNull(field);

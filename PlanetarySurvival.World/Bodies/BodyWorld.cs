@@ -6,64 +6,63 @@ using PlanetarySurvival.World.Space;
 namespace PlanetarySurvival.World.Bodies;
 
 /// <summary>
-/// The dynamic bodies of one region: balls and boxes that fall, roll, bounce, stack and come to rest. For one thread. Bodies are rows in the order
-/// of their ids, whatever the order in which they came, and everything is done in the order of rows: the same bodies, ground and players give the
-/// same bits everywhere.
+/// The rigid-body simulation of one region: spheres and boxes that fall, roll, bounce, stack and come to rest. Not thread-safe. It is deterministic: bodies are
+/// stored and processed in id order regardless of insertion order, so the same bodies, terrain and players give bit-identical results on every machine.
 /// </summary>
 /// <remarks>
-/// Columns, since each stage streams through a few of them; what the solver needs is gathered into one struct a body for the time of a tick. Places
-/// are doubles from the planet's centre, all else floats. Gyroscopic torque is left out: without it a free spin keeps its energy exactly, and lumps
-/// of ore need no more.
+/// The data is a structure of arrays, because each stage streams through only a few fields; the solver gathers what it needs into one struct per body for each
+/// tick. Positions are doubles relative to the planet's centre, and everything else is a float. Gyroscopic torque is omitted: without it a free spin conserves
+/// its energy exactly, and item drops need no more.
 /// </remarks>
-/// <param name="region">Where they are.</param>
-/// <param name="bodiesMax">The most that there can be: memory grows with it, to 13 MB at the bound.</param>
+/// <param name="region">The region to simulate.</param>
+/// <param name="bodiesMax">The capacity in bodies. Memory grows with it, to 13 MB at <see cref="BodiesPerRegionMax"/>.</param>
 public sealed partial class BodyWorld(RegionId region, int bodiesMax = BodyWorld.BodiesPerRegionMax)
 {
-    /// <summary>Bodies in one region; a further one is refused as <see cref="BodyRefusal.RegionFull"/>.</summary>
+    /// <summary>The default capacity of a region in bodies. Further bodies are rejected with <see cref="BodyRefusal.RegionFull"/>.</summary>
     public const int BodiesPerRegionMax = 4096;
 
     /// <summary>
-    /// Pairs of bodies that touch in one tick. Further pairs, in the order of ids, are not felt in that tick, and counted in
+    /// The maximum number of touching body pairs per tick at the default capacity. Further pairs, in id order, are ignored for that tick and counted in
     /// <see cref="ContactsDropped"/>.
     /// </summary>
     public const int PairsMax = PairsPerBody * BodiesPerRegionMax;
 
-    /// <summary>Points at which bodies touch each other in one tick; at the bound as <see cref="PairsMax"/>.</summary>
+    /// <summary>The maximum number of contact points between bodies per tick. The excess is handled as for <see cref="PairsMax"/>.</summary>
     public const int PairPointsMax = PairPointsPerBody * BodiesPerRegionMax;
 
-    /// <summary>Points at which bodies touch ground or players in one tick; at the bound as <see cref="PairsMax"/>.</summary>
+    /// <summary>
+    /// The maximum number of contact points with terrain, structures and players per tick. The excess is handled as for <see cref="PairsMax"/>.
+    /// </summary>
     public const int GroundPointsMax = GroundPointsPerBody * BodiesPerRegionMax;
 
-    /// <summary>Players that bodies feel; further ones are not felt.</summary>
+    /// <summary>The maximum number of players that collide with bodies. Further players are ignored.</summary>
     public const int PlayersMax = 2048;
 
-    /// <summary>Pairs of a player and a body near it; at the bound as <see cref="PairsMax"/>.</summary>
+    /// <summary>The maximum number of pairs of a player and a nearby body. The excess is handled as for <see cref="PairsMax"/>.</summary>
     public const int PlayerPairsMax = 4 * PlayersMax;
 
-    /// <summary>Bodies near one body that are looked at; further ones, by level and cell, are not felt in that tick.</summary>
+    /// <summary>The maximum number of broad-phase neighbours per body. Further ones, by grid level and cell, are ignored for that tick.</summary>
     public const int NeighboursMax = 512;
 
-    /// <summary>No body is faster: what would be is slowed to it.</summary>
+    /// <summary>The maximum speed. Faster bodies are clamped to it.</summary>
     public const float SpeedMetresPerSecondMax = 60;
 
-    /// <summary>No body spins faster.</summary>
+    /// <summary>The maximum angular speed. Faster spins are clamped to it.</summary>
     public const float SpinRadiansPerSecondMax = 40;
 
-    /// <summary>The lightest body.</summary>
+    /// <summary>The minimum mass of a body.</summary>
     public const float MassKilogramsMin = 0.01f;
 
-    /// <summary>The heaviest body.</summary>
+    /// <summary>The maximum mass of a body.</summary>
     public const float MassKilogramsMax = 100_000;
 
-    /// <summary>The largest coefficient of friction.</summary>
+    /// <summary>The maximum friction coefficient.</summary>
     public const float FrictionMax = 2;
 
-    /// <summary>
-    /// How far outside the region's cube a body may be. One that would go further stays where it is and sleeps, until its owner moves it on.
-    /// </summary>
+    /// <summary>How far outside the region a body may be. A body that would go further stops and sleeps until its owner transfers it.</summary>
     public const double MarginMetres = 2 * RegionId.BorderZoneMetres;
 
-    /// <summary>Ticks that every body of an island must be at rest for it to sleep.</summary>
+    /// <summary>The number of ticks for which all bodies of an island must be at rest before it sleeps.</summary>
     public const int RestTicksToSleep = ProtocolLimits.TickRate / 2;
 
     private const float SecondsPerTick = 1f / ProtocolLimits.TickRate;
@@ -96,28 +95,28 @@ public sealed partial class BodyWorld(RegionId region, int bodiesMax = BodyWorld
     private int _asleepCount;
     private bool _sleepersChanged = true;
 
-    /// <summary>Where these bodies are.</summary>
-    public RegionId Region { get; } = region.IsNone ? throw new ArgumentException("Bodies live in a region.", nameof(region)) : region;
+    /// <summary>The simulated region.</summary>
+    public RegionId Region { get; } = region.IsNone ? throw new ArgumentException("The region id must not be the default value.", nameof(region)) : region;
 
-    /// <summary>The most that there can be here.</summary>
+    /// <summary>The capacity in bodies.</summary>
     public int BodiesMax { get; } = bodiesMax;
 
-    /// <summary>How many bodies there are.</summary>
+    /// <summary>The number of bodies.</summary>
     public int Count { get; private set; }
 
-    /// <summary>How many of them do not sleep.</summary>
+    /// <summary>The number of awake bodies.</summary>
     public int AwakeCount => Count - _asleepCount;
 
-    /// <summary>Points at which bodies touched something, or nearly did, in the last tick.</summary>
+    /// <summary>The number of contact points in the last tick, including speculative ones.</summary>
     public int ContactCount => _pairPointCount + _groundPointCount;
 
-    /// <summary>Pairs and points that were over a bound, since the start.</summary>
+    /// <summary>The total number of pairs and contact points that were dropped at a limit.</summary>
     public long ContactsDropped { get; private set; }
 
-    /// <summary>Bodies that were stopped at the margin, or whose motion was no number, since the start.</summary>
+    /// <summary>The total number of times that a body was stopped at the margin or because its motion was not finite.</summary>
     public long BodiesStopped { get; private set; }
 
-    /// <summary>Takes a body, or says why not; nothing has changed then.</summary>
+    /// <summary>Adds a body, or returns why it was rejected. A rejection changes nothing.</summary>
     public BodyRefusal Add(in BodyRecord record)
     {
         var refusal = Judge(record);
@@ -134,7 +133,7 @@ public sealed partial class BodyWorld(RegionId region, int bodiesMax = BodyWorld
         return BodyRefusal.None;
     }
 
-    /// <summary>Takes a body out and wakes those near it. False if it is not here.</summary>
+    /// <summary>Removes a body and wakes those near it. Returns false if the id is unknown.</summary>
     public bool Remove(BodyId id)
     {
         var row = FindRow(id);
@@ -148,7 +147,7 @@ public sealed partial class BodyWorld(RegionId region, int bodiesMax = BodyWorld
         return true;
     }
 
-    /// <summary>A body as it is after the last tick. False if it is not here.</summary>
+    /// <summary>Gets a body's current state. Returns false if the id is unknown.</summary>
     public bool TryGet(BodyId id, out BodyRecord record)
     {
         var row = FindRow(id);
@@ -156,13 +155,13 @@ public sealed partial class BodyWorld(RegionId region, int bodiesMax = BodyWorld
         return row >= 0;
     }
 
-    /// <summary>The body at a row: 0 to <see cref="Count"/>, ascending by id. Rows move when bodies come and go.</summary>
+    /// <summary>The body in a row from 0 to <see cref="Count"/> - 1, in ascending id order. Rows shift when bodies are added or removed.</summary>
     public BodyRecord this[int row]
     {
         get
         {
             if ((uint)row >= (uint)Count)
-                throw new ArgumentOutOfRangeException(nameof(row), row, $"There are {Count} bodies.");
+                throw new ArgumentOutOfRangeException(nameof(row), row, $"The row must be at least 0 and less than the body count, {Count}.");
 
             var (place, rotation) = (_places[row], _rotations[row]);
             return new BodyRecord(
@@ -172,10 +171,10 @@ public sealed partial class BodyWorld(RegionId region, int bodiesMax = BodyWorld
         }
     }
 
-    /// <summary>Pushes a body and wakes it. False if it is not here, or the push is no finite number.</summary>
-    /// <param name="id">Which body.</param>
-    /// <param name="impulse">Newton seconds.</param>
-    /// <param name="arm">Metres from the body's centre to where it is pushed.</param>
+    /// <summary>Applies an impulse to a body and wakes it. Returns false if the id is unknown or the impulse or its result is not finite.</summary>
+    /// <param name="id">The body's id.</param>
+    /// <param name="impulse">The impulse in newton seconds.</param>
+    /// <param name="arm">The offset from the body's centre to the point of application, in metres.</param>
     public bool Push(BodyId id, Vector3 impulse, Vector3 arm)
     {
         var row = FindRow(id);
@@ -194,12 +193,12 @@ public sealed partial class BodyWorld(RegionId region, int bodiesMax = BodyWorld
         return true;
     }
 
-    /// <summary>Wakes the bodies near a place, with their islands: the ground there has changed.</summary>
-    /// <param name="place">The middle of the change.</param>
-    /// <param name="radiusMetres">How far it reaches.</param>
+    /// <summary>Wakes the bodies near a position, with their islands. Call it after the terrain there has changed.</summary>
+    /// <param name="place">The centre of the change.</param>
+    /// <param name="radiusMetres">The radius of the change.</param>
     public void WakeNear(WorldPosition place, double radiusMetres) => WakeNear(DoubleVector.From(place), radiusMetres);
 
-    /// <summary>A number over everything that the next tick depends on, except the impulses kept from the last one.</summary>
+    /// <summary>Returns a hash of all body state that the next tick depends on, except the warm-start impulses.</summary>
     public ulong StateHash()
     {
         var hash = (ulong)Count;

@@ -3,41 +3,39 @@ using PlanetarySurvival.Contracts.Space;
 
 namespace PlanetarySurvival.World.Bodies;
 
-/// <summary>What decides about the owner of a body's contact island; both sides of a border know it of every body in the border zone.</summary>
-/// <param name="Id">Which body.</param>
-/// <param name="Place">Its centre.</param>
-/// <param name="MassGrams">Its mass; a whole number, so that a sum is the same in every order.</param>
-/// <param name="Owner">The region that owns it now.</param>
+/// <summary>The properties of a body that determine the owner of its contact island. Both neighbours know them for every body in the border zone.</summary>
+/// <param name="Id">The body's id.</param>
+/// <param name="Place">The position of its centre.</param>
+/// <param name="MassGrams">Its mass, as an integer so that sums do not depend on their order.</param>
+/// <param name="Owner">The region that currently owns it.</param>
 /// <param name="OwnedSinceTick">The tick in which that region became its owner.</param>
 public readonly record struct IslandBody(BodyId Id, WorldPosition Place, long MassGrams, RegionId Owner, long OwnedSinceTick);
 
-/// <summary>
-/// Which region owns the bodies of a contact island: all of them one region, since bodies that push each other must be solved together.
-/// </summary>
+/// <summary>Decides which region owns a contact island. One region owns all its bodies, because bodies that push each other must be solved together.</summary>
 /// <remarks>
-/// <para>The owner of the body of the lowest id keeps the island while the centre of mass is in its region or hardly outside; else it goes to the
-/// region that the centre of mass is in. The centre of mass, rather than a body, so that a truck does not follow a pebble that rolls under it; the
-/// lowest id only where bodies of several owners have met, since both sides see the same one.</para>
-/// <para>Two things keep an island from going to and fro: the centre of mass must be <see cref="HysteresisMetres"/> outside before the island
-/// leaves, and bodies that have just changed their owner keep it for <see cref="HoldTicks"/>, so that a contact that comes and goes at the border
-/// moves nothing. Bodies that meet are joined at once, whatever they changed before: two owners of one island would be worse than a further
-/// handover.</para> <para>All in integers, and independent of the order of bodies and regions: who knows the same contacts decides the same.</para>
+/// <para>The owner of the body with the lowest id keeps the island while its centre of mass is inside that region or just outside; otherwise the island goes to
+/// the region that contains the centre of mass. Using the centre of mass keeps a truck from following a pebble that rolls under it. The lowest id matters only
+/// when bodies of several owners meet, and both sides agree on it.</para>
+/// <para>Two rules prevent flapping: the centre of mass must be <see cref="HysteresisMetres"/> outside before the island moves, and bodies that have just
+/// changed owner keep it for <see cref="HoldTicks"/>, so that an intermittent contact at the boundary transfers nothing. Bodies of different owners that meet
+/// are merged immediately regardless, because two owners of one island would be worse than another transfer.</para>
+/// <para>The decision is deterministic and independent of the order of bodies and regions, so servers that know the same contacts agree.</para>
 /// </remarks>
 public static class IslandOwner
 {
     /// <summary>How far outside its owner's region an island's centre of mass may be.</summary>
     public const int HysteresisMetres = 2;
 
-    /// <summary>Ticks for which bodies that have changed their owner keep the new one: a second.</summary>
+    /// <summary>The number of ticks for which bodies keep a new owner: one second.</summary>
     public const int HoldTicks = ProtocolLimits.TickRate;
 
-    /// <summary>An island that is held does not stray further than this outside its owner's region: beyond it the owner has no ground.</summary>
+    /// <summary>How far outside its owner's region an island may be during <see cref="HoldTicks"/>. Beyond that the owner has no terrain.</summary>
     public const int HoldMetresMax = RegionId.BorderZoneMetres / 2;
 
-    /// <summary>The owner of a contact island from the next tick on.</summary>
-    /// <param name="island">All bodies that touch each other, in any order; one at least.</param>
-    /// <param name="regions">The regions that exist around, in any order; no two share space.</param>
-    /// <param name="tick">The tick in which the question is asked.</param>
+    /// <summary>Returns the owner of a contact island from the next tick on.</summary>
+    /// <param name="island">All bodies of the island, in any order.</param>
+    /// <param name="regions">The existing regions nearby, in any order. They must not overlap.</param>
+    /// <param name="tick">The current tick.</param>
     /// <returns>One of the regions; <c>default</c> if there are none or the island is empty.</returns>
     public static RegionId Decide(ReadOnlySpan<IslandBody> island, ReadOnlySpan<RegionId> regions, long tick)
     {

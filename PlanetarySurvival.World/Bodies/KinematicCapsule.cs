@@ -7,19 +7,19 @@ using PlanetarySurvival.World.Space;
 namespace PlanetarySurvival.World.Bodies;
 
 /// <summary>
-/// A player as bodies feel it: an upright capsule that moves as it likes and pushes what is in its way. One that is not finite, or larger than a box
-/// may be, is not felt.
+/// A player as the rigid-body simulation sees it: an upright kinematic capsule that pushes bodies and is not pushed. A capsule that is not finite, or larger
+/// than the largest box, is ignored.
 /// </summary>
-/// <param name="X">The point between the feet, metres from the planet's centre.</param>
-/// <param name="Y">The point between the feet, metres from the planet's centre.</param>
-/// <param name="Z">The point between the feet, metres from the planet's centre.</param>
-/// <param name="Velocity">Metres a second; what is faster than <see cref="BodyWorld.SpeedMetresPerSecondMax"/> counts as that.</param>
-/// <param name="RadiusMetres">Of the capsule.</param>
-/// <param name="HeightMetres">From the lowest point to the highest.</param>
+/// <param name="X">The x of the point between the feet, in metres from the planet's centre.</param>
+/// <param name="Y">The y of that point.</param>
+/// <param name="Z">The z of that point.</param>
+/// <param name="Velocity">The velocity in m/s, clamped to <see cref="BodyWorld.SpeedMetresPerSecondMax"/>.</param>
+/// <param name="RadiusMetres">The capsule's radius.</param>
+/// <param name="HeightMetres">The total height, including both caps.</param>
 public readonly record struct KinematicCapsule(double X, double Y, double Z, Vector3 Velocity, float RadiusMetres, float HeightMetres)
 {
-    /// <summary>The capsule with which a player walks.</summary>
-    /// <param name="body">Relative to <paramref name="origin"/>.</param>
+    /// <summary>Returns the collision capsule of a player.</summary>
+    /// <param name="body">The player's body, relative to <paramref name="origin"/>.</param>
     /// <param name="origin">The origin of the player's region.</param>
     public static KinematicCapsule Of(in PlayerBody body, WorldPosition origin)
     {

@@ -14,12 +14,12 @@ internal sealed class ContentEntry
     {
         _label = label;
         if (element.ValueKind != JsonValueKind.Object)
-            throw Wrong("is no object");
+            throw Wrong("must be a JSON object");
 
         foreach (var field in element.EnumerateObject())
         {
             if (!_fields.TryAdd(field.Name, field.Value))
-                throw Wrong($"has '{field.Name}' twice");
+                throw Wrong($"has a duplicate field '{field.Name}'");
         }
     }
 
@@ -35,7 +35,7 @@ internal sealed class ContentEntry
 
     public FormatException Wrong(string what) => new($"{_label} {what}.");
 
-    public JsonElement Take(string field) => _fields.Remove(field, out var value) ? value : throw Wrong($"has no '{field}'");
+    public JsonElement Take(string field) => _fields.Remove(field, out var value) ? value : throw Wrong($"is missing the required field '{field}'");
 
     public uint Number(string field, uint min, uint max) => Number(field, Take(field), min, max);
 
@@ -57,7 +57,7 @@ internal sealed class ContentEntry
         var amounts = new ContentEntry($"{_label}, '{field}'", Take(field));
         return amounts._fields.Count > 0
             ? [.. amounts._fields.Select(amount => (amount.Key, amounts.Number(amount.Key, amount.Value, 1, max)))]
-            : throw Wrong($"has nothing in '{field}'");
+            : throw Wrong($"must list at least one item in '{field}'");
     }
 
     /// <summary>The named entries of a list.</summary>
@@ -67,17 +67,19 @@ internal sealed class ContentEntry
     public void End()
     {
         if (_fields.Count > 0)
-            throw Wrong($"has '{_fields.Keys.First()}', which means nothing");
+            throw Wrong($"has an unexpected field '{_fields.Keys.First()}'");
     }
 
     private JsonElement[] List(string field) =>
-        Take(field) is { ValueKind: JsonValueKind.Array } list ? [.. list.EnumerateArray()] : throw Wrong($"has no list in '{field}'");
+        Take(field) is { ValueKind: JsonValueKind.Array } list ? [.. list.EnumerateArray()] : throw Wrong($"must have an array in '{field}'");
 
     private string Text(string field, JsonElement value) =>
-        value.ValueKind == JsonValueKind.String && value.GetString() is { Length: > 0 } text ? text : throw Wrong($"has no text in '{field}'");
+        value.ValueKind == JsonValueKind.String && value.GetString() is { Length: > 0 } text
+            ? text
+            : throw Wrong($"must have a non-empty string in '{field}'");
 
     private uint Number(string field, JsonElement value, uint min, uint max) =>
         value.ValueKind == JsonValueKind.Number && value.TryGetUInt32(out var number) && number >= min && number <= max
             ? number
-            : throw Wrong($"has {value.GetRawText()} as '{field}': a whole number from {min} to {max} is meant");
+            : throw Wrong($"has {value.GetRawText()} as '{field}': expected an integer from {min} to {max}");
 }

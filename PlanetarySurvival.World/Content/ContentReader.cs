@@ -59,7 +59,7 @@ internal sealed class ContentReader
         }
         catch (JsonException exception)
         {
-            throw new FormatException($"The content is no JSON: {exception.Message}", exception);
+            throw new FormatException($"The content is not valid JSON: {exception.Message}", exception);
         }
     }
 
@@ -77,7 +77,7 @@ internal sealed class ContentReader
         for (byte i = 0; i < Inventory.MaterialCount; i++)
         {
             if (!_items.Values.Any(kind => kind.Item.Number == i))
-                throw new FormatException($"Item {i} is missing: the planet is made of it.");
+                throw new FormatException($"Item {i} is missing: every terrain material (0 to {Inventory.MaterialCount - 1}) must be defined.");
         }
 
         foreach (var entry in all.Entries("technologies", "Technology"))
@@ -110,10 +110,12 @@ internal sealed class ContentReader
         for (var i = Item.MaterialsMax; i < Inventory.ItemCount; i++)
         {
             if (materials[i] > 0)
-                throw entry.Wrong("consists of something that is no material itself");
+                throw entry.Wrong("lists a crafted item in 'of': only terrain materials are allowed");
         }
 
-        return grams <= GramsMax ? new ItemKind(item, entry.Name, grams, stack, materials) : throw entry.Wrong($"weighs {grams} g, more than {GramsMax}");
+        return grams <= GramsMax
+            ? new ItemKind(item, entry.Name, grams, stack, materials)
+            : throw entry.Wrong($"weighs {grams} g: the maximum is {GramsMax} g");
     }
 
     /// <summary>A technology can only need those before it, so none can need each other.</summary>
@@ -121,7 +123,7 @@ internal sealed class ContentReader
     {
         var needs = 0UL;
         foreach (var name in entry.Names("needs"))
-            needs |= 1UL << Find(_technologies, entry, "technology before it", name).Number;
+            needs |= 1UL << Find(_technologies, entry, "previously defined technology", name).Number;
         return new Technology(
             (int)entry.Number("number", 0, Progress.TechnologiesMax - 1), entry.Name, entry.Number("experience", 0, ExperienceMax), needs);
     }
@@ -134,7 +136,7 @@ internal sealed class ContentReader
         {
             var (had, has) = (before[material.Item.Number], after[material.Item.Number]);
             if (had != has)
-                throw entry.Wrong($"takes {had} units of {material.Name} in all that it takes, and gives {has}");
+                throw entry.Wrong($"does not conserve {material.Name}: its inputs contain {had} units and its outputs {has}");
         }
 
         var technology = entry.OptionalName("technology") is { } name ? Find(_technologies, entry, "technology", name) : null;
@@ -148,7 +150,7 @@ internal sealed class ContentReader
         var machine = entry.OptionalEntry("machine") is { } work ? ReadMachine(work) : null;
         var walls = entry.OptionalNumber("walls", CentimetresMin, WallCentimetresMax) / 100f;
         if (walls > 0 && (2 * shape.HalfX < SolidPart.DoorWidthMetres + 2 * walls || 2 * shape.HalfY < SolidPart.DoorHeightMetres + walls))
-            throw entry.Wrong("is too small for a door between its walls");
+            throw entry.Wrong("is too small for a doorway: increase 'width' or 'height', or reduce 'walls'");
 
         return new StructureKind(
             new Item((byte)entry.Number("number", Inventory.ItemCount, byte.MaxValue)), entry.Name, ReadItems(entry, "takes"), shape,
@@ -169,7 +171,7 @@ internal sealed class ContentReader
             "burn" => MachineWork.Burn,
             "carry" => MachineWork.Carry,
             "charge" => MachineWork.Charge,
-            var other => throw entry.Wrong($"has '{other}' as 'work': mine, make, burn, carry or charge is meant"),
+            var other => throw entry.Wrong($"has '{other}' as 'work': expected mine, make, burn, carry or charge"),
         };
         var kind = new MachineKind(
             work,
@@ -180,7 +182,7 @@ internal sealed class ContentReader
             work == MachineWork.Make ? [.. entry.Names("recipes").Select(name => Find(_recipes, entry, "recipe", name))] : []);
         entry.End();
         if (work == MachineWork.Make && kind.Recipes.Count == 0)
-            throw entry.Wrong("follows no recipes");
+            throw entry.Wrong("must list at least one recipe in 'recipes'");
 
         // A conveyor would carry away what the machine is about to use.
         foreach (var recipe in kind.Recipes)
@@ -188,7 +190,7 @@ internal sealed class ContentReader
             for (var i = 0; i < Inventory.ItemCount; i++)
             {
                 if (recipe.Takes[i] > 0 && recipe.Gives[i] > 0)
-                    throw entry.Wrong($"follows '{recipe.Name}', which gives some of what it takes");
+                    throw entry.Wrong($"cannot run recipe '{recipe.Name}': an item is both its input and its output");
             }
         }
 
@@ -216,15 +218,15 @@ internal sealed class ContentReader
     }
 
     private static T Find<T>(Dictionary<string, T> all, ContentEntry entry, string what, string name) =>
-        all.TryGetValue(name, out var found) ? found : throw entry.Wrong($"names '{name}', and there is no such {what}");
+        all.TryGetValue(name, out var found) ? found : throw entry.Wrong($"refers to '{name}', but there is no {what} with that name");
 
     private static void Add<T, TNumber>(Dictionary<string, T> all, ContentEntry entry, T one, Func<T, TNumber> number)
         where TNumber : INumber<TNumber>
     {
         entry.End();
         if (all.Values.Any(other => number(other) == number(one)))
-            throw entry.Wrong($"has the number {number(one)}, as another one has");
+            throw entry.Wrong($"has the number {number(one)}, which is already in use");
         if (!all.TryAdd(entry.Name, one))
-            throw entry.Wrong("is there twice");
+            throw entry.Wrong("is defined twice");
     }
 }

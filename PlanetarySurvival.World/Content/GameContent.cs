@@ -3,9 +3,7 @@ using PlanetarySurvival.World.Edits;
 
 namespace PlanetarySurvival.World.Content;
 
-/// <summary>
-/// What there is to carry, to make, to learn and to build: data, the same on every server and client. Immutable, so any number of threads may ask at once.
-/// </summary>
+/// <summary>The definitions of all items, recipes, technologies and structures, identical on every server and client. Immutable and thread-safe.</summary>
 public sealed class GameContent
 {
     private readonly ItemKind?[] _items = new ItemKind?[Inventory.ItemCount];
@@ -26,13 +24,13 @@ public sealed class GameContent
         _structures = structures.ToDictionary(kind => (ulong)kind.Item.Number);
     }
 
-    /// <summary>That of the game: <c>Content/items.json</c>.</summary>
+    /// <summary>The game's built-in content, from <c>Content/items.json</c>.</summary>
     public static GameContent Standard { get; } = ContentReader.ReadStandard();
 
-    /// <summary>Who carries more grams takes nothing up.</summary>
+    /// <summary>The carry limit by weight. A player above it cannot pick anything up.</summary>
     public uint CarriedGramsMax { get; }
 
-    /// <summary>Who carries more stacks takes nothing up.</summary>
+    /// <summary>The carry limit in stacks. A player above it cannot pick anything up.</summary>
     public uint CarriedStacksMax { get; }
 
     /// <summary>All items.</summary>
@@ -44,31 +42,29 @@ public sealed class GameContent
     /// <summary>All recipes.</summary>
     public IReadOnlyList<Recipe> Recipes { get; }
 
-    /// <summary>All kinds of structures.</summary>
+    /// <summary>All structure types.</summary>
     public IReadOnlyList<StructureKind> Structures { get; }
 
     /// <summary>
-    /// Reads content. Throws <see cref="FormatException"/>, which names the entry, for anything that cannot be: names that do not exist, numbers out of
-    /// range, what is there twice, technologies that need each other, recipes whose products consist of other materials than what went into them.
+    /// Parses content. Throws a <see cref="FormatException"/> that names the invalid entry for unknown names, numbers out of range, duplicates, cyclic
+    /// technology prerequisites, and recipes that do not conserve materials.
     /// </summary>
-    /// <param name="json">As in <c>Content/items.json</c>.</param>
+    /// <param name="json">JSON in the format of <c>Content/items.json</c>.</param>
     public static GameContent Parse(string json) => ContentReader.Read(json);
 
-    /// <summary>What is known of an item; null if there is none with that number.</summary>
+    /// <summary>Returns the definition of an item, or null if there is none.</summary>
     public ItemKind? Find(Item item) => item.Number < Inventory.ItemCount ? _items[item.Number] : null;
 
-    /// <summary>The technology with a number, or null.</summary>
+    /// <summary>Returns the technology with a number, or null.</summary>
     public Technology? FindTechnology(ulong number) => number < Progress.TechnologiesMax ? _technologies[number] : null;
 
-    /// <summary>The recipe with a number, or null.</summary>
+    /// <summary>Returns the recipe with a number, or null.</summary>
     public Recipe? FindRecipe(ulong number) => _recipes.GetValueOrDefault(number);
 
-    /// <summary>The kind of structure with a number, or null.</summary>
+    /// <summary>Returns the structure type with a number, or null.</summary>
     public StructureKind? FindStructure(ulong number) => _structures.GetValueOrDefault(number);
 
-    /// <summary>
-    /// Adds what items consist of. Nothing that players make changes the sum, so that a check of it finds whatever is lost or there twice.
-    /// </summary>
+    /// <summary>Adds the raw materials that items consist of to a sum. Crafting conserves that sum, so checking it detects lost or duplicated items.</summary>
     public void AddMaterials(ref MaterialAmounts sum, Item item, long units)
     {
         if (Find(item) is not { } kind)

@@ -2,10 +2,10 @@ using PlanetarySurvival.Contracts.Players;
 
 namespace PlanetarySurvival.World.Content;
 
-/// <summary>What there is to know of a kind of item.</summary>
-/// <param name="Item">Its number.</param>
-/// <param name="Name">As people call it.</param>
-/// <param name="Grams">What a unit weighs.</param>
-/// <param name="Stack">Units that are carried as one stack.</param>
-/// <param name="Materials">What a unit consists of: of a material itself, of what is made all that went into it.</param>
+/// <summary>The definition of an item.</summary>
+/// <param name="Item">The item number.</param>
+/// <param name="Name">The display name.</param>
+/// <param name="Grams">The weight of one unit.</param>
+/// <param name="Stack">The number of units in a full stack.</param>
+/// <param name="Materials">The raw materials in one unit: for a material, itself; for a crafted item, everything that went into it.</param>
 public sealed record ItemKind(Item Item, string Name, uint Grams, uint Stack, Inventory Materials);

@@ -1,20 +1,20 @@
 namespace PlanetarySurvival.World.Content;
 
-/// <summary>What a machine does.</summary>
+/// <summary>The function of a machine.</summary>
 public enum MachineWork
 {
-    /// <summary>Brings out what the ground under it is made of.</summary>
+    /// <summary>A miner: extracts the material under it.</summary>
     Mine,
 
-    /// <summary>Follows a recipe.</summary>
+    /// <summary>A crafting machine: runs a recipe.</summary>
     Make,
 
-    /// <summary>Makes power of fuel.</summary>
+    /// <summary>A generator: burns fuel to produce power.</summary>
     Burn,
 
-    /// <summary>Takes things from one machine or storage to another.</summary>
+    /// <summary>A conveyor: moves items from one machine or storage to another.</summary>
     Carry,
 
-    /// <summary>Keeps power for later.</summary>
+    /// <summary>A battery: stores energy.</summary>
     Charge,
 }

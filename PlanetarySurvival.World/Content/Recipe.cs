@@ -2,11 +2,11 @@ using PlanetarySurvival.Contracts.Players;
 
 namespace PlanetarySurvival.World.Content;
 
-/// <summary>How to make something.</summary>
-/// <param name="Number">Sent: only ever added.</param>
-/// <param name="Name">What is done.</param>
-/// <param name="Takes">What is used up.</param>
-/// <param name="Gives">What comes out. It consists of the same materials as what is used up.</param>
-/// <param name="Technology">That has to be known; null if everybody knows how.</param>
-/// <param name="Experience">Gained by doing it.</param>
+/// <summary>A crafting recipe.</summary>
+/// <param name="Number">The recipe number. It is sent, so numbers are only added.</param>
+/// <param name="Name">The display name.</param>
+/// <param name="Takes">The inputs.</param>
+/// <param name="Gives">The outputs, which consist of the same raw materials as the inputs.</param>
+/// <param name="Technology">The required technology; null if there is none.</param>
+/// <param name="Experience">The experience gained by crafting it once.</param>
 public sealed record Recipe(int Number, string Name, Inventory Takes, Inventory Gives, Technology? Technology, uint Experience);

@@ -1,8 +1,8 @@
 namespace PlanetarySurvival.World.Content;
 
-/// <summary>Something to learn, after which more can be made.</summary>
-/// <param name="Number">Sent and stored as a bit: only ever added, at most 63.</param>
-/// <param name="Name">As people call it.</param>
-/// <param name="Experience">Spent on it.</param>
-/// <param name="Needs">Those that it builds on: bit i for number i.</param>
+/// <summary>A technology, which unlocks recipes.</summary>
+/// <param name="Number">The technology's number, 0 to 63. It is sent and stored as a bit index, so numbers are only added.</param>
+/// <param name="Name">The display name.</param>
+/// <param name="Experience">The cost in experience.</param>
+/// <param name="Needs">The prerequisites: bit i for technology i.</param>
 public sealed record Technology(int Number, string Name, uint Experience, ulong Needs);

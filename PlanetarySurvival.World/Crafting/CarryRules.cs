@@ -4,16 +4,16 @@ using PlanetarySurvival.World.Content;
 namespace PlanetarySurvival.World.Crafting;
 
 /// <summary>
-/// How much a player can carry. There is one rule for all that is gathered, dug, taken or made: who carries more than the limit takes nothing up. So the last
-/// thing may go beyond it, and nobody has to know beforehand what a ball of ground weighs.
+/// The carry limit. One rule covers gathering, digging, picking up and crafting: a player who is already over the limit cannot add anything. The last addition
+/// may therefore exceed the limit, and the weight of a dig need not be known in advance.
 /// </summary>
 public static class CarryRules
 {
-    /// <summary>Whether a player has to lay something down before taking more up.</summary>
+    /// <summary>Whether a player is over the carry limit and must drop something before picking up more.</summary>
     public static bool IsOverloaded(GameContent content, in Inventory inventory) =>
         Grams(content, inventory) > content.CarriedGramsMax || Stacks(content, inventory) > content.CarriedStacksMax;
 
-    /// <summary>What everything weighs.</summary>
+    /// <summary>Returns the total weight in grams.</summary>
     public static ulong Grams(GameContent content, in Inventory inventory)
     {
         var grams = 0UL;
@@ -26,7 +26,7 @@ public static class CarryRules
         return grams;
     }
 
-    /// <summary>How many stacks everything makes, those that are not full included.</summary>
+    /// <summary>Returns the number of stacks, including partial ones.</summary>
     public static ulong Stacks(GameContent content, in Inventory inventory)
     {
         var stacks = 0UL;

@@ -5,15 +5,15 @@ using PlanetarySurvival.World.Content;
 namespace PlanetarySurvival.World.Crafting;
 
 /// <summary>
-/// Making and learning: what a player does without the world. The server decides by this code and the client predicts by it, so that the new item is there at
-/// once.
+/// Crafting and unlocking technologies: the actions that affect only the player. The server applies these rules and the client predicts with them, so a crafted
+/// item appears without a round trip.
 /// </summary>
 public static class CraftRules
 {
-    /// <summary>Whether an action is one of those that these rules are for.</summary>
+    /// <summary>Whether these rules handle the action type.</summary>
     public static bool AreFor(PlayerActionKind kind) => kind is PlayerActionKind.Craft or PlayerActionKind.Learn;
 
-    /// <summary>Does it, or says why not: then nothing has changed.</summary>
+    /// <summary>Applies the action, or returns why it was rejected. A rejection changes nothing.</summary>
     public static ActionRefusal Apply(GameContent content, in PlayerAction action, ref Inventory inventory, ref Progress progress) => action.Kind switch
     {
         PlayerActionKind.Craft => Craft(content, action.Target, action.Size, ref inventory, ref progress),
@@ -21,7 +21,7 @@ public static class CraftRules
         _ => ActionRefusal.Impossible,
     };
 
-    /// <summary>Experience that was not spent on technologies yet.</summary>
+    /// <summary>Returns the experience that has not been spent on technologies.</summary>
     public static uint ExperienceLeft(GameContent content, in Progress progress)
     {
         var spent = 0UL;

@@ -2,12 +2,12 @@ using PlanetarySurvival.Contracts.Players;
 
 namespace PlanetarySurvival.World.Crafting;
 
-/// <summary>What work teaches. Recipes say it of themselves.</summary>
+/// <summary>The experience rewards for gathering and digging. Recipes define their own.</summary>
 public static class Lessons
 {
-    /// <summary>For each unit that was gathered by hand.</summary>
+    /// <summary>The experience for each unit gathered by hand.</summary>
     public const uint Gathering = 1;
 
-    /// <summary>For what was dug: one for each voxel full, and one for what is left over.</summary>
+    /// <summary>Returns the experience for dug units: one point per full voxel (64 units), rounded up.</summary>
     public static ulong Digging(ulong units) => (units + PlayerAction.UnitsPerSize - 1) / PlayerAction.UnitsPerSize;
 }

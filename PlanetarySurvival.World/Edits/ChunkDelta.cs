@@ -5,42 +5,44 @@ using PlanetarySurvival.Contracts.Space;
 namespace PlanetarySurvival.World.Edits;
 
 /// <summary>
-/// What edits made of one chunk: the voxels that differ from the planet's, each with its density, its material, and the version of the chunk at which
-/// it was changed. The base itself is not stored; the planet has it. For one thread.
+/// The terrain edits of one chunk: the voxels that differ from the generated terrain (the base), each with its density, its material and the chunk version at
+/// which it changed. The base is not stored, because the planet can regenerate it. Not thread-safe.
 /// </summary>
 /// <remarks>
-/// <para><em>Version.</em> Each edit that changes a voxel of the chunk raises its version by one and marks those voxels with it. It stops at
-/// <see cref="uint.MaxValue"/>, after an edit every tick for a year and a half.</para>
-/// <para><em>Merge.</em> A delta is a map from voxels to (version, density, material). The merge of two deltas on the same base has the voxels of
-/// both; of one that is in both, the entry of the greater version, then of the lower density (a hole is safer than rock around a body), then of the
-/// greater material. The merged version is the greater one. Every part of that is a maximum in a total order, hence commutative, associative and
-/// idempotent: copies that have seen the same deltas are the same, in whatever order they came. A voxel that was set back to the base has left its
-/// delta, so an older copy brings its edit back: where one delta is known to have come after the other, take it whole and do not merge.</para>
-/// <para><em>Bytes.</em> Little-endian; blocks of 4³ voxels in ascending order of their number x + 8 y + 64 z.<code>
+/// <para><em>Version.</em> Each edit that changes the chunk increments its version and tags the changed voxels with it. The version saturates at
+/// <see cref="uint.MaxValue"/>, which takes an edit every tick for a year and a half.</para>
+/// <para><em>Merge.</em> A delta maps voxels to (version, density, material). Merging two deltas with the same base gives the union of their voxels. For
+/// a voxel in both, the higher version wins, then the lower density (a hole is safer than rock around a body), then the higher material. The merged
+/// version is the higher one. Each rule is a maximum in a total order, so merging is commutative, associative and idempotent: copies that have merged
+/// the same deltas are equal, in any order. There are no tombstones: a voxel restored to the base leaves the delta, so merging an older copy brings
+/// its edit back. If one delta is known to be newer, replace instead of merging.</para>
+/// <para><em>Encoding.</em> Little-endian. Blocks of 4³ voxels follow in ascending order of their number, x + 8 y + 64 z.<code>
 /// offset  size  field
 ///      0     1  Format    1
 ///      1     4  Version
 ///      5     2  Blocks    0 to 512
-/// of each block:
-///      0     2  bits 0 to 8 its number; 9 all 64 voxels are changed; 10 they have one density; 11 one material; 12 one age; 13 ages of four bytes
-///      2     8  the changed voxels, bit x + 4 y + 16 z; absent if bit 9 is set
-///            1  densities, in the order of the bits; a single one if bit 10 is set
-///          1/2  materials, two in a byte, the lower half first; a single one in a byte of its own if bit 11 is set
+/// for each block:
+///      0     2  bits 0 to 8: block number; 9: all 64 voxels changed; 10: uniform density; 11: uniform material; 12: uniform age; 13: 4-byte ages
+///      2     8  mask of the changed voxels, bit x + 4 y + 16 z; absent if bit 9 is set
+///            1  densities, in mask bit order; a single one if bit 10 is set
+///          1/2  materials, two per byte, low nibble first; a single one in a byte of its own if bit 11 is set
 ///         1, 4  ages: the delta's version minus the voxel's; a single one if bit 12 is set
 /// </code></para>
 /// </remarks>
 public sealed class ChunkDelta
 {
-    /// <summary>The first byte. A reader refuses every other.</summary>
+    /// <summary>The format version in the first byte. The decoder rejects any other value.</summary>
     public const byte Format = 1;
 
-    /// <summary>The longest that <see cref="Encode(Span{byte})"/> gives: every voxel but one of each block, and no two of them alike.</summary>
+    /// <summary>
+    /// The maximum output size of <see cref="Encode(Span{byte})"/>, reached when all but one voxel of every block are changed and their values differ.
+    /// </summary>
     public const int DeltaBytesMax = HeaderBytes + BlocksMax * (2 + 8 + 63 + 32 + 63 * 4);
 
-    /// <summary>Blocks in a chunk.</summary>
+    /// <summary>The number of 4³-voxel blocks in a chunk.</summary>
     public const int BlocksMax = 512;
 
-    /// <summary>The bytes of a delta without edits: the chunk is as the planet has it.</summary>
+    /// <summary>The encoding of an empty delta: a chunk without edits.</summary>
     public static ReadOnlySpan<byte> None => [Format, 0, 0, 0, 0, 0, 0];
 
     /// <summary>In a change: the voxel is as the planet has it again.</summary>
@@ -61,7 +63,7 @@ public sealed class ChunkDelta
     private readonly int[] _blocks = new int[BlocksMax];
     private readonly ulong[] _present = new ulong[BlocksMax / 64];
 
-    /// <summary>An empty delta with memory of its own.</summary>
+    /// <summary>Creates an empty delta with its own storage.</summary>
     public ChunkDelta()
         : this(new DeltaBlocks(BlocksMax))
     {
@@ -69,13 +71,13 @@ public sealed class ChunkDelta
 
     internal ChunkDelta(DeltaBlocks store) => _store = store;
 
-    /// <summary>The greatest version of an edit in it; 0 if there was none.</summary>
+    /// <summary>The version of the latest edit; 0 if there has been none.</summary>
     public uint Version { get; internal set; }
 
-    /// <summary>How many voxels differ from the base.</summary>
+    /// <summary>The number of voxels that differ from the base.</summary>
     public int Voxels { get; private set; }
 
-    /// <summary>Whether the chunk is as the planet has it: nothing needs to be kept.</summary>
+    /// <summary>Whether the chunk has no edits, so that nothing needs to be stored.</summary>
     public bool IsNone => Voxels == 0;
 
     /// <summary>Blocks that have a changed voxel.</summary>
@@ -105,10 +107,10 @@ public sealed class ChunkDelta
         static bool IsAt(int place, int side) => side == 0 || place == (side < 0 ? 0 : 7);
     }
 
-    /// <summary>What a voxel was changed to. False if it is as the planet has it.</summary>
+    /// <summary>Gets the edited values of a voxel. Returns false if the voxel is not edited.</summary>
     /// <param name="index">The voxel's index in the chunk's arrays.</param>
-    /// <param name="density">In units of <see cref="Terrain.VoxelDensity"/>.</param>
-    /// <param name="material">A number of <see cref="Contracts.Players.Material"/>.</param>
+    /// <param name="density">The density in <see cref="Terrain.VoxelDensity"/> units.</param>
+    /// <param name="material">A <see cref="Contracts.Players.Material"/> value.</param>
     public bool TryGet(int index, out sbyte density, out byte material)
     {
         (density, material) = (default, default);
@@ -124,8 +126,8 @@ public sealed class ChunkDelta
         return true;
     }
 
-    /// <summary>Writes the delta.</summary>
-    /// <returns>How many bytes, at most <see cref="DeltaBytesMax"/>; 0 if the destination is too short, and then it holds a part.</returns>
+    /// <summary>Encodes the whole delta.</summary>
+    /// <returns>The number of bytes, at most <see cref="DeltaBytesMax"/>; 0 if the destination is too short, in which case it holds partial output.</returns>
     public int Encode(Span<byte> destination)
     {
         var next = 0;
@@ -134,11 +136,11 @@ public sealed class ChunkDelta
     }
 
     /// <summary>
-    /// Writes a part of the delta, a delta itself: as many blocks as fit from the next one on. Parts after the first are changes on top of it.
+    /// Encodes as many blocks as fit, starting at <paramref name="next"/>. Each part is a valid delta; apply the parts after the first as changes on top of it.
     /// </summary>
-    /// <param name="destination">Room for one block at least (387 bytes).</param>
-    /// <param name="next">0 at first; <see cref="BlocksMax"/> once everything is written.</param>
-    /// <returns>How many bytes; 0 if not even one block fits.</returns>
+    /// <param name="destination">A buffer with room for at least one block: 364 bytes including the header.</param>
+    /// <param name="next">The next block to write: pass 0 at first. It is <see cref="BlocksMax"/> once everything is written.</param>
+    /// <returns>The number of bytes; 0 if not even one block fits.</returns>
     public int Encode(Span<byte> destination, ref int next)
     {
         if (destination.Length < HeaderBytes)
@@ -164,8 +166,8 @@ public sealed class ChunkDelta
     }
 
     /// <summary>
-    /// Reads a delta in place of what is here. False for bytes that are none (cut, of another format, with parts out of order or values that do not
-    /// exist); then nothing is changed. Allocates at most what one chunk's edits take.
+    /// Replaces this delta with a decoded one. Returns false and changes nothing if the bytes are truncated, have another format, or contain blocks out of
+    /// order or invalid values. Allocates at most the storage for one chunk's edits.
     /// </summary>
     public bool TryDecode(ReadOnlySpan<byte> bytes)
     {
@@ -176,7 +178,7 @@ public sealed class ChunkDelta
         return true;
     }
 
-    /// <summary>Takes another delta on the same base into this one; see the remarks of the type.</summary>
+    /// <summary>Merges another delta with the same base into this one; see the remarks on this type.</summary>
     public void Merge(ChunkDelta other)
     {
         if (ReferenceEquals(other, this))
@@ -247,7 +249,7 @@ public sealed class ChunkDelta
         Version = change.Version;
     }
 
-    /// <summary>Forgets everything.</summary>
+    /// <summary>Removes all edits and resets the version.</summary>
     public void Clear()
     {
         for (var word = 0; word < _present.Length; word++)

@@ -1,14 +1,14 @@
 namespace PlanetarySurvival.World.Edits;
 
-/// <summary>What became of a delta from outside.</summary>
+/// <summary>The result of applying an encoded delta to a voxel field.</summary>
 public enum DeltaOutcome : byte
 {
-    /// <summary>The chunk has its edits.</summary>
+    /// <summary>The delta was applied.</summary>
     Taken = 0,
 
-    /// <summary>The bytes are no delta, or the chunk is none. Nothing changed.</summary>
+    /// <summary>The bytes are not a valid delta, or the chunk id is the default value. Nothing changed.</summary>
     Malformed = 1,
 
-    /// <summary>The field keeps as many edits as it can. Nothing changed.</summary>
+    /// <summary>The field has reached its limit of edits. Nothing changed.</summary>
     Full = 2,
 }

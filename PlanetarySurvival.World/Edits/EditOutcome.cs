@@ -1,7 +1,7 @@
 namespace PlanetarySurvival.World.Edits;
 
-/// <summary>What an edit did.</summary>
-/// <param name="Refusal">Why nothing was done, if so.</param>
-/// <param name="Voxels">Voxels that it changed.</param>
-/// <param name="Chunks">Chunks that it changed.</param>
+/// <summary>The result of a terrain edit.</summary>
+/// <param name="Refusal">Why the edit was rejected, if it was.</param>
+/// <param name="Voxels">The number of voxels changed.</param>
+/// <param name="Chunks">The number of chunks changed.</param>
 public readonly record struct EditOutcome(EditRefusal Refusal, int Voxels, int Chunks);

@@ -1,17 +1,17 @@
 namespace PlanetarySurvival.World.Edits;
 
-/// <summary>Why an edit was refused. A refused edit changes nothing.</summary>
+/// <summary>Why a terrain edit was rejected. A rejected edit changes nothing.</summary>
 public enum EditRefusal : byte
 {
-    /// <summary>It was not.</summary>
+    /// <summary>The edit was not rejected.</summary>
     None = 0,
 
-    /// <summary>The brush is the default one, of no size, or the material is one that no voxel can be of.</summary>
+    /// <summary>The brush is the default value, which has no size, or the material is out of range.</summary>
     Impossible = 1,
 
-    /// <summary>The field keeps as many edits as it can (<see cref="Voxels.VoxelField.EditedChunksMax"/> and its bound of blocks).</summary>
+    /// <summary>The field has reached its limit of edited chunks (<see cref="Voxels.VoxelField.EditedChunksMax"/>) or edited blocks.</summary>
     Full = 2,
 
-    /// <summary>More bodies to spare than <see cref="TerrainEdits.SparedMax"/>.</summary>
+    /// <summary>There are more than <see cref="TerrainEdits.SparedMax"/> bodies to keep clear.</summary>
     TooManySpared = 3,
 }

@@ -4,18 +4,18 @@ using PlanetarySurvival.Contracts.Players;
 namespace PlanetarySurvival.World.Edits;
 
 /// <summary>
-/// Units of each material that a voxel can be of, by the number of <see cref="Material"/>. A unit is 1/64 of a voxel's content
-/// (<see cref="VoxelContent"/>). A fixed array: amounts live on the stack.
+/// The units of each terrain material, indexed by <see cref="Material"/>. A unit is 1/64 of a full voxel (<see cref="VoxelContent"/>). An inline array, so that
+/// amounts can live on the stack.
 /// </summary>
 [InlineArray(MaterialsMax)]
 public struct MaterialAmounts
 {
-    /// <summary>Materials that there can ever be: a delta has four bits for them. A voxel of a greater number counts as stone.</summary>
+    /// <summary>The maximum number of materials, because a delta stores a material in four bits. A voxel with a higher number counts as stone.</summary>
     public const int MaterialsMax = 16;
 
     private long _first;
 
-    /// <summary>Units of all materials together.</summary>
+    /// <summary>The total units of all materials.</summary>
     public readonly long Total
     {
         get
@@ -27,7 +27,7 @@ public struct MaterialAmounts
         }
     }
 
-    /// <summary>Adds the amounts of another part of the same edit.</summary>
+    /// <summary>Adds other amounts, such as those from another part of the same edit.</summary>
     public void Add(in MaterialAmounts other)
     {
         for (var i = 0; i < MaterialsMax; i++)

@@ -7,25 +7,25 @@ using PlanetarySurvival.World.Terrain;
 namespace PlanetarySurvival.World.Edits;
 
 /// <summary>
-/// The shape of an edit: a ball, or a capsule (all that is no further than the radius from a line). In units of <see cref="WorldPosition"/>, so that
-/// every owner of a part of it calculates the same distances.
+/// The shape of a terrain edit: a sphere, or a capsule (all points within the radius of a line segment). It is given in <see cref="WorldPosition"/> units, so
+/// that every region owner that applies a part of it computes the same distances.
 /// </summary>
 public readonly record struct TerrainBrush
 {
     /// <summary>The largest radius in metres.</summary>
     public const int RadiusMetresMax = 8;
 
-    /// <summary>The longest line of a capsule in metres.</summary>
+    /// <summary>The maximum length of a capsule's segment in metres.</summary>
     public const int LengthMetresMax = 16;
 
-    /// <summary>The smallest radius in units, a quarter of a metre: a smaller ball could lie between the voxels and do nothing.</summary>
+    /// <summary>The smallest radius in units, a quarter of a metre. A smaller sphere could lie between voxels and have no effect.</summary>
     public const int RadiusUnitsMin = WorldPosition.UnitsPerMetre / 4;
 
     /// <summary>The largest radius in units.</summary>
     public const int RadiusUnitsMax = RadiusMetresMax * WorldPosition.UnitsPerMetre;
 
     /// <summary>
-    /// Chunks that one brush can reach: it is at most 36 m long, with the two metres around it in which densities tell how far the surface is.
+    /// The maximum number of chunks that one brush affects. A brush is at most 36 m long, including the 2 m margin in which densities encode surface distance.
     /// </summary>
     public const int ChunksMax = 27;
 
@@ -41,19 +41,19 @@ public readonly record struct TerrainBrush
 
     private TerrainBrush(WorldPosition from, WorldPosition to, int radiusUnits) => (From, To, RadiusUnits) = (from, to, radiusUnits);
 
-    /// <summary>One end of the line.</summary>
+    /// <summary>One end of the segment.</summary>
     public WorldPosition From { get; }
 
-    /// <summary>The other end; the same for a ball.</summary>
+    /// <summary>The other end of the segment; equal to <see cref="From"/> for a sphere.</summary>
     public WorldPosition To { get; }
 
     /// <summary>The radius, from <see cref="RadiusUnitsMin"/> to <see cref="RadiusUnitsMax"/>.</summary>
     public int RadiusUnits { get; }
 
-    /// <summary>A ball. False for a radius or place that no brush has.</summary>
+    /// <summary>Creates a sphere. Returns false if the radius or position is out of range.</summary>
     public static bool TrySphere(WorldPosition centre, int radiusUnits, out TerrainBrush brush) => TryCapsule(centre, centre, radiusUnits, out brush);
 
-    /// <summary>A capsule. False for a radius, length or place that no brush has.</summary>
+    /// <summary>Creates a capsule. Returns false if the radius, length or position is out of range.</summary>
     public static bool TryCapsule(WorldPosition from, WorldPosition to, int radiusUnits, out TerrainBrush brush)
     {
         brush = default;
@@ -67,8 +67,8 @@ public readonly record struct TerrainBrush
         return true;
     }
 
-    /// <summary>The space that a player's body takes, for a fill to spare. A body is always within the space that brushes have.</summary>
-    /// <param name="body">Relative to <paramref name="origin"/>.</param>
+    /// <summary>Returns the capsule that a player occupies, for a fill to keep clear. A player's position is always in range for a brush.</summary>
+    /// <param name="body">The player's body, relative to <paramref name="origin"/>.</param>
     /// <param name="origin">The origin of the player's region.</param>
     public static TerrainBrush Around(in PlayerBody body, WorldPosition origin)
     {
@@ -81,12 +81,12 @@ public readonly record struct TerrainBrush
     }
 
     /// <summary>
-    /// Whether filling the brush could leave rock where a body is: the body comes nearer to it than a voxel's half diagonal, the most by which the
-    /// surface between voxels lies off the brush's.
+    /// Whether filling the brush could bury part of a body. This is so if the body is within half a voxel diagonal of the brush, the most by which the
+    /// interpolated surface can deviate from it.
     /// </summary>
-    /// <param name="from">One end of the line of the body's capsule.</param>
-    /// <param name="to">The other end; the same for a ball.</param>
-    /// <param name="radiusUnits">The body's radius.</param>
+    /// <param name="from">One end of the segment of the body's capsule.</param>
+    /// <param name="to">The other end; the same point for a sphere.</param>
+    /// <param name="radiusUnits">The body's radius in <see cref="WorldPosition"/> units.</param>
     public bool WouldCover(WorldPosition from, WorldPosition to, int radiusUnits)
     {
         const long marginUnits = 693; // 800 × √3 / 2
@@ -95,8 +95,8 @@ public readonly record struct TerrainBrush
     }
 
     /// <summary>Lists the chunks that an edit with the brush can change, in ascending order.</summary>
-    /// <param name="chunks">Room for <see cref="ChunksMax"/>; what has no room is left out.</param>
-    /// <returns>How many.</returns>
+    /// <param name="chunks">The destination, with room for <see cref="ChunksMax"/> chunks. Those that do not fit are omitted.</param>
+    /// <returns>The number of chunks written.</returns>
     public int ListChunks(Span<ChunkId> chunks)
     {
         var (low, high) = VoxelBox();

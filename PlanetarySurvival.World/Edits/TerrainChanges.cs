@@ -3,10 +3,10 @@ using PlanetarySurvival.Contracts.Space;
 namespace PlanetarySurvival.World.Edits;
 
 /// <summary>
-/// What edits changed, chunk by chunk, as bytes with which others follow (<see cref="Voxels.VoxelField.ApplyChange"/>): as short as the edit is small,
-/// however much was edited there before. Reused from edit to edit; for one thread.
+/// The incremental changes made by terrain edits, encoded per chunk for replication through <see cref="Voxels.VoxelField.ApplyChange"/>. Their size depends on
+/// the edit, not on earlier edits of the chunk. Reuse one instance across edits. Not thread-safe.
 /// </summary>
-/// <remarks>The bytes are those of a <see cref="ChunkDelta"/>, and the density -128 says that a voxel is as the planet has it again.</remarks>
+/// <remarks>The encoding is that of a <see cref="ChunkDelta"/>, except that density -128 resets a voxel to the generated terrain.</remarks>
 public sealed class TerrainChanges
 {
     private readonly ChunkDelta _chunk = new();
@@ -14,16 +14,16 @@ public sealed class TerrainChanges
     private byte[] _bytes = new byte[4096];
     private int _used;
 
-    /// <summary>How many chunks were changed; one that two edits changed counts twice.</summary>
+    /// <summary>The number of chunk changes. A chunk that two edits changed counts twice.</summary>
     public int Count => _chunks.Count;
 
-    /// <summary>Which chunk was changed, by the order of changes.</summary>
+    /// <summary>Returns the chunk of the change at an index. Changes are in the order in which they were made.</summary>
     public ChunkId Chunk(int change) => _chunks[change].Chunk;
 
-    /// <summary>What was changed in it.</summary>
+    /// <summary>Returns the encoded change at an index.</summary>
     public ReadOnlySpan<byte> Bytes(int change) => _bytes.AsSpan(_chunks[change].Offset, _chunks[change].Length);
 
-    /// <summary>Forgets everything.</summary>
+    /// <summary>Removes all changes.</summary>
     public void Clear()
     {
         _chunks.Clear();

@@ -5,32 +5,32 @@ using PlanetarySurvival.World.Voxels;
 namespace PlanetarySurvival.World.Edits;
 
 /// <summary>
-/// Digging and filling. A brush at full strength is cut out of the ground, or added to it, as solids are (the lower or higher of two distances); less
-/// strength, or a harder material, moves each voxel only a part of the way. Digging never raises a density and filling never lowers one.
+/// Digging and filling. At full strength the brush is subtracted from or added to the terrain as in CSG (the minimum or maximum of two signed distances). Less
+/// strength or a harder material moves each voxel only part of the way. Digging never raises a density, and filling never lowers one.
 /// </summary>
 /// <remarks>
-/// <para><em>Conserved.</em> For each material, what is in the voxels (<see cref="VoxelContent"/>) and what was gained or is carried stay the same
-/// sum. A dig gives what it takes out. A fill takes what it puts in. A voxel has one material: where a fill adds to a voxel of another one, all of
-/// the voxel becomes the new material, and what was there goes to the filler; so nothing is turned into something dearer. A voxel that has no content
-/// any more is of the material that it was before any edit, so that ground which is put back is no edit.</para>
-/// <para><em>Order.</em> Chunks in ascending order, voxels by ascending index. When the material runs out, the last voxel gets what is left, and
-/// those after it stay as they are.</para>
-/// <para><em>Parts.</em> Each voxel depends on itself alone: the owners of two regions that each edit the part in their own make together what one
-/// edit of the whole would make, and their amounts add up, if a fill did not run out.</para>
+/// <para><em>Conservation.</em> For each material, the sum of the voxel contents (<see cref="VoxelContent"/>) and the gained or carried amounts is constant. A
+/// dig yields what it removes, and a fill consumes what it adds. A voxel has one material: if a fill adds to a voxel of another material, the whole voxel
+/// becomes the new material and its old content goes to the player, so no material is converted into a more valuable one. An emptied voxel reverts to its
+/// generated material, so that restored terrain leaves no edit.</para>
+/// <para><em>Order.</em> Chunks are processed in ascending order and voxels by ascending index. When the material runs out, the last voxel gets the remainder
+/// and later voxels stay unchanged.</para>
+/// <para><em>Parts.</em> Each voxel is edited independently. If two region owners each edit their own part, the result and the summed amounts equal those of
+/// one edit of the whole, unless a fill runs out of material.</para>
 /// </remarks>
 public static class TerrainEdits
 {
-    /// <summary>Bodies that one fill can spare.</summary>
+    /// <summary>The maximum number of bodies that one fill can keep clear.</summary>
     public const int SparedMax = 16;
 
-    /// <summary>Takes ground out of a brush.</summary>
-    /// <param name="field">What is edited.</param>
-    /// <param name="brush">Where.</param>
-    /// <param name="strength">0 does nothing; at 255 stone and softer is taken at one stroke (<see cref="Hardness"/>).</param>
-    /// <param name="gained">Grows by what was taken out.</param>
-    /// <param name="changed">Is given the chunks that changed; room for <see cref="TerrainBrush.ChunksMax"/> is always enough.</param>
-    /// <param name="part">Edits only what lies in this region; everything by default.</param>
-    /// <param name="changes">Is given what others need to follow.</param>
+    /// <summary>Removes terrain inside a brush.</summary>
+    /// <param name="field">The terrain to edit.</param>
+    /// <param name="brush">The shape of the edit.</param>
+    /// <param name="strength">0 has no effect; 255 removes stone and softer materials in one dig (<see cref="Hardness"/>).</param>
+    /// <param name="gained">Increased by the materials removed.</param>
+    /// <param name="changed">Receives the changed chunks; room for <see cref="TerrainBrush.ChunksMax"/> is always enough.</param>
+    /// <param name="part">Restricts the edit to this region; by default it is unrestricted.</param>
+    /// <param name="changes">Receives the encoded changes for replication.</param>
     public static EditOutcome Dig(
         VoxelField field,
         in TerrainBrush brush,
@@ -41,16 +41,16 @@ public static class TerrainEdits
         TerrainChanges? changes = null) =>
         Apply(new TerrainStroke(field, brush, strength, default, digs: true, ref gained, [], changes), brush, changed, part);
 
-    /// <summary>Adds ground to a brush.</summary>
-    /// <param name="field">What is edited.</param>
-    /// <param name="brush">Where.</param>
-    /// <param name="material">Of what.</param>
-    /// <param name="strength">Steps of density that each voxel rises at most; 0 does nothing, 255 fills at one stroke.</param>
-    /// <param name="carried">What there is to fill with; shrinks by what was put in.</param>
-    /// <param name="changed">Is given the chunks that changed; room for <see cref="TerrainBrush.ChunksMax"/> is always enough.</param>
-    /// <param name="spared">Bodies, at most <see cref="SparedMax"/>: the ground keeps off them as far as they reach. They are brushes, too.</param>
-    /// <param name="part">Edits only what lies in this region; everything by default.</param>
-    /// <param name="changes">Is given what others need to follow.</param>
+    /// <summary>Adds terrain inside a brush.</summary>
+    /// <param name="field">The terrain to edit.</param>
+    /// <param name="brush">The shape of the edit.</param>
+    /// <param name="material">The material to fill with.</param>
+    /// <param name="strength">The maximum density steps by which each voxel rises; 0 has no effect, 255 fills completely.</param>
+    /// <param name="carried">The available materials; reduced by what is added, and increased by other materials that it replaces.</param>
+    /// <param name="changed">Receives the changed chunks; room for <see cref="TerrainBrush.ChunksMax"/> is always enough.</param>
+    /// <param name="spared">The shapes of bodies to keep clear of terrain, at most <see cref="SparedMax"/>.</param>
+    /// <param name="part">Restricts the edit to this region; by default it is unrestricted.</param>
+    /// <param name="changes">Receives the encoded changes for replication.</param>
     public static EditOutcome Fill(
         VoxelField field,
         in TerrainBrush brush,

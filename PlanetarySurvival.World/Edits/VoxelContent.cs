@@ -3,15 +3,15 @@ using PlanetarySurvival.World.Terrain;
 namespace PlanetarySurvival.World.Edits;
 
 /// <summary>
-/// How much material is in a voxel, as whole units: 0 at half a metre or more of air, <see cref="UnitsMax"/> at half a metre or more of rock, one
-/// unit a step of density between. So a voxel that the surface runs through is half full, and content is what edits conserve.
+/// The amount of material in a voxel in integer units: 0 at half a metre or more outside the surface, <see cref="UnitsMax"/> at half a metre or more inside,
+/// and one unit per density step in between. A voxel on the surface is half full. Edits conserve this quantity.
 /// </summary>
 public static class VoxelContent
 {
-    /// <summary>Units in a full voxel (0.477 m³).</summary>
+    /// <summary>The units in a full voxel (0.477 m³).</summary>
     public const int UnitsMax = VoxelDensity.UnitsPerMetre;
 
-    /// <summary>The units at a density.</summary>
+    /// <summary>Returns the units in a voxel of the given density.</summary>
     public static int Of(sbyte density) => Math.Clamp((int)density, -UnitsMax / 2, UnitsMax / 2) + UnitsMax / 2;
 
     /// <summary>The highest density that has no more units than these.</summary>

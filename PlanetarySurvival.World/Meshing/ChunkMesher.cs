@@ -4,36 +4,36 @@ using PlanetarySurvival.World.Voxels;
 namespace PlanetarySurvival.World.Meshing;
 
 /// <summary>
-/// Makes the triangles that a client draws of a chunk. The meshes of neighbouring chunks meet without a crack: both have the vertices at the border to
-/// the bit, and every face belongs to one chunk. Holds its working memory (60 kB), so one for each thread, and allocates nothing afterwards.
+/// Builds the render mesh of a chunk with surface nets. Meshes of adjacent chunks join without cracks: their boundary vertices are bit-identical, and every
+/// face belongs to exactly one chunk. An instance holds 60 kB of working memory and allocates nothing further. Use one per thread.
 /// </summary>
 /// <remarks>
-/// A face surrounds an edge of the lattice between rock and air, and belongs to the chunk of the edge's lower voxel. So the mesh of a chunk reaches from up
-/// to one cell below its lowest voxel to below the next chunk's lowest, and <em>a chunk of nothing but air can have faces at its upper sides</em>,
-/// where its neighbour begins with rock. A chunk's mesh changes with voxels of its own and with the nearest layer of its 26 neighbours.
+/// Each face surrounds a lattice edge between rock and air, and belongs to the chunk of the edge's lower voxel. A chunk's mesh therefore extends from up to one
+/// cell below its minimum voxel to just below the next chunk's minimum voxel, and <em>an all-air chunk can have faces on its upper sides</em>, where its
+/// neighbour begins with rock. A chunk's mesh depends on its own voxels and on the nearest layer of its 26 neighbours.
 /// </remarks>
 public sealed class ChunkMesher
 {
-    /// <summary>No mesh has more vertices: four in each of 33³ cells, which a checkerboard of rock and air takes. A chunk of meadow takes 1,200.</summary>
+    /// <summary>The maximum vertex count: four in each of 33³ cells, for a checkerboard of rock and air. A typical meadow chunk has 1,200.</summary>
     public const int VerticesMax = 4 * 33 * 33 * 33;
 
-    /// <summary>No mesh has more indices: six triangles to each of 33³ cells, again a checkerboard. A chunk of meadow takes 6,500.</summary>
+    /// <summary>The maximum index count: six triangles for each of 33³ cells, also for a checkerboard. A typical meadow chunk has 6,500.</summary>
     public const int IndicesMax = 6 * 3 * 33 * 33 * 33;
 
-    /// <summary>The coarsest level: every 1024th voxel.</summary>
+    /// <summary>The coarsest level of detail, which samples every 1024th voxel.</summary>
     public const int LevelMax = 10;
 
     private readonly VoxelBlock _block = new();
     private readonly ulong[] _rows = new ulong[SurfaceNet.Rows];
     private readonly ulong[] _cells = new ulong[SurfaceNet.CellsKept];
 
-    /// <summary>Makes the mesh of a chunk as a simulation sees it.</summary>
-    /// <param name="field">The planet and its edits; used by no other thread meanwhile. Chunks that are not at hand are answered by the planet.</param>
-    /// <param name="chunk">Which chunk; for <c>default</c>, which is no chunk, the mesh is empty.</param>
-    /// <param name="vertices">Gets the vertices.</param>
-    /// <param name="indices">Gets three indices a triangle, counterclockwise as seen from the air.</param>
-    /// <param name="size">What the whole mesh takes, whether or not there was room; at most <see cref="VerticesMax"/> and <see cref="IndicesMax"/>.</param>
-    /// <returns>False if the buffers are too small for the mesh: what they hold then is of no use, and <paramref name="size"/> says what to bring.</returns>
+    /// <summary>Builds the full-resolution mesh of a chunk, including edits.</summary>
+    /// <param name="field">The terrain; no other thread may use it during the call. Voxels of chunks that are not loaded are computed on demand.</param>
+    /// <param name="chunk">The chunk; <c>default</c> gives an empty mesh.</param>
+    /// <param name="vertices">Receives the vertices.</param>
+    /// <param name="indices">Receives three indices per triangle, counterclockwise as seen from the air.</param>
+    /// <param name="size">The size of the whole mesh, even if it did not fit; at most <see cref="VerticesMax"/> and <see cref="IndicesMax"/>.</param>
+    /// <returns>False if the buffers are too small. Their contents are then invalid, and <paramref name="size"/> gives the required sizes.</returns>
     public bool TryMesh(VoxelField field, ChunkId chunk, Span<MeshVertex> vertices, Span<int> indices, out MeshSize size)
     {
         ArgumentNullException.ThrowIfNull(field);
@@ -43,19 +43,19 @@ public sealed class ChunkMesher
     }
 
     /// <summary>
-    /// Makes a coarse mesh of a cube of 32 * 2^level voxels, for what is far away: every 2^level-th voxel is asked, and where the surface lies between
-    /// two of them is found by halving. Edits are not in it. Cubes of one level meet without a crack; those of two levels do not.
+    /// Builds a level-of-detail mesh of a cube with 32 * 2^level voxels per edge, for distant terrain. It samples every 2^level-th voxel, locates the surface
+    /// between samples by bisection, and ignores edits. Cubes of the same level join without cracks; cubes of different levels do not.
     /// </summary>
     /// <param name="planet">The planet.</param>
-    /// <param name="x">The cube's place in units of its edge: its lowest voxel is (32 x 2^level, ...).</param>
-    /// <param name="y">The same along y.</param>
-    /// <param name="z">The same along z.</param>
+    /// <param name="x">The cube's x coordinate in edge lengths: its minimum voxel has x = 32 * 2^level * <paramref name="x"/>.</param>
+    /// <param name="y">The cube's y coordinate.</param>
+    /// <param name="z">The cube's z coordinate.</param>
     /// <param name="level">0 to <see cref="LevelMax"/>; vertices are in units of 2^level / 1024 m.</param>
-    /// <param name="vertices">Gets the vertices. Above level 1 their normals are rough, since densities tell no more than two metres.</param>
-    /// <param name="indices">Gets three indices a triangle, counterclockwise as seen from the air.</param>
-    /// <param name="size">What the whole mesh takes, whether or not there was room.</param>
+    /// <param name="vertices">Receives the vertices. Above level 1 their normals are approximate, because densities encode at most two metres.</param>
+    /// <param name="indices">Receives three indices per triangle, counterclockwise as seen from the air.</param>
+    /// <param name="size">The size of the whole mesh, even if it did not fit.</param>
     /// <returns>False if the buffers are too small for the mesh.</returns>
-    /// <exception cref="ArgumentOutOfRangeException">The level or the cube is beyond the world.</exception>
+    /// <exception cref="ArgumentOutOfRangeException">The level or a coordinate is out of range.</exception>
     public bool TryMesh(
         Planet planet, int x, int y, int z, int level, Span<MeshVertex> vertices, Span<int> indices, out MeshSize size)
     {
@@ -64,7 +64,7 @@ public sealed class ChunkMesher
         ArgumentOutOfRangeException.ThrowIfGreaterThan(level, LevelMax);
         var limit = ChunkId.CoordinateLimit >> level;
         if (x < -limit || x >= limit || y < -limit || y >= limit || z < -limit || z >= limit)
-            throw new ArgumentOutOfRangeException(nameof(x), $"There is no cube {x},{y},{z} of level {level}.");
+            throw new ArgumentOutOfRangeException(nameof(x), $"Cube {x},{y},{z} is out of range: level {level} coordinates are {-limit} to {limit - 1}.");
 
         _block.Gather(planet, x, y, z, level);
         size = SurfaceNet.Make(_block, _rows, _cells, vertices, indices);

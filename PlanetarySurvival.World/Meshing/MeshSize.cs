@@ -1,13 +1,13 @@
 namespace PlanetarySurvival.World.Meshing;
 
-/// <summary>What a mesh needs of its caller's buffers.</summary>
-/// <param name="Vertices">Vertices, at most <see cref="ChunkMesher.VerticesMax"/>.</param>
-/// <param name="Indices">Indices, three to a triangle, at most <see cref="ChunkMesher.IndicesMax"/>.</param>
+/// <summary>The buffer sizes that a mesh requires.</summary>
+/// <param name="Vertices">The number of vertices, at most <see cref="ChunkMesher.VerticesMax"/>.</param>
+/// <param name="Indices">The number of indices, three per triangle, at most <see cref="ChunkMesher.IndicesMax"/>.</param>
 public readonly record struct MeshSize(int Vertices, int Indices)
 {
     /// <summary>Whether there is nothing to draw.</summary>
     public bool IsEmpty => Indices == 0;
 
-    /// <summary>Triangles.</summary>
+    /// <summary>The number of triangles.</summary>
     public int Triangles => Indices / 3;
 }

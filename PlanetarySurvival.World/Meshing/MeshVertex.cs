@@ -6,27 +6,26 @@ using PlanetarySurvival.Contracts.Space;
 namespace PlanetarySurvival.World.Meshing;
 
 /// <summary>
-/// One vertex of a mesh: twelve bytes that a graphics card takes as they are (a short4 and a normalised sbyte4). Positions are whole units of
-/// <see cref="WorldPosition"/> relative to the chunk's lowest voxel, so that a vertex which two chunks make is the same place to the bit, whichever
-/// chunk made it: there is no rounding in which their sums could differ.
+/// A mesh vertex: 12 bytes that can be uploaded to a GPU unchanged (a short4 and a normalised sbyte4). Positions are integer <see cref="WorldPosition"/> units
+/// relative to the chunk's minimum voxel, so a vertex shared by two chunks has exactly the same world position in both.
 /// </summary>
 /// <remarks><code>
 /// offset  size  field
-///      0     6  X, Y, Z              1/1024 m (of level n: 2^n/1024 m) from the chunk's origin, -799 to 25599
-///      6     1  Material             what the rock there is made of
+///      0     6  X, Y, Z              1/1024 m (at level n: 2^n/1024 m) from the chunk's origin, -799 to 25599
+///      6     1  Material             the terrain material at the vertex
 ///      7     1  0
-///      8     3  NormalX, Y, Z        1/127, out of the rock
+///      8     3  NormalX, Y, Z        the outward normal, in 1/127
 ///     11     1  0
 /// </code></remarks>
 [StructLayout(LayoutKind.Sequential, Pack = 1, Size = Size)]
 public readonly record struct MeshVertex(short X, short Y, short Z, Material Material, byte Reserved, sbyte NormalX, sbyte NormalY, sbyte NormalZ)
 {
-    /// <summary>Bytes of one vertex.</summary>
+    /// <summary>The size of a vertex in bytes.</summary>
     public const int Size = 12;
 
-    /// <summary>Metres from the chunk's lowest voxel; of a mesh of level n, in units of 2^n metres.</summary>
+    /// <summary>The position in metres from the chunk's minimum voxel; for a level n mesh, in units of 2^n metres.</summary>
     public Vector3 Metres => new Vector3(X, Y, Z) * (1f / WorldPosition.UnitsPerMetre);
 
-    /// <summary>The direction out of the rock, of length 1 to within a hundredth.</summary>
+    /// <summary>The outward surface normal. Its length is within 0.01 of 1.</summary>
     public Vector3 Normal => new Vector3(NormalX, NormalY, NormalZ) * (1f / 127);
 }

@@ -3,15 +3,15 @@ using PlanetarySurvival.Contracts.Players;
 
 namespace PlanetarySurvival.World.Queries;
 
-/// <summary>A place of the ground that a query found, in the frame that it was asked in.</summary>
-/// <param name="Position">Metres relative to the frame's origin.</param>
-/// <param name="Normal">Of length 1, out of the rock; for a sweep, from the place to the body.</param>
-/// <param name="DistanceMetres">Along the ray or the displacement.</param>
-/// <param name="Material">What the ground is made of there.</param>
+/// <summary>A terrain hit from a raycast or sweep, in the frame of the query.</summary>
+/// <param name="Position">The hit position in metres relative to the frame's origin.</param>
+/// <param name="Normal">The outward unit normal; for a sweep, the direction from the hit position to the swept shape.</param>
+/// <param name="DistanceMetres">The distance along the ray or the displacement.</param>
+/// <param name="Material">The terrain material at the hit.</param>
 public readonly record struct GroundContact(Vector3 Position, Vector3 Normal, float DistanceMetres, Material Material);
 
-/// <summary>A ray in a frame, to ask for many at once.</summary>
-/// <param name="From">Metres relative to the frame's origin.</param>
-/// <param name="Direction">Of any length but 0.</param>
-/// <param name="LengthMetres">How far; at most <see cref="GroundQueries.RayMetresMax"/> is looked at.</param>
+/// <summary>A ray for a terrain raycast.</summary>
+/// <param name="From">The start in metres relative to the frame's origin.</param>
+/// <param name="Direction">The direction, of any non-zero length.</param>
+/// <param name="LengthMetres">The length, clamped to <see cref="GroundQueries.RayMetresMax"/>.</param>
 public readonly record struct GroundRayQuestion(Vector3 From, Vector3 Direction, float LengthMetres);

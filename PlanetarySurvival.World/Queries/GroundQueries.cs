@@ -7,42 +7,42 @@ using PlanetarySurvival.World.Voxels;
 namespace PlanetarySurvival.World.Queries;
 
 /// <summary>
-/// What the game asks of the ground: depth, slope, material, water, heights, rays and sweeps. Places are floats in a frame, usually a region's;
-/// the answers are calculated in doubles from the planet's centre, so that frames differ only by the rounding of their floats. Nothing here throws
-/// for any number that it is given, allocates, or changes the field.
+/// Terrain queries: depth, normal, material, water, heights, raycasts and sweeps. Positions are floats relative to a frame's origin, usually a region's.
+/// Results are computed in doubles from the planet's centre, so frames differ only by float rounding. No query throws for any numeric value, allocates or
+/// modifies the field.
 /// </summary>
 public static class GroundQueries
 {
-    /// <summary>A ray ends here, however long it was asked for.</summary>
+    /// <summary>The maximum ray length. Longer rays are clamped.</summary>
     public const double RayMetresMax = GroundRay.LengthMetresMax;
 
-    /// <summary>Spheres and capsules of a larger radius are refused: they do not move.</summary>
+    /// <summary>The maximum radius of a swept sphere or capsule. Larger ones are rejected and do not move.</summary>
     public const double SweepRadiusMetresMax = GroundSweep.RadiusMetresMax;
 
-    /// <summary>Capsules whose ends are further apart are refused: they do not move.</summary>
+    /// <summary>The maximum distance between the two sphere centres of a swept capsule. Longer ones are rejected and do not move.</summary>
     public const double SweepCoreMetresMax = GroundSweep.CoreMetresMax;
 
-    /// <summary>A sweep is stopped here, however far it was asked for.</summary>
+    /// <summary>The maximum sweep distance. Longer sweeps stop there.</summary>
     public const double SweepMetresMax = GroundSweep.LengthMetresMax;
 
     /// <summary>
-    /// A sweep stops before it comes nearer to rock than its radius, and where it stops there is rock within its radius and this: 1 mm, and up to
-    /// 8 mm where a capsule lies along an edge.
+    /// The sweep tolerance. A sweep stops before rock is closer than its radius, and at that point rock is within the radius plus this tolerance: 1 mm, or up
+    /// to 8 mm where a capsule lies along an edge.
     /// </summary>
     public const double SweepToleranceMetres = GroundSweep.ToleranceMetres;
 
-    /// <summary>Depth in rock in metres (negative in air); beyond two metres it only says which side.</summary>
-    /// <param name="field">The ground.</param>
+    /// <summary>Returns the depth in rock in metres, negative in air. Beyond two metres only the sign is meaningful.</summary>
+    /// <param name="field">The terrain.</param>
     /// <param name="origin">The frame's origin.</param>
-    /// <param name="position">Metres relative to it.</param>
+    /// <param name="position">The position in metres relative to the origin.</param>
     public static float Depth(VoxelField field, WorldPosition origin, Vector3 position) =>
         (float)GroundSample.Depth(field, Place(origin, position), out _);
 
-    /// <summary>Depth in rock in metres, and the direction in which it grows.</summary>
-    /// <param name="field">The ground.</param>
+    /// <summary>Returns the depth in rock in metres, and its gradient.</summary>
+    /// <param name="field">The terrain.</param>
     /// <param name="origin">The frame's origin.</param>
-    /// <param name="position">Metres relative to it.</param>
-    /// <param name="gradient">Metres a metre, into the rock; zero far from the surface.</param>
+    /// <param name="position">The position in metres relative to the origin.</param>
+    /// <param name="gradient">The gradient in metres per metre, pointing into the rock; zero far from the surface.</param>
     public static float Depth(VoxelField field, WorldPosition origin, Vector3 position, out Vector3 gradient)
     {
         var depth = GroundSample.Depth(field, Place(origin, position), out var slope);
@@ -50,11 +50,11 @@ public static class GroundQueries
         return (float)depth;
     }
 
-    /// <summary>Depths of many places of a frame; places in order are faster.</summary>
-    /// <param name="field">The ground.</param>
+    /// <summary>Computes the depths of many positions. It is faster if consecutive positions are close together.</summary>
+    /// <param name="field">The terrain.</param>
     /// <param name="origin">The frame's origin.</param>
-    /// <param name="positions">Metres relative to it.</param>
-    /// <param name="depths">As many, or more.</param>
+    /// <param name="positions">The positions in metres relative to the origin.</param>
+    /// <param name="depths">Receives the depths; at least as long as <paramref name="positions"/>.</param>
     public static void Depths(VoxelField field, WorldPosition origin, ReadOnlySpan<Vector3> positions, Span<float> depths)
     {
         depths = depths[..positions.Length];
@@ -64,48 +64,48 @@ public static class GroundQueries
             depths[i] = (float)reader.Sample(centre + DoubleVector.From(positions[i]), out _);
     }
 
-    /// <summary>Out of the rock, of length 1; up where the ground has no slope.</summary>
+    /// <summary>Returns the outward unit normal, or the up direction where the gradient is zero.</summary>
     public static Vector3 Normal(VoxelField field, WorldPosition origin, Vector3 position) =>
         GroundSample.Normal(field, Place(origin, position)).ToSingle();
 
-    /// <summary>What the ground is made of at a place, or what rock would be there.</summary>
+    /// <summary>Returns the terrain material at a position. For air, it is the material that rock would have there.</summary>
     public static Material MaterialAt(VoxelField field, WorldPosition place) => GroundSample.MaterialAt(field, DoubleVector.From(place));
 
-    /// <summary>Metres of water over a place: 0 above the water and in rock.</summary>
+    /// <summary>Returns the depth of water above a position in metres; 0 above the water and in rock.</summary>
     public static float WaterDepthMetres(VoxelField field, WorldPosition origin, Vector3 position) =>
         (float)GroundSample.WaterDepthMetres(field, Place(origin, position));
 
-    /// <summary>The next surface straight below a place: of the ground for one in the air, of the cave under it for one in rock.</summary>
-    /// <param name="field">The ground.</param>
-    /// <param name="place">Where.</param>
-    /// <param name="boundMetres">How far to look; at most <see cref="RayMetresMax"/>.</param>
-    /// <param name="surface">The place, rounded to a unit.</param>
-    /// <returns>False where there is none within the bound.</returns>
+    /// <summary>Finds the next surface straight below a position: the ground if the position is in air, or a cave's ceiling if it is in rock.</summary>
+    /// <param name="field">The terrain.</param>
+    /// <param name="place">The start position.</param>
+    /// <param name="boundMetres">The search distance, at most <see cref="RayMetresMax"/>.</param>
+    /// <param name="surface">The surface position, rounded to a unit.</param>
+    /// <returns>False if there is no surface within the search distance.</returns>
     public static bool TrySurfaceBelow(VoxelField field, WorldPosition place, double boundMetres, out WorldPosition surface) =>
         Told(GroundHeight.TryBelow(field, DoubleVector.From(place), boundMetres, out var hit), hit, out surface);
 
-    /// <summary>The next surface straight above a place: the roof over one in the air, the top of the ground over one in rock.</summary>
+    /// <summary>Finds the next surface straight above a position: a ceiling if the position is in air, or the ground if it is in rock.</summary>
     public static bool TrySurfaceAbove(VoxelField field, WorldPosition place, double boundMetres, out WorldPosition surface) =>
         Told(GroundHeight.TryAbove(field, DoubleVector.From(place), boundMetres, out var hit), hit, out surface);
 
-    /// <summary>The ground to stand on: straight below a place in the air, straight above one in rock.</summary>
+    /// <summary>Finds the ground to stand on: straight below a position in air, or straight above a position in rock.</summary>
     public static bool TryFloor(VoxelField field, WorldPosition place, double boundMetres, out WorldPosition surface) =>
         Told(GroundHeight.TryFloor(field, DoubleVector.From(place), boundMetres, out var hit), hit, out surface);
 
-    /// <summary>The first place along a ray that is surface or rock; its start where that is in rock.</summary>
-    /// <param name="field">The ground.</param>
+    /// <summary>Finds the first terrain hit along a ray. A ray that starts in rock hits at its start.</summary>
+    /// <param name="field">The terrain.</param>
     /// <param name="origin">The frame's origin.</param>
     /// <param name="ray">The ray.</param>
-    /// <param name="contact">The place.</param>
-    /// <returns>False where there is none, and for a ray without direction or with numbers that are none.</returns>
+    /// <param name="contact">The hit.</param>
+    /// <returns>False if there is no hit, or if the ray has a zero direction or invalid numbers.</returns>
     public static bool TryRaycast(VoxelField field, WorldPosition origin, in GroundRayQuestion ray, out GroundContact contact)
     {
         var reader = new GroundReader(field);
         return TryRaycast(ref reader, DoubleVector.From(origin), ray, out contact);
     }
 
-    /// <summary>Many rays of a frame; those that meet nothing have an infinite distance.</summary>
-    /// <returns>How many meet ground.</returns>
+    /// <summary>Casts many rays. A ray that hits nothing gets a contact with an infinite distance.</summary>
+    /// <returns>The number of rays that hit terrain.</returns>
     public static int Raycast(VoxelField field, WorldPosition origin, ReadOnlySpan<GroundRayQuestion> rays, Span<GroundContact> contacts)
     {
         contacts = contacts[..rays.Length];
@@ -123,29 +123,29 @@ public static class GroundQueries
         return count;
     }
 
-    /// <summary>Moves a sphere and says what it touches first.</summary>
-    /// <param name="field">The ground.</param>
+    /// <summary>Sweeps a sphere and finds its first contact with the terrain.</summary>
+    /// <param name="field">The terrain.</param>
     /// <param name="origin">The frame's origin.</param>
-    /// <param name="from">The centre at the start, in metres relative to it.</param>
+    /// <param name="from">The centre at the start, in metres relative to the origin.</param>
     /// <param name="to">The centre at the end.</param>
     /// <param name="radiusMetres">From 0 to <see cref="SweepRadiusMetresMax"/>.</param>
-    /// <param name="fraction">How far of the way it may go: 1 where nothing stops it, 0 for a question that is none.</param>
-    /// <param name="contact">What it touches; where it was stopped by a bound, the place where it is.</param>
-    /// <returns>Whether anything stops it.</returns>
+    /// <param name="fraction">The fraction of the path that is free: 1 if nothing stops the sweep, 0 for invalid arguments.</param>
+    /// <param name="contact">The contact; if a limit stopped the sweep, the position reached.</param>
+    /// <returns>Whether the sweep was stopped.</returns>
     public static bool TrySweepSphere(
         VoxelField field, WorldPosition origin, Vector3 from, Vector3 to, float radiusMetres, out float fraction, out GroundContact contact) =>
         TrySweepCapsule(field, origin, from, from, to - from, radiusMetres, out fraction, out contact);
 
-    /// <summary>Moves a capsule that does not turn and says what it touches first.</summary>
-    /// <param name="field">The ground.</param>
+    /// <summary>Sweeps a capsule without rotating it and finds its first contact with the terrain.</summary>
+    /// <param name="field">The terrain.</param>
     /// <param name="origin">The frame's origin.</param>
-    /// <param name="foot">The centre of its lower ball at the start, in metres relative to it.</param>
-    /// <param name="head">The centre of its upper ball.</param>
-    /// <param name="displacement">Metres.</param>
+    /// <param name="foot">The centre of its lower sphere at the start, in metres relative to the origin.</param>
+    /// <param name="head">The centre of its upper sphere at the start.</param>
+    /// <param name="displacement">The displacement in metres.</param>
     /// <param name="radiusMetres">From 0 to <see cref="SweepRadiusMetresMax"/>.</param>
-    /// <param name="fraction">How far of the way it may go: 1 where nothing stops it, 0 for a question that is none.</param>
-    /// <param name="contact">What it touches; where it was stopped by a bound, the place where it is.</param>
-    /// <returns>Whether anything stops it.</returns>
+    /// <param name="fraction">The fraction of the path that is free: 1 if nothing stops the sweep, 0 for invalid arguments.</param>
+    /// <param name="contact">The contact; if a limit stopped the sweep, the position reached.</param>
+    /// <returns>Whether the sweep was stopped.</returns>
     public static bool TrySweepCapsule(
         VoxelField field, WorldPosition origin, Vector3 foot, Vector3 head, Vector3 displacement, float radiusMetres,
         out float fraction, out GroundContact contact)

@@ -7,12 +7,12 @@ using PlanetarySurvival.World.Voxels;
 namespace PlanetarySurvival.World.Reach;
 
 /// <summary>
-/// Whether a person could hold and move head and hands as a client says. Pure: nothing is corrected here and nobody punished; the first reason found
-/// is answered. Every pose is taken, however broken.
+/// Checks whether the head and hand poses that a client reports are humanly possible. The checks are pure functions that return the first violation found and
+/// accept any values, however invalid.
 /// </summary>
 public static class PoseRules
 {
-    /// <summary>One pose by itself: numbers, rotations, height, lean, arms.</summary>
+    /// <summary>Checks a single pose: finite values, unit rotations, head height, lean and arm length.</summary>
     public static ReachAnswer Check(in AvatarPose pose)
     {
         if (!IsFinite(pose.Head) || !IsFinite(pose.Left) || !IsFinite(pose.Right))
@@ -31,14 +31,14 @@ public static class PoseRules
         return IsInReach(head, pose.Left.Position) && IsInReach(head, pose.Right.Position) ? ReachAnswer.Plausible : ReachAnswer.HandTooFar;
     }
 
-    /// <summary>The same pose, with a hand that is further away than an arm is long held at arm's length in the same direction.</summary>
+    /// <summary>Returns the pose with each hand that is out of reach pulled in to arm's length in the same direction.</summary>
     public static AvatarPose WithHandsInReach(in AvatarPose pose) =>
         pose with { Left = InReach(pose.Head.Position, pose.Left), Right = InReach(pose.Head.Position, pose.Right) };
 
-    /// <summary>The way from one pose to a later one, both plausible by themselves.</summary>
-    /// <param name="before">The earlier one.</param>
-    /// <param name="now">The later one.</param>
-    /// <param name="ticks">Between them; less than 1 counts as 1, and beyond <see cref="ReachLimits.TicksMax"/> everything is plausible.</param>
+    /// <summary>Checks the motion between two poses that are each plausible.</summary>
+    /// <param name="before">The earlier pose.</param>
+    /// <param name="now">The later pose.</param>
+    /// <param name="ticks">The ticks between them. Less than 1 counts as 1, and above <see cref="ReachLimits.TicksMax"/> any motion is plausible.</param>
     public static ReachAnswer CheckMotion(in AvatarPose before, in AvatarPose now, int ticks)
     {
         if (ticks > ReachLimits.TicksMax)
@@ -61,11 +61,11 @@ public static class PoseRules
             : ReachAnswer.HandTooFast;
     }
 
-    /// <summary>Whether a plausible pose fits where its body stands: nobody looks through rock.</summary>
-    /// <param name="pose">Relative to the body.</param>
-    /// <param name="body">Relative to <paramref name="origin"/>.</param>
-    /// <param name="yaw">To which the body looks, 1/65536 turn.</param>
-    /// <param name="field">The ground.</param>
+    /// <summary>Checks that the head of a plausible pose is not inside terrain, so that a player cannot look through rock.</summary>
+    /// <param name="pose">The pose in body space.</param>
+    /// <param name="body">The player's body, relative to <paramref name="origin"/>.</param>
+    /// <param name="yaw">The body's heading in 1/65536 turn.</param>
+    /// <param name="field">The terrain.</param>
     /// <param name="origin">The origin of the body's region.</param>
     public static ReachAnswer CheckPlace(in AvatarPose pose, in PlayerBody body, ushort yaw, VoxelField field, WorldPosition origin)
     {

@@ -1,50 +1,52 @@
 namespace PlanetarySurvival.World.Reach;
 
-/// <summary>What a person can do. Chosen so that no honest player is ever refused: tall, quick and badly tracked ones are within them.</summary>
+/// <summary>The limits of human poses and motion. They are generous, so that tall, fast and badly tracked honest players are never rejected.</summary>
 public static class ReachLimits
 {
-    /// <summary>From between the shoulders to the hand: the arm of someone 2 m tall (0.8 m) and half the width of the shoulders (0.2 m).</summary>
+    /// <summary>The maximum distance from between the shoulders to a hand: the arm of a person 2 m tall (0.8 m) plus half the shoulder width (0.2 m).</summary>
     public const double ArmMetresMax = 1.0;
 
     /// <summary>How far below the eyes the shoulders are.</summary>
     public const double ShoulderMetres = 0.25;
 
-    /// <summary>From the line through the feet to the head, level: leaning forward from the hips. Who walks on takes the body along.</summary>
+    /// <summary>The maximum horizontal distance from the feet to the head, as when leaning forward from the hips. Moving further moves the body.</summary>
     public const double LeanMetresMax = 0.6;
 
-    /// <summary>The height of the eyes of someone who crouches, or kneels over something on the ground.</summary>
+    /// <summary>The minimum eye height: crouching, or kneeling over something on the ground.</summary>
     public const double HeadMetresMin = 0.4;
 
-    /// <summary>The height of the eyes of the tallest people, on their toes.</summary>
+    /// <summary>The maximum eye height: the tallest people on tiptoe.</summary>
     public const double HeadMetresMax = 2.2;
 
-    /// <summary>Fast throws and blows of untrained people; trackers lose faster hands anyway.</summary>
+    /// <summary>The maximum hand speed: fast throws and punches by untrained people. Trackers lose faster hands anyway.</summary>
     public const double HandMetresPerSecondMax = 12;
 
-    /// <summary>Ducking away or a jump aside.</summary>
+    /// <summary>The maximum head speed: ducking or jumping aside.</summary>
     public const double HeadMetresPerSecondMax = 6;
 
-    /// <summary>Twice the fastest turns of a head (about 600 degrees a second). Turning by the stick turns the body instead.</summary>
+    /// <summary>
+    /// The maximum angular speed of the head: twice that of the fastest head turns (about 600 degrees a second). Stick turning rotates the body instead.
+    /// </summary>
     public const double HeadRadiansPerSecondMax = 20;
 
-    /// <summary>How much a tracker is off between two frames, beyond what really moved.</summary>
+    /// <summary>The allowance for position tracking noise between two frames.</summary>
     public const double TrackingMetres = 0.03;
 
-    /// <summary>How much a tracker is off between two frames, beyond what really turned.</summary>
+    /// <summary>The allowance for rotation tracking noise between two frames.</summary>
     public const double TrackingRadians = 0.03;
 
-    /// <summary>Of a quaternion's squared length: floats and 16-bit parts are within it.</summary>
+    /// <summary>How far a quaternion's squared length may differ from 1. Floats and 16-bit components are within it.</summary>
     public const double RotationTolerance = 0.01;
 
-    /// <summary>From the hand to the middle of what a tool works on.</summary>
+    /// <summary>The maximum distance from the hand to the centre of a tool's target.</summary>
     public const double ToolMetresMax = 6;
 
-    /// <summary>Rock this deep is taken for none: the field is rounded and hands get pressed against walls.</summary>
+    /// <summary>Penetration of terrain up to this depth is ignored, because the field is rounded and players press their hands against walls.</summary>
     public const double RockMetres = 0.15;
 
-    /// <summary>The end of the way to a target is not looked at: what a tool works on is in the rock itself.</summary>
+    /// <summary>The length at the end of the line to a target that is not checked for terrain, because the target itself is in the rock.</summary>
     public const double TargetMetres = 0.8;
 
-    /// <summary>Ticks between two poses at most; after a longer silence motion says nothing.</summary>
+    /// <summary>The maximum number of ticks between two poses for a motion check. After a longer gap any motion is plausible.</summary>
     public const int TicksMax = 90;
 }

@@ -6,19 +6,19 @@ using PlanetarySurvival.World.Voxels;
 
 namespace PlanetarySurvival.World.Reach;
 
-/// <summary>Whether a tool in a hand can work on a place: near enough, and no rock between.</summary>
+/// <summary>Checks whether a hand-held tool can reach a target: it must be in range, with no terrain in between.</summary>
 public static class ToolRules
 {
     // Coarse: what is thinner than this may be looked through, as fingers reach around a corner. Bounds a check to about forty samples.
     private const double StepMetres = 0.2;
 
     /// <summary>Checks a tool's target. The pose itself is checked by <see cref="PoseRules"/>.</summary>
-    /// <param name="pose">Relative to the body.</param>
-    /// <param name="hand">That holds the tool.</param>
-    /// <param name="target">The middle of what it works on, relative to <paramref name="origin"/>.</param>
-    /// <param name="body">Relative to <paramref name="origin"/>.</param>
-    /// <param name="yaw">To which the body looks, 1/65536 turn.</param>
-    /// <param name="field">The ground.</param>
+    /// <param name="pose">The pose in body space.</param>
+    /// <param name="hand">The hand that holds the tool.</param>
+    /// <param name="target">The centre of the target, relative to <paramref name="origin"/>.</param>
+    /// <param name="body">The player's body, relative to <paramref name="origin"/>.</param>
+    /// <param name="yaw">The body's heading in 1/65536 turn.</param>
+    /// <param name="field">The terrain.</param>
     /// <param name="origin">The origin of the body's region.</param>
     public static ReachAnswer Check(
         in AvatarPose pose, Hand hand, Vector3 target, in PlayerBody body, ushort yaw, VoxelField field, WorldPosition origin)

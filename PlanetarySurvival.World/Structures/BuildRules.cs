@@ -11,22 +11,22 @@ using PlanetarySurvival.World.Voxels;
 
 namespace PlanetarySurvival.World.Structures;
 
-/// <summary>Where structures can stand: upright, borne by the ground, and in nobody's way.</summary>
+/// <summary>The placement rules for structures: upright, supported by the terrain, and not overlapping players or other structures.</summary>
 public static class BuildRules
 {
-    /// <summary>So far the ground may rise into a structure, and fall away under it: nowhere is it flat.</summary>
+    /// <summary>How far the terrain may rise into a structure or fall away under it, since it is never perfectly flat.</summary>
     public const double UnevenMetres = 0.5;
 
-    /// <summary>A structure is set onto the ground if that is so near above or below the place that was pointed at.</summary>
+    /// <summary>A structure snaps to the ground if that is within this distance above or below the requested position.</summary>
     public const double FloorMetresMax = 1;
 
     private const double BearingMetres = 1;
 
-    /// <summary>A structure as it stands at a place. It never moves, so it has no weight.</summary>
-    /// <param name="kind">Of the structure.</param>
-    /// <param name="id">Its number.</param>
-    /// <param name="foot">The middle of its lowest face.</param>
-    /// <param name="yaw">To which its back looks, as the yaw of the player before it; 1/65536 turn.</param>
+    /// <summary>Returns the body of a structure at a position. It is static, so its mass is 0.</summary>
+    /// <param name="kind">The structure type.</param>
+    /// <param name="id">The body's id.</param>
+    /// <param name="foot">The centre of its bottom face.</param>
+    /// <param name="yaw">The yaw of the player who faces it, in 1/65536 turn. The structure's back points that way.</param>
     public static BodyRecord Standing(StructureKind kind, BodyId id, WorldPosition foot, ushort yaw)
     {
         var place = DoubleVector.From(foot);
@@ -43,7 +43,10 @@ public static class BuildRules
         };
     }
 
-    /// <summary>Whether the ground bears a structure at all its corners, and leaves it room.</summary>
+    /// <summary>
+    /// Checks that the terrain supports all corners of a structure (else <see cref="ActionRefusal.Unsupported"/>) and does not intersect it (else
+    /// <see cref="ActionRefusal.Blocked"/>).
+    /// </summary>
     public static ActionRefusal Check(VoxelField field, in BodyRecord structure)
     {
         var (place, axes, shape) = (Place(structure), Axes(structure), structure.Shape);
@@ -71,7 +74,7 @@ public static class BuildRules
         return ActionRefusal.None;
     }
 
-    /// <summary>Whether a ball of ground that somebody wants to change is where a structure stands, or bears it: so far below it nobody digs.</summary>
+    /// <summary>Whether a spherical edit touches a structure or the metre of terrain that supports it. Such edits are not allowed.</summary>
     public static bool IsBuiltOn(in BodyRecord structure, in TerrainBrush ball) =>
         Gap(structure, DoubleVector.From(ball.From), BearingMetres) < ball.RadiusUnits / (double)WorldPosition.UnitsPerMetre;
 
@@ -88,11 +91,11 @@ public static class BuildRules
             Math.Max(Math.Abs(way.Z) - structure.Shape.HalfZ, 0)).Length;
     }
 
-    /// <summary>What the ground under a structure is made of, a metre below its foot.</summary>
+    /// <summary>Returns the terrain material one metre below a structure's base.</summary>
     public static Material GroundUnder(VoxelField field, in BodyRecord structure) =>
         GroundSample.MaterialAt(field, Place(structure) - Axes(structure).Y.ToDouble() * (structure.Shape.HalfY + 1));
 
-    /// <summary>Whether two structures would be in the same place.</summary>
+    /// <summary>Whether two structures overlap.</summary>
     public static bool Overlap(in BodyRecord structure, in BodyRecord other)
     {
         var way = Place(other) - Place(structure);
@@ -105,7 +108,7 @@ public static class BuildRules
         return touching.Count > 0;
     }
 
-    /// <summary>Whether a player stands where a structure is.</summary>
+    /// <summary>Whether a player overlaps a structure.</summary>
     public static bool Overlap(in BodyRecord structure, in KinematicCapsule player)
     {
         var feet = new DoubleVector(player.X, player.Y, player.Z);

@@ -3,20 +3,20 @@ using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.World.Structures;
 
-/// <summary>A box of which a structure consists: nothing goes through it.</summary>
-/// <param name="Shape">Along the structure's own axes.</param>
-/// <param name="Middle">From the structure's middle, along the same axes, in metres.</param>
+/// <summary>One collision box of a structure.</summary>
+/// <param name="Shape">The box, aligned with the structure's local axes.</param>
+/// <param name="Middle">The offset of its centre from the structure's centre along those axes, in metres.</param>
 public readonly record struct SolidPart(BodyShape Shape, Vector3 Middle)
 {
-    /// <summary>The doorway in the side that looked to who built it.</summary>
+    /// <summary>The width of the doorway, which is in the side that faced the builder.</summary>
     public const float DoorWidthMetres = 1.4f;
 
-    /// <summary>Some of it may be in the ground.</summary>
+    /// <summary>The height of the doorway. Part of it may be below the ground.</summary>
     public const float DoorHeightMetres = 2.4f;
 
-    /// <summary>All of a structure: one box, or a roof and walls with a doorway. The ground is its floor.</summary>
-    /// <param name="shape">Of the structure.</param>
-    /// <param name="wallMetres">How thick its walls are; 0 if it is not hollow.</param>
+    /// <summary>Returns a structure's collision boxes: a single box, or a roof and walls with a doorway. The terrain is the floor.</summary>
+    /// <param name="shape">The structure's outer box.</param>
+    /// <param name="wallMetres">The wall thickness; 0 if the structure is not hollow.</param>
     public static IReadOnlyList<SolidPart> Of(in BodyShape shape, float wallMetres)
     {
         if (wallMetres == 0)

@@ -8,8 +8,8 @@ using PlanetarySurvival.World.Space;
 namespace PlanetarySurvival.World.Structures;
 
 /// <summary>
-/// The structures that players and bodies run into, found by place. Server and clients put them in as snapshots tell of them, so that both feel the same to
-/// the bit. For one thread.
+/// A spatial index of the structures that players and bodies collide with. Server and clients both add them with the quantised values from snapshots, so that
+/// collisions are bit-identical. Not thread-safe.
 /// </summary>
 public sealed class SolidStructures
 {
@@ -26,14 +26,14 @@ public sealed class SolidStructures
     // Each box is in all cells from which it can be touched: so one look-up finds all that matter.
     private readonly Dictionary<long, List<SolidBox>> _cells = [];
 
-    /// <summary>How many there are.</summary>
+    /// <summary>The number of structures.</summary>
     public int Count => _standing.Count;
 
-    /// <summary>Has a structure stand at a place. False if it stands there already.</summary>
-    /// <param name="id">Its number.</param>
-    /// <param name="kind">What it is.</param>
-    /// <param name="place">Its middle.</param>
-    /// <param name="rotation">From its own axes to the world's.</param>
+    /// <summary>Adds or moves a structure. Returns false if it is already present with that position and rotation.</summary>
+    /// <param name="id">The structure's body id.</param>
+    /// <param name="kind">The structure type.</param>
+    /// <param name="place">The position of its centre.</param>
+    /// <param name="rotation">The rotation from its local axes to the world axes.</param>
     public bool Stand(BodyId id, StructureKind kind, WorldPosition place, in Rotation rotation)
     {
         ArgumentNullException.ThrowIfNull(kind);
@@ -58,7 +58,7 @@ public sealed class SolidStructures
         return true;
     }
 
-    /// <summary>Takes a structure out. False if it is not here.</summary>
+    /// <summary>Removes a structure. Returns false if the id is unknown.</summary>
     public bool Remove(BodyId id)
     {
         if (!_standing.Remove(id, out var known))
@@ -73,7 +73,7 @@ public sealed class SolidStructures
         return true;
     }
 
-    /// <summary>Takes all out but some. False if there are no others.</summary>
+    /// <summary>Removes all structures for which the predicate is false. Returns whether any were removed.</summary>
     public bool KeepOnly(Func<BodyId, bool> isKept)
     {
         ArgumentNullException.ThrowIfNull(isKept);

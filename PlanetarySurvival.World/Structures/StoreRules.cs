@@ -4,14 +4,14 @@ using PlanetarySurvival.World.Crafting;
 
 namespace PlanetarySurvival.World.Structures;
 
-/// <summary>How much can be kept in a structure: so many stacks as its kind says, each of one item.</summary>
+/// <summary>The storage capacity of a structure: the number of stacks that its type allows, each of one item.</summary>
 public static class StoreRules
 {
-    /// <summary>Units of an item that still find room: in its stack that is not full, and in stacks that nothing has begun.</summary>
-    /// <param name="content">What there is.</param>
-    /// <param name="kind">Of the structure.</param>
-    /// <param name="contents">What is in it.</param>
-    /// <param name="item">What is to come into it.</param>
+    /// <summary>Returns how many more units of an item fit, in its partial stack and in unused stacks.</summary>
+    /// <param name="content">The game content.</param>
+    /// <param name="kind">The structure type.</param>
+    /// <param name="contents">The structure's current contents.</param>
+    /// <param name="item">The item to store.</param>
     public static uint Room(GameContent content, StructureKind kind, in Inventory contents, Item item)
     {
         if (content.Find(item) is not { } stored)

@@ -1,12 +1,12 @@
 namespace PlanetarySurvival.World.Terrain;
 
 /// <summary>
-/// The density of a voxel: 1/64 m of distance to the surface in eight bits, positive in rock, at most about two metres. Between voxels it is
-/// interpolated trilinearly; the surface is where it is 0.
+/// The density of a voxel: an 8-bit signed distance to the surface in 1/64 m, positive in rock and clamped to about two metres. It is interpolated trilinearly
+/// between voxels, and the surface is at 0.
 /// </summary>
 public static class VoxelDensity
 {
-    /// <summary>Units in a metre.</summary>
+    /// <summary>Density units per metre.</summary>
     public const int UnitsPerMetre = 64;
 
     /// <summary>Air, 1.98 m or more from rock.</summary>
@@ -15,7 +15,7 @@ public static class VoxelDensity
     /// <summary>Rock, 1.98 m or more from air.</summary>
     public const sbyte Max = 127;
 
-    /// <summary>Rounds half away from zero, and holds to the bounds.</summary>
+    /// <summary>Converts metres to a density, rounding half away from zero and clamping to the range.</summary>
     public static sbyte FromMetres(double metres)
     {
         var units = metres * UnitsPerMetre;

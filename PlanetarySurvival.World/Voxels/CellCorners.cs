@@ -1,14 +1,14 @@
 namespace PlanetarySurvival.World.Voxels;
 
 /// <summary>
-/// The densities at the eight corners of a cell, in units of <see cref="Terrain.VoxelDensity"/>. One register: byte x + 2 y + 4 z is the corner
-/// (x, y, z), so that a question about all signs is one comparison.
+/// The densities at the eight corners of a cell, in <see cref="Terrain.VoxelDensity"/> units. They fit one register, with corner (x, y, z) in byte x + 2 y + 4
+/// z, so that one comparison tests all signs.
 /// </summary>
 public readonly record struct CellCorners(ulong Packed)
 {
     private const ulong Signs = 0x8080808080808080;
 
-    /// <summary>The corner (0, 0, 0), the lowest.</summary>
+    /// <summary>The corner (0, 0, 0), the minimum.</summary>
     public sbyte D000 => (sbyte)Packed;
 
     /// <summary>The corner (1, 0, 0).</summary>
@@ -29,7 +29,7 @@ public readonly record struct CellCorners(ulong Packed)
     /// <summary>The corner (0, 1, 1).</summary>
     public sbyte D011 => (sbyte)(Packed >> 48);
 
-    /// <summary>The corner (1, 1, 1), the highest.</summary>
+    /// <summary>The corner (1, 1, 1), the maximum.</summary>
     public sbyte D111 => (sbyte)(Packed >> 56);
 
     /// <summary>Whether no corner is in rock: there is no surface in the cell.</summary>
@@ -38,6 +38,6 @@ public readonly record struct CellCorners(ulong Packed)
     /// <summary>Whether no corner is in air (the surface itself, 0, counts as rock).</summary>
     public bool IsRock => (Packed & Signs) == 0;
 
-    /// <summary>All eight the same.</summary>
+    /// <summary>Returns a cell with the same density at all eight corners.</summary>
     public static CellCorners Uniform(sbyte density) => new((byte)density * 0x0101010101010101UL);
 }

@@ -4,40 +4,41 @@ using PlanetarySurvival.Contracts.Space;
 namespace PlanetarySurvival.World.Voxels;
 
 /// <summary>
-/// Which chunks should be generated next: those around the players and bodies of one <see cref="VoxelField"/> that are not at hand, the nearest
-/// first, and what lies ahead of a moving one before what lies behind it. It decides and remembers; workers outside generate. For one thread.
+/// The priority queue for chunk generation. It orders the missing chunks around the players and bodies of one <see cref="VoxelField"/> nearest first, favouring
+/// the direction of movement. It only schedules; the caller's workers generate the chunks. Not thread-safe.
 /// </summary>
 /// <remarks>
-/// <para>A round is <see cref="Begin"/>, <see cref="Add"/> for each place, <see cref="Arrange"/>. Then, until the next round, <see cref="TryTake"/>
-/// gives chunks in order; what a worker made of one comes back through <see cref="Install"/>, what it did not make through <see cref="GiveUp"/>. Of
-/// equal distance, the lower chunk comes first, so that the order is the same everywhere and does not depend on that of the places.</para>
-/// <para>Bounds. A round has at most <see cref="CandidatesMax"/> different chunks; later ones are not looked at. The planet is asked what they are of at
-/// most <see cref="AskedMax"/>, the nearest that are not known. Of those that are not at hand the nearest <see cref="WaitingMax"/> wait, and never more
-/// than the field has room for beside the chunks that were wanted in this round, since they would push each other out for ever; the furthest fall off.
-/// At most <see cref="TakenMax"/> are with workers; beyond that none is given. What fell off is counted (<see cref="Dropped"/>) and comes again in a
-/// later round, when the nearer ones are there. Until then the field answers it from the planet.</para>
+/// <para>A round consists of <see cref="Begin"/>, <see cref="Add"/> for each position, and <see cref="Arrange"/>. Until the next round, <see cref="TryTake"/>
+/// then returns chunks in priority order. Pass each generated chunk to <see cref="Install"/> and each abandoned one to <see cref="GiveUp"/>. Ties go to the
+/// lower chunk id, so the result is deterministic and independent of the order in which positions were added.</para>
+/// <para>Limits: a round considers at most <see cref="CandidatesMax"/> distinct chunks and classifies the nearest <see cref="AskedMax"/> unclassified ones. It
+/// queues the nearest <see cref="WaitingMax"/> missing chunks, but never more than the field can hold alongside the chunks wanted in this round, because they
+/// would keep evicting each other. At most <see cref="TakenMax"/> chunks are with workers at a time. Chunks beyond a limit are counted in <see cref="Dropped"/>
+/// and return in a later round, once the nearer ones are loaded. Until then the field computes their voxels on demand.</para>
 /// </remarks>
 public sealed class ChunkDemand
 {
-    /// <summary>Different chunks that a round looks at.</summary>
+    /// <summary>The maximum number of distinct chunks that a round considers.</summary>
     public const int CandidatesMax = 1 << 16;
 
-    /// <summary>Chunks that a round asks the planet of, since an answer takes up to 6 µs; of the others it knows already, or asks later.</summary>
+    /// <summary>
+    /// The maximum number of chunks that a round classifies, because each takes up to 6 µs. The others are cached already or wait for a later round.
+    /// </summary>
     public const int AskedMax = 256;
 
-    /// <summary>Chunks that wait to be generated, unless told otherwise.</summary>
+    /// <summary>The default for <see cref="WaitingMax"/>.</summary>
     public const int WaitingMaxDefault = 4096;
 
-    /// <summary>Chunks that are with workers at a time.</summary>
+    /// <summary>The maximum number of chunks that are with workers at a time.</summary>
     public const int TakenMax = 256;
 
-    /// <summary>The largest radius around a place, in metres.</summary>
+    /// <summary>The maximum radius around a position in metres.</summary>
     public const int RadiusMetresMax = 100;
 
-    /// <summary>How many seconds ahead a moving one is looked for.</summary>
+    /// <summary>The look-ahead time for a moving entity in seconds.</summary>
     public const double LeadSeconds = 1;
 
-    /// <summary>How far ahead at most, in metres.</summary>
+    /// <summary>The maximum look-ahead distance in metres.</summary>
     public const double LeadMetresMax = 50;
 
     private const int SlotBits = 17;
@@ -57,9 +58,10 @@ public sealed class ChunkDemand
     private int _waiting;
     private int _next;
 
-    /// <summary>A demand of nothing; throws <see cref="ArgumentOutOfRangeException"/> for a bound below 1.</summary>
-    /// <param name="field">Whose chunks.</param>
-    /// <param name="waitingMax">Chunks that wait at most.</param>
+    /// <summary>Creates an empty queue.</summary>
+    /// <param name="field">The field to generate chunks for.</param>
+    /// <param name="waitingMax">The maximum number of queued chunks, 1 to <see cref="CandidatesMax"/>.</param>
+    /// <exception cref="ArgumentOutOfRangeException"><paramref name="waitingMax"/> is out of range.</exception>
     public ChunkDemand(VoxelField field, int waitingMax = WaitingMaxDefault)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(waitingMax, 1);
@@ -68,19 +70,19 @@ public sealed class ChunkDemand
         WaitingMax = waitingMax;
     }
 
-    /// <summary>Chunks that wait at most.</summary>
+    /// <summary>The maximum number of queued chunks.</summary>
     public int WaitingMax { get; }
 
-    /// <summary>Chunks that wait to be taken.</summary>
+    /// <summary>The number of queued chunks that have not been taken.</summary>
     public int Waiting => _waiting - _next;
 
-    /// <summary>Chunks that were taken and have not come back.</summary>
+    /// <summary>The number of chunks that were taken and are not yet installed or given up.</summary>
     public int Taken { get; private set; }
 
-    /// <summary>Chunks of the last round that fell off at a bound.</summary>
+    /// <summary>The number of chunks that the last round dropped at a limit.</summary>
     public int Dropped { get; private set; }
 
-    /// <summary>Begins a round: forgets the places and what waits. What is with workers stays with them.</summary>
+    /// <summary>Begins a round: clears the positions and the queue. Chunks that are with workers stay taken.</summary>
     public void Begin()
     {
         if (++_round == 0)
@@ -92,11 +94,10 @@ public sealed class ChunkDemand
         (_candidateCount, _wantedHere, _waiting, _next, Dropped) = (0, 0, 0, 0, 0);
     }
 
-    /// <summary>Adds the chunks around something that lives or moves. What has no place or speed that can be (no number, infinite) is looked at
-    /// without it.</summary>
-    /// <param name="place">Where it is.</param>
-    /// <param name="velocity">Metres a second.</param>
-    /// <param name="radiusMetres">How far around it chunks are wanted; held to <see cref="RadiusMetresMax"/>.</param>
+    /// <summary>Adds the chunks around a player or body. A position out of range adds nothing, and a non-finite velocity counts as zero.</summary>
+    /// <param name="place">The entity's position.</param>
+    /// <param name="velocity">Its velocity in m/s.</param>
+    /// <param name="radiusMetres">The radius in which chunks are wanted, clamped to <see cref="RadiusMetresMax"/>.</param>
     public void Add(WorldPosition place, Vector3 velocity, int radiusMetres)
     {
         if (ChunkId.At(place) is not { IsNone: false } home)
@@ -132,7 +133,7 @@ public sealed class ChunkDemand
         static double Inside(long units, int chunk) => units * ChunksPerUnit - chunk - 0.5;
     }
 
-    /// <summary>Ends a round: puts what is not at hand in order.</summary>
+    /// <summary>Ends a round: sorts the missing chunks by priority.</summary>
     public void Arrange()
     {
         var missing = 0;
@@ -150,7 +151,7 @@ public sealed class ChunkDemand
         _next = 0;
     }
 
-    /// <summary>The chunk to generate next, which then counts as taken. False when none waits, or too many are taken.</summary>
+    /// <summary>Takes the next chunk to generate. Returns false if the queue is empty or <see cref="TakenMax"/> chunks are already taken.</summary>
     public bool TryTake(out ChunkId chunk)
     {
         chunk = default;
@@ -173,14 +174,14 @@ public sealed class ChunkDemand
         return false;
     }
 
-    /// <summary>Gives the field a chunk that was taken and has been generated. One that was not taken is installed all the same.</summary>
+    /// <summary>Installs a generated chunk in the field, whether or not it was taken from this queue.</summary>
     public void Install(ChunkVoxels chunk)
     {
         GiveUp(chunk.Id);
         _field.Install(chunk);
     }
 
-    /// <summary>A chunk that was taken will not come; it may be taken again.</summary>
+    /// <summary>Abandons a chunk that was taken, so that a later round can queue it again.</summary>
     public void GiveUp(ChunkId chunk)
     {
         var place = _taken.AsSpan(0, Taken).IndexOf(chunk);

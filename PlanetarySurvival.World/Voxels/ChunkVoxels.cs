@@ -3,27 +3,28 @@ using PlanetarySurvival.World.Terrain;
 
 namespace PlanetarySurvival.World.Voxels;
 
-/// <summary>The voxels of one chunk. Made off the tick by a worker, then given to one <see cref="VoxelField"/>, which alone touches it from then
-/// on.</summary>
+/// <summary>
+/// The voxels of one chunk. A worker generates them off the tick thread and hands them to one <see cref="VoxelField"/>, which then owns them exclusively.
+/// </summary>
 public sealed class ChunkVoxels
 {
-    /// <summary>An empty one, of nothing but air.</summary>
+    /// <summary>Creates a chunk filled with air.</summary>
     public ChunkVoxels(ChunkId id)
     {
         Id = id;
         Array.Fill(Density, VoxelDensity.Min);
     }
 
-    /// <summary>Which chunk.</summary>
+    /// <summary>The chunk's id.</summary>
     public ChunkId Id { get; private set; }
 
-    /// <summary>In units of <see cref="VoxelDensity"/>; voxel (i, j, k) of the chunk is at i + 32 j + 1024 k.</summary>
+    /// <summary>The densities in <see cref="VoxelDensity"/> units; voxel (i, j, k) of the chunk is at i + 32 j + 1024 k.</summary>
     public sbyte[] Density { get; } = new sbyte[ChunkId.Voxels];
 
-    /// <summary>Numbers of <see cref="Contracts.Players.Material"/>, in the same order.</summary>
+    /// <summary>The <see cref="Contracts.Players.Material"/> values, in the same order.</summary>
     public byte[] Material { get; } = new byte[ChunkId.Voxels];
 
-    /// <summary>A chunk as the planet has it before any edit.</summary>
+    /// <summary>Generates a new chunk without edits.</summary>
     public static ChunkVoxels Generate(Planet planet, ChunkId id)
     {
         var voxels = new ChunkVoxels(id);
@@ -31,7 +32,7 @@ public sealed class ChunkVoxels
         return voxels;
     }
 
-    /// <summary>Overwrites all voxels with those that the planet has before any edit. Allocates nothing.</summary>
+    /// <summary>Overwrites all voxels with the generated terrain, without edits. Does not allocate.</summary>
     public void Generate(Planet planet) => planet.Generate(Id, Density, Material);
 
     /// <summary>Where a voxel of the lattice stands in the arrays of its chunk.</summary>

@@ -9,26 +9,26 @@ using PlanetarySurvival.World.Terrain;
 namespace PlanetarySurvival.World.Voxels;
 
 /// <summary>
-/// The ground as one simulation sees it: the planet, the chunks that are at hand, and all edits. A chunk that is not at hand is answered from the
-/// planet voxel by voxel: slower, and to the same bits; nothing here waits for a chunk or generates a whole one. A chunk that the planet knows to be
-/// all air or all rock needs no voxels. What lies outside of every chunk is air. For one thread.
+/// The terrain of one simulation: the planet, a cache of loaded chunks, and all edits. Voxels of a chunk that is not loaded are computed one at a time, which
+/// is slower but bit-identical; no call waits for a chunk or generates a whole one. Chunks that are all air or all rock need no voxel storage. Everything
+/// outside the range of chunk coordinates is air. Not thread-safe.
 /// </summary>
 /// <remarks>
-/// Bounds: <see cref="ChunksMax"/> chunks at hand, of which the least recently wanted goes when another comes, and its edits stay;
-/// <see cref="EditedChunksMax"/> chunks with edits and <see cref="EditedBlocksMax"/> blocks of 4³ edited voxels, beyond which edits are refused.
+/// Limits: at most <see cref="ChunksMax"/> chunks are loaded; the least recently wanted one is evicted, and its edits are kept. Edits are rejected beyond
+/// <see cref="EditedChunksMax"/> edited chunks or <see cref="EditedBlocksMax"/> edited blocks of 4³ voxels.
 /// </remarks>
 public sealed class VoxelField
 {
-    /// <summary>Chunks at hand unless told otherwise: 256 MiB of voxels.</summary>
+    /// <summary>The default for <see cref="ChunksMax"/>: 256 MiB of voxels.</summary>
     public const int ChunksMaxDefault = 4096;
 
-    /// <summary>Chunks with edits that one field keeps.</summary>
+    /// <summary>The maximum number of edited chunks in one field.</summary>
     public const int EditedChunksMax = 16_384;
 
-    /// <summary>Blocks of 4³ edited voxels unless told otherwise: 66 MiB.</summary>
+    /// <summary>The default for <see cref="EditedBlocksMax"/>: 66 MiB.</summary>
     public const int EditedBlocksMaxDefault = 131_072;
 
-    /// <summary>Chunks' arrays that are kept for the next ones; what comes back beyond that is left to the garbage collector.</summary>
+    /// <summary>The maximum number of chunk buffers pooled for reuse. Further ones are left to the garbage collector.</summary>
     public const int SparesMax = 64;
 
     // A chunk of one density is read like any other.
@@ -52,10 +52,10 @@ public sealed class VoxelField
     private HeldChunk? _newest;
     private HeldChunk? _oldest;
 
-    /// <summary>A field without chunks and edits; throws <see cref="ArgumentOutOfRangeException"/> for bounds below 1.</summary>
-    /// <param name="planet">What is under the edits.</param>
-    /// <param name="chunksMax">Chunks at hand at most.</param>
-    /// <param name="editedBlocksMax">Blocks of edited voxels at most.</param>
+    /// <summary>Creates a field without chunks or edits. Throws <see cref="ArgumentOutOfRangeException"/> for a limit below 1.</summary>
+    /// <param name="planet">The planet that provides the unedited terrain.</param>
+    /// <param name="chunksMax">The maximum number of loaded chunks.</param>
+    /// <param name="editedBlocksMax">The maximum number of edited blocks of 4³ voxels.</param>
     public VoxelField(Planet planet, int chunksMax = ChunksMaxDefault, int editedBlocksMax = EditedBlocksMaxDefault)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(chunksMax, 1);
@@ -70,13 +70,13 @@ public sealed class VoxelField
         Array.Fill(_near, new NearChunk(int.MinValue, int.MinValue, int.MinValue, Air));
     }
 
-    /// <summary>What is under the edits.</summary>
+    /// <summary>The planet that provides the unedited terrain.</summary>
     public Planet Planet { get; }
 
-    /// <summary>Chunks at hand at most.</summary>
+    /// <summary>The maximum number of loaded chunks.</summary>
     public int ChunksMax { get; }
 
-    /// <summary>Blocks of edited voxels at most.</summary>
+    /// <summary>The maximum number of edited blocks of 4³ voxels.</summary>
     public int EditedBlocksMax { get; }
 
     /// <summary>
@@ -85,16 +85,16 @@ public sealed class VoxelField
     /// </summary>
     public bool TakesAllDeltas { get; init; }
 
-    /// <summary>Chunks at hand, with voxels of their own.</summary>
+    /// <summary>The number of loaded chunks that have voxel storage.</summary>
     public int Chunks { get; private set; }
 
-    /// <summary>Chunks that have edits.</summary>
+    /// <summary>The number of edited chunks.</summary>
     public int EditedChunks { get; private set; }
 
-    /// <summary>Blocks of 4³ voxels that have edits.</summary>
+    /// <summary>The number of edited blocks of 4³ voxels.</summary>
     public int EditedBlocks => EditedBlocksMax - _blocks.Left;
 
-    /// <summary>The eight densities of a cell, of which (x, y, z) is the lowest corner.</summary>
+    /// <summary>Returns the eight densities of the cell whose minimum corner is voxel (x, y, z).</summary>
     public CellCorners Cell(int x, int y, int z)
     {
         ref readonly var near = ref _near[NearSlot(x, y, z)];
@@ -113,7 +113,7 @@ public sealed class VoxelField
         return CellOfSeveral(x, y, z);
     }
 
-    /// <summary>The density of one voxel, in units of <see cref="VoxelDensity"/>.</summary>
+    /// <summary>Returns the density of one voxel in <see cref="VoxelDensity"/> units.</summary>
     public sbyte DensityOfVoxel(int x, int y, int z)
     {
         ref readonly var near = ref _near[NearSlot(x, y, z)];
@@ -122,7 +122,7 @@ public sealed class VoxelField
             : FarDensity(x, y, z);
     }
 
-    /// <summary>What a voxel is made of, or would be if it were rock.</summary>
+    /// <summary>Returns the material of one voxel. For air, it is the material that rock would have there.</summary>
     public Material MaterialOfVoxel(int x, int y, int z)
     {
         var id = ChunkId.OfVoxel(x, y, z);
@@ -168,11 +168,11 @@ public sealed class VoxelField
         return Blend(y0, y1, tz) * metresPerUnit;
     }
 
-    /// <summary>Whether a chunk needs no generating: its voxels are here, or are known to be all alike and unedited.</summary>
+    /// <summary>Whether a chunk needs no generation: its voxels are loaded, or it is uniform and unedited.</summary>
     public bool IsAtHand(ChunkId id) => _chunks.Find(id) is { } held ? held.Voxels is not null : id.IsNone || _kinds.Of(id) != ChunkKind.Mixed;
 
-    /// <summary>Marks a chunk as wanted now. Reading does not: it would cost every read.</summary>
-    /// <returns>Whether it is at hand, with voxels or without (<see cref="IsAtHand"/>).</returns>
+    /// <summary>Marks a chunk as recently used, which delays its eviction. Reads do not do this, because it would slow every read.</summary>
+    /// <returns>Whether the chunk needs no generation, as for <see cref="IsAtHand"/>.</returns>
     public bool Want(ChunkId id)
     {
         if (_chunks.Find(id) is not { } held)
@@ -192,7 +192,7 @@ public sealed class VoxelField
     /// <summary>Whether asking for a chunk is a look-up: the planet, which may take some microseconds, has been asked what it is, or need not be.</summary>
     internal bool IsKnown(ChunkId id) => id.IsNone || _kinds.IsKnown(id) || _chunks.Find(id) is not null;
 
-    /// <summary>An array pair for a chunk that is to be generated: one that was used before, or a new one.</summary>
+    /// <summary>Rents a buffer for a chunk that is to be generated: a pooled one with stale contents, or a new one.</summary>
     public ChunkVoxels Blank(ChunkId id)
     {
         if (_spareCount == 0)
@@ -203,7 +203,7 @@ public sealed class VoxelField
         return spare;
     }
 
-    /// <summary>Takes back a blank that was not filled after all.</summary>
+    /// <summary>Returns an unused buffer from <see cref="Blank"/> to the pool.</summary>
     public void Return(ChunkVoxels blank)
     {
         if (_spareCount < SparesMax)
@@ -211,14 +211,14 @@ public sealed class VoxelField
     }
 
     /// <summary>
-    /// Takes a chunk as the planet has it; it replaces one that is there. The edits made so far are put onto it, those that turn out to change
-    /// nothing are dropped, and it counts as wanted now. If there are too many, the least recently wanted goes.
+    /// Takes ownership of a generated, unedited chunk, replacing any loaded copy. It applies the existing edits, drops those that change nothing, and marks the
+    /// chunk as recently used. Above <see cref="ChunksMax"/> it evicts the least recently wanted chunk.
     /// </summary>
     public void Install(ChunkVoxels chunk)
     {
         var id = chunk.Id;
         if (id.IsNone)
-            throw new ArgumentException("A chunk to install has an id.", nameof(chunk));
+            throw new ArgumentException("The chunk's id must not be the default value.", nameof(chunk));
 
         var held = _chunks.Find(id) ?? Hold(id);
         if (held.Voxels is { } old)
@@ -246,33 +246,36 @@ public sealed class VoxelField
             Evict(_oldest!);
     }
 
-    /// <summary>Gives up a chunk's voxels, if they are here. Its edits stay.</summary>
+    /// <summary>Unloads a chunk's voxels, if they are loaded. Its edits are kept.</summary>
     public void Remove(ChunkId id)
     {
         if (_chunks.Find(id) is { Voxels: not null } held)
             Evict(held);
     }
 
-    /// <summary>The edits of a chunk, or null where there are none. Only to be read, and only until the next edit.</summary>
+    /// <summary>Returns the edits of a chunk, or null if it has none. Do not modify the result, and use it only until the next edit.</summary>
     public ChunkDelta? DeltaOf(ChunkId id) => _chunks.Find(id)?.Delta;
 
-    /// <summary>Writes the edits of a chunk.</summary>
-    /// <returns>How many bytes; 0 if there are no edits or the destination is too short (<see cref="ChunkDelta.DeltaBytesMax"/> always
-    /// suffices).</returns>
+    /// <summary>Encodes the edits of a chunk.</summary>
+    /// <returns>
+    /// The number of bytes; 0 if there are no edits or the destination is too short. <see cref="ChunkDelta.DeltaBytesMax"/> bytes are always enough.
+    /// </returns>
     public int EncodeDelta(ChunkId id, Span<byte> destination) => DeltaOf(id)?.Encode(destination) ?? 0;
 
     /// <summary>
-    /// Writes a part of a chunk's edits, as <see cref="ChunkDelta.Encode(Span{byte}, ref int)"/> does; of a chunk without edits, a delta of none.
+    /// Encodes part of a chunk's edits, as <see cref="ChunkDelta.Encode(Span{byte}, ref int)"/> does. A chunk without edits gives an empty delta.
     /// </summary>
     public int EncodeDelta(ChunkId id, Span<byte> destination, ref int next) => (DeltaOf(id) ?? NoEdits).Encode(destination, ref next);
 
-    /// <summary>Takes the edits of a chunk from outside in place of those it has, at a load or from a copy known to be newer.</summary>
+    /// <summary>Replaces a chunk's edits with an encoded delta, from storage or from a copy that is known to be newer.</summary>
     public DeltaOutcome LoadDelta(ChunkId id, ReadOnlySpan<byte> bytes) => TakeDelta(id, bytes, Taking.InPlace);
 
-    /// <summary>Merges the edits of a chunk from outside with those it has, as <see cref="ChunkDelta"/> defines it.</summary>
+    /// <summary>Merges an encoded delta into a chunk's edits, by the rules of <see cref="ChunkDelta"/>.</summary>
     public DeltaOutcome MergeDelta(ChunkId id, ReadOnlySpan<byte> bytes) => TakeDelta(id, bytes, Taking.Merge);
 
-    /// <summary>Follows an edit that was made elsewhere (<see cref="TerrainChanges"/>) to a chunk that had the same edits as here before.</summary>
+    /// <summary>
+    /// Applies an incremental change from <see cref="TerrainChanges"/>. The chunk must have the same edits as the source had before that change.
+    /// </summary>
     public DeltaOutcome ApplyChange(ChunkId id, ReadOnlySpan<byte> bytes) => TakeDelta(id, bytes, Taking.OnTop);
 
     /// <summary>What a chunk is before any edit.</summary>
