@@ -1,68 +1,68 @@
 namespace PlanetarySurvival.Client;
 
-/// <summary>What stands in the way of playing: a reason for code and a text for people.</summary>
-/// <param name="Reason">Why; <see cref="ProblemReason.None"/> if nothing is in the way.</param>
-/// <param name="Text">A sentence with names and numbers; empty if nothing is in the way.</param>
+/// <summary>Why the client is not playing: a reason code and a human-readable message.</summary>
+/// <param name="Reason">The reason code; <see cref="ProblemReason.None"/> if there is no problem.</param>
+/// <param name="Text">A sentence with the relevant names and values; empty if there is no problem.</param>
 public readonly record struct ClientProblem(ProblemReason Reason, string Text)
 {
-    /// <summary>Nothing is in the way.</summary>
+    /// <summary>No problem.</summary>
     public static ClientProblem None { get; } = new(ProblemReason.None, "");
 
-    /// <summary>The text.</summary>
+    /// <summary>Returns <see cref="Text"/>.</summary>
     public override string ToString() => Text;
 }
 
-/// <summary>Why a client does not play at the moment, or gave up. Whether it tries again by itself, its <see cref="ClientState"/> says.</summary>
+/// <summary>Why a client is not playing or has given up. Its <see cref="ClientState"/> tells whether it retries automatically.</summary>
 public enum ProblemReason
 {
-    /// <summary>Nothing is in the way.</summary>
+    /// <summary>No problem.</summary>
     None,
 
-    /// <summary>The gateway does not answer: it is not running, or the network is down.</summary>
+    /// <summary>The gateway does not respond: it is not running, or the network is down.</summary>
     GatewayUnreachable,
 
-    /// <summary>The gateway cannot let anyone in now, or asks for patience.</summary>
+    /// <summary>The gateway is temporarily unavailable or is rate-limiting the client.</summary>
     GatewayBusy,
 
-    /// <summary>The name or the password is wrong.</summary>
+    /// <summary>The gateway denied access (HTTP 401 or 403): the name or password is wrong, or the account is banned.</summary>
     WrongPassword,
 
-    /// <summary>The gateway refuses the request, or what answers there is no gateway.</summary>
+    /// <summary>The gateway rejected the request, or the response is not a valid gateway response.</summary>
     GatewayRefused,
 
-    /// <summary>The game server speaks another version: the game has to be updated.</summary>
+    /// <summary>The game server does not support this client's protocol version: the game must be updated.</summary>
     UpdateNeeded,
 
-    /// <summary>The game server did not accept the ticket.</summary>
+    /// <summary>The game server rejected the ticket.</summary>
     TicketRefused,
 
     /// <summary>The game server is full.</summary>
     ServerFull,
 
-    /// <summary>The game server is gone, or shuts down.</summary>
+    /// <summary>The game server is unreachable, has closed the connection or is shutting down.</summary>
     ServerGone,
 
-    /// <summary>The game server says nothing.</summary>
+    /// <summary>The game server has stopped responding.</summary>
     ServerSilent,
 
-    /// <summary>The game server waits for its permission to act; the player stands still.</summary>
+    /// <summary>The game server is waiting for its lease to be renewed; the player stands still.</summary>
     ServerWaits,
 
-    /// <summary>The player is on the way to another server.</summary>
+    /// <summary>The player is being transferred to another server, or the player's record is temporarily unavailable.</summary>
     PlayerMoving,
 
-    /// <summary>No server has confirmed the player's inputs for long; the player stands still.</summary>
+    /// <summary>Too many inputs have not been confirmed as durable; the player stands still.</summary>
     InputsNotSafe,
 
-    /// <summary>The account is played from somewhere else.</summary>
+    /// <summary>The account has logged in from another client.</summary>
     PlayedElsewhere,
 
-    /// <summary>The server ended the connection, because this client sends what no player could: the game was changed, or has an error.</summary>
+    /// <summary>The server disconnected the client for repeated invalid input: the game was modified or has a bug.</summary>
     RulesBroken,
 
-    /// <summary>This machine slept, or the game was stopped for long.</summary>
+    /// <summary>The device was suspended, or the game did not step the client for a long time.</summary>
     Slept,
 
-    /// <summary>An operator has put the player out. If it is banned, the next try to come in says until when.</summary>
+    /// <summary>An operator kicked the player. If the player is banned, the next connection attempt reports until when.</summary>
     Kicked,
 }

@@ -1,32 +1,33 @@
 namespace PlanetarySurvival.Client;
 
-/// <summary>How a client stands to the mesh.</summary>
+/// <summary>The connection state of a <see cref="GameClient"/>.</summary>
 public enum ClientState
 {
-    /// <summary>Nothing was asked for yet.</summary>
+    /// <summary><see cref="GameClient.Connect"/> has not been called yet.</summary>
     Idle,
 
-    /// <summary>On the way in: asks for a ticket, connects, waits for the first snapshot.</summary>
+    /// <summary>The client is requesting a ticket, connecting, or waiting for the first snapshot.</summary>
     Connecting,
 
-    /// <summary>A server acts for the player.</summary>
+    /// <summary>A server is authoritative for the player.</summary>
     Playing,
 
     /// <summary>
-    /// The player stands still: the server lost its permission to act and waits for it, or the client holds as many inputs as it may that
-    /// no server has called safe.
+    /// The player stands still, because the server is waiting for its lease to be renewed or the client's buffer of non-durable inputs is full.
     /// </summary>
     Waiting,
 
-    /// <summary>The acting server is silent or gone; the client waits for another to take over, then asks the gateway.</summary>
+    /// <summary>
+    /// The primary server is silent or gone. The client waits for a standby server to take over, then requests a new ticket from the gateway.
+    /// </summary>
     Reconnecting,
 
-    /// <summary>Says goodbye.</summary>
+    /// <summary>The client has asked to leave and is waiting for the server to confirm.</summary>
     Leaving,
 
-    /// <summary>Gone, on purpose.</summary>
+    /// <summary>The player has left the game.</summary>
     Left,
 
-    /// <summary>Gave up; <see cref="GameClient.Problem"/> says why.</summary>
+    /// <summary>The client has given up; <see cref="GameClient.Problem"/> gives the reason.</summary>
     Failed,
 }

@@ -4,60 +4,58 @@ using PlanetarySurvival.Client.Sessions;
 
 namespace PlanetarySurvival.Client;
 
-/// <summary>What a client counted since it was made. Read on the thread that steps the client.</summary>
+/// <summary>A client's counters since it was created. Read them on the thread that steps the client.</summary>
 public sealed class ClientStatistics
 {
-    /// <summary>Snapshots of the acting server that were taken over.</summary>
+    /// <summary>Snapshots from the primary server that were used for server reconciliation.</summary>
     public long Snapshots { get; internal set; }
 
-    /// <summary>Snapshots that came after a newer one of the same connection.</summary>
+    /// <summary>Snapshots that arrived after a newer one on the same connection.</summary>
     public long SnapshotsLate { get; internal set; }
 
-    /// <summary>Messages that could not be read, or that named another player.</summary>
+    /// <summary>Messages that were malformed or addressed to another player.</summary>
     public long Malformed { get; internal set; }
 
-    /// <summary>Welcomes and snapshots of an older authority than the one known.</summary>
+    /// <summary>Welcomes and snapshots that were rejected because their authority was stale.</summary>
     public long Refused { get; internal set; }
 
-    /// <summary>
-    /// Times that another server took over while the former connection lived: it was heard of after the change, or closed by its server.
-    /// </summary>
+    /// <summary>Changes of server in which the previous server was still alive: it sent something after the change, or closed the connection itself.</summary>
     public long Transfers { get; internal set; }
 
-    /// <summary>Times that the acting server's connection was lost, whether or not another server took over at once.</summary>
+    /// <summary>Times that the primary connection was lost, whether or not another server took over immediately.</summary>
     public long SessionsLost { get; internal set; }
 
     /// <summary>Standby connections that were opened.</summary>
     public long Standbys { get; internal set; }
 
-    /// <summary>Corrections by more than a millimetre.</summary>
+    /// <summary>Prediction corrections of more than a millimetre.</summary>
     public long Corrections { get; internal set; }
 
-    /// <summary>The largest correction, metres.</summary>
+    /// <summary>The largest correction in metres.</summary>
     public double CorrectionMetresMax { get; internal set; }
 
-    /// <summary>All corrections together, metres.</summary>
+    /// <summary>The sum of all corrections in metres.</summary>
     public double CorrectionMetresSum { get; internal set; }
 
-    /// <summary>Steps in which no input could be made.</summary>
+    /// <summary>Steps in which the player stood still because no input could be generated.</summary>
     public long StepsStoodStill { get; internal set; }
 
-    /// <summary>Inputs that were made.</summary>
+    /// <summary>Inputs generated.</summary>
     public long InputsMade { get; internal set; }
 
-    /// <summary>Those up to the last that the acting server has applied.</summary>
+    /// <summary>Inputs up to the last one that the primary server has applied.</summary>
     public long InputsApplied { get; internal set; }
 
-    /// <summary>Those up to the last that survives the loss of any one process.</summary>
+    /// <summary>Inputs up to the last durable one, which survives the loss of any one process.</summary>
     public long InputsSafe { get; internal set; }
 
     /// <summary>
-    /// Inputs that were called safe and that a later server did not know; not 0 means that the mesh broke its promise. If the player is loaded from the
-    /// database with another inventory than the acknowledged one or a later one, all inputs that were safe until then count.
+    /// Inputs that were confirmed as durable but unknown to a later server. Any value above 0 means that the mesh violated its durability guarantee. If the
+    /// player is loaded from the database with an inventory other than the acknowledged one or a later one, all inputs that were durable until then count.
     /// </summary>
     public long InputsSafeBroken { get; internal set; }
 
-    /// <summary>Inputs of which no server can say whether it applied them, and that were given up: the mesh lost more than one process.</summary>
+    /// <summary>Inputs that were abandoned because no server can tell whether they were applied: the mesh lost more than one process.</summary>
     public long InputsLost { get; internal set; }
 
     /// <summary>Datagrams sent, pings included.</summary>
@@ -72,10 +70,10 @@ public sealed class ClientStatistics
     /// <summary>Bytes of UDP payload received.</summary>
     public long BytesReceived { get; internal set; }
 
-    /// <summary>Of the primary connection; zero without one.</summary>
+    /// <summary>The round-trip time of the primary connection; zero without one.</summary>
     public TimeSpan RoundTrip { get; internal set; }
 
-    /// <summary>Adds what an earlier client of the same player counted.</summary>
+    /// <summary>Adds the counters of an earlier client of the same player.</summary>
     public void Add(ClientStatistics earlier)
     {
         Snapshots += earlier.Snapshots;
@@ -119,7 +117,7 @@ public sealed class ClientStatistics
         RoundTrip = session.Primary?.RoundTrip ?? TimeSpan.Zero;
     }
 
-    /// <summary>One line for people.</summary>
+    /// <summary>Returns a one-line summary.</summary>
     public override string ToString() => string.Create(CultureInfo.InvariantCulture,
         $"{Transfers} transfers, {SessionsLost} sessions lost, " +
         $"inputs {InputsMade}/{InputsApplied}/{InputsSafe}, correction {CorrectionMetresMax:0.####} m max");

@@ -25,7 +25,7 @@ public sealed partial class GameClient
     private static readonly TimeSpan KeepAfter = TimeSpan.FromSeconds(2);
 
     private static readonly ClientProblem InputsNotSafe =
-        new(ProblemReason.InputsNotSafe, "No server has said for long that the player's inputs are safe.");
+        new(ProblemReason.InputsNotSafe, "Too many inputs are waiting for a server to confirm them as durable.");
 
     private static double Ticks(TimeSpan time) => time.TotalSeconds * ProtocolLimits.TickRate;
 
@@ -213,7 +213,7 @@ public sealed partial class GameClient
 
     private WorldPosition InWorld(Vector3 place) => float.IsFinite(place.X + place.Y + place.Z)
         ? WorldPosition.From(Origin, place)
-        : throw new ArgumentOutOfRangeException(nameof(place), $"{place} is no place.");
+        : throw new ArgumentOutOfRangeException(nameof(place), $"The position must be finite, but is {place}.");
 
     private uint Act(in ActionWish wish)
     {

@@ -16,14 +16,14 @@ using PlanetarySurvival.World.Voxels;
 namespace PlanetarySurvival.Client;
 
 /// <summary>
-/// One player in the world. Hides the mesh: which server acts for the player, borders, deaths of servers and the way back are its own business. Call
-/// <see cref="Step"/> 90 times a second and <see cref="Frame"/> before each picture, from one thread. It has no thread of its own, never waits, and throws
-/// for wrong use only: what goes wrong outside is <see cref="State"/> and <see cref="Problem"/>.
+/// The client of one player. It handles server selection, region transfers, failover and reconnection. Call <see cref="Step"/> 90 times a second and
+/// <see cref="Frame"/> before rendering each frame, from one thread. It has no thread of its own, never blocks, and throws only on misuse; <see cref="State"/>
+/// and <see cref="Problem"/> report network and server failures.
 /// </summary>
 /// <remarks>
-/// Every <see cref="Vector3"/> and <see cref="Placement"/> is in metres from <see cref="Origin"/> along the world's axes: at the north pole x to the right,
-/// y up and z forward. Events are raised at the end of <see cref="Step"/> and <see cref="Poll"/> on the thread that calls them, when everything is in
-/// order: a handler may call whatever it likes.
+/// Every <see cref="Vector3"/> and <see cref="Placement"/> is in metres from <see cref="Origin"/> along the world axes: at the north pole, x is right, y is up
+/// and z is forward. Events are raised at the end of <see cref="Step"/> and <see cref="Poll"/> on the calling thread, when the state is consistent, so a
+/// handler may call any member.
 /// </remarks>
 public sealed partial class GameClient : IDisposable
 {
@@ -49,10 +49,10 @@ public sealed partial class GameClient : IDisposable
     private double _framedAt;
     private bool _isDisposed;
 
-    /// <summary>Opens a UDP port; nothing is sent before <see cref="Connect"/>.</summary>
-    /// <param name="login">Who plays, and the gateway.</param>
-    /// <param name="options">Times and bounds.</param>
-    /// <param name="time">The clock; for tests.</param>
+    /// <summary>Creates the client and its socket. Nothing is sent before <see cref="Connect"/>.</summary>
+    /// <param name="login">The player's credentials and the gateway.</param>
+    /// <param name="options">The options; null for the defaults.</param>
+    /// <param name="time">The clock, for tests; null for the system clock.</param>
     public GameClient(PlayerLogin login, GameClientOptions? options = null, TimeProvider? time = null)
     {
         ArgumentNullException.ThrowIfNull(login);
@@ -66,67 +66,73 @@ public sealed partial class GameClient : IDisposable
         Name = login.Name;
     }
 
-    /// <summary>The state changed; <see cref="Problem"/> says why.</summary>
+    /// <summary>Raised when <see cref="State"/> changes. <see cref="Problem"/> gives the cause.</summary>
     public event Action<ClientState>? StateChanged;
 
-    /// <summary>An action is answered: once for each call of <see cref="Dig"/>, <see cref="Fill"/>, <see cref="Take"/> and <see cref="Drop"/>.</summary>
+    /// <summary>
+    /// Raised with the final result of an action, exactly once for each call of <see cref="Dig"/>, <see cref="Craft"/> or another action method.
+    /// </summary>
     public event Action<ActionResult>? ActionAnswered;
 
-    /// <summary>Somebody near said something, the player included; or an operator said it to all, and the player is nobody.</summary>
+    /// <summary>Raised for a chat message from a nearby player, including this one, and for an operator's announcement, whose player id is 0.</summary>
     public event Action<ChatLine>? Heard;
 
     /// <summary>
-    /// Another player offers a trade: who agrees calls <see cref="Trade"/> with what is asked for and what is given. Or it is done: the other one gave
-    /// something, or accepted an offer. Should the server die in that moment, nothing has changed; <see cref="Inventory"/> is what is true.
+    /// Raised when another player offers a trade; to accept, call <see cref="Trade"/> with the given and asked goods swapped. Also raised when a trade
+    /// completes: a gift, or the acceptance of this player's offer. A server crash at that moment can undo the trade; <see cref="Inventory"/> shows the real
+    /// state.
     /// </summary>
     public event Action<TradeOffer>? TradeOffered;
 
-    /// <summary>The mesh of a chunk has to be made anew: it, or what lies next to it, was dug or filled, by whomever.</summary>
+    /// <summary>Raised when a chunk must be remeshed because any player edited the terrain in it or next to it.</summary>
     public event Action<ChunkId>? GroundChanged;
 
     /// <summary>The player's name.</summary>
     public string Name { get; }
 
-    /// <summary>How the client stands.</summary>
+    /// <summary>The connection state.</summary>
     public ClientState State => _session.State;
 
-    /// <summary>What stands in the way: a reason for code, a text for people.</summary>
+    /// <summary>Why the client is not playing: a reason code and a human-readable message.</summary>
     public ClientProblem Problem => _session.Problem;
 
-    /// <summary>The player's id; nobody before the first ticket.</summary>
+    /// <summary>The player's id; 0 before the first ticket.</summary>
     public PlayerId Player => _session.Player;
 
-    /// <summary>The name of the server that acts for the player, for people who look for errors; empty if none does.</summary>
+    /// <summary>The name of the server that is authoritative for the player, for diagnostics; empty if there is none.</summary>
     public string Server => _session.Server;
 
     /// <summary>Connections to servers that may take the player over.</summary>
     internal int StandbyCount => _session.StandbyCount;
 
-    /// <summary>How good the way to the server is, measured once a second.</summary>
+    /// <summary>The quality of the connection to the server, updated once a second.</summary>
     public NetworkQuality Network => _meter.Quality;
 
-    /// <summary>What was counted.</summary>
+    /// <summary>The client's counters.</summary>
     public ClientStatistics Statistics { get; } = new();
 
     /// <summary>
-    /// The place from which everything is counted that this client says in metres: where the player came in, unless the game sets it. It never changes by
-    /// itself, so that nothing jumps at a border. A game that travels far sets it now and then and moves its scene by the difference.
+    /// The floating origin of all positions that this client takes and returns in metres. The first snapshot sets it to the player's position; after that only
+    /// the game changes it, so nothing jumps at a region boundary. A game in which players travel far should move it occasionally and shift its scene by the
+    /// difference.
     /// </summary>
     public WorldPosition Origin { get; set; }
 
-    /// <summary>Where the player's feet are, exactly as predicted.</summary>
+    /// <summary>The predicted position of the player's feet, without smoothing.</summary>
     public Vector3 Feet => Region.IsNone ? Vector3.Zero : WorldPosition.Rebase(Body.Position, Region.Origin, Origin);
 
-    /// <summary>The player as it is to be drawn: <see cref="Feet"/> without the jumps of corrections. As of the last <see cref="Frame"/>.</summary>
+    /// <summary>The player's own avatar for rendering: <see cref="Feet"/> with corrections smoothed out. Updated by <see cref="Frame"/>.</summary>
     public AvatarView Me { get; private set; }
 
-    /// <summary>The other players around, a little in the past and smooth. As of the last <see cref="Frame"/>, and valid until the next.</summary>
+    /// <summary>The nearby players, interpolated and therefore slightly in the past. Updated by <see cref="Frame"/> and valid until its next call.</summary>
     public ReadOnlySpan<AvatarView> Others => _surroundings.Avatars;
 
-    /// <summary>The balls and boxes around, likewise.</summary>
+    /// <summary>
+    /// The nearby item drops and structures, interpolated like <see cref="Others"/>. Updated by <see cref="Frame"/> and valid until its next call.
+    /// </summary>
     public ReadOnlySpan<BodyView> Bodies => _surroundings.Bodies;
 
-    /// <summary>Where the player's feet are in the world, as predicted.</summary>
+    /// <summary>The predicted world position of the player's feet.</summary>
     public WorldPosition Position => _predicted.Position;
 
     /// <summary>The region that the player is in.</summary>
@@ -135,40 +141,39 @@ public sealed partial class GameClient : IDisposable
     /// <summary>The predicted body, relative to <see cref="Region"/>.</summary>
     public ref readonly PlayerBody Body => ref _predicted.Body;
 
-    /// <summary>What the player carries, as predicted.</summary>
+    /// <summary>The player's predicted inventory.</summary>
     public ref readonly Inventory Inventory => ref _predicted.Inventory;
 
-    /// <summary>What the player has learned, as predicted.</summary>
+    /// <summary>The player's predicted experience and technologies.</summary>
     public ref readonly Progress Progress => ref _predicted.Progress;
 
-    /// <summary>Where the player's head, hands and fingers are, relative to the body. <see cref="Track"/> sets it from placements in the scene.</summary>
+    /// <summary>The pose of the player's head, hands and fingers in body space. <see cref="Track"/> sets it from scene placements.</summary>
     public QuantisedPose Pose { get; set; } = QuantisedPose.Standing;
 
     /// <summary>The planet; null before the first welcome.</summary>
     public Planet? Planet => Field?.Planet;
 
     /// <summary>
-    /// The ground with all edits that are known; null before the first welcome. It needs no chunks, but who draws some may give them to it
-    /// (<see cref="VoxelField.Install"/>) and so spare their computing: on the thread that steps this client, which alone may touch it.
+    /// The terrain with all known edits; null before the first welcome. It works without loaded chunks, but a game that generates chunks for rendering can add
+    /// them with <see cref="VoxelField.Install"/> to speed up queries. Use it only on the thread that steps this client.
     /// </summary>
     public VoxelField? Field { get; private set; }
 
-    /// <summary>Begins to come in; after <see cref="ClientState.Left"/> or <see cref="ClientState.Failed"/>, again.</summary>
+    /// <summary>Starts connecting. Call it once, and again only after <see cref="ClientState.Left"/> or <see cref="ClientState.Failed"/>.</summary>
+    /// <exception cref="InvalidOperationException">The client is connecting, connected or leaving.</exception>
     public void Connect()
     {
         ObjectDisposedException.ThrowIf(_isDisposed, this);
         if (State is not (ClientState.Idle or ClientState.Left or ClientState.Failed))
-            throw new InvalidOperationException($"{Name} is {State} already: call Connect once, and again only after Left or Failed.");
+            throw new InvalidOperationException($"{Name} is already {State}: call Connect once, and again only after Left or Failed.");
 
         if (Problem.Reason == ProblemReason.PlayedElsewhere)
             _acknowledged.Forget();
         _session.Connect();
     }
 
-    /// <summary>
-    /// One tick (1/90 s): takes in what arrived, makes the input and predicts it if the player may move, and sends.
-    /// </summary>
-    /// <returns>False if the player stands still and the input was not made.</returns>
+    /// <summary>Runs one tick (1/90 s): processes received messages, records and predicts the input if the player may move, sends, and raises events.</summary>
+    /// <returns>False if the player cannot move now and the input was discarded.</returns>
     public bool Step(in PlayerInput input)
     {
         Receive();
@@ -178,7 +183,7 @@ public sealed partial class GameClient : IDisposable
         return made;
     }
 
-    /// <summary>The same without an input: for menus, and while leaving.</summary>
+    /// <summary>Receives, sends and raises events like <see cref="Step"/>, but without an input. Use it in menus and while leaving.</summary>
     public void Poll()
     {
         Receive();
@@ -186,10 +191,9 @@ public sealed partial class GameClient : IDisposable
         Tell();
     }
 
-    /// <summary>Places <see cref="Me"/>, <see cref="Others"/> and <see cref="Bodies"/> for the picture that is drawn next.</summary>
+    /// <summary>Updates <see cref="Me"/>, <see cref="Others"/> and <see cref="Bodies"/> for the next rendered frame.</summary>
     /// <param name="stepPart">
-    /// How much of the time from the last step to the next has passed, 0 to 1: what engines call the physics interpolation fraction. 1 for a game that draws
-    /// once a step.
+    /// The physics interpolation fraction: how much of the time from the last step to the next has passed, 0 to 1. Pass 1 if the game renders once per step.
     /// </param>
     public void Frame(float stepPart = 1)
     {
@@ -206,61 +210,70 @@ public sealed partial class GameClient : IDisposable
         Me = AvatarView.Of(Player, body, Pose);
     }
 
-    /// <summary>Tells where headset and controllers are in the scene, for <see cref="Pose"/>. Before <see cref="Step"/>, as often as one likes.</summary>
+    /// <summary>
+    /// Sets <see cref="Pose"/> from the scene placements of the headset and controllers. Call it before <see cref="Step"/>, as often as needed.
+    /// </summary>
     public void Track(in Placement head, in Placement left, in Placement right, in FingerBends fingers = default)
     {
         var body = new Placement(Me.Body.Position, Upright.Facing(Position, _yaw));
         Pose = AvatarView.PoseOf(body, head, left, right, fingers);
     }
 
-    /// <summary>The heading and pitch for a <see cref="PlayerInput"/> that looks, and walks, in a direction of the scene.</summary>
+    /// <summary>Converts a direction in the scene to the yaw and pitch of a <see cref="PlayerInput"/> that looks and walks that way.</summary>
     public (ushort Yaw, short Pitch) Heading(Vector3 direction) => Upright.Looking(Position, direction);
 
-    /// <summary>Takes ground out of a ball; what it was made of comes into the inventory.</summary>
-    /// <param name="place">The middle; at most 6 m from the hand.</param>
-    /// <param name="radiusMetres">0.5 to 2.</param>
-    /// <param name="hand">That holds the tool.</param>
-    /// <returns>The number under which <see cref="ActionAnswered"/> answers.</returns>
+    /// <summary>Digs out a sphere of terrain and adds its materials to the inventory.</summary>
+    /// <param name="place">The centre, at most 6 m from the hand.</param>
+    /// <param name="radiusMetres">The radius, 0.5 to 2; other values throw.</param>
+    /// <param name="hand">The hand that holds the tool.</param>
+    /// <returns>The action number, which identifies the result in <see cref="ActionAnswered"/>.</returns>
     public uint Dig(Vector3 place, float radiusMetres, Hand hand = Hand.Right) =>
         Act(ActionWish.Ball(PlayerActionKind.Dig, hand, InWorld(place), radiusMetres, default));
 
-    /// <summary>Fills a ball with carried material, as far as there is any.</summary>
-    /// <param name="place">The middle; at most 6 m from the hand.</param>
-    /// <param name="radiusMetres">0.5 to 2.</param>
-    /// <param name="material">Of what.</param>
-    /// <param name="hand">That holds the tool.</param>
-    /// <returns>The number under which <see cref="ActionAnswered"/> answers.</returns>
+    /// <summary>Fills a sphere with carried material, until the material runs out.</summary>
+    /// <param name="place">The centre, at most 6 m from the hand.</param>
+    /// <param name="radiusMetres">The radius, 0.5 to 2; other values throw.</param>
+    /// <param name="material">The material to fill with.</param>
+    /// <param name="hand">The hand that holds the tool.</param>
+    /// <returns>The action number, which identifies the result in <see cref="ActionAnswered"/>.</returns>
     public uint Fill(Vector3 place, float radiusMetres, Material material, Hand hand = Hand.Right) =>
         Act(ActionWish.Ball(PlayerActionKind.Fill, hand, InWorld(place), radiusMetres, material));
 
-    /// <summary>Picks up a body within 6 m of the hand.</summary>
-    /// <param name="body">Which.</param>
-    /// <param name="hand">That reaches for it.</param>
-    /// <returns>The number under which <see cref="ActionAnswered"/> answers.</returns>
+    /// <summary>Picks up an item drop within 6 m of the hand.</summary>
+    /// <param name="body">The id of the item drop.</param>
+    /// <param name="hand">The hand that reaches for it.</param>
+    /// <returns>The action number, which identifies the result in <see cref="ActionAnswered"/>.</returns>
     public uint Take(BodyId body, Hand hand = Hand.Right) => Act(new ActionWish(PlayerActionKind.Take, hand, default, 0, Position, body.Value));
 
-    /// <summary>Lays carried items down as a body.</summary>
-    /// <param name="place">Where; at most 6 m from the hand.</param>
-    /// <param name="item">What; a <see cref="Material"/> is one, too.</param>
-    /// <param name="units">Of a material 64 to 16320, in steps of 64; of what is made 1 to 255. If less is carried, all of it.</param>
-    /// <param name="hand">That lays it down.</param>
-    /// <returns>The number under which <see cref="ActionAnswered"/> answers.</returns>
+    /// <summary>Drops carried items, creating an item drop.</summary>
+    /// <param name="place">The position, at most 6 m from the hand.</param>
+    /// <param name="item">The item; a <see cref="Material"/> converts implicitly.</param>
+    /// <param name="units">
+    /// 64 to 16320 for a material, rounded down to a multiple of 64; 1 to 255 for a crafted item. Other values throw. If the player carries less, all of it is
+    /// dropped.
+    /// </param>
+    /// <param name="hand">The hand that drops it.</param>
+    /// <returns>The action number, which identifies the result in <see cref="ActionAnswered"/>.</returns>
     public uint Drop(Vector3 place, Item item, int units, Hand hand = Hand.Right) =>
         Act(ActionWish.Items(PlayerActionKind.Drop, hand, InWorld(place), item, units));
 
-    /// <summary>Makes something of what is carried. <see cref="Inventory"/> shows it with the next step, unless it cannot be.</summary>
+    /// <summary>
+    /// Crafts a recipe from carried items. The result is predicted: if it succeeds, <see cref="Inventory"/> shows it from the step that sends the action.
+    /// </summary>
     /// <param name="recipe">One of <see cref="GameContent.Recipes"/> of <see cref="GameContent.Standard"/>.</param>
-    /// <param name="times">1 to 255: all of it or nothing.</param>
-    /// <returns>The number under which <see cref="ActionAnswered"/> answers.</returns>
+    /// <param name="times">How many times to craft, 1 to 255; other values throw. Either all succeed or none.</param>
+    /// <returns>The action number, which identifies the result in <see cref="ActionAnswered"/>.</returns>
     public uint Craft(Recipe recipe, int times = 1)
     {
         ArgumentNullException.ThrowIfNull(recipe);
         return Act(ActionWish.Craft(recipe, times, Position));
     }
 
-    /// <summary>Spends experience on a technology. <see cref="Progress"/> shows it with the next step, unless it cannot be.</summary>
+    /// <summary>
+    /// Spends experience to unlock a technology. The result is predicted: if it succeeds, <see cref="Progress"/> shows it from the step that sends the action.
+    /// </summary>
     /// <param name="technology">One of <see cref="GameContent.Technologies"/> of <see cref="GameContent.Standard"/>.</param>
-    /// <returns>The number under which <see cref="ActionAnswered"/> answers.</returns>
+    /// <returns>The action number, which identifies the result in <see cref="ActionAnswered"/>.</returns>
     public uint Learn(Technology technology)
     {
         ArgumentNullException.ThrowIfNull(technology);
@@ -268,90 +281,95 @@ public sealed partial class GameClient : IDisposable
     }
 
     /// <summary>
-    /// Gives something to another player within 2.5 m. If something is asked for in return, it is an offer, which the other one can accept within ten seconds
-    /// by the same in return: <see cref="TradeOffered"/> says so. Of two with a border between them one goes over first: after
-    /// <see cref="ActionRefusal.Elsewhere"/>, try again.
+    /// Gives goods to another player within 2.5 m. If goods are asked in return, this is an offer: the other client raises <see cref="TradeOffered"/> and can
+    /// accept within ten seconds with the mirrored trade. If the players are in different regions, one is transferred first: retry after
+    /// <see cref="ActionRefusal.Elsewhere"/>.
     /// </summary>
-    /// <param name="other">Who gets it.</param>
-    /// <param name="given">What the other one gets.</param>
-    /// <param name="asked">What is asked for; nothing makes it a gift.</param>
-    /// <returns>The number under which <see cref="ActionAnswered"/> answers.</returns>
+    /// <param name="other">The other player.</param>
+    /// <param name="given">The goods to give.</param>
+    /// <param name="asked">The goods asked in return; none for a gift.</param>
+    /// <returns>The action number, which identifies the result in <see cref="ActionAnswered"/>.</returns>
     public uint Trade(PlayerId other, Goods given, Goods asked = default) =>
         Act(new ActionWish(PlayerActionKind.Trade, Hand.Right, given.Item, given.Size, Position, other.Value) { Asked = asked });
 
-    /// <summary>Builds a structure that faces the player. It is one of <see cref="Bodies"/> then, and never moves.</summary>
-    /// <param name="place">On which it stands, on fairly even ground; at most 6 m from the hand.</param>
+    /// <summary>Builds a structure that faces the player. It then appears in <see cref="Bodies"/> and never moves.</summary>
+    /// <param name="place">The position of its base, on fairly even terrain and at most 6 m from the hand.</param>
     /// <param name="kind">One of <see cref="GameContent.Structures"/> of <see cref="GameContent.Standard"/>.</param>
-    /// <param name="hand">That holds the tool.</param>
-    /// <returns>The number under which <see cref="ActionAnswered"/> answers.</returns>
+    /// <param name="hand">The hand that holds the tool.</param>
+    /// <returns>The action number, which identifies the result in <see cref="ActionAnswered"/>.</returns>
     public uint Build(Vector3 place, StructureKind kind, Hand hand = Hand.Right)
     {
         ArgumentNullException.ThrowIfNull(kind);
         return Act(new ActionWish(PlayerActionKind.Build, hand, default, 0, InWorld(place), kind.Item.Number));
     }
 
-    /// <summary>Looks what is in a structure: <see cref="ActionResult.Contents"/> of the answer.</summary>
-    /// <param name="structure">Within 6 m of the hand.</param>
-    /// <param name="hand">That opens it.</param>
-    /// <returns>The number under which <see cref="ActionAnswered"/> answers.</returns>
+    /// <summary>Queries a structure's contents, which arrive in <see cref="ActionResult.Contents"/>.</summary>
+    /// <param name="structure">A structure within 6 m of the hand.</param>
+    /// <param name="hand">The hand that opens it.</param>
+    /// <returns>The action number, which identifies the result in <see cref="ActionAnswered"/>.</returns>
     public uint Open(BodyId structure, Hand hand = Hand.Right) =>
         Act(new ActionWish(PlayerActionKind.Store, hand, default, 0, Position, structure.Value));
 
-    /// <summary>Puts carried items into a structure, anybody's, as far as there is room.</summary>
-    /// <param name="structure">Within 6 m of the hand.</param>
-    /// <param name="item">What.</param>
-    /// <param name="units">As for <see cref="Drop"/>.</param>
-    /// <param name="hand">That opens it.</param>
-    /// <returns>The number under which <see cref="ActionAnswered"/> answers.</returns>
+    /// <summary>Puts carried items into any player's structure, as many as fit.</summary>
+    /// <param name="structure">A structure within 6 m of the hand.</param>
+    /// <param name="item">The item to store.</param>
+    /// <param name="units">The quantity, as for <see cref="Drop"/>.</param>
+    /// <param name="hand">The hand that opens it.</param>
+    /// <returns>The action number, which identifies the result in <see cref="ActionAnswered"/>.</returns>
     public uint Store(BodyId structure, Item item, int units, Hand hand = Hand.Right) =>
         Act(ActionWish.Items(PlayerActionKind.Store, hand, Position, item, units, structure));
 
-    /// <summary>Takes items out of a structure that the player has built.</summary>
-    /// <param name="structure">Within 6 m of the hand.</param>
-    /// <param name="item">What.</param>
-    /// <param name="units">As for <see cref="Drop"/>; all there is if that is less.</param>
-    /// <param name="hand">That opens it.</param>
-    /// <returns>The number under which <see cref="ActionAnswered"/> answers.</returns>
+    /// <summary>Takes items out of a structure built by this player, or by one who lists this player as a friend.</summary>
+    /// <param name="structure">A structure within 6 m of the hand.</param>
+    /// <param name="item">The item to take.</param>
+    /// <param name="units">The quantity, as for <see cref="Drop"/>. If the structure holds less, all of it is taken.</param>
+    /// <param name="hand">The hand that opens it.</param>
+    /// <returns>The action number, which identifies the result in <see cref="ActionAnswered"/>.</returns>
     public uint Fetch(BodyId structure, Item item, int units, Hand hand = Hand.Right) =>
         Act(ActionWish.Items(PlayerActionKind.Fetch, hand, Position, item, units, structure));
 
-    /// <summary>Takes a structure apart that the player has built. All that it was made of and all that is in it comes back, if it can be carried.</summary>
-    /// <param name="structure">Within 6 m of the hand.</param>
-    /// <param name="hand">That holds the tool.</param>
-    /// <returns>The number under which <see cref="ActionAnswered"/> answers.</returns>
+    /// <summary>
+    /// Dismantles a structure that the player built and returns its building materials and contents. It is rejected if they would overload the player.
+    /// </summary>
+    /// <param name="structure">A structure within 6 m of the hand.</param>
+    /// <param name="hand">The hand that holds the tool.</param>
+    /// <returns>The action number, which identifies the result in <see cref="ActionAnswered"/>.</returns>
     public uint Dismantle(BodyId structure, Hand hand = Hand.Right) =>
         Act(new ActionWish(PlayerActionKind.Dismantle, hand, default, 0, Position, structure.Value));
 
     /// <summary>
-    /// Hits a structure, anybody's. After <see cref="StructureKind.Strength"/> blows it falls apart, and all that it was made of and that is in it lies there.
+    /// Deals one damage point to any player's structure. At <see cref="StructureKind.Strength"/> points it is destroyed, and its building materials and
+    /// contents become item drops.
     /// </summary>
-    /// <param name="structure">Within 6 m of the hand.</param>
-    /// <param name="hand">That hits.</param>
-    /// <returns>The number under which <see cref="ActionAnswered"/> answers.</returns>
+    /// <param name="structure">A structure within 6 m of the hand.</param>
+    /// <param name="hand">The hand that strikes.</param>
+    /// <returns>The action number, which identifies the result in <see cref="ActionAnswered"/>.</returns>
     public uint Strike(BodyId structure, Hand hand = Hand.Right) =>
         Act(new ActionWish(PlayerActionKind.Strike, hand, default, 0, Position, structure.Value));
 
-    /// <summary>Mends some of the blows that a structure has taken, which the player or a friend has built.</summary>
-    /// <param name="structure">Within 6 m of the hand.</param>
-    /// <param name="hand">That holds the tool.</param>
-    /// <returns>The number under which <see cref="ActionAnswered"/> answers.</returns>
+    /// <summary>Repairs some of the damage to a structure built by this player, or by one who lists this player as a friend.</summary>
+    /// <param name="structure">A structure within 6 m of the hand.</param>
+    /// <param name="hand">The hand that holds the tool.</param>
+    /// <returns>The action number, which identifies the result in <see cref="ActionAnswered"/>.</returns>
     public uint Mend(BodyId structure, Hand hand = Hand.Right) =>
         Act(new ActionWish(PlayerActionKind.Mend, hand, default, 0, Position, structure.Value));
 
-    /// <summary>Has a machine that the player has built follow another recipe. The cycle that it is in begins anew; what is in it stays there.</summary>
-    /// <param name="machine">Within 6 m of the hand.</param>
-    /// <param name="recipe">One of those of its kind, whose technology the player has learned.</param>
-    /// <param name="hand">That does it.</param>
-    /// <returns>The number under which <see cref="ActionAnswered"/> answers.</returns>
+    /// <summary>
+    /// Sets the recipe of a machine built by this player, or by one who lists this player as a friend. Its current cycle restarts and its contents stay.
+    /// </summary>
+    /// <param name="machine">A machine within 6 m of the hand.</param>
+    /// <param name="recipe">A recipe that the machine supports and whose technology the player has unlocked.</param>
+    /// <param name="hand">The hand that operates it.</param>
+    /// <returns>The action number, which identifies the result in <see cref="ActionAnswered"/>.</returns>
     public uint Instruct(BodyId machine, Recipe recipe, Hand hand = Hand.Right)
     {
         ArgumentNullException.ThrowIfNull(recipe);
         return Act(new ActionWish(PlayerActionKind.Instruct, hand, default, (byte)recipe.Number, Position, machine.Value));
     }
 
-    /// <summary>Says something to the players within 150 m.</summary>
-    /// <param name="text">1 to 200 bytes of UTF-8, without control characters.</param>
-    /// <returns>False if the player does not play now; then nobody hears it.</returns>
+    /// <summary>Sends a chat message to the players within 150 m.</summary>
+    /// <param name="text">1 to 200 bytes of UTF-8 without control characters; any other text throws.</param>
+    /// <returns>False if the player is not in the game now, in which case nothing is sent.</returns>
     public bool Say(string text)
     {
         ObjectDisposedException.ThrowIf(_isDisposed, this);
@@ -359,14 +377,17 @@ public sealed partial class GameClient : IDisposable
         return _session.Say(new Say(text));
     }
 
-    /// <summary>Says goodbye. Go on polling until the state is <see cref="ClientState.Left"/>: it takes a round trip, at most 1.5 s.</summary>
+    /// <summary>
+    /// Starts leaving the game. Keep calling <see cref="Poll"/> until the state is <see cref="ClientState.Left"/>, which takes one round trip
+    /// and at most 1.5 s.
+    /// </summary>
     public void Leave()
     {
         if (!_isDisposed && State is not (ClientState.Idle or ClientState.Left or ClientState.Failed or ClientState.Leaving))
             _session.Leave();
     }
 
-    /// <summary>Closes everything at once; without <see cref="Leave"/> the servers take it for a lost connection.</summary>
+    /// <summary>Closes all connections immediately. Without a preceding <see cref="Leave"/> the servers treat this as a lost connection.</summary>
     public void Dispose()
     {
         if (_isDisposed)

@@ -4,7 +4,7 @@ using PlanetarySurvival.World.Voxels;
 
 namespace PlanetarySurvival.Client;
 
-/// <summary>What a game may want otherwise. The defaults suit a mesh on one machine as well as the internet.</summary>
+/// <summary>The options of a <see cref="GameClient"/>. The defaults suit both a local mesh and the internet.</summary>
 public sealed class GameClientOptions
 {
     /// <summary>
@@ -19,7 +19,7 @@ public sealed class GameClientOptions
     /// <summary>How long a standby may take to welcome the player after the primary was lost, before the gateway is asked.</summary>
     internal TimeSpan StandbyGrace { get; init; } = TimeSpan.FromSeconds(3);
 
-    /// <summary>How long the client tries to come (back) in before it gives up.</summary>
+    /// <summary>How long the client tries to connect or reconnect before it fails. The default is one minute.</summary>
     public TimeSpan SearchMax { get; init; } = TimeSpan.FromMinutes(1);
 
     /// <summary>The first pause between two tries; each further one is twice as long.</summary>
@@ -49,16 +49,16 @@ public sealed class GameClientOptions
     internal int PacketsPerStepMax { get; init; } = 4;
 
     /// <summary>
-    /// Whether to ask for the way through the gateway's relay, for networks from which the game servers cannot be reached. A gateway may decide so by itself.
+    /// Whether to request the gateway's UDP relay, for networks that cannot reach the game servers directly. A gateway may also assign it unrequested.
     /// </summary>
     public bool UseRelay { get; init; }
 
-    /// <summary>Makes the client's socket; another than <see cref="UdpSocket"/> may lose or delay datagrams.</summary>
+    /// <summary>Creates the client's socket. Replace the default <see cref="UdpSocket"/> to simulate loss or delay.</summary>
     public Func<IDatagramSocket> OpenSocket { get; init; } = () => new UdpSocket();
 
     /// <summary>
-    /// Makes the ground on which the client predicts. Clients that one thread steps may share one, with what chunks it has and what edits any of them
-    /// hears of.
+    /// Creates the terrain that the client uses for prediction. Clients that are stepped on the same thread may share one, including its loaded chunks and the
+    /// edits that any of them receives.
     /// </summary>
     public Func<Planet, VoxelField> OpenGround { get; init; } = planet => new VoxelField(planet);
 }

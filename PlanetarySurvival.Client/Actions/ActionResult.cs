@@ -3,18 +3,18 @@ using PlanetarySurvival.Contracts.Protocol;
 
 namespace PlanetarySurvival.Client;
 
-/// <summary>What became of an action. Every call of <see cref="GameClient.Dig"/> and its like is answered by exactly one, and it is final.</summary>
-/// <param name="Number">What the call returned.</param>
-/// <param name="Kind">What was to be done.</param>
-/// <param name="Outcome">Whether it was.</param>
-/// <param name="Refusal">Why the server refused it, if it did.</param>
-/// <param name="Body">The body that was taken or laid down, or the structure; 0 if none.</param>
+/// <summary>The final result of an action. Every call of <see cref="GameClient.Dig"/> or another action method produces exactly one.</summary>
+/// <param name="Number">The action number that the call returned.</param>
+/// <param name="Kind">The action type.</param>
+/// <param name="Outcome">How the action ended.</param>
+/// <param name="Refusal">Why the server rejected the action, if it did.</param>
+/// <param name="Body">The id of the item drop that was picked up or created, or of the structure; 0 if none.</param>
 /// <param name="Spent">
-/// Units of the action's item that were filled in, laid down, stored or given away. Of a strike or mend the blows that the structure has taken; 0 if it fell
-/// apart.
+/// The units of the action's item that were used to fill, dropped, stored or given away. For a strike or repair, the structure's damage points; 0 if it was
+/// destroyed.
 /// </param>
-/// <param name="Gained">What came into the inventory.</param>
-/// <param name="Contents">What is in the structure now.</param>
+/// <param name="Gained">The items added to the inventory.</param>
+/// <param name="Contents">The structure's contents after the action.</param>
 public readonly record struct ActionResult(
     uint Number, PlayerActionKind Kind, ActionOutcome Outcome, ActionRefusal Refusal = ActionRefusal.None, ulong Body = 0, uint Spent = 0,
     Inventory Gained = default, Inventory Contents = default)
@@ -27,18 +27,20 @@ public readonly record struct ActionResult(
 /// <summary>How an action ended.</summary>
 public enum ActionOutcome
 {
-    /// <summary>It is done, and will not be lost.</summary>
+    /// <summary>The action succeeded and is durable.</summary>
     Done,
 
-    /// <summary>The server refused it, and nothing has changed; <see cref="ActionResult.Refusal"/> says why.</summary>
+    /// <summary>The server rejected the action and nothing changed; <see cref="ActionResult.Refusal"/> gives the reason.</summary>
     Refused,
 
-    /// <summary>The player does not play (yet, or any more); nothing was sent.</summary>
+    /// <summary>The player is not in the game yet, or no longer; nothing was sent.</summary>
     NotPlaying,
 
-    /// <summary>Too many actions wait for their answers; nothing was sent.</summary>
+    /// <summary>64 actions are already waiting for their results; nothing was sent.</summary>
     TooMany,
 
-    /// <summary>The answer was lost with its server. What is in the inventory and in the ground is true.</summary>
+    /// <summary>
+    /// The action was sent, but its result was lost with the server or the session. The inventory and the terrain show whether it was applied.
+    /// </summary>
     Unknown,
 }

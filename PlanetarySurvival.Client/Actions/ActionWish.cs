@@ -24,7 +24,7 @@ internal readonly record struct ActionWish(PlayerActionKind Kind, Hand Hand, Ite
     {
         const float min = PlayerAction.RadiusMin / RadiusStepsPerMetre, max = PlayerAction.RadiusMax / RadiusStepsPerMetre;
         if (radiusMetres is not (>= min and <= max))
-            throw new ArgumentOutOfRangeException(nameof(radiusMetres), $"The radius is {radiusMetres} m: give one from {min} to {max} m.");
+            throw new ArgumentOutOfRangeException(nameof(radiusMetres), $"The radius must be from {min} to {max} m, but is {radiusMetres} m.");
 
         return new ActionWish(kind, hand, material, (byte)MathF.Round(radiusMetres * RadiusStepsPerMetre), place, 0);
     }
@@ -34,7 +34,7 @@ internal readonly record struct ActionWish(PlayerActionKind Kind, Hand Hand, Ite
     {
         var (min, max) = ((int)item.UnitsPerSize, byte.MaxValue * (int)item.UnitsPerSize);
         if (units < min || units > max)
-            throw new ArgumentOutOfRangeException(nameof(units), $"{units} units cannot be moved at once: give {min} to {max}.");
+            throw new ArgumentOutOfRangeException(nameof(units), $"The quantity of this item must be {min} to {max} units, but is {units}.");
 
         return new ActionWish(kind, hand, item, (byte)(units / min), place, structure.Value);
     }
@@ -43,7 +43,7 @@ internal readonly record struct ActionWish(PlayerActionKind Kind, Hand Hand, Ite
     public static ActionWish Craft(Recipe recipe, int times, WorldPosition place)
     {
         if (times is < 1 or > byte.MaxValue)
-            throw new ArgumentOutOfRangeException(nameof(times), $"No recipe can be followed {times} times at once: give 1 to {byte.MaxValue}.");
+            throw new ArgumentOutOfRangeException(nameof(times), $"The craft count must be 1 to {byte.MaxValue}, but is {times}.");
 
         return new ActionWish(PlayerActionKind.Craft, Hand.Right, default, (byte)times, place, (ulong)recipe.Number);
     }

@@ -3,17 +3,17 @@ using System.Net;
 namespace PlanetarySurvival.Client;
 
 /// <summary>
-/// Where a client's datagrams go out and come in; <see cref="UdpSocket"/> unless <see cref="GameClientOptions.OpenSocket"/> gives
-/// another. Put one around it to lose, delay, repeat or reorder datagrams. Used by the thread that drives the client; never waits.
+/// The client's datagram transport: a <see cref="UdpSocket"/> unless <see cref="GameClientOptions.OpenSocket"/> supplies another. Wrap one to simulate loss,
+/// delay, duplication or reordering. It is called on the thread that steps the client and must not block.
 /// </summary>
 public interface IDatagramSocket : IDisposable
 {
-    /// <summary>Sends one datagram, or loses it.</summary>
-    /// <param name="datagram">At most 1232 bytes; valid during the call.</param>
-    /// <param name="to">Where to; never changed after the first call with it.</param>
+    /// <summary>Sends one datagram, without any delivery guarantee.</summary>
+    /// <param name="datagram">At most 1232 bytes; valid only during the call.</param>
+    /// <param name="to">The destination. The client never modifies this object after first passing it.</param>
     void Send(ReadOnlySpan<byte> datagram, SocketAddress to);
 
-    /// <summary>Takes the next datagram that has come, from wherever: its length, or 0 if there is none.</summary>
-    /// <param name="buffer">Room for the largest datagram of the protocol. A larger datagram is lost.</param>
+    /// <summary>Receives the next datagram from any sender. Returns its length, or 0 if there is none.</summary>
+    /// <param name="buffer">A buffer large enough for any datagram of the protocol. Larger datagrams are dropped.</param>
     int Receive(Span<byte> buffer);
 }

@@ -86,7 +86,7 @@ internal sealed class ServerConnections(IDatagramSocket socket, TimeSpan silence
     public ServerConnection Connect(ServerPlace place, ConnectReason reason, byte[] ticket, in TicketSecret secret, TimeSpan now)
     {
         if (Find(place) is not null)
-            throw new InvalidOperationException($"There is a connection to {place.Server} at {place.Endpoint} already.");
+            throw new InvalidOperationException($"A connection to {place.Server} at {place.Endpoint} already exists.");
 
         var handshake = new ClientHandshake(reason, ticket, secret, ++_lastNumber, Guid.NewGuid());
         var connection = new ServerConnection(this, place, reason, handshake, now);

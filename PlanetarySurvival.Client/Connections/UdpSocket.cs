@@ -3,7 +3,7 @@ using System.Net.Sockets;
 
 namespace PlanetarySurvival.Client;
 
-/// <summary>Plain UDP, over IPv4 and IPv6. A port is opened with the first datagram that is sent over its family.</summary>
+/// <summary>A non-blocking UDP socket for IPv4 and IPv6. It binds a port for each address family when it first sends to that family.</summary>
 public sealed class UdpSocket : IDatagramSocket
 {
     // A burst of several ticks may wait while the game draws a frame.

@@ -11,8 +11,8 @@ using PlanetarySurvival.Contracts.Transport;
 namespace PlanetarySurvival.Client;
 
 /// <summary>
-/// The front door over HTTP: accounts, sessions, tickets. One request a call, no retries; what fails is a <see cref="GatewayException"/>.
-/// Any number of players and threads may share one.
+/// The HTTP client for the gateway: accounts, sessions and tickets. Each call makes one request without retries, and failures throw
+/// <see cref="GatewayException"/>. Thread-safe; any number of players may share one.
 /// </summary>
 public sealed class GatewayClient : IDisposable
 {
@@ -27,9 +27,9 @@ public sealed class GatewayClient : IDisposable
 
     private readonly HttpClient _http;
 
-    /// <summary>Speaks to the gateway at an address such as <c>http://127.0.0.1:8080</c>.</summary>
-    /// <param name="address">Absolute, http or https; a path is kept as a prefix.</param>
-    /// <param name="handler">How requests are sent; by default over pooled sockets.</param>
+    /// <summary>Creates a client for the gateway at an address such as <c>http://127.0.0.1:8080</c>.</summary>
+    /// <param name="address">An absolute http or https address. Its path is kept as a prefix.</param>
+    /// <param name="handler">The HTTP handler; by default a pooled <see cref="SocketsHttpHandler"/>.</param>
     public GatewayClient(Uri address, HttpMessageHandler? handler = null)
     {
         if (!address.IsAbsoluteUri || (address.Scheme != Uri.UriSchemeHttp && address.Scheme != Uri.UriSchemeHttps))
@@ -44,10 +44,10 @@ public sealed class GatewayClient : IDisposable
         };
     }
 
-    /// <summary>Where the gateway is.</summary>
+    /// <summary>The gateway's address.</summary>
     public Uri Address { get; }
 
-    /// <summary>Makes an account. False if the name exists already.</summary>
+    /// <summary>Creates an account. Returns false if the name is already taken.</summary>
     public async Task<bool> CreateAccountAsync(string name, string password, CancellationToken cancellation = default)
     {
         using var request = Post("v1/accounts", new Credentials(name, password), GatewayJson.Default.Credentials);
@@ -109,20 +109,20 @@ public sealed class GatewayClient : IDisposable
             var session = await ReadAsync(answer, GatewayJson.Default.SessionAnswer, cancellation).ConfigureAwait(false);
             return session is { Token.Length: > 0 }
                 ? new GatewaySession(session.Token, session.Expires, session.Refresh)
-                : throw Malformed(answer, "it names no token");
+                : throw Malformed(answer, "the token is missing");
         }
     }
 
     private static GameTicket Check(HttpResponseMessage answer, TicketAnswer? ticket)
     {
         if (ticket is not { Server.Length: > 0 and <= ProtocolLimits.ServerNameBytesMax, Host.Length: > 0 and <= ProtocolLimits.HostBytesMax })
-            throw Malformed(answer, "it names no server");
+            throw Malformed(answer, "the server name or host is missing or too long");
 
         if (ticket.Port is <= 0 or > ushort.MaxValue)
-            throw Malformed(answer, $"{ticket.Port} is no port");
+            throw Malformed(answer, $"port {ticket.Port} is outside 1 to 65535");
 
         if (!PlayerId.TryParse(ticket.Player, out var player) || player.IsNone)
-            throw Malformed(answer, "it names no player");
+            throw Malformed(answer, "the player id is missing, zero or not 16 hex digits");
 
         Span<byte> bytes = stackalloc byte[TicketSeal.SealedSizeMax];
         if (!Convert.TryFromBase64String(ticket.Ticket ?? "", bytes, out var length) || length == 0)
@@ -143,7 +143,7 @@ public sealed class GatewayClient : IDisposable
         return relay is { Host.Length: > 0 and <= ProtocolLimits.HostBytesMax, Port: > 0 and <= ushort.MaxValue } &&
             Convert.TryFromBase64String(relay.Pass ?? "", pass, out var length) && length == RelayPass.Size
                 ? new RelayTicket(relay.Host, (ushort)relay.Port, RelayPass.Read(pass))
-                : throw Malformed(answer, "it names a relay without host, port or a pass of 16 bytes");
+                : throw Malformed(answer, "the relay needs a host, a port and a base64 pass of 16 bytes");
     }
 
     private static HttpRequestMessage Post<T>(string path, T body, JsonTypeInfo<T> type) =>
@@ -163,7 +163,7 @@ public sealed class GatewayClient : IDisposable
         catch (OperationCanceledException exception) when (!cancellation.IsCancellationRequested)
         {
             throw new GatewayException(
-                GatewayFailure.Unreachable, $"The gateway at {Address} did not answer within {_http.Timeout.TotalSeconds:0} s.", inner: exception);
+                GatewayFailure.Unreachable, $"The gateway at {Address} did not respond within {_http.Timeout.TotalSeconds:0} s.", inner: exception);
         }
     }
 
@@ -194,7 +194,7 @@ public sealed class GatewayClient : IDisposable
         };
         var detail = await ReadProblemAsync(answer, cancellation).ConfigureAwait(false);
         throw new GatewayException(
-            failure, $"The gateway at {Address} answered {(int)answer.StatusCode}{(detail.Length == 0 ? "." : $": {detail}")}", RetryAfter(answer));
+            failure, $"The gateway at {Address} returned {(int)answer.StatusCode}{(detail.Length == 0 ? "." : $": {detail}")}", RetryAfter(answer));
     }
 
     private static async Task<string> ReadProblemAsync(HttpResponseMessage answer, CancellationToken cancellation)
@@ -221,5 +221,5 @@ public sealed class GatewayClient : IDisposable
     }
 
     private static GatewayException Malformed(HttpResponseMessage answer, string why, Exception? inner = null) => new(
-        GatewayFailure.Malformed, $"The answer of {answer.RequestMessage?.RequestUri} cannot be used: {why}.", inner: inner);
+        GatewayFailure.Malformed, $"The response from {answer.RequestMessage?.RequestUri} is invalid: {why}.", inner: inner);
 }

@@ -1,23 +1,25 @@
 namespace PlanetarySurvival.Client;
 
-/// <summary>Why the gateway did not do what it was asked.</summary>
+/// <summary>Why a gateway request failed.</summary>
 public enum GatewayFailure
 {
-    /// <summary>No answer: it is not running, or the network is down. Worth another try.</summary>
+    /// <summary>There was no response: the gateway is not running, or the network is down. Retry.</summary>
     Unreachable,
 
-    /// <summary>It cannot answer now, or the player is moving between servers. Worth another try after <see cref="GatewayException.RetryAfter"/>.</summary>
+    /// <summary>
+    /// The gateway is temporarily unavailable, or the player is moving between servers. Retry after <see cref="GatewayException.RetryAfter"/>.
+    /// </summary>
     Unavailable,
 
-    /// <summary>Too many requests. Worth another try after <see cref="GatewayException.RetryAfter"/>.</summary>
+    /// <summary>The request was rate-limited. Retry after <see cref="GatewayException.RetryAfter"/>.</summary>
     TooManyRequests,
 
-    /// <summary>The name or the password is wrong, or the session is over.</summary>
+    /// <summary>Access was denied (HTTP 401 or 403): the name or password is wrong, the session has expired, or the account is banned.</summary>
     Unauthorized,
 
-    /// <summary>It does not accept the request, for example a name that is too long; another try gets the same answer.</summary>
+    /// <summary>The request is invalid, for example because a name is too long. Retrying gives the same result.</summary>
     Refused,
 
-    /// <summary>The answer could not be understood: most likely another program or version answers at that address.</summary>
+    /// <summary>The response could not be parsed. Most likely another service or version is running at that address.</summary>
     Malformed,
 }

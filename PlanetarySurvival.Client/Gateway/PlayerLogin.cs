@@ -1,6 +1,8 @@
 namespace PlanetarySurvival.Client;
 
-/// <summary>One player's way in: logs in, renews that for as long as the gateway lets it, and asks for tickets. One request at a time.</summary>
+/// <summary>
+/// One player's login. It logs in, refreshes the session for as long as the gateway allows, and requests tickets. Use it for one request at a time.
+/// </summary>
 public sealed class PlayerLogin(GatewayClient gateway, string name, string password, TimeProvider? time = null)
 {
     // A session that is about to end is renewed before it is shown, rather than refused and asked for again.
@@ -12,12 +14,13 @@ public sealed class PlayerLogin(GatewayClient gateway, string name, string passw
     /// <summary>The player's name.</summary>
     public string Name { get; } = name;
 
-    /// <summary>Logs in now, so that a wrong password shows at once. Otherwise the first ticket does it.</summary>
+    /// <summary>Logs in now, so that a wrong password throws <see cref="GatewayException"/> immediately. Otherwise the first ticket request logs in.</summary>
     public async Task LogInAsync(CancellationToken cancellation = default) =>
         _session = await gateway.LogInAsync(Name, password, cancellation).ConfigureAwait(false);
 
     /// <summary>
-    /// Forgets the login, here and at the gateway, so that nobody can go on with it. Other devices stay logged in. The next ticket needs the password again.
+    /// Discards the session and revokes its refresh token at the gateway. Other devices stay logged in. The next ticket request logs in with the password
+    /// again.
     /// </summary>
     public async Task LogOutAsync(CancellationToken cancellation = default)
     {

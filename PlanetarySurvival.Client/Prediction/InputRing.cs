@@ -102,7 +102,7 @@ internal sealed class InputRing
         get
         {
             if (sequence < Oldest || sequence > Made)
-                throw new ArgumentOutOfRangeException(nameof(sequence), $"Input {sequence} is not among {Oldest} to {Made}.");
+                throw new ArgumentOutOfRangeException(nameof(sequence), $"Input {sequence} is outside the buffered range {Oldest} to {Made}.");
 
             return ref _inputs[sequence % Capacity];
         }

@@ -89,13 +89,13 @@ internal sealed class Session : IDisposable
         if (_candidate is { } candidate && _now - candidate.OpenedAt > _options.WelcomeMax)
         {
             GiveUp(candidate);
-            _search.Retry(new ClientProblem(ProblemReason.ServerSilent, $"{candidate.Server} did not welcome the player."), _now);
+            _search.Retry(new ClientProblem(ProblemReason.ServerSilent, $"{candidate.Server} did not admit the player in time."), _now);
         }
 
         switch (State)
         {
             case ClientState.Playing or ClientState.Waiting when IsSilent(Primary!):
-                Lose(new ClientProblem(ProblemReason.ServerSilent, $"{Server} has been silent for {(_now - Primary!.HeardAt).TotalSeconds:0.0} s."));
+                Lose(new ClientProblem(ProblemReason.ServerSilent, $"{Server} has not responded for {(_now - Primary!.HeardAt).TotalSeconds:0.0} s."));
                 break;
             case ClientState.Connecting or ClientState.Reconnecting when Primary is null || IsSilent(Primary):
                 Search();
@@ -114,7 +114,7 @@ internal sealed class Session : IDisposable
     {
         if (State is ClientState.Playing or ClientState.Waiting or ClientState.Reconnecting)
         {
-            Lose(new ClientProblem(ProblemReason.Slept, $"The game slept for {slept.TotalSeconds:0} s; it comes back."));
+            Lose(new ClientProblem(ProblemReason.Slept, $"The game was suspended for {slept.TotalSeconds:0} s and is reconnecting."));
             if (Primary is { } primary)
                 primary.HeardAt = _now - _options.WaitMax - TimeSpan.FromTicks(1);
         }
@@ -185,7 +185,12 @@ internal sealed class Session : IDisposable
     {
         var length = Encoding.UTF8.GetByteCount(say.Text);
         if (length is 0 or > ProtocolLimits.ChatBytesMax || say.Text.Any(char.IsControl))
-            throw new ArgumentException($"The text has {length} bytes: say 1 to {ProtocolLimits.ChatBytesMax}, without control characters.", nameof(say));
+        {
+            throw new ArgumentException(
+                $"A chat message must be 1 to {ProtocolLimits.ChatBytesMax} bytes of UTF-8 without control characters; this one has {length} bytes.",
+                nameof(say));
+        }
+
         if (!Acts || Primary is not { Connected: true } primary)
             return false;
 
@@ -199,7 +204,7 @@ internal sealed class Session : IDisposable
     {
         (connection.ServerWaits, connection.HeardAt) = (true, _now);
         if (connection == Primary)
-            StandStill(new ClientProblem(ProblemReason.ServerWaits, $"{connection.Server} waits for its permission to act."));
+            StandStill(new ClientProblem(ProblemReason.ServerWaits, $"{connection.Server} is waiting for its lease to be renewed."));
     }
 
     /// <summary>A server invites the client to connect to another beforehand.</summary>
@@ -277,7 +282,7 @@ internal sealed class Session : IDisposable
     {
         if (!Player.IsNone && Player != ticket.Player)
         {
-            Fail(new ClientProblem(ProblemReason.GatewayRefused, $"The gateway gave a ticket for player {ticket.Player}; this is {Player}."));
+            Fail(new ClientProblem(ProblemReason.GatewayRefused, $"The gateway issued a ticket for player {ticket.Player} instead of {Player}."));
             return;
         }
 
@@ -338,7 +343,7 @@ internal sealed class Session : IDisposable
         if (deny.IsFinal())
             Fail(deny.Describe($"{candidate.Server} refused the player"));
         else
-            _search.Retry(deny.Describe($"{candidate.Server} did not let the player in"), _now);
+            _search.Retry(deny.Describe($"{candidate.Server} did not accept the connection"), _now);
     }
 
     private void OnPrimaryEnded(ServerConnection primary, DenyReason deny)
@@ -357,7 +362,7 @@ internal sealed class Session : IDisposable
         if (deny.IsFinal())
             Fail(deny.Describe($"{primary.Server} ended the connection"));
         else if (State != ClientState.Reconnecting)
-            Lose(deny.Describe($"{primary.Server} is gone"));
+            Lose(deny.Describe($"{primary.Server} disconnected"));
         Server = "";
     }
 

@@ -105,7 +105,7 @@ internal sealed class TicketSearch(PlayerLogin login, GameClientOptions options)
         if (request.IsCompletedSuccessfully)
         {
             var ticket = request.Result.Ticket;
-            Retry(new ClientProblem(ProblemReason.ServerGone, $"The host '{ticket.Relay?.Host ?? ticket.Host}' of {ticket.Server} is not known."), now);
+            Retry(new ClientProblem(ProblemReason.ServerGone, $"Cannot resolve host '{ticket.Relay?.Host ?? ticket.Host}' for {ticket.Server}."), now);
         }
         else if (request.Exception?.InnerException is GatewayException failure)
         {

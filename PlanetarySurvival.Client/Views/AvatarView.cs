@@ -2,16 +2,16 @@ using PlanetarySurvival.Contracts.Players;
 
 namespace PlanetarySurvival.Client;
 
-/// <summary>A player as it is to be drawn now. All placements are from <see cref="GameClient.Origin"/>.</summary>
-/// <param name="Id">Who it is.</param>
-/// <param name="Body">The point between the feet, upright, turned to where the body looks.</param>
-/// <param name="Head">Between the eyes.</param>
+/// <summary>A player's avatar as it should be rendered in this frame. All placements are relative to <see cref="GameClient.Origin"/>.</summary>
+/// <param name="Id">The player's id.</param>
+/// <param name="Body">The point between the feet, upright and facing the body's heading.</param>
+/// <param name="Head">The point between the eyes.</param>
 /// <param name="Left">The left hand.</param>
 /// <param name="Right">The right hand.</param>
 /// <param name="Fingers">How far the fingers are bent.</param>
 public readonly record struct AvatarView(PlayerId Id, Placement Body, Placement Head, Placement Left, Placement Right, FingerBends Fingers)
 {
-    /// <summary>One of the hands.</summary>
+    /// <summary>Returns the placement of the given hand.</summary>
     public Placement Of(Hand hand) => hand == Hand.Left ? Left : Right;
 
     /// <summary>From parts that are relative to the body.</summary>

@@ -3,7 +3,7 @@ using PlanetarySurvival.Contracts.Players;
 
 namespace PlanetarySurvival.Client;
 
-/// <summary>How far ten fingers are bent: 0 is straight, 1 a fist.</summary>
+/// <summary>The bend of each of the ten fingers: 0 is straight, 1 is fully bent.</summary>
 public struct FingerBends
 {
     private const int FingersPerHand = 5;
@@ -12,9 +12,9 @@ public struct FingerBends
 
     private Fingers _fingers;
 
-    /// <summary>One of them.</summary>
-    /// <param name="hand">Of which hand.</param>
-    /// <param name="finger">0 is the thumb, 4 the little finger.</param>
+    /// <summary>The bend of one finger.</summary>
+    /// <param name="hand">The hand.</param>
+    /// <param name="finger">0 (thumb) to 4 (little finger); other values throw.</param>
     public float this[Hand hand, int finger]
     {
         readonly get => _fingers[Index(hand, finger)];

@@ -3,19 +3,19 @@ using PlanetarySurvival.Contracts.Players;
 
 namespace PlanetarySurvival.Client;
 
-/// <summary>Where something is and how it is turned, from <see cref="GameClient.Origin"/> along the world's axes.</summary>
-/// <param name="Position">Metres.</param>
-/// <param name="Rotation">From the thing's own axes (x right, y up, z forward) to the world's.</param>
+/// <summary>A position and a rotation, relative to <see cref="GameClient.Origin"/> and the world axes.</summary>
+/// <param name="Position">The position in metres.</param>
+/// <param name="Rotation">The rotation from the object's local axes (x right, y up, z forward) to the world axes.</param>
 public readonly record struct Placement(Vector3 Position, Quaternion Rotation)
 {
-    /// <summary>At the origin, along the world's axes.</summary>
+    /// <summary>The identity: at the origin and aligned with the world axes.</summary>
     public static Placement None { get; } = new(Vector3.Zero, Quaternion.Identity);
 
-    /// <summary>The placement of something that is known relative to this one.</summary>
+    /// <summary>Transforms a placement from this placement's local space to the outer space.</summary>
     public Placement Of(in Placement relative) =>
         new(Position + Vector3.Transform(relative.Position, Rotation), Quaternion.Normalize(Rotation * relative.Rotation));
 
-    /// <summary>The opposite of <see cref="Of"/>: what the other is relative to this one.</summary>
+    /// <summary>Transforms a placement into this placement's local space; the inverse of <see cref="Of"/>.</summary>
     public Placement To(in Placement other)
     {
         var back = Quaternion.Conjugate(Rotation);

@@ -184,9 +184,9 @@ public sealed class ActionTests
         Assert.Contains("from 0.5 to 2 m", Assert.Throws<ArgumentOutOfRangeException>(() => stage.Client.Dig(default, 3)).Message, StringComparison.Ordinal);
         Assert.Throws<ArgumentOutOfRangeException>(() => stage.Client.Dig(new Vector3(float.NaN, 0, 0), 1));
         Assert.Contains(
-            "give 64 to", Assert.Throws<ArgumentOutOfRangeException>(() => stage.Client.Drop(default, Material.Iron, 5)).Message, StringComparison.Ordinal);
+            "must be 64 to", Assert.Throws<ArgumentOutOfRangeException>(() => stage.Client.Drop(default, Material.Iron, 5)).Message, StringComparison.Ordinal);
         Assert.Contains(
-            "give 1 to 255", Assert.Throws<ArgumentOutOfRangeException>(() => stage.Client.Craft(GameContent.Standard.Recipes[0], 256)).Message,
+            "must be 1 to 255", Assert.Throws<ArgumentOutOfRangeException>(() => stage.Client.Craft(GameContent.Standard.Recipes[0], 256)).Message,
             StringComparison.Ordinal);
         Assert.Contains("1 to 200", Assert.Throws<ArgumentException>(() => stage.Client.Say(new string('a', 201))).Message, StringComparison.Ordinal);
         Assert.False(stage.Client.Say("Is anybody there?"));

@@ -240,7 +240,7 @@ public sealed class ReconnectTests
         var server = await stage.PlayAsync();
         server.Disconnect(DenyReason.Replaced);
         stage.RunUntil(() => stage.Client.State == ClientState.Failed);
-        Assert.Contains("played from somewhere else", stage.Client.Problem.Text, StringComparison.Ordinal);
+        Assert.Contains("logged in from another client", stage.Client.Problem.Text, StringComparison.Ordinal);
         Assert.Equal(1, stage.Client.Statistics.SessionsLost);
     }
 
