@@ -42,7 +42,7 @@ public partial class Player : XROrigin3D
         }
     }
 
-    // Godot counts z backwards, the planet forwards.
+    // Forward is -z in Godot and +z in the SDK.
     private static Placement Ours(Node3D node)
     {
         var (place, turn) = (node.GlobalPosition, node.GlobalBasis.GetRotationQuaternion());

@@ -15,8 +15,8 @@ using PlanetarySurvival.World.Voxels;
 namespace PlanetarySurvival.Native;
 
 /// <summary>
-/// The planet for programs that are not .NET: its ground, and how a body moves on it, to the same bits as on every server. What goes in and out are the
-/// bytes of <c>docs/protocol.md</c>. <c>planet.h</c> tells C what each function does.
+/// A C API to the terrain and player movement for clients outside .NET, with results bit-identical to the server's. Arguments use the wire formats of
+/// <c>docs/protocol.md</c>. <c>planet.h</c> documents each function.
 /// </summary>
 public static unsafe class NativePlanet
 {

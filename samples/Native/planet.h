@@ -1,6 +1,6 @@
-/* The planet of Planetary Survival: its ground, and how a body moves on it, to the same bits as on every server.
-   What is meant by region, chunk, body, input and delta, and how their bytes lie, stands in docs/protocol.md.
-   One thread at a time may use a planet. Functions that return an int return 1, or 0 if what they were given cannot be: then nothing has changed. */
+/* The terrain and player movement of Planetary Survival, with results bit-identical to the server's.
+   docs/protocol.md defines region, chunk, body, input and delta, and their wire formats.
+   A planet is not thread-safe. Functions that return an int return 1 on success, or 0 if an argument is invalid, in which case nothing has changed. */
 #ifndef PLANET_H
 #define PLANET_H
 
@@ -12,32 +12,32 @@ extern "C" {
 
 typedef struct planet planet;
 
-/* PlanetSeed and PlanetRadius of the Welcome. NULL for a radius that no planet has. */
+/* Creates a planet from the PlanetSeed and PlanetRadius of the Welcome message. Returns NULL unless the radius is 1,000 to 1,000,000 m. */
 planet *planet_open(uint64_t seed, uint32_t radius_metres);
 void planet_close(planet *planet);
 
-/* Moves a body by one input, 1/90 s: a PlayerBody (28 bytes) relative to the origin of the region, and a PlayerInput (7 or 24 bytes).
-   An action in the input is left to the server. The inventory, 32 counts by item, gains what is gathered, and the progress the experience: two numbers,
-   Experience and Technologies. */
+/* Applies one input (1/90 s). body is a PlayerBody (28 bytes) relative to the region's origin, updated in place; input is a PlayerInput (7 or 24 bytes).
+   An action in the input is ignored; the server applies it. inventory (32 counts, indexed by item) receives the gathered items, and progress
+   (two values: Experience and Technologies) the experience. */
 int planet_step(planet *planet, uint64_t region, uint8_t *body, uint32_t *inventory, uint64_t *progress, const uint8_t *input, uint32_t input_bytes);
 
-/* Takes the Delta of a GroundDelta, with its Chunk and Change. */
+/* Applies terrain edits: the Chunk, Change and Delta fields of a GroundDelta message. Also returns 0 at the limit of stored edits. */
 int planet_edit(planet *planet, uint64_t chunk, int change, const uint8_t *delta, uint32_t delta_bytes);
 
-/* What a snapshot shows as a box with an item from 32 on is a structure, and nobody walks through it: its id, its item, its place in steps of 2 mm and its
-   turn, both as the snapshot has them. planet_clear when it vanishes. */
+/* Adds a structure that players collide with: a box in a snapshot whose item is 32 or higher. Pass its id, item, position (steps of 2 mm) and packed
+   rotation exactly as in the snapshot. Also returns 0 if it is already there. Call planet_clear when it vanishes. */
 int planet_build(planet *planet, uint64_t id, uint8_t item, int32_t x, int32_t y, int32_t z, uint32_t turn);
 int planet_clear(planet *planet, uint64_t id);
 
-/* A vertex: 1/1024 m from the chunk's lowest corner, material, and the direction out of the ground in 1/127. */
+/* A vertex: the position in 1/1024 m from the chunk's minimum corner, the material, and the outward normal in 1/127. */
 typedef struct planet_vertex {
     int16_t x, y, z;
     uint8_t material, zero;
     int8_t normal_x, normal_y, normal_z, zero_too;
 } planet_vertex;
 
-/* The surface of a chunk with its edits; three indices a triangle, counterclockwise as seen from the air. The counts say how many the buffers hold, and
-   afterwards how many the mesh has; 0 is returned if that is more. Edits change the meshes of their chunk and of the 26 around it. */
+/* Builds a chunk's mesh, including edits: three indices per triangle, counterclockwise as seen from the air. Pass the buffer capacities in the counts;
+   they receive the mesh's sizes. Returns 0 if the mesh does not fit. An edit can change the meshes of its chunk and of the 26 around it. */
 int planet_mesh(planet *planet, uint64_t chunk, planet_vertex *vertices, uint32_t *vertex_count, int32_t *indices, uint32_t *index_count);
 
 #ifdef __cplusplus
