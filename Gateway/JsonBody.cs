@@ -37,7 +37,7 @@ internal static class JsonBody
 
         if (length > SizeMax)
             return (null, TooLarge);
-        return Parse<T>(buffer.AsSpan(0, length)) is { } body ? (body, null) : (null, Problems.Bad("The body is not the expected JSON."));
+        return Parse<T>(buffer.AsSpan(0, length)) is { } body ? (body, null) : (null, Problems.Bad("The body is not valid JSON of the expected schema."));
     }
 
     /// <summary>The value, or null for anything else than one of its type in valid UTF-8.</summary>

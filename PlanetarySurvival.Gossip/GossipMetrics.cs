@@ -12,16 +12,17 @@ internal sealed class GossipMetrics
     public GossipMetrics(IMeterFactory meters, GossipView view)
     {
         var meter = meters.Create("PlanetarySurvival.Gossip");
-        meter.CreateObservableGauge("gossip_members_alive", () => Count(view, GossipState.Alive), description: "Members that answer, this process included.");
+        meter.CreateObservableGauge(
+            "gossip_members_alive", () => Count(view, GossipState.Alive), description: "Gossip members that are alive, including this process.");
         meter.CreateObservableGauge(
             "gossip_members_missed", () => Count(view, GossipState.Suspect) + Count(view, GossipState.Dead),
-            description: "Members that do not answer and have not said goodbye.");
+            description: "Gossip members that are suspect or dead and did not leave gracefully.");
         meter.CreateObservableGauge(
-            "gossip_health", () => Health, description: "0 is well; up to 8 this process takes itself for slow and gives the others more time.");
-        _sent = meter.CreateCounter<long>("gossip_datagrams_sent_total", description: "Datagrams sent.");
-        _received = meter.CreateCounter<long>("gossip_datagrams_received_total", description: "Genuine datagrams received.");
+            "gossip_health", () => Health, description: "Local health score, 0 (healthy) to 8. A higher score lengthens this process's probe timeouts.");
+        _sent = meter.CreateCounter<long>("gossip_datagrams_sent_total", description: "Gossip datagrams sent.");
+        _received = meter.CreateCounter<long>("gossip_datagrams_received_total", description: "Authenticated gossip datagrams received.");
         _refused = meter.CreateCounter<long>(
-            "gossip_datagrams_refused_total", description: "Datagrams that were not sealed with the mesh's key, damaged, or repeated.");
+            "gossip_datagrams_refused_total", description: "Gossip datagrams rejected as unauthenticated, corrupt or replayed.");
     }
 
     /// <summary>See GossipNode.Health.</summary>

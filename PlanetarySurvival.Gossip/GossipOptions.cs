@@ -25,12 +25,12 @@ public sealed class GossipOptions : IValidatableObject
     public IEnumerable<ValidationResult> Validate(ValidationContext validationContext)
     {
         if (!IPAddress.TryParse(Address, out _))
-            yield return new ValidationResult($"Gossip:Address is '{Address}', which is no IP address.");
+            yield return new ValidationResult($"Gossip:Address is '{Address}'; expected an IP address.");
 
         foreach (var seed in Seeds)
         {
             if (MemberAddress.TryParse(seed) is null)
-                yield return new ValidationResult($"Gossip:Seeds names '{seed}', which is no address such as 127.0.0.1:7946 or mesh-coordinator-0:7946.");
+                yield return new ValidationResult($"Gossip:Seeds contains '{seed}'; expected HOST:PORT, such as 127.0.0.1:7946 or mesh-coordinator-0:7946.");
         }
     }
 }

@@ -38,7 +38,7 @@ internal sealed partial class GossipPort(
 
         if (!GossipRecord.IsName(Encoding.UTF8.GetBytes(identity.Name)))
             throw new InvalidOperationException(
-                $"'{identity.Name}' cannot gossip: a name has 1 to {GossipLimits.NameBytesMax} ASCII letters, digits, '-', '.' and '_'.");
+                $"'{identity.Name}' is not a valid gossip name: use 1 to {GossipLimits.NameBytesMax} ASCII letters, digits, '-', '.' or '_'.");
 
         var listening = new IPEndPoint(Listening(), endpoints.Value.Gossip);
         try
@@ -48,7 +48,7 @@ internal sealed partial class GossipPort(
         }
         catch (SocketException problem)
         {
-            throw new InvalidOperationException($"The gossip port {listening} (UDP) cannot be opened: {problem.Message}", problem);
+            throw new InvalidOperationException($"Cannot open the gossip port {listening} (UDP): {problem.Message}", problem);
         }
 
         return base.StartAsync(cancellationToken);
@@ -189,17 +189,17 @@ internal sealed partial class GossipPort(
 
     private static partial class Log
     {
-        [LoggerMessage("Gossip says that {Name} (incarnation {Incarnation}, {Address}) is {State}.")]
+        [LoggerMessage(EventId = 1200, Message = "Gossip member {Name} (incarnation {Incarnation}, {Address}) is now {State}.")]
         public static partial void Heard(ILogger logger, LogLevel level, string name, Guid incarnation, IPEndPoint address, GossipState state);
 
-        [LoggerMessage(LogLevel.Warning, "The address of {Seed}, with whom to gossip, is not known yet: {Problem}")]
+        [LoggerMessage(1201, LogLevel.Warning, "Cannot resolve the gossip seed {Seed} yet: {Problem}")]
         public static partial void NotResolved(ILogger logger, string seed, string problem);
 
-        [LoggerMessage(LogLevel.Debug, "A datagram to {Address} cannot be sent: {Problem}.")]
+        [LoggerMessage(1202, LogLevel.Debug, "Cannot send a gossip datagram to {Address}: {Problem}.")]
         public static partial void NotSent(ILogger logger, IPEndPoint address, SocketError problem);
 
-        [LoggerMessage(LogLevel.Error,
-            "Another process says that it is at this one's address: two have the same Gossip:Address ({Address}) and port ({Port}).")]
+        [LoggerMessage(1203, LogLevel.Error,
+            "Another gossip member claims this process's address: both have the same Gossip:Address ({Address}) and port ({Port}).")]
         public static partial void Displaced(ILogger logger, string address, int port);
     }
 }

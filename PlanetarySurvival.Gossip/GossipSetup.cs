@@ -31,7 +31,7 @@ public static class GossipSetup
     public static WebApplication MapGossip(this WebApplication app)
     {
         app.MapGet("/v1/gossip", (GossipView view) => view.Members.Values.OrderBy(opinion => opinion.Member.Name, StringComparer.Ordinal).Select(Report))
-            .WithSummary("Who is there, as this process hears it").WithTags("Gossip");
+            .WithSummary("List the gossip members as this process sees them").WithTags("Gossip");
         return app;
 
         static GossipReport Report(GossipOpinion opinion) => new(

@@ -53,7 +53,7 @@ public static class ServiceDefaultsSetup
         if (builder.Configuration[setting] is not { Length: > 0 } folder)
             return;
         if (!Directory.Exists(folder))
-            throw new InvalidOperationException($"{setting} is '{folder}', and there is no such folder.");
+            throw new InvalidOperationException($"{setting} is '{folder}', but that folder does not exist.");
 
         builder.Configuration.AddKeyPerFile(Path.GetFullPath(folder), optional: false, reloadOnChange: true);
     }

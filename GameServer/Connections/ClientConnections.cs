@@ -90,7 +90,7 @@ internal sealed partial class ClientConnections : IHostedService, IDisposable
     public void Send(int connection, ReadOnlySpan<byte> message, Delivery delivery, long deadline = long.MaxValue)
     {
         if (message.Length > (delivery == Delivery.Unreliable ? ProtocolLimits.DatagramBytesMax : TransportLimits.ServerMessageBytesMax))
-            throw new InvalidOperationException($"A message of {message.Length} bytes is too long for {delivery}.");
+            throw new InvalidOperationException($"A message of {message.Length} bytes exceeds the size limit for {delivery} delivery.");
         if (_connections.TryGetValue(connection, out var client))
             _sender.Add(client, message, delivery, deadline);
     }
@@ -135,7 +135,7 @@ internal sealed partial class ClientConnections : IHostedService, IDisposable
 
     private static partial class Log
     {
-        [LoggerMessage(LogLevel.Information, "Clients are awaited on {Host}, UDP port {Port}.")]
+        [LoggerMessage(2000, LogLevel.Information, "Listening for clients on {Host}, UDP port {Port}.")]
         public static partial void Listening(ILogger logger, string host, int port);
     }
 }

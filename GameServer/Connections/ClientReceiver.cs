@@ -118,13 +118,13 @@ internal sealed partial class ClientReceiver(
 
     private static partial class Log
     {
-        [LoggerMessage(LogLevel.Debug, "Player {Player} ({Reason}, protocol {Protocol}) is connection {Connection}.")]
+        [LoggerMessage(2020, LogLevel.Debug, "Accepted connection {Connection} of player {Player} ({Reason}, protocol version {Protocol}).")]
         public static partial void Admitted(ILogger logger, Contracts.Players.PlayerId player, ConnectReason reason, ushort protocol, int connection);
 
-        [LoggerMessage(LogLevel.Warning, "Refused a client with protocol version {Protocol}; this server accepts {Accepted}.")]
+        [LoggerMessage(2021, LogLevel.Warning, "Refused a client with protocol version {Protocol}; this server accepts {Accepted}.")]
         public static partial void VersionMismatch(ILogger logger, ushort protocol, VersionRange accepted);
 
-        [LoggerMessage(LogLevel.Debug, "A connection was refused: {Reason}.")]
+        [LoggerMessage(2022, LogLevel.Debug, "Refused a client connection: {Reason}.")]
         public static partial void Refused(ILogger logger, DenyReason reason);
     }
 }

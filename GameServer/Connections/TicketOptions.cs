@@ -10,6 +10,6 @@ public sealed class TicketOptions
 
     /// <summary>Shared with the Gateway and the other game servers. At least 16 characters; never logged.</summary>
     [Required(ErrorMessage = "Tickets:Secret is not set. The gateway and all game servers need the same secret.")]
-    [MinLength(16, ErrorMessage = "Tickets:Secret needs at least 16 characters.")]
+    [MinLength(16, ErrorMessage = "Tickets:Secret must be at least 16 characters long.")]
     public string Secret { get; set; } = "";
 }

@@ -42,7 +42,7 @@ internal sealed partial class Journal(
 
     /// <summary>Why nothing is written now; null if all is well, or if there is no journal.</summary>
     public string? Problem => _problem ??
-        (Volatile.Read(ref _writingSince) is not 0 and var since && time.GetElapsedTime(since) > JournalLimits.SlowAfter ? "The disk does not answer." : null);
+        (Volatile.Read(ref _writingSince) is not 0 and var since && time.GetElapsedTime(since) > JournalLimits.SlowAfter ? "A disk write is stalled." : null);
 
     /// <summary>Bytes that wait to be written.</summary>
     public long BytesQueued => Volatile.Read(ref _queuedBytes);
@@ -116,7 +116,7 @@ internal sealed partial class Journal(
     private void Begin()
     {
         if (files.Bytes >= options.Value.BytesMax)
-            throw new IOException($"The journal holds {options.Value.BytesMax} bytes, as many as Journal:BytesMax permits, and all are still needed.");
+            throw new IOException($"The journal has reached Journal:BytesMax ({options.Value.BytesMax} bytes), and no file can be deleted yet.");
 
         var former = _handle;
         (_file, _handle) = files.Begin();
@@ -143,7 +143,7 @@ internal sealed partial class Journal(
         }
 
         if (_isOverrun)
-            throw new IOException("The disk is slower than what happens.");
+            throw new IOException("The write queue overflowed because the disk is too slow.");
         if (_length >= options.Value.FileBytesMax)
             Begin();
     }
@@ -216,11 +216,11 @@ internal sealed partial class Journal(
 
     private static partial class Log
     {
-        [LoggerMessage(
-            LogLevel.Error, "Journal writes are failing: {Problem} Until they work again, inputs are acknowledged only after a database commit.")]
+        [LoggerMessage(2040, LogLevel.Error,
+            "Journal writes are failing: {Problem} Until they work again, inputs are acknowledged only after a database commit.")]
         public static partial void Failed(ILogger logger, string problem);
 
-        [LoggerMessage(LogLevel.Information, "The journal is written again.")]
+        [LoggerMessage(2041, LogLevel.Information, "Journal writes have resumed.")]
         public static partial void Begun(ILogger logger);
     }
 }

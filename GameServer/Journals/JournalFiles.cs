@@ -195,7 +195,7 @@ internal sealed partial class JournalFiles(IOptions<JournalOptions> options, ILo
 
     private static partial class Log
     {
-        [LoggerMessage(LogLevel.Error,
+        [LoggerMessage(2060, LogLevel.Error,
             "The journal file {Path} cannot be read at offset {Offset}: {Problem}. The file is kept; a region that may need it stays closed.")]
         public static partial void Damaged(ILogger logger, string path, int offset, string problem);
     }

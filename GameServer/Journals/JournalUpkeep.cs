@@ -66,10 +66,10 @@ internal sealed partial class JournalUpkeep(
 
     private static partial class Log
     {
-        [LoggerMessage(LogLevel.Debug, "{Count} files of the journal were not needed any more.")]
+        [LoggerMessage(2080, LogLevel.Debug, "Deleted {Count} obsolete journal files.")]
         public static partial void Removed(ILogger logger, int count);
 
-        [LoggerMessage(LogLevel.Warning, "Old files of the journal cannot be deleted: {Problem}")]
+        [LoggerMessage(2081, LogLevel.Warning, "Cannot delete obsolete journal files: {Problem}")]
         public static partial void NotRemoved(ILogger logger, string problem);
     }
 }

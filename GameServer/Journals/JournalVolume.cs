@@ -46,8 +46,8 @@ internal sealed partial class JournalVolume(ServerIdentity identity, IOptions<Jo
 
     private static partial class Log
     {
-        [LoggerMessage(
-            LogLevel.Warning, "Cannot write {Path}: {Problem} If this server crashes together with a region's owner, that region may need a forfeit.")]
+        [LoggerMessage(2100, LogLevel.Warning,
+            "Cannot write {Path}: {Problem} If this server crashes together with a region's owner, that region may need a forfeit.")]
         public static partial void NotWritten(ILogger logger, string path, string problem);
     }
 }

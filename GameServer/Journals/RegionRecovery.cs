@@ -117,11 +117,11 @@ internal sealed partial class RegionRecovery(
 
     private static partial class Log
     {
-        [LoggerMessage(
-            LogLevel.Information, "Region {Region} opens with the journal of {Server}, epoch {Epoch}, up to entry {Number}, with {Players} players.")]
+        [LoggerMessage(2120, LogLevel.Information,
+            "Replayed the journal of {Server} for region {Region}: epoch {Epoch}, up to entry {Number}, {Players} players.")]
         public static partial void Replayed(ILogger logger, string region, string server, ulong epoch, ulong number, int players);
 
-        [LoggerMessage(LogLevel.Warning, "The journal of {Server} cannot be read for region {Region}: {Problem}")]
+        [LoggerMessage(2121, LogLevel.Warning, "Cannot read the journal of {Server} for region {Region}: {Problem}")]
         public static partial void NotRead(ILogger logger, string server, string region, string problem);
     }
 }

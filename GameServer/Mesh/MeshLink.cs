@@ -337,16 +337,16 @@ internal sealed partial class MeshLink(
 
     private static partial class Log
     {
-        [LoggerMessage(LogLevel.Information, "Registered as {Server}, incarnation {Incarnation}, with the coordinator at {Address}.")]
+        [LoggerMessage(2140, LogLevel.Information, "Registered as {Server}, incarnation {Incarnation}, with the coordinator at {Address}.")]
         public static partial void Registered(ILogger logger, string server, Guid incarnation, string address);
 
-        [LoggerMessage(LogLevel.Warning, "The coordinator at {Address} refuses this server: {Problem}")]
+        [LoggerMessage(2141, LogLevel.Warning, "The coordinator at {Address} refused to register this server: {Problem}")]
         public static partial void Refused(ILogger logger, string address, string problem);
 
-        [LoggerMessage(LogLevel.Error, "The map (revision {Revision}) of the coordinator at {Address} cannot be read and is ignored.")]
+        [LoggerMessage(2142, LogLevel.Error, "Ignored an unreadable region map (revision {Revision}) from the coordinator at {Address}.")]
         public static partial void MapUnreadable(ILogger logger, string address, ulong revision);
 
-        [LoggerMessage(LogLevel.Debug, "The coordinator at {Address} did not answer: {Status}.")]
+        [LoggerMessage(2143, LogLevel.Debug, "A request to the coordinator at {Address} failed: {Status}.")]
         public static partial void NoAnswer(ILogger logger, string address, StatusCode status);
     }
 }

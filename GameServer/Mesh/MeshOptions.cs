@@ -10,7 +10,7 @@ public sealed class MeshOptions : IValidatableObject
     public const string Section = "Mesh";
 
     /// <summary>The resource's name, such as game-server-0.</summary>
-    [Required(ErrorMessage = "Mesh:Name is not set. It is the name of this server, such as game-server-0.")]
+    [Required(ErrorMessage = "Mesh:Name is not set. Set it to the name of this server, such as game-server-0.")]
     public string Name { get; set; } = "";
 
     /// <summary>This start of the process, if its parent chose an id (to report its exit by it).</summary>
@@ -45,11 +45,11 @@ public sealed class MeshOptions : IValidatableObject
         if (System.Text.Encoding.UTF8.GetByteCount(Zone) > ProtocolLimits.ServerNameBytesMax)
             yield return new ValidationResult($"Mesh:Zone is longer than {ProtocolLimits.ServerNameBytesMax} bytes.");
         if (Coordinators.Count == 0)
-            yield return new ValidationResult("Mesh:Coordinators is empty. Mesh:Coordinators:0 is the gRPC address of the first coordinator.");
+            yield return new ValidationResult("Mesh:Coordinators is empty. Set Mesh:Coordinators:0 to the gRPC address of the first coordinator.");
         foreach (var address in Coordinators)
         {
             if (!Uri.TryCreate(address, UriKind.Absolute, out var uri) || uri.Scheme != Uri.UriSchemeHttps)
-                yield return new ValidationResult($"Mesh:Coordinators names '{address}', which is no address such as https://127.0.0.1:9490.");
+                yield return new ValidationResult($"Mesh:Coordinators contains '{address}'; expected an HTTPS URL such as https://127.0.0.1:9490.");
         }
     }
 }

@@ -15,13 +15,13 @@ internal sealed class MeshReadiness(ServerIdentity identity, MeshLink mesh, Mesh
     private string? Problem()
     {
         if (!ticks.Warm.IsCompletedSuccessfully)
-            return "The first tick is being prepared.";
+            return "The simulation is warming up.";
         if (mesh.IsDraining)
-            return "This server is being emptied.";
+            return "This server is draining.";
         if (!mesh.IsRegistered)
-            return "No coordinator knows this server yet.";
+            return "This server has not registered with a coordinator yet.";
 
         var isSpare = inbox.Map.Regions is { IsEmpty: false } regions && regions.All(region => region.Owner != identity.Name);
-        return isSpare || simulation.Status.Regions.Any(region => region.Acting) ? null : "No region may be acted for.";
+        return isSpare || simulation.Status.Regions.Any(region => region.Acting) ? null : "This server is not authoritative for any region.";
     }
 }

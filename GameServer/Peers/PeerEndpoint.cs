@@ -29,7 +29,7 @@ internal sealed class PeerEndpoint(
     {
         var player = new PlayerId(request.Player);
         if (player.IsNone)
-            throw new RpcException(new Status(StatusCode.InvalidArgument, "Player 0 is nobody."));
+            throw new RpcException(new Status(StatusCode.InvalidArgument, "The player id must not be 0."));
 
         var reply = new Wire.LocateReply();
         if (simulation.Status.Present.TryGetValue(player, out var presence))
@@ -54,7 +54,7 @@ internal sealed class PeerEndpoint(
         var player = new PlayerId(request.Player);
         return kicks.TryAdd(player)
             ? Task.FromResult(new Wire.KickReply { Found = simulation.Status.Present.ContainsKey(player) })
-            : throw new RpcException(new Status(StatusCode.ResourceExhausted, "Too many players are put out at once."));
+            : throw new RpcException(new Status(StatusCode.ResourceExhausted, "The kick queue is full. Retry later."));
     }
 
     /// <inheritdoc/>
@@ -79,9 +79,9 @@ internal sealed class PeerEndpoint(
         Wire.ReadJournalRequest request, IServerStreamWriter<Wire.JournalPart> responseStream, ServerCallContext context)
     {
         if (!RegionId.TryUnpack(request.Region, out var region))
-            throw new RpcException(new Status(StatusCode.InvalidArgument, $"{request.Region} is no region."));
+            throw new RpcException(new Status(StatusCode.InvalidArgument, $"{request.Region} is not a valid region id."));
         if (!MeshMapReading.TryRead(request.Incarnation, out var incarnation))
-            throw new RpcException(new Status(StatusCode.InvalidArgument, "An incarnation has 16 bytes."));
+            throw new RpcException(new Status(StatusCode.InvalidArgument, "An incarnation id must be 16 bytes long."));
 
         try
         {

@@ -122,11 +122,11 @@ internal sealed partial class PeerLinks : BackgroundService
     {
         var hello = await ReadHelloAsync(reader, cancellation);
         if (string.CompareOrdinal(hello.Server, _identity.Name) >= 0)
-            throw new RpcException(new Status(StatusCode.InvalidArgument, $"{hello.Server} is to be called by {_identity.Name}."));
+            throw new RpcException(new Status(StatusCode.InvalidArgument, $"{_identity.Name} must open the link to {hello.Server}: the lower name connects."));
         if (!IsCurrent(hello.Server, hello.Incarnation))
         {
             throw new RpcException(new Status(
-                StatusCode.FailedPrecondition, $"{hello.Server} is not known by the incarnation {hello.Incarnation}."));
+                StatusCode.FailedPrecondition, $"The region map does not list {hello.Server} with incarnation {hello.Incarnation}."));
         }
 
         // The database refuses a server with another planet. While it is away, such a server must not become a replica and be promoted.
@@ -134,19 +134,19 @@ internal sealed partial class PeerLinks : BackgroundService
         {
             if (IsFirstMismatch(hello.Server, hello.Incarnation))
                 Log.PlanetMismatch(_logger, hello.Server, planet, _planet);
-            throw new RpcException(new Status(StatusCode.FailedPrecondition, $"{_identity.Name} has the planet with {_planet}."));
+            throw new RpcException(new Status(StatusCode.FailedPrecondition, $"Planet mismatch: {_identity.Name} has the planet with {_planet}."));
         }
 
         var offered = LinkVersions.In(headers) ?? new VersionRange(hello.Version, hello.Version);
         if (_versions.Range.NewestShared(offered) is not { } version)
         {
             WarnOfMismatch(hello.Server, hello.Incarnation, offered);
-            var problem = $"{_identity.Name} speaks link version {_versions.Range}, {hello.Server} speaks {offered}.";
+            var problem = $"{_identity.Name} supports link version {_versions.Range}, {hello.Server} supports {offered}.";
             throw new RpcException(new Status(StatusCode.FailedPrecondition, problem), _versions.ToMetadata());
         }
 
         if (!await TryRunAsync(hello with { Version = version }, reader, writer, greet: true, cancellation))
-            throw new RpcException(new Status(StatusCode.Unavailable, $"{_identity.Name} has no room for {hello.Server} now."));
+            throw new RpcException(new Status(StatusCode.Unavailable, $"{_identity.Name} cannot accept a link from {hello.Server} now."));
     }
 
     /// <inheritdoc/>
@@ -381,19 +381,20 @@ internal sealed partial class PeerLinks : BackgroundService
 
     private static partial class Log
     {
-        [LoggerMessage(LogLevel.Information, "The link to {Peer} (incarnation {Incarnation}) is up, with link version {Version}.")]
+        [LoggerMessage(2160, LogLevel.Information, "The link to {Peer} (incarnation {Incarnation}) is up, with link version {Version}.")]
         public static partial void Up(ILogger logger, string peer, Guid incarnation, int version);
 
-        [LoggerMessage(LogLevel.Warning, "No link to {Peer}: its planet has {PeerPlanet}, this server's has {OwnPlanet} (Planet:Seed, Planet:RadiusMetres).")]
+        [LoggerMessage(2161, LogLevel.Warning,
+            "No link to {Peer}: its planet has {PeerPlanet}, this server's has {OwnPlanet} (Planet:Seed, Planet:RadiusMetres).")]
         public static partial void PlanetMismatch(ILogger logger, string peer, string peerPlanet, string ownPlanet);
 
-        [LoggerMessage(LogLevel.Warning, "No link to {Peer}: it speaks link version {PeerVersions}, this server speaks {OwnVersions}.")]
+        [LoggerMessage(2162, LogLevel.Warning, "No link to {Peer}: it supports link version {PeerVersions}, this server supports {OwnVersions}.")]
         public static partial void VersionMismatch(ILogger logger, string peer, VersionRange peerVersions, VersionRange ownVersions);
 
-        [LoggerMessage(LogLevel.Information, "The link to {Peer} (incarnation {Incarnation}) is down.")]
+        [LoggerMessage(2163, LogLevel.Information, "The link to {Peer} (incarnation {Incarnation}) is down.")]
         public static partial void Down(ILogger logger, string peer, Guid incarnation);
 
-        [LoggerMessage(LogLevel.Debug, "{Peer} was not reached: {Problem}")]
+        [LoggerMessage(2164, LogLevel.Debug, "Cannot connect to {Peer}: {Problem}")]
         public static partial void NotReached(ILogger logger, string peer, string problem);
     }
 }

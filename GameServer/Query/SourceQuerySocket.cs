@@ -35,7 +35,7 @@ internal sealed partial class SourceQuerySocket(
         catch (SocketException exception)
         {
             throw new InvalidOperationException(
-                $"UDP port {port} on {host} cannot be opened ({exception.SocketErrorCode}). Endpoints:Query sets another port.", exception);
+                $"Cannot open UDP port {port} on {host} ({exception.SocketErrorCode}). Set Endpoints:Query to another port.", exception);
         }
 
         await base.StartAsync(cancellationToken);
@@ -87,7 +87,7 @@ internal sealed partial class SourceQuerySocket(
 
     private static partial class Log
     {
-        [LoggerMessage(LogLevel.Debug, "A server query failed: {Error}.")]
+        [LoggerMessage(2180, LogLevel.Debug, "A server query failed: {Error}.")]
         public static partial void Failed(ILogger logger, SocketError error);
     }
 }

@@ -4,7 +4,7 @@ using PlanetarySurvival.Simulation.State;
 
 namespace PlanetarySurvival.GameServer.Runtime;
 
-/// <summary>What is counted as it happens; <c>ServerGauges</c> are read when someone asks. Names are the specification's, without units.</summary>
+/// <summary>Counters and histograms; <c>ServerGauges</c> has the gauges. Metric names are a released interface: no unit is set.</summary>
 /// <remarks>Counters are numbers of ours that are read on demand, so that they cost next to nothing and show 0 before the first event.</remarks>
 internal sealed class ServerMetrics
 {
@@ -35,33 +35,33 @@ internal sealed class ServerMetrics
     {
         var meter = meters.Create(MeterName);
         meter.CreateObservableCounter(
-            "packets_dropped_total", () => ByReason<DropReason>(_dropped), description: "Packets that were not used, by reason.");
+            "packets_dropped_total", () => ByReason<DropReason>(_dropped), description: "Packets dropped, by reason.");
         meter.CreateObservableCounter(
-            "connections_refused_total", () => ByReason<DenyReason>(_refused), description: "Connection requests that were refused, by reason.");
+            "connections_refused_total", () => ByReason<DenyReason>(_refused), description: "Connection requests refused, by reason.");
         meter.CreateObservableCounter(
-            "authority_transfer_count", () => Volatile.Read(ref _transfers), description: "Players that another region's owner took over.");
+            "authority_transfer_count", () => Volatile.Read(ref _transfers), description: "Players transferred to another region's owner.");
         meter.CreateObservableCounter(
-            "authority_transfer_failures", () => Volatile.Read(ref _transferFailures), description: "Transfers that were refused or given up.");
+            "authority_transfer_failures", () => Volatile.Read(ref _transferFailures), description: "Player transfers that were refused or aborted.");
         _transferDuration = meter.CreateHistogram(
-            "authority_transfer_duration_ms", description: "From the commit of a transfer to its confirmation.",
+            "authority_transfer_duration_ms", description: "Time from the commit of a transfer to its confirmation, in milliseconds.",
             advice: new InstrumentAdvice<double> { HistogramBucketBoundaries = TransferBoundsMilliseconds });
         _journalFlush = meter.CreateHistogram(
-            "journal_flush_ms", description: "Writing records into the journal until they are on disk.",
+            "journal_flush_ms", description: "Time to write a batch of journal records and flush it to disk, in milliseconds.",
             advice: new InstrumentAdvice<double> { HistogramBucketBoundaries = FlushBoundsMilliseconds });
-        meter.CreateObservableCounter("journal_bytes_total", () => Volatile.Read(ref _journalBytes), description: "Bytes written into the journal.");
+        meter.CreateObservableCounter("journal_bytes_total", () => Volatile.Read(ref _journalBytes), description: "Bytes written to the journal.");
         meter.CreateObservableCounter(
-            "journal_failures_total", () => Volatile.Read(ref _journalFailures), description: "Times that the journal could not be written, or begun.");
+            "journal_failures_total", () => Volatile.Read(ref _journalFailures), description: "Failures to write the journal or to start a journal file.");
         meter.CreateObservableCounter(
             "fence_refusals_total", () => Volatile.Read(ref _fenceRefusals),
-            description: "Times that the database refused this server, since another one has the region by now.");
+            description: "Database writes refused by fencing, because the region has a newer owner.");
         _step = meter.CreateHistogram(
-            "physics_step_ms", description: "Duration of a tick.",
+            "physics_step_ms", description: "Duration of a tick, in milliseconds.",
             advice: new InstrumentAdvice<double> { HistogramBucketBoundaries = StepBoundsMilliseconds });
         _roundTrip = meter.CreateHistogram(
-            "client_round_trip_ms", description: "To a client and back, ten times a second for each.",
+            "client_round_trip_ms", description: "Round-trip time to clients in milliseconds, sampled ten times a second per client.",
             advice: new InstrumentAdvice<double> { HistogramBucketBoundaries = RoundTripBoundsMilliseconds });
         _loss = meter.CreateHistogram(
-            "client_loss_ratio", description: "Share of the datagrams lately sent to a client that it lost, ten times a second for each.",
+            "client_loss_ratio", description: "Recent loss ratio of datagrams sent to clients, sampled ten times a second per client.",
             advice: new InstrumentAdvice<double> { HistogramBucketBoundaries = LossBounds });
     }
 

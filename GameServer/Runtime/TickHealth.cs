@@ -16,7 +16,7 @@ internal sealed class TickHealth(TickLoop ticks, TickMeter meter) : IHealthCheck
         if (ticks.Failure is { } failure)
             return HealthCheckResult.Unhealthy("A tick failed.", failure);
         if (meter.LastMicroseconds is not { } last)
-            return HealthCheckResult.Healthy("The first tick is being prepared.");
+            return HealthCheckResult.Healthy("The simulation is warming up.");
 
         var silence = MonotonicClock.NowMicroseconds - last;
         return silence < SilenceMicrosecondsMax

@@ -90,10 +90,10 @@ internal sealed partial class TickLoop(
 
     private static partial class Log
     {
-        [LoggerMessage(LogLevel.Information, "The simulation ticks {Rate} times a second; priority of its thread: {Priority}.")]
+        [LoggerMessage(2200, LogLevel.Information, "Started the simulation at {Rate} ticks per second; thread priority: {Priority}.")]
         public static partial void Started(ILogger logger, int rate, TickPriority priority);
 
-        [LoggerMessage(LogLevel.Critical, "Tick {Tick} failed. This process ends; its backups go on.")]
+        [LoggerMessage(2201, LogLevel.Critical, "Tick {Tick} failed. The server exits, and its regions fail over to their replicas.")]
         public static partial void Failed(ILogger logger, Exception exception, long tick);
     }
 }

@@ -40,9 +40,8 @@ internal sealed partial class TickWatch(TickMeter meter, TimeProvider time, ILog
 
     private static partial class Log
     {
-        [LoggerMessage(
-            LogLevel.Warning,
-            "{Late} ticks came late or not at all, beside {Ticks} that ran in {Seconds} s. One of a hundred takes {Milliseconds:0.0} ms or more.")]
+        [LoggerMessage(2220, LogLevel.Warning,
+            "{Late} ticks were late or skipped in the last {Seconds} s ({Ticks} ran); p99 tick time is {Milliseconds:0.0} ms.")]
         public static partial void Late(ILogger logger, long late, long ticks, double seconds, double milliseconds);
     }
 }

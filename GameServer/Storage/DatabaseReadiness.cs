@@ -20,7 +20,7 @@ internal sealed class DatabaseReadiness(NpgsqlDataSource database) : IHealthChec
         }
         catch (NpgsqlException exception)
         {
-            return HealthCheckResult.Degraded("The database does not answer.", exception);
+            return HealthCheckResult.Degraded("The database is unavailable.", exception);
         }
     }
 }

@@ -72,13 +72,13 @@ internal sealed partial class LeaseProlonging(
 
     private static partial class Log
     {
-        [LoggerMessage(LogLevel.Warning, "No coordinator leads. The database prolongs the permission to act for {Regions} regions.")]
+        [LoggerMessage(2240, LogLevel.Warning, "No coordinator leader is reachable. Renewing the leases of {Regions} regions through the database.")]
         public static partial void Begun(ILogger logger, int regions);
 
-        [LoggerMessage(LogLevel.Information, "A coordinator leads again.")]
+        [LoggerMessage(2241, LogLevel.Information, "Stopped renewing leases through the database: a coordinator leader is reachable again.")]
         public static partial void Ended(ILogger logger);
 
-        [LoggerMessage(LogLevel.Debug, "Neither a coordinator nor the database prolongs the permission to act: {Problem}")]
+        [LoggerMessage(2242, LogLevel.Debug, "Cannot renew leases through a coordinator or the database: {Problem}")]
         public static partial void Failed(ILogger logger, string problem);
     }
 }

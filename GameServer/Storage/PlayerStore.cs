@@ -222,10 +222,10 @@ internal sealed partial class PlayerStore(
 
     private static partial class Log
     {
-        [LoggerMessage(LogLevel.Error, "The database did not take a request (failure {Count} since the start): {Problem}")]
+        [LoggerMessage(2260, LogLevel.Error, "A database request failed (failure {Count} since the start): {Problem}")]
         public static partial void DatabaseFailed(ILogger logger, long count, string problem);
 
-        [LoggerMessage(LogLevel.Error, "A stored row cannot be read, so its load is refused and the row is left as it is: {Problem}")]
+        [LoggerMessage(2261, LogLevel.Error, "Refused to load an unreadable database row, and left the row unchanged: {Problem}")]
         public static partial void Unreadable(ILogger logger, string problem);
     }
 }

@@ -106,7 +106,7 @@ internal sealed partial class TransferLog(ServerIdentity identity, NpgsqlDataSou
 
     private static partial class Log
     {
-        [LoggerMessage(LogLevel.Warning, "{Count} ended transfers were not written to the log in the database: {Problem}")]
+        [LoggerMessage(2280, LogLevel.Warning, "Cannot write {Count} finished transfers to the table authority_transfers: {Problem}")]
         public static partial void NotWritten(ILogger logger, int count, string problem);
     }
 }

@@ -58,9 +58,9 @@ internal sealed class WorldCheck(NpgsqlDataSource database, Planet planet, GameC
         foreach (var (id, name) in world.Content)
         {
             if (_names.TryGetValue(id, out var now) && now != name)
-                conflicts.Add($"The world knows {id} as '{name}', but items.json calls it '{now}'.");
+                conflicts.Add($"The world has stored {id} as '{name}', but items.json calls it '{now}'.");
             foreach (var moved in _names.Where(other => other.Value == name && other.Key.Kind == id.Kind && other.Key != id))
-                conflicts.Add($"The world knows '{name}' as {id}, but items.json makes it {moved.Key}.");
+                conflicts.Add($"The world has stored '{name}' as {id}, but items.json defines it as {moved.Key}.");
         }
 
         return conflicts;

@@ -60,13 +60,13 @@ internal sealed partial class Chronicle(
                 transfers.Tell(taken, at);
                 break;
             default:
-                throw new InvalidOperationException($"Nobody tells of {happening.GetType().Name}.");
+                throw new InvalidOperationException($"No handler is defined for the telemetry event {happening.GetType().Name}.");
         }
     }
 
     private static partial class Log
     {
-        [LoggerMessage(LogLevel.Warning, "{Count} happenings have neither trace nor log line: too many came at once.")]
+        [LoggerMessage(2300, LogLevel.Warning, "Dropped {Count} telemetry events without a trace or log line: the queue was full.")]
         public static partial void NotTold(ILogger logger, long count);
     }
 }

@@ -55,13 +55,13 @@ internal sealed partial class ClosureLog(Simulation.Simulation simulation, TimeP
     // Regions are logged as text: the logging generator recurses over RegionId and crashes dotnet format.
     private static partial class Log
     {
-        [LoggerMessage(LogLevel.Warning, "Region {Region} stays closed ({Reason}): {Detail} See RegionClosed in the runbook.")]
+        [LoggerMessage(2320, LogLevel.Warning, "Region {Region} stays closed ({Reason}): {Detail} See RegionClosed in the runbook.")]
         public static partial void Closed(ILogger logger, string region, string reason, string detail);
 
-        [LoggerMessage(LogLevel.Information, "Region {Region} is no longer closed: its state is loaded.")]
+        [LoggerMessage(2321, LogLevel.Information, "Region {Region} is no longer closed: its state is loaded.")]
         public static partial void Opened(ILogger logger, string region);
 
-        [LoggerMessage(LogLevel.Information, "This server no longer owns the closed region {Region}.")]
+        [LoggerMessage(2322, LogLevel.Information, "This server no longer owns the closed region {Region}.")]
         public static partial void NoLongerOwned(ILogger logger, string region);
     }
 }

@@ -47,10 +47,10 @@ internal sealed partial class JoinTraces(ServerIdentity identity, SharedTraces t
 
     private static partial class Log
     {
-        [LoggerMessage(LogLevel.Information, "{Player} joined in {Region}, {Milliseconds:0} ms after it connected.")]
+        [LoggerMessage(2340, LogLevel.Information, "Player {Player} joined region {Region}, {Milliseconds:0} ms after connecting.")]
         public static partial void Joined(ILogger logger, string player, string region, double milliseconds);
 
-        [LoggerMessage(LogLevel.Information, "{Player} did not get in: {Reason}.")]
+        [LoggerMessage(2341, LogLevel.Information, "Player {Player} failed to join: {Reason}.")]
         public static partial void Refused(ILogger logger, string player, DenyReason reason);
     }
 }

@@ -53,13 +53,14 @@ internal sealed partial class RegionTraces(ServerIdentity identity, SharedTraces
 
     private static partial class Log
     {
-        [LoggerMessage(LogLevel.Information, "Region {Region} with {Players} players was handed over to {Server}.")]
+        [LoggerMessage(2360, LogLevel.Information, "Handed over region {Region} with {Players} players to {Server}.")]
         public static partial void HandedOver(ILogger logger, string region, int players, string? server);
 
-        [LoggerMessage(LogLevel.Information, "Region {Region} with {Players} players goes on here. The last of {Server} was {Milliseconds:0} ms before.")]
+        [LoggerMessage(2361, LogLevel.Information,
+            "Took over region {Region} with {Players} players, {Milliseconds:0} ms after the last update from its previous owner {Server}.")]
         public static partial void TakenOver(ILogger logger, string region, int players, string server, double milliseconds);
 
-        [LoggerMessage(LogLevel.Information, "Region {Region}, which {Server} had, goes on here with what database and journals have of it.")]
+        [LoggerMessage(2362, LogLevel.Information, "Recovered region {Region} from the database and journals; its previous owner was {Server}.")]
         public static partial void Recovered(ILogger logger, string region, string server);
     }
 }

@@ -18,34 +18,36 @@ internal sealed class ServerGauges
     {
         var meter = meters.Create(ServerMetrics.MeterName);
         meter.CreateObservableGauge(
-            "server_fps_avg", () => ticks.TicksPerSecond(MonotonicClock.NowMicroseconds), description: "Ticks a second, over five seconds.");
+            "server_fps_avg", () => ticks.TicksPerSecond(MonotonicClock.NowMicroseconds), description: "Ticks per second, averaged over five seconds.");
         meter.CreateObservableGauge(
-            "server_cpu_usage", () => load.Read(0).Cpu, description: "Cores that were busy with this process.");
+            "server_cpu_usage", () => load.Read(0).Cpu, description: "CPU usage of this process, in cores.");
         meter.CreateObservableGauge(
             "server_memory_mb", () => load.Read(0).MemoryMegabytes, description: "Working set in megabytes.");
         meter.CreateObservableGauge(
-            "active_players", () => simulation.Status.Players, description: "Players that this server acts for and that see it.");
+            "active_players", () => simulation.Status.Players, description: "Connected players for which this server is authoritative.");
         meter.CreateObservableGauge(
-            "active_regions", () => simulation.Status.Regions.Count(region => region.Acting), description: "Regions that this server acts for.");
+            "active_regions", () => simulation.Status.Regions.Count(region => region.Acting),
+            description: "Regions for which this server is authoritative under a valid lease.");
         meter.CreateObservableGauge(
             "closed_regions", () => Closed(simulation.Status), description: "Regions that this server owns and keeps closed, by reason.");
         meter.CreateObservableGauge(
-            "terrain_chunks_loaded", () => simulation.Status.Chunks, description: "Chunks of terrain in memory.");
+            "terrain_chunks_loaded", () => simulation.Status.Chunks, description: "Terrain chunks in memory.");
         meter.CreateObservableCounter(
-            "player_refusals_total", () => Refused(simulation.Status.Refusals), description: "What players' clients were refused, by reason.");
+            "player_refusals_total", () => Refused(simulation.Status.Refusals),
+            description: "Client packets, inputs and poses rejected by validation, by reason.");
         meter.CreateObservableCounter(
             "player_ticks_without_input_total", () => (long)simulation.Status.TicksWithoutInput,
-            description: "Ticks in which a player who went on had no input: none was made yet, or it was late or lost.");
+            description: "Ticks in which an active player had no input, because it was late, lost or not sent yet.");
         meter.CreateObservableCounter(
             "bytes_sent_total", () => connections.BytesSent, description: "UDP payload bytes sent to clients.");
         meter.CreateObservableCounter(
             "bytes_received_total", () => connections.BytesReceived, description: "UDP payload bytes received from clients.");
         meter.CreateObservableGauge(
-            "avg_inter_server_latency_ms", () => LatencyMilliseconds(peers), description: "Round trip to the linked servers, on average.");
-        meter.CreateObservableGauge("journal_backlog_bytes", () => journal.BytesQueued, description: "Bytes that wait to be written into the journal.");
-        meter.CreateObservableCounter("ticks_late", () => ticks.Late, description: "Ticks since the start that began a whole period late.");
-        meter.CreateObservableCounter("ticks_skipped", () => ticks.Skipped, description: "Ticks since the start that were left out.");
-        meter.CreateObservableGauge("connected_clients", () => connections.Count, description: "Connections of clients, standby ones included.");
+            "avg_inter_server_latency_ms", () => LatencyMilliseconds(peers), description: "Mean round-trip time to linked game servers, in milliseconds.");
+        meter.CreateObservableGauge("journal_backlog_bytes", () => journal.BytesQueued, description: "Bytes queued for the journal.");
+        meter.CreateObservableCounter("ticks_late", () => ticks.Late, description: "Ticks that started at least one tick period late.");
+        meter.CreateObservableCounter("ticks_skipped", () => ticks.Skipped, description: "Ticks that were skipped.");
+        meter.CreateObservableGauge("connected_clients", () => connections.Count, description: "Client connections, including standby connections.");
     }
 
     private static IEnumerable<Measurement<long>> Refused(RefusalCounts counts) =>

@@ -5,37 +5,37 @@ using PlanetarySurvival.Simulation.State;
 
 namespace PlanetarySurvival.GameServer.Telemetry;
 
-/// <summary>This server in a few numbers: <c>GET /v1/server</c>.</summary>
-/// <param name="Name">The resource's name.</param>
-/// <param name="Incarnation">This start of the process.</param>
-/// <param name="Tick">Of the simulation.</param>
-/// <param name="TicksPerSecond">Over the last five seconds.</param>
-/// <param name="TickMillisecondsP50">Half of the last ticks took no longer.</param>
-/// <param name="TickMillisecondsP99">Nearly all of the last ticks took no longer.</param>
-/// <param name="LateTicks">Since the start.</param>
-/// <param name="SkippedTicks">Since the start.</param>
-/// <param name="MapRevision">Of the map that is acted by.</param>
-/// <param name="Registered">Whether a coordinator knows this incarnation.</param>
-/// <param name="Draining">Whether it wants to be emptied.</param>
-/// <param name="Players">Players with a client that sees them.</param>
-/// <param name="Entities">Players that are simulated.</param>
-/// <param name="Clients">Connections, standby ones included.</param>
-/// <param name="Transfers">Players that came from another process.</param>
-/// <param name="Disconnects">Sessions that were lost.</param>
+/// <summary>The status of a game server: <c>GET /v1/server</c>.</summary>
+/// <param name="Name">The server's name, such as game-server-0.</param>
+/// <param name="Incarnation">Identifies this run of the process; it changes at every restart.</param>
+/// <param name="Tick">The simulation's current tick.</param>
+/// <param name="TicksPerSecond">Tick rate over the last five seconds.</param>
+/// <param name="TickMillisecondsP50">Median duration of the last 1024 ticks.</param>
+/// <param name="TickMillisecondsP99">99th percentile of the duration of the last 1024 ticks.</param>
+/// <param name="LateTicks">Ticks that started at least one tick period late, since the process started.</param>
+/// <param name="SkippedTicks">Ticks that were skipped since the process started.</param>
+/// <param name="MapRevision">The revision of the region map that the server uses.</param>
+/// <param name="Registered">Whether this incarnation has registered with a coordinator.</param>
+/// <param name="Draining">Whether the server has asked for its regions to be migrated away.</param>
+/// <param name="Players">Players with a connected client.</param>
+/// <param name="Entities">Simulated players, connected or not.</param>
+/// <param name="Clients">Client connections, including standby connections.</param>
+/// <param name="Transfers">Players that arrived from another server process.</param>
+/// <param name="Disconnects">Player sessions that were lost.</param>
 /// <param name="GroundRefused">Region loads that were refused because of stored data that cannot be read.</param>
-/// <param name="Regions">The map gives these to this process.</param>
+/// <param name="Regions">The regions that the map assigns to this server.</param>
 internal sealed record ServerReport(
     string Name, Guid Incarnation, uint Tick, double TicksPerSecond, double TickMillisecondsP50, double TickMillisecondsP99,
     long LateTicks, long SkippedTicks, ulong MapRevision, bool Registered, bool Draining, int Players, int Entities, int Clients,
     ulong Transfers, ulong Disconnects, int GroundRefused, IReadOnlyList<RegionReport> Regions);
 
-/// <summary>A region in a <see cref="ServerReport"/>.</summary>
-/// <param name="Id">level:x,y,z.</param>
-/// <param name="Epoch">The epoch that is held or asked for.</param>
-/// <param name="Acting">Whether permission stands.</param>
+/// <summary>A region that a game server owns.</summary>
+/// <param name="Id">The region id, in the form level:x,y,z.</param>
+/// <param name="Epoch">The epoch whose lease the server holds or requests.</param>
+/// <param name="Acting">Whether the server is authoritative for the region under a valid lease.</param>
 /// <param name="Players">Players with a client.</param>
-/// <param name="BackupSynced">Whether another server holds everything.</param>
-/// <param name="Closed">Why it stays closed; null if it is open or only loading.</param>
+/// <param name="BackupSynced">Whether the region's replica is in sync.</param>
+/// <param name="Closed">Why the region stays closed; null if it is open or still loading.</param>
 internal sealed record RegionReport(string Id, ulong Epoch, bool Acting, int Players, bool BackupSynced, ClosureReport? Closed);
 
 /// <summary>Why a region stays closed.</summary>
@@ -44,14 +44,14 @@ internal sealed record RegionReport(string Id, ulong Epoch, bool Acting, int Pla
 internal sealed record ClosureReport(string Reason, string Detail);
 
 /// <summary>A player in <c>GET /v1/players</c>.</summary>
-/// <param name="Player">The id.</param>
-/// <param name="Region">Where it is.</param>
-/// <param name="Moving">Whether it is between servers.</param>
-/// <param name="InputsWaiting">Inputs that are here beforehand, because its path is uneven.</param>
-/// <param name="TicksWithoutInput">Ticks in which it went on and had no input.</param>
-/// <param name="RoundTripMilliseconds">To its client and back; 0 without one.</param>
-/// <param name="LossPercent">Of the datagrams lately sent to its client.</param>
-/// <param name="Refusals">What its client was refused, by reason, if anything.</param>
+/// <param name="Player">The player id.</param>
+/// <param name="Region">The region that the player is in.</param>
+/// <param name="Moving">Whether the player is being transferred between servers.</param>
+/// <param name="InputsWaiting">Inputs in the player's jitter buffer.</param>
+/// <param name="TicksWithoutInput">Ticks in which the player was active but had no input.</param>
+/// <param name="RoundTripMilliseconds">Round-trip time to the client; 0 if none is connected.</param>
+/// <param name="LossPercent">Recent loss of datagrams sent to the client.</param>
+/// <param name="Refusals">Rejected packets, inputs and poses, by reason. Reasons with a count of 0 are omitted.</param>
 internal sealed record PlayerReport(
     string Player, string Region, bool Moving, int InputsWaiting, uint TicksWithoutInput, double RoundTripMilliseconds, double LossPercent,
     IReadOnlyDictionary<string, uint> Refusals);

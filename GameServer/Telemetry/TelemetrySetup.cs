@@ -24,7 +24,7 @@ internal static class TelemetrySetup
         builder.Services.AddHttpContextAccessor();
         builder.Services.ConfigureHttpJsonOptions(json => json.SerializerOptions.NumberHandling = JsonNumberHandling.Strict);
         builder.Services.AddOpenApi(document => document.Introduce(
-            "a game server", "What one game server simulates. Whoever reaches its HTTP port may read it; from outside, the gateway asks for an API key."));
+            "game server API", "Status of one game server. Its HTTP port needs no authentication; through the gateway, an API key is required."));
         return builder;
     }
 
@@ -33,8 +33,8 @@ internal static class TelemetrySetup
         // Nobody asks for the gauges; they exist to be read.
         app.Services.GetRequiredService<ServerGauges>();
         app.MapOpenApi();
-        app.MapGet("/v1/server", (ServerReporter reporter) => reporter.Report()).WithSummary("This server in a few numbers, with its regions");
-        app.MapGet("/v1/players", (ServerReporter reporter) => reporter.Players()).WithSummary("The players that are simulated here");
+        app.MapGet("/v1/server", (ServerReporter reporter) => reporter.Report()).WithSummary("Get this server's status and regions");
+        app.MapGet("/v1/players", (ServerReporter reporter) => reporter.Players()).WithSummary("List the players that this server simulates");
         return app;
     }
 }

@@ -58,19 +58,19 @@ internal sealed partial class TransferTraces(ServerIdentity identity, SharedTrac
         activity.SetTag("transfer.source.server", from);
         activity.SetTag("transfer.target.region", targetRegion);
         activity.SetTag("transfer.target.server", to);
-        activity.SetStatus(arrived ? ActivityStatusCode.Ok : ActivityStatusCode.Error, arrived ? null : "The target refused it.");
+        activity.SetStatus(arrived ? ActivityStatusCode.Ok : ActivityStatusCode.Error, arrived ? null : "The target refused the transfer.");
         activity.SetEndTime(at.UtcDateTime);
     }
 
     private static partial class Log
     {
-        [LoggerMessage(LogLevel.Information, "{Player} went from {Source} to {Target} on {Server}.")]
+        [LoggerMessage(2380, LogLevel.Information, "Transferred player {Player} from region {Source} to region {Target} on {Server}.")]
         public static partial void HandedOver(ILogger logger, string player, string source, string target, string server);
 
-        [LoggerMessage(LogLevel.Information, "{Player} was not let into {Target} on {Server}.")]
+        [LoggerMessage(2381, LogLevel.Information, "The transfer of player {Player} to region {Target} on {Server} was refused.")]
         public static partial void Refused(ILogger logger, string player, string target, string server);
 
-        [LoggerMessage(LogLevel.Information, "{Player} came to {Target} from {Server}.")]
+        [LoggerMessage(2382, LogLevel.Information, "Accepted the transfer of player {Player} into region {Target} from {Server}.")]
         public static partial void TakenOver(ILogger logger, string player, string target, string server);
     }
 }

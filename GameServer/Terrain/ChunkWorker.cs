@@ -78,7 +78,7 @@ internal sealed partial class ChunkWorker(Planet planet, IHostApplicationLifetim
 
     private static partial class Log
     {
-        [LoggerMessage(LogLevel.Critical, "A chunk of the ground could not be generated. This process ends; its backups go on.")]
+        [LoggerMessage(2400, LogLevel.Critical, "Terrain chunk generation failed. The server exits, and its regions fail over to their replicas.")]
         public static partial void Failed(ILogger logger, Exception exception);
     }
 }

@@ -12,12 +12,12 @@ internal static class PlanetEndpoints
     {
         var planet = app.MapGroup("/v1/planet").WithTags("Planet");
         planet.MapGet("", (Planet planet) => new PlanetReport(planet.Seed, planet.RadiusMetres, planet.WaterMetres))
-            .WithSummary("The planet in a few numbers");
+            .WithSummary("Get the planet's seed, radius and sea level");
         planet.MapGet("/tiles/{face:int}/{level:int}/{x:int}/{y:int}", DrawAsync)
-            .WithSummary("A square of the planet's surface")
-            .WithDescription("The faces 0 to 5 of a cube around the planet are the tiles of level 0. Each tile is four of the next level, down to " +
-                $"{PlanetTile.LevelMax}. The answer has x, y and z of {PlanetTile.Vertices} times {PlanetTile.Vertices} vertices in metres from the " +
-                "centre, as little-endian floats, and then a byte for the material of each.")
+            .WithSummary("Get a tile of the planet's surface")
+            .WithDescription("The tiles of level 0 are the faces 0 to 5 of a cube map. Each tile splits into four at the next level, down to level " +
+                $"{PlanetTile.LevelMax}. The response holds x, y and z of {PlanetTile.Vertices} by {PlanetTile.Vertices} vertices in metres from the " +
+                "planet's centre, as little-endian floats, followed by one material byte per vertex.")
             .Produces<byte[]>(contentType: "application/octet-stream").ProducesProblem(StatusCodes.Status404NotFound);
     }
 
@@ -25,7 +25,7 @@ internal static class PlanetEndpoints
     {
         var tile = new PlanetTile(face, level, x, y);
         if (!tile.IsValid)
-            return Results.Problem($"There is no tile {face}/{level}/{x}/{y}.", statusCode: StatusCodes.Status404NotFound);
+            return Results.Problem($"Tile {face}/{level}/{x}/{y} does not exist.", statusCode: StatusCodes.Status404NotFound);
 
         await OneAtATime.WaitAsync(context.RequestAborted);
         try
@@ -49,8 +49,8 @@ internal static class PlanetEndpoints
         CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
 }
 
-/// <summary>A planet.</summary>
-/// <param name="Seed">All of it follows from this and the radius.</param>
-/// <param name="RadiusMetres">To the mean surface.</param>
-/// <param name="WaterMetres">From the centre to the surface of the seas.</param>
+/// <summary>The parameters of the planet.</summary>
+/// <param name="Seed">The seed of the terrain generator. Seed and radius determine all unedited terrain.</param>
+/// <param name="RadiusMetres">Distance from the centre to the mean surface.</param>
+/// <param name="WaterMetres">Distance from the centre to sea level.</param>
 internal sealed record PlanetReport(ulong Seed, int RadiusMetres, double WaterMetres);

@@ -107,10 +107,10 @@ internal sealed partial class Departure(
 
     private static partial class Log
     {
-        [LoggerMessage(LogLevel.Information, "This server is asked to stop. It waits until its {Regions} regions are moved away.")]
+        [LoggerMessage(2420, LogLevel.Information, "Shutdown requested. Waiting for {Regions} regions to migrate to other servers.")]
         public static partial void Draining(ILogger logger, int regions);
 
-        [LoggerMessage(LogLevel.Information, "This server leaves with {Regions} regions; players saved: {Saved}, regions released: {Released}.")]
+        [LoggerMessage(2421, LogLevel.Information, "Shutting down with {Regions} regions remaining; players saved: {Saved}, regions released: {Released}.")]
         public static partial void Left(ILogger logger, int regions, bool saved, bool released);
     }
 }

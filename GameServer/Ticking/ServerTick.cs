@@ -103,7 +103,7 @@ internal sealed class ServerTick(
                 Tell(happening);
                 break;
             default:
-                throw new InvalidOperationException($"Nobody handles {request.GetType().Name}.");
+                throw new InvalidOperationException($"No handler is defined for the simulation request {request.GetType().Name}.");
         }
     }
 

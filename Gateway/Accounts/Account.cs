@@ -9,5 +9,5 @@ namespace PlanetarySurvival.Gateway.Accounts;
 /// <param name="IsSealed">Whether the newest key seals the hash in the database.</param>
 internal sealed record Account(PlayerId Player, string Name, string Password, bool IsSealed);
 
-/// <summary>Whom an account was made for.</summary>
+/// <summary>The player id of the new account.</summary>
 internal sealed record AccountReply(string Player);

@@ -15,7 +15,7 @@ internal static class AccountsSetup
     public static void AddAccounts(this WebApplicationBuilder builder)
     {
         builder.Services.AddOptions<AccountOptions>().BindConfiguration(AccountOptions.Section)
-            .Validate(accounts => AccountSeal.Of(accounts.Keys) is not null, $"Accounts:Keys must be set: {AccountSeal.Rule}.").ValidateOnStart();
+            .Validate(accounts => AccountSeal.Of(accounts.Keys) is not null, $"Accounts:Keys must be set to {AccountSeal.Rule}.").ValidateOnStart();
         builder.Services.AddSingleton<AccountKeys>();
         builder.Services.AddSingleton(services => services.GetRequiredService<AccountKeys>().Seal);
         builder.Services.AddSingleton<AccountStore>();
@@ -24,20 +24,20 @@ internal static class AccountsSetup
     public static void MapAccounts(this WebApplication app)
     {
         app.MapPost("/v1/accounts", CreateAsync).RequireRateLimiting(RateLimits.PerAddress)
-            .WithSummary("Makes an account").Accepts<Credentials>("application/json")
+            .WithSummary("Create an account").Accepts<Credentials>("application/json")
             .Produces<AccountReply>(StatusCodes.Status201Created).ProducesProblem(StatusCodes.Status409Conflict)
             .ProducesProblem(StatusCodes.Status503ServiceUnavailable);
         app.MapGet("/v1/account/data", ShowAsync).RequireAuthorization().RequireRateLimiting(RateLimits.PerAddress)
-            .WithSummary("What the database has about the player").Produces<PlayerFile>();
+            .WithSummary("Export the player's personal data").Produces<PlayerFile>();
 
         var account = app.MapGroup("/v1/account").RequireAuthorization().RequireRateLimiting(RateLimits.PerAddress)
             .ProducesProblem(StatusCodes.Status403Forbidden).ProducesProblem(StatusCodes.Status503ServiceUnavailable);
         account.MapPut("password", ChangePasswordAsync)
-            .WithSummary("Changes the password").WithDescription("All logins end. 403: the old password is wrong.").Accepts<PasswordChange>("application/json")
-            .Produces(StatusCodes.Status204NoContent);
+            .WithSummary("Change the password").WithDescription("Revokes all of the player's logins. 403: the old password is wrong.")
+            .Accepts<PasswordChange>("application/json").Produces(StatusCodes.Status204NoContent);
         account.MapDelete("", DeleteAsync)
-            .WithSummary("Deletes the player and all that there is about it")
-            .WithDescription("403: the password is wrong. 409: the player is in the world, or may come in.")
+            .WithSummary("Delete the account and the player's personal data")
+            .WithDescription("403: the password is wrong. 409: the player is in the world, or received a ticket within the last minute.")
             .Accepts<Credentials>("application/json").Produces(StatusCodes.Status204NoContent).ProducesProblem(StatusCodes.Status409Conflict);
     }
 
@@ -67,7 +67,7 @@ internal static class AccountsSetup
         HttpContext context, ClaimsPrincipal user, NpgsqlDataSource database, RateLimits limits, CancellationToken cancellation)
     {
         if (!PlayerTokens.TryRead(user, out var player, out _))
-            return Problems.Unauthorized("The token names no player.");
+            return Problems.Unauthorized("The token does not identify a player.");
         if (await limits.TakeAsync(player.ToString(), cancellation) is { } retryAfter)
             return Problems.TooMany(context, retryAfter);
 
@@ -114,7 +114,7 @@ internal static class AccountsSetup
         CancellationToken cancellation)
     {
         if (!PlayerTokens.TryRead(user, out var player, out var name))
-            return (player, Problems.Unauthorized("The token names no player."));
+            return (player, Problems.Unauthorized("The token does not identify a player."));
 
         var shown = new Credentials(name, password);
         if (shown.Problem is { } detail)
@@ -131,9 +131,9 @@ internal static class AccountsSetup
     }
 
     private static IResult Busy(HttpContext context) =>
-        Problems.ComeBack(context, "Too many are logging in at once.", PasswordQueue.RetryAfterSeconds);
+        Problems.ComeBack(context, "Too many logins are in progress. Retry shortly.", PasswordQueue.RetryAfterSeconds);
 
-    private static IResult Gone() => Problems.Unauthorized("There is no such player any more.");
+    private static IResult Gone() => Problems.Unauthorized("The account no longer exists.");
 
-    private static IResult Taken() => Problems.Of(StatusCodes.Status409Conflict, "The name is taken.");
+    private static IResult Taken() => Problems.Of(StatusCodes.Status409Conflict, "The name is already taken.");
 }

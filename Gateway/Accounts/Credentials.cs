@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 
 namespace PlanetarySurvival.Gateway.Accounts;
 
-/// <summary>A name and a password, as sent. Never logged.</summary>
+/// <summary>An account's name and password. Never logged.</summary>
 internal sealed partial record Credentials(string? Name, string? Password)
 {
     /// <summary>Characters of a password at least.</summary>
@@ -34,7 +34,7 @@ internal sealed partial record Credentials(string? Name, string? Password)
     private static partial Regex AllowedName();
 }
 
-/// <summary>The password as it is, and as it is to be. Never logged.</summary>
+/// <summary>The current and the new password. Never logged.</summary>
 internal sealed record PasswordChange(string? Password, string? New)
 {
     /// <inheritdoc cref="Credentials.ToString"/>

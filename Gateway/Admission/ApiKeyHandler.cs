@@ -50,7 +50,7 @@ internal sealed class ApiKeyHandler(
         if (Read(Request) is not { } key)
             return AuthenticateResult.NoResult();
         if (await ApiKeyRows.UseAsync(database, key, Context.RequestAborted) is not var (name, role))
-            return AuthenticateResult.Fail("The key is unknown or has run out.");
+            return AuthenticateResult.Fail("The API key is unknown or has expired.");
 
         var identity = new ClaimsIdentity([new Claim(ClaimTypes.Name, $"{name} ({key})"), new Claim(ClaimTypes.Role, $"{role}")], Name);
         return AuthenticateResult.Success(new AuthenticationTicket(new ClaimsPrincipal(identity), Name));

@@ -46,7 +46,7 @@ internal sealed partial class ConnectionLimits(IOptions<RateLimitOptions> limits
 
     private static partial class Log
     {
-        [LoggerMessage(LogLevel.Warning, "A connection from {Caller} is closed: there are as many as RateLimits:{Limit} permits.")]
+        [LoggerMessage(4000, LogLevel.Warning, "Closed a connection from {Caller}: the limit RateLimits:{Limit} is reached.")]
         public static partial void Refused(ILogger logger, IPAddress caller, string limit);
     }
 }

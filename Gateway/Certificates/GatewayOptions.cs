@@ -22,6 +22,6 @@ internal sealed class GatewayOptions : IValidatableObject
     public IEnumerable<ValidationResult> Validate(ValidationContext context)
     {
         if (string.IsNullOrEmpty(CertificateFile) != string.IsNullOrEmpty(KeyFile))
-            yield return new ValidationResult("Gateway:CertificateFile and Gateway:KeyFile are of use only together.");
+            yield return new ValidationResult("Gateway:CertificateFile and Gateway:KeyFile must be set together.");
     }
 }

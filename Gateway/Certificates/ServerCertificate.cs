@@ -28,7 +28,7 @@ internal sealed partial class ServerCertificate
         (_options, _time, _logger) = (options.Value, time, logger);
         meters.Create("PlanetarySurvival.Gateway").CreateObservableGauge(
             "gateway_certificate_expiry_timestamp_seconds", () => new DateTimeOffset(Current.TargetCertificate.NotAfter).ToUnixTimeSeconds(),
-            description: "When the certificate of the HTTPS port ends.");
+            description: "Expiry of the HTTPS certificate, as a Unix timestamp.");
     }
 
     /// <summary>The certificate for a connection that begins now.</summary>
@@ -85,10 +85,10 @@ internal sealed partial class ServerCertificate
 
     private static partial class Log
     {
-        [LoggerMessage(LogLevel.Information, "The certificate in {File} is shown from now on. It is good until {End:u}.")]
+        [LoggerMessage(4020, LogLevel.Information, "Loaded the TLS certificate {File}, valid until {End:u}.")]
         public static partial void Shown(ILogger logger, string file, DateTime end);
 
-        [LoggerMessage(LogLevel.Error, "The pair {Certificate} and {Key} is not used, and the certificate stays the one before: {Problem}")]
+        [LoggerMessage(4021, LogLevel.Error, "Cannot load the TLS certificate {Certificate} with the key {Key}; keeping the previous certificate: {Problem}")]
         public static partial void NotShown(ILogger logger, string certificate, string key, string problem);
     }
 }

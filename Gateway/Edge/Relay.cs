@@ -142,7 +142,7 @@ internal sealed partial class Relay : IHostedService, IDisposable
 
     private static partial class Log
     {
-        [LoggerMessage(LogLevel.Information, "Datagrams of players are passed on from {Host}, UDP port {Port}.")]
+        [LoggerMessage(4040, LogLevel.Information, "The UDP relay is listening on {Host}, port {Port}.")]
         public static partial void Listening(ILogger logger, string host, int port);
     }
 }

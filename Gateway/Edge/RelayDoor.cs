@@ -25,5 +25,5 @@ internal sealed class RelayDoor(IOptions<EdgeOptions> options, IOptions<Endpoint
     }
 }
 
-/// <summary>Where a relay is, and the pass in Base64 that it wants to see on each datagram.</summary>
+/// <summary>The address of the UDP relay, and the Base64 relay token (<c>pass</c>) that each datagram must carry.</summary>
 internal sealed record RelayReply(string Host, int Port, string Pass);

@@ -13,7 +13,7 @@ internal sealed class RelayMetrics
 
     public RelayMetrics(IMeterFactory meters) => meters.Create("PlanetarySurvival.Gateway").CreateObservableCounter(
         "gateway_relay_datagrams_total", () => Fates.Select((fate, i) => new Measurement<long>(Volatile.Read(ref _counts[i]), fate)),
-        description: "Datagrams between players and game servers, by what became of them.");
+        description: "Datagrams handled by the UDP relay, by outcome.");
 
     /// <summary>Datagrams of which this became.</summary>
     public long this[RelayFate fate] => Volatile.Read(ref _counts[(int)fate]);

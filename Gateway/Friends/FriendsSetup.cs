@@ -15,26 +15,26 @@ internal static class FriendsSetup
         var friends = app.MapGroup("/v1/friends").RequireAuthorization().RequireRateLimiting(RateLimits.PerAddress);
         friends.MapGet("", (ClaimsPrincipal user, FriendStore store, CancellationToken cancellation) => ForAsync(user, async player =>
             Results.Json(new FriendsReply(await store.NamesAsync(player, cancellation)))))
-            .WithSummary("Whom the player lets use what it has built").Produces<FriendsReply>();
+            .WithSummary("List the player's friends, who may use the player's structures").Produces<FriendsReply>();
         friends.MapPut("{name}", (string name, ClaimsPrincipal user, FriendStore store, CancellationToken cancellation) => ForAsync(user, async player =>
             await store.AddAsync(player, name.ToLowerInvariant(), cancellation) switch
             {
-                FriendAnswer.NobodyElse => Problems.Of(StatusCodes.Status404NotFound, "There is nobody else of that name."),
-                FriendAnswer.TooMany => Problems.Of(StatusCodes.Status409Conflict, $"Nobody has more than {FriendStore.FriendsMax} friends."),
+                FriendAnswer.NobodyElse => Problems.Of(StatusCodes.Status404NotFound, "No other player has that name."),
+                FriendAnswer.TooMany => Problems.Of(StatusCodes.Status409Conflict, $"A player can have at most {FriendStore.FriendsMax} friends."),
                 _ => Results.NoContent(),
             }))
-            .WithSummary("Lets another player use it, too")
-            .WithDescription($"404: there is nobody else of that name. 409: there are {FriendStore.FriendsMax} friends already.")
+            .WithSummary("Add a friend")
+            .WithDescription($"404: no other player has that name. 409: the player already has {FriendStore.FriendsMax} friends.")
             .Produces(StatusCodes.Status204NoContent).ProducesProblem(StatusCodes.Status404NotFound).ProducesProblem(StatusCodes.Status409Conflict);
         friends.MapDelete("{name}", (string name, ClaimsPrincipal user, FriendStore store, CancellationToken cancellation) => ForAsync(user, async player =>
             await store.RemoveAsync(player, name.ToLowerInvariant(), cancellation)
                 ? Results.NoContent()
                 : Problems.Of(StatusCodes.Status404NotFound, "You have no friend of that name.")))
-            .WithSummary("Lets a friend use it no more").Produces(StatusCodes.Status204NoContent).ProducesProblem(StatusCodes.Status404NotFound);
+            .WithSummary("Remove a friend").Produces(StatusCodes.Status204NoContent).ProducesProblem(StatusCodes.Status404NotFound);
     }
 
     private static async Task<IResult> ForAsync(ClaimsPrincipal user, Func<PlayerId, Task<IResult>> answer) =>
-        PlayerTokens.TryRead(user, out var player, out _) ? await answer(player) : Problems.Unauthorized("The token names no player.");
+        PlayerTokens.TryRead(user, out var player, out _) ? await answer(player) : Problems.Unauthorized("The token does not identify a player.");
 }
 
 /// <summary>The names of a player's friends.</summary>

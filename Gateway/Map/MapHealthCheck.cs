@@ -8,5 +8,5 @@ internal sealed class MapHealthCheck(MeshBoard board) : IHealthCheck
     public Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken cancellationToken = default) =>
         Task.FromResult(board.Current.Revision > 0
             ? HealthCheckResult.Healthy()
-            : new HealthCheckResult(context.Registration.FailureStatus, "No coordinator has sent a map yet."));
+            : new HealthCheckResult(context.Registration.FailureStatus, "No region map has been received from a coordinator yet."));
 }

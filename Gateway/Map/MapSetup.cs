@@ -21,7 +21,7 @@ internal static class MapSetup
     public static void MapMesh(this WebApplication app) =>
         app.MapGet("/v1/mesh", ShowAsync)
             .RequireAuthorization(AdmissionSetup.LocalDevelopmentOrToken)
-            .WithSummary("The mesh now: who leads, the game servers, the regions, and how many play").Produces<MeshReport>();
+            .WithSummary("Get the mesh status: leader, game servers, regions and player totals").Produces<MeshReport>();
 
     // Any player's token may read the page. The detail of a closure names files and rows, so it needs an API key.
     private static async Task<IResult> ShowAsync(HttpContext context, MeshBoard board, ClosureBoard closures, IAuthorizationService authorization)

@@ -8,7 +8,7 @@ internal sealed class MeshOptions : IValidatableObject
     public const string Section = "Mesh";
 
     /// <summary>gRPC addresses of the coordinators such as <c>https://127.0.0.1:9490</c>, in the order of their names.</summary>
-    [MinLength(1, ErrorMessage = "Mesh:Coordinators is empty; the Gateway needs the gRPC address of at least one coordinator.")]
+    [MinLength(1, ErrorMessage = "Mesh:Coordinators is empty. The gateway needs the gRPC address of at least one coordinator.")]
     public string[] Coordinators { get; init; } = [];
 
     /// <summary>Addresses of the coordinators' HTTP APIs such as <c>http://127.0.0.1:8480</c>, in the same order. May be empty.</summary>
@@ -23,13 +23,13 @@ internal sealed class MeshOptions : IValidatableObject
         foreach (var address in Coordinators)
         {
             if (!Uri.TryCreate(address, UriKind.Absolute, out var uri) || uri.Scheme != Uri.UriSchemeHttps)
-                yield return new ValidationResult($"Mesh:Coordinators names '{address}', which is no address such as https://127.0.0.1:9490.");
+                yield return new ValidationResult($"Mesh:Coordinators contains '{address}'; expected an HTTPS URL such as https://127.0.0.1:9490.");
         }
 
         foreach (var address in CoordinatorHttp)
         {
             if (!Uri.TryCreate(address, UriKind.Absolute, out var uri) || (uri.Scheme != Uri.UriSchemeHttp && uri.Scheme != Uri.UriSchemeHttps))
-                yield return new ValidationResult($"Mesh:CoordinatorHttp names '{address}', which is no address such as http://127.0.0.1:8480.");
+                yield return new ValidationResult($"Mesh:CoordinatorHttp contains '{address}'; expected a URL such as http://127.0.0.1:8480.");
         }
     }
 }

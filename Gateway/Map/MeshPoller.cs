@@ -56,10 +56,10 @@ internal sealed partial class MeshPoller(
 
     private static partial class Log
     {
-        [LoggerMessage("The coordinator at {Address} does not answer: {Status}.")]
+        [LoggerMessage(EventId = 4060, Message = "The coordinator at {Address} is unreachable: {Status}.")]
         public static partial void Away(ILogger logger, LogLevel level, string address, StatusCode status);
 
-        [LoggerMessage(LogLevel.Information, "The coordinator at {Address} answers again.")]
+        [LoggerMessage(4061, LogLevel.Information, "The coordinator at {Address} is reachable again.")]
         public static partial void Back(ILogger logger, string address);
     }
 }

@@ -2,7 +2,7 @@ using PlanetarySurvival.Contracts.Mesh;
 
 namespace PlanetarySurvival.Gateway.Map;
 
-/// <summary>What <c>GET /v1/mesh</c> answers.</summary>
+/// <summary>The status of the mesh: <c>GET /v1/mesh</c>.</summary>
 internal sealed record MeshReport(
     string? Leader, ulong Term, ulong Revision, ulong Players, ulong Transfers, ulong Disconnects,
     IReadOnlyList<ServerReport> Servers, IReadOnlyList<RegionReport> Regions)
@@ -33,10 +33,10 @@ internal sealed record MeshReport(
     };
 }
 
-/// <summary>A game server; regions are those that it owns.</summary>
+/// <summary>A game server, with the number of regions that it owns.</summary>
 internal sealed record ServerReport(string Name, string State, uint Players, int Regions);
 
-/// <summary>A region; owner and backup are null if there is none. It is not open while it changes owner, or while its owner keeps it closed.</summary>
+/// <summary>A region. Owner and backup (its replica) are null if absent. It is not open while it changes owner or its owner keeps it closed.</summary>
 internal sealed record RegionReport(string Id, string? Owner, string? Backup, ulong Epoch, uint Players, bool Open, ClosureReport? Closed);
 
 /// <summary>Why an owner keeps a region closed: journal_unavailable, journal_damaged or unreadable_data. The detail is null without an API key.</summary>

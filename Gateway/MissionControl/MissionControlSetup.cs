@@ -41,7 +41,7 @@ internal static class MissionControlSetup
     private static IResult Show(HttpContext context, string file)
     {
         if (typeof(MissionControlSetup).Assembly.GetManifestResourceStream(Prefix + file) is not { } content)
-            return Problems.Of(StatusCodes.Status404NotFound, $"There is no /map/{file}.");
+            return Problems.Of(StatusCodes.Status404NotFound, $"/map/{file} does not exist.");
 
         context.Response.Headers.ContentSecurityPolicy = Policy;
         context.Response.Headers.CacheControl = "private, no-cache";
@@ -51,11 +51,11 @@ internal static class MissionControlSetup
     private static async Task<IResult> WatchAsync(HttpContext context, LiveView view, IHostApplicationLifetime lifetime)
     {
         if (!context.WebSockets.IsWebSocketRequest)
-            return Problems.Bad("This is a web socket.");
+            return Problems.Bad("This endpoint accepts only WebSocket requests.");
         if (IsFromAnotherPage(context.Request))
-            return Problems.Of(StatusCodes.Status403Forbidden, "Only pages of this gateway may look.");
+            return Problems.Of(StatusCodes.Status403Forbidden, "Cross-origin WebSocket requests are not allowed.");
         if (!view.TryJoin())
-            return Problems.ComeBack(context, $"{LiveView.WatchersMax} are looking already.", seconds: 10);
+            return Problems.ComeBack(context, $"The live map has reached its limit of {LiveView.WatchersMax} viewers.", seconds: 10);
 
         try
         {

@@ -45,12 +45,12 @@ internal sealed class AlertReader : IDisposable
     public void Dispose() => _http?.Dispose();
 }
 
-/// <summary>An alert that fires.</summary>
-/// <param name="Name">As in <c>docs/runbook.md</c>, which says what to do.</param>
+/// <summary>A firing alert.</summary>
+/// <param name="Name">The alert's name. <c>docs/runbook.md</c> has a section for each.</param>
 /// <param name="Severity">critical, warning or info.</param>
-/// <param name="Summary">A sentence.</param>
-/// <param name="Instance">The program that it is about; empty if it is about the mesh.</param>
-/// <param name="Since">When it began.</param>
+/// <param name="Summary">A one-sentence summary.</param>
+/// <param name="Instance">The affected service instance; empty if the alert concerns the whole mesh.</param>
+/// <param name="Since">When the alert started firing.</param>
 internal sealed record Alert(string Name, string Severity, string Summary, string Instance, DateTimeOffset Since)
 {
     public static Alert Of(ManagedAlert alert) => new(

@@ -23,13 +23,13 @@ internal static class MonitoringSetup
 
     public static void MapMonitoring(this WebApplication app) =>
         app.MapGet("/v1/alerts", ShowAlertsAsync).RequireAuthorization(AdmissionSetup.LocalDevelopmentOrKey)
-            .WithSummary("The alerts that fire now, the gravest first").Produces<IReadOnlyList<Alert>>()
+            .WithSummary("List the firing alerts, most severe first").Produces<IReadOnlyList<Alert>>()
             .ProducesProblem(StatusCodes.Status404NotFound).ProducesProblem(StatusCodes.Status503ServiceUnavailable);
 
     private static async Task<IResult> ShowAlertsAsync(HttpContext context, AlertReader alerts) =>
-        !alerts.IsThere ? Problems.Of(StatusCodes.Status404NotFound, "This gateway knows no AlertManager.")
+        !alerts.IsThere ? Problems.Of(StatusCodes.Status404NotFound, "No Alertmanager is configured (Monitoring:AlertManager).")
         : await alerts.ReadAsync(context.RequestAborted) is { } firing ? Results.Json(firing)
-        : Problems.ComeBack(context, "AlertManager does not answer.", seconds: 5);
+        : Problems.ComeBack(context, "Alertmanager is unavailable.", seconds: 5);
 
     // Grafana compares the host with that of the page that asks. Their pages need scripts and styles, so they get another policy, beside their own.
     private static RouteConfig Route(string path) => new()

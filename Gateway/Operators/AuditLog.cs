@@ -33,5 +33,5 @@ internal sealed class AuditLog(NpgsqlDataSource database)
         }, cancellation);
 }
 
-/// <summary>Somebody did something.</summary>
+/// <summary>An entry of the audit log: time, actor, action and detail.</summary>
 internal sealed record AuditEntry(DateTime At, string Who, string Did, string Detail);

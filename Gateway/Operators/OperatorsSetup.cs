@@ -26,27 +26,27 @@ internal static class OperatorsSetup
         var players = app.MapGroup("/v1/admin/players/{name}").RequireAuthorization(AdmissionSetup.Operators).RequireRateLimiting(RateLimits.PerAddress)
             .ProducesProblem(StatusCodes.Status404NotFound);
         players.MapPost("kick", KickAsync)
-            .WithSummary("Puts a player out, who may come back at once").Accepts<OperatorOrder>("application/json").Produces<KickedReply>();
+            .WithSummary("Kick a player, who may reconnect immediately").Accepts<OperatorOrder>("application/json").Produces<KickedReply>();
         players.MapPut("ban", BanAsync)
-            .WithSummary("Puts a player out, and lets it in no more").Accepts<OperatorOrder>("application/json").Produces<KickedReply>();
-        players.MapDelete("ban", LiftAsync).WithSummary("Lets a banned player in again").Produces(StatusCodes.Status204NoContent);
+            .WithSummary("Ban and kick a player").Accepts<OperatorOrder>("application/json").Produces<KickedReply>();
+        players.MapDelete("ban", LiftAsync).WithSummary("Lift a player's ban").Produces(StatusCodes.Status204NoContent);
 
         var admin = app.MapGroup("/v1/admin").RequireAuthorization(AdmissionSetup.Admins).RequireRateLimiting(RateLimits.PerAddress);
         admin.MapGet("audit", ShowAuditAsync)
-            .WithSummary("What operators did, the newest first")
-            .WithDescription($"'before' is a time such as 2026-12-23T06:00:00Z; 'top' says how many, {AuditLog.TopMax} at most.")
+            .WithSummary("Read the audit log, newest first")
+            .WithDescription($"'before' is a timestamp such as 2026-12-23T06:00:00Z. 'top' is the number of entries, at most {AuditLog.TopMax}.")
             .Produces<AuditReply>().ProducesProblem(StatusCodes.Status400BadRequest);
         admin.MapGet("keys", async (NpgsqlDataSource database, CancellationToken cancellation) =>
             Results.Json(new ApiKeysReply(await ApiKeyRows.ListAsync(database, cancellation))))
-            .WithSummary("All API keys, without their secrets").Produces<ApiKeysReply>();
+            .WithSummary("List the API keys, without their secrets").Produces<ApiKeysReply>();
         admin.MapPost("keys", CreateKeyAsync)
-            .WithSummary("Makes an API key").Accepts<ApiKeyWish>("application/json")
+            .WithSummary("Create an API key").Accepts<ApiKeyWish>("application/json")
             .Produces<ApiKeyReply>(StatusCodes.Status201Created);
         admin.MapPost("keys/{id}/secret", RotateKeyAsync)
-            .WithSummary("Gives an API key another secret; the one before is good for a day more")
+            .WithSummary("Rotate an API key's secret; the previous secret stays valid for one day")
             .Produces<ApiKeyReply>().ProducesProblem(StatusCodes.Status404NotFound);
         admin.MapDelete("keys/{id}", RemoveKeyAsync)
-            .WithSummary("Ends an API key").Produces(StatusCodes.Status204NoContent).ProducesProblem(StatusCodes.Status404NotFound);
+            .WithSummary("Revoke an API key").Produces(StatusCodes.Status204NoContent).ProducesProblem(StatusCodes.Status404NotFound);
     }
 
     private static async Task<IResult> KickAsync(
@@ -71,7 +71,7 @@ internal static class OperatorsSetup
         if (order is null)
             return problem!;
         if (order.Until <= time.GetUtcNow())
-            return Problems.Bad("'until' is over already.");
+            return Problems.Bad("'until' must be in the future.");
         if (await accounts.FindPlayerAsync(name, cancellation) is not { } player)
             return Unknown(name);
 
@@ -96,9 +96,9 @@ internal static class OperatorsSetup
     {
         var until = time.GetUtcNow();
         if (before is not null && !DateTimeOffset.TryParse(before, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out until))
-            return Problems.Bad("'before' must be a time such as 2026-12-23T06:00:00Z.");
+            return Problems.Bad("'before' must be a timestamp such as 2026-12-23T06:00:00Z.");
         if (!int.TryParse(top, CultureInfo.InvariantCulture, out var count) || count is < 1 or > AuditLog.TopMax)
-            return Problems.Bad($"There are 1 to {AuditLog.TopMax} to ask for.");
+            return Problems.Bad($"'top' must be 1 to {AuditLog.TopMax}.");
 
         return Results.Json(new AuditReply(await audit.ReadAsync(until, count, cancellation)));
     }
@@ -110,7 +110,7 @@ internal static class OperatorsSetup
         if (wish is null)
             return problem!;
         if (wish.Name is not { Length: > 0 and <= 64 } || wish.Name.Any(char.IsControl))
-            return Problems.Bad("'name' must say whose the key is, in 1 to 64 characters.");
+            return Problems.Bad("'name' must identify the key's owner in 1 to 64 characters, without control characters.");
         if (!Enum.TryParse<OperatorRole>(wish.Role, ignoreCase: true, out var role) || !Enum.IsDefined(role) || int.TryParse(wish.Role, out _))
             return Problems.Bad("'role' must be service, operator or admin.");
         if (wish.Days < 1 || wish.Days > ApiKeyRows.LifetimeMax.Days)
@@ -142,28 +142,28 @@ internal static class OperatorsSetup
         var (order, problem) = await JsonBody.ReadAsync<OperatorOrder>(context);
         return order is null || (order.Reason is { Length: > 0 and <= ReasonLengthMax } && !order.Reason.Any(char.IsControl))
             ? (order, problem)
-            : (null, Problems.Bad($"'reason' must say why, in 1 to {ReasonLengthMax} characters. The player reads it."));
+            : (null, Problems.Bad($"'reason' must have 1 to {ReasonLengthMax} characters, without control characters. A banned player sees it."));
     }
 
-    private static IResult Unknown(string name) => Problems.Of(StatusCodes.Status404NotFound, $"There is no player {name}.");
+    private static IResult Unknown(string name) => Problems.Of(StatusCodes.Status404NotFound, $"Player {name} does not exist.");
 
-    private static IResult NoKey(string id) => Problems.Of(StatusCodes.Status404NotFound, $"There is no key {id}, or it has run out.");
+    private static IResult NoKey(string id) => Problems.Of(StatusCodes.Status404NotFound, $"API key {id} does not exist or has expired.");
 }
 
-/// <summary>Why, and of a ban until when; without that it is for good.</summary>
+/// <summary>The reason for a kick or ban, and the end of a ban. A ban without <c>until</c> is permanent.</summary>
 internal sealed record OperatorOrder(string? Reason, DateTimeOffset? Until);
 
 /// <summary>Whether the player was in the world.</summary>
 internal sealed record KickedReply(bool WasPlaying);
 
-/// <summary>What a new key is to be.</summary>
+/// <summary>The owner, role (service, operator or admin) and lifetime in days of a new API key.</summary>
 internal sealed record ApiKeyWish(string? Name, string? Role, int Days = 90);
 
-/// <summary>A key. This is the only time that it is shown.</summary>
+/// <summary>An API key with its secret, which is shown only once.</summary>
 internal sealed record ApiKeyReply(string Id, string Key);
 
-/// <summary>All keys, without their secrets.</summary>
+/// <summary>All API keys, without their secrets.</summary>
 internal sealed record ApiKeysReply(IReadOnlyList<ApiKeyRow> Keys);
 
-/// <summary>What was done, the newest first.</summary>
+/// <summary>Entries of the audit log, newest first.</summary>
 internal sealed record AuditReply(IReadOnlyList<AuditEntry> Entries);

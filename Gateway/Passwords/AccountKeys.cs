@@ -32,10 +32,10 @@ internal sealed partial class AccountKeys : IDisposable
 
     private static partial class Log
     {
-        [LoggerMessage(LogLevel.Information, "The keys of passwords have the ids {Ids}; the first one seals.")]
+        [LoggerMessage(4080, LogLevel.Information, "Loaded the account encryption keys {Ids}; the first one encrypts new data.")]
         public static partial void Read(ILogger logger, string ids);
 
-        [LoggerMessage(LogLevel.Error, "The keys of passwords stay as they were: Accounts:Keys must be {Rule}.")]
+        [LoggerMessage(4081, LogLevel.Error, "Keeping the previous account encryption keys: Accounts:Keys must be {Rule}.")]
         public static partial void Refused(ILogger logger, string rule);
     }
 }

@@ -9,21 +9,21 @@ internal static class RankingsSetup
 
     public static void MapRankings(this WebApplication app) =>
         app.MapGet("/v1/leaderboard", ShowAsync).RequireAuthorization(AdmissionSetup.LocalDevelopmentOrToken)
-            .WithSummary("The players with the most experience").WithDescription($"'top' says how many, {Leaderboard.TopMax} at most.")
+            .WithSummary("List the players with the most experience").WithDescription($"'top' is the number of players, at most {Leaderboard.TopMax}.")
             .Produces<LeaderboardReply>().ProducesProblem(StatusCodes.Status400BadRequest);
 
     private static async Task<IResult> ShowAsync(Leaderboard leaderboard, string top = "10")
     {
         if (!int.TryParse(top, out var count) || count is < 1 or > Leaderboard.TopMax)
-            return Problems.Bad($"There are 1 to {Leaderboard.TopMax} to ask for.");
+            return Problems.Bad($"'top' must be 1 to {Leaderboard.TopMax}.");
 
         var players = await leaderboard.ReadAsync();
         return Results.Json(new LeaderboardReply(players.Take(count)));
     }
 }
 
-/// <summary>The players with the most experience, the first one first.</summary>
+/// <summary>The players with the most experience, highest first.</summary>
 internal sealed record LeaderboardReply(IEnumerable<RankedPlayer> Players);
 
-/// <summary>A player and all the experience that it ever gained.</summary>
+/// <summary>A player's name and total experience.</summary>
 internal sealed record RankedPlayer(string Name, long Experience);

@@ -22,11 +22,11 @@ internal static class ReferenceSetup
         builder.Services.AddHttpContextAccessor();
         builder.Services.ConfigureHttpJsonOptions(json => json.SerializerOptions.NumberHandling = JsonNumberHandling.Strict);
         builder.Services.AddOpenApi(document => document
-            .Introduce("the gateway", "Accounts, logins and tickets for players, and what operators do with players. Errors are application/problem+json.")
+            .Introduce("gateway API", "Accounts, logins and tickets for players, and player administration for operators. Errors are application/problem+json.")
             .AddDocumentTransformer((description, _, _) =>
             {
-                AddScheme(description, Token, "What POST /v1/sessions gives a player.");
-                AddScheme(description, Key, "The API key of an operator or a program.");
+                AddScheme(description, Token, "A player's access token from POST /v1/sessions.");
+                AddScheme(description, Key, "The API key of an operator or a service.");
                 return Task.CompletedTask;
             })
             .AddOperationTransformer((operation, context, _) =>
@@ -64,16 +64,16 @@ internal static class ReferenceSetup
         {
             var scheme = access.Policy is null or AdmissionSetup.LocalDevelopmentOrToken ? Token : Key;
             operation.Security = [new() { [new OpenApiSecuritySchemeReference(scheme, context.Document)] = [] }];
-            Answer(StatusCodes.Status401Unauthorized, $"There is no {scheme}, or it is not good any more.");
+            Answer(StatusCodes.Status401Unauthorized, $"The {scheme} is missing, invalid or expired.");
             if (access.Policy is AdmissionSetup.Operators or AdmissionSetup.Admins)
-                Answer(StatusCodes.Status403Forbidden, $"The key is not one of {access.Policy}.");
+                Answer(StatusCodes.Status403Forbidden, $"The API key's role is insufficient: this endpoint is for {access.Policy}.");
         }
 
         if (rules.OfType<EnableRateLimitingAttribute>().Any())
-            Answer(StatusCodes.Status429TooManyRequests, "Too many requests. Retry-After says when to come back.");
+            Answer(StatusCodes.Status429TooManyRequests, "Too many requests. Retry-After gives the seconds to wait.");
         if (operation.RequestBody is not null)
         {
-            Answer(StatusCodes.Status400BadRequest, "The body makes no sense. The answer says why.");
+            Answer(StatusCodes.Status400BadRequest, "The body is invalid. The problem's detail gives the cause.");
             Answer(StatusCodes.Status413PayloadTooLarge, $"The body is larger than {JsonBody.SizeMax} bytes.");
             Answer(StatusCodes.Status415UnsupportedMediaType, "The body is not application/json.");
         }

@@ -100,7 +100,7 @@ internal static class RoutesSetup
     private static async Task<(bool IsCertain, IResult? Problem)> NarrowAsync(HttpContext context, IReverseProxyFeature proxy)
     {
         if (!await MayAsync(context))
-            return (false, Problems.Of(StatusCodes.Status403Forbidden, "Only operators change anything."));
+            return (false, Problems.Of(StatusCodes.Status403Forbidden, "Changes require an operator or admin API key, sent as a bearer token."));
 
         var services = context.RequestServices;
         string? server = null;
@@ -110,7 +110,7 @@ internal static class RoutesSetup
             if (problem is not null)
                 return (false, problem);
             if (server is not null && !TryKeep(proxy, proxy.AllDestinations, server))
-                return (false, Problems.Of(StatusCodes.Status404NotFound, $"There is no ready game server {server}."));
+                return (false, Problems.Of(StatusCodes.Status404NotFound, $"Game server {server} does not exist or is not ready."));
         }
         else
         {
@@ -118,7 +118,7 @@ internal static class RoutesSetup
             _ = TryKeep(proxy, proxy.AvailableDestinations, MeshRoutes.CoordinatorName(services.GetRequiredService<MeshBoard>().Current.LeaderIndex));
         }
 
-        return (server is not null, proxy.AvailableDestinations.Count == 0 ? Problems.ComeBack(context, "Nobody is there to answer.", seconds: 1) : null);
+        return (server is not null, proxy.AvailableDestinations.Count == 0 ? Problems.ComeBack(context, "No backend is available.", seconds: 1) : null);
     }
 
     /// <summary>The program behind sees the rest of the path alone, and is told what stood before it.</summary>

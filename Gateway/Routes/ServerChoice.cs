@@ -23,7 +23,7 @@ internal sealed class ServerChoice(MeshBoard board, AccountStore accounts, Ticke
             return (null, null);
 
         if (await accounts.FindPlayerAsync(name, context.RequestAborted) is not { } player)
-            return (null, Problems.Of(StatusCodes.Status404NotFound, $"There is no player {name}."));
+            return (null, Problems.Of(StatusCodes.Status404NotFound, $"Player {name} does not exist."));
 
         var (found, wait) = await tickets.FindServerAsync(player, context.RequestAborted);
         return (found?.Name, found is null ? Problems.ComeBack(context, wait!, seconds: 1) : null);
@@ -32,11 +32,11 @@ internal sealed class ServerChoice(MeshBoard board, AccountStore accounts, Ticke
     private (string? Server, IResult? Problem) OwnerOf(HttpContext context, string text)
     {
         if (!RegionId.TryParse(text, out var region) || board.Current.Region(region) is null)
-            return (null, Problems.Of(StatusCodes.Status404NotFound, $"There is no region {text}."));
+            return (null, Problems.Of(StatusCodes.Status404NotFound, $"Region {text} does not exist or is not active."));
 
         return board.Current.OwnerOf(region) is { } owner
             ? (owner.Name, null)
-            : (null, Problems.ComeBack(context, $"No game server acts for the region {text} at the moment.", seconds: 1));
+            : (null, Problems.ComeBack(context, $"No game server is currently authoritative for region {text}.", seconds: 1));
     }
 
     private static string? Named(HttpContext context, string part, string header) =>

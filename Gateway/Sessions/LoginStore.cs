@@ -60,7 +60,7 @@ internal sealed partial class LoginStore(NpgsqlDataSource database, ILogger<Logi
 
     private static partial class Log
     {
-        [LoggerMessage(LogLevel.Warning, "A refresh token of player {Player} came back after it was used. It may be stolen, so that login is over.")]
+        [LoggerMessage(4100, LogLevel.Warning, "A refresh token of player {Player} was reused and may have been stolen. Revoked that login.")]
         public static partial void CameBack(ILogger logger, PlayerId player);
     }
 }

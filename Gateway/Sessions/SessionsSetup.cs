@@ -34,17 +34,18 @@ internal static class SessionsSetup
     public static void MapSessions(this WebApplication app)
     {
         app.MapPost("/v1/sessions", LogInAsync).RequireRateLimiting(RateLimits.PerAddress)
-            .WithSummary("Logs in").WithDescription("401: the name or the password is wrong. 403: the player is banned.")
+            .WithSummary("Log in").WithDescription("401: the name or the password is wrong. 403: the player is banned.")
             .Accepts<Credentials>("application/json").Produces<SessionReply>()
             .ProducesProblem(StatusCodes.Status401Unauthorized).ProducesProblem(StatusCodes.Status403Forbidden)
             .ProducesProblem(StatusCodes.Status503ServiceUnavailable);
         app.MapPost("/v1/sessions/refresh", RefreshAsync).RequireRateLimiting(RateLimits.PerAddress)
-            .WithSummary("Gives the next token without the password").WithDescription("Each refresh token is good once. 401: the login is over.")
+            .WithSummary("Exchange a refresh token for a new access token")
+            .WithDescription("Each refresh token can be used once. 401: the login has expired or was revoked.")
             .Accepts<RefreshRequest>("application/json").Produces<SessionReply>().ProducesProblem(StatusCodes.Status401Unauthorized);
         app.MapDelete("/v1/sessions", LogOutAsync).RequireRateLimiting(RateLimits.PerAddress)
-            .WithSummary("Ends a login").Accepts<RefreshRequest>("application/json").Produces(StatusCodes.Status204NoContent);
+            .WithSummary("Log out").Accepts<RefreshRequest>("application/json").Produces(StatusCodes.Status204NoContent);
         app.MapGet("/.well-known/jwks.json", ShowKeysAsync)
-            .WithSummary("The keys with which anybody can check tokens").Produces<TokenKeysReply>();
+            .WithSummary("Get the public keys that verify access tokens (JWKS)").Produces<TokenKeysReply>();
     }
 
     private static async Task<IResult> LogInAsync(
@@ -62,7 +63,7 @@ internal static class SessionsSetup
 
         var account = await accounts.FindAsync(body.NameKey, cancellation);
         if (passwords.TryVerify(body.Password!, account?.Password, cancellation) is not { } verifying)
-            return Problems.ComeBack(context, "Too many are logging in at once.", PasswordQueue.RetryAfterSeconds);
+            return Problems.ComeBack(context, "Too many logins are in progress. Retry shortly.", PasswordQueue.RetryAfterSeconds);
         if (!await verifying || account is null)
             return Problems.Unauthorized("The name or the password is wrong.");
         if (await bans.FindAsync(account.Player, cancellation) is { } ban)
@@ -81,7 +82,7 @@ internal static class SessionsSetup
 
         return RefreshToken.Of(body.Refresh) is { } shown && await logins.RenewAsync(shown, cancellation) is var (player, name, next)
             ? await AnswerAsync(tokens, player, name, next, loginBegan: null, cancellation)
-            : Problems.Unauthorized("The login is over. Log in again.");
+            : Problems.Unauthorized("The login has expired or was revoked. Log in again.");
     }
 
     private static async Task<IResult> LogOutAsync(HttpContext context, LoginStore logins, CancellationToken cancellation)
@@ -90,7 +91,7 @@ internal static class SessionsSetup
         if (body is null)
             return problem!;
         if (RefreshToken.Of(body.Refresh) is not { } shown)
-            return Problems.Bad("That is no refresh token.");
+            return Problems.Bad("The refresh token is malformed.");
 
         await logins.EndAsync(shown, cancellation);
         return Results.NoContent();
@@ -107,8 +108,8 @@ internal static class SessionsSetup
         new TokenKeysReply([.. (await keys.AllAsync(cancellation)).Select(key => key.Public)]));
 }
 
-/// <summary>A login: the bearer token, until when it is good, for whom, and what gives the next one.</summary>
+/// <summary>A login: the access token, its expiry, the player id and the refresh token.</summary>
 internal sealed record SessionReply(string Token, DateTimeOffset Expires, string Player, string Refresh);
 
-/// <summary>A refresh token, as sent.</summary>
+/// <summary>A request that carries a refresh token.</summary>
 internal sealed record RefreshRequest(string? Refresh);

@@ -14,13 +14,13 @@ internal sealed partial class DatabaseAway(ILogger<DatabaseAway> logger) : IExce
             return false;
 
         Log.CannotServe(logger, context.Request.Path.ToUriComponent(), exception.Message);
-        await Problems.ComeBack(context, "The database does not answer.", RetryAfterSeconds).ExecuteAsync(context);
+        await Problems.ComeBack(context, "The database is unavailable.", RetryAfterSeconds).ExecuteAsync(context);
         return true;
     }
 
     private static partial class Log
     {
-        [LoggerMessage(LogLevel.Error, "{Path} could not be served, since the database does not answer: {Problem}")]
+        [LoggerMessage(4120, LogLevel.Error, "The request for {Path} failed because the database is unavailable: {Problem}")]
         public static partial void CannotServe(ILogger logger, string path, string problem);
     }
 }

@@ -19,7 +19,7 @@ internal sealed class TicketOffice(
     private readonly Lock _sealing = new();
     private readonly TicketSeal _seal = new(options.Value.Secret);
     private readonly Counter<long> _issued = meters.Create("PlanetarySurvival.Gateway").CreateCounter<long>(
-        "gateway_tickets_issued_total", description: "Tickets with which players are let in by game servers.");
+        "gateway_tickets_issued_total", description: "Tickets issued for joining a game server.");
 
     /// <summary>
     /// A ticket, or why there is none at the moment. Both are null if there is no such player. Each ticket is a new session of the player,
@@ -69,11 +69,11 @@ internal sealed class TicketOffice(
     public void Dispose() => _seal.Dispose();
 }
 
-/// <summary>What a client needs to connect: where to, the sealed ticket and its secret in Base64, good until it expires.</summary>
+/// <summary>The game server's address, the encrypted ticket and its secret (both Base64), and the ticket's expiry.</summary>
 internal sealed record TicketReply(
     string Server, string Host, int Port, string Ticket, string Secret, DateTimeOffset Expires, ulong Session, string Player)
 {
-    /// <summary>Through whom; null if the client connects to the server itself.</summary>
+    /// <summary>The UDP relay to connect through; null if the client connects to the server directly.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public RelayReply? Relay { get; init; }
 }

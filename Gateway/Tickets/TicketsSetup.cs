@@ -23,8 +23,8 @@ internal static class TicketsSetup
 
     public static void MapTickets(this WebApplication app) =>
         app.MapPost("/v1/tickets", IssueAsync).RequireAuthorization().RequireRateLimiting(RateLimits.PerAddress)
-            .WithSummary("Lets the player in at the game server that has it")
-            .WithDescription("403: it is banned. 503: there is no place for it now; Retry-After says when to ask again.")
+            .WithSummary("Request a ticket for the player's game server")
+            .WithDescription("403: the player is banned. 503: no server can accept the player now; Retry-After gives the seconds to wait.")
             .Produces<TicketReply>().ProducesProblem(StatusCodes.Status403Forbidden).ProducesProblem(StatusCodes.Status503ServiceUnavailable);
 
     private static async Task<IResult> IssueAsync(
@@ -32,7 +32,7 @@ internal static class TicketsSetup
         bool relay = false)
     {
         if (!PlayerTokens.TryRead(user, out var player, out var name))
-            return Problems.Unauthorized("The token names no player.");
+            return Problems.Unauthorized("The token does not identify a player.");
         if (await limits.TakeAsync(player.ToString(), cancellation) is { } retryAfter)
             return Problems.TooMany(context, retryAfter);
 
@@ -43,6 +43,6 @@ internal static class TicketsSetup
         return ticket is not null
             ? Results.Json(ticket with { Relay = relays.Open(player, context.Request.Host.Host, relay) })
             : wait is not null ? Problems.ComeBack(context, wait, RetryAfterSeconds)
-            : Problems.Unauthorized("There is no such player any more.");
+            : Problems.Unauthorized("The account no longer exists.");
     }
 }

@@ -22,22 +22,22 @@ internal static class Whereabouts
         }
 
         if (answers.Any(answer => answer.Reply?.Presence == Presence.Moving))
-            return (null, "The player is between two servers.");
+            return (null, "The player is being transferred between servers.");
         if (answers.Count == 0)
             return (null, "No game server is ready.");
         if (answers.Any(answer => answer.Reply is null))
-            return (null, "A game server that may have the player does not answer.");
+            return (null, "A game server that may be hosting the player is unreachable.");
 
         var record = answers.FirstOrDefault(answer => answer.Reply!.RecordRead).Reply;
         if (record is null)
-            return (null, "The player's last place cannot be read.");
+            return (null, "The player's last position cannot be read from the database.");
 
         if (RegionOf(record) is not { } place || mesh.OwnerOf(place) is not { } server)
-            return (null, "No game server acts for the player's region.");
+            return (null, "No game server is currently authoritative for the player's region.");
 
         // Who is there already was found above, and comes back whenever it wants.
         return mesh.Region(place) is { IsFull: true } full
-            ? (null, $"The place where the player would come in is full: {full.Players} others are there. It goes on as soon as there is room.")
+            ? (null, $"The player's region is full ({full.Players} players). Joining succeeds as soon as there is room.")
             : (server, null);
     }
 

@@ -124,7 +124,7 @@ internal sealed partial class TokenKeys(
 
     private static partial class Log
     {
-        [LoggerMessage(LogLevel.Warning, "The keys of tokens could not be read; those that are known serve on. {Problem}")]
+        [LoggerMessage(4140, LogLevel.Warning, "Cannot read the token signing keys from the database; using the cached keys. {Problem}")]
         public static partial void CannotRead(ILogger logger, string problem);
     }
 }

@@ -39,7 +39,7 @@ internal abstract partial class ClusterLoop(IMeshLog log, ILogger logger) : Back
 
     private static partial class Log
     {
-        [LoggerMessage(LogLevel.Warning, "Kubernetes refused or did not answer, and is asked again: {Problem}")]
+        [LoggerMessage(3000, LogLevel.Warning, "A Kubernetes API request failed; retrying: {Problem}")]
         public static partial void Failed(ILogger logger, string problem);
     }
 }

@@ -51,7 +51,7 @@ internal sealed partial class ExitWatch(IKubernetes cluster, IMeshLog log, Leade
 
     private static partial class Log
     {
-        [LoggerMessage(LogLevel.Information, "Incarnation {Incarnation} of {Server} is dead, as its kubelet saw; its exit code was {ExitCode}.")]
+        [LoggerMessage(3020, LogLevel.Information, "The kubelet reported that {Server} (incarnation {Incarnation}) exited with code {ExitCode}.")]
         public static partial void Died(ILogger logger, string server, IncarnationId incarnation, int exitCode);
     }
 }

@@ -54,7 +54,8 @@ internal sealed partial class ScaleLoop(IKubernetes cluster, IMeshLog log, Leade
 
     private static partial class Log
     {
-        [LoggerMessage(LogLevel.Information, "The last game server is empty and can be spared: Kubernetes is told to keep {Replicas}.")]
+        [LoggerMessage(3040, LogLevel.Information,
+            "Scaled the game server StatefulSet down to {Replicas} pods: the last server was drained and is not needed.")]
         public static partial void Lowered(ILogger logger, int replicas);
     }
 }

@@ -73,7 +73,7 @@ internal sealed partial class MeshStateMachine(DirectoryInfo folder, long entrie
 
     private static partial class Log
     {
-        [LoggerMessage(LogLevel.Information, "The mesh state was restored from a snapshot at revision {Revision}.")]
+        [LoggerMessage(3060, LogLevel.Information, "Restored the mesh state from a Raft snapshot at revision {Revision}.")]
         public static partial void Restored(ILogger logger, ulong revision);
     }
 }

@@ -156,7 +156,7 @@ internal sealed partial class RaftLog
             else if (!change.Votes && await _cluster!.RemoveMemberAsync(_members[change.Seat], limit.Token))
                 Log.TakesVote(_logger, member);
             else
-                Log.VoteUnchanged(_logger, member, "it did not keep up, or another change is under way.");
+                Log.VoteUnchanged(_logger, member, "the member did not catch up, or another membership change is in progress.");
         }
         catch (Exception exception) when (exception is RaftProtocolException || IsLossOfQuorum(exception, cancellation))
         {

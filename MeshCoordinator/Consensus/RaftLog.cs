@@ -300,33 +300,33 @@ internal sealed partial class RaftLog : BackgroundService, IMeshLog, IAsyncDispo
 
     private static partial class Log
     {
-        [LoggerMessage(LogLevel.Warning, "The member {Member} is waited for: {Problem}.")]
+        [LoggerMessage(3080, LogLevel.Warning, "Waiting for the address of Raft member {Member} to resolve: {Problem}.")]
         public static partial void NotResolved(ILogger logger, string member, string problem);
 
-        [LoggerMessage(LogLevel.Information,
-            "This coordinator listens as {Self} in generation {Generation}, with revision {Revision} read back from disk so far.")]
+        [LoggerMessage(3081, LogLevel.Information,
+            "Listening for Raft as {Self} in generation {Generation}; restored up to revision {Revision} from disk so far.")]
         public static partial void Listens(ILogger logger, string self, ulong generation, ulong revision);
 
-        [LoggerMessage(LogLevel.Information, "This coordinator leads in term {Term} from revision {Revision}.")]
+        [LoggerMessage(3082, LogLevel.Information, "Became the Raft leader in term {Term} at revision {Revision}.")]
         public static partial void Leads(ILogger logger, ulong term, ulong revision);
 
-        [LoggerMessage(LogLevel.Warning, "The log did not take an entry or a question.")]
+        [LoggerMessage(3083, LogLevel.Warning, "A Raft proposal or read barrier failed.")]
         public static partial void Unsure(ILogger logger, Exception exception);
 
-        [LoggerMessage(LogLevel.Information, "This coordinator does not lead any more; its term was {Term}.")]
+        [LoggerMessage(3084, LogLevel.Information, "Lost the Raft leadership of term {Term}.")]
         public static partial void StandsDown(ILogger logger, ulong term);
 
-        [LoggerMessage(LogLevel.Information, "{Member} is given a vote.")]
+        [LoggerMessage(3085, LogLevel.Information, "Added {Member} to the Raft voters.")]
         public static partial void GivesVote(ILogger logger, string member);
 
-        [LoggerMessage(LogLevel.Warning, "The vote of {Member} is taken: it has lost its log, or is gone.")]
+        [LoggerMessage(3086, LogLevel.Warning, "Removed {Member} from the Raft voters: it lost its log or is unreachable.")]
         public static partial void TakesVote(ILogger logger, string member);
 
-        [LoggerMessage(LogLevel.Warning, "The votes could not be changed for {Member}, and it is tried again: {Problem}")]
+        [LoggerMessage(3087, LogLevel.Warning, "The Raft membership change for {Member} failed and will be retried: {Problem}")]
         public static partial void VoteUnchanged(ILogger logger, string member, string problem);
 
-        [LoggerMessage(LogLevel.Critical,
-            "The other coordinators have gone on without this one, in generation {Generation}. It ends, and its next start comes in anew.")]
+        [LoggerMessage(3088, LogLevel.Critical,
+            "The other coordinators continued without this one in generation {Generation}. It exits, and rejoins at its next start.")]
         public static partial void LeftBehind(ILogger logger, ulong generation);
     }
 }

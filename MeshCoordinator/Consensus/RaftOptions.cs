@@ -75,7 +75,7 @@ internal sealed class RaftOptions : IValidatableObject
         foreach (var address in Members.Append(Self))
         {
             if (MemberAddress.TryParse(address) is null)
-                yield return new ValidationResult($"Raft: '{address}' is not an address such as 127.0.0.1:7946 or mesh-coordinator-0:7946.");
+                yield return new ValidationResult($"Raft:Members or Raft:Self contains '{address}'; expected HOST:PORT, such as mesh-coordinator-0:7946.");
         }
 
         if (SelfIndex < 0)
@@ -85,6 +85,6 @@ internal sealed class RaftOptions : IValidatableObject
             yield return new ValidationResult($"Raft:Voters ({Voters}) must be odd.");
 
         if (ElectionTimeoutMillisecondsMax <= ElectionTimeoutMillisecondsMin)
-            yield return new ValidationResult("Raft: the longest election timeout must be above the shortest, or votes split for ever.");
+            yield return new ValidationResult("Raft:ElectionTimeoutMillisecondsMax must be greater than Raft:ElectionTimeoutMillisecondsMin.");
     }
 }

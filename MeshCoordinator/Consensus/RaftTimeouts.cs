@@ -129,7 +129,8 @@ internal sealed partial class RaftTimeouts(
 
     private static partial class Log
     {
-        [LoggerMessage(LogLevel.Warning, "A majority of the coordinators is running but keeps no leader. The election time-out is now {Milliseconds} ms.")]
+        [LoggerMessage(3100, LogLevel.Warning,
+            "A majority of the coordinators is running but has no stable leader. Raised the election timeout to {Milliseconds} ms.")]
         public static partial void Grown(ILogger logger, double milliseconds);
     }
 }

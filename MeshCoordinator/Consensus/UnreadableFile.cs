@@ -60,5 +60,5 @@ internal sealed class UnreadableFile(string folder)
     private string Describe(string name, byte[] bytes) =>
         $"Raft {(IsEntry(name) ? $"entry {name[Entry.Length..]}" : $"snapshot {name[Snapshot.Length..]}")} " +
         $"(format version {bytes.FirstOrDefault()}, {bytes.Length} bytes) cannot be read: a newer build wrote it, or it is corrupt. " +
-        $"This coordinator stops and leaves its log in {folder} as it is.";
+        $"This coordinator exits and leaves its log in {folder} unchanged.";
 }

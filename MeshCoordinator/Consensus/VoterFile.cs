@@ -37,7 +37,7 @@ internal sealed class VoterFile(string path, IPEndPoint[] seats) : PersistentClu
         var seat = reader.ReadLittleEndian<int>();
         return (uint)seat < (uint)seats.Length
             ? seats[seat]
-            : throw new InvalidDataException($"Seat {seat} votes, but Raft:Members has {seats.Length} members only: the list may grow, not shrink.");
+            : throw new InvalidDataException($"Member index {seat} is a voter, but Raft:Members has only {seats.Length} entries. The list must not shrink.");
     }
 
     private int SeatOf(EndPoint address) => Array.IndexOf(seats, address) is >= 0 and var seat

@@ -152,15 +152,15 @@ internal sealed partial class FenceLoop(IMeshLog log, LeaderDesk desk, FenceStor
 
     private static partial class Log
     {
-        [LoggerMessage(LogLevel.Error,
-            "Fences cannot be raised, because the database does not answer: {Closed} regions are closed, and {Waiting} of them stay so until it does.")]
+        [LoggerMessage(3120, LogLevel.Error,
+            "Cannot write fencing tokens: the database is unavailable. {Closed} regions are closed; {Waiting} of them cannot open until it returns.")]
         public static partial void Unreachable(ILogger logger, Exception exception, int closed, int waiting);
 
-        [LoggerMessage(LogLevel.Information, "The database answers again, and fences are raised.")]
+        [LoggerMessage(3121, LogLevel.Information, "The database is available again; fencing tokens are being written.")]
         public static partial void Reachable(ILogger logger);
 
-        [LoggerMessage(LogLevel.Warning,
-            "The database has epoch {Row} of region {Region}, above or beside the committed {Epoch}: the region goes on above it.")]
+        [LoggerMessage(3122, LogLevel.Warning,
+            "Region {Region} has epoch {Row} in the database, which conflicts with the committed epoch {Epoch}. Continuing with a higher epoch.")]
         public static partial void Overtaken(ILogger logger, string region, ulong epoch, ulong row);
     }
 }

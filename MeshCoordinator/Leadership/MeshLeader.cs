@@ -139,22 +139,22 @@ internal sealed partial class MeshLeader(
     // RegionId.Parent, which stops dotnet format with a stack overflow.
     private static partial class Log
     {
-        [LoggerMessage(LogLevel.Information, "Region {Region} is taken over by incarnation {Owner} at epoch {Epoch}.")]
+        [LoggerMessage(3140, LogLevel.Information, "Assigned region {Region} to the new owner incarnation {Owner} at epoch {Epoch}.")]
         public static partial void TakeOver(ILogger logger, string region, IncarnationId owner, ulong epoch);
 
-        [LoggerMessage(LogLevel.Information, "Region {Region} is open at epoch {Epoch}.")]
+        [LoggerMessage(3141, LogLevel.Information, "Opened region {Region} at epoch {Epoch}.")]
         public static partial void Open(ILogger logger, string region, ulong epoch);
 
-        [LoggerMessage(LogLevel.Information, "Region {Region} at epoch {Epoch} moves to its backup.")]
+        [LoggerMessage(3142, LogLevel.Information, "Migrating region {Region} at epoch {Epoch} to its replica.")]
         public static partial void Move(ILogger logger, string region, ulong epoch);
 
-        [LoggerMessage(LogLevel.Information, "Region {Region} at epoch {Epoch} is divided into eight.")]
+        [LoggerMessage(3143, LogLevel.Information, "Split region {Region} at epoch {Epoch} into eight regions.")]
         public static partial void Divided(ILogger logger, string region, ulong epoch);
 
-        [LoggerMessage(LogLevel.Information, "Region {Region} takes the place of its eight parts, whose epochs went up to {Epoch}.")]
+        [LoggerMessage(3144, LogLevel.Information, "Merged eight regions into region {Region}; their highest epoch was {Epoch}.")]
         public static partial void United(ILogger logger, string region, ulong epoch);
 
-        [LoggerMessage(LogLevel.Information, "Incarnation {Incarnation} is {State} now.")]
+        [LoggerMessage(3145, LogLevel.Information, "Server incarnation {Incarnation} is now {State}.")]
         public static partial void State(ILogger logger, IncarnationId incarnation, ServerState state);
     }
 }

@@ -67,7 +67,7 @@ internal sealed class OwnerTraces(SharedTraces traces, TimeProvider time)
         whole?.SetTag("region.id", region.ToString());
         whole?.SetTag("region.from", change.From);
         whole?.SetTag("region.reason", change.Reason.ToString());
-        whole?.SetStatus(ActivityStatusCode.Error, "It was taken back.");
+        whole?.SetStatus(ActivityStatusCode.Error, "The migration was cancelled.");
     }
 
     private readonly record struct Change(ulong Epoch, PlanReason Reason, string From, DateTimeOffset Began)

@@ -211,7 +211,7 @@ internal static class MeshLogEntry
                 Write(ref w, c.Region, c.Epoch);
                 break;
             default:
-                throw new ArgumentException($"{command.GetType().Name} has no layout.", nameof(command));
+                throw new ArgumentException($"{command.GetType().Name} has no serialisation format.", nameof(command));
         }
     }
 

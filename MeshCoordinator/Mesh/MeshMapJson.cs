@@ -43,7 +43,7 @@ internal static class MeshMapJson
         ServerState.Draining => "draining",
         ServerState.Suspect => "suspect",
         ServerState.Dead => "dead",
-        _ => throw new InvalidOperationException($"There is no word for the state {state}."),
+        _ => throw new InvalidOperationException($"The server state {state} has no JSON name."),
     };
 
     private static void Write(Utf8JsonWriter json, ServerRecord server)

@@ -13,12 +13,12 @@ internal static class BalancingEndpoints
     public static void MapBalancing(this IEndpointRouteBuilder mesh)
     {
         mesh.MapPut("/balancing/pause", (IMeshLog log, CancellationToken cancellation) => PauseAsync(true, log, cancellation))
-            .WithSummary("Moves no region for a better balance any more")
-            .WithDescription("Deaths, drains and missing backups are still seen to.");
+            .WithSummary("Pause load balancing")
+            .WithDescription("Failover, draining and the replacement of missing replicas continue.");
         mesh.MapDelete("/balancing/pause", (IMeshLog log, CancellationToken cancellation) => PauseAsync(false, log, cancellation))
-            .WithSummary("Moves regions for a better balance again");
-        mesh.MapGet("/plan", Explain).WithSummary("What the planner would do now, and why")
-            .WithDescription("It is told as if balancing were not paused. Nothing is done.");
+            .WithSummary("Resume load balancing");
+        mesh.MapGet("/plan", Explain).WithSummary("Preview the planner's next steps and their reasons")
+            .WithDescription("A dry run that changes nothing. It includes balancing steps even while balancing is paused.");
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> PauseAsync(bool paused, IMeshLog log, CancellationToken cancellation) =>

@@ -9,7 +9,8 @@ namespace PlanetarySurvival.MeshCoordinator.Operations;
 internal static class MapEndpoint
 {
     public static void MapMeshMap(this IEndpointRouteBuilder routes) => routes.MapGet("/v1/mesh/map", WriteAsync)
-        .WithSummary("Who leads, and the agreed servers and regions").WithDescription("With If-None-Match it is sent only if it has changed.")
+        .WithSummary("Get the leader and the committed map of servers and regions")
+        .WithDescription("With If-None-Match, the response is 304 if the map has not changed.")
         .Produces(StatusCodes.Status200OK, contentType: "application/json").Produces(StatusCodes.Status304NotModified);
 
     private static async Task WriteAsync(HttpContext context, IMeshLog log, Leaderships leaderships)

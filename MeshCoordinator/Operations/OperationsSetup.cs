@@ -18,14 +18,14 @@ internal static class OperationsSetup
         builder.Services.AddProblemDetails();
         builder.Services.AddHttpContextAccessor();
         builder.Services.AddOpenApi(document => document
-            .Introduce("the mesh", "Which server has which region, and what operators decide about it. Every coordinator answers.")
+            .Introduce("coordinator API", "Region assignments and operator actions. Any coordinator accepts requests.")
             .AddDocumentTransformer((description, _, _) =>
             {
                 description.AddComponent<IOpenApiSecurityScheme>("secret", new OpenApiSecurityScheme
                 {
                     Type = SecuritySchemeType.Http,
                     Scheme = "bearer",
-                    Description = "The mesh's secret; an API key where the gateway stands before it. GET /v1/mesh/map and /v1/gossip do without the secret.",
+                    Description = "The mesh secret, or an API key through the gateway. On a coordinator, GET /v1/mesh/map and /v1/gossip need no secret.",
                 });
                 description.Security = [new() { [new OpenApiSecuritySchemeReference("secret", description)] = [] }];
                 return Task.CompletedTask;

@@ -4,14 +4,14 @@ using PlanetarySurvival.MeshCoordinator.Planning;
 
 namespace PlanetarySurvival.MeshCoordinator.Operations;
 
-/// <summary>What the planner would do.</summary>
-/// <param name="BalancingPaused">Steps for a better balance are not taken at the moment.</param>
-/// <param name="Steps">In order.</param>
+/// <summary>The steps that the planner would take now.</summary>
+/// <param name="BalancingPaused">Whether load balancing is paused. If so, balancing steps are listed but not taken.</param>
+/// <param name="Steps">The steps, in order.</param>
 internal sealed record PlanAnswer(bool BalancingPaused, IReadOnlyList<PlanStepAnswer> Steps);
 
 /// <summary>One step of a plan.</summary>
-/// <param name="What">Such as "Region 0:1,4,0 moves from game-server-1 to game-server-2."</param>
-/// <param name="Reason">Such as balance, overload, drain, silence.</param>
+/// <param name="What">The step as a sentence, such as "Region 0:1,4,0 moves from game-server-1 to game-server-2."</param>
+/// <param name="Reason">The reason for the step, such as balance, overload, drain or silence.</param>
 internal sealed record PlanStepAnswer(string What, string Reason)
 {
     public static PlanStepAnswer Of(PlannedChange change, MeshState state) =>
@@ -22,23 +22,23 @@ internal sealed record PlanStepAnswer(string What, string Reason)
         return command switch
         {
             MeshCommand.SetState c => $"{Name(c.Incarnation)} becomes {MeshMapJson.Word(c.State)}.",
-            MeshCommand.Forget c => $"{Name(c.Incarnation)} is forgotten.",
-            MeshCommand.Activate c => $"Region {c.Region} is given to {Name(c.Owner)}.",
+            MeshCommand.Forget c => $"{Name(c.Incarnation)} is removed from the map.",
+            MeshCommand.Activate c => $"Region {c.Region} is assigned to {Name(c.Owner)}.",
             MeshCommand.TakeOver c when state.Regions.GetValueOrDefault(c.Region) is { } region =>
-                $"{Name(c.Owner)} takes region {c.Region} over from {region.Owner.Server}.",
-            MeshCommand.SetBackup { Backup: { } backup } c => $"{Name(backup)} becomes the backup of region {c.Region}.",
-            MeshCommand.SetBackup c => $"Region {c.Region} has no backup any more.",
-            MeshCommand.SetSynced { Synced: true } c => $"{Name(c.Backup)} holds everything of region {c.Region}.",
-            MeshCommand.SetSynced c => $"{Name(c.Backup)} does not hold everything of region {c.Region} any more.",
+                $"{Name(c.Owner)} takes over region {c.Region} from {region.Owner.Server}.",
+            MeshCommand.SetBackup { Backup: { } backup } c => $"{Name(backup)} becomes the replica of region {c.Region}.",
+            MeshCommand.SetBackup c => $"The replica of region {c.Region} is removed.",
+            MeshCommand.SetSynced { Synced: true } c => $"The replica of region {c.Region} on {Name(c.Backup)} is marked in sync.",
+            MeshCommand.SetSynced c => $"The replica of region {c.Region} on {Name(c.Backup)} is marked out of sync.",
             MeshCommand.Move c when state.Regions.GetValueOrDefault(c.Region) is { } region =>
                 $"Region {c.Region} moves from {region.Owner.Server} to {region.Backup?.Server}.",
-            MeshCommand.Divide c => $"Region {c.Region} is to be divided.",
-            MeshCommand.Unite c => $"The parts of region {c.Region} are to be united.",
-            MeshCommand.ReplaceByParts c => $"Region {c.Region} is divided into eight.",
-            MeshCommand.ReplaceByWhole c => $"Region {c.Region} takes the place of its parts.",
-            MeshCommand.Retire c => $"Region {c.Region} is saved and goes to sleep.",
-            MeshCommand.Stay c => $"Region {c.Region} stays where it is.",
-            MeshCommand.Deactivate c => $"Region {c.Region} is asleep.",
+            MeshCommand.Divide c => $"Region {c.Region} prepares to split.",
+            MeshCommand.Unite c => $"The eight parts of region {c.Region} prepare to merge.",
+            MeshCommand.ReplaceByParts c => $"Region {c.Region} is split into eight regions.",
+            MeshCommand.ReplaceByWhole c => $"Eight regions are merged into region {c.Region}.",
+            MeshCommand.Retire c => $"Region {c.Region} is saved before its deactivation.",
+            MeshCommand.Stay c => $"The pending change of region {c.Region} is cancelled.",
+            MeshCommand.Deactivate c => $"Region {c.Region} is deactivated.",
             _ => command.ToString(),
         };
 

@@ -10,8 +10,8 @@ internal static class Problems
     public static ProblemHttpResult Unknown(string detail) => TypedResults.Problem(detail, statusCode: StatusCodes.Status404NotFound);
 
     public static ProblemHttpResult NoDatabase(string problem) =>
-        TypedResults.Problem($"The database cannot note it now: {problem}", statusCode: StatusCodes.Status503ServiceUnavailable);
+        TypedResults.Problem($"The database is unavailable, so the request was not recorded: {problem}", statusCode: StatusCodes.Status503ServiceUnavailable);
 
     public static ProblemHttpResult NoLeader() => TypedResults.Problem(
-        "No coordinator leads at the moment, or it cannot be reached. Ask again in a second.", statusCode: StatusCodes.Status503ServiceUnavailable);
+        "No coordinator leader is elected or reachable. Retry in a second.", statusCode: StatusCodes.Status503ServiceUnavailable);
 }

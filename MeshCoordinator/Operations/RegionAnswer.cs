@@ -4,17 +4,17 @@ using PlanetarySurvival.MeshCoordinator.Storage;
 
 namespace PlanetarySurvival.MeshCoordinator.Operations;
 
-/// <summary>An active region as operators see it.</summary>
-/// <param name="Id">Such as 0:12,-3,4.</param>
-/// <param name="Epoch">Grows with every change of authority.</param>
-/// <param name="Owner">The server that acts for it, or will.</param>
-/// <param name="Backup">The server that stands by; null if there is none.</param>
-/// <param name="BackupSynced">The backup holds everything.</param>
-/// <param name="Open">The owner may act.</param>
-/// <param name="Moving">It is being handed to its backup.</param>
-/// <param name="Players">Players in it.</param>
-/// <param name="Dividing">It is being divided into its eight parts.</param>
-/// <param name="Uniting">It is being united with its seven siblings.</param>
+/// <summary>An active region.</summary>
+/// <param name="Id">The region id, such as 0:12,-3,4.</param>
+/// <param name="Epoch">The fencing token. It increases with every change of authority.</param>
+/// <param name="Owner">The server that is authoritative for the region, or will be once it opens.</param>
+/// <param name="Backup">The server that holds the region's replica; null if there is none.</param>
+/// <param name="BackupSynced">Whether the replica is in sync.</param>
+/// <param name="Open">Whether the owner may be granted the lease.</param>
+/// <param name="Moving">Whether the region is being migrated to its replica.</param>
+/// <param name="Players">Players in the region.</param>
+/// <param name="Dividing">Whether the region is being split into eight.</param>
+/// <param name="Uniting">Whether the region is being merged with its seven siblings.</param>
 internal sealed record RegionAnswer(
     string Id, ulong Epoch, string Owner, string? Backup, bool BackupSynced, bool Open, bool Moving, uint Players, bool Dividing, bool Uniting)
 {
@@ -23,7 +23,7 @@ internal sealed record RegionAnswer(
         reports.PlayersIn(region.Id), region.Dividing, region.Uniting);
 }
 
-/// <summary>A region and who had it.</summary>
+/// <summary>A region and its ownership history.</summary>
 /// <param name="Now">The region; null if it is not active.</param>
-/// <param name="Owners">Newest first; null if the database does not answer.</param>
+/// <param name="Owners">The owners, newest first; null if the database is unavailable.</param>
 internal sealed record RegionHistoryAnswer(RegionAnswer? Now, IReadOnlyList<PastOwner>? Owners);

@@ -11,12 +11,12 @@ internal static partial class RegionEndpoints
 {
     public static void MapRegions(this IEndpointRouteBuilder mesh)
     {
-        mesh.MapGet("/regions", List).WithSummary("All active regions, or those of one server");
-        mesh.MapGet("/regions/{region}", FindAsync).WithSummary("A region such as 0:12,-3,4 with its owners so far, the newest first")
+        mesh.MapGet("/regions", List).WithSummary("List the active regions, optionally of one server");
+        mesh.MapGet("/regions/{region}", FindAsync).WithSummary("Get a region, such as 0:12,-3,4, and its ownership history, newest first")
             .ProducesProblem(StatusCodes.Status400BadRequest).ProducesProblem(StatusCodes.Status404NotFound);
         mesh.MapPut("/regions/{region}/forfeit", ForfeitAsync)
-            .WithSummary("Opens a region without the journal that it waits for")
-            .WithDescription("Its last seconds are lost. 'by' says who decides it, for the record.")
+            .WithSummary("Force a closed region open without the journal that it needs")
+            .WithDescription("Writes that only this journal holds are lost. 'by' names the responsible person and is recorded.")
             .ProducesProblem(StatusCodes.Status400BadRequest).ProducesProblem(StatusCodes.Status404NotFound);
     }
 
@@ -40,7 +40,7 @@ internal static partial class RegionEndpoints
 
         var history = await owners.TryReadAsync(id, cancellation);
         return now is null && history is null or { Count: 0 }
-            ? Problems.Unknown($"Region {id} is not active, and nobody is known to have owned it.")
+            ? Problems.Unknown($"Region {id} is not active and has no recorded owner.")
             : TypedResults.Ok(new RegionHistoryAnswer(now, history));
     }
 
@@ -50,12 +50,12 @@ internal static partial class RegionEndpoints
         if (!RegionId.TryParse(region, out var id))
             return NoRegion(region);
         if (by.Length is 0 or > MeshLimits.NameBytesMax || by.Any(char.IsControl))
-            return Problems.Bad($"'by' has 1 to {MeshLimits.NameBytesMax} characters.");
+            return Problems.Bad($"'by' must be 1 to {MeshLimits.NameBytesMax} characters long, without control characters.");
 
         try
         {
             if (await journals.ForfeitAsync(id, by, cancellation) is not { } server)
-                return Problems.Unknown($"Region {id} waits for no journal.");
+                return Problems.Unknown($"Region {id} has no journal to forfeit.");
 
             Log.Forfeited(logger, by, id.ToString(), server);
             return TypedResults.NoContent();
@@ -67,11 +67,11 @@ internal static partial class RegionEndpoints
     }
 
     private static ProblemHttpResult NoRegion(string region) =>
-        Problems.Bad($"'{region}' is no region: it should be like 0:12,-3,4, the level and then x, y and z.");
+        Problems.Bad($"'{region}' is not a valid region id; expected level:x,y,z, such as 0:12,-3,4.");
 
     private static partial class Log
     {
-        [LoggerMessage(LogLevel.Warning, "{Person} gives up what the journal of {Server} may have of region {Region}.")]
+        [LoggerMessage(3160, LogLevel.Warning, "{Person} forfeited the journal of {Server} for region {Region}; writes that only this journal holds are lost.")]
         public static partial void Forfeited(ILogger logger, string person, string region, string server);
     }
 }

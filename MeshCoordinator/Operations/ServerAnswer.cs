@@ -3,21 +3,21 @@ using PlanetarySurvival.MeshCoordinator.Planning;
 
 namespace PlanetarySurvival.MeshCoordinator.Operations;
 
-/// <summary>A game server as operators see it.</summary>
-/// <param name="Name">Such as game-server-0.</param>
+/// <summary>A game server and its load.</summary>
+/// <param name="Name">The server's name, such as game-server-0.</param>
 /// <param name="State">ready, draining, suspect or dead.</param>
-/// <param name="Drained">An operator wants it to be empty.</param>
-/// <param name="Zone">What it shares power or a network with; empty if it did not say.</param>
+/// <param name="Drained">Whether an operator has drained the server.</param>
+/// <param name="Zone">The failure zone; empty if the server reports none.</param>
 /// <param name="Regions">Regions that it owns.</param>
-/// <param name="Backups">Regions that it stands by for.</param>
-/// <param name="Players">Players that it acts for.</param>
-/// <param name="Strain">How busy it has been for the last while, by what is scarcest; at 1 nothing is left.</param>
-/// <param name="TickMillisecondsP99">The 99th percentile of its ticks.</param>
+/// <param name="Backups">Regions whose replica it holds.</param>
+/// <param name="Players">Players for which it is authoritative.</param>
+/// <param name="Strain">Smoothed utilisation of its scarcest resource; 1 is full capacity.</param>
+/// <param name="TickMillisecondsP99">The 99th percentile of its tick duration.</param>
 /// <param name="CpuCores">Cores in use.</param>
 /// <param name="MemoryMegabytes">Memory in use.</param>
-/// <param name="SentMegabits">To clients, a second.</param>
-/// <param name="ReceivedMegabits">From clients, a second.</param>
-/// <param name="HeardMillisecondsAgo">Since its last heartbeat; null if the leader has not heard it yet.</param>
+/// <param name="SentMegabits">Traffic to clients, in Mbit/s.</param>
+/// <param name="ReceivedMegabits">Traffic from clients, in Mbit/s.</param>
+/// <param name="HeardMillisecondsAgo">Time since its last heartbeat; null if the leader has not received one yet.</param>
 internal sealed record ServerAnswer(
     string Name, string State, bool Drained, string Zone, int Regions, int Backups, uint Players, double Strain, double TickMillisecondsP99, double CpuCores,
     double MemoryMegabytes, double SentMegabits, double ReceivedMegabits, long? HeardMillisecondsAgo)

@@ -10,13 +10,13 @@ internal static class ServerEndpoints
 {
     public static void MapServers(this IEndpointRouteBuilder mesh)
     {
-        mesh.MapGet("/servers", List).WithSummary("All game servers with their load");
+        mesh.MapGet("/servers", List).WithSummary("List the game servers and their load");
         mesh.MapPut("/servers/{server}/drain", (string server, IMeshLog log, CancellationToken cancellation) => DrainAsync(server, true, log, cancellation))
-            .WithSummary("Moves all regions away from a server, and gives it none")
-            .WithDescription("Until this is taken back. A new start of the server stays empty, too.")
+            .WithSummary("Drain a server: migrate its regions away and assign it no new ones")
+            .WithDescription("The server stays drained, even after a restart, until it is undrained.")
             .ProducesProblem(StatusCodes.Status404NotFound);
         mesh.MapDelete("/servers/{server}/drain", (string server, IMeshLog log, CancellationToken cancellation) => DrainAsync(server, false, log, cancellation))
-            .WithSummary("Lets a server have regions again").ProducesProblem(StatusCodes.Status404NotFound);
+            .WithSummary("Undrain a server, so that it can own regions again").ProducesProblem(StatusCodes.Status404NotFound);
     }
 
     private static Results<Ok<ServerAnswer[]>, ProblemHttpResult> List(LeaderDesk desk)
@@ -29,7 +29,7 @@ internal static class ServerEndpoints
     {
         var state = log.Applied;
         if (!state.Servers.ContainsKey(server) && !state.Drained.Contains(server))
-            return Problems.Unknown($"There is no server '{server}'. GET /v1/mesh/servers lists them.");
+            return Problems.Unknown($"Server '{server}' does not exist. GET /v1/mesh/servers lists the servers.");
 
         return await log.ProposeAsync([new MeshCommand.Drain(server, drained)], cancellation) ? TypedResults.NoContent() : Problems.NoLeader();
     }

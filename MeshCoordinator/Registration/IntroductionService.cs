@@ -11,7 +11,7 @@ internal sealed class IntroductionService(RaftLog log) : Voting.Wire.Coordinator
     {
         if (CardMessages.TryRead(request, RaftOptions.MembersMax) is not { } asker)
             throw new RpcException(new Status(
-                StatusCode.InvalidArgument, "This is no card of a coordinator of this mesh: is Raft:Members the same everywhere?"));
+                StatusCode.InvalidArgument, "The member status is invalid for this mesh. Check that Raft:Members is the same on all coordinators."));
 
         var answer = await log.AnswerAsync(asker, context.CancellationToken);
         return new Voting.Wire.Answer { Card = CardMessages.Write(answer.Card), HeardBeat = answer.HeardBeat, Invites = answer.Invites };

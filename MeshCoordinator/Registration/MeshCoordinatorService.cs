@@ -40,8 +40,8 @@ internal sealed partial class MeshCoordinatorService(
         }
 
         var problem = state.Retired.Contains(holder.Incarnation)
-            ? $"This incarnation of {holder.Server} was replaced by a newer one, has left, or was reported dead. A new start has a new incarnation."
-            : $"The mesh has {state.Servers.Count} servers already.";
+            ? $"This incarnation of {holder.Server} was replaced, has left, or was reported dead. Restart the server to get a new incarnation."
+            : $"The mesh has reached its limit of {state.Servers.Count} servers.";
         Log.Refused(logger, holder.Server, holder.Incarnation, problem);
         return new Wire.RegisterReply { Problem = problem, Leadership = leaderships.Current() };
     }
@@ -131,16 +131,16 @@ internal sealed partial class MeshCoordinatorService(
 
     private static partial class Log
     {
-        [LoggerMessage(LogLevel.Information, "Server {Server} is registered as incarnation {Incarnation}.")]
+        [LoggerMessage(3180, LogLevel.Information, "Registered {Server} as incarnation {Incarnation}.")]
         public static partial void Registered(ILogger logger, string server, IncarnationId incarnation);
 
-        [LoggerMessage(LogLevel.Warning, "Server {Server} is not registered as incarnation {Incarnation}: {Problem}")]
+        [LoggerMessage(3181, LogLevel.Warning, "Refused to register {Server} as incarnation {Incarnation}: {Problem}")]
         public static partial void Refused(ILogger logger, string server, IncarnationId incarnation, string problem);
 
-        [LoggerMessage(LogLevel.Information, "Incarnation {Incarnation} of {Server} has released {Regions} regions; it leaves the mesh: {Leaving}.")]
+        [LoggerMessage(3182, LogLevel.Information, "{Server} (incarnation {Incarnation}) released {Regions} regions; leaving the mesh: {Leaving}.")]
         public static partial void Released(ILogger logger, string server, IncarnationId incarnation, int regions, bool leaving);
 
-        [LoggerMessage(LogLevel.Information, "Incarnation {Incarnation} of {Server} is dead, as its parent saw; its exit code was {ExitCode}.")]
+        [LoggerMessage(3183, LogLevel.Information, "The parent process reported that {Server} (incarnation {Incarnation}) exited with code {ExitCode}.")]
         public static partial void Died(ILogger logger, string server, IncarnationId incarnation, int exitCode);
     }
 }

@@ -13,10 +13,10 @@ internal sealed class MeshHealthCheck(IMeshLog log, LeaderDesk desk) : IHealthCh
     private HealthCheckResult Check()
     {
         if (log.LeaderIndex is null)
-            return HealthCheckResult.Unhealthy("No leader is known: a majority of the coordinators has to be reached.");
+            return HealthCheckResult.Unhealthy("No Raft leader is known. A majority of the voting coordinators must be reachable.");
 
         if (!log.IsCaughtUp)
-            return HealthCheckResult.Unhealthy("The log is still being applied.");
+            return HealthCheckResult.Unhealthy("The Raft log is still being applied.");
 
         var waiting = 0;
         desk.TryLead((state, memory, _) =>
@@ -24,6 +24,6 @@ internal sealed class MeshHealthCheck(IMeshLog log, LeaderDesk desk) : IHealthCh
             if (!memory.Reports.FencesWritable)
                 waiting = state.Regions.Values.Count(r => !r.Open);
         });
-        return waiting == 0 ? HealthCheckResult.Healthy() : HealthCheckResult.Degraded($"{waiting} regions wait for a database that does not answer.");
+        return waiting == 0 ? HealthCheckResult.Healthy() : HealthCheckResult.Degraded($"{waiting} regions cannot open because the database is unavailable.");
     }
 }

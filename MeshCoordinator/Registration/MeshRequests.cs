@@ -28,15 +28,15 @@ internal static class MeshRequests
 
     public static IncarnationId Incarnation(Google.Protobuf.ByteString bytes) =>
         IncarnationId.TryRead(bytes.Span, out var incarnation) ? incarnation
-            : Refuse<IncarnationId>("An incarnation is the 16 bytes of a Guid that is not empty.");
+            : Refuse<IncarnationId>("An incarnation must be the 16 bytes of a non-empty GUID.");
 
     public static ServerAddresses Addresses(Wire.ServerAddresses? addresses)
     {
         if (addresses is null)
-            return Refuse<ServerAddresses>("Addresses are missing.");
+            return Refuse<ServerAddresses>("The server's addresses are missing.");
 
         if (addresses.GamePort is 0 or > ushort.MaxValue || addresses.GameHost.Length == 0)
-            return Refuse<ServerAddresses>($"'{addresses.GameHost}:{addresses.GamePort}' is no game address.");
+            return Refuse<ServerAddresses>($"'{addresses.GameHost}:{addresses.GamePort}' is not a valid game address; expected a host and a port.");
 
         foreach (var text in (string[])[addresses.GameHost, addresses.Grpc, addresses.Http])
         {
@@ -50,7 +50,7 @@ internal static class MeshRequests
     public static ServerReport Report(Wire.HeartbeatRequest request, IncarnationId incarnation, TimeSpan now)
     {
         if (request.Regions.Count > RegionsMax)
-            Refuse<bool>($"A heartbeat names at most {RegionsMax} regions.");
+            Refuse<bool>($"A heartbeat may list at most {RegionsMax} regions.");
 
         var held = request.Regions.Select(Held).ToImmutableArray();
         var wanted = request.Wanted.Take(WantedMax).Select(Region).Where(IsWhole).ToImmutableArray();
@@ -62,7 +62,7 @@ internal static class MeshRequests
             Unreachable = [.. request.Unreachable.Take(MeshLimits.ServersMax).Select(Name)],
             Relay = [.. request.Relay.Take(RelayedMax).Select(Relayed)],
             Zone = Encoding.UTF8.GetByteCount(request.Zone) <= MeshLimits.NameBytesMax ? request.Zone
-                : Refuse<string>($"A zone's name is longer than {MeshLimits.NameBytesMax} bytes."),
+                : Refuse<string>($"The zone name is longer than {MeshLimits.NameBytesMax} bytes."),
         };
 
         // Regions begin whole: a wish for a part is no wish.
@@ -72,7 +72,7 @@ internal static class MeshRequests
     private static ImmutableArray<RegionEpochPair> Pairs(IReadOnlyCollection<Wire.RegionEpoch> regions)
     {
         if (regions.Count > RegionsMax)
-            Refuse<bool>($"A request names at most {RegionsMax} regions.");
+            Refuse<bool>($"A request may list at most {RegionsMax} regions.");
 
         return [.. regions.Select(r => new RegionEpochPair(Region(r.Region), r.Epoch))];
     }
@@ -88,7 +88,7 @@ internal static class MeshRequests
     public static ServerCounters Counters(Wire.Counters? counters) => counters is null ? default : new(counters.Transfers, counters.Disconnects);
 
     public static RegionId Region(ulong packed) =>
-        RegionId.TryUnpack(packed, out var region) ? region : Refuse<RegionId>($"{packed} is no region.");
+        RegionId.TryUnpack(packed, out var region) ? region : Refuse<RegionId>($"{packed} is not a valid region id.");
 
     private static ReportedLoad Load(Wire.Load? load) => load is null ? default : new ReportedLoad(
         load.Players, Number(load.TickMillisecondsP99), Number(load.Cpu), Number(load.MemoryMegabytes))
@@ -100,7 +100,8 @@ internal static class MeshRequests
     };
 
     // Averages are made of these: what is no number would stay in them for good.
-    private static double Number(double value) => double.IsFinite(value) && value >= 0 ? value : Refuse<double>($"{value} is no load.");
+    private static double Number(double value) =>
+        double.IsFinite(value) && value >= 0 ? value : Refuse<double>($"The load value {value} must be finite and not negative.");
 
     private static RelayFrame Relayed(Wire.RelayedFrame frame) => frame.Payload.Length <= RelayedBytesMax
         ? new RelayFrame(Name(frame.Server), frame.Payload.Memory)
@@ -112,7 +113,7 @@ internal static class MeshRequests
     private static string Name(string server)
     {
         var plain = server.Length is > 0 and <= MeshLimits.NameBytesMax && server.All(c => char.IsAsciiLetterOrDigit(c) || c is '-' or '.' or '_');
-        return plain ? server : Refuse<string>($"A server's name has 1 to {MeshLimits.NameBytesMax} letters, digits, '-', '.' and '_'.");
+        return plain ? server : Refuse<string>($"A server name must have 1 to {MeshLimits.NameBytesMax} letters, digits, '-', '.' or '_'.");
     }
 
     [DoesNotReturn]

@@ -49,7 +49,7 @@ internal sealed partial class GenerationStore(NpgsqlDataSource database, ILogger
 
     private static partial class Log
     {
-        [LoggerMessage(LogLevel.Warning, "A mesh cannot be begun before the database answers and has its tables: {Problem}")]
+        [LoggerMessage(3200, LogLevel.Warning, "Cannot bootstrap the mesh until the database is available and migrated: {Problem}")]
         public static partial void Unreachable(ILogger logger, string problem);
     }
 }

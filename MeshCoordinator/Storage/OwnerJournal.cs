@@ -74,7 +74,8 @@ internal sealed partial class OwnerJournal(IMeshLog log, OwnerStore store, ILogg
 
     private static partial class Log
     {
-        [LoggerMessage(LogLevel.Warning, "New owners of regions cannot be noted in the database; those of then will be once it answers. {Problem}")]
+        [LoggerMessage(3220, LogLevel.Warning,
+            "Cannot write the ownership history to the database; the current owners will be written when it returns. {Problem}")]
         public static partial void CannotWrite(ILogger logger, string problem);
     }
 }

@@ -61,9 +61,9 @@ internal sealed class OwnerStore(NpgsqlDataSource database)
     }
 }
 
-/// <summary>Who owned a region.</summary>
-/// <param name="Epoch">At which epoch.</param>
-/// <param name="Owner">The server.</param>
-/// <param name="Incarnation">Which start of it.</param>
-/// <param name="Since">When that was noted, within a second of the agreement if the database was there.</param>
+/// <summary>An entry of a region's ownership history.</summary>
+/// <param name="Epoch">The epoch of this ownership.</param>
+/// <param name="Owner">The name of the server.</param>
+/// <param name="Incarnation">The server's incarnation (one run of its process).</param>
+/// <param name="Since">When it was recorded: within a second of the Raft commit, if the database was available.</param>
 internal sealed record PastOwner(ulong Epoch, string Owner, Guid Incarnation, DateTimeOffset Since);

@@ -26,9 +26,9 @@ internal sealed class MeshMetrics
     {
         var meter = meters.Create(MeterName);
         meter.CreateObservableGauge("coordinator_is_leader", () => log.Leading is null ? 0 : 1, description: "1 on the leader, 0 elsewhere.");
-        meter.CreateObservableGauge("coordinator_term", () => (long)log.Term, description: "The Raft term.");
+        meter.CreateObservableGauge("coordinator_term", () => (long)log.Term, description: "The current Raft term.");
         meter.CreateObservableCounter("coordinator_commits_total", () => log.EntriesApplied,
-            description: "Log entries applied since the start of the process.");
+            description: "Raft log entries applied since the process started.");
         meter.CreateObservableGauge(
             "coordinator_servers", () => log.Applied.Servers.Values.Count(s => s.IsLive), description: "Game servers that are ready or draining.");
         meter.CreateObservableGauge("coordinator_regions", () => log.Applied.Regions.Count, description: "Active regions.");
@@ -36,15 +36,15 @@ internal sealed class MeshMetrics
         // Told from 0 on: of a counter that first appears with a new leader's first failover, no rate would show that one.
         meter.CreateObservableCounter(
             "coordinator_takeovers_total", () => Volatile.Read(ref _takeOvers),
-            description: "Changes of a region's owner that this coordinator led, planned moves included.");
+            description: "Region ownership changes led by this coordinator: failovers and planned migrations.");
         meter.CreateObservableCounter(
             "coordinator_changes_total", () => Reasons.Select((reason, i) => new Measurement<long>(Volatile.Read(ref _changes[i]), reason)),
-            description: "Changes to the mesh that this coordinator planned, by reason.");
+            description: "Mesh changes planned by this coordinator, by reason.");
         _plan = meter.CreateHistogram(
-            "coordinator_plan_ms", description: "One look of the leader at the whole mesh, twenty times a second.",
+            "coordinator_plan_ms", description: "Duration of one planning round in milliseconds. The leader runs twenty a second.",
             advice: new InstrumentAdvice<double> { HistogramBucketBoundaries = PlanBoundsMilliseconds });
         _players = meter.CreateHistogram(
-            "coordinator_region_players", description: "Players in each region, as the leader counts them every two seconds.",
+            "coordinator_region_players", description: "Players per region, sampled by the leader every two seconds.",
             advice: new InstrumentAdvice<long> { HistogramBucketBoundaries = PlayersBounds });
     }
 

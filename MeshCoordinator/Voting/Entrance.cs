@@ -127,12 +127,12 @@ internal sealed partial class Entrance(
 
     private static partial class Log
     {
-        [LoggerMessage(LogLevel.Warning,
-            "The log of this coordinator must not vote any more: the others went on without it, or know that it is older than what it had. It comes in " +
-            "anew. The log was of generation {Generation}.")]
+        [LoggerMessage(3260, LogLevel.Warning,
+            "Discarding this coordinator's Raft log of generation {Generation}: the other coordinators continued without it, or it was rolled back. " +
+            "The coordinator rejoins with an empty log.")]
         public static partial void Forgets(ILogger logger, ulong generation);
 
-        [LoggerMessage(LogLevel.Information, "No majority of the coordinators has a log: this one begins generation {Generation} of the mesh.")]
+        [LoggerMessage(3261, LogLevel.Information, "Bootstrapping generation {Generation} of the mesh: no majority of the coordinators has a Raft log.")]
         public static partial void Founds(ILogger logger, ulong generation);
     }
 }

@@ -54,8 +54,8 @@ public sealed class DatagramPort : IDisposable
         catch (SocketException exception)
         {
             throw new InvalidOperationException(
-                $"UDP port {port} on {_address} cannot be opened ({exception.SocketErrorCode}); does another process have it? " +
-                $"{EndpointOptions.Section}:{name} sets another port.",
+                $"Cannot open UDP port {port} on {_address} ({exception.SocketErrorCode}); another process may be using it. " +
+                $"Set {EndpointOptions.Section}:{name} to another port.",
                 exception);
         }
     }

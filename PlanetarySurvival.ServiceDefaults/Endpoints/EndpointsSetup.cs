@@ -44,7 +44,7 @@ public static class EndpointsSetup
             if (endpoints.Https is { } secure)
             {
                 if (certificate is null)
-                    throw new InvalidOperationException($"{EndpointOptions.Section}:Https is {secure}, but this program has no certificate.");
+                    throw new InvalidOperationException($"{EndpointOptions.Section}:Https is {secure}, but this service has no TLS certificate.");
 
                 _ = certificate(services);
                 Listen(kestrel, endpoints.Host, secure, HttpProtocols.Http1AndHttp2, listen => listen.UseHttps(new TlsHandshakeCallbackOptions

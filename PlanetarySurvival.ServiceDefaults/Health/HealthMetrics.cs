@@ -10,7 +10,7 @@ public sealed class HealthMetrics : IHealthCheckPublisher
 
     /// <summary>Makes the one of this program.</summary>
     public HealthMetrics(IMeterFactory meters) => meters.Create("PlanetarySurvival.Health").CreateObservableGauge(
-        "health_check_status", Read, description: "By check: 2 is healthy, 1 degraded, 0 unhealthy.");
+        "health_check_status", Read, description: "Result of each health check: 2 healthy, 1 degraded, 0 unhealthy.");
 
     /// <summary>The checks that were not healthy when they ran last, by name.</summary>
     public IEnumerable<string> Degraded => Volatile.Read(ref _newest)?.Entries

@@ -34,6 +34,8 @@ internal sealed class JsonLines() : ConsoleFormatter(FormatterName)
             json.WriteString("time", DateTime.UtcNow.ToString("yyyy-MM-ddTHH:mm:ss.fff'Z'", CultureInfo.InvariantCulture));
             json.WriteString("level", NameOf(logEntry.LogLevel));
             json.WriteString("category", logEntry.Category);
+            if (logEntry.EventId.Id != 0)
+                json.WriteNumber("eventId", logEntry.EventId.Id);
             if (logEntry.EventId.Name is { } name)
                 json.WriteString("event", name);
             json.WriteString("message", logEntry.Formatter(logEntry.State, logEntry.Exception));
@@ -77,7 +79,7 @@ internal sealed class JsonLines() : ConsoleFormatter(FormatterName)
         json.WriteEndObject();
     }
 
-    // The specification's words for them.
+    // Log queries match on these names: they are a released interface.
     private static string NameOf(LogLevel level) => level switch
     {
         LogLevel.Critical => "FATAL",

@@ -35,7 +35,7 @@ internal sealed partial class RepeatReports(RepeatLimit limit, TimeProvider time
 
     private static partial class Log
     {
-        [LoggerMessage(LogLevel.Warning, "{Count} more messages of {Category} within {Seconds} s were left out: {Message}")]
+        [LoggerMessage(1000, LogLevel.Warning, "Suppressed {Count} repeats of a log message from {Category} in the last {Seconds} s: {Message}")]
         public static partial void LeftOut(ILogger logger, int count, string category, double seconds, string message);
     }
 }

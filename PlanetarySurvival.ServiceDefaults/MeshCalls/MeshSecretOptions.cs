@@ -9,6 +9,6 @@ public sealed class MeshSecretOptions
     public const string Section = "Mesh";
 
     /// <summary>Shown as a bearer token with each gRPC call of the inside. At least 16 characters; never logged.</summary>
-    [Required(ErrorMessage = "Mesh:Secret is not set. All programs of one mesh need the same secret."), MinLength(16)]
+    [Required(ErrorMessage = "Mesh:Secret is not set. All services of a mesh need the same secret."), MinLength(16)]
     public string Secret { get; set; } = "";
 }

@@ -38,7 +38,7 @@ internal static class TelemetrySetup
                 .AddView(PlatformMetrics.View)
                 .AddPrometheusExporter(prometheus =>
                 {
-                    // The specification fixes names such as authority_transfer_count: no suffix may be added to them.
+                    // Metric names such as authority_transfer_count are a released interface: no suffix may be added to them.
                     prometheus.TranslationStrategy = PrometheusAspNetCoreTranslationStrategy.UnderscoreEscapingWithoutSuffixes;
                     prometheus.ScopeInfoEnabled = false;
                     prometheus.TargetInfoEnabled = false;

@@ -260,7 +260,7 @@ internal sealed class Errands(ServerWorld world, GroundEdits edits)
         while (region.Bodies.Add(lump) is not BodyRefusal.None and var refusal)
         {
             if (refusal != BodyRefusal.IdTaken)
-                throw new InvalidOperationException($"{region.Id} has no place for {units} units of item {item.Number} at {place}: {refusal}.");
+                throw new InvalidOperationException($"Cannot drop {units} units of item {item.Number} in region {region.Id} at {place}: {refusal}.");
             lump = Lump.AtRest(region.NextBody(), item, units, place);
         }
 

@@ -106,7 +106,8 @@ internal sealed record JournalRead(string Server, RegionId Region, ulong Epoch, 
 
     public RegionClosure? Problem { get; private set; }
 
-    public void Unavailable() => Problem = new RegionClosure(ClosureReason.JournalUnavailable, $"It waits for the journal of {Server}.");
+    public void Unavailable() =>
+        Problem = new RegionClosure(ClosureReason.JournalUnavailable, $"The journal of {Server} is needed, but that server is unreachable.");
 
     public void Damaged(string cause) => Problem = new RegionClosure(ClosureReason.JournalDamaged, $"The journal of {Server} cannot be used: {cause}");
 }

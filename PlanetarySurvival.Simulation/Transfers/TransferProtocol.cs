@@ -5,9 +5,9 @@ using PlanetarySurvival.Simulation.State;
 namespace PlanetarySurvival.Simulation.Transfers;
 
 /// <summary>
-/// Moves players and item drops between regions (docs/rules.md, T0 to T6). The source logs an intent. Once that is durable, it freezes the entity and sends
-/// the commit. The target logs the arrival and answers once that is durable and, for a player, in the database. The source removes the entity and sends the
-/// close once that is durable. Messages are idempotent and repeated until answered. Two regions of one server take the same steps without the network.
+/// Moves players and item drops between regions (docs/replication.md, T0 to T6). The source logs an intent. Once that is durable, it freezes the entity and
+/// sends the commit. The target logs the arrival and answers once that is durable and, for a player, in the database. The source removes the entity and sends
+/// the close once that is durable. Messages are idempotent and repeated until answered. Two regions of one server take the same steps without the network.
 /// </summary>
 /// <remarks>
 /// A transfer is addressed to a cell, the smallest possible region. The region around that cell decides, so a query finds the decision across splits and

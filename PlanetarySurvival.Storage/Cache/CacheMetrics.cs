@@ -13,7 +13,7 @@ internal sealed class CacheMetrics
 
     public CacheMetrics(IMeterFactory meters) => meters.Create("PlanetarySurvival.Cache").CreateObservableCounter(
         "cache_questions_total", () => Answers.Select((answer, i) => new Measurement<long>(Volatile.Read(ref _counts[i]), answer)),
-        description: "Questions to Redis, by what it answered.");
+        description: "Redis requests, by result.");
 
     /// <summary>Redis has answered this.</summary>
     public T Answered<T>(T answer)

@@ -35,10 +35,10 @@ internal sealed partial class RedisConnectionLog
 
     private static partial class Log
     {
-        [LoggerMessage(LogLevel.Warning, "Redis ({Name}) does not answer; what it caches is done without until it is back.")]
+        [LoggerMessage(1100, LogLevel.Warning, "Redis ({Name}) is unavailable. Continuing without the cache until it returns.")]
         public static partial void Away(ILogger logger, string name);
 
-        [LoggerMessage(LogLevel.Information, "Redis ({Name}) is back.")]
+        [LoggerMessage(1101, LogLevel.Information, "Redis ({Name}) is available again.")]
         public static partial void Back(ILogger logger, string name);
     }
 }

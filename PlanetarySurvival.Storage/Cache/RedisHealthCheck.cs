@@ -18,7 +18,7 @@ internal sealed class RedisHealthCheck(SharedCache cache) : IHealthCheck
         }
         catch (Exception exception) when (exception is RedisException or TimeoutException)
         {
-            return new HealthCheckResult(context.Registration.FailureStatus, "Redis does not answer.", exception);
+            return new HealthCheckResult(context.Registration.FailureStatus, "Redis is unavailable.", exception);
         }
     }
 }

@@ -72,7 +72,7 @@ public sealed partial class SharedCache(Func<IConnectionMultiplexer> connect, IM
 
     private static partial class Log
     {
-        [LoggerMessage(LogLevel.Warning, "Redis is not found yet; it is done without until it is: {Problem}")]
+        [LoggerMessage(1110, LogLevel.Warning, "Cannot connect to Redis yet. Continuing without the cache and retrying: {Problem}")]
         public static partial void Away(ILogger logger, string problem);
     }
 }

@@ -16,7 +16,7 @@ internal sealed class NpgsqlHealthCheck(NpgsqlDataSource database) : IHealthChec
         }
         catch (NpgsqlException exception)
         {
-            return new HealthCheckResult(context.Registration.FailureStatus, "The database does not answer.", exception);
+            return new HealthCheckResult(context.Registration.FailureStatus, "The database is unavailable.", exception);
         }
     }
 }

@@ -42,7 +42,7 @@ public static class SerializableTransactions
                 catch (PostgresException exception) when (TryAgain.Contains(exception.SqlState))
                 {
                     if (attempt == AttemptsMax)
-                        throw new NpgsqlException($"Other transactions stopped this one {attempt} times; it was given up.", exception);
+                        throw new NpgsqlException($"The transaction was abandoned after {attempt} conflicts with other transactions.", exception);
 
                     // Random, so that those who met once do not meet again.
                     await Task.Delay(Random.Shared.Next(1, 10 << Math.Min(attempt, 5)), timeout.Token);
@@ -51,7 +51,7 @@ public static class SerializableTransactions
         }
         catch (OperationCanceledException exception) when (!cancellation.IsCancellationRequested)
         {
-            throw new NpgsqlException($"The database did not answer within {(Timeout + extraTime).TotalSeconds:0} s.", exception);
+            throw new NpgsqlException($"The database did not respond within {(Timeout + extraTime).TotalSeconds:0} s.", exception);
         }
         finally
         {

@@ -10,14 +10,14 @@ internal static class TransactionMetrics
     private static readonly Meter Meter = new("PlanetarySurvival.Database");
 
     private static readonly Histogram<double> Duration = Meter.CreateHistogram(
-        "database_transaction_ms", description: "Transactions with all their attempts, also those that failed.",
+        "database_transaction_ms", description: "Duration of transactions in milliseconds, including retries and failed transactions.",
         advice: new InstrumentAdvice<double> { HistogramBucketBoundaries = BoundsMilliseconds });
 
     private static readonly Counter<long> Retries = Meter.CreateCounter<long>(
-        "database_retries_total", description: "Attempts that began anew, since another transaction had stopped the one before.");
+        "database_retries_total", description: "Transaction retries after a conflict with another transaction.");
 
     private static readonly Counter<long> Failures = Meter.CreateCounter<long>(
-        "database_failures_total", description: "Transactions that were not committed: the database refused them, or did not answer in time.");
+        "database_failures_total", description: "Transactions that failed because the database rejected them or timed out.");
 
     /// <summary>A transaction is over.</summary>
     public static void Ended(string file, string method, TimeSpan duration, int retries, bool isCommitted)

@@ -8,5 +8,5 @@ internal sealed class MigrationHealthCheck(MigrationGate gate) : IHealthCheck
     public Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken cancellationToken = default) =>
         Task.FromResult(gate.IsOpen
             ? HealthCheckResult.Healthy()
-            : new HealthCheckResult(context.Registration.FailureStatus, "The tables are not up to date yet."));
+            : new HealthCheckResult(context.Registration.FailureStatus, "The database migrations have not been applied yet."));
 }

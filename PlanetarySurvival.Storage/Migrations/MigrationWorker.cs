@@ -76,13 +76,13 @@ internal sealed partial class MigrationWorker(
 
     private static partial class Log
     {
-        [LoggerMessage(LogLevel.Information, "Migration {Name} was applied.")]
+        [LoggerMessage(1120, LogLevel.Information, "Applied database migration {Name}.")]
         public static partial void Applied(ILogger logger, string name);
 
-        [LoggerMessage(LogLevel.Critical, "This service cannot run on the stored world and stops: {Conflict}")]
+        [LoggerMessage(1121, LogLevel.Critical, "This service is incompatible with the stored world and exits: {Conflict}")]
         public static partial void Refused(ILogger logger, string conflict);
 
-        [LoggerMessage(LogLevel.Warning, "The tables cannot be brought up to date; trying on. {Problem}")]
+        [LoggerMessage(1122, LogLevel.Warning, "Cannot apply the database migrations; retrying. {Problem}")]
         public static partial void CannotApply(ILogger logger, string problem);
     }
 }

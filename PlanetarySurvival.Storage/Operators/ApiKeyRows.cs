@@ -73,11 +73,11 @@ public static class ApiKeyRows
         }, cancellation);
 }
 
-/// <summary>A key as others may see it.</summary>
-/// <param name="Id">The digits after <see cref="ApiKey.Prefix"/>.</param>
-/// <param name="Name">Whose it is.</param>
-/// <param name="Role">An <see cref="OperatorRole"/>.</param>
-/// <param name="MadeAt">When its newest secret was made.</param>
-/// <param name="ExpiresAt">Until when it is good.</param>
-/// <param name="UsedAt">When it was shown last; null if never.</param>
+/// <summary>An API key without its secret.</summary>
+/// <param name="Id">The key id: the hex digits after <c>psk_</c>.</param>
+/// <param name="Name">The key's owner.</param>
+/// <param name="Role">The key's role: Service, Operator or Admin.</param>
+/// <param name="MadeAt">When the current secret was created.</param>
+/// <param name="ExpiresAt">When the key expires.</param>
+/// <param name="UsedAt">When the key was last used; null if never.</param>
 public sealed record ApiKeyRow(string Id, string Name, string Role, DateTime MadeAt, DateTime ExpiresAt, DateTime? UsedAt);

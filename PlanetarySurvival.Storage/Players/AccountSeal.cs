@@ -28,7 +28,7 @@ public sealed class AccountSeal
     }
 
     /// <summary>What is asked of keys, for who gave others.</summary>
-    public const string Rule = "one key of at least 32 characters, or several with commas between them, the newest first";
+    public const string Rule = "one or more comma-separated keys of at least 32 characters each, newest first";
 
     /// <summary>The ids of the keys, the newest first. They are no secret.</summary>
     public string KeyIds => string.Join(", ", _keys.Select(key => key.Id));
@@ -82,9 +82,9 @@ public sealed class AccountSeal
     {
         var body = new byte[stored.Length];
         if (stored.Split(':') is not [Version, var id, var text] || !Convert.TryFromBase64String(text, body, out var length) || length < NonceSize + TagSize)
-            throw new CryptographicException($"{name} is nothing that was ever sealed.");
+            throw new CryptographicException($"{name} is not in the encrypted format.");
         if (Array.Find(_keys, known => known.Id == id).Key is not { } key)
-            throw new CryptographicException($"{name} is sealed with the key {id}, which is not among those given.");
+            throw new CryptographicException($"{name} is encrypted with the key {id}, which is not among the configured keys.");
 
         var plain = new byte[length - NonceSize - TagSize];
         using var aes = new AesGcm(key, TagSize);
@@ -94,7 +94,7 @@ public sealed class AccountSeal
         }
         catch (AuthenticationTagMismatchException problem)
         {
-            throw new CryptographicException($"{name} was changed since it was sealed, or comes from another row.", problem);
+            throw new CryptographicException($"{name} cannot be decrypted: it was modified, or copied from another row.", problem);
         }
 
         return Encoding.UTF8.GetString(plain);

@@ -3,54 +3,54 @@ using System.Text.Json.Serialization;
 
 namespace PlanetarySurvival.Storage;
 
-/// <summary>What the database has about one player, for that player. What lets the player in, and what servers note for each other, is left out.</summary>
-/// <param name="Player">The number that the world knows the player by, as 16 hex digits.</param>
-/// <param name="Name">The name to log in with, which others see.</param>
-/// <param name="CreatedAt">When the account was made.</param>
-/// <param name="Sessions">How often the player was let in.</param>
+/// <summary>The personal data stored for one player. Credentials and the servers' internal bookkeeping are omitted.</summary>
+/// <param name="Player">The player id, as 16 hex digits.</param>
+/// <param name="Name">The login name, which other players see.</param>
+/// <param name="CreatedAt">When the account was created.</param>
+/// <param name="Sessions">The number of tickets issued to the player.</param>
 public sealed record PlayerFile(string Player, string Name, DateTime CreatedAt, long Sessions)
 {
-    /// <summary>How the player was last; null if it never came in.</summary>
+    /// <summary>The last saved state; null if the player never joined.</summary>
     public PlayerState? State { get; init; }
 
-    /// <summary>The names of those whom it lets use what it has built.</summary>
+    /// <summary>The names of the player's friends, who may use the player's structures.</summary>
     public IReadOnlyList<string> Friends { get; init; } = [];
 
-    /// <summary>When it went from one server to another in the last month, the newest first.</summary>
+    /// <summary>Transfers between servers in the last month, newest first.</summary>
     public IReadOnlyList<PlayerTransfer> Transfers { get; init; } = [];
 
-    /// <summary>Until when it was shut out the last time, and why; null if never.</summary>
+    /// <summary>The most recent ban; null if there was none.</summary>
     public PlayerBan? Ban { get; init; }
 
-    /// <summary>What it has built; null if that was not looked for.</summary>
+    /// <summary>The player's structures; null if they were not searched for.</summary>
     public IReadOnlyList<PlayerStructure>? Structures { get; init; }
 
     /// <summary>All of it as JSON.</summary>
     public string ToJson() => JsonSerializer.Serialize(this, PlayerFileJson.Default.PlayerFile);
 }
 
-/// <summary>How a player was when it was last saved. Items and technologies are named by their numbers, as in <c>PlanetarySurvival.World/Content</c>.</summary>
-/// <param name="Place">Where it was; null if it was never saved.</param>
-/// <param name="Experience">All that was ever gained.</param>
-/// <param name="Technologies">Those that it knows.</param>
-/// <param name="Inventory">What it carries.</param>
-/// <param name="SavedAt">When that was.</param>
+/// <summary>A player's last saved state. Items and technologies are given by their numbers in <c>PlanetarySurvival.World/Content</c>.</summary>
+/// <param name="Place">The position; null if it was never saved.</param>
+/// <param name="Experience">Total experience gained.</param>
+/// <param name="Technologies">The technologies that the player has unlocked.</param>
+/// <param name="Inventory">The items that the player carries.</param>
+/// <param name="SavedAt">When the state was saved.</param>
 public sealed record PlayerState(
     PlayerPlace? Place, long Experience, IReadOnlyList<int> Technologies, IReadOnlyList<PlayerItem> Inventory, DateTime SavedAt);
 
-/// <summary>Metres from the planet's centre.</summary>
+/// <summary>A position in metres from the planet's centre.</summary>
 public sealed record PlayerPlace(double X, double Y, double Z);
 
-/// <summary>So many units of an item.</summary>
+/// <summary>An item and its quantity.</summary>
 public sealed record PlayerItem(int Item, uint Units);
 
-/// <summary>A way from one server to another, and whether the player arrived.</summary>
+/// <summary>A transfer from one server to another, and whether it succeeded.</summary>
 public sealed record PlayerTransfer(DateTime At, string From, string To, bool Arrived);
 
-/// <summary>An operator shut the player out.</summary>
+/// <summary>A ban imposed by an operator.</summary>
 public sealed record PlayerBan(DateTime Until, string Reason);
 
-/// <summary>A structure, by the number of its kind.</summary>
+/// <summary>A structure: the number of its kind, and its position.</summary>
 public sealed record PlayerStructure(int Kind, PlayerPlace Place);
 
 [JsonSourceGenerationOptions(

@@ -7,7 +7,7 @@ namespace PlanetarySurvival.Storage;
 public static class PlayerRows
 {
     /// <summary>Why <see cref="TryDeleteAsync"/> refuses.</summary>
-    public const string IsHere = "The player is in the world, or was let in within the last minute. Leave, and try again in a minute.";
+    public const string IsHere = "The player is in the world, or received a ticket within the last minute. Disconnect and retry in a minute.";
 
     private const double UnitsPerMetre = 1024;
 

@@ -101,7 +101,7 @@ public sealed class AccountTests(GatewayFixture fixture)
         using var answer = await fixture.Gateway.PostAsync("/v1/sessions", new { name, password = GatewayUnderTest.Password });
 
         Assert.Equal(HttpStatusCode.InternalServerError, answer.StatusCode);
-        var reason = $"The password of player {player} was changed";
+        var reason = $"The password of player {player} cannot be decrypted: it was modified";
         await Wait.UntilAsync(() => fixture.Gateway.Output.Contains(reason, StringComparison.Ordinal), "the log says why");
     }
 

@@ -102,7 +102,7 @@ public sealed class DefaultsTests(GatewayFixture fixture)
             await File.WriteAllTextAsync(file, next);
             await Wait.UntilAsync(() => gateway.Output.Contains(AccountSeal.Of(next)!.KeyIds), "the next key is read");
             await File.WriteAllTextAsync(file, "too short");
-            await Wait.UntilAsync(() => gateway.Output.Contains("stay as they were"), "what is no key is refused");
+            await Wait.UntilAsync(() => gateway.Output.Contains("Keeping the previous account encryption keys"), "what is no key is refused");
             var name = fixture.NewName();
             await gateway.LogInAsync(name);
 

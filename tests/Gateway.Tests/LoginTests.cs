@@ -42,7 +42,7 @@ public sealed class LoginTests(GatewayFixture fixture)
         Assert.Equal(Over, await RefreshAsync(stolen));
         Assert.Equal(Over, await RefreshAsync(third));
         Assert.NotEqual(Over, await RefreshAsync(elsewhere));
-        await Wait.UntilAsync(() => fixture.Gateway.Output.Contains("came back after it was used", StringComparison.Ordinal), "the log says so");
+        await Wait.UntilAsync(() => fixture.Gateway.Output.Contains("was reused", StringComparison.Ordinal), "the log says so");
     }
 
     [Fact]

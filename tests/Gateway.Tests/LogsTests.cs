@@ -26,9 +26,9 @@ public sealed class LogsTests(GatewayFixture fixture)
         using var stolen = await gateway.PostAsync("/v1/sessions/refresh", new { refresh = first });
         Assert.Equal((HttpStatusCode.OK, HttpStatusCode.Unauthorized), (again.StatusCode, stolen.StatusCode));
 
-        await Wait.UntilAsync(() => gateway.Output.Contains("It may be stolen", StringComparison.Ordinal), "the warning");
+        await Wait.UntilAsync(() => gateway.Output.Contains("may have been stolen", StringComparison.Ordinal), "the warning");
         var lines = gateway.Output.Split('\n').Select(line => JsonDocument.Parse(line).RootElement).ToArray();
-        var warning = lines.Single(line => line.GetProperty("message").GetString()!.Contains("It may be stolen", StringComparison.Ordinal));
+        var warning = lines.Single(line => line.GetProperty("message").GetString()!.Contains("may have been stolen", StringComparison.Ordinal));
         Assert.Equal(
             ("WARN", "PlanetarySurvival.Gateway.Sessions.LoginStore"),
             (warning.GetProperty("level").GetString(), warning.GetProperty("category").GetString()));
@@ -36,7 +36,7 @@ public sealed class LogsTests(GatewayFixture fixture)
         Assert.Matches("^[0-9a-f]{32}$", warning.GetProperty("trace_id").GetString());
         Assert.Matches("^[0-9a-f]{16}$", warning.GetProperty("span_id").GetString());
         Assert.EndsWith("Z", warning.GetProperty("time").GetString());
-        Assert.False(string.IsNullOrEmpty(warning.GetProperty("event").GetString()));
+        Assert.Equal((4100, "CameBack"), (warning.GetProperty("eventId").GetInt32(), warning.GetProperty("event").GetString()));
         Assert.DoesNotContain(first, gateway.Output, StringComparison.Ordinal);
 
         static async Task<string> RefreshOfAsync(HttpResponseMessage answer) =>
@@ -75,7 +75,7 @@ public sealed class LogsTests(GatewayFixture fixture)
         Assert.Equal(RepeatLimit.RepeatsMax + 2, seen.Of("Shop").Count);
         Assert.Equal("Apple 0 was sold.", seen.Of("Shop")[0].Text);
         Assert.Equal(
-            new CapturedLine(LogLevel.Warning, "7 more messages of Shop within 10 s were left out: Apple {Number} was sold."),
+            new CapturedLine(LogLevel.Warning, "Suppressed 7 repeats of a log message from Shop in the last 10 s: Apple {Number} was sold."),
             Assert.Single(seen.Of(nameof(RepeatReports))));
 
         void Sell(int count)

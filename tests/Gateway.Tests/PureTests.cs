@@ -47,7 +47,7 @@ public sealed class PureTests
         var present = Whereabouts.Decide(mesh, [(server, new LocateReply { Presence = Presence.Here, Region = place.Packed })]);
 
         Assert.Null(newcomer.Server);
-        Assert.StartsWith("The place where the player would come in is full: 50 others are there.", newcomer.Wait);
+        Assert.StartsWith("The player's region is full (50 players).", newcomer.Wait);
         Assert.Equal(server, present.Server);
     }
 

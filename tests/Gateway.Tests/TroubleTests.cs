@@ -106,7 +106,7 @@ public sealed class TroubleTests(GatewayFixture fixture)
 
         var gateways = await Task.WhenAll(Enumerable.Range(0, 4).Select(_ => GatewayUnderTest.StartAsync(fixture.Mesh, database)));
 
-        Assert.Single(gateways, gateway => gateway.Output.Contains("Migration accounts was applied", StringComparison.Ordinal));
+        Assert.Single(gateways, gateway => gateway.Output.Contains("Applied database migration accounts.", StringComparison.Ordinal));
         await using var connection = new NpgsqlConnection(database);
         await connection.OpenAsync();
         await using var command = new NpgsqlCommand("SELECT count(*) FROM schema_migration", connection);

@@ -138,7 +138,8 @@ public sealed class CrowdTests(Chromium chromium, ITestOutputHelper output) : IA
         await _mesh.CommandAsync((await _mesh.MeshAsync()).Servers.MaxBy(server => server.Regions)!.Name, KillCommand.Name);
 
         await _dashboard.UntilTraceAsync("failover", "silence", "fence", "take over");
-        await Wait.UntilAsync(() => _mesh.Logs.Of("").Any(line => line.Text.Contains("as its parent saw", StringComparison.Ordinal)), "the death is proven");
+        await Wait.UntilAsync(
+            () => _mesh.Logs.Of("").Any(line => line.Text.Contains("The parent process reported", StringComparison.Ordinal)), "the death is proven");
     }
 
     private Task<Mesh> UntilAllAreReadyAsync() => _mesh.UntilAsync(now => now.Servers.Count(server => server.State == "ready") == 3, "three ready servers");

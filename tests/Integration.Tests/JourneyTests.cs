@@ -95,11 +95,11 @@ public class JourneyTests(MeshApplication mesh, Chromium chromium)
         await Wait.UntilAsync(async () => (await globe.ScreenshotAsync()).Length > 40_000, "the planet is drawn");
 
         await page.GetByRole(AriaRole.Button, new() { Name = "game-server-1" }).ClickAsync();
-        await page.GetByRole(AriaRole.Button, new() { Name = "Drain game-server-1" }).ClickAsync();
+        await page.GetByRole(AriaRole.Button, new() { Name = "Drain game-server-1", Exact = true }).ClickAsync();
         await mesh.UntilAsync(now => now.Servers.Single(server => server.Name == "game-server-1") is { State: "draining", Regions: 0 }, "it is empty");
         await Expect(page.Locator("#events")).ToContainTextAsync("game-server-1 is draining");
 
-        await page.GetByRole(AriaRole.Button, new() { Name = "Use game-server-1 again" }).ClickAsync();
+        await page.GetByRole(AriaRole.Button, new() { Name = "Undrain game-server-1" }).ClickAsync();
         await mesh.UntilAsync(now => now.Servers.Single(server => server.Name == "game-server-1").State == "ready", "it is used again");
     }
 

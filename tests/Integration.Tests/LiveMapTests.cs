@@ -62,7 +62,7 @@ public sealed class LiveMapTests(MeshApplication mesh, Chromium chromium, ITestO
         foreach (var key in (string[])["Tab", "Enter", "h"])
             await page.Keyboard.PressAsync(key);
         await PlayUntilAsync("drawn === '2000 2000' && document.querySelector('#chosen h2').textContent === 'game-server-0'");
-        await Expect(page.GetByRole(AriaRole.Button, new() { Name = "Drain game-server-0" })).ToBeInViewportAsync();
+        await Expect(page.GetByRole(AriaRole.Button, new() { Name = "Drain game-server-0", Exact = true })).ToBeInViewportAsync();
         await page.Keyboard.PressAsync("h");
 
         foreach (var (scheme, sky) in new[] { (ColorScheme.Light, "rgb(233, 238, 245)"), (ColorScheme.Dark, "rgb(10, 14, 21)") })

@@ -33,15 +33,15 @@ export class Events {
       changed.push(region);
       const whole = parentOf(region.id);
       if (last) {
-        this.add(`${region.id} went from ${last.owner || 'nobody'} to ${region.owner || 'nobody'}`);
+        this.add(`${region.id} moved from ${last.owner || 'no owner'} to ${region.owner || 'no owner'}`);
       } else if (old.has(whole) || divided.has(whole)) {
         if (!divided.has(whole))
-          this.add(`${whole} was divided into eight`);
+          this.add(`${whole} was split into eight regions`);
         divided.add(whole);
       } else if (before.some(part => parentOf(part.id) === region.id)) {
-        this.add(`${region.id} took the place of its parts`);
+        this.add(`${region.id} was merged from eight regions`);
       } else {
-        this.add(`${region.id} woke up on ${region.owner || 'no server'}`);
+        this.add(`${region.id} was activated on ${region.owner || 'no server'}`);
       }
     }
 
@@ -53,7 +53,7 @@ export class Events {
       return;
 
     if (before.leader !== now.leader)
-      this.add(now.leader ? `${now.leader} leads in term ${now.term}` : 'nobody leads');
+      this.add(now.leader ? `${now.leader} is the leader in term ${now.term}` : 'no leader');
     const states = new Map(before.servers.map(server => [server.name, server.state]));
     for (const { name, state } of now.servers) {
       if (states.get(name) !== state)
@@ -71,7 +71,7 @@ export class Events {
 
     const disconnects = now.disconnects - before.disconnects;
     if (disconnects > 0)
-      this.add(`${disconnects} ${disconnects === 1 ? 'player' : 'players'} lost the connection`);
+      this.add(`${disconnects} ${disconnects === 1 ? 'player' : 'players'} disconnected unexpectedly`);
   }
 }
 

@@ -30,7 +30,7 @@ function listen() {
   socket.onmessage = event => take(JSON.parse(event.data));
   socket.onopen = () => tell('');
   socket.onclose = () => {
-    tell('The gateway does not answer. What you see is old.');
+    tell('The gateway is unreachable. The map shows stale data.');
     setTimeout(listen, 1000);
   };
 }
@@ -54,7 +54,7 @@ async function showGlobe() {
   try {
     ({ Globe } = await import('./globe.js'));
   } catch {
-    tell('This gateway was built where npm is missing, and so without three.js, which draws the planet. All else works.');
+    tell('The planet cannot be drawn: this gateway was built without npm, so three.js is missing. Everything else works.');
     return;
   }
 
@@ -62,7 +62,7 @@ async function showGlobe() {
   try {
     globe = new Globe(element('globe'), planet, colourOf);
   } catch {
-    tell('This browser has no WebGL, which draws the planet. All else works.');
+    tell('The planet cannot be drawn: this browser does not support WebGL. Everything else works.');
     return;
   }
 

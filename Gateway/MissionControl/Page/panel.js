@@ -22,7 +22,7 @@ export class Panel {
     for (const name of ['players', 'term', 'transfers', 'disconnects'])
       element(name).textContent = mesh[name].toLocaleString('en');
     element('regions').textContent = regions.length.toLocaleString('en');
-    element('leader').textContent = mesh.leader ?? 'nobody';
+    element('leader').textContent = mesh.leader ?? 'none';
     element('leader').classList.toggle('bad', !mesh.leader);
     this.#showAlerts(mesh.alerts);
     this.#showClosed(mesh.closed ?? []);
@@ -80,12 +80,12 @@ export class Panel {
 
     // A server without regions has no part in the mesh, and that is fine.
     const missing = degraded.filter(part => part !== 'mesh' || regions > 0);
-    row.querySelector('small').textContent = [...state === 'ready' ? [] : [state], ...missing.map(part => `without ${part}`)].join(', ');
+    row.querySelector('small').textContent = [...state === 'ready' ? [] : [state], ...missing.map(part => `${part} degraded`)].join(', ');
   }
 
   #showAlerts(alerts) {
     element('alerts').hidden = alerts?.length === 0;
-    element('alerts').firstElementChild.replaceChildren(...(alerts ?? [{ name: 'AlertManager', severity: 'warning', summary: 'does not answer.' }])
+    element('alerts').firstElementChild.replaceChildren(...(alerts ?? [{ name: 'Alertmanager', severity: 'warning', summary: 'is unavailable.' }])
       .map(({ name, severity, summary }) => {
         const item = document.createElement('li');
         const title = document.createElement('b');
@@ -122,13 +122,13 @@ export class Panel {
 
     const [title, text, button] = element('chosen').children;
     const region = regions.find(({ id }) => id === this.#region);
-    const backups = Map.groupBy(regions.filter(({ owner }) => owner === server.name), ({ backup }) => backup || 'nobody');
+    const backups = Map.groupBy(regions.filter(({ owner }) => owner === server.name), ({ backup }) => backup || 'no server');
     const isClosed = this.#mesh.closed?.some(({ id }) => id === region?.id);
     title.textContent = region ? `Region ${region.id}${isClosed ? ' (closed)' : ''}` : server.name;
     text.textContent = region
-      ? `${region.owner}, backed up by ${region.backup || 'nobody'}, epoch ${region.epoch}`
-      : [...backups].map(([backup, { length }]) => `${length} ${length === 1 ? 'region' : 'regions'} backed up by ${backup}`).join('\n') || 'no region';
-    button.textContent = server.state === 'draining' ? `Use ${server.name} again` : `Drain ${server.name}`;
+      ? `Owner ${region.owner}, replica ${region.backup || 'none'}, epoch ${region.epoch}`
+      : [...backups].map(([backup, { length }]) => `${length} ${length === 1 ? 'region' : 'regions'} replicated to ${backup}`).join('\n') || 'no regions';
+    button.textContent = server.state === 'draining' ? `Undrain ${server.name}` : `Drain ${server.name}`;
   }
 
   async #drain() {
@@ -142,7 +142,7 @@ export class Panel {
     while ((answer.status === 401 || answer.status === 403) && await this.#askForKey())
       answer = await send();
     if (!answer.ok && answer.status !== 401 && answer.status !== 403)
-      alert((await answer.json().catch(() => null))?.detail ?? `The gateway answered ${answer.status}.`);
+      alert((await answer.json().catch(() => null))?.detail ?? `The gateway returned HTTP ${answer.status}.`);
   }
 
   // Only kept as long as the page is open.

@@ -91,7 +91,7 @@ internal sealed class InputQueue
     public PlayerInput Take()
     {
         if ((_present & 1) == 0)
-            throw new InvalidOperationException($"Input {Applied + 1} is not here.");
+            throw new InvalidOperationException($"Input {Applied + 1} is not in the queue.");
 
         Applied++;
         _taken++;

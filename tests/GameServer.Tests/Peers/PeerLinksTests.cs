@@ -64,11 +64,11 @@ public class PeerLinksTests
         Map([a, b, c], a, b, c);
 
         await Wait.UntilAsync(() => a.Get<PeerLinks>().Links.Count == 2 && Warnings(b).Any() && Warnings(c).Any(), "two links and a mismatch");
-        await Wait.UntilAsync(() => c.Logs.Of("ServerCallHandler").Count(line => line.Text.Contains("speaks link version")) >= 3, "further attempts");
+        await Wait.UntilAsync(() => c.Logs.Of("ServerCallHandler").Count(line => line.Text.Contains("supports link version")) >= 3, "further attempts");
         Assert.Equal([("game-server-1", 5), ("game-server-2", 6)], a.Get<PeerLinks>().Links.Select(link => (link.Peer, link.Version)).Order());
         Assert.Equal((5, 6), (b.Get<PeerLinks>().Links.Single().Version, c.Get<PeerLinks>().Links.Single().Version));
-        Assert.Equal(["No link to game-server-2: it speaks link version 6-8, this server speaks 4-5."], Warnings(b));
-        Assert.Equal(["No link to game-server-1: it speaks link version 4-5, this server speaks 6-8."], Warnings(c));
+        Assert.Equal(["No link to game-server-2: it supports link version 6-8, this server supports 4-5."], Warnings(b));
+        Assert.Equal(["No link to game-server-1: it supports link version 4-5, this server supports 6-8."], Warnings(c));
 
         static IEnumerable<string> Warnings(TestServer server) =>
             server.Logs.Of(nameof(PeerLinks)).Where(line => line.Level == LogLevel.Warning).Select(line => line.Text);

@@ -29,7 +29,7 @@ public class TickLoopTests
     }
 
     [Fact]
-    public async Task The_metrics_have_the_names_of_the_specification()
+    public async Task The_metrics_keep_their_released_names()
     {
         await using var server = await TestServer.StartAsync();
         await Wait.UntilAsync(() => server.Get<TickMeter>().Ticks > 9, "some ticks");

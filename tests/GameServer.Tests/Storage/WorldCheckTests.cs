@@ -108,8 +108,8 @@ public sealed class WorldCheckTests(WorldDatabase world) : IClassFixture<WorldDa
     }
 
     [Theory]
-    [InlineData("\"number\": 32", "\"number\": 99", "The world knows 'storage' as structure 32, but items.json makes it structure 99.")]
-    [InlineData("\"storage\"", "\"chest\"", "The world knows structure 32 as 'storage', but items.json calls it 'chest'.")]
+    [InlineData("\"number\": 32", "\"number\": 99", "The world has stored 'storage' as structure 32, but items.json defines it as structure 99.")]
+    [InlineData("\"storage\"", "\"chest\"", "The world has stored structure 32 as 'storage', but items.json calls it 'chest'.")]
     public async Task Content_keeps_its_number_and_its_name(string before, string after, string reason)
     {
         await CheckAsync();

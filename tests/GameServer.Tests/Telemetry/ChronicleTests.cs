@@ -85,7 +85,7 @@ public sealed class ChronicleTests
         traces.Tell(new TransferEnded(id, Ada, To, "target", Arrived: false, IntentTicks: 1, Ticks: 1), DateTimeOffset.UtcNow);
 
         var (text, trace) = Assert.Single(seen);
-        Assert.Contains("not let into", text, StringComparison.Ordinal);
+        Assert.Contains("was refused", text, StringComparison.Ordinal);
         Assert.Equal(SharedTraces.OfTransfer($"{id}"), trace);
         Assert.Equal(ActivityStatusCode.Error, (await told.UntilAsync("transfer"))[0].Status);
     }
@@ -104,7 +104,7 @@ public sealed class ChronicleTests
         await chronicle.StartAsync(TestContext.Current.CancellationToken);
 
         await Wait.UntilAsync(
-            () => seen.Of(nameof(Chronicle)).Any(line => line.Text.StartsWith("5 happenings have neither", StringComparison.Ordinal)), "the warning");
+            () => seen.Of(nameof(Chronicle)).Any(line => line.Text.StartsWith("Dropped 5 telemetry events", StringComparison.Ordinal)), "the warning");
         await chronicle.StopAsync(TestContext.Current.CancellationToken);
     }
 

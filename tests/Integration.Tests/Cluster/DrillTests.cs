@@ -115,7 +115,7 @@ public sealed class DrillTests(ITestOutputHelper output) : IAsyncDisposable
     private async Task CrashAsync()
     {
         await _node.KillAsync(_walkers[0].Read(client => client.Server));
-        await _node.RunUntilAsync(_ => Task.FromResult(Said("as its kubelet saw")), "the leader has the proof");
+        await _node.RunUntilAsync(_ => Task.FromResult(Said("The kubelet reported")), "the leader has the proof");
         await UntilReadyAsync(3);
     }
 

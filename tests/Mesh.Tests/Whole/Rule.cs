@@ -1,6 +1,6 @@
 namespace PlanetarySurvival.Mesh_Tests.Whole;
 
-/// <summary>A rule of docs/rules.md that a mesh can be run without, to show that the observer misses it. The seams are all in the simulator.</summary>
+/// <summary>A rule of docs/replication.md that a mesh can be run without, to show that the observer misses it. The seams are all in the simulator.</summary>
 public enum Rule
 {
     /// <summary>All rules hold.</summary>

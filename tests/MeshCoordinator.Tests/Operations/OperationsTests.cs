@@ -55,8 +55,8 @@ public sealed class OperationsTests
         Assert.Equal(HttpStatusCode.NoContent, (await http.DeleteAsync($"{mesh}/balancing/pause")).StatusCode);
         Assert.False((await GetAsync(http, $"{mesh}/map")).GetProperty("balancing_paused").GetBoolean());
 
-        await AssertProblemAsync(HttpStatusCode.NotFound, "There is no server 'nobody'", await http.PutAsync($"{mesh}/servers/nobody/drain", null));
-        await AssertProblemAsync(HttpStatusCode.BadRequest, "'here' is no region", await http.GetAsync($"{mesh}/regions/here"));
+        await AssertProblemAsync(HttpStatusCode.NotFound, "Server 'nobody' does not exist", await http.PutAsync($"{mesh}/servers/nobody/drain", null));
+        await AssertProblemAsync(HttpStatusCode.BadRequest, "'here' is not a valid region id", await http.GetAsync($"{mesh}/regions/here"));
         await AssertProblemAsync(HttpStatusCode.NotFound, "Region 0:7,7,7 is not active", await http.GetAsync($"{mesh}/regions/0:7,7,7"));
 
         using var stranger = new HttpClient();
@@ -99,10 +99,10 @@ public sealed class OperationsTests
         foreach (var region in new[] { waiting, open, whole })
         {
             var answer = await http.PutAsync($"{regions}/{region}/forfeit?by=ada", null);
-            await AssertProblemAsync(HttpStatusCode.NotFound, $"Region {region} waits for no journal.", answer);
+            await AssertProblemAsync(HttpStatusCode.NotFound, $"Region {region} has no journal to forfeit.", answer);
         }
 
-        await AssertProblemAsync(HttpStatusCode.BadRequest, "'by' has", await http.PutAsync($"{regions}/{waiting}/forfeit?by=", null));
+        await AssertProblemAsync(HttpStatusCode.BadRequest, "'by' must be", await http.PutAsync($"{regions}/{waiting}/forfeit?by=", null));
         await using var command = source.CreateCommand(
             "SELECT region FROM region_journals WHERE journal = 1 AND forfeited_by = 'ada' AND forfeited_at <= now()");
         Assert.Equal((long)waiting.Packed, await command.ExecuteScalarAsync());

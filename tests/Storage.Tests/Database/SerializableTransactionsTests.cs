@@ -33,7 +33,7 @@ public sealed class SerializableTransactionsTests
             default));
 
         Assert.Equal(SerializableTransactions.AttemptsMax, attempts);
-        Assert.Contains($"stopped this one {attempts} times", exception.Message, StringComparison.Ordinal);
+        Assert.Contains($"abandoned after {attempts} conflicts", exception.Message, StringComparison.Ordinal);
         Assert.Equal(PostgresErrorCodes.SerializationFailure, Assert.IsType<PostgresException>(exception.InnerException).SqlState);
         Assert.Equal(attempts, await database.RunSerializableAsync(ReadAsync, default));
     }

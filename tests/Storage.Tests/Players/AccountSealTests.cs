@@ -20,7 +20,8 @@ public sealed class AccountSealTests
         Assert.Equal(Hash, after.Open(7, anew));
         Assert.NotEqual(anew, between.Seal(7, Hash));
         var missing = Assert.Throws<CryptographicException>(() => after.Open(7, old));
-        Assert.Equal($"The password of player 0000000000000007 is sealed with the key {old.Split(':')[1]}, which is not among those given.", missing.Message);
+        Assert.Equal(
+            $"The password of player 0000000000000007 is encrypted with the key {old.Split(':')[1]}, which is not among the configured keys.", missing.Message);
     }
 
     [Fact]
