@@ -10,7 +10,7 @@ internal static class Addresses
         if (Uri.TryCreate(result.Tokens.Single().Value, UriKind.Absolute, out var address) && address.Scheme is ("http" or "https"))
             return address;
 
-        result.AddError($"{option} must be an address such as {example}.");
+        result.AddError($"{option} must be an HTTP or HTTPS URL such as {example}.");
         return null;
     }
 }

@@ -12,7 +12,7 @@ internal sealed class Database(NpgsqlConnectionStringBuilder settings)
     /// <summary>Where it is. The mesh's programs read the same variable.</summary>
     public static Option<string?> Option { get; } = new("--database")
     {
-        Description = $"The database, such as {Example}. Also read from {Variable}, where a password is safer.",
+        Description = $"The connection string, such as {Example}. Defaults to {Variable}, which is safer for passwords.",
     };
 
     public NpgsqlConnectionStringBuilder Settings => settings;
@@ -34,7 +34,7 @@ internal sealed class Database(NpgsqlConnectionStringBuilder settings)
             // Said below.
         }
 
-        throw new CommandException(ExitCode.Usage, $"Which database? Name it with --database {Example}, or put that into {Variable}.");
+        throw new CommandException(ExitCode.Usage, $"The connection string is missing or invalid. Use --database {Example}, or set {Variable}.");
     }
 
     /// <summary>The one that each server has, to make, rename and drop others.</summary>
@@ -57,7 +57,7 @@ internal sealed class Database(NpgsqlConnectionStringBuilder settings)
         catch (NpgsqlException problem)
         {
             var code = problem is PostgresException ? ExitCode.Refused : ExitCode.Unreachable;
-            throw new CommandException(code, $"The database {Name} at {settings.Host} does not open: {problem.Message}.", problem);
+            throw new CommandException(code, $"Cannot connect to the database {Name} at {settings.Host}: {problem.Message}.", problem);
         }
     }
 

@@ -29,20 +29,20 @@ internal sealed class MeshApi : IDisposable
     // Not a default of the option: the help would print it.
     private static readonly Option<string?> Token = new("--token")
     {
-        Description = $"An API key, where the gateway asks for one. Also read from {TokenVariable}.",
+        Description = $"The API key, if the gateway requires one. Defaults to {TokenVariable}.",
         Recursive = true,
     };
 
     private static readonly Option<Uri?> Coordinator = new("--coordinator")
     {
-        Description = "Asks this coordinator instead of the gateway, such as http://localhost:8480. What is done then is not in the audit log.",
+        Description = "Sends the request to this coordinator instead of the gateway, such as http://localhost:8480. This bypasses the audit log.",
         CustomParser = result => Addresses.Parse(result, "--coordinator", "http://localhost:8480"),
         Recursive = true,
     };
 
     private static readonly Option<string?> Secret = new("--secret")
     {
-        Description = $"The mesh's secret, for --coordinator. Also read from {SecretVariable}.",
+        Description = $"The mesh secret, for --coordinator. Defaults to {SecretVariable}.",
         Recursive = true,
     };
 
@@ -70,7 +70,7 @@ internal sealed class MeshApi : IDisposable
     /// <summary>What the coordinators say, under <c>/v1/mesh/</c>. Any of them will do, since it asks the leader.</summary>
     public static MeshApi OfCoordinators(ParseResult parsed) => parsed.GetValue(Coordinator) is { } coordinator
         ? new MeshApi(
-            "coordinator", new Uri(coordinator, "/v1/mesh/"), $"the mesh's secret: give it with --secret or in {SecretVariable}",
+            "coordinator", new Uri(coordinator, "/v1/mesh/"), $"the mesh secret: pass it with --secret or in {SecretVariable}",
             parsed.GetValue(Secret) ?? Environment.GetEnvironmentVariable(SecretVariable))
         : AtGateway(parsed, "/coordinator/v1/mesh/");
 
@@ -83,7 +83,7 @@ internal sealed class MeshApi : IDisposable
         var body = await SendAsync(HttpMethod.Get, path, cancellation);
         try
         {
-            return JsonSerializer.Deserialize(body, shape) ?? throw Nonsense("nothing");
+            return JsonSerializer.Deserialize(body, shape) ?? throw Nonsense("the body is null.");
         }
         catch (JsonException problem)
         {
@@ -97,7 +97,7 @@ internal sealed class MeshApi : IDisposable
     public void Dispose() => _http.Dispose();
 
     private static MeshApi AtGateway(ParseResult parsed, string path) => new(
-        "gateway", new Uri(parsed.GetRequiredValue(Gateway), path), $"credentials: give an API key with --token or in {TokenVariable}",
+        "gateway", new Uri(parsed.GetRequiredValue(Gateway), path), $"credentials: pass an API key with --token or in {TokenVariable}",
         parsed.GetValue(Token) ?? Environment.GetEnvironmentVariable(TokenVariable));
 
     private async Task<byte[]> SendAsync(HttpMethod method, string path, CancellationToken cancellation)
@@ -117,25 +117,25 @@ internal sealed class MeshApi : IDisposable
         catch (HttpRequestException problem)
         {
             throw new CommandException(
-                ExitCode.Unreachable, $"No {_program} answers at {_address}: {problem.Message.TrimEnd('.')}. Is it running? --{_program} names another.",
+                ExitCode.Unreachable, $"Cannot reach the {_program} at {_address}: {problem.Message.TrimEnd('.')}. Check that it runs, or set --{_program}.",
                 problem);
         }
         catch (OperationCanceledException problem) when (!cancellation.IsCancellationRequested)
         {
             throw new CommandException(
-                ExitCode.Unreachable, $"The {_program} at {_address} did not answer within {AnswerTimeMax.TotalSeconds:0} s.", problem);
+                ExitCode.Unreachable, $"The {_program} at {_address} did not respond within {AnswerTimeMax.TotalSeconds:0} s.", problem);
         }
     }
 
     private CommandException Nonsense(string said, Exception? problem = null) =>
-        new(ExitCode.Refused, $"What answers at {_address} does not speak like a {_program}: {said}", problem);
+        new(ExitCode.Refused, $"The response from {_address} is not a valid {_program} response: {said}", problem);
 
     private string Describe(HttpResponseMessage response, string? detail) => response.StatusCode switch
     {
-        HttpStatusCode.Unauthorized or HttpStatusCode.Forbidden => $"The {_program} at {_address} asks for {_credentials}. {detail}".TrimEnd(),
+        HttpStatusCode.Unauthorized or HttpStatusCode.Forbidden => $"The {_program} at {_address} requires {_credentials}. {detail}".TrimEnd(),
         _ when detail is not null => detail,
-        HttpStatusCode.NotFound => $"What answers at {_address} has no such page; is it a {_program}?",
-        var status => $"The {_program} at {_address} answered {(int)status} {response.ReasonPhrase}.",
+        HttpStatusCode.NotFound => $"The server at {_address} returned 404 Not Found. Check that it is a {_program}.",
+        var status => $"The {_program} at {_address} returned {(int)status} {response.ReasonPhrase}.",
     };
 
     private static string? Detail(byte[] body)

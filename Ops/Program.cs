@@ -13,7 +13,7 @@ using Spectre.Console;
 
 var errors = AnsiConsole.Create(new AnsiConsoleSettings { Out = new AnsiConsoleOutput(Console.Error) });
 
-var ops = new RootCommand("Looks after a mesh of Planetary Survival.")
+var ops = new RootCommand("Administers a Planetary Survival mesh.")
 {
     TopCommand.Create(AnsiConsole.Console, errors),
     MeshCommand.Create(AnsiConsole.Console, errors),

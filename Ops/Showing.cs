@@ -10,7 +10,7 @@ namespace PlanetarySurvival.Ops;
 internal static class Showing
 {
     /// <summary>Each command that shows something has it.</summary>
-    public static Option<bool> Json { get; } = new("--json") { Description = "Writes JSON instead of tables." };
+    public static Option<bool> Json { get; } = new("--json") { Description = "Prints JSON instead of tables." };
 
     public static void Show<T>(this IAnsiConsole output, ParseResult parsed, T value, JsonTypeInfo<T> shape, Func<T, IRenderable> table)
     {

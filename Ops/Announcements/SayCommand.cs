@@ -16,14 +16,14 @@ internal static class SayCommand
     /// <param name="errors">For what went wrong.</param>
     public static Command Create(IAnsiConsole output, IAnsiConsole errors)
     {
-        var text = new Argument<string>("text") { Description = $"What to say: one line, at most {ProtocolLimits.ChatBytesMax} bytes." };
+        var text = new Argument<string>("text") { Description = $"The announcement: one line of at most {ProtocolLimits.ChatBytesMax} bytes." };
         text.Validators.Add(result =>
         {
             if (!Say.IsSayable(result.GetValueOrDefault<string>()))
-                result.AddError($"Say one line of 1 to {ProtocolLimits.ChatBytesMax} bytes.");
+                result.AddError($"The announcement must be one line of 1 to {ProtocolLimits.ChatBytesMax} bytes.");
         });
-        var cache = new Option<string?>("--cache") { Description = $"The mesh's Redis, {Default} if nothing is said. Also read from {Variable}." };
-        var command = new Command("say", "Says something to all players.") { text, cache };
+        var cache = new Option<string?>("--cache") { Description = $"The address of the mesh's Redis. Defaults to {Variable}, then to {Default}." };
+        var command = new Command("say", "Sends an announcement to all players.") { text, cache };
         command.SetAction(async (parsed, _) =>
         {
             var address = parsed.GetValue(cache) ?? Environment.GetEnvironmentVariable(Variable) ?? Default;
@@ -41,14 +41,14 @@ internal static class SayCommand
             await using var redis = await ConnectionMultiplexer.ConnectAsync(address, options => options.ConnectRetry = 1);
             var servers = await redis.GetSubscriber().PublishAsync(RedisChannel.Literal(CacheKeys.Announcements), text);
             return servers > 0
-                ? (ExitCode.Success, $"Game servers that tell it to their players: {servers}.")
-                : (ExitCode.Refused, "Nobody was told: no game server listens there. Is it the mesh's Redis?");
+                ? (ExitCode.Success, $"Game servers that received the announcement: {servers}.")
+                : (ExitCode.Refused, "The announcement was not delivered: no game server is subscribed. Check that --cache is the mesh's Redis.");
         }
         catch (Exception problem) when (problem is RedisException or TimeoutException)
         {
             // Without its secrets, if there are any.
             var servers = string.Join(", ", ConfigurationOptions.Parse(address).EndPoints.Select(EndPointCollection.ToString));
-            return (ExitCode.Unreachable, $"Nobody was told: Redis does not answer at {servers}. --cache names another.");
+            return (ExitCode.Unreachable, $"The announcement was not delivered: Redis at {servers} is unreachable. Set its address with --cache.");
         }
     }
 }

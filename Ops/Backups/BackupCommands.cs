@@ -11,15 +11,15 @@ internal static class BackupCommands
 
     private static readonly Option<string> Key = new("--key-file")
     {
-        Description = "A file with the passphrase that encrypts backups. To make one: openssl rand -base64 32 > KEYFILE",
+        Description = "A file with the passphrase that encrypts backups. To create one: openssl rand -base64 32 > KEYFILE",
         Required = true,
     };
 
-    private static readonly Option<string> From = new("--from") { Description = $"Where the backups lie: {BackupPlace.Forms}.", Required = true };
+    private static readonly Option<string> From = new("--from") { Description = $"The backup location: {BackupPlace.Forms}.", Required = true };
 
     private static readonly Argument<string?> Name = new("name")
     {
-        Description = "Such as 20261222T020000Z.sql.gpg; the newest one if left out.",
+        Description = "The backup's name, such as 20261222T020000Z.sql.gpg. Defaults to the newest backup.",
         Arity = ArgumentArity.ZeroOrOne,
     };
 
@@ -28,24 +28,24 @@ internal static class BackupCommands
     /// <param name="time">Says when a backup is made.</param>
     public static IEnumerable<Command> Create(IAnsiConsole output, IAnsiConsole errors, TimeProvider time)
     {
-        var to = new Option<string[]>("--to") { Description = $"Where the backup goes: {BackupPlace.Forms}. Give it twice for a copy.", Required = true };
+        var to = new Option<string[]>("--to") { Description = $"The destination: {BackupPlace.Forms}. Repeat it to write copies.", Required = true };
         var keepDays = new Option<int?>("--keep-days")
         {
-            Description = "Deletes older ones, once the new one is there. Without it, and on CockroachDB, all are kept.",
+            Description = "After a successful backup, deletes backups older than this many days. Ignored on CockroachDB. By default all are kept.",
         };
-        var incremental = new Option<bool>("--incremental") { Description = "On CockroachDB, only what is new since the last one. PostgreSQL's are whole." };
+        var incremental = new Option<bool>("--incremental") { Description = "Backs up only the changes since the last backup. CockroachDB only." };
         yield return Running(
-            new Command("backup", "Makes an encrypted backup of the database, while the world goes on.") { to, keepDays, incremental, Key, Database.Option },
+            new Command("backup", "Creates an encrypted backup of the database while the mesh runs.") { to, keepDays, incremental, Key, Database.Option },
             (parsed, cancellation) => new BackupRun(Database.Of(parsed), ReadKey(parsed), time, Say)
                 .MakeAsync(parsed.GetRequiredValue(to), parsed.GetValue(keepDays), parsed.GetValue(incremental), cancellation));
 
-        yield return Running(new Command("backups", "Lists the backups of a place, the oldest first.") { From, Showing.Json }, async (parsed, cancellation) =>
+        yield return Running(new Command("backups", "Lists the backups in a location, oldest first.") { From, Showing.Json }, async (parsed, cancellation) =>
             output.Show(
                 parsed, await BackupPlace.Parse(parsed.GetRequiredValue(From)).ListAsync(cancellation), OpsJson.Default.IReadOnlyListString,
                 names => new Rows(names.Select(name => new Text(name)))));
 
         yield return Running(
-            new Command("restore", "Puts a backup in the place of the database, which is kept under another name. Stop the mesh first.")
+            new Command("restore", "Replaces the database with a backup, and keeps the old database under another name. Stop the mesh first.")
             {
                 Name, From, Key, Database.Option,
             },
@@ -53,15 +53,15 @@ internal static class BackupCommands
             {
                 var run = Restore(parsed);
                 var made = await run.RestoreAsync(cancellation);
-                Say($"The world is as it was at {made:u}. If there was another in its place, that is kept as the database {run.Former}.");
+                Say($"Restored the backup of {made:u}. The previous database, if there was one, is kept as {run.Former}.");
             });
 
         var metrics = new Option<string?>("--metrics")
         {
-            Description = "A file for the node exporter's textfile collector, such as /var/lib/node_exporter/backup.prom: says when the backup was made.",
+            Description = "Writes the backup's timestamp to this file for the node exporter's textfile collector, such as /var/lib/node_exporter/backup.prom.",
         };
         yield return Running(
-            new Command("verify", "Proves that a backup can be restored: does it in a database of its own on the same server, and drops that.")
+            new Command("verify", "Verifies a backup by restoring it into a temporary database on the same server.")
             {
                 Name, From, Key, Database.Option, metrics,
             },
@@ -70,15 +70,15 @@ internal static class BackupCommands
                 var made = await Restore(parsed).VerifyAsync(cancellation);
                 if (parsed.GetValue(metrics) is { } file)
                     await WriteMetricAsync(file, made, cancellation);
-                Say($"The backup of {made:u} can be restored: all rows came back as they were.");
+                Say($"The backup of {made:u} can be restored: all integrity checks passed.");
             });
 
         yield return Running(
-            new Command("fence", "After a restore by other means: nobody from before can write to the database. Stop the mesh first.") { Database.Option },
+            new Command("fence", "Fences off all earlier region owners after a restore with other tools. Stop the mesh first.") { Database.Option },
             async (parsed, cancellation) =>
             {
                 await Database.Of(parsed).ExecuteAsync(Fences.Raise(known: 0), cancellation);
-                Say("Nobody from before can write to the database.");
+                Say("Raised the fencing tokens: earlier region owners can no longer write to the database.");
             });
 
         Command Running(Command command, Func<ParseResult, CancellationToken, Task> act) => command.Running(errors, act);
@@ -91,14 +91,14 @@ internal static class BackupCommands
 
     private static string ReadKey(ParseResult parsed) => File.ReadAllText(parsed.GetRequiredValue(Key)).Trim() is { Length: >= KeyLengthMin } key
         ? key
-        : throw new CommandException(ExitCode.Usage, $"The key has less than {KeyLengthMin} characters. Make one with: openssl rand -base64 32");
+        : throw new CommandException(ExitCode.Usage, $"The key is shorter than {KeyLengthMin} characters. Create one with: openssl rand -base64 32");
 
     /// <summary>A proof that fails leaves the file alone: alerts ask how long ago the time in it is.</summary>
     private static async Task WriteMetricAsync(string file, DateTimeOffset made, CancellationToken cancellation)
     {
         // The collector takes only what ends with .prom, so it never reads half a file.
         const string Metric = "backup_last_success_timestamp_seconds";
-        var text = $"# HELP {Metric} When the newest backup was made that is known to restore.\n# TYPE {Metric} gauge\n{Metric} {made.ToUnixTimeSeconds()}\n";
+        var text = $"# HELP {Metric} Creation time of the newest verified backup.\n# TYPE {Metric} gauge\n{Metric} {made.ToUnixTimeSeconds()}\n";
         await File.WriteAllTextAsync(file + ".new", text, cancellation);
         File.Move(file + ".new", file, overwrite: true);
     }

@@ -37,7 +37,7 @@ internal sealed class BackupRun(Database world, string passphrase, TimeProvider 
             try
             {
                 await write(place);
-                say($"The database {world.Name} is backed up in {place}.");
+                say($"Backed up the database {world.Name} to {place}.");
             }
             catch (Exception problem) when (CommandException.CodeOf(problem) is not null)
             {

@@ -30,7 +30,7 @@ internal static class PostgresBackup
         var snapshot = await export.ExecuteScalarAsync(cancellation);
         var tables = await TablesAsync(connection, cancellation);
         if (!tables.Contains("public.region_fences") || !tables.Contains("public.players"))
-            throw new CommandException(ExitCode.Refused, $"The database {database.Name} has no tables of Planetary Survival.");
+            throw new CommandException(ExitCode.Refused, $"The database {database.Name} has no Planetary Survival tables.");
 
         await WriteAsync("\\set ON_ERROR_STOP on\nBEGIN;\n");
         await RunAsync(
@@ -121,7 +121,7 @@ internal static class PostgresBackup
         catch (Win32Exception problem)
         {
             var version = connection.PostgreSqlVersion.Major;
-            throw new CommandException(ExitCode.Refused, $"{name} is not there. Install PostgreSQL's client programs, version {version}.", problem);
+            throw new CommandException(ExitCode.Refused, $"Cannot start {name}. Install the PostgreSQL client tools, version {version}.", problem);
         }
     }
 }

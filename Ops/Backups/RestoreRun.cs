@@ -94,7 +94,7 @@ internal sealed class RestoreRun(Database world, string place, string? name, str
         var names = await shelf.ListAsync(cancellation);
         var chosen = name ?? names.LastOrDefault();
         if (chosen is null || !names.Contains(chosen))
-            throw new CommandException(ExitCode.Refused, $"There is no backup in {place}{(name is null ? "" : $" of the name {name}")}.");
+            throw new CommandException(ExitCode.Refused, $"No backup{(name is null ? "" : $" named {name}")} was found in {place}.");
 
         using var folder = new ScratchFolder();
         var file = folder.File(chosen);

@@ -35,7 +35,7 @@ internal static class SealedFile
         catch (Exception problem) when (problem is not OperationCanceledException)
         {
             throw new CommandException(
-                ExitCode.Refused, "The backup is damaged, or sealed with another key. Try the key of its time, its copy, or another backup.", problem);
+                ExitCode.Refused, "The backup is corrupt or was encrypted with another key. Try the key used at the time, a copy, or another backup.", problem);
         }
 
         await CopyAsync(path, passphrase, to, cancellation);
@@ -49,6 +49,6 @@ internal static class SealedFile
         var plain = (PgpLiteralData)new PgpObjectFactory(compressed.GetDataStream()).NextPgpObject();
         await plain.GetInputStream().CopyToAsync(to, BufferBytes, cancellation);
         if (!encrypted.Verify())
-            throw new PgpException("The proof of integrity does not fit.");
+            throw new PgpException("The integrity check failed.");
     }
 }

@@ -43,7 +43,7 @@ internal static class CompletionCommand
     {
         var shell = new Argument<string>("shell") { Description = "bash, zsh, fish or pwsh." };
         shell.AcceptOnlyFromAmong("bash", "zsh", "fish", "pwsh");
-        var command = new Command("completion", "Writes a script that has a shell complete commands and options: source <(ops completion bash)") { shell };
+        var command = new Command("completion", "Prints a shell completion script. Usage: source <(ops completion bash)") { shell };
         command.SetAction(parsed => output.Say(parsed.GetRequiredValue(shell) switch
         {
             "bash" => Bash,

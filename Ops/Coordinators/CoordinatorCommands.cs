@@ -13,7 +13,7 @@ internal static class CoordinatorCommands
     public static IEnumerable<Command> Create(IAnsiConsole output, IAnsiConsole errors)
     {
         yield return Asking(
-            new Command("map", "Shows the servers with their load, and who has which region.") { Showing.Json },
+            new Command("map", "Shows the servers with their load, and each region's owner and replica.") { Showing.Json },
             async (coordinator, parsed, cancellation) => output.Show(
                 parsed,
                 new MeshMap(
@@ -21,9 +21,9 @@ internal static class CoordinatorCommands
                     await WithClosuresAsync(parsed, await coordinator.ReadAsync("regions", OpsJson.Default.IReadOnlyListRegion, cancellation), cancellation)),
                 OpsJson.Default.MeshMap, map => CoordinatorTables.Of(map, knowsClosures: MeshApi.UsesGateway(parsed))));
 
-        var region = new Argument<string>("region") { Description = "Such as 0:12,-3,4." };
+        var region = new Argument<string>("region") { Description = "The region id, such as 0:12,-3,4." };
         yield return Asking(
-            new Command("region", "Shows a region and who has owned it so far.") { region, Showing.Json },
+            new Command("region", "Shows a region and its ownership history.") { region, Showing.Json },
             async (coordinator, parsed, cancellation) =>
             {
                 var history = await coordinator.ReadAsync($"regions/{Escaped(parsed, region)}", OpsJson.Default.RegionHistory, cancellation);
@@ -32,30 +32,30 @@ internal static class CoordinatorCommands
                 output.Show(parsed, history, OpsJson.Default.RegionHistory, shown => CoordinatorTables.Of(shown, knowsClosures: MeshApi.UsesGateway(parsed)));
             });
 
-        var by = new Option<string>("--by") { Description = "Who decides it; it is written down.", DefaultValueFactory = _ => Environment.UserName };
+        var by = new Option<string>("--by") { Description = "The responsible person, for the record.", DefaultValueFactory = _ => Environment.UserName };
         yield return Doing(
-            new Command("forfeit", "Opens a region without the journal that it waits for. What was played in its last seconds is lost.") { region, by },
+            new Command("forfeit", "Forces a closed region open without the journal it needs. Writes that only this journal holds are lost.") { region, by },
             HttpMethod.Put, parsed => $"regions/{Escaped(parsed, region)}/forfeit?by={Escaped(parsed, by)}",
-            parsed => $"Region {parsed.GetValue(region)} opens as the database has it.");
+            parsed => $"Region {parsed.GetValue(region)} will open from its checkpoint and any journals that are still readable.");
 
-        var server = new Argument<string>("server") { Description = "Such as game-server-1." };
+        var server = new Argument<string>("server") { Description = "The server's name, such as game-server-1." };
         yield return Doing(
-            new Command("drain", "Moves all regions away from a server and gives it none until it is undrained, not even after a new start.") { server },
-            HttpMethod.Put, Drain, parsed => $"{parsed.GetValue(server)} is being emptied. 'ops top' shows how far it is.");
+            new Command("drain", "Migrates all regions away from a server. It stays drained, even after a restart, until 'ops undrain'.") { server },
+            HttpMethod.Put, Drain, parsed => $"{parsed.GetValue(server)} is draining. 'ops top' shows the progress.");
         yield return Doing(
-            new Command("undrain", "Lets a server have regions again.") { server },
-            HttpMethod.Delete, Drain, parsed => $"{parsed.GetValue(server)} may have regions again.");
+            new Command("undrain", "Lets a drained server own regions again.") { server },
+            HttpMethod.Delete, Drain, parsed => $"{parsed.GetValue(server)} can own regions again.");
 
-        yield return new Command("balancing", "Whether regions are moved for a better balance.")
+        yield return new Command("balancing", "Pauses or resumes load balancing.")
         {
             Doing(
-                new Command("pause", "Moves none any more. Deaths, drains and missing backups are still seen to."),
+                new Command("pause", "Pauses load balancing. Failover, draining and the replacement of missing replicas continue."),
                 HttpMethod.Put, _ => "balancing/pause", _ => "Balancing is paused."),
-            Doing(new Command("resume", "Moves them again."), HttpMethod.Delete, _ => "balancing/pause", _ => "Balancing goes on."),
+            Doing(new Command("resume", "Resumes load balancing."), HttpMethod.Delete, _ => "balancing/pause", _ => "Balancing is resumed."),
         };
 
         yield return Asking(
-            new Command("plan", "Shows what the planner would do now, and why. Nothing is done.") { Showing.Json },
+            new Command("plan", "Shows the planner's next steps and their reasons (a dry run).") { Showing.Json },
             async (coordinator, parsed, cancellation) => output.Show(
                 parsed, await coordinator.ReadAsync("plan", OpsJson.Default.Plan, cancellation), OpsJson.Default.Plan, CoordinatorTables.Of));
 

@@ -13,7 +13,7 @@ internal static class CoordinatorTables
     public static IRenderable Of(IEnumerable<Server> servers)
     {
         // Twelve columns fit a terminal of 80 only without a frame.
-        var table = Cells.New("Server", "State", "Zone", "Owns", "Backs", "Players", "Busy", "Tick", "Cores", "MB", "Out", "In").NoBorder();
+        var table = Cells.New("Server", "State", "Zone", "Owns", "Repl", "Players", "Busy", "Tick", "Cores", "MB", "Out", "In").NoBorder();
         foreach (var (index, column) in table.Columns.Index())
             column.PadLeft(0).Alignment(index < 3 ? Justify.Left : Justify.Right);
         foreach (var server in servers)
@@ -25,12 +25,12 @@ internal static class CoordinatorTables
                 Number(server.SentMegabits, "0.0"), Number(server.ReceivedMegabits, "0.0"));
         }
 
-        return new Rows(table, new Text("Regions it owns and backs up; tick in ms at 99 %; out and in in Mbit/s.", new Style(decoration: Decoration.Dim)));
+        return new Rows(table, new Text("Owns, Repl: regions as owner, as replica. Tick: p99 in ms. Out, In: Mbit/s.", new Style(decoration: Decoration.Dim)));
     }
 
     public static IRenderable Of(IReadOnlyList<Region> regions, bool knowsClosures)
     {
-        var table = Cells.New("Region", "Owner", "Backup", "Epoch", "Players", "State");
+        var table = Cells.New("Region", "Owner", "Replica", "Epoch", "Players", "State");
         foreach (var region in regions)
         {
             table.AddRow(
@@ -40,7 +40,7 @@ internal static class CoordinatorTables
 
         return new Rows(table, knowsClosures
             ? MeshTables.Closures(regions.Select(region => (region.Id, region.Closed)))
-            : new Text("A coordinator does not know whether an owner keeps a region closed; the gateway does.", new Style(decoration: Decoration.Dim)));
+            : new Text("Only the gateway reports regions that their owner keeps closed; omit --coordinator for that.", new Style(decoration: Decoration.Dim)));
     }
 
     public static IRenderable Of(RegionHistory region, bool knowsClosures)
@@ -54,23 +54,23 @@ internal static class CoordinatorTables
 
         return new Rows(
             region.Now is { } now ? Of([now], knowsClosures) : new Text("The region is not active."),
-            region.Owners is null ? new Text("The database does not answer: who had it before is not known now.") : owners);
+            region.Owners is null ? new Text("The ownership history cannot be shown: the database is unavailable.") : owners);
     }
 
     public static IRenderable Of(Plan plan)
     {
-        var steps = Cells.New("Why", "What would be done");
+        var steps = Cells.New("Reason", "Step");
         foreach (var step in plan.Steps)
             steps.AddRow(Cells.Word(step.Reason), Cells.Word(step.What));
 
         return new Rows(
-            new Text(plan.BalancingPaused ? "Balancing is paused: nothing is moved for its sake." : "Balancing is on."),
-            plan.Steps.Count == 0 ? new Text("There is nothing to do.") : steps);
+            new Text(plan.BalancingPaused ? "Balancing is paused: balancing steps are not carried out." : "Balancing is on."),
+            plan.Steps.Count == 0 ? new Text("No steps are planned.") : steps);
     }
 
     private static string State(Region region, bool knowsClosures) =>
-        !region.Open ? "closed" : region.Moving ? "moving" : region.Dividing ? "dividing" : region.Uniting ? "uniting"
-        : region.Backup is not null && !region.BackupSynced ? "copying" : knowsClosures ? "open" : "assigned";
+        !region.Open ? "closed" : region.Moving ? "moving" : region.Dividing ? "splitting" : region.Uniting ? "merging"
+        : region.Backup is not null && !region.BackupSynced ? "syncing" : knowsClosures ? "open" : "assigned";
 
     private static Text Number(double value, string format) => new Text(value.ToString(format, CultureInfo.InvariantCulture)).RightJustified();
 }

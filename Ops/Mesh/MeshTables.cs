@@ -37,7 +37,7 @@ internal static class MeshTables
 
     public static Table Regions(IEnumerable<MeshRegion> regions)
     {
-        var table = Cells.New("Region", "Owner", "Backup", "Epoch", "Players");
+        var table = Cells.New("Region", "Owner", "Replica", "Epoch", "Players");
         foreach (var region in regions)
         {
             table.AddRow(

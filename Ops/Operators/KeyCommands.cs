@@ -13,24 +13,24 @@ internal static class KeyCommands
 {
     private const int DaysByDefault = 90;
 
-    private static readonly Argument<string> Id = new("id") { Description = "Which key, as 'key list' names it." };
+    private static readonly Argument<string> Id = new("id") { Description = "The key's id, as shown by 'ops key list'." };
 
     /// <param name="output">For what was found or done.</param>
     /// <param name="errors">For what went wrong.</param>
     public static Command Create(IAnsiConsole output, IAnsiConsole errors)
     {
-        var name = new Argument<string>("name") { Description = "Whose the key is: it is written down with all that is done with it." };
+        var name = new Argument<string>("name") { Description = "The key's owner. The audit log records this name with each action." };
         var role = new Option<OperatorRole>("--role")
         {
-            Description = "Service looks and changes nothing, Operator looks after players and servers, Admin gives keys to others as well.",
+            Description = "Service is read-only, Operator also manages players and servers, Admin also manages API keys.",
             Required = true,
         };
-        var days = new Option<int>("--days") { Description = "How long it is good.", DefaultValueFactory = _ => DaysByDefault };
-        var create = new Command("create", "Makes a key and shows it, once.") { name, role, days, Database.Option };
-        var list = new Command("list", "Shows all keys without their secrets.") { Database.Option, Showing.Json };
-        var rotate = new Command("rotate", "Gives a key another secret, and shows it once. The old one is good for a day more.") { Id, Database.Option };
-        var remove = new Command("remove", "Takes a key away at once.") { Id, Database.Option };
-        return new Command("key", "Says who may look after the mesh through the gateway.")
+        var days = new Option<int>("--days") { Description = "The key's lifetime in days.", DefaultValueFactory = _ => DaysByDefault };
+        var create = new Command("create", "Creates an API key and prints it once.") { name, role, days, Database.Option };
+        var list = new Command("list", "Lists all API keys, without their secrets.") { Database.Option, Showing.Json };
+        var rotate = new Command("rotate", "Rotates a key's secret and prints it once. The old secret stays valid for one day.") { Id, Database.Option };
+        var remove = new Command("remove", "Revokes an API key immediately.") { Id, Database.Option };
+        return new Command("key", "Manages the API keys for the gateway.")
         {
             create.Running(errors, async (parsed, cancellation) =>
             {
@@ -57,7 +57,7 @@ internal static class KeyCommands
                 await using var database = Open(parsed);
                 if (!await ApiKeyRows.RemoveAsync(database, parsed.GetRequiredValue(Id), cancellation))
                     throw Unknown(parsed);
-                output.Say("Nobody gets in with it any more.");
+                output.Say("The API key is revoked.");
             }),
         };
     }
@@ -66,7 +66,7 @@ internal static class KeyCommands
 
     private static Table Table(IReadOnlyList<ApiKeyRow> keys)
     {
-        var table = Cells.New("Id", "Name", "Role", "Made", "Good until", "Used");
+        var table = Cells.New("Id", "Name", "Role", "Created", "Expires", "Last used");
         foreach (var key in keys)
             table.AddRow(Cells.Word(key.Id), Cells.Word(key.Name), Cells.Word(key.Role), Day(key.MadeAt), Day(key.ExpiresAt), Day(key.UsedAt));
         return table;
@@ -75,5 +75,5 @@ internal static class KeyCommands
     private static Text Day(DateTime? time) => Cells.Word(time?.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture), "never");
 
     private static CommandException Unknown(ParseResult parsed) =>
-        new(ExitCode.Refused, $"There is no key {parsed.GetRequiredValue(Id)}, or it has run out.");
+        new(ExitCode.Refused, $"API key {parsed.GetRequiredValue(Id)} does not exist or has expired.");
 }

@@ -8,16 +8,16 @@ namespace PlanetarySurvival.Ops.Players;
 /// <summary><c>ops player export</c>, <c>player delete</c> and <c>reseal</c>.</summary>
 internal static class PlayerCommands
 {
-    private static readonly Argument<string> Name = new("name") { Description = "The name that the player logs in with." };
+    private static readonly Argument<string> Name = new("name") { Description = "The player's login name." };
 
     /// <param name="output">For what was found or done.</param>
     /// <param name="errors">For what went wrong.</param>
     public static IEnumerable<Command> Create(IAnsiConsole output, IAnsiConsole errors)
     {
-        var export = new Command("export", "Writes what the database has about a player, as JSON.") { Name, Database.Option };
-        var yes = new Option<bool>("--yes") { Description = "Says that it is meant: there is no way back." };
-        var delete = new Command("delete", "Deletes a player's account and all that the database has about the player.") { Name, yes, Database.Option };
-        yield return new Command("player", "Shows or deletes what there is about one player.")
+        var export = new Command("export", "Exports a player's personal data as JSON.") { Name, Database.Option };
+        var yes = new Option<bool>("--yes") { Description = "Confirms the deletion, which cannot be undone." };
+        var delete = new Command("delete", "Deletes a player's account and personal data.") { Name, yes, Database.Option };
+        yield return new Command("player", "Exports or deletes a player's data.")
         {
             export.Running(errors, async (parsed, cancellation) =>
             {
@@ -31,22 +31,22 @@ internal static class PlayerCommands
                 await using var database = Open(parsed);
                 var player = await FindAsync(parsed, cancellation);
                 if (!parsed.GetValue(yes))
-                    throw new CommandException(ExitCode.Usage, "There is no way back, so nothing was deleted yet. Say --yes if you mean it.");
+                    throw new CommandException(ExitCode.Usage, "Nothing was deleted. Deletion cannot be undone; pass --yes to confirm it.");
                 if (!await PlayerRows.TryDeleteAsync(database, player, cancellation))
                     throw new CommandException(ExitCode.Refused, PlayerRows.IsHere);
-                output.Say($"{parsed.GetRequiredValue(Name)} is deleted. What the player built stays, under the number {player:x16}.");
+                output.Say($"Deleted {parsed.GetRequiredValue(Name)}. The player's structures remain, under the player id {player:x16}.");
             }),
         };
 
-        var keys = new Option<string>("--keys-file") { Description = "A file with the gateways' Accounts:Keys, the newest first.", Required = true };
-        yield return new Command("reseal", "Seals all passwords in the database with the newest key, so that older ones can go.") { keys, Database.Option }
+        var keys = new Option<string>("--keys-file") { Description = "A file with the gateways' Accounts:Keys, newest first.", Required = true };
+        yield return new Command("reseal", "Re-encrypts all password hashes with the newest key, so that older keys can be removed.") { keys, Database.Option }
             .Running(errors, async (parsed, cancellation) =>
             {
                 var seal = AccountSeal.Of(await File.ReadAllTextAsync(parsed.GetRequiredValue(keys), cancellation))
-                    ?? throw new CommandException(ExitCode.Usage, $"The file with the keys must hold {AccountSeal.Rule}.");
+                    ?? throw new CommandException(ExitCode.Usage, $"The file given by --keys-file must contain {AccountSeal.Rule}.");
                 await using var database = Open(parsed);
                 var (count, problems) = await Resealing.RunAsync(database, seal, cancellation);
-                output.Say($"{count} passwords were sealed anew.");
+                output.Say($"Re-encrypted {count} password hashes.");
                 if (problems.Count > 0)
                     throw new CommandException(ExitCode.Refused, string.Join('\n', problems));
             });
@@ -57,5 +57,5 @@ internal static class PlayerCommands
     private static async Task<long> FindAsync(ParseResult parsed, CancellationToken cancellation) => (long?)await Database.Of(parsed).ReadAsync(
         AccountsSql.IdByName, cancellation, parsed.GetRequiredValue(Name).ToLowerInvariant()) ?? throw Unknown(parsed);
 
-    private static CommandException Unknown(ParseResult parsed) => new(ExitCode.Refused, $"There is no player {parsed.GetRequiredValue(Name)}.");
+    private static CommandException Unknown(ParseResult parsed) => new(ExitCode.Refused, $"Player {parsed.GetRequiredValue(Name)} does not exist.");
 }

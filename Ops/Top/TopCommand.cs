@@ -17,9 +17,13 @@ internal static class TopCommand
     /// <param name="errors">For what went wrong.</param>
     public static Command Create(IAnsiConsole output, IAnsiConsole errors)
     {
-        var sort = new Option<TopOrder>("--sort") { Description = "What the servers are sorted by, the most first.", DefaultValueFactory = _ => TopOrder.Busy };
-        var once = new Option<bool>("--once") { Description = "Shows it once. So does --json, and whatever is no terminal." };
-        return new Command("top", "Shows servers with their load, the busiest regions and what alerts fire, each second anew.") { sort, once, Showing.Json }
+        var sort = new Option<TopOrder>("--sort")
+        {
+            Description = "The column to sort servers by. Numbers are sorted in descending order.",
+            DefaultValueFactory = _ => TopOrder.Busy,
+        };
+        var once = new Option<bool>("--once") { Description = "Prints once and exits. Implied by --json and by a non-interactive terminal." };
+        return new Command("top", "Shows server load, the busiest regions and firing alerts, refreshed every second.") { sort, once, Showing.Json }
             .Asking(MeshApi.CoordinatorOptions)
             .Running(errors, async (parsed, cancellation) =>
             {

@@ -31,7 +31,7 @@ internal static class TopTables
         if (report.Alerts is not { } alerts)
             return new Text(report.Problem ?? "", new Style(Color.Yellow));
         if (alerts.Count == 0)
-            return new Text("No alert fires.", new Style(Color.Green));
+            return new Text("No alerts are firing.", new Style(Color.Green));
 
         return new Rows(alerts.SelectMany(alert => new[]
         {

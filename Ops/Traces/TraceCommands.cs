@@ -16,13 +16,13 @@ internal static class TraceCommands
     /// <param name="errors">For what went wrong.</param>
     public static Command Create(IAnsiConsole output, IAnsiConsole errors)
     {
-        var whose = new Argument<string>("whose")
+        var whose = new Argument<string>("player-or-transfer")
         {
-            Description = "A player's name or number, whose newest transfers are shown; or a transfer's id, such as 0:0,4,0@3#17.",
+            Description = "A player's name or id, to show the latest transfers; or a transfer id, such as 0:0,4,0@3#17.",
         };
-        return new Command("trace", "Shows what became of something.")
+        return new Command("trace", "Looks up recorded events and their trace ids.")
         {
-            new Command("transfer", "Shows a player's way through the servers, the newest step last, with the id of each step's trace.")
+            new Command("transfer", "Shows a player's transfers between regions and servers, oldest first, with their trace ids.")
             {
                 whose, Database.Option, Showing.Json,
             }.Running(errors, async (parsed, cancellation) =>
@@ -30,7 +30,7 @@ internal static class TraceCommands
                 await using var database = NpgsqlDataSource.Create(Database.Of(parsed).Settings);
                 var steps = await ReadAsync(database, parsed.GetRequiredValue(whose), cancellation);
                 if (steps.Count == 0)
-                    throw new CommandException(ExitCode.Refused, $"No transfer of {parsed.GetRequiredValue(whose)} is known. They are kept for 30 days.");
+                    throw new CommandException(ExitCode.Refused, $"No transfer found for {parsed.GetRequiredValue(whose)}. Transfers are kept for 30 days.");
                 output.Show(parsed, steps, OpsJson.Default.IReadOnlyListTransferStep, Table);
             }),
         };
@@ -78,7 +78,7 @@ internal static class TraceCommands
 
     private static Table Table(IReadOnlyList<TransferStep> steps)
     {
-        var table = Cells.New("When", "Player", "From", "On", "To", "On", "Took", "Outcome", "Trace");
+        var table = Cells.New("Time", "Player", "From", "Server", "To", "Server", "Duration", "Outcome", "Trace");
         foreach (var step in steps)
         {
             table.AddRow(

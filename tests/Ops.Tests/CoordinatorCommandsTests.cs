@@ -11,7 +11,7 @@ public class CoordinatorCommandsTests
 
         var (code, output, errors) = await RunAsync("drain", "game-server-1", "--coordinator", coordinator.Address, "--secret", "a long secret");
         Assert.Equal((0, ""), (code, errors));
-        Assert.StartsWith("game-server-1 is being emptied.", output);
+        Assert.StartsWith("game-server-1 is draining.", output);
         Assert.StartsWith("PUT /v1/mesh/servers/game-server-1/drain HTTP/1.1", coordinator.Asked);
         Assert.Contains("Authorization: Bearer a long secret", coordinator.Asked);
 
@@ -36,7 +36,7 @@ public class CoordinatorCommandsTests
 
         var (code, output, errors) = await RunAsync("forfeit", "0:-1,3,0", "--by", "ada & co", "--coordinator", coordinator.Address);
         Assert.Equal((0, ""), (code, errors));
-        Assert.StartsWith("Region 0:-1,3,0 opens", output);
+        Assert.StartsWith("Region 0:-1,3,0 will open", output);
         Assert.StartsWith("PUT /v1/mesh/regions/0%3A-1%2C3%2C0/forfeit?by=ada%20%26%20co HTTP/1.1", coordinator.Asked);
     }
 
@@ -115,8 +115,8 @@ public class CoordinatorCommandsTests
 
     [Theory]
     [InlineData("404 Not Found", """{"detail":"There is no server 'x'."}""", "There is no server 'x'.")]
-    [InlineData("401 Unauthorized", "", "asks for the mesh's secret")]
-    [InlineData("500 Oh", "<html>", "answered 500 Oh")]
+    [InlineData("401 Unauthorized", "", "requires the mesh secret")]
+    [InlineData("500 Oh", "<html>", "returned 500 Oh")]
     public async Task What_the_coordinator_refuses_is_said_and_exit_code_3(string status, string answer, string said)
     {
         await using var coordinator = CannedServer.Json(answer, status);

@@ -46,7 +46,7 @@ public class MeshCommandTests
     {
         var (code, output, errors) = await RunAsync("mesh", "--gateway", $"http://127.0.0.1:{ClosedPort()}");
         Assert.Equal((2, ""), (code, output));
-        Assert.StartsWith("No gateway answers at http://127.0.0.1:", errors);
+        Assert.StartsWith("Cannot reach the gateway at http://127.0.0.1:", errors);
     }
 
     [Theory]
@@ -64,7 +64,7 @@ public class MeshCommandTests
         await using var gateway = CannedServer.Json(body);
         var (code, output, errors) = await RunAsync("mesh", "--gateway", gateway.Address);
         Assert.Equal((3, ""), (code, output));
-        Assert.Contains("does not speak like a gateway", errors);
+        Assert.Contains("is not a valid gateway response", errors);
     }
 
     [Theory]
@@ -76,14 +76,14 @@ public class MeshCommandTests
         await using var gateway = new CannedServer(answer);
         var (code, _, errors) = await RunAsync("mesh", "--gateway", gateway.Address);
         Assert.Equal(3, code);
-        Assert.Contains("does not speak like a gateway", errors);
+        Assert.Contains("is not a valid gateway response", errors);
     }
 
     [Theory]
     [InlineData("401 Unauthorized", "--token")]
     [InlineData("403 Forbidden", "--token")]
-    [InlineData("404 Not Found", "is it a gateway?")]
-    [InlineData("503 Service Unavailable", "answered 503 Service Unavailable")]
+    [InlineData("404 Not Found", "Check that it is a gateway.")]
+    [InlineData("503 Service Unavailable", "returned 503 Service Unavailable")]
     public async Task An_error_is_told_with_what_to_do(string status, string hint)
     {
         await using var gateway = CannedServer.Json("{}", status);

@@ -21,11 +21,11 @@ public sealed class SayCommandTests
         var away = await SayAsync("Hello?", $"localhost:{redis.Port},password=secret");
 
         Assert.Equal((3, ""), (nobody.Code, nobody.Output));
-        Assert.StartsWith("Nobody was told: no game server listens", nobody.Errors);
-        Assert.Equal((0, "Game servers that tell it to their players: 1.\n", ""), (somebody.Code, somebody.Output, somebody.Errors));
+        Assert.StartsWith("The announcement was not delivered: no game server is subscribed", nobody.Errors);
+        Assert.Equal((0, "Game servers that received the announcement: 1.\n", ""), (somebody.Code, somebody.Output, somebody.Errors));
         Assert.Equal("The mesh restarts at noon.", await heard.Task);
         Assert.Equal((2, ""), (away.Code, away.Output));
-        Assert.StartsWith($"Nobody was told: Redis does not answer at localhost:{redis.Port}.", away.Errors);
+        Assert.StartsWith($"The announcement was not delivered: Redis at localhost:{redis.Port} is unreachable.", away.Errors);
     }
 
     [Theory]

@@ -73,7 +73,7 @@ public sealed class BackupCommandsTests(BackedUpWorld world) : IClassFixture<Bac
         var made = BackupPlace.TimeOf(Path.GetFileName(backup))!.Value.ToUnixTimeSeconds();
         Assert.EndsWith($"\nbackup_last_success_timestamp_seconds {made}\n", said);
         Assert.Equal(3, torn.Code);
-        Assert.Contains("damaged", torn.Errors);
+        Assert.Contains("corrupt", torn.Errors);
         Assert.Equal(said, await File.ReadAllTextAsync(metrics, TestContext.Current.CancellationToken));
         Assert.Equal(databases, await DatabasesAsync(database));
     }
@@ -131,11 +131,11 @@ public sealed class BackupCommandsTests(BackedUpWorld world) : IClassFixture<Bac
     {
         var (database, place, empty) = (await world.CreateAsync(), world.NewPlace(), await world.CreateEmptyAsync());
 
-        await AssertAsync(3, "no tables of Planetary Survival", "backup", "--database", empty, "--to", place);
+        await AssertAsync(3, "no Planetary Survival tables", "backup", "--database", empty, "--to", place);
         await AssertAsync(3, "does not exist", "backup", "--database", $"{database};Database=nowhere", "--to", place);
         await AssertAsync(2, "127.0.0.1:1", "backup", "--database", "Host=127.0.0.1;Port=1;Database=world;Username=x", "--to", place);
         await AssertAsync(1, "--database 'Host=", "backup", "--database", "here", "--to", place);
-        await AssertAsync(3, "There is no backup", "verify", "--database", database, "--from", place);
+        await AssertAsync(3, "No backup was found", "verify", "--database", database, "--from", place);
 
         async Task AssertAsync(int code, string said, params string[] args)
         {

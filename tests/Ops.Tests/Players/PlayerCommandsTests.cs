@@ -97,9 +97,9 @@ public sealed class PlayerCommandsTests(BackedUpWorld world) : IClassFixture<Bac
         var first = await OpsAsync("reseal", "--keys-file", file, "--database", database);
         var again = await OpsAsync("reseal", "--keys-file", file, "--database", database);
 
-        Assert.Equal((3, "1100 passwords were sealed anew.\n"), (first.Code, first.Output));
+        Assert.Equal((3, "Re-encrypted 1100 password hashes.\n"), (first.Code, first.Output));
         Assert.Contains("player 0000000000000007", first.Errors);
-        Assert.Equal("0 passwords were sealed anew.\n", again.Output);
+        Assert.Equal("Re-encrypted 0 password hashes.\n", again.Output);
         var stored = await BackedUpWorld.ScalarAsync<string>(database, "SELECT password FROM accounts WHERE player = 1100");
         Assert.Equal("$argon2id$1100", AccountSeal.Of(Key)!.Open(1100, stored));
     }
