@@ -1,4 +1,4 @@
-# For azd (Azure Developer CLI). docs/deploy.md says what comes of it: everything but the game traffic itself.
+# For azd (Azure Developer CLI). The resulting deployment cannot carry the UDP game traffic; see docs/deploy.md.
 name: planetary-survival
 services:
   app:

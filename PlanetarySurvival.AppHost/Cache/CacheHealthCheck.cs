@@ -23,7 +23,7 @@ internal static class CacheHealthCheck
 
             var answer = new byte[5];
             await stream.ReadExactlyAsync(answer, limit.Token);
-            return answer.AsSpan().SequenceEqual("+PONG"u8) ? HealthCheckResult.Healthy() : HealthCheckResult.Unhealthy("The answer to PING is not PONG.");
+            return answer.AsSpan().SequenceEqual("+PONG"u8) ? HealthCheckResult.Healthy() : HealthCheckResult.Unhealthy("The reply to PING was not PONG.");
         }
         catch (Exception problem) when (problem is SocketException or IOException)
         {
@@ -31,7 +31,7 @@ internal static class CacheHealthCheck
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            return HealthCheckResult.Unhealthy("PING is not answered.");
+            return HealthCheckResult.Unhealthy("PING to the cache timed out.");
         }
     }
 }

@@ -24,7 +24,7 @@ internal static class CacheSetup
         var port = launch.Ports.TakeOrMove("cache", "tcp", Port);
 
         if (launch.Ports.HasMoved(port, Port))
-            launch.Remarks.Add($"The cache listens on port {port}, since {Port} is taken.");
+            launch.Remarks.Add($"The cache listens on port {port} because port {Port} is in use.");
 
         if (ContainerEngines.OfOrchestrator is not null)
             return builder.Connect(name, builder.AddContainer("redis", Image, ImageTag).WithEndpoint(port, Port, "tcp", "tcp", isProxied: false));
@@ -34,7 +34,7 @@ internal static class CacheSetup
         return builder.Connect(name, builder.AddExecutable("redis", command, "/", arguments).WithEndpoint(port, port, "tcp", "tcp", isProxied: false));
     }
 
-    /// <summary>Deployed it keeps what it holds, as the specification wants it: what can be rebuilt need not be.</summary>
+    /// <summary>When deployed, Redis persists its data, so that the cache need not be rebuilt after a restart.</summary>
     private static IResourceBuilder<ContainerResource> AddDeployedCache(this IDistributedApplicationBuilder builder) =>
         builder.AddContainer("redis", Image, ImageTag)
             .WithEndpoint(Port, Port, "tcp", "tcp", isProxied: false)
@@ -47,7 +47,7 @@ internal static class CacheSetup
 
         if (ContainerEngines.FindCommand("redis-server") is { } redis)
         {
-            launch.Remarks.Add($"Cache: Redis of this machine ({redis}).");
+            launch.Remarks.Add($"Cache: Redis, installed locally ({redis}).");
             return (redis, ["--port", number, "--bind", "127.0.0.1", "--save", "", "--appendonly", "no", "--dir", Path.GetTempPath()]);
         }
 

@@ -11,7 +11,7 @@ internal static class CoordinatorSetup
     private const int RaftPort = 7946;
     private const int PortStep = 10;
 
-    // What the specification says: each pod has all ports to itself.
+    // The fixed ports of a deployment, where each pod has its own address.
     private const int DeployedHttpPort = 8080;
     private const int DeployedGrpcPort = 9090;
     private const string DeployedFolder = "/data";

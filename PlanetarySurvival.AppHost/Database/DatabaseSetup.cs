@@ -32,7 +32,7 @@ internal static class DatabaseSetup
         var port = launch.Ports.TakeOrMove("database", "tcp", Port);
 
         if (launch.Ports.HasMoved(port, Port))
-            launch.Remarks.Add($"The database listens on port {port}, since {Port} is taken.");
+            launch.Remarks.Add($"The database listens on port {port} because port {Port} is in use.");
 
         if (begunWith is null && ContainerEngines.OfOrchestrator is not null)
             return builder.AddCockroach(name, launch, port);

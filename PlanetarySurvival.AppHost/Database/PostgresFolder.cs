@@ -101,7 +101,7 @@ internal sealed class PostgresFolder(string folder, PostgresPrograms programs)
         while (Processes.In(folder).ToList() is { Count: > 0 } workers)
         {
             if (waited.Elapsed > LeftoverTime)
-                throw new DistributedApplicationException($"Process {workers[0]} is still at work in '{folder}'. End it and start again.");
+                throw new DistributedApplicationException($"Process {workers[0]} is still using '{folder}'. Stop it and start again.");
 
             await Task.Delay(TimeSpan.FromMilliseconds(100), cancellationToken);
         }

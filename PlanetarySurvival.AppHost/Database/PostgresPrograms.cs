@@ -36,23 +36,23 @@ internal sealed class PostgresPrograms
             if (ContainerEngines.FindIn(folder, "postgres") is not null && ContainerEngines.FindIn(folder, "initdb") is not null
                 && (majorVersion is null || MajorVersion(folder) == majorVersion))
             {
-                return new PostgresPrograms(folder, $"of this machine ({folder})");
+                return new PostgresPrograms(folder, $"installed locally ({folder})");
             }
         }
 
         if (majorVersion is not null && majorVersion != PostgresPackage.MajorVersion)
             throw new DistributedApplicationException(
-                $"The world was begun with PostgreSQL {majorVersion}, which is not on this machine any more. " +
+                $"The world was created with PostgreSQL {majorVersion}, which is no longer installed. " +
                 $"Install it again (Debian: apt-get install postgresql-{majorVersion}), or discard the world with --fresh.");
 
         if (PostgresPackage.Find(toolFolder) is { } package)
             return new PostgresPrograms(package.BinFolder, $"from {package.Name}", package);
 
         throw new DistributedApplicationException(
-            "There is nothing on this machine to keep the world in. One of these is enough:" + Environment.NewLine
-            + "  a container engine that runs (docker or podman), for CockroachDB;" + Environment.NewLine
+            "No database is available on this machine. Install one of these:" + Environment.NewLine
+            + "  a running container engine (docker or podman), for CockroachDB;" + Environment.NewLine
             + "  PostgreSQL (Debian, Ubuntu: apt-get install postgresql; macOS: brew install postgresql);" + Environment.NewLine
-            + "  micromamba, mamba, conda or npm, with which PostgreSQL is then fetched by itself.");
+            + "  micromamba, mamba, conda or npm, which the AppHost then uses to download PostgreSQL.");
     }
 
     /// <summary>Fetches the package if it is needed and not there.</summary>

@@ -26,7 +26,7 @@ internal sealed class ChartFolder(string deploy, string chart)
         if (ContainerEngines.FindCommand("helm") is { } helm)
             Array.ForEach(Environments, environment => Render(helm, environment));
         else
-            Console.Error.WriteLine("The chart is whole, but rendered/ was not written: that takes Helm, which is not on this machine.");
+            Console.Error.WriteLine("The chart is complete, but rendered/ was not written because Helm is not installed.");
     }
 
     // Read whole before it is written: the two folders may be the same one.
@@ -43,7 +43,7 @@ internal sealed class ChartFolder(string deploy, string chart)
         var objects = process.StandardOutput.ReadToEnd().ReplaceLineEndings("\n");
         process.WaitForExit();
         if (process.ExitCode != 0)
-            throw new DistributedApplicationException($"Helm refuses the chart with the values of {environment}; it has said why.");
+            throw new DistributedApplicationException($"Helm failed to render the chart with the {environment} values; see its output above.");
 
         // Versions of Helm differ in the empty lines between objects.
         Write(Path.Combine(chart, "rendered", environment, "objects.yaml"), string.Join("\n---\n", objects.Split("\n---\n").Select(one => one.Trim())) + "\n");

@@ -20,7 +20,7 @@ internal sealed partial class ChartWriter(string folder, DistributedApplicationE
     {
         var (templates, chart) = (Path.Combine(folder, "templates"), Path.Combine(folder, "Chart.yaml"));
         if (Directory.Exists(templates) && !File.Exists(chart))
-            throw new DistributedApplicationException($"'{folder}' has templates and no Chart.yaml: they are not a chart's, and are not replaced.");
+            throw new DistributedApplicationException($"Refusing to overwrite '{folder}': it has a templates folder but no Chart.yaml, so it is not a chart.");
 
         var described = new List<(KubernetesResource Objects, Dictionary<string, string> Settings)>();
         foreach (var program in programs.OrderBy(program => program.Name, StringComparer.Ordinal))
@@ -37,7 +37,7 @@ internal sealed partial class ChartWriter(string folder, DistributedApplicationE
             name = "planetary-survival",
             version = Version,
             kubeVersion = ">= 1.18.0-0",
-            description = "The mesh of game servers of Planetary Survival",
+            description = "The Planetary Survival game server mesh",
             type = "application",
             keywords = (string[])["aspire", "kubernetes"],
             appVersion = Version,

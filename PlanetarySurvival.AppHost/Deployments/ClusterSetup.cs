@@ -17,7 +17,7 @@ internal static class ClusterSetup
         {
             await new ChartWriter(output, step.ExecutionContext).WriteAsync(step.Model.Resources.OfType<ProjectResource>(), step.CancellationToken);
             new ChartFolder(Path.Combine(builder.AppHostDirectory, "..", "deploy"), output).Complete();
-            Console.WriteLine($"The chart is in {output}.");
+            Console.WriteLine($"Wrote the chart to {output}.");
         }, requiredBy: WellKnownPipelineSteps.Publish);
     }
 

@@ -8,7 +8,7 @@ internal static class KubernetesShapes
 {
     private const string RoleLabel = "planetary-survival/role";
 
-    // The user of the specification; the images run as whoever is asked.
+    // The non-root user of all pods; the images run under any user id.
     private const int User = 1000;
 
     // Kubernetes would wait five minutes before it gives up the pods of a node that is lost.
@@ -72,7 +72,7 @@ internal static class KubernetesShapes
         return secret;
     }
 
-    /// <summary>One address for all pods that are ready, by a name that the specification gives.</summary>
+    /// <summary>One address for all pods that are ready. Its name is a released interface.</summary>
     public static void AlsoKnownAs(this KubernetesResource resource, string name, params string[] endpoints)
     {
         var own = resource.Service.Spec;

@@ -65,7 +65,7 @@ internal static partial class ShortCommand
 
     private static partial class Log
     {
-        [LoggerMessage(LogLevel.Information, "{Line}")]
+        [LoggerMessage(5020, LogLevel.Information, "{Line}")]
         public static partial void Said(ILogger logger, string line);
     }
 }

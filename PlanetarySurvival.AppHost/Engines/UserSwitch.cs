@@ -41,7 +41,7 @@ internal sealed class UserSwitch
         }
 
         throw new DistributedApplicationException(
-            "PostgreSQL refuses to run as root, and this machine lets root neither use 'unshare --user' nor 'setpriv'. Start as another user.");
+            "PostgreSQL cannot run as root, and neither 'unshare --user' nor 'setpriv' works on this machine. Start as another user.");
     }
 
     /// <summary>Gives files to whom the command runs as.</summary>

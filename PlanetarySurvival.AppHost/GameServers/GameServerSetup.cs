@@ -13,7 +13,7 @@ internal static class GameServerSetup
     private const int GrpcPort = 9190;
     private const int PortStep = 10;
 
-    // What the specification says: each pod has all ports to itself.
+    // The fixed ports of a deployment, where each pod has its own address.
     private const int DeployedGossipPort = 7946;
     private const int DeployedHttpPort = 8080;
     private const int DeployedTelemetryPort = 8081;

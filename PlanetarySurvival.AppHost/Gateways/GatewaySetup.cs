@@ -11,7 +11,7 @@ internal static class GatewaySetup
     private const int EdgePort = 7770;
     private const int DeployedTelemetryPort = 8081;
 
-    // The port that the specification gives players; on one machine the first game server has it.
+    // The public port for players in a deployment; locally, the first game server uses it.
     private const int DeployedEdgePort = 7777;
 
     // As cert-manager and "kubectl create secret tls" fill it.

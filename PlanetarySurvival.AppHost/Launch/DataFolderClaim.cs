@@ -27,7 +27,7 @@ internal sealed class DataFolderClaim : IHostedService, IDisposable
         }
         catch (Exception problem) when (problem is IOException or UnauthorizedAccessException)
         {
-            throw new DistributedApplicationException($"The data folder '{folder}' cannot be made: {problem.Message} Name another with --data FOLDER.");
+            throw new DistributedApplicationException($"Cannot create the data folder '{folder}': {problem.Message} Choose another with --data FOLDER.");
         }
 
         try
@@ -38,13 +38,13 @@ internal sealed class DataFolderClaim : IHostedService, IDisposable
         }
         catch (UnauthorizedAccessException problem)
         {
-            throw new DistributedApplicationException($"The data folder '{folder}' cannot be written: {problem.Message} Name another with --data FOLDER.");
+            throw new DistributedApplicationException($"Cannot write to the data folder '{folder}': {problem.Message} Choose another with --data FOLDER.");
         }
         catch (IOException)
         {
             throw new DistributedApplicationException(
-                $"Planetary Survival is running already with the data folder '{folder}'{Holder(folder)}. "
-                + "Stop it first (Ctrl+C in its terminal), or start a second world beside it with --data FOLDER --ports free.");
+                $"Planetary Survival is already running with the data folder '{folder}'{Holder(folder)}. "
+                + "Stop it first (Ctrl+C in its terminal), or start a second world with --data FOLDER --ports free.");
         }
     }
 

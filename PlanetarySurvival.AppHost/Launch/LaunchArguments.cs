@@ -8,15 +8,15 @@ internal static class LaunchArguments
 
         Usage: dotnet run --project PlanetarySurvival.AppHost -- [options]
 
-          --bots N             bots that play (default 24; 0 for none)
-          --servers N          game servers (default 3, at most 16)
+          --bots N             number of bots (default 24; 0 for none)
+          --servers N          number of game servers (default 3, at most 16)
           --data FOLDER        where the world, secrets and logs are kept (default .data)
           --fresh              discard the world and start a new one
           --ports free         use any free ports instead of the fixed ones
-          --no-monitoring      leave out Prometheus, Alertmanager and Grafana
-          --monitoring         include them (the default)
+          --no-monitoring      do not start Prometheus, Alertmanager and Grafana
+          --monitoring         start them (the default)
           --publisher KIND     run nothing; write the Aspire manifest (manifest) or the Helm chart (kubernetes)
-          --output-path PATH   where the publisher writes
+          --output-path PATH   output file or folder of the publisher
           --help               show this text
 
         Any other setting can be given as --Section:Key=value. See docs/apphost.md.
@@ -45,7 +45,7 @@ internal static class LaunchArguments
             var name = args[i].Split('=')[0];
 
             if (!name.StartsWith("--", StringComparison.Ordinal) || (!Known.Contains(name) && !Passed.Contains(name) && !name.Contains(':')))
-                throw new DistributedApplicationException($"'{args[i]}' is not understood.{Environment.NewLine}{Environment.NewLine}{Help}");
+                throw new DistributedApplicationException($"Unknown argument '{args[i]}'.{Environment.NewLine}{Environment.NewLine}{Help}");
 
             if (args[i].Contains('='))
                 normalised.Add(args[i]);
@@ -54,7 +54,7 @@ internal static class LaunchArguments
             else if (i + 1 < args.Length && !args[i + 1].StartsWith("--", StringComparison.Ordinal))
                 normalised.Add($"{name}={args[++i]}");
             else
-                throw new DistributedApplicationException($"'{name}' needs a value after it.");
+                throw new DistributedApplicationException($"'{name}' requires a value.");
         }
 
         // A step belongs to publishing, and Aspire would otherwise run the application.

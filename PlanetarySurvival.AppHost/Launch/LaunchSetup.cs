@@ -63,21 +63,21 @@ internal static class LaunchSetup
         null or "default" => configuration["Pipeline:Step"] != "publish-manifest",
         "kubernetes" => true,
         "manifest" => false,
-        var other => throw new DistributedApplicationException($"'--publisher {other}' is not understood: it is 'manifest' or 'kubernetes'."),
+        var other => throw new DistributedApplicationException($"'--publisher {other}' is invalid; expected 'manifest' or 'kubernetes'."),
     };
 
     private static bool Switch(IConfiguration configuration, string name, bool standard) => configuration[name] switch
     {
         null => standard,
         var text when bool.TryParse(text, out var isOn) => isOn,
-        var text => throw new DistributedApplicationException($"'--{name}={text}' is not understood: it is 'true' or 'false'."),
+        var text => throw new DistributedApplicationException($"'--{name}={text}' is invalid; expected 'true' or 'false'."),
     };
 
     private static bool IsFree(string? ports) => ports switch
     {
         null or "fixed" => false,
         "free" => true,
-        _ => throw new DistributedApplicationException($"'--ports {ports}' is not understood: it is 'fixed' or 'free'."),
+        _ => throw new DistributedApplicationException($"'--ports {ports}' is invalid; expected 'fixed' or 'free'."),
     };
 
     private static int Number(IConfiguration configuration, string name, int standard, int min, int max)
@@ -87,6 +87,6 @@ internal static class LaunchSetup
 
         return int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) && number >= min && number <= max
             ? number
-            : throw new DistributedApplicationException($"'--{name} {text}' is not understood: it is a number from {min} to {max}.");
+            : throw new DistributedApplicationException($"'--{name} {text}' is invalid; expected a number from {min} to {max}.");
     }
 }

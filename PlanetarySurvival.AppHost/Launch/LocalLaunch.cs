@@ -48,7 +48,7 @@ internal sealed class LocalLaunch
     /// <summary>Lines for the screen that ends the start: what was chosen and why.</summary>
     public List<string> Remarks { get; } = [];
 
-    /// <summary>The port of an endpoint: the one of the specification where the application is deployed, since each pod has all ports to itself.</summary>
+    /// <summary>The port of an endpoint. A deployment uses the same fixed port for every instance, since each pod has its own address.</summary>
     public int Port(string resource, string endpoint, int local, int deployed) => Publishes ? deployed : Ports.Take(resource, endpoint, local);
 
     public string LogFolder => Path.Combine(DataFolder, "logs");

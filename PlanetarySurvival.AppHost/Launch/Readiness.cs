@@ -39,11 +39,11 @@ internal static class Readiness
                 using var answer = await Http.GetAsync($"http://127.0.0.1:{resource.GetEndpoint("http").Port}{path}", cancellationToken);
                 return answer.IsSuccessStatusCode
                     ? HealthCheckResult.Healthy()
-                    : HealthCheckResult.Unhealthy($"{path} answers {(int)answer.StatusCode}: {await answer.Content.ReadAsStringAsync(cancellationToken)}");
+                    : HealthCheckResult.Unhealthy($"{path} returned {(int)answer.StatusCode}: {await answer.Content.ReadAsStringAsync(cancellationToken)}");
             }
             catch (Exception problem) when (problem is HttpRequestException or OperationCanceledException && !cancellationToken.IsCancellationRequested)
             {
-                return HealthCheckResult.Unhealthy($"{path} does not answer: {problem.Message}");
+                return HealthCheckResult.Unhealthy($"{path} is unreachable: {problem.Message}");
             }
         });
 }

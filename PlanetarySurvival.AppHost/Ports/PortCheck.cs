@@ -13,11 +13,11 @@ internal static class PortCheck
             if (taken.Count == 0)
                 return Task.CompletedTask;
 
-            var lines = taken.Select(p => $"  port {p.Port} ({p.Resource}, {p.Endpoint}) is taken{PortHolder.Describe(p.Port)}");
+            var lines = taken.Select(p => $"  port {p.Port} ({p.Resource}, {p.Endpoint}) is in use{PortHolder.Describe(p.Port)}");
 
             throw new DistributedApplicationException(
-                "Nothing was started, because others listen where the mesh would:" + Environment.NewLine
+                "Nothing was started, because required ports are in use:" + Environment.NewLine
                 + string.Join(Environment.NewLine, lines) + Environment.NewLine
-                + "Stop them, or start with --ports free (the addresses are then printed).");
+                + "Stop the processes that use them, or start with --ports free, which prints the chosen addresses.");
         });
 }

@@ -24,7 +24,7 @@ internal sealed class FailureReports(
 
             var (name, lines) = (update.Resource.Name, await LastLinesAsync(update.ResourceId));
             Console.Error.WriteLine(string.Join(
-                $"{Environment.NewLine}    ", [$"{name} {failure}. The end of {Path.Combine(launch.LogFolder, name)}.log:", .. lines]));
+                $"{Environment.NewLine}    ", [$"{name} {failure}. Last lines of {Path.Combine(launch.LogFolder, name)}.log:", .. lines]));
         }
     }
 

@@ -27,7 +27,7 @@ internal sealed class StartScreen(
             while (await Task.WhenAny(up, Task.Delay(Patience, stoppingToken)) != up)
             {
                 stoppingToken.ThrowIfCancellationRequested();
-                Console.WriteLine($"Still on the way: {string.Join(", ", Open())}");
+                Console.WriteLine($"Waiting for: {string.Join(", ", Open())}");
             }
 
             await up;

@@ -132,7 +132,7 @@ internal sealed partial class ExitReporter(
 
     private static partial class Log
     {
-        [LoggerMessage(LogLevel.Warning, "No coordinator took the report that {Server} ({Incarnation}) has ended.")]
+        [LoggerMessage(5040, LogLevel.Warning, "No coordinator accepted the report that {Server} (incarnation {Incarnation}) has exited.")]
         public static partial void GivenUp(ILogger logger, string server, Guid incarnation);
     }
 }

@@ -57,13 +57,13 @@ internal sealed partial class GracefulStop(
 
     private static TimeSpan ReadGrace(string text) => double.TryParse(text, CultureInfo.InvariantCulture, out var seconds) && seconds is >= 0.1 and <= 600
         ? TimeSpan.FromSeconds(seconds)
-        : throw new DistributedApplicationException($"'--{GraceKey} {text}' is not understood: it is a number from 0.1 to 600.");
+        : throw new DistributedApplicationException($"'--{GraceKey} {text}' is invalid; expected a number from 0.1 to 600.");
 
     private sealed class Wrapped : IResourceAnnotation;
 
     private static partial class Log
     {
-        [LoggerMessage(LogLevel.Warning, "{Resource} did not stop within {Seconds} s and is killed.")]
+        [LoggerMessage(5060, LogLevel.Warning, "{Resource} did not stop within {Seconds} s; killing it.")]
         public static partial void Killed(ILogger logger, string resource, double seconds);
     }
 }

@@ -10,8 +10,8 @@ internal static class KillCommand
     public static IResourceBuilder<T> WithKill<T>(this IResourceBuilder<T> program) where T : IResource =>
         program.WithCommand(Name, "Kill", Execute, new CommandOptions
         {
-            Description = "Ends the process at once, as a crash would; it is started again.",
-            ConfirmationMessage = $"Kill {program.Resource.Name}? The mesh goes on without it, and it is started again.",
+            Description = "Kills the process (SIGKILL) to simulate a crash. It restarts automatically.",
+            ConfirmationMessage = $"Kill {program.Resource.Name}? The mesh keeps running, and the process restarts automatically.",
             IconName = "Flash",
             UpdateState = WhileRunning,
         });
@@ -23,6 +23,6 @@ internal static class KillCommand
     {
         using var process = ResourceProcess.Of(context.Services.GetRequiredService<ResourceNotificationService>(), context.ResourceName);
         process?.Kill();
-        return Task.FromResult(process is null ? CommandResults.Failure($"'{context.ResourceName}' has no process.") : CommandResults.Success());
+        return Task.FromResult(process is null ? CommandResults.Failure($"'{context.ResourceName}' has no running process.") : CommandResults.Success());
     }
 }

@@ -62,7 +62,7 @@ internal sealed partial class LogFiles(LocalLaunch launch, ResourceNotificationS
 
     private static partial class Log
     {
-        [LoggerMessage(LogLevel.Warning, "The log file of {Resource} is missing lines: {Problem}")]
+        [LoggerMessage(5080, LogLevel.Warning, "The log file of {Resource} is missing lines: {Problem}")]
         public static partial void NotWritten(ILogger logger, string resource, string problem);
     }
 }

@@ -136,10 +136,10 @@ internal sealed partial class Watcher(
 
     private static partial class Log
     {
-        [LoggerMessage(LogLevel.Warning, "{Resource} ended with exit code {ExitCode}; it is started again in {Delay} s.")]
+        [LoggerMessage(5100, LogLevel.Warning, "{Resource} exited with code {ExitCode}; restarting it in {Delay} s.")]
         public static partial void Crashed(ILogger logger, string resource, int? exitCode, double delay);
 
-        [LoggerMessage(LogLevel.Warning, "{Resource} could not be started again: {Problem}")]
+        [LoggerMessage(5101, LogLevel.Warning, "Cannot restart {Resource}: {Problem}")]
         public static partial void NotStarted(ILogger logger, string resource, string? problem);
     }
 }

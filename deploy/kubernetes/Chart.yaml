@@ -2,7 +2,7 @@ apiVersion: "v2"
 name: "planetary-survival"
 version: "0.1.0"
 kubeVersion: ">= 1.18.0-0"
-description: "The mesh of game servers of Planetary Survival"
+description: "The Planetary Survival game server mesh"
 type: "application"
 keywords:
   - "aspire"

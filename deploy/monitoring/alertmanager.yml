@@ -1,10 +1,10 @@
-# Who is told: critical alerts page somebody, all others are written to a channel. What to say is in the alert; what to do is in docs/runbook.md.
+# Alert routing: critical alerts go to PagerDuty, all others to Slack. docs/runbook.md has the response to each alert.
 #
-# The secrets are files: PagerDuty's key of an Events API v2 integration, and the address of Slack's incoming webhook.
+# Secrets are read from files: the key of a PagerDuty Events API v2 integration, and the URL of a Slack incoming webhook.
 global:
   slack_api_url_file: /etc/alertmanager/secrets/slack-url
 
-# Ten servers with one trouble are one message.
+# Alerts are grouped by name, so ten servers with the same problem send one notification.
 route:
   receiver: slack
   group_by: [alertname]
@@ -17,7 +17,7 @@ route:
       group_wait: 10s
       repeat_interval: 1h
 
-# Who is at work on a cause need not hear of what it brings with it.
+# An alert for a cause suppresses the alerts for its consequences.
 inhibit_rules:
   - source_matchers: [alertname=~"DatabaseAway|NoLeader"]
     target_matchers: [alertname="Degraded", check=~"mesh|map"]
@@ -37,5 +37,5 @@ receivers:
     slack_configs:
       - channel: '#planetary-survival'
         send_resolved: true
-        title: '{{ .GroupLabels.alertname }}{{ if eq .Status "resolved" }} is over{{ end }}'
-        text: "{{ range .Alerts }}{{ .Annotations.summary }}\n{{ end }}What to do: docs/runbook.md#{{ .GroupLabels.alertname | toLower }}"
+        title: '{{ .GroupLabels.alertname }}{{ if eq .Status "resolved" }} is resolved{{ end }}'
+        text: "{{ range .Alerts }}{{ .Annotations.summary }}\n{{ end }}Runbook: docs/runbook.md#{{ .GroupLabels.alertname | toLower }}"

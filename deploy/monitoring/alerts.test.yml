@@ -1,10 +1,10 @@
 # promtool test rules deploy/monitoring/alerts.test.yml
 #
-# Each alert comes when it should, with the sentence that somebody reads then, and not before or without need.
+# Each alert fires when it should and with the expected summary, and not earlier or without cause.
 rule_files: [alerts.yml]
 evaluation_interval: 15s
 tests:
-  - name: A server that does not answer for a minute is down
+  - name: ServerDown fires after a minute without a scrape
     interval: 15s
     input_series:
       - { series: 'up{job="game-server", instance="game-server-0"}', values: '1+0x20' }
@@ -15,9 +15,9 @@ tests:
         eval_time: 1m30s
         exp_alerts:
           - exp_labels: { severity: critical, job: game-server, instance: game-server-1 }
-            exp_annotations: { summary: game-server-1 has not answered for a minute. }
+            exp_annotations: { summary: game-server-1 has been unreachable for a minute. }
 
-  - name: Programs that are not scraped, or say nothing of themselves, are missed
+  - name: MetricsMissing fires for jobs without targets and for targets without metrics
     interval: 15s
     input_series:
       - { series: 'up{job="game-server", instance="game-server-0"}', values: '1+0x20' }
@@ -29,11 +29,11 @@ tests:
         eval_time: 2m
         exp_alerts:
           - exp_labels: { severity: critical, job: mesh-coordinator }
-            exp_annotations: { summary: Nothing is measured of any mesh-coordinator. }
+            exp_annotations: { summary: No metrics are received from any mesh-coordinator. }
           - exp_labels: { severity: critical, job: gateway, instance: gateway }
-            exp_annotations: { summary: Nothing is measured of gateway. }
+            exp_annotations: { summary: No metrics are received from gateway. }
 
-  - name: An election is no alert, a mesh without a leader is
+  - name: NoLeader ignores a short election
     interval: 15s
     input_series:
       - { series: 'coordinator_is_leader{job="mesh-coordinator", instance="mesh-coordinator-0"}', values: '1 0+0x20' }
@@ -42,16 +42,16 @@ tests:
       - { alertname: NoLeader, eval_time: 1m15s }
       - alertname: NoLeader
         eval_time: 1m30s
-        exp_alerts: [{ exp_labels: { severity: critical }, exp_annotations: { summary: 'No coordinator leads: no region gets a new owner.' } }]
+        exp_alerts: [{ exp_labels: { severity: critical }, exp_annotations: { summary: 'The coordinators have no leader: regions cannot fail over.' } }]
 
-  - name: Without any coordinator nobody leads either
+  - name: NoLeader fires when no coordinator is scraped
     interval: 15s
     alert_rule_test:
       - alertname: NoLeader
         eval_time: 1m
-        exp_alerts: [{ exp_labels: { severity: critical }, exp_annotations: { summary: 'No coordinator leads: no region gets a new owner.' } }]
+        exp_alerts: [{ exp_labels: { severity: critical }, exp_annotations: { summary: 'The coordinators have no leader: regions cannot fail over.' } }]
 
-  - name: Who cannot use the database is named, and is not called degraded as well
+  - name: DatabaseAway names the instance, and Degraded does not fire as well
     interval: 15s
     input_series:
       - { series: 'health_check_status{job="game-server", instance="game-server-0", check="database"}', values: '2 1+0x20' }
@@ -67,7 +67,7 @@ tests:
           - exp_labels: { severity: critical, job: gateway, instance: gateway, check: database }
             exp_annotations: { summary: gateway cannot use the database. }
 
-  - name: A program that goes on without a part is degraded, a drained server is not
+  - name: Degraded fires for a failing check, but not for a drained server
     interval: 15s
     input_series:
       - { series: 'health_check_status{job="game-server", instance="game-server-0", check="journal"}', values: '1+0x20' }
@@ -80,9 +80,9 @@ tests:
         eval_time: 2m
         exp_alerts:
           - exp_labels: { severity: warning, job: game-server, instance: game-server-0, check: journal }
-            exp_annotations: { summary: 'game-server-0 goes on without a part of it: journal.' }
+            exp_annotations: { summary: 'game-server-0 is degraded; failing health check: journal.' }
           - exp_labels: { severity: warning, job: gateway, instance: gateway, check: map }
-            exp_annotations: { summary: 'gateway goes on without a part of it: map.' }
+            exp_annotations: { summary: 'gateway is degraded; failing health check: map.' }
 
   - name: A region that stays closed for a minute, but not one that waits for a restart
     interval: 15s
@@ -98,7 +98,7 @@ tests:
           - exp_labels: { severity: critical, job: game-server, instance: game-server-0, reason: journal_unavailable }
             exp_annotations: { summary: 'game-server-0 keeps 5 of its regions closed: journal_unavailable.' }
 
-  - name: A write that the fence refused is told for ten minutes
+  - name: FenceRefused fires for ten minutes after a rejected write
     interval: 15s
     input_series:
       - { series: 'fence_refusals_total{job="game-server", instance="game-server-0"}', values: '0+0x20 1+0x80' }
@@ -109,7 +109,7 @@ tests:
         eval_time: 6m
         exp_alerts:
           - exp_labels: { severity: info, job: game-server, instance: game-server-0 }
-            exp_annotations: { summary: 'The database refused game-server-0, which acted for a region that another server has.' }
+            exp_annotations: { summary: 'Fencing rejected a database write by game-server-0 for a region that has a newer owner.' }
 
   - name: A server that ticks too slowly for two minutes
     interval: 15s
@@ -122,7 +122,7 @@ tests:
         eval_time: 2m15s
         exp_alerts:
           - exp_labels: { severity: critical, job: game-server, instance: game-server-0 }
-            exp_annotations: { summary: game-server-0 makes 72 ticks a second instead of 90. }
+            exp_annotations: { summary: game-server-0 runs at 72 ticks per second instead of 90. }
 
   - name: A server that uses more than 80 % of its cores for five minutes
     interval: 15s
@@ -139,7 +139,7 @@ tests:
           - exp_labels: { severity: warning, job: game-server, instance: game-server-0 }
             exp_annotations: { summary: game-server-0 uses 85% of its CPU. }
 
-  - name: Game servers that hear each other late
+  - name: High latency between game servers
     interval: 15s
     input_series:
       - { series: 'avg_inter_server_latency_ms{job="game-server", instance="game-server-0"}', values: '0.4 21+0x20' }
@@ -149,9 +149,9 @@ tests:
         eval_time: 2m15s
         exp_alerts:
           - exp_labels: { severity: warning, job: game-server, instance: game-server-0 }
-            exp_annotations: { summary: game-server-0 waits 21 ms for answers of other game servers. }
+            exp_annotations: { summary: game-server-0 has a round-trip time of 21 ms to other game servers. }
 
-  - name: Transfers that fail, if they are more than a few of many
+  - name: Failed transfers, unless they are a small share of all
     interval: 15s
     input_series:
       - { series: 'authority_transfer_failures{job="game-server", instance="game-server-0"}', values: '0+1x40' }
@@ -163,9 +163,9 @@ tests:
         eval_time: 8m
         exp_alerts:
           - exp_labels: { severity: warning, job: game-server, instance: game-server-0 }
-            exp_annotations: { summary: 20 players could not leave game-server-0 over a border in 5 minutes. }
+            exp_annotations: { summary: 20 player transfers from game-server-0 failed in 5 minutes. }
 
-  - name: Transfers of which more than one in a hundred take longer than 150 ms
+  - name: Transfers with a p99 duration above 150 ms
     interval: 15s
     input_series:
       - { series: 'authority_transfer_duration_ms_bucket{job="game-server", instance="game-server-0", le="150"}', values: '0+90x40' }
@@ -179,9 +179,9 @@ tests:
         eval_time: 2m15s
         exp_alerts:
           - exp_labels: { severity: warning, job: game-server, instance: game-server-0 }
-            exp_annotations: { summary: One of a hundred players who leave game-server-0 waits 240 ms at the border. }
+            exp_annotations: { summary: The p99 duration of player transfers from game-server-0 is 240 ms. }
 
-  - name: Pictures that are left out, and other packets that are nobody's business
+  - name: Dropped snapshots, but not packets dropped for other reasons
     interval: 15s
     input_series:
       - { series: 'packets_dropped_total{job="game-server", instance="game-server-0", reason="sending_behind"}', values: '0+300x20' }
@@ -191,9 +191,9 @@ tests:
         eval_time: 4m
         exp_alerts:
           - exp_labels: { severity: warning, job: game-server, instance: game-server-0, reason: sending_behind }
-            exp_annotations: { summary: game-server-0 leaves out 20 pictures a second that players should have got. }
+            exp_annotations: { summary: game-server-0 drops 20 state snapshots per second because its sender is behind. }
 
-  - name: A journal that its disk does not keep up with
+  - name: A large journal backlog
     interval: 15s
     input_series:
       - { series: 'journal_backlog_bytes{job="game-server", instance="game-server-0"}', values: '25165824 0 25165824+0x20' }
@@ -203,7 +203,7 @@ tests:
         eval_time: 1m
         exp_alerts:
           - exp_labels: { severity: warning, job: game-server, instance: game-server-0 }
-            exp_annotations: { summary: 'The disk of game-server-0 does not keep up: 24MiB wait for the journal.' }
+            exp_annotations: { summary: 'The disk of game-server-0 is too slow: the journal backlog is 24MiB.' }
 
   - name: A small backlog counts if the disk has stopped, and not if it is written in a moment
     interval: 15s
@@ -217,9 +217,9 @@ tests:
         eval_time: 2m
         exp_alerts:
           - exp_labels: { severity: warning, job: game-server, instance: game-server-0 }
-            exp_annotations: { summary: 'The disk of game-server-0 does not keep up: 8kiB wait for the journal.' }
+            exp_annotations: { summary: 'The disk of game-server-0 is too slow: the journal backlog is 8kiB.' }
 
-  - name: A certificate that ends within two weeks
+  - name: A certificate that expires within two weeks
     interval: 15s
     input_series:
       - { series: 'gateway_certificate_expiry_timestamp_seconds{job="gateway", instance="gateway-0"}', values: '864060+0x20' }
@@ -229,4 +229,4 @@ tests:
         eval_time: 1m
         exp_alerts:
           - exp_labels: { severity: warning, job: gateway, instance: gateway-0 }
-            exp_annotations: { summary: The certificate of gateway-0 is good for 10d 0h 0m 0s more. }
+            exp_annotations: { summary: The TLS certificate of gateway-0 expires in 10d 0h 0m 0s. }

@@ -1,4 +1,4 @@
-# Like alerts.test.yml, for what takes days: looked at less often.
+# Like alerts.test.yml, for alerts that take days, with a longer evaluation interval.
 rule_files: [alerts.yml]
 evaluation_interval: 10m
 tests:
@@ -14,7 +14,7 @@ tests:
         eval_time: 28h
         exp_alerts:
           - exp_labels: { severity: warning }
-            exp_annotations: { summary: The newest backup that is known to restore is 1d 3h 0m 0s old. }
+            exp_annotations: { summary: The newest verified backup is 1d 3h 0m 0s old. }
 
   - name: A mesh without a backup after a day
     interval: 10m
@@ -22,4 +22,4 @@ tests:
       - { alertname: BackupMissing, eval_time: 23h }
       - alertname: BackupMissing
         eval_time: 24h
-        exp_alerts: [{ exp_labels: { severity: warning }, exp_annotations: { summary: No backup is known to restore. } }]
+        exp_alerts: [{ exp_labels: { severity: warning }, exp_annotations: { summary: No verified backup exists. } }]

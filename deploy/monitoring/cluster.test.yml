@@ -20,7 +20,7 @@ tests:
         eval_time: 91m
         exp_alerts:
           - exp_labels: { severity: warning }
-            exp_annotations: { summary: "A restore would lose more than an hour: the hourly backup has not succeeded." }
+            exp_annotations: { summary: "The hourly backup has not succeeded for 90 minutes: a restore would lose more than an hour." }
 
   - name: A pod finds no node
     interval: 1m
@@ -31,4 +31,4 @@ tests:
       - { alertname: PodsMissing, eval_time: 9m }
       - alertname: PodsMissing
         eval_time: 10m
-        exp_alerts: [{ exp_labels: { severity: warning, statefulset: redis }, exp_annotations: { summary: redis lacks 1 of its pods. } }]
+        exp_alerts: [{ exp_labels: { severity: warning, statefulset: redis }, exp_annotations: { summary: StatefulSet redis is short of ready pods by 1. } }]

@@ -6,7 +6,7 @@ alerting:
 scrape_configs:
   - job_name: mesh-coordinator
     static_configs: [{ targets: ["mesh-coordinator-0:8080", "mesh-coordinator-1:8080", "mesh-coordinator-2:8080"] }]
-  # One target for each address of the name. Where that is a load balancer's, the replicas are not told apart.
+  # One target per DNS address. If the name resolves to a load balancer, the instances cannot be distinguished.
   - job_name: game-server
     dns_sd_configs: [{ names: [game-server], type: A, port: 8081 }]
   - job_name: gateway

@@ -1,6 +1,6 @@
-# kind, minikube or one VM: everything there is, on four cores and 8 GiB. Nothing has to be installed before it.
+# kind, minikube or one VM: the complete system on four cores and 8 GiB, with no prerequisites in the cluster.
 platform:
-  # That of kind and k3s. For minikube: { class: standard, provisioner: "" }
+  # The provisioner of kind and k3s. For minikube: { class: standard, provisioner: "" }
   storage: { provisioner: rancher.io/local-path }
   scaling:
     game-server: { max: 6 }

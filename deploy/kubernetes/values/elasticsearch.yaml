@@ -1,3 +1,3 @@
-# After any environment: logs go to one node of Elasticsearch. To read them: kubectl -n monitoring port-forward service/kibana 5601
+# Apply after any environment's file: sends logs to a single Elasticsearch node. To read them: kubectl -n monitoring port-forward service/kibana 5601
 platform:
   monitoring: { elasticsearch: true }

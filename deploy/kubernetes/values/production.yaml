@@ -1,4 +1,4 @@
-# Needs cert-manager, External Secrets and KEDA. Name your own domain, images, store and buckets in a file after this one.
+# Needs cert-manager, External Secrets and KEDA. Set your own domain, images, secret store and buckets in a file applied after this one.
 platform:
   secrets: { provider: vault }
   certificates: { provider: cert-manager, publicIssuer: letsencrypt }

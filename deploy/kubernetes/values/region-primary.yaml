@@ -1,5 +1,5 @@
-# After production.yaml, for the region in which the mesh runs; two others stand by (region-standby.yaml). The pods of the three clusters must reach each
-# other, each must resolve the domains of the others, and all need the same secrets and an issuer with the same authority.
+# Apply after production.yaml, for the cloud region that runs the mesh. Two standby clusters use region-standby.yaml. The pods of all three clusters must
+# reach each other and resolve each other's domains. All three need the same secrets and an issuer with the same certificate authority.
 platform:
   certificates: { issuer: planetary-survival }
   database:
@@ -10,7 +10,7 @@ platform:
       - cockroachdb-0.cockroachdb-headless.planetary-survival.svc.us-east-2.local
       - cockroachdb-0.cockroachdb-headless.planetary-survival.svc.us-west-2.local
   networks: { database: [10.0.0.0/8] }
-  # For external-dns with Route 53. Tickets name the relays of the region that gave them, so only HTTP has to fail over.
+  # For external-dns with Route 53. Tickets name the UDP relays of the cluster that issued them, so only HTTP has to fail over.
   front:
     edgeHost: &edge us-east-1.planetary-survival.example.com
     edgeAnnotations: { external-dns.alpha.kubernetes.io/hostname: *edge }

@@ -1,4 +1,4 @@
-# After production.yaml, for the region that takes over (docs/recovery.md). The third one is the same with its own names, and without the annotations.
+# Apply after production.yaml, for the standby cluster that takes over (docs/recovery.md). The third cluster uses its own names and no annotations.
 platform:
   standby: true
   certificates: { issuer: planetary-survival }

@@ -1,4 +1,4 @@
-# As production, with fewer of everything. Needs cert-manager, External Secrets and KEDA.
+# Like production, with fewer pods. Needs cert-manager, External Secrets and KEDA.
 platform:
   domain: staging.planetary-survival.example.com
   secrets: { provider: vault, key: planetary-survival-staging }

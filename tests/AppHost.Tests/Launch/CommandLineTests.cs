@@ -22,10 +22,10 @@ public sealed class CommandLineTests : IAsyncDisposable
     }
 
     [Theory]
-    [InlineData("'--publisher swarm' is not understood", "--publisher", "swarm")]
-    [InlineData("'--monitoring=no' is not understood", "--monitoring=no")]
-    [InlineData("'--bots' needs a value", "--bots", "--fresh")]
-    [InlineData("it is a number from 0.1 to 600", "--Processes:StopGraceSeconds=0")]
+    [InlineData("'--publisher swarm' is invalid", "--publisher", "swarm")]
+    [InlineData("'--monitoring=no' is invalid", "--monitoring=no")]
+    [InlineData("'--bots' requires a value", "--bots", "--fresh")]
+    [InlineData("expected a number from 0.1 to 600", "--Processes:StopGraceSeconds=0")]
     public async Task A_wrong_option_is_named_without_a_stack_trace(string message, params string[] arguments)
     {
         var (exitCode, output) = await _appHost.RunAsync(arguments);
@@ -53,7 +53,7 @@ public sealed class CommandLineTests : IAsyncDisposable
         var (exitCode, output) = await _appHost.RunAsync("--publisher", "kubernetes", "--output-path", ".");
 
         Assert.Equal(1, exitCode);
-        Assert.Contains("has templates and no Chart.yaml", output);
+        Assert.Contains("has a templates folder but no Chart.yaml", output);
         Assert.Equal("not a chart", await File.ReadAllTextAsync(page));
     }
 
@@ -100,7 +100,7 @@ public sealed class CommandLineTests : IAsyncDisposable
         await _appHost.UntilLoggedAsync("game-server-0", "Starting process");
         var (exitCode, output) = await _appHost.RunAsync();
         Assert.Equal(1, exitCode);
-        Assert.Contains($"is running already with the data folder '{_appHost.Folder}/data' (process {_appHost.Id})", output);
+        Assert.Contains($"is already running with the data folder '{_appHost.Folder}/data' (process {_appHost.Id})", output);
         Assert.True(_appHost.Processes().Count > 8, "The AppHost's processes are found.");
 
         using (var process = Process.GetProcessById(_appHost.Id))

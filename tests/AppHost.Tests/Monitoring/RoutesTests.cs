@@ -63,7 +63,7 @@ public sealed class RoutesTests
         Assert.Equal("docs/runbook.md#serverslow", page.GetProperty("custom_details").GetProperty("runbook").GetString());
         var written = told.Messages["/slack"].GetProperty("attachments")[0];
         Assert.Equal("ServerBusy", written.GetProperty("title").GetString());
-        Assert.Equal("three: ServerBusy.\nWhat to do: docs/runbook.md#serverbusy", written.GetProperty("text").GetString());
+        Assert.Equal("three: ServerBusy.\nRunbook: docs/runbook.md#serverbusy", written.GetProperty("text").GetString());
     }
 
     private static async Task<bool> AnswersAsync(HttpClient http)

@@ -21,7 +21,7 @@ public sealed partial class RulesTests
     }
 
     [Fact]
-    public void Each_alert_has_a_test_and_a_chapter_that_answers_three_questions()
+    public void Each_alert_has_a_test_and_a_runbook_section_with_meaning_impact_and_action()
     {
         var alerts = Rules.SelectMany(file => Alert().Matches(File.ReadAllText(Path.Combine(Folder, file)))).Select(match => match.Groups[1].Value).ToList();
         var tests = string.Concat(Tests.Select(file => File.ReadAllText(Path.Combine(Folder, file))));
@@ -32,7 +32,7 @@ public sealed partial class RulesTests
         Assert.All(alerts, alert => Assert.Contains($"alertname: {alert}\n", tests, StringComparison.Ordinal));
         Assert.Equal(alerts, chapters.Keys);
         Assert.All(chapters.Values, chapter => Assert.Equal(
-            ["What is it?", "How bad is it?", "What do I do now?"], Question().Matches(chapter).Select(match => match.Groups[1].Value)));
+            ["Meaning.", "Impact.", "Action."], Label().Matches(chapter).Select(match => match.Groups[1].Value)));
     }
 
     private static IEnumerable<string> Tests => Directory.GetFiles(Folder, "*.test.yml").Select(file => Path.GetFileName(file)).Order();
@@ -41,5 +41,5 @@ public sealed partial class RulesTests
     private static partial Regex Alert();
 
     [GeneratedRegex(@"(?m)^\*\*(.+)\*\*")]
-    private static partial Regex Question();
+    private static partial Regex Label();
 }

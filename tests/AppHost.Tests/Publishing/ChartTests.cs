@@ -37,7 +37,7 @@ public sealed partial class ChartTests : IDisposable
     [InlineData("redis-master", "redis", "6379/TCP")]
     [InlineData("grafana", "grafana", "3000/TCP")]
     [InlineData("prometheus", "prometheus", "9090/TCP")]
-    public void Services_have_the_names_and_ports_of_the_specification(string name, string pods, string ports)
+    public void Services_keep_their_released_names_and_ports(string name, string pods, string ports)
     {
         var service = Production.One<V1Service>(name).Spec;
 

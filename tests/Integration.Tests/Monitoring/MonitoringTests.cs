@@ -18,8 +18,8 @@ public sealed class MonitoringTests
     // Panels that are empty while all is well.
     private static readonly string[] ForTrouble =
     [
-        "Calls that failed between programs", "Changes", "Members missed", "Regions that changed their owner",
-        "Ticks late or left out", "Transactions that failed", "Writes that the fence refused",
+        "Failed calls between services", "Planned changes", "Gossip members missing", "Region ownership changes",
+        "Late and skipped ticks", "Failed transactions", "Writes rejected by fencing",
     ];
 
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(0.5);
@@ -47,13 +47,13 @@ public sealed class MonitoringTests
         await watch.UntilSeenAsync(() => HangAsync(mesh, "redis"), ["Degraded"]);
         mesh.Hang("redis", false);
 
-        await watch.UntilSeenAsync(() => LimpAsync(mesh, "game-server-1"), ["ServerSlow", "ServersFarApart", "TransfersSlow"], "Ticks late or left out");
+        await watch.UntilSeenAsync(() => LimpAsync(mesh, "game-server-1"), ["ServerSlow", "ServersFarApart", "TransfersSlow"], "Late and skipped ticks");
 
         // It may have been given up for its limping.
         await mesh.UntilAsync(now => now.Servers.Any(server => server is { Name: "game-server-1", State: "ready", Regions: > 0 }), "it has a region");
         await watch.UntilSeenAsync(
-            () => HangAsync(mesh, "game-server-1"), ["ServerDown"], "Changes", "Members missed", "Regions that changed their owner");
-        await AssertToldAsync(mesh, alert => alert.Annotations["summary"] == "game-server-1 has not answered for a minute.");
+            () => HangAsync(mesh, "game-server-1"), ["ServerDown"], "Planned changes", "Gossip members missing", "Region ownership changes");
+        await AssertToldAsync(mesh, alert => alert.Annotations["summary"] == "game-server-1 has been unreachable for a minute.");
         mesh.Hang("game-server-1", false);
 
         // Without its owner and its replica, a region waits for their journals.
@@ -64,16 +64,16 @@ public sealed class MonitoringTests
         Array.ForEach(holders, server => mesh.Hang(server, false));
         await mesh.UntilAsync(now => now.Regions.All(region => region is { Open: true, Backup: not null }), "all regions are open");
 
-        await watch.UntilSeenAsync(() => HangAsync(mesh, "postgres"), ["DatabaseAway"], "Transactions that failed");
+        await watch.UntilSeenAsync(() => HangAsync(mesh, "postgres"), ["DatabaseAway"], "Failed transactions");
         mesh.Hang("postgres", false);
 
-        await watch.UntilSeenAsync(await TakeRegionAsync(mesh, database), ["FenceRefused"], "Writes that the fence refused");
+        await watch.UntilSeenAsync(await TakeRegionAsync(mesh, database), ["FenceRefused"], "Writes rejected by fencing");
 
         // Without one of three coordinators there is an election, without two no leader. They are called on and on, unlike a game server that is given up.
         var first = (await mesh.UntilAsync(now => now.Leader is not null, "a leader")).Leader!;
         mesh.Hang(first, true);
         var second = (await mesh.UntilAsync(now => now.Leader is not null && now.Leader != first, "another leader")).Leader!;
-        await watch.UntilSeenAsync(() => HangAsync(mesh, second), ["NoLeader"], "Calls that failed between programs");
+        await watch.UntilSeenAsync(() => HangAsync(mesh, second), ["NoLeader"], "Failed calls between services");
         mesh.Hang(first, false);
         mesh.Hang(second, false);
 

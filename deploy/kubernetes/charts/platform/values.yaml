@@ -1,42 +1,42 @@
-# In a file of your own, all of this stands under `platform:`. As it is here, it is the specification's size and needs no operator in the cluster.
+# In your own values file, put these keys under `platform:`. The defaults are production-sized and need no Kubernetes operator in the cluster.
 
-# The chart makes both, and leaves them when it is uninstalled.
+# The chart creates both namespaces, and keeps them when it is uninstalled.
 namespace: planetary-survival
 monitoringNamespace: monitoring
 
-# The site is at DOMAIN, the others at api., coordinator. and monitoring.DOMAIN.
+# The base domain. The ingress serves DOMAIN, api.DOMAIN, coordinator.DOMAIN and monitoring.DOMAIN.
 domain: planetary-survival.example.com
 
-# Names of secrets, in both namespaces, for images that not everybody may pull.
+# Names of image pull secrets for private registries. They must exist in both namespaces.
 pullSecrets: []
 
-# Further settings for all programs, such as Planet__RadiusMetres: "16000" or Cluster__CalmFor: "00:15:00".
+# Additional settings for all services, as environment variables, such as Planet__RadiusMetres: "16000" or Cluster__CalmFor: "00:15:00".
 settings: {}
 
-# A region that stands by has its part of the database, and runs no programs.
+# True for a standby cluster, which runs its database nodes but no game servers, coordinators or gateways. Requires scaling.provider: keda.
 standby: false
 
 front:
-  # The name or address of the load balancer game-server-lb, as players are told it; play.DOMAIN if empty.
+  # The host name or address of the UDP load balancer game-server-lb, which tickets give to players. Defaults to play.DOMAIN.
   edgeHost: ""
   edgeAnnotations: {}
   httpsAnnotations: {}
-  # The cluster's default one if empty.
+  # Defaults to the cluster's default ingress class.
   ingressClass: ""
   ingressAnnotations: {}
-  # Pods of this namespace may use the gateway's HTTP port, and are believed when they say where a player is.
+  # The ingress controller's namespace. Its pods may use the gateway's HTTP port, and the client addresses that they forward are trusted.
   ingressNamespace: ingress
 
 storage:
   class: fast-ssd
-  # Empty if the cluster has that class already.
+  # The provisioner of the storage class that the chart creates. Leave it empty to use an existing class.
   provisioner: ebs.csi.aws.com
   parameters: { type: gp3, iops: "3000", throughput: "125", encrypted: "true" }
 
 secrets:
-  # helm: drawn by `helm install` and kept from then on. Otherwise one of the stores below, by External Secrets.
+  # helm: `helm install` generates random secrets, and upgrades keep them. Otherwise the name of a store below, read through External Secrets.
   provider: helm
-  # The store's secret whose properties are those that docs/deploy.md lists.
+  # The name of the secret in that store. docs/deploy.md lists its properties.
   key: planetary-survival
   stores:
     vault: { server: "https://vault.example.com", path: secret, version: v2, auth: { kubernetes: { mountPath: kubernetes, role: planetary-survival } } }
@@ -44,44 +44,44 @@ secrets:
     gcpsm: { projectID: planetary-survival }
 
 certificates:
-  # Who makes those of the database, of Redis and of their clients: helm or cert-manager.
+  # What issues the certificates of the database, Redis and their clients: helm or cert-manager.
   provider: helm
-  # A ClusterIssuer of cert-manager that signs them; if empty, an authority of this installation alone.
+  # The cert-manager ClusterIssuer that signs them. If empty, the installation uses its own certificate authority.
   issuer: ""
-  # A ClusterIssuer for the public names; if empty, bring the secret gateway-tls yourself.
+  # The ClusterIssuer for the public host names. If empty, create the secret gateway-tls yourself.
   publicIssuer: ""
 
-# 3 to 10: three vote, the others stand by. It may be raised at any time, and must not be lowered: any of them may be a voter by then.
+# 3 to 10. Three are Raft voters, the rest are non-voting members. Raise it at any time, but never lower it: any member may have become a voter.
 coordinators: 3
 
 scaling:
-  # hpa: by CPU and memory. keda: by players and ticks as well.
+  # hpa scales by CPU and memory. keda also scales by player count and tick rate.
   provider: hpa
   kedaNamespace: keda
   game-server: { min: 3, max: 100 }
   gateway: { min: 2, max: 10 }
 
 database:
-  # 3 to 5. With 0 there is none in the chart: name yours in `connection`, and its network in networks.database.
+  # CockroachDB nodes: 3 to 5, or 1 for development. For an external database, set 0, `connection` and networks.database.
   replicas: 3
-  # Without the password. /trust has the files of the secret mesh-tls.
+  # The connection string, without the password. The secret mesh-tls is mounted at /trust.
   connection: "Host=cockroachdb-public;Port=26257;Database=world;Username=mesh;SSL Mode=VerifyFull;Root Certificate=/trust/ca.crt;SSL Certificate=/trust/tls.crt;SSL Key=/trust/tls.key"
   locality: region=primary
-  # For several regions: this cluster's domain as the others resolve it, their nodes, and whether the database is begun here.
+  # For several cloud regions: this cluster's DNS domain as the others resolve it, their nodes to join, and whether this cluster initialises the database.
   clusterDomain: cluster.local
   join: []
   initialise: true
 
 backups:
-  # Such as s3://BUCKET/planet; a second one for a copy in another region. Without any, no backups are made.
+  # Backup locations, such as s3://BUCKET/planet. Add a second one for a copy in another cloud region. If empty, no backups are made.
   places: []
-  # How CockroachDB's nodes get at them; `accounts` gives them their identity.
+  # The query string with which the CockroachDB nodes authenticate to these locations. `accounts` sets their cloud identity.
   query: "?AUTH=implicit"
 
 # Annotations of service accounts by role, such as cockroachdb: { eks.amazonaws.com/role-arn: … }.
 accounts: {}
 
-# What is outside of the cluster's pods, for files/flows.yaml. Make them as narrow as you can.
+# Address ranges outside the pod network, for the network policies (files/flows.yaml). Make them as narrow as possible.
 networks:
   api-server: [0.0.0.0/0]
   nodes: [0.0.0.0/0]
@@ -90,10 +90,10 @@ networks:
   database: []
 
 monitoring:
-  # Where the programs send traces by OTLP, such as http://collector.monitoring:4317.
+  # The OTLP endpoint to which the services send traces, such as http://collector.monitoring:4317.
   otlp: ""
   retentionSize: 90GB
-  # Fluent Bit's output. With `elasticsearch` it is the chart's own one, which comes with Kibana.
+  # Fluent Bit's output. With `elasticsearch: true`, logs go to the chart's own Elasticsearch instead, which comes with Kibana.
   logs: { name: stdout, format: json_lines }
   elasticsearch: false
 
@@ -111,7 +111,7 @@ images:
   elasticsearch: elasticsearch:8.19.3
   kibana: kibana:8.19.3
 
-# What is kept for each pod, and the most that it may use.
+# Per pod: resource requests (cpu, memory), limits (cpuMax, memoryMax) and volume size (storage).
 sizes:
   game-server: { cpu: "2", cpuMax: "4", memory: 4Gi, memoryMax: 8Gi, storage: 50Gi }
   mesh-coordinator: { cpu: "1", cpuMax: "2", memory: 2Gi, memoryMax: 4Gi, storage: 10Gi }

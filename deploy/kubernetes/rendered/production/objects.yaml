@@ -741,13 +741,13 @@ metadata:
   labels: { planetary-survival/role: alertmanager }
 data:
   alertmanager.yml: |
-    # Who is told: critical alerts page somebody, all others are written to a channel. What to say is in the alert; what to do is in docs/runbook.md.
+    # Alert routing: critical alerts go to PagerDuty, all others to Slack. docs/runbook.md has the response to each alert.
     #
-    # The secrets are files: PagerDuty's key of an Events API v2 integration, and the address of Slack's incoming webhook.
+    # Secrets are read from files: the key of a PagerDuty Events API v2 integration, and the URL of a Slack incoming webhook.
     global:
       slack_api_url_file: /etc/alertmanager/secrets/slack-url
   
-    # Ten servers with one trouble are one message.
+    # Alerts are grouped by name, so ten servers with the same problem send one notification.
     route:
       receiver: slack
       group_by: [alertname]
@@ -760,7 +760,7 @@ data:
           group_wait: 10s
           repeat_interval: 1h
   
-    # Who is at work on a cause need not hear of what it brings with it.
+    # An alert for a cause suppresses the alerts for its consequences.
     inhibit_rules:
       - source_matchers: [alertname=~"DatabaseAway|NoLeader"]
         target_matchers: [alertname="Degraded", check=~"mesh|map"]
@@ -780,8 +780,8 @@ data:
         slack_configs:
           - channel: '#planetary-survival'
             send_resolved: true
-            title: '{{ .GroupLabels.alertname }}{{ if eq .Status "resolved" }} is over{{ end }}'
-            text: "{{ range .Alerts }}{{ .Annotations.summary }}\n{{ end }}What to do: docs/runbook.md#{{ .GroupLabels.alertname | toLower }}"
+            title: '{{ .GroupLabels.alertname }}{{ if eq .Status "resolved" }} is resolved{{ end }}'
+            text: "{{ range .Alerts }}{{ .Annotations.summary }}\n{{ end }}Runbook: docs/runbook.md#{{ .GroupLabels.alertname | toLower }}"
 ---
 # Source: planetary-survival/charts/platform/templates/monitoring/grafana.yaml
 apiVersion: v1
@@ -795,7 +795,7 @@ data:
     {
       "uid": "planetary-capacity",
       "title": "Capacity and cost",
-      "description": "What players cost, and how many more there is room for.",
+      "description": "Resource usage and cost per player, and the remaining headroom.",
       "tags": ["planetary-survival"],
       "schemaVersion": 42,
       "editable": false,
@@ -806,14 +806,14 @@ data:
       "templating": {
         "list": [
           { "name": "datasource", "label": "Data source", "type": "datasource", "query": "prometheus" },
-          { "name": "core", "label": "Core for an hour ($)", "type": "textbox", "query": "0.04", "current": { "text": "0.04", "value": "0.04" } },
-          { "name": "traffic", "label": "Gigabyte sent ($)", "type": "textbox", "query": "0.05", "current": { "text": "0.05", "value": "0.05" } }
+          { "name": "core", "label": "Price per core-hour ($)", "type": "textbox", "query": "0.04", "current": { "text": "0.04", "value": "0.04" } },
+          { "name": "traffic", "label": "Price per GB sent ($)", "type": "textbox", "query": "0.05", "current": { "text": "0.05", "value": "0.05" } }
         ]
       },
       "panels": [
         {
-          "id": 1, "type": "stat", "title": "Players when a server is full", "gridPos": { "x": 0, "y": 0, "w": 6, "h": 4 },
-          "description": "All players there will be when the fullest server's ticks take all of their time, if they grow with the players.",
+          "id": 1, "type": "stat", "title": "Estimated player capacity", "gridPos": { "x": 0, "y": 0, "w": 6, "h": 4 },
+          "description": "Total players at which the busiest server's ticks would use their whole time budget, assuming that tick time grows linearly with players.",
           "datasource": { "type": "prometheus", "uid": "${datasource}" },
           "fieldConfig": { "defaults": { "unit": "none" }, "overrides": [] },
           "targets": [
@@ -821,8 +821,8 @@ data:
           ]
         },
         {
-          "id": 2, "type": "stat", "title": "Cost of an hour", "gridPos": { "x": 6, "y": 0, "w": 6, "h": 4 },
-          "description": "Cores that were busy and traffic to players, at the prices above.",
+          "id": 2, "type": "stat", "title": "Cost per hour", "gridPos": { "x": 6, "y": 0, "w": 6, "h": 4 },
+          "description": "CPU usage and traffic to players, at the prices set above.",
           "datasource": { "type": "prometheus", "uid": "${datasource}" },
           "fieldConfig": { "defaults": { "unit": "currencyUSD" }, "overrides": [] },
           "targets": [
@@ -833,8 +833,8 @@ data:
           ]
         },
         {
-          "id": 3, "type": "stat", "title": "Cost of a player in a month", "gridPos": { "x": 12, "y": 0, "w": 6, "h": 4 },
-          "description": "The same for one player who plays two hours a day.",
+          "id": 3, "type": "stat", "title": "Monthly cost per player", "gridPos": { "x": 12, "y": 0, "w": 6, "h": 4 },
+          "description": "The same cost for one player who plays two hours a day.",
           "datasource": { "type": "prometheus", "uid": "${datasource}" },
           "fieldConfig": { "defaults": { "unit": "currencyUSD" }, "overrides": [] },
           "targets": [
@@ -845,8 +845,8 @@ data:
           ]
         },
         {
-          "id": 4, "type": "stat", "title": "Players on a core", "gridPos": { "x": 18, "y": 0, "w": 6, "h": 4 },
-          "description": "Over all programs.",
+          "id": 4, "type": "stat", "title": "Players per core", "gridPos": { "x": 18, "y": 0, "w": 6, "h": 4 },
+          "description": "Players divided by the CPU usage of all services.",
           "datasource": { "type": "prometheus", "uid": "${datasource}" },
           "fieldConfig": { "defaults": { "unit": "none" }, "overrides": [] },
           "targets": [
@@ -854,8 +854,8 @@ data:
           ]
         },
         {
-          "id": 5, "type": "timeseries", "title": "Share of a tick that is used", "gridPos": { "x": 0, "y": 4, "w": 12, "h": 8 },
-          "description": "On average. A server is full at 100 %, and the mesh divides regions and moves them before that.",
+          "id": 5, "type": "timeseries", "title": "Tick budget used", "gridPos": { "x": 0, "y": 4, "w": 12, "h": 8 },
+          "description": "Mean share of the tick period spent simulating. A server is saturated at 100 %; the planner splits and migrates regions before that.",
           "datasource": { "type": "prometheus", "uid": "${datasource}" },
           "fieldConfig": { "defaults": { "unit": "percentunit" }, "overrides": [] },
           "targets": [
@@ -863,8 +863,8 @@ data:
           ]
         },
         {
-          "id": 6, "type": "timeseries", "title": "Traffic to a player", "gridPos": { "x": 12, "y": 4, "w": 12, "h": 8 },
-          "description": "On average.",
+          "id": 6, "type": "timeseries", "title": "Traffic per player", "gridPos": { "x": 12, "y": 4, "w": 12, "h": 8 },
+          "description": "Mean traffic sent to a player.",
           "datasource": { "type": "prometheus", "uid": "${datasource}" },
           "fieldConfig": { "defaults": { "unit": "bps" }, "overrides": [] },
           "targets": [
@@ -872,8 +872,8 @@ data:
           ]
         },
         {
-          "id": 7, "type": "timeseries", "title": "Cores", "gridPos": { "x": 0, "y": 12, "w": 12, "h": 8 },
-          "description": "Busy ones, by program.",
+          "id": 7, "type": "timeseries", "title": "CPU usage", "gridPos": { "x": 0, "y": 12, "w": 12, "h": 8 },
+          "description": "Cores in use, by service.",
           "datasource": { "type": "prometheus", "uid": "${datasource}" },
           "fieldConfig": { "defaults": { "unit": "none", "custom": { "stacking": { "mode": "normal" }, "fillOpacity": 20 } }, "overrides": [] },
           "targets": [
@@ -882,7 +882,7 @@ data:
         },
         {
           "id": 8, "type": "timeseries", "title": "Memory", "gridPos": { "x": 12, "y": 12, "w": 12, "h": 8 },
-          "description": "Working sets, by program.",
+          "description": "Working set, by service.",
           "datasource": { "type": "prometheus", "uid": "${datasource}" },
           "fieldConfig": { "defaults": { "unit": "bytes", "custom": { "stacking": { "mode": "normal" }, "fillOpacity": 20 } }, "overrides": [] },
           "targets": [
@@ -895,7 +895,7 @@ data:
     {
       "uid": "planetary-cluster",
       "title": "Cluster",
-      "description": "Is everything well? Begin here.",
+      "description": "Overall health of the mesh. Start here.",
       "tags": ["planetary-survival"],
       "schemaVersion": 42,
       "editable": false,
@@ -911,7 +911,7 @@ data:
       "panels": [
         {
           "id": 1, "type": "stat", "title": "Players", "gridPos": { "x": 0, "y": 0, "w": 4, "h": 4 },
-          "description": "Everybody who plays now.",
+          "description": "Players online now.",
           "datasource": { "type": "prometheus", "uid": "${datasource}" },
           "fieldConfig": { "defaults": { "unit": "none" }, "overrides": [] },
           "targets": [
@@ -920,7 +920,7 @@ data:
         },
         {
           "id": 2, "type": "stat", "title": "Game servers", "gridPos": { "x": 4, "y": 0, "w": 4, "h": 4 },
-          "description": "Those that take part in the mesh, as the leading coordinator knows them.",
+          "description": "Game servers that are ready or draining, according to the coordinators.",
           "datasource": { "type": "prometheus", "uid": "${datasource}" },
           "fieldConfig": { "defaults": { "unit": "none" }, "overrides": [] },
           "targets": [
@@ -929,7 +929,7 @@ data:
         },
         {
           "id": 3, "type": "stat", "title": "Regions", "gridPos": { "x": 8, "y": 0, "w": 4, "h": 4 },
-          "description": "Regions that a server simulates.",
+          "description": "Regions that a game server is simulating.",
           "datasource": { "type": "prometheus", "uid": "${datasource}" },
           "fieldConfig": { "defaults": { "unit": "none" }, "overrides": [] },
           "targets": [
@@ -937,8 +937,8 @@ data:
           ]
         },
         {
-          "id": 4, "type": "stat", "title": "Slowest server", "gridPos": { "x": 12, "y": 0, "w": 4, "h": 4 },
-          "description": "Ticks a second; 90 is right, and below 85 players feel it.",
+          "id": 4, "type": "stat", "title": "Lowest tick rate", "gridPos": { "x": 12, "y": 0, "w": 4, "h": 4 },
+          "description": "Ticks per second of the slowest server. The target is 90; players notice less than 85.",
           "datasource": { "type": "prometheus", "uid": "${datasource}" },
           "fieldConfig": {
             "defaults": {
@@ -957,7 +957,7 @@ data:
         },
         {
           "id": 5, "type": "stat", "title": "Leader", "gridPos": { "x": 16, "y": 0, "w": 8, "h": 4 },
-          "description": "The coordinator that decides. None is an alert: no region gets a new owner.",
+          "description": "The Raft leader of the coordinators. Without one, regions cannot fail over and NoLeader fires.",
           "datasource": { "type": "prometheus", "uid": "${datasource}" },
           "fieldConfig": { "defaults": { "unit": "none" }, "overrides": [] },
           "options": { "textMode": "name" },
@@ -967,7 +967,7 @@ data:
         },
         {
           "id": 6, "type": "timeseries", "title": "Players by server", "gridPos": { "x": 0, "y": 4, "w": 12, "h": 8 },
-          "description": "A server that dies hands its players to the others within seconds.",
+          "description": "When a server crashes, its players fail over to other servers within seconds.",
           "datasource": { "type": "prometheus", "uid": "${datasource}" },
           "fieldConfig": { "defaults": { "unit": "none", "custom": { "stacking": { "mode": "normal" }, "fillOpacity": 20 } }, "overrides": [] },
           "targets": [
@@ -975,8 +975,8 @@ data:
           ]
         },
         {
-          "id": 7, "type": "timeseries", "title": "Players who come", "gridPos": { "x": 12, "y": 4, "w": 12, "h": 8 },
-          "description": "Tickets for a game server that gateways gave out: logins, and whoever had to come in anew.",
+          "id": 7, "type": "timeseries", "title": "Tickets issued", "gridPos": { "x": 12, "y": 4, "w": 12, "h": 8 },
+          "description": "Tickets issued by the gateways, for joins and reconnects.",
           "datasource": { "type": "prometheus", "uid": "${datasource}" },
           "fieldConfig": { "defaults": { "unit": "reqps" }, "overrides": [] },
           "targets": [
@@ -985,7 +985,7 @@ data:
         },
         {
           "id": 8, "type": "state-timeline", "title": "Health", "gridPos": { "x": 0, "y": 12, "w": 12, "h": 8 },
-          "description": "The worst check of each program. Degraded ones go on without a part.",
+          "description": "The worst health check of each service. A degraded service keeps running with reduced function.",
           "datasource": { "type": "prometheus", "uid": "${datasource}" },
           "fieldConfig": {
             "defaults": {
@@ -994,7 +994,7 @@ data:
                 {
                   "type": "value",
                   "options": {
-                    "0": { "text": "does not serve", "color": "red" },
+                    "0": { "text": "unhealthy", "color": "red" },
                     "1": { "text": "degraded", "color": "orange" },
                     "2": { "text": "healthy", "color": "green" }
                   }
@@ -1009,10 +1009,10 @@ data:
         },
         {
           "id": 9, "type": "state-timeline", "title": "Alerts", "gridPos": { "x": 12, "y": 12, "w": 12, "h": 8 },
-          "description": "What somebody is told of. docs/runbook.md has a chapter for each.",
+          "description": "Firing alerts. docs/runbook.md has a section for each.",
           "datasource": { "type": "prometheus", "uid": "${datasource}" },
           "fieldConfig": {
-            "defaults": { "unit": "none", "mappings": [{ "type": "value", "options": { "1": { "text": "fires", "color": "red" } } }] },
+            "defaults": { "unit": "none", "mappings": [{ "type": "value", "options": { "1": { "text": "firing", "color": "red" } } }] },
             "overrides": []
           },
           "targets": [
@@ -1025,7 +1025,7 @@ data:
     {
       "uid": "planetary-database",
       "title": "Database and Redis",
-      "description": "What must survive, and what makes it quicker.",
+      "description": "Database transactions, journal latency and the Redis cache.",
       "tags": ["planetary-survival"],
       "schemaVersion": 42,
       "editable": false,
@@ -1040,8 +1040,8 @@ data:
       },
       "panels": [
         {
-          "id": 1, "type": "timeseries", "title": "Slowest transactions", "gridPos": { "x": 0, "y": 0, "w": 12, "h": 8 },
-          "description": "95 of 100 take less, repetitions included. The name is that of the method in the code.",
+          "id": 1, "type": "timeseries", "title": "Slowest transactions (p95)", "gridPos": { "x": 0, "y": 0, "w": 12, "h": 8 },
+          "description": "The five slowest kinds of transaction, including retries. Each is named after the method that runs it.",
           "datasource": { "type": "prometheus", "uid": "${datasource}" },
           "fieldConfig": { "defaults": { "unit": "ms" }, "overrides": [] },
           "targets": [
@@ -1054,7 +1054,7 @@ data:
         },
         {
           "id": 2, "type": "timeseries", "title": "Transactions", "gridPos": { "x": 12, "y": 0, "w": 12, "h": 8 },
-          "description": "By the method in the code.",
+          "description": "Transactions per second, by the method that runs them.",
           "datasource": { "type": "prometheus", "uid": "${datasource}" },
           "fieldConfig": { "defaults": { "unit": "cps" }, "overrides": [] },
           "targets": [
@@ -1062,8 +1062,8 @@ data:
           ]
         },
         {
-          "id": 3, "type": "timeseries", "title": "Transactions repeated", "gridPos": { "x": 0, "y": 8, "w": 12, "h": 8 },
-          "description": "Another transaction had touched the same rows. A few are normal; many hold up whoever waits.",
+          "id": 3, "type": "timeseries", "title": "Transaction retries", "gridPos": { "x": 0, "y": 8, "w": 12, "h": 8 },
+          "description": "Retries after a conflict with another transaction. A few are normal; many increase latency.",
           "datasource": { "type": "prometheus", "uid": "${datasource}" },
           "fieldConfig": { "defaults": { "unit": "cps" }, "overrides": [] },
           "targets": [
@@ -1071,8 +1071,8 @@ data:
           ]
         },
         {
-          "id": 4, "type": "timeseries", "title": "Duration of statements", "gridPos": { "x": 12, "y": 8, "w": 12, "h": 8 },
-          "description": "95 of 100 take less.",
+          "id": 4, "type": "timeseries", "title": "Statement duration (p95)", "gridPos": { "x": 12, "y": 8, "w": 12, "h": 8 },
+          "description": "Duration of SQL statements, by service instance.",
           "datasource": { "type": "prometheus", "uid": "${datasource}" },
           "fieldConfig": { "defaults": { "unit": "s" }, "overrides": [] },
           "targets": [
@@ -1084,8 +1084,8 @@ data:
           ]
         },
         {
-          "id": 5, "type": "timeseries", "title": "Transactions that failed", "gridPos": { "x": 0, "y": 16, "w": 12, "h": 8 },
-          "description": "The database refused them, or did not answer in time.",
+          "id": 5, "type": "timeseries", "title": "Failed transactions", "gridPos": { "x": 0, "y": 16, "w": 12, "h": 8 },
+          "description": "Transactions that the database rejected or that timed out.",
           "datasource": { "type": "prometheus", "uid": "${datasource}" },
           "fieldConfig": { "defaults": { "unit": "cps" }, "overrides": [] },
           "targets": [
@@ -1094,7 +1094,7 @@ data:
         },
         {
           "id": 6, "type": "timeseries", "title": "Connections", "gridPos": { "x": 12, "y": 16, "w": 12, "h": 8 },
-          "description": "All that each program holds, whether or not they are in use. It opens 100 at most.",
+          "description": "Open database connections per service instance, idle or in use. The pool limit is 100.",
           "datasource": { "type": "prometheus", "uid": "${datasource}" },
           "fieldConfig": { "defaults": { "unit": "none" }, "overrides": [] },
           "targets": [
@@ -1102,8 +1102,8 @@ data:
           ]
         },
         {
-          "id": 7, "type": "timeseries", "title": "Writes that the fence refused", "gridPos": { "x": 0, "y": 24, "w": 12, "h": 8 },
-          "description": "A server acted for a region that another one has by now. Nothing is damaged, but something held up that server.",
+          "id": 7, "type": "timeseries", "title": "Writes rejected by fencing", "gridPos": { "x": 0, "y": 24, "w": 12, "h": 8 },
+          "description": "A server tried to write for a region that has a newer owner. No data is damaged, but that server was stalled or partitioned.",
           "datasource": { "type": "prometheus", "uid": "${datasource}" },
           "fieldConfig": { "defaults": { "unit": "none" }, "overrides": [] },
           "targets": [
@@ -1111,8 +1111,8 @@ data:
           ]
         },
         {
-          "id": 8, "type": "timeseries", "title": "Journals", "gridPos": { "x": 12, "y": 24, "w": 12, "h": 8 },
-          "description": "Until what players did is on a game server's disk: 99 of 100 times it takes less.",
+          "id": 8, "type": "timeseries", "title": "Journal flush time (p99)", "gridPos": { "x": 12, "y": 24, "w": 12, "h": 8 },
+          "description": "Time to write a batch of journal records and flush it to the game server's disk.",
           "datasource": { "type": "prometheus", "uid": "${datasource}" },
           "fieldConfig": { "defaults": { "unit": "ms" }, "overrides": [] },
           "targets": [
@@ -1124,8 +1124,8 @@ data:
           ]
         },
         {
-          "id": 9, "type": "timeseries", "title": "Questions to Redis", "gridPos": { "x": 0, "y": 32, "w": 12, "h": 8 },
-          "description": "By what it answered; after none everybody goes on without it.",
+          "id": 9, "type": "timeseries", "title": "Redis requests", "gridPos": { "x": 0, "y": 32, "w": 12, "h": 8 },
+          "description": "Requests by result. The result none means that Redis was unavailable or slow, and the service continued without it.",
           "datasource": { "type": "prometheus", "uid": "${datasource}" },
           "fieldConfig": { "defaults": { "unit": "reqps" }, "overrides": [] },
           "targets": [
@@ -1133,8 +1133,8 @@ data:
           ]
         },
         {
-          "id": 10, "type": "timeseries", "title": "Found in Redis", "gridPos": { "x": 12, "y": 32, "w": 12, "h": 8 },
-          "description": "Share of the look-ups that found something. The others ask the database, or all game servers.",
+          "id": 10, "type": "timeseries", "title": "Redis hit ratio", "gridPos": { "x": 12, "y": 32, "w": 12, "h": 8 },
+          "description": "Share of look-ups that hit. A miss queries the database or all game servers.",
           "datasource": { "type": "prometheus", "uid": "${datasource}" },
           "fieldConfig": { "defaults": { "unit": "percentunit" }, "overrides": [] },
           "targets": [
@@ -1151,7 +1151,7 @@ data:
     {
       "uid": "planetary-mesh",
       "title": "Mesh",
-      "description": "Who decides, who is there, and what changes.",
+      "description": "Raft leadership, membership and changes to the region map.",
       "tags": ["planetary-survival"],
       "schemaVersion": 42,
       "editable": false,
@@ -1167,12 +1167,12 @@ data:
       "panels": [
         {
           "id": 1, "type": "state-timeline", "title": "Leader", "gridPos": { "x": 0, "y": 0, "w": 12, "h": 8 },
-          "description": "Which coordinator leads. None is an alert.",
+          "description": "The Raft role of each coordinator. Without a leader, NoLeader fires.",
           "datasource": { "type": "prometheus", "uid": "${datasource}" },
           "fieldConfig": {
             "defaults": {
               "unit": "none",
-              "mappings": [{ "type": "value", "options": { "0": { "text": "follows", "color": "text" }, "1": { "text": "leads", "color": "green" } } }]
+              "mappings": [{ "type": "value", "options": { "0": { "text": "follower", "color": "text" }, "1": { "text": "leader", "color": "green" } } }]
             },
             "overrides": []
           },
@@ -1181,8 +1181,8 @@ data:
           ]
         },
         {
-          "id": 2, "type": "timeseries", "title": "Elections", "gridPos": { "x": 12, "y": 0, "w": 12, "h": 8 },
-          "description": "The Raft term. Each step is an election; one that keeps rising means that coordinators get too little CPU.",
+          "id": 2, "type": "timeseries", "title": "Raft term", "gridPos": { "x": 12, "y": 0, "w": 12, "h": 8 },
+          "description": "Each step is an election. A term that keeps rising suggests that the coordinators are short of CPU.",
           "datasource": { "type": "prometheus", "uid": "${datasource}" },
           "fieldConfig": { "defaults": { "unit": "none" }, "overrides": [] },
           "targets": [
@@ -1190,8 +1190,8 @@ data:
           ]
         },
         {
-          "id": 3, "type": "timeseries", "title": "Changes", "gridPos": { "x": 0, "y": 8, "w": 12, "h": 8 },
-          "description": "What the leader changes in the mesh, by reason.",
+          "id": 3, "type": "timeseries", "title": "Planned changes", "gridPos": { "x": 0, "y": 8, "w": 12, "h": 8 },
+          "description": "Changes that the leader makes to the mesh, by reason.",
           "datasource": { "type": "prometheus", "uid": "${datasource}" },
           "fieldConfig": { "defaults": { "unit": "cps" }, "overrides": [] },
           "targets": [
@@ -1199,8 +1199,8 @@ data:
           ]
         },
         {
-          "id": 4, "type": "timeseries", "title": "Regions that changed their owner", "gridPos": { "x": 12, "y": 8, "w": 12, "h": 8 },
-          "description": "Moves that were planned, and take-overs from servers that died.",
+          "id": 4, "type": "timeseries", "title": "Region ownership changes", "gridPos": { "x": 12, "y": 8, "w": 12, "h": 8 },
+          "description": "Planned migrations, and failovers from crashed servers.",
           "datasource": { "type": "prometheus", "uid": "${datasource}" },
           "fieldConfig": { "defaults": { "unit": "none" }, "overrides": [] },
           "targets": [
@@ -1208,8 +1208,8 @@ data:
           ]
         },
         {
-          "id": 5, "type": "timeseries", "title": "Commits", "gridPos": { "x": 0, "y": 16, "w": 12, "h": 8 },
-          "description": "Entries of the coordinators' log.",
+          "id": 5, "type": "timeseries", "title": "Raft commits", "gridPos": { "x": 0, "y": 16, "w": 12, "h": 8 },
+          "description": "Raft log entries applied per second.",
           "datasource": { "type": "prometheus", "uid": "${datasource}" },
           "fieldConfig": { "defaults": { "unit": "cps" }, "overrides": [] },
           "targets": [
@@ -1217,17 +1217,17 @@ data:
           ]
         },
         {
-          "id": 6, "type": "timeseries", "title": "Planning", "gridPos": { "x": 12, "y": 16, "w": 12, "h": 8 },
-          "description": "99 of 100 looks at the whole mesh take less. Heartbeats wait meanwhile.",
+          "id": 6, "type": "timeseries", "title": "Planning time (p99)", "gridPos": { "x": 12, "y": 16, "w": 12, "h": 8 },
+          "description": "Duration of one planning round. Heartbeats are blocked during a round.",
           "datasource": { "type": "prometheus", "uid": "${datasource}" },
           "fieldConfig": { "defaults": { "unit": "ms" }, "overrides": [] },
           "targets": [
-            { "refId": "A", "expr": "histogram_quantile(0.99, sum by (le) (rate(coordinator_plan_ms_bucket[$__rate_interval])))", "legendFormat": "99 %" }
+            { "refId": "A", "expr": "histogram_quantile(0.99, sum by (le) (rate(coordinator_plan_ms_bucket[$__rate_interval])))", "legendFormat": "p99" }
           ]
         },
         {
-          "id": 7, "type": "timeseries", "title": "Members", "gridPos": { "x": 0, "y": 24, "w": 12, "h": 8 },
-          "description": "Coordinators and game servers that answer, as each of them hears it.",
+          "id": 7, "type": "timeseries", "title": "Gossip members alive", "gridPos": { "x": 0, "y": 24, "w": 12, "h": 8 },
+          "description": "Live coordinators and game servers, as each member sees them.",
           "datasource": { "type": "prometheus", "uid": "${datasource}" },
           "fieldConfig": { "defaults": { "unit": "none" }, "overrides": [] },
           "targets": [
@@ -1235,8 +1235,8 @@ data:
           ]
         },
         {
-          "id": 8, "type": "timeseries", "title": "Members missed", "gridPos": { "x": 12, "y": 24, "w": 12, "h": 8 },
-          "description": "Those that do not answer and did not say goodbye.",
+          "id": 8, "type": "timeseries", "title": "Gossip members missing", "gridPos": { "x": 12, "y": 24, "w": 12, "h": 8 },
+          "description": "Members that are suspect or dead and did not leave gracefully.",
           "datasource": { "type": "prometheus", "uid": "${datasource}" },
           "fieldConfig": { "defaults": { "unit": "none" }, "overrides": [] },
           "targets": [
@@ -1245,7 +1245,7 @@ data:
         },
         {
           "id": 9, "type": "timeseries", "title": "Exceptions", "gridPos": { "x": 0, "y": 32, "w": 12, "h": 8 },
-          "description": "In all programs, also those that were expected. A jump is worth a look at the logs.",
+          "description": "Exceptions thrown in all services, including handled ones. Check the logs after a spike.",
           "datasource": { "type": "prometheus", "uid": "${datasource}" },
           "fieldConfig": { "defaults": { "unit": "cps" }, "overrides": [] },
           "targets": [
@@ -1258,7 +1258,7 @@ data:
     {
       "uid": "planetary-network",
       "title": "Network",
-      "description": "Between players and servers, and among servers.",
+      "description": "Traffic between players and servers, and between services.",
       "tags": ["planetary-survival"],
       "schemaVersion": 42,
       "editable": false,
@@ -1278,8 +1278,8 @@ data:
       },
       "panels": [
         {
-          "id": 1, "type": "timeseries", "title": "Traffic with players", "gridPos": { "x": 0, "y": 0, "w": 12, "h": 8 },
-          "description": "UDP payload of game servers; sent is above the line.",
+          "id": 1, "type": "timeseries", "title": "Player traffic", "gridPos": { "x": 0, "y": 0, "w": 12, "h": 8 },
+          "description": "UDP payload of the game servers. Sent is above the axis, received below.",
           "datasource": { "type": "prometheus", "uid": "${datasource}" },
           "fieldConfig": { "defaults": { "unit": "bps" }, "overrides": [] },
           "targets": [
@@ -1288,8 +1288,8 @@ data:
           ]
         },
         {
-          "id": 2, "type": "timeseries", "title": "Round trip to players", "gridPos": { "x": 12, "y": 0, "w": 12, "h": 8 },
-          "description": "Half of the measurements are below the first line, 99 of 100 below the second.",
+          "id": 2, "type": "timeseries", "title": "Round-trip time to players", "gridPos": { "x": 12, "y": 0, "w": 12, "h": 8 },
+          "description": "Median and 99th percentile.",
           "datasource": { "type": "prometheus", "uid": "${datasource}" },
           "fieldConfig": { "defaults": { "unit": "ms" }, "overrides": [] },
           "targets": [
@@ -1300,14 +1300,14 @@ data:
             },
             {
               "refId": "B",
-              "legendFormat": "99 %",
+              "legendFormat": "p99",
               "expr": "histogram_quantile(0.99, sum by (le) (rate(client_round_trip_ms_bucket{instance=~\"$instance\"}[$__rate_interval])))"
             }
           ]
         },
         {
-          "id": 3, "type": "timeseries", "title": "Datagrams lost on the way to players", "gridPos": { "x": 0, "y": 8, "w": 12, "h": 8 },
-          "description": "On average over all players of a server.",
+          "id": 3, "type": "timeseries", "title": "Packet loss to players", "gridPos": { "x": 0, "y": 8, "w": 12, "h": 8 },
+          "description": "Mean over all players of a server.",
           "datasource": { "type": "prometheus", "uid": "${datasource}" },
           "fieldConfig": { "defaults": { "unit": "percentunit" }, "overrides": [] },
           "targets": [
@@ -1320,7 +1320,7 @@ data:
         },
         {
           "id": 4, "type": "timeseries", "title": "Ticks without input", "gridPos": { "x": 12, "y": 8, "w": 12, "h": 8 },
-          "description": "Players who went on without an input: it was late or lost.",
+          "description": "Ticks in which a player's input was late or lost.",
           "datasource": { "type": "prometheus", "uid": "${datasource}" },
           "fieldConfig": { "defaults": { "unit": "cps" }, "overrides": [] },
           "targets": [
@@ -1329,7 +1329,7 @@ data:
         },
         {
           "id": 5, "type": "timeseries", "title": "Packets dropped", "gridPos": { "x": 0, "y": 16, "w": 12, "h": 8 },
-          "description": "By reason; the README of the game server explains each.",
+          "description": "By reason. GameServer/README.md explains each reason.",
           "datasource": { "type": "prometheus", "uid": "${datasource}" },
           "fieldConfig": { "defaults": { "unit": "pps" }, "overrides": [] },
           "targets": [
@@ -1337,8 +1337,8 @@ data:
           ]
         },
         {
-          "id": 6, "type": "timeseries", "title": "Round trip between game servers", "gridPos": { "x": 12, "y": 16, "w": 12, "h": 8 },
-          "description": "Above 15 ms for two minutes is an alert.",
+          "id": 6, "type": "timeseries", "title": "Round-trip time between game servers", "gridPos": { "x": 12, "y": 16, "w": 12, "h": 8 },
+          "description": "ServersFarApart fires after two minutes above 15 ms.",
           "datasource": { "type": "prometheus", "uid": "${datasource}" },
           "fieldConfig": { "defaults": { "unit": "ms" }, "overrides": [] },
           "targets": [
@@ -1347,7 +1347,7 @@ data:
         },
         {
           "id": 7, "type": "timeseries", "title": "Relayed datagrams", "gridPos": { "x": 0, "y": 24, "w": 12, "h": 8 },
-          "description": "What became of those that the gateways were sent. All but to_player and to_server are refused.",
+          "description": "Datagrams handled by the gateways' UDP relay, by outcome. Only to_player and to_server were forwarded.",
           "datasource": { "type": "prometheus", "uid": "${datasource}" },
           "fieldConfig": { "defaults": { "unit": "pps" }, "overrides": [] },
           "targets": [
@@ -1355,8 +1355,8 @@ data:
           ]
         },
         {
-          "id": 8, "type": "timeseries", "title": "Requests to the gateways", "gridPos": { "x": 12, "y": 24, "w": 12, "h": 8 },
-          "description": "By the status of the answer: 401 and 403 may not, 429 asks too often, 503 has to wait.",
+          "id": 8, "type": "timeseries", "title": "Gateway requests", "gridPos": { "x": 12, "y": 24, "w": 12, "h": 8 },
+          "description": "By HTTP status: 401 and 403 are denied, 429 is rate-limited, 503 is temporarily unavailable.",
           "datasource": { "type": "prometheus", "uid": "${datasource}" },
           "fieldConfig": { "defaults": { "unit": "reqps" }, "overrides": [] },
           "targets": [
@@ -1368,8 +1368,8 @@ data:
           ]
         },
         {
-          "id": 9, "type": "timeseries", "title": "Slowest requests to the gateways", "gridPos": { "x": 0, "y": 32, "w": 12, "h": 8 },
-          "description": "95 of 100 requests are answered sooner. Passwords are hashed one after the other, so logins take long when many come.",
+          "id": 9, "type": "timeseries", "title": "Slowest gateway routes (p95)", "gridPos": { "x": 0, "y": 32, "w": 12, "h": 8 },
+          "description": "The five slowest routes. Password hashing is queued, so logins slow down during a burst.",
           "datasource": { "type": "prometheus", "uid": "${datasource}" },
           "fieldConfig": { "defaults": { "unit": "s" }, "overrides": [] },
           "targets": [
@@ -1381,8 +1381,8 @@ data:
           ]
         },
         {
-          "id": 10, "type": "timeseries", "title": "Calls that failed between programs", "gridPos": { "x": 12, "y": 32, "w": 12, "h": 8 },
-          "description": "Nobody answered, or not in time. The first failure of its kind counts, too, though a rate would not show it.",
+          "id": 10, "type": "timeseries", "title": "Failed calls between services", "gridPos": { "x": 12, "y": 32, "w": 12, "h": 8 },
+          "description": "Calls that failed or timed out. The first failure of each kind is counted too, although a rate would miss it.",
           "datasource": { "type": "prometheus", "uid": "${datasource}" },
           "fieldConfig": { "defaults": { "unit": "short" }, "overrides": [] },
           "targets": [
@@ -1399,7 +1399,7 @@ data:
     {
       "uid": "planetary-players",
       "title": "Players",
-      "description": "Where players are, and what they meet.",
+      "description": "Player distribution, connections and rejected input.",
       "tags": ["planetary-survival"],
       "schemaVersion": 42,
       "editable": false,
@@ -1414,8 +1414,8 @@ data:
       },
       "panels": [
         {
-          "id": 1, "type": "heatmap", "title": "Players in a region", "gridPos": { "x": 0, "y": 0, "w": 24, "h": 8 },
-          "description": "How many regions had how many players. A few fields far up are crowds, and are divided from 40 on. The live map shows where they are.",
+          "id": 1, "type": "heatmap", "title": "Players per region", "gridPos": { "x": 0, "y": 0, "w": 24, "h": 8 },
+          "description": "Distribution of regions by player count. High buckets are crowds; regions split from 40 players. The live map shows where they are.",
           "datasource": { "type": "prometheus", "uid": "${datasource}" },
           "fieldConfig": { "defaults": { "unit": "none" }, "overrides": [] },
           "options": { "yAxis": { "unit": "none" } },
@@ -1424,8 +1424,8 @@ data:
           ]
         },
         {
-          "id": 2, "type": "bargauge", "title": "Players on each server", "gridPos": { "x": 0, "y": 8, "w": 12, "h": 8 },
-          "description": "Now.",
+          "id": 2, "type": "bargauge", "title": "Players per server", "gridPos": { "x": 0, "y": 8, "w": 12, "h": 8 },
+          "description": "The current number of players.",
           "datasource": { "type": "prometheus", "uid": "${datasource}" },
           "fieldConfig": { "defaults": { "unit": "none" }, "overrides": [] },
           "targets": [
@@ -1433,17 +1433,17 @@ data:
           ]
         },
         {
-          "id": 3, "type": "timeseries", "title": "Fullest region", "gridPos": { "x": 12, "y": 8, "w": 12, "h": 8 },
-          "description": "All but one in a hundred regions have fewer players.",
+          "id": 3, "type": "timeseries", "title": "Players per region (p99)", "gridPos": { "x": 12, "y": 8, "w": 12, "h": 8 },
+          "description": "99 % of regions have fewer players.",
           "datasource": { "type": "prometheus", "uid": "${datasource}" },
           "fieldConfig": { "defaults": { "unit": "none" }, "overrides": [] },
           "targets": [
-            { "refId": "A", "expr": "histogram_quantile(0.99, sum by (le) (rate(coordinator_region_players_bucket[$__rate_interval])))", "legendFormat": "99 %" }
+            { "refId": "A", "expr": "histogram_quantile(0.99, sum by (le) (rate(coordinator_region_players_bucket[$__rate_interval])))", "legendFormat": "p99" }
           ]
         },
         {
           "id": 4, "type": "timeseries", "title": "Connections", "gridPos": { "x": 0, "y": 16, "w": 12, "h": 8 },
-          "description": "A client is connected to a second server near borders, so that it can go on there at once.",
+          "description": "Near a region boundary, a client holds a standby connection to a second server, so connections can exceed players.",
           "datasource": { "type": "prometheus", "uid": "${datasource}" },
           "fieldConfig": { "defaults": { "unit": "none" }, "overrides": [] },
           "targets": [
@@ -1453,7 +1453,7 @@ data:
         },
         {
           "id": 5, "type": "timeseries", "title": "Connections refused", "gridPos": { "x": 12, "y": 16, "w": 12, "h": 8 },
-          "description": "By reason. Tickets that are too old or used twice are clients that come back late.",
+          "description": "By reason. Expired or reused tickets usually come from clients that reconnect late.",
           "datasource": { "type": "prometheus", "uid": "${datasource}" },
           "fieldConfig": { "defaults": { "unit": "cps" }, "overrides": [] },
           "targets": [
@@ -1461,8 +1461,8 @@ data:
           ]
         },
         {
-          "id": 6, "type": "timeseries", "title": "Refused to players", "gridPos": { "x": 0, "y": 24, "w": 12, "h": 8 },
-          "description": "What clients wanted and may not, by reason. A player who does it all the time has a client that is not ours.",
+          "id": 6, "type": "timeseries", "title": "Rejected client input", "gridPos": { "x": 0, "y": 24, "w": 12, "h": 8 },
+          "description": "Packets, inputs and poses rejected by validation, by reason. Constant rejections for one player suggest a modified client.",
           "datasource": { "type": "prometheus", "uid": "${datasource}" },
           "fieldConfig": { "defaults": { "unit": "cps" }, "overrides": [] },
           "targets": [
@@ -1475,7 +1475,7 @@ data:
     {
       "uid": "planetary-servers",
       "title": "Game servers",
-      "description": "How each game server does its work.",
+      "description": "Tick rate and resource usage of each game server.",
       "tags": ["planetary-survival"],
       "schemaVersion": 42,
       "editable": false,
@@ -1495,8 +1495,8 @@ data:
       },
       "panels": [
         {
-          "id": 1, "type": "timeseries", "title": "Ticks a second", "gridPos": { "x": 0, "y": 0, "w": 12, "h": 8 },
-          "description": "90 is right. Below 85 for two minutes is an alert.",
+          "id": 1, "type": "timeseries", "title": "Tick rate", "gridPos": { "x": 0, "y": 0, "w": 12, "h": 8 },
+          "description": "Ticks per second. The target is 90; ServerSlow fires after two minutes below 85.",
           "datasource": { "type": "prometheus", "uid": "${datasource}" },
           "fieldConfig": { "defaults": { "unit": "none" }, "overrides": [] },
           "targets": [
@@ -1504,8 +1504,8 @@ data:
           ]
         },
         {
-          "id": 2, "type": "timeseries", "title": "Duration of a tick", "gridPos": { "x": 12, "y": 0, "w": 12, "h": 8 },
-          "description": "99 of 100 ticks take less. There are 11.1 ms for each.",
+          "id": 2, "type": "timeseries", "title": "Tick duration (p99)", "gridPos": { "x": 12, "y": 0, "w": 12, "h": 8 },
+          "description": "The budget is 11.1 ms per tick.",
           "datasource": { "type": "prometheus", "uid": "${datasource}" },
           "fieldConfig": { "defaults": { "unit": "ms" }, "overrides": [] },
           "targets": [
@@ -1518,7 +1518,7 @@ data:
         },
         {
           "id": 3, "type": "timeseries", "title": "CPU", "gridPos": { "x": 0, "y": 8, "w": 12, "h": 8 },
-          "description": "Of all the cores that the server may use. Above 80 % for five minutes is an alert.",
+          "description": "Share of the cores available to the server. ServerBusy fires after five minutes above 80 %.",
           "datasource": { "type": "prometheus", "uid": "${datasource}" },
           "fieldConfig": { "defaults": { "unit": "percentunit" }, "overrides": [] },
           "targets": [
@@ -1535,18 +1535,18 @@ data:
           ]
         },
         {
-          "id": 5, "type": "timeseries", "title": "Ticks late or left out", "gridPos": { "x": 0, "y": 16, "w": 12, "h": 8 },
-          "description": "Late ones began a whole period late; after three in a row some are left out. A pause of the process or of its machine shows here.",
+          "id": 5, "type": "timeseries", "title": "Late and skipped ticks", "gridPos": { "x": 0, "y": 16, "w": 12, "h": 8 },
+          "description": "A late tick started at least one period late. If more than three ticks are missed, they are skipped. Process and machine pauses show here.",
           "datasource": { "type": "prometheus", "uid": "${datasource}" },
           "fieldConfig": { "defaults": { "unit": "cps" }, "overrides": [] },
           "targets": [
             { "refId": "A", "expr": "rate(ticks_late{instance=~\"$instance\"}[$__rate_interval])", "legendFormat": "{{instance}} late" },
-            { "refId": "B", "expr": "rate(ticks_skipped{instance=~\"$instance\"}[$__rate_interval])", "legendFormat": "{{instance}} left out" }
+            { "refId": "B", "expr": "rate(ticks_skipped{instance=~\"$instance\"}[$__rate_interval])", "legendFormat": "{{instance}} skipped" }
           ]
         },
         {
-          "id": 6, "type": "timeseries", "title": "Pauses for garbage", "gridPos": { "x": 12, "y": 16, "w": 12, "h": 8 },
-          "description": "Share of the time in which the garbage collector held up the whole server.",
+          "id": 6, "type": "timeseries", "title": "GC pauses", "gridPos": { "x": 12, "y": 16, "w": 12, "h": 8 },
+          "description": "Share of the time in which the garbage collector paused the server.",
           "datasource": { "type": "prometheus", "uid": "${datasource}" },
           "fieldConfig": { "defaults": { "unit": "percentunit" }, "overrides": [] },
           "targets": [
@@ -1555,7 +1555,7 @@ data:
         },
         {
           "id": 7, "type": "timeseries", "title": "Regions", "gridPos": { "x": 0, "y": 24, "w": 12, "h": 8 },
-          "description": "Regions that each server acts for.",
+          "description": "Regions for which each server is authoritative.",
           "datasource": { "type": "prometheus", "uid": "${datasource}" },
           "fieldConfig": { "defaults": { "unit": "none" }, "overrides": [] },
           "targets": [
@@ -1563,8 +1563,8 @@ data:
           ]
         },
         {
-          "id": 8, "type": "timeseries", "title": "Terrain in memory", "gridPos": { "x": 12, "y": 24, "w": 12, "h": 8 },
-          "description": "Chunks of 64 KiB. At 4096 ticks begin to read the ground voxel by voxel.",
+          "id": 8, "type": "timeseries", "title": "Terrain chunks in memory", "gridPos": { "x": 12, "y": 24, "w": 12, "h": 8 },
+          "description": "A chunk takes 64 KiB. At the limit of 4096, ticks fall back to computing terrain voxel by voxel.",
           "datasource": { "type": "prometheus", "uid": "${datasource}" },
           "fieldConfig": { "defaults": { "unit": "none" }, "overrides": [] },
           "targets": [
@@ -1577,7 +1577,7 @@ data:
     {
       "uid": "planetary-transfers",
       "title": "Transfers",
-      "description": "Players who walk from one server to another.",
+      "description": "Player transfers across region boundaries.",
       "tags": ["planetary-survival"],
       "schemaVersion": 42,
       "editable": false,
@@ -1598,7 +1598,7 @@ data:
       "panels": [
         {
           "id": 1, "type": "timeseries", "title": "Transfers", "gridPos": { "x": 0, "y": 0, "w": 12, "h": 8 },
-          "description": "Players who were taken over, by the server that they left.",
+          "description": "Successful transfers, by source server.",
           "datasource": { "type": "prometheus", "uid": "${datasource}" },
           "fieldConfig": { "defaults": { "unit": "cps" }, "overrides": [] },
           "targets": [
@@ -1606,8 +1606,8 @@ data:
           ]
         },
         {
-          "id": 2, "type": "timeseries", "title": "Success", "gridPos": { "x": 12, "y": 0, "w": 12, "h": 8 },
-          "description": "Of all that began. The others stand before a wall that nobody sees, and try again.",
+          "id": 2, "type": "timeseries", "title": "Success rate", "gridPos": { "x": 12, "y": 0, "w": 12, "h": 8 },
+          "description": "Share of transfers that succeeded. After a failure, the player is held at the boundary and the transfer is retried.",
           "datasource": { "type": "prometheus", "uid": "${datasource}" },
           "fieldConfig": { "defaults": { "unit": "percentunit" }, "overrides": [] },
           "targets": [
@@ -1619,8 +1619,8 @@ data:
           ]
         },
         {
-          "id": 3, "type": "heatmap", "title": "Duration", "gridPos": { "x": 0, "y": 8, "w": 24, "h": 8 },
-          "description": "From the commit to the answer of the other server. Above 150 ms players feel it.",
+          "id": 3, "type": "heatmap", "title": "Transfer duration", "gridPos": { "x": 0, "y": 8, "w": 24, "h": 8 },
+          "description": "Time from the commit to the target's confirmation. Players notice more than 150 ms.",
           "datasource": { "type": "prometheus", "uid": "${datasource}" },
           "fieldConfig": { "defaults": { "unit": "none" }, "overrides": [] },
           "options": { "yAxis": { "unit": "ms" } },
@@ -1634,8 +1634,8 @@ data:
           ]
         },
         {
-          "id": 4, "type": "timeseries", "title": "Slowest transfers", "gridPos": { "x": 0, "y": 16, "w": 12, "h": 8 },
-          "description": "99 of 100 take less.",
+          "id": 4, "type": "timeseries", "title": "Transfer duration (p99)", "gridPos": { "x": 0, "y": 16, "w": 12, "h": 8 },
+          "description": "By source server. TransfersSlow fires after two minutes above 150 ms.",
           "datasource": { "type": "prometheus", "uid": "${datasource}" },
           "fieldConfig": { "defaults": { "unit": "ms" }, "overrides": [] },
           "targets": [
@@ -1647,8 +1647,8 @@ data:
           ]
         },
         {
-          "id": 5, "type": "timeseries", "title": "Transfers that failed", "gridPos": { "x": 12, "y": 16, "w": 12, "h": 8 },
-          "description": "Refused or given up, by the server that the player could not leave.",
+          "id": 5, "type": "timeseries", "title": "Failed transfers", "gridPos": { "x": 12, "y": 16, "w": 12, "h": 8 },
+          "description": "Transfers that were refused or aborted, by source server.",
           "datasource": { "type": "prometheus", "uid": "${datasource}" },
           "fieldConfig": { "defaults": { "unit": "cps" }, "overrides": [] },
           "targets": [
@@ -1667,7 +1667,7 @@ metadata:
   labels: { planetary-survival/role: grafana }
 data:
   prometheus.yml: |
-    # PROMETHEUS_URL is where Prometheus is, PROMETHEUS_INTERVAL how often it asks the programs (15s): Grafana cannot find that out, and rates need it.
+    # PROMETHEUS_URL is the address of Prometheus. PROMETHEUS_INTERVAL is its scrape interval (15s), which Grafana needs for rates and cannot detect.
     apiVersion: 1
     datasources:
       - name: Prometheus
@@ -1787,12 +1787,12 @@ data:
           - { source_labels: [__meta_kubernetes_pod_phase, __meta_kubernetes_pod_container_port_number], regex: "Running;9100", action: keep }
           - { source_labels: [__meta_kubernetes_pod_name], target_label: instance }
   alerts.yml: |
-    # When somebody is to be told. docs/runbook.md has a chapter for each alert, alerts.test.yml a test.
+    # Alerting rules. Each alert has a section in docs/runbook.md and a test in alerts.test.yml or backups.test.yml.
     #
-    # Prometheus must scrape the programs as the jobs game-server, mesh-coordinator and gateway, with the program's name as `instance`, and the node
-    # exporter to which `ops verify --metrics` tells the age of backups.
+    # Prometheus must scrape the services as the jobs game-server, mesh-coordinator and gateway, with the service's name as `instance`, and the node
+    # exporter that publishes the backup timestamp written by `ops verify --metrics`.
     #
-    # critical: players suffer, or will after the next mishap: somebody is woken up. warning: to be looked at within the hour. info: good to know.
+    # critical: players are affected, or will be after one more failure; pages the operator. warning: investigate within the hour. info: no action needed.
     groups:
       - name: mesh
         rules:
@@ -1801,9 +1801,9 @@ data:
             for: 1m
             labels: { severity: critical }
             annotations:
-              summary: "{{ $labels.instance }} has not answered for a minute."
+              summary: "{{ $labels.instance }} has been unreachable for a minute."
   
-          # Not one of a kind is known any more, or what answers says nothing of itself: no other alert could fire.
+          # A job has no targets, or a target exports none of its own metrics, so no other alert could fire for it.
           - alert: MetricsMissing
             expr: |
               absent(up{job="game-server"}) or absent(up{job="mesh-coordinator"}) or absent(up{job="gateway"})
@@ -1811,14 +1811,14 @@ data:
             for: 2m
             labels: { severity: critical }
             annotations:
-              summary: "Nothing is measured of {{ with $labels.instance }}{{ . }}{{ else }}any {{ $labels.job }}{{ end }}."
+              summary: "No metrics are received from {{ with $labels.instance }}{{ . }}{{ else }}any {{ $labels.job }}{{ end }}."
   
           - alert: NoLeader
             expr: (sum(coordinator_is_leader) or vector(0)) == 0
             for: 30s
             labels: { severity: critical }
             annotations:
-              summary: "No coordinator leads: no region gets a new owner."
+              summary: "The coordinators have no leader: regions cannot fail over."
   
           - alert: DatabaseAway
             expr: health_check_status{check="database"} < 2
@@ -1827,13 +1827,13 @@ data:
             annotations:
               summary: "{{ $labels.instance }} cannot use the database."
   
-          # 1 is degraded, 0 is worse. A game server that comes or goes has 0 for `mesh`, and that is fine.
+          # 1 is degraded, 0 is unhealthy. A game server that is starting or draining reports 0 for `mesh`, which is normal.
           - alert: Degraded
             expr: health_check_status{check!="database"} == 1 or health_check_status{check!~"database|mesh"} == 0
             for: 2m
             labels: { severity: warning }
             annotations:
-              summary: "{{ $labels.instance }} goes on without a part of it: {{ $labels.check }}."
+              summary: "{{ $labels.instance }} is degraded; failing health check: {{ $labels.check }}."
   
           # A restarting server makes regions wait for its journal for a few seconds.
           - alert: RegionClosed
@@ -1843,12 +1843,12 @@ data:
             annotations:
               summary: "{{ $labels.instance }} keeps {{ $value }} of its regions closed: {{ $labels.reason }}."
   
-          # The fence held, so nothing is damaged.
+          # Fencing rejected the write, so no data is damaged.
           - alert: FenceRefused
             expr: increase(fence_refusals_total[10m]) > 0
             labels: { severity: info }
             annotations:
-              summary: "The database refused {{ $labels.instance }}, which acted for a region that another server has."
+              summary: "Fencing rejected a database write by {{ $labels.instance }} for a region that has a newer owner."
   
       - name: play
         rules:
@@ -1857,7 +1857,7 @@ data:
             for: 2m
             labels: { severity: critical }
             annotations:
-              summary: "{{ $labels.instance }} makes {{ $value | printf `%.0f` }} ticks a second instead of 90."
+              summary: "{{ $labels.instance }} runs at {{ $value | printf `%.0f` }} ticks per second instead of 90."
   
           - alert: ServerBusy
             expr: server_cpu_usage / on (job, instance) dotnet_process_cpu_count > 0.8
@@ -1871,7 +1871,7 @@ data:
             for: 2m
             labels: { severity: warning }
             annotations:
-              summary: "{{ $labels.instance }} waits {{ $value | printf `%.0f` }} ms for answers of other game servers."
+              summary: "{{ $labels.instance }} has a round-trip time of {{ $value | printf `%.0f` }} ms to other game servers."
   
           - alert: TransfersFail
             expr: |
@@ -1880,57 +1880,57 @@ data:
             for: 1m
             labels: { severity: warning }
             annotations:
-              summary: "{{ $value | printf `%.0f` }} players could not leave {{ $labels.instance }} over a border in 5 minutes."
+              summary: "{{ $value | printf `%.0f` }} player transfers from {{ $labels.instance }} failed in 5 minutes."
   
           - alert: TransfersSlow
             expr: histogram_quantile(0.99, sum by (job, instance, le) (rate(authority_transfer_duration_ms_bucket[5m]))) > 150
             for: 2m
             labels: { severity: warning }
             annotations:
-              summary: "One of a hundred players who leave {{ $labels.instance }} waits {{ $value | printf `%.0f` }} ms at the border."
+              summary: "The p99 duration of player transfers from {{ $labels.instance }} is {{ $value | printf `%.0f` }} ms."
   
           - alert: SnapshotsDropped
             expr: rate(packets_dropped_total{reason="sending_behind"}[1m]) > 1
             for: 2m
             labels: { severity: warning }
             annotations:
-              summary: "{{ $labels.instance }} leaves out {{ $value | printf `%.0f` }} pictures a second that players should have got."
+              summary: "{{ $labels.instance }} drops {{ $value | printf `%.0f` }} state snapshots per second because its sender is behind."
   
       - name: safety
         rules:
-          # 16 MiB is a quarter of what the journal lets wait. A server with few players never gets there, so two seconds of its writing count, too.
+          # 16 MiB is a quarter of the journal's queue limit. A server with few players never reaches it, so a backlog of two seconds of writes also fires.
           - alert: JournalBehind
             expr: journal_backlog_bytes > 16 * 1024 * 1024 or journal_backlog_bytes > 2 * rate(journal_bytes_total[1m])
             for: 30s
             labels: { severity: warning }
             annotations:
-              summary: "The disk of {{ $labels.instance }} does not keep up: {{ $value | humanize1024 }}B wait for the journal."
+              summary: "The disk of {{ $labels.instance }} is too slow: the journal backlog is {{ $value | humanize1024 }}B."
   
           - alert: BackupOld
             expr: time() - max(backup_last_success_timestamp_seconds) > 26 * 3600
             labels: { severity: warning }
             annotations:
-              summary: "The newest backup that is known to restore is {{ $value | humanizeDuration }} old."
+              summary: "The newest verified backup is {{ $value | humanizeDuration }} old."
   
-          # A new mesh has a day for its first.
+          # A new mesh has one day to produce its first backup.
           - alert: BackupMissing
             expr: absent(backup_last_success_timestamp_seconds)
             for: 1d
             labels: { severity: warning }
             annotations:
-              summary: "No backup is known to restore."
+              summary: "No verified backup exists."
   
           - alert: CertificateExpires
             expr: gateway_certificate_expiry_timestamp_seconds - time() < 14 * 24 * 3600
             labels: { severity: warning }
             annotations:
-              summary: "The certificate of {{ $labels.instance }} is good for {{ $value | humanizeDuration }} more."
+              summary: "The TLS certificate of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}."
   cluster.yml: |
-    # What only a cluster has, as kube-state-metrics tells it. cluster.test.yml has the tests.
+    # Rules for Kubernetes only, based on kube-state-metrics. cluster.test.yml has the tests.
     groups:
       - name: cluster
         rules:
-          # A drill proves the newest backup, however old that is: so the earlier of the two counts, and none unless both have succeeded.
+          # The restore drill verifies the newest backup, however old it is. So the earlier of the two timestamps counts, and only if both jobs have succeeded.
           - record: backup_last_success_timestamp_seconds
             expr: |
               min(kube_cronjob_status_last_successful_time{cronjob=~"backup-daily|restore-drill"})
@@ -1940,15 +1940,15 @@ data:
             expr: time() - max(kube_cronjob_status_last_successful_time{cronjob="backup-hourly"}) > 90 * 60
             labels: { severity: warning }
             annotations:
-              summary: "A restore would lose more than an hour: the hourly backup has not succeeded."
+              summary: "The hourly backup has not succeeded for 90 minutes: a restore would lose more than an hour."
   
-          # A pod without a node has no address that could fail to answer.
+          # An unscheduled pod has no scrape target, so ServerDown cannot fire for it.
           - alert: PodsMissing
             expr: max by (statefulset) (kube_statefulset_replicas - kube_statefulset_status_replicas_ready) > 0
             for: 10m
             labels: { severity: warning }
             annotations:
-              summary: "{{ $labels.statefulset }} lacks {{ $value }} of its pods."
+              summary: "StatefulSet {{ $labels.statefulset }} is short of ready pods by {{ $value }}."
 ---
 # Source: planetary-survival/charts/platform/templates/stores/redis.yaml
 apiVersion: v1
@@ -2918,7 +2918,7 @@ spec:
   template:
     metadata:
       labels: { planetary-survival/role: alertmanager }
-      annotations: { planetary-survival/settings: "8ac91847710cbf849b7446d3c202ca67967bac045c4b8af5445af473be4b2f99" }
+      annotations: { planetary-survival/settings: "78728948a630a4198e7c8c554c4100be0b4844f201cbdcc6b87ba17c41d9f21e" }
     spec:
       serviceAccountName: alertmanager
       enableServiceLinks: false
@@ -3023,7 +3023,7 @@ spec:
   template:
     metadata:
       labels: { planetary-survival/role: prometheus }
-      annotations: { planetary-survival/settings: "7a61b654c4a779f954f590386eabf9dea951c1331d995c4e67fb47f219bb6b91" }
+      annotations: { planetary-survival/settings: "0c434a8a8cf1766c77a3f2ada6b2e4809b3beb46b0d0dcf8ed0942d9806c83f5" }
     spec:
       serviceAccountName: prometheus
       enableServiceLinks: false

@@ -1,4 +1,4 @@
-# Who speaks to whom; all else is forbidden. The policies of both sides follow from this one list, so none permits what the other forbids.
+# The allowed network flows; everything else is denied. Ingress and egress policies are both generated from this list, so they always agree.
 # A name is a role, one of the values' `networks`, anybody, or the namespace of dns, ingress, keda or monitoring.
 flows:
   # Players, browsers and load balancers.
@@ -13,7 +13,7 @@ flows:
   - { from: [mesh-coordinator], to: [mesh-coordinator], tcp: [7946, 9090], udp: [7946] }
   - { from: [mesh-coordinator], to: [game-server], udp: [7946] }
 
-  # What they keep. 6380 is where redis-master leads.
+  # Data stores. redis-master forwards to port 6380.
   - { from: [game-server, mesh-coordinator, gateway, ops, cockroachdb], to: [cockroachdb], tcp: [26257] }
   - { from: [game-server, mesh-coordinator, gateway, ops, cockroachdb], to: [database], tcp: [5432, 26257] }
   - { from: [database], to: [cockroachdb], tcp: [26257] }
@@ -26,7 +26,7 @@ flows:
   - { from: [cockroachdb, alertmanager, fluent-bit], to: [internet], tcp: [443] }
   - { from: [cockroachdb], to: [metadata], tcp: [80, 988] }
 
-  # Whoever watches.
+  # Monitoring.
   - { from: [prometheus], to: [game-server, gateway], tcp: [8081] }
   - { from: [prometheus], to: [mesh-coordinator, cockroachdb, kube-state-metrics], tcp: [8080] }
   - { from: [prometheus], to: [nodes], tcp: [9100] }

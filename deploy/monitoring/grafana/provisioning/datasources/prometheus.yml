@@ -1,4 +1,4 @@
-# PROMETHEUS_URL is where Prometheus is, PROMETHEUS_INTERVAL how often it asks the programs (15s): Grafana cannot find that out, and rates need it.
+# PROMETHEUS_URL is the address of Prometheus. PROMETHEUS_INTERVAL is its scrape interval (15s), which Grafana needs for rates and cannot detect.
 apiVersion: 1
 datasources:
   - name: Prometheus

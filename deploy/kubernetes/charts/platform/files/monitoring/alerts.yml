@@ -1,9 +1,9 @@
-# When somebody is to be told. docs/runbook.md has a chapter for each alert, alerts.test.yml a test.
+# Alerting rules. Each alert has a section in docs/runbook.md and a test in alerts.test.yml or backups.test.yml.
 #
-# Prometheus must scrape the programs as the jobs game-server, mesh-coordinator and gateway, with the program's name as `instance`, and the node
-# exporter to which `ops verify --metrics` tells the age of backups.
+# Prometheus must scrape the services as the jobs game-server, mesh-coordinator and gateway, with the service's name as `instance`, and the node
+# exporter that publishes the backup timestamp written by `ops verify --metrics`.
 #
-# critical: players suffer, or will after the next mishap: somebody is woken up. warning: to be looked at within the hour. info: good to know.
+# critical: players are affected, or will be after one more failure; pages the operator. warning: investigate within the hour. info: no action needed.
 groups:
   - name: mesh
     rules:
@@ -12,9 +12,9 @@ groups:
         for: 1m
         labels: { severity: critical }
         annotations:
-          summary: "{{ $labels.instance }} has not answered for a minute."
+          summary: "{{ $labels.instance }} has been unreachable for a minute."
 
-      # Not one of a kind is known any more, or what answers says nothing of itself: no other alert could fire.
+      # A job has no targets, or a target exports none of its own metrics, so no other alert could fire for it.
       - alert: MetricsMissing
         expr: |
           absent(up{job="game-server"}) or absent(up{job="mesh-coordinator"}) or absent(up{job="gateway"})
@@ -22,14 +22,14 @@ groups:
         for: 2m
         labels: { severity: critical }
         annotations:
-          summary: "Nothing is measured of {{ with $labels.instance }}{{ . }}{{ else }}any {{ $labels.job }}{{ end }}."
+          summary: "No metrics are received from {{ with $labels.instance }}{{ . }}{{ else }}any {{ $labels.job }}{{ end }}."
 
       - alert: NoLeader
         expr: (sum(coordinator_is_leader) or vector(0)) == 0
         for: 30s
         labels: { severity: critical }
         annotations:
-          summary: "No coordinator leads: no region gets a new owner."
+          summary: "The coordinators have no leader: regions cannot fail over."
 
       - alert: DatabaseAway
         expr: health_check_status{check="database"} < 2
@@ -38,13 +38,13 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} cannot use the database."
 
-      # 1 is degraded, 0 is worse. A game server that comes or goes has 0 for `mesh`, and that is fine.
+      # 1 is degraded, 0 is unhealthy. A game server that is starting or draining reports 0 for `mesh`, which is normal.
       - alert: Degraded
         expr: health_check_status{check!="database"} == 1 or health_check_status{check!~"database|mesh"} == 0
         for: 2m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.instance }} goes on without a part of it: {{ $labels.check }}."
+          summary: "{{ $labels.instance }} is degraded; failing health check: {{ $labels.check }}."
 
       # A restarting server makes regions wait for its journal for a few seconds.
       - alert: RegionClosed
@@ -54,12 +54,12 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} keeps {{ $value }} of its regions closed: {{ $labels.reason }}."
 
-      # The fence held, so nothing is damaged.
+      # Fencing rejected the write, so no data is damaged.
       - alert: FenceRefused
         expr: increase(fence_refusals_total[10m]) > 0
         labels: { severity: info }
         annotations:
-          summary: "The database refused {{ $labels.instance }}, which acted for a region that another server has."
+          summary: "Fencing rejected a database write by {{ $labels.instance }} for a region that has a newer owner."
 
   - name: play
     rules:
@@ -68,7 +68,7 @@ groups:
         for: 2m
         labels: { severity: critical }
         annotations:
-          summary: "{{ $labels.instance }} makes {{ $value | printf `%.0f` }} ticks a second instead of 90."
+          summary: "{{ $labels.instance }} runs at {{ $value | printf `%.0f` }} ticks per second instead of 90."
 
       - alert: ServerBusy
         expr: server_cpu_usage / on (job, instance) dotnet_process_cpu_count > 0.8
@@ -82,7 +82,7 @@ groups:
         for: 2m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.instance }} waits {{ $value | printf `%.0f` }} ms for answers of other game servers."
+          summary: "{{ $labels.instance }} has a round-trip time of {{ $value | printf `%.0f` }} ms to other game servers."
 
       - alert: TransfersFail
         expr: |
@@ -91,48 +91,48 @@ groups:
         for: 1m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $value | printf `%.0f` }} players could not leave {{ $labels.instance }} over a border in 5 minutes."
+          summary: "{{ $value | printf `%.0f` }} player transfers from {{ $labels.instance }} failed in 5 minutes."
 
       - alert: TransfersSlow
         expr: histogram_quantile(0.99, sum by (job, instance, le) (rate(authority_transfer_duration_ms_bucket[5m]))) > 150
         for: 2m
         labels: { severity: warning }
         annotations:
-          summary: "One of a hundred players who leave {{ $labels.instance }} waits {{ $value | printf `%.0f` }} ms at the border."
+          summary: "The p99 duration of player transfers from {{ $labels.instance }} is {{ $value | printf `%.0f` }} ms."
 
       - alert: SnapshotsDropped
         expr: rate(packets_dropped_total{reason="sending_behind"}[1m]) > 1
         for: 2m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.instance }} leaves out {{ $value | printf `%.0f` }} pictures a second that players should have got."
+          summary: "{{ $labels.instance }} drops {{ $value | printf `%.0f` }} state snapshots per second because its sender is behind."
 
   - name: safety
     rules:
-      # 16 MiB is a quarter of what the journal lets wait. A server with few players never gets there, so two seconds of its writing count, too.
+      # 16 MiB is a quarter of the journal's queue limit. A server with few players never reaches it, so a backlog of two seconds of writes also fires.
       - alert: JournalBehind
         expr: journal_backlog_bytes > 16 * 1024 * 1024 or journal_backlog_bytes > 2 * rate(journal_bytes_total[1m])
         for: 30s
         labels: { severity: warning }
         annotations:
-          summary: "The disk of {{ $labels.instance }} does not keep up: {{ $value | humanize1024 }}B wait for the journal."
+          summary: "The disk of {{ $labels.instance }} is too slow: the journal backlog is {{ $value | humanize1024 }}B."
 
       - alert: BackupOld
         expr: time() - max(backup_last_success_timestamp_seconds) > 26 * 3600
         labels: { severity: warning }
         annotations:
-          summary: "The newest backup that is known to restore is {{ $value | humanizeDuration }} old."
+          summary: "The newest verified backup is {{ $value | humanizeDuration }} old."
 
-      # A new mesh has a day for its first.
+      # A new mesh has one day to produce its first backup.
       - alert: BackupMissing
         expr: absent(backup_last_success_timestamp_seconds)
         for: 1d
         labels: { severity: warning }
         annotations:
-          summary: "No backup is known to restore."
+          summary: "No verified backup exists."
 
       - alert: CertificateExpires
         expr: gateway_certificate_expiry_timestamp_seconds - time() < 14 * 24 * 3600
         labels: { severity: warning }
         annotations:
-          summary: "The certificate of {{ $labels.instance }} is good for {{ $value | humanizeDuration }} more."
+          summary: "The TLS certificate of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}."

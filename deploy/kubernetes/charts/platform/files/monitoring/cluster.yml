@@ -1,8 +1,8 @@
-# What only a cluster has, as kube-state-metrics tells it. cluster.test.yml has the tests.
+# Rules for Kubernetes only, based on kube-state-metrics. cluster.test.yml has the tests.
 groups:
   - name: cluster
     rules:
-      # A drill proves the newest backup, however old that is: so the earlier of the two counts, and none unless both have succeeded.
+      # The restore drill verifies the newest backup, however old it is. So the earlier of the two timestamps counts, and only if both jobs have succeeded.
       - record: backup_last_success_timestamp_seconds
         expr: |
           min(kube_cronjob_status_last_successful_time{cronjob=~"backup-daily|restore-drill"})
@@ -12,12 +12,12 @@ groups:
         expr: time() - max(kube_cronjob_status_last_successful_time{cronjob="backup-hourly"}) > 90 * 60
         labels: { severity: warning }
         annotations:
-          summary: "A restore would lose more than an hour: the hourly backup has not succeeded."
+          summary: "The hourly backup has not succeeded for 90 minutes: a restore would lose more than an hour."
 
-      # A pod without a node has no address that could fail to answer.
+      # An unscheduled pod has no scrape target, so ServerDown cannot fire for it.
       - alert: PodsMissing
         expr: max by (statefulset) (kube_statefulset_replicas - kube_statefulset_status_replicas_ready) > 0
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.statefulset }} lacks {{ $value }} of its pods."
+          summary: "StatefulSet {{ $labels.statefulset }} is short of ready pods by {{ $value }}."

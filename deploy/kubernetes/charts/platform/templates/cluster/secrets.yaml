@@ -36,5 +36,5 @@ metadata: { name: {{ .Values.namespace }} }
 spec:
   conditions: [{ namespaces: [{{ .Values.namespace }}, {{ .Values.monitoringNamespace }}] }]
   provider:
-    {{ $provider }}: {{ get .Values.secrets.stores $provider | required "platform.secrets.provider is helm, or one of platform.secrets.stores." | toJson }}
+    {{ $provider }}: {{ get .Values.secrets.stores $provider | required "platform.secrets.provider must be helm or one of platform.secrets.stores." | toJson }}
 {{- end }}

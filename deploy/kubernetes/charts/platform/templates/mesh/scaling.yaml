@@ -19,7 +19,7 @@ gateway:
   utilisation: { cpu: 70 }
   down: { stabilizationWindowSeconds: 600, policies: [{ type: Pods, value: 1, periodSeconds: 120 }] }
 {{- end }}
-{{- if and .Values.standby (ne .Values.scaling.provider "keda") }}{{ fail "platform.standby needs platform.scaling.provider: keda." }}{{ end }}
+{{- if and .Values.standby (ne .Values.scaling.provider "keda") }}{{ fail "platform.standby requires platform.scaling.provider: keda." }}{{ end }}
 {{- range $role, $rule := include "platform.scaling" . | fromYaml }}
 {{- $pods := get $.Values.scaling $role | default (dict "min" $.Values.coordinators "max" $.Values.coordinators) }}
 {{- $behavior := dict "scaleUp" (dict "stabilizationWindowSeconds" 60) "scaleDown" $rule.down }}
