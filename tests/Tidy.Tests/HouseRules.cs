@@ -49,6 +49,9 @@ public class HouseRules
     public void Deterministic_code_takes_no_lock() => AssertKept(CodeRules.LocksInDeterministicCode);
 
     [Fact]
+    public void Every_log_message_has_its_own_event_id() => AssertKept(CodeRules.LogEventIds);
+
+    [Fact]
     public void Lines_fit_the_screen() => AssertKept(CodeRules.LongLines);
 
     [Fact]

@@ -154,6 +154,24 @@ public class RulesTests
         ("PlanetarySurvival.Simulation/A.cs", "// lock\nlock (this) { }"),
         ("GameServer/Mesh/B.cs", "lock (this) { }"));
 
+    [Theory]
+    [InlineData("[LoggerMessage(LogLevel.Warning, \"EventId = 7, in the text.\")]")]
+    [InlineData("[LoggerMessage(Level = LogLevel.Warning, Message = \"Text.\")]")]
+    [InlineData("[LoggerMessage(0, LogLevel.Warning, \"Text.\")]")]
+    [InlineData("[LoggerMessage]")]
+    public void A_log_message_without_an_event_id_is_found(string attribute) => AssertFound(
+        CodeRules.LogEventIds,
+        "Gateway/A.cs:2: The log message needs an explicit event id.",
+        ("Gateway/A.cs", $"// [LoggerMessage]\n{attribute}\n[LoggerMessage(4000, LogLevel.Warning, \"Text.\")]"),
+        ("tests/Any.Tests/B.cs", attribute));
+
+    [Fact]
+    public void An_event_id_that_is_used_twice_is_found() => AssertFound(
+        CodeRules.LogEventIds,
+        "Gateway/B.cs:2: Event id 4000 is already used at Gateway/A.cs:1.",
+        ("Gateway/A.cs", "[LoggerMessage(\n4000, LogLevel.Warning, \"Text.\")]"),
+        ("Gateway/B.cs", "[LoggerMessage(EventId = 4001, Message = \"Text.\")]\n[LoggerMessage(Message = \"Text.\", EventId = 4000)]"));
+
     [Fact]
     public void A_long_line_is_found() => AssertFound(
         CodeRules.LongLines,

@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.RegularExpressions;
 using PlanetarySurvival.Tidy.Tests.Sources;
 
@@ -48,6 +49,24 @@ public static partial class CodeRules
         where LockKeyword().IsMatch(line.Item)
         select new Problem(file.Path, line.Index + 1, "Deterministic code runs on one thread and takes no lock.");
 
+    /// <summary>Operators filter logs by event id. A generated id is a hash of the method name, so a rename would change it.</summary>
+    public static IEnumerable<Problem> LogEventIds(SourceTree tree)
+    {
+        var firstUses = new Dictionary<int, string>();
+        foreach (var file in tree.CSharp.Where(file => !file.Path.StartsWith("tests/", StringComparison.Ordinal)))
+        {
+            var code = string.Join('\n', file.CodeLines);
+            foreach (Match match in LoggerMessage().Matches(code))
+            {
+                var line = code.AsSpan(0, match.Index).Count('\n') + 1;
+                if (!int.TryParse(match.Groups["id"].Value, CultureInfo.InvariantCulture, out var id) || id == 0)
+                    yield return new(file.Path, line, "The log message needs an explicit event id.");
+                else if (!firstUses.TryAdd(id, $"{file.Path}:{line}"))
+                    yield return new(file.Path, line, $"Event id {id} is already used at {firstUses[id]}.");
+            }
+        }
+    }
+
     public static IEnumerable<Problem> Tabs(SourceTree tree) =>
         from file in tree.Files
         where file.Extension is not (".sln" or ".svg")
@@ -57,6 +76,10 @@ public static partial class CodeRules
 
     [GeneratedRegex(@"^(?:PlanetarySurvival\.(?:Simulation|World|Contracts|Gossip/Membership)/|MeshCoordinator/(?:Mesh/|Leases/|Planning/|Cluster/ScaleDown))")]
     private static partial Regex DeterministicPath();
+
+    // The id is the first argument, or a named one.
+    [GeneratedRegex(@"\[LoggerMessage\b(?:\(\s*(?:[^\]]*\b[Ee]ventId\s*[=:]\s*)?(?<id>\d+)\s*[,)])?")]
+    private static partial Regex LoggerMessage();
 
     [GeneratedRegex(@"\block\b")]
     private static partial Regex LockKeyword();
