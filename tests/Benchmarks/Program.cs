@@ -72,37 +72,37 @@ static int Voxels()
 static int Help()
 {
     Console.Error.WriteLine("""
-        start [loops]      seconds from "dotnet run" until the bots play, with so many busy loops on each core (none)
+        start [loops]      seconds from "dotnet run" until the bots play, with this many busy loops per core (default: none)
         play [bots network [seconds]]
-                           what players feel in a whole mesh, beside the goals: 50 bots, network good, home, mobile or awful, for a minute
+                           latency and prediction error in a full mesh, against the goals; network is good, home, mobile or awful (50 bots, good, 60 s)
         trials kill-server|stop-server|drain-server|kill-leader|stop-leader|kill-database|hang-database|kill-cache|kill-all|all|calm [rounds bots servers]
-                           how long until others act, how long players stand still, and what is lost, while players cross borders all the time and 2 % of
-                           their datagrams get lost (10 rounds, 24 bots, 3 servers); a calm round is a minute,
-                           of which it says what a game server takes of a core
-        upgrade <folder>   a rolling upgrade from the checkout that is built there to this build, while its bots play; fails if a session or anything
-                           acknowledged is lost (three minutes)
+                           chaos experiments: recovery time, player pauses and data loss, while players keep crossing region boundaries
+                           with 2 % packet loss (10 rounds, 24 bots, 3 servers); a calm round lasts a minute, injects no fault
+                           and reports the CPU usage of a game server
+        upgrade <folder>   a rolling upgrade from the built checkout in <folder> to this build, while the old bots play; fails if a session or
+                           acknowledged data is lost (three minutes)
         transport [seconds]
-                           a server's processor time for 500 clients at 90 Hz: ours, plain sockets and LiteNetLib in one run (10 s each)
-        edge [seconds]     datagrams a second that a core passes on in the gateway's relay, what it adds to a round trip, also under a flood of garbage;
-                           beside nginx, if that is there (10 s each)
-        terrain            how fast the planet is made: chunks a second, noise, classification (half a minute)
+                           server CPU time for 500 clients at 90 Hz: this project's transport, plain sockets and LiteNetLib (10 s each)
+        edge [seconds]     the UDP relay's throughput per core and added round-trip time, also under a flood of invalid datagrams;
+                           compared with nginx, if installed (10 s each)
+        terrain            terrain generation speed: chunks per second, noise, classification (half a minute)
         voxels             reads and edits of voxels
-        voxels <hours>     that many simulated hours of edits and chunks that come and go, and the memory they hold
-        queries            samples, rays and sweeps of the ground
-        meshes             a chunk's mesh, against plain surface nets
-        movement           a player's step, by what the player does and by how many there are
-        bodies [ticks]     thread time of a tick of 250 to 2000 bodies that do not sleep, and of 4096 that do (6000 ticks)
-        snapshots          what a client is told of 50 others: bits, time to write it for 500 clients, and how right the picture is over a bad link
-        region [ticks]     thread time of a tick with everything, for 50 to 500 players and four bodies each at equal density (6000 ticks)
-        edits              what an edit costs a server from input to output, and its bytes in the log, to clients and in the database
-        journal [players]  how long an acknowledgement waits for the disk, and how many bytes a second that is (50 players, half a minute)
-        storage            a region with 100000 edits in a PostgreSQL with fsync: edits a second, and how long until they are back
-        planner            what a leading coordinator computes for 1000 servers, 20000 regions and 50000 players
-        planner <days>     that many simulated days of moving crowds: how their load is spread, and how often they are moved
-        maps               what a change of the map costs that 1000 servers are told of, with 20000 regions: bytes, and time of both sides
-        images             size and start-up time of what ./build images made, each run in a mesh on a read-only root (as root)
+        voxels <hours>     memory use over this many simulated hours of edits and of chunk loading and eviction
+        queries            terrain samples, raycasts and sweeps
+        meshes             meshing of a chunk, compared with plain surface nets
+        movement           cost of a player's movement step, by activity and number of players
+        bodies [ticks]     thread time per tick for 250 to 2000 awake bodies, and for 4096 sleeping ones (6000 ticks)
+        snapshots          state snapshots with 50 players in view: size, encoding time for 500 clients, and interpolation error over a bad link
+        region [ticks]     thread time of a complete tick, for 50 to 500 players and four bodies each at equal density (6000 ticks)
+        edits              server time per terrain edit from input to output, and its bytes in the log, to clients and in the database
+        journal [players]  journal flush latency and bytes per second (50 players, half a minute)
+        storage            save rate and load time of a region with 100000 edits, on PostgreSQL with fsync
+        planner            the coordinator leader's planning time for 1000 servers, 20000 regions and 50000 players
+        planner <days>     load distribution and region migrations over this many simulated days of moving crowds
+        maps               size, encoding and decoding time of region map updates, for 1000 servers and 20000 regions
+        images             size and start-up time of the images from ./build images, each run in a mesh on a read-only file system (needs root)
         seeing [bots servers]
-                           what a player costs a game server, and what metrics, traces and the live map do (30 bots, 3 servers)
+                           a game server's CPU usage per player, and the overhead of metrics, traces and the live map (30 bots, 3 servers)
         """);
     return 1;
 }

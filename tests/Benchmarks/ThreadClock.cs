@@ -10,7 +10,7 @@ internal static class ThreadClock
     /// <summary>Nanoseconds since the thread began.</summary>
     public static long Nanos => ClockGetTime(ThreadCpuTime, out var time) == 0
         ? time.Seconds * 1_000_000_000 + time.Nanoseconds
-        : throw new PlatformNotSupportedException("This machine does not tell the time of a thread.");
+        : throw new PlatformNotSupportedException("This platform has no per-thread CPU clock.");
 
     [DllImport("libc", EntryPoint = "clock_gettime")]
     private static extern int ClockGetTime(int clock, out TimeSpec time);

@@ -17,40 +17,40 @@ var gateway = new Option<Uri>("--gateway")
         if (Uri.TryCreate(result.Tokens.Single().Value, UriKind.Absolute, out var address) && address.Scheme is ("http" or "https"))
             return address;
 
-        result.AddError("--gateway must be an address such as http://127.0.0.1:8080.");
+        result.AddError("--gateway must be an HTTP or HTTPS URL such as http://127.0.0.1:8080.");
         return null!;
     },
 };
-var count = Number("--count", 24, 1, CrowdOptions.CountMax, "Bots.");
-var duration = Number("--duration", 0.0, 0, 31_536_000, "Seconds to play once everyone is in; 0 plays until Ctrl+C.");
-var report = new Option<FileInfo?>("--report") { Description = "Write what was seen to this file as JSON at the end." };
+var count = Number("--count", 24, 1, CrowdOptions.CountMax, "Number of bots.");
+var duration = Number("--duration", 0.0, 0, 31_536_000, "Seconds to play after all bots have joined; 0 plays until Ctrl+C.");
+var report = new Option<FileInfo?>("--report") { Description = "Write the final report to this file as JSON." };
 var prefix = new Option<string>("--prefix") { Description = "Accounts are named <prefix>-1, <prefix>-2 …", DefaultValueFactory = _ => "bot" };
-var seed = Number("--seed", 1, 0, int.MaxValue, "The same seed wants the same and loses the same.");
+var seed = Number("--seed", 1, 0, int.MaxValue, "Random seed for the bots' behaviour and the simulated network.");
 var behaviours = new Option<BehaviourMix>("--behaviours")
 {
-    Description = "Who does what, by shares.",
+    Description = "Behaviours and their relative weights.",
     DefaultValueFactory = _ => BehaviourMix.Default,
     CustomParser = result => Parsed(result, BehaviourMix.Parse),
 };
 
-var relay = Number("--relay", 50, 0, 100, "Percent of the bots that go through the gateway's relay; the others go to the game servers directly.");
-var relog = Number("--relog", 0.0, 0, 86_400, "Mean seconds after which a bot logs out, comes straight back and checks its inventory; 0 never does.");
+var relay = Number("--relay", 50, 0, 100, "Percentage of bots that connect through the gateway's UDP relay; the others connect to the game servers directly.");
+var relog = Number("--relog", 0.0, 0, 86_400, "Mean seconds until a bot logs out, logs in again and checks its inventory; 0 disables this.");
 
 var network = new Option<NetworkConditions>("--network")
 {
-    Description = $"What lies between players and servers: {string.Join(", ", NetworkConditions.ByName.Keys)}. The options below change parts of it.",
+    Description = $"Simulated network profile: {string.Join(", ", NetworkConditions.ByName.Keys)}. The options below override parts of it.",
     DefaultValueFactory = _ => new NetworkConditions(),
     CustomParser = result => Parsed(result, NetworkConditions.Named),
 };
-var loss = Number<double?>("--loss", null, 0, 100, "Datagrams that are lost, percent.");
-var delay = Number<double?>("--delay", null, 0, 10_000, "Milliseconds that a datagram takes, each way.");
-var jitter = Number<double?>("--jitter", null, 0, 10_000, "Milliseconds by which that varies to both sides.");
-var reorder = Number<double?>("--reorder", null, 0, 100, "Datagrams that later ones overtake, percent.");
-var duplicate = Number<double?>("--duplicate", null, 0, 100, "Datagrams that come twice, percent.");
-var bandwidth = Number<double?>("--bandwidth", null, 1, 10_000_000, "Kilobits a second that fit through, each way.");
+var loss = Number<double?>("--loss", null, 0, 100, "Packet loss, in percent.");
+var delay = Number<double?>("--delay", null, 0, 10_000, "One-way delay, in milliseconds.");
+var jitter = Number<double?>("--jitter", null, 0, 10_000, "Maximum deviation from the delay, in milliseconds.");
+var reorder = Number<double?>("--reorder", null, 0, 100, "Reordered datagrams, in percent.");
+var duplicate = Number<double?>("--duplicate", null, 0, 100, "Duplicated datagrams, in percent.");
+var bandwidth = Number<double?>("--bandwidth", null, 1, 10_000_000, "Bandwidth limit in each direction, in kbit/s.");
 var blackout = new Option<Blackouts?>("--blackout")
 {
-    Description = "Seconds in which nothing gets through, and in how many seconds that happens once: 2/60. With 'all' behind it for all at once: 2/60/all.",
+    Description = "Periodic network outage as LENGTH/PERIOD in seconds, such as 2/60. With 2/60/all, it hits all bots at once.",
     CustomParser = result => Parsed<Blackouts?>(result, text => Blackouts.Parse(text)),
 };
 
@@ -60,7 +60,7 @@ prefix.Validators.Add(result =>
         result.AddError($"--prefix must have 1 to {CrowdOptions.PrefixLengthMax} characters.");
 });
 
-var command = new RootCommand("A crowd of players in one process, who walk, talk, dig, build and fight over borders.")
+var command = new RootCommand("Runs many simulated players in one process. They walk, talk, dig, build and fight across region boundaries.")
 {
     gateway, count, duration, report, prefix, seed, behaviours, relay, relog, network, loss, delay, jitter, reorder, duplicate, bandwidth, blackout,
 };
@@ -109,7 +109,7 @@ static Option<T> Number<T>(string name, T otherwise, double min, double max, str
         if (double.TryParse(text, style, CultureInfo.InvariantCulture, out var value) && value >= min && value <= max)
             return (T)Convert.ChangeType(value, type, CultureInfo.InvariantCulture);
 
-        result.AddError($"{name} must be a number from {min} to {max}; '{text}' is none.");
+        result.AddError($"{name} must be a number from {min} to {max}, not '{text}'.");
         return default!;
     },
 };

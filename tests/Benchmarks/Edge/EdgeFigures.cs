@@ -29,9 +29,9 @@ internal static class EdgeFigures
     public static int Run(int seconds)
     {
         using var load = new EdgeLoad();
-        Console.WriteLine($"{EdgeLoad.InputBytes} bytes in and {EdgeLoad.SnapshotBytes} out, {seconds} s each; processor time of the relay's process alone.");
-        Console.WriteLine($"Round trips at {DatagramsPerSecond} datagrams a second, then with as many of garbage besides.");
-        Console.WriteLine("way      datagrams/s of a core | p50 us  p99 us  lost | p50 us  p99 us  lost");
+        Console.WriteLine($"{EdgeLoad.InputBytes} bytes in and {EdgeLoad.SnapshotBytes} out, {seconds} s each; CPU time of the relay process only.");
+        Console.WriteLine($"Round trips at {DatagramsPerSecond} datagrams per second, then with as many invalid datagrams added.");
+        Console.WriteLine("relay    datagrams/s per core  | p50 us  p99 us  lost | p50 us  p99 us  lost");
         Say("direct", load, load.ServerPort, isRouted: false, seconds, null);
 
         using (var relay = StartRelay(load.ServerPort, out var port))
@@ -39,7 +39,7 @@ internal static class EdgeFigures
 
         if (NginxProxy.Start(load.ServerPort) is not { } nginx)
         {
-            Console.WriteLine("nginx    is not installed here with its stream module (Debian: nginx libnginx-mod-stream).");
+            Console.WriteLine("nginx    skipped: nginx or its stream module is not installed (Debian: nginx libnginx-mod-stream).");
             return 0;
         }
 

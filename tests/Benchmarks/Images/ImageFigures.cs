@@ -33,7 +33,7 @@ internal static class ImageFigures
     {
         if (!OperatingSystem.IsLinux() || !Environment.IsPrivilegedProcess || !Programs.All(program => ArchiveOf(program.Image).Exists))
         {
-            Console.Error.WriteLine("This needs root on Linux, and what ./build images TAG puts into artifacts/images.");
+            Console.Error.WriteLine("This benchmark needs root on Linux, and the images that ./build images TAG writes to artifacts/images.");
             return 1;
         }
 
@@ -90,7 +90,7 @@ internal static class ImageFigures
         settings.Remove("Mesh__Incarnation"); // Each start is a new one.
         await mesh.Application.ResourceCommands.ExecuteCommandAsync(resource, KnownResourceCommands.StopCommand);
         using var probe = mesh.Application.CreateHttpClient(resource, "http");
-        await Wait.UntilAsync(async () => !await Probe.IsReadyAsync(probe, "/ready"), $"{resource} has made room", Patience);
+        await Wait.UntilAsync(async () => !await Probe.IsReadyAsync(probe, "/ready"), $"{resource} has stopped", Patience);
 
         var time = Stopwatch.StartNew();
         await using var process = ChildProcess.Start(root, command, settings);

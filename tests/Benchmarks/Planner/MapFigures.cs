@@ -21,17 +21,17 @@ internal static class MapFigures
 
     public static int Run()
     {
-        Console.WriteLine($"{Servers} servers, {Regions} regions; milliseconds of thread time, at the median and at most");
-        Console.WriteLine($"{"",-40}  {"KB",8}  {"made",16}  {"told once more",16}  {"read",16}");
+        Console.WriteLine($"{Servers} servers, {Regions} regions; milliseconds of thread time, median and maximum");
+        Console.WriteLine($"{"",-40}  {"KB",8}  {"encode",16}  {"encode again",16}  {"decode",16}");
         var mesh = new LargeMesh(Servers, Regions, Players);
         mesh.Settle();
 
         // The first states compile.
         Print("", Rounds, mesh, Walk, isShown: false);
-        Print("everything", 20, mesh, Walk, knowsNothing: true);
+        Print("full map", 20, mesh, Walk, knowsNothing: true);
         Print("one region changes", Rounds, mesh, round => mesh.Carry([Toggled(mesh.State, round)]));
-        Print("a round while players walk about", Rounds, mesh, Walk);
-        Print("a server dies, and its regions are taken", Rounds, mesh, round =>
+        Print("a round with moving players", Rounds, mesh, Walk);
+        Print("a server crashes, its regions fail over", Rounds, mesh, round =>
         {
             mesh.Kill(round);
             mesh.Carry(MeshPlanner.Plan(mesh.State, mesh.Reports, mesh.Rules, mesh.Now));

@@ -20,15 +20,15 @@ internal static class PlannerFigures
         Console.WriteLine($"{Servers} servers, {Regions} regions, {Players} players; milliseconds of thread time");
         var mesh = new LargeMesh(Servers, Regions, Players);
         Console.WriteLine($"{"all servers register",-46}  {mesh.RegisteredMillis,8:0.0}");
-        Console.WriteLine($"{$"all regions are given to servers, in {mesh.FillingRounds} rounds",-46}  {mesh.FilledMillis,8:0.0}");
+        Console.WriteLine($"{$"all regions are assigned, in {mesh.FillingRounds} rounds",-46}  {mesh.FilledMillis,8:0.0}");
 
         mesh.Settle();
-        PrintRounds("a round while players walk about", mesh, _ => mesh.Walk());
-        PrintRounds("a round after a server's death", mesh, round => mesh.Kill(round));
-        Console.WriteLine($"{"a death is taken in",-46}  {Millis(() => mesh.State.Apply(mesh.Death(Rounds))),8:0.0}");
+        PrintRounds("a round with moving players", mesh, _ => mesh.Walk());
+        PrintRounds("a round after a server crash", mesh, round => mesh.Kill(round));
+        Console.WriteLine($"{"applying a server crash",-46}  {Millis(() => mesh.State.Apply(mesh.Death(Rounds))),8:0.0}");
 
         mesh.Silence(Silent);
-        PrintRounds($"a round after {Silent} servers fell silent at once", mesh, _ => mesh.Walk(), rounds: 20);
+        PrintRounds($"a round after {Silent} servers stop responding", mesh, _ => mesh.Walk(), rounds: 20);
         return 0;
     }
 
@@ -64,6 +64,6 @@ internal static class PlannerFigures
         millis.Sort();
         Console.WriteLine(FormattableString.Invariant(
             $"{what,-46}  {millis[rounds / 2],8:0.0}  p99 {millis[rounds * 99 / 100],6:0.0}  worst {millis[^1],6:0.0}") +
-            FormattableString.Invariant($"  commands a round {commands / (double)rounds:0.0}"));
+            FormattableString.Invariant($"  commands per round {commands / (double)rounds:0.0}"));
     }
 }

@@ -29,16 +29,16 @@ internal static class PlayFigures
         var isLoopback = r.Network == new Bots.Network.NetworkConditions().ToString();
         Goal[] goals =
         [
-            new("players in at the end", r.Players, r.Bots, AtLeast: true),
+            new("players connected at the end", r.Players, r.Bots, AtLeast: true),
             new("disconnects", r.Disconnects, 0),
             new("inputs lost", r.Inputs.Lost + r.Inputs.SafeBroken, 0),
-            new("age of an input in its snapshot, 99 %, ticks", r.Age.Ticks.P99, isLoopback ? 2 : null),
-            new("correction of one's own movement, 99 %, m", r.CorrectionMetres.P99, 0.05),
-            new("others' heads off, 99 %, m", r.Others.HeadMetres.P99, null),
-            new("others' hands off, 99 %, m", r.Others.HandMetres.P99, null),
+            new("input age in its snapshot, p99, ticks", r.Age.Ticks.P99, isLoopback ? 2 : null),
+            new("prediction correction, p99, m", r.CorrectionMetres.P99, 0.05),
+            new("remote head error, p99, m", r.Others.HeadMetres.P99, null),
+            new("remote hand error, p99, m", r.Others.HandMetres.P99, null),
         ];
 
-        Console.WriteLine($"{"",-46}{"reached",10}{"goal",10}");
+        Console.WriteLine($"{"",-46}{"measured",10}{"goal",10}");
         foreach (var goal in goals)
             Console.WriteLine($"{goal.What,-46}{Text(goal.Reached),10}{(goal.Bound is { } bound ? Text(bound) : "-"),10}{(goal.IsReached ? "" : "  missed")}");
         return goals.All(goal => goal.IsReached);

@@ -46,9 +46,9 @@ internal sealed class SeeingFigures(int bots, int servers)
         var (busy, sending) = (Median(rounds.Select(round => round.Alone.All)), Median(rounds.Select(round => round.Watched.Exporting)));
         Console.WriteLine(string.Create(CultureInfo.InvariantCulture, $"""
             a server without players: {empty:0.000} cores; with {players:0}: {busy:0.000} cores and {megabytes:0} MB
-            a player: {(busy - empty) / players:0.0000} cores
+            per player: {(busy - empty) / players:0.0000} cores
             scrapes and the live map: {Median(asked):0.0000} cores, from {asked.Min():0.0000} to {asked.Max():0.0000}; OTLP: {sending:0.0000} cores
-            together {(Median(asked) + sending) / busy:0.0 %} of what the server uses
+            total overhead: {(Median(asked) + sending) / busy:0.0 %} of the server's CPU usage
             """));
         return 0;
     }

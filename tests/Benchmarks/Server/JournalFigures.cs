@@ -36,9 +36,9 @@ internal static class JournalFigures
         {
             var (waits, bytes) = Play(journal, files, players, seconds);
             Console.WriteLine(FormattableString.Invariant(
-                $"{players} players, {seconds} s: {bytes / 1024.0 / seconds:0} KiB a second into the journal;"));
-            Print("a tick's entries until the journal answers", waits);
-            Print("the same disk, 8 KB written and flushed alone", Flushes(folder));
+                $"{players} players, {seconds} s: {bytes / 1024.0 / seconds:0} KiB/s written to the journal;"));
+            Print("flush latency of a tick's entries", waits);
+            Print("baseline, an 8 KB write and flush on the same disk", Flushes(folder));
             return 0;
         }
         finally
@@ -51,7 +51,7 @@ internal static class JournalFigures
     private static void Print(string what, List<double> milliseconds)
     {
         milliseconds.Sort();
-        Console.WriteLine(FormattableString.Invariant($"{what}: median {At(0.5):0.0} ms, p99 {At(0.99):0.0}, worst of {milliseconds.Count} {At(1):0.0}"));
+        Console.WriteLine(FormattableString.Invariant($"{what}: median {At(0.5):0.0} ms, p99 {At(0.99):0.0}, max of {milliseconds.Count} {At(1):0.0}"));
 
         double At(double part) => milliseconds[(int)(part * (milliseconds.Count - 1))];
     }

@@ -40,17 +40,17 @@ internal static class StorageFigures
         var saves = new List<double>();
         for (var round = 0; round < Rounds; round++)
             saves.Add(Edits / await SecondsAsync(() => SaveAsync(table, rows, round)));
-        Print("edits a second into the database", saves);
+        Print("edits saved per second", saves);
 
         var loads = new List<double>();
         for (var round = 0; round < Rounds; round++)
             loads.Add(1000 * await SecondsAsync(() => LoadAsync(table, planet, rows.Length)));
-        Print("ms until all are in a server's field again", loads);
+        Print("ms to load all edits into a server", loads);
 
         var joins = new List<double>();
         for (var i = 1; i <= 300; i++)
             joins.Add(1000 * await SecondsAsync(() => JoinAsync(table, new PlayerId((ulong)(i + 1) / 2), (ulong)i)));
-        Print("ms until a player's row is claimed", joins);
+        Print("ms to claim a player's row", joins);
         return 0;
     }
 
@@ -64,7 +64,7 @@ internal static class StorageFigures
     private static void Print(string what, List<double> values)
     {
         values.Sort();
-        Console.WriteLine(FormattableString.Invariant($"{what}: median {values[values.Count / 2]:0}, of {values.Count} from {values[0]:0} to {values[^1]:0}"));
+        Console.WriteLine(FormattableString.Invariant($"{what}: median {values[values.Count / 2]:0} of {values.Count} runs, {values[0]:0} to {values[^1]:0}"));
     }
 
     /// <summary>Holes of 1 m in the uppermost ten metres of the ground, in a square of 600 m.</summary>
@@ -78,7 +78,7 @@ internal static class StorageFigures
             var place = planet.Surface(WorldPosition.FromMetres(100 + random.NextDouble() * 600, 7990, 100 + random.NextDouble() * 600));
             var gained = new MaterialAmounts();
             if (!TerrainBrush.TrySphere(place.Offset(0, -random.Next(10 * WorldPosition.UnitsPerMetre), 0), WorldPosition.UnitsPerMetre, out var brush))
-                throw new InvalidOperationException($"Nobody can dig at {place}.");
+                throw new InvalidOperationException($"Cannot dig at {place}.");
             var outcome = TerrainEdits.Dig(field, brush, byte.MaxValue, ref gained, changed, Region);
             foreach (var chunk in changed[..outcome.Chunks])
                 ground.Changed(chunk, ++stamp);
@@ -104,7 +104,7 @@ internal static class StorageFigures
         }
 
         if (ground.Chunks.Count != rows || arrival.Malformed is not null)
-            throw new InvalidOperationException($"{ground.Chunks.Count} of {rows} chunks are back.");
+            throw new InvalidOperationException($"Only {ground.Chunks.Count} of {rows} chunks were loaded.");
     }
 
     private static async Task JoinAsync(PlayerTable table, PlayerId player, ulong session)

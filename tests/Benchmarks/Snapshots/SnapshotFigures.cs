@@ -24,8 +24,8 @@ internal static class SnapshotFigures
     public static int Run()
     {
         var crowd = new RecordedCrowd(Players, Bodies, Ticks, RadiusMetres);
-        Console.WriteLine($"50 avatars in view; payload before sealing. Colyseus for the same: 3850 kbit/s, 856 bits an update");
-        Console.WriteLine("budget kbit/s  round trip ms  bodies   kbit/s  largest  avatars a tick  bodies a tick  bits an avatar update, everything included");
+        Console.WriteLine($"50 avatars in view; payload before encryption. Colyseus for the same scene: 3850 kbit/s, 856 bits per update");
+        Console.WriteLine("budget kbit/s  round trip ms  bodies   kbit/s  largest    avatars/tick    bodies/tick  bits per avatar update, with all overhead");
         foreach (var (budget, bodies) in new[] { (TiersBytesPerSecond, 0), (AllBytesPerSecond, 0), (TiersBytesPerSecond, Bodies) })
         {
             foreach (var roundTrip in new[] { 4, 6, 9 })
@@ -91,7 +91,7 @@ internal static class SnapshotFigures
                 }
             }
 
-            Console.WriteLine(FormattableString.Invariant($"a moving body, {age} ticks after the state that the client has: {bits / (double)count:0.0} bits"));
+            Console.WriteLine(FormattableString.Invariant($"a moving body, {age} ticks after the client's baseline: {bits / (double)count:0.0} bits"));
         }
     }
 
@@ -202,9 +202,9 @@ internal static class SnapshotFigures
         }
 
         Console.WriteLine(FormattableString.Invariant(
-            $"{network} ({conditions}), 256 kbit/s: others' heads off by {Millimetres(heads, 0.5)} mm p50, {Millimetres(heads, 0.99)} mm p99; ") +
+            $"{network} ({conditions}), 256 kbit/s: remote head error {Millimetres(heads, 0.5)} mm p50, {Millimetres(heads, 0.99)} mm p99; ") +
             FormattableString.Invariant($"hands {Millimetres(hands, 0.5)} and {Millimetres(hands, 0.99)} mm; shown {late.Average():0} ms late; ") +
-            FormattableString.Invariant($"{unread} snapshots not read"));
+            FormattableString.Invariant($"{unread} snapshots not decoded"));
     }
 
     private static (Vector3 Head, Vector3 Left, Vector3 Right) Truth(RecordedCrowd crowd, int player, double moment)

@@ -27,7 +27,7 @@ internal static partial class StartFigures
         try
         {
             await UntilAsync("dotnet run has built and the AppHost starts", () => Task.FromResult(appHost.Output.Contains("is starting")));
-            await UntilAsync("all programs are ready", () => Task.FromResult(Gateway().IsMatch(appHost.Output)));
+            await UntilAsync("all services are ready", () => Task.FromResult(Gateway().IsMatch(appHost.Output)));
 
             using var gateway = new HttpClient { BaseAddress = new Uri(Gateway().Match(appHost.Output).Groups[1].Value) };
             foreach (var players in (int[])[1, Bots])
@@ -46,7 +46,7 @@ internal static partial class StartFigures
             while (!await condition())
             {
                 if (appHost.HasExited || since.Elapsed > Patience)
-                    throw new InvalidOperationException($"Waited in vain until {what}:\n{appHost.Output}");
+                    throw new InvalidOperationException($"Timed out waiting until {what}:\n{appHost.Output}");
                 await Task.Delay(TimeSpan.FromMilliseconds(250));
             }
 

@@ -20,8 +20,8 @@ internal static class TransportFigures
 
     public static int Run(int seconds)
     {
-        Console.WriteLine($"{Clients} clients at 90 Hz, {InputBytes} bytes in and {SnapshotBytes} out; {seconds} s each; the server's processor time");
-        Console.WriteLine("way         received/s     sent/s  us per datagram  % of a core at full rate  to plain");
+        Console.WriteLine($"{Clients} clients at 90 Hz, {InputBytes} bytes in and {SnapshotBytes} out; {seconds} s each; server CPU time");
+        Console.WriteLine("transport   received/s     sent/s  us per datagram  % of a core at full rate  vs plain");
         var plain = 0.0;
         foreach (var way in Ways)
         {
@@ -91,7 +91,7 @@ internal static class TransportFigures
         input[0] = 1;
         var figures = server.StandardOutput.ReadLineAsync();
         Ticks.Run(TimeSpan.FromSeconds(WarmSeconds + seconds + 5), () => clients.Tick(input), () => figures.IsCompleted);
-        var parts = (figures.GetAwaiter().GetResult() ?? throw new InvalidOperationException($"The server of {way} ended without figures."))
+        var parts = (figures.GetAwaiter().GetResult() ?? throw new InvalidOperationException($"The server of {way} exited without results."))
             .Split(' ').Select(part => double.Parse(part, CultureInfo.InvariantCulture)).ToArray();
         server.WaitForExit();
         return ((long)parts[0], (long)parts[1], parts[2]);

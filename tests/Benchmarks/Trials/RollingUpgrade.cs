@@ -58,7 +58,7 @@ internal sealed class RollingUpgrade : IDisposable
         var coordinators = MeshMap.Coordinators(mesh.Application, Coordinators);
         using var crowd = mesh.BeginWith(oldBots, Bots, "good", seconds: 0, _crowd);
         if (!await mesh.UntilPlayingAsync(Bots, Patience))
-            throw new TimeoutException("The bots did not all get into the old mesh.");
+            throw new TimeoutException("Not all bots joined the old mesh.");
 
         foreach (var (resource, (old, _)) in _programs)
             RequireRuns(mesh, resource, old);

@@ -25,20 +25,20 @@ internal static class TrialFigures
         var border = run.Promises.Report.TransferMilliseconds;
         Console.WriteLine();
         Console.WriteLine(string.Create(
-            CultureInfo.InvariantCulture, $"from a server's last snapshot to the next one's first: {border.P50:0} ms, {border.P99:0} ms at 99 %"));
-        Console.WriteLine($"{"",-46}{"half",10}{"worst",10}{"goal",14}");
+            CultureInfo.InvariantCulture, $"snapshot gap during a transfer: p50 {border.P50:0} ms, p99 {border.P99:0} ms"));
+        Console.WriteLine($"{"",-46}{"median",10}{"max",10}{"goal",14}");
         var reached = true;
         foreach (var trial in run.Hits.GroupBy(hit => hit.Trial))
         {
             var acts = trial.Select(hit => hit.Milliseconds).ToArray();
             var stood = trial.Select(hit => pauses[hit].DefaultIfEmpty().Max()).ToArray();
             Console.WriteLine($"{trial.Key.Name}, {acts.Length} times");
-            Console.WriteLine($"{"  others act, ms",-46}{Median(acts),10:0}{acts.Max(),10:0}{$"{trial.Key.MedianGoal}, {trial.Key.WorstGoal}",14}");
+            Console.WriteLine($"{"  recovery time, ms",-46}{Median(acts),10:0}{acts.Max(),10:0}{$"{trial.Key.MedianGoal}, {trial.Key.WorstGoal}",14}");
             Console.WriteLine($"{"  longest pause of any player, ms",-46}{Median(stood),10:0}{stood.Max(),10:0}{trial.Key.PauseGoal,14}");
             reached &= Median(acts) <= trial.Key.MedianGoal && acts.Max() <= trial.Key.WorstGoal && stood.Max() <= trial.Key.PauseGoal;
         }
 
-        Console.WriteLine($"{"living servers taken for dead",-56}{run.FalseAlarms,10}{0,14}");
+        Console.WriteLine($"{"live servers wrongly declared dead",-56}{run.FalseAlarms,10}{0,14}");
         return reached && run.FalseAlarms == 0;
     }
 

@@ -22,7 +22,7 @@ public static class BodyFigures
     public static int Run(ReadOnlySpan<string> arguments)
     {
         var ticks = arguments.Length > 0 && int.TryParse(arguments[0], out var number) && number > 0 ? number : 6_000;
-        Console.WriteLine($"{ticks} ticks after {WarmTicks}; microseconds of thread time");
+        Console.WriteLine($"{ticks} ticks after {WarmTicks} warm-up ticks; microseconds of thread time");
         Console.WriteLine("bodies  players  awake  contacts    p50    p99  p99.9    max   p50 per body (ns)  bytes");
         foreach (var bodies in (ReadOnlySpan<int>)[250, 500, 1000, 2000])
             Measure(bodies, ticks);
@@ -65,7 +65,7 @@ public static class BodyFigures
             $"{bodies,6}  {players.Length,7}  {awake / ticks,5}  {contacts / ticks,8}  {middle,5:0}  {high,5:0}  {higher,5:0}  {micros[^1],5:0}") +
             FormattableString.Invariant($"  {middle * 1000 / bodies,17:0}  {bytes,5}"));
         if (world.ContactsDropped > 0)
-            Console.WriteLine($"        {world.ContactsDropped} contacts were over a bound");
+            Console.WriteLine($"        {world.ContactsDropped} contacts were dropped at a limit");
     }
 
     private static void MeasureSleepers(int ticks)
@@ -82,7 +82,7 @@ public static class BodyFigures
 
         Console.WriteLine();
         Console.WriteLine($"{world.Count} bodies, {world.AwakeCount} of them awake after {waited} ticks");
-        Console.WriteLine(FormattableString.Invariant($"nobody near          p50 {Middle(default),7:0.00} us"));
+        Console.WriteLine(FormattableString.Invariant($"no players nearby    p50 {Middle(default),7:0.00} us"));
         Console.WriteLine(FormattableString.Invariant($"500 players standing p50 {Middle(players),7:0.00} us"));
 
         double Middle(KinematicCapsule[]? near)

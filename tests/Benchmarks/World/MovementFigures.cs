@@ -18,7 +18,7 @@ internal static class MovementFigures
     public static int Run()
     {
         var planet = new Planet(20261123, 8000);
-        Console.WriteLine("what                 players   us/step   us/tick of all");
+        Console.WriteLine("activity             players   us/step    us/tick total");
         foreach (var (name, script) in new (string, Func<ulong, PlayerInput>)[]
         {
             ("stands", _ => default),
@@ -26,14 +26,14 @@ internal static class MovementFigures
             ("runs", bits => new PlayerInput(0, 127, (ushort)bits, 0, PlayerButtons.Run)),
             ("runs and jumps", bits => new PlayerInput(0, 127, (ushort)bits, 0, PlayerButtons.Run | PlayerButtons.Jump)),
             ("jets", bits => new PlayerInput(0, 127, (ushort)bits, 0, PlayerButtons.Jetpack)),
-            ("anything", Anything),
+            ("random input", Anything),
         })
         {
             Measure(name, planet, 100, script);
         }
 
         foreach (var players in new[] { 50, 200, 500 })
-            Measure("a crowd, anything", planet, players, Anything);
+            Measure("crowd, random input", planet, players, Anything);
         return 0;
     }
 

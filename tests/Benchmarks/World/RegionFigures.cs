@@ -27,8 +27,8 @@ internal static class RegionFigures
 
     public static int Run(int ticks)
     {
-        Console.WriteLine($"{ticks} ticks after {WarmTicks}; microseconds of thread time");
-        Console.WriteLine("players  bodies  awake  contacts    p50    p99  p99.9    max   p50 per player   of it players  bytes a tick");
+        Console.WriteLine($"{ticks} ticks after {WarmTicks} warm-up ticks; microseconds of thread time");
+        Console.WriteLine("players  bodies  awake  contacts    p50    p99  p99.9    max   p50 per player   players' part    bytes/tick");
         foreach (var players in new[] { 50, 100, 200, 500 })
             new Stage(players).Measure(ticks);
         return 0;
@@ -216,7 +216,7 @@ internal static class RegionFigures
                     return place;
             }
 
-            throw new InvalidOperationException("This planet has no dry land where it was looked for.");
+            throw new InvalidOperationException("No dry land was found in the searched area.");
 
             static bool IsMid(float metres) => metres is > 250 and < 1750;
         }

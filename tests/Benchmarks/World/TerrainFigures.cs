@@ -46,7 +46,7 @@ internal static class TerrainFigures
                     s_planet.GenerateBy(lanes, chunk, s_density, s_material);
             }) / surface.Length;
             var nanoseconds = seconds * 1e9 / ChunkId.Voxels;
-            Console.WriteLine($"  {lanes,2} lanes: {1 / seconds,8:0} chunks/s, {seconds * 1e6,7:0.0} us a chunk, {nanoseconds:0.00} ns a voxel");
+            Console.WriteLine($"  {lanes,2} lanes: {1 / seconds,8:0} chunks/s, {seconds * 1e6,7:0.0} us per chunk, {nanoseconds:0.00} ns per voxel");
             if (lanes == LaneWidth.Best)
             {
                 Console.WriteLine($"    {OperationsOfAVoxel / nanoseconds:0} G operations/s, "
@@ -66,7 +66,7 @@ internal static class TerrainFigures
             for (var repeat = 0; repeat < 10; repeat++)
                 Scalar(values.Span, repeat);
         }) / 10;
-        Console.WriteLine($"\nOne octave of 3D gradient noise over 32 x 32 x 32, cells of 32 voxels that the chunk lies across:");
+        Console.WriteLine($"\nOne octave of 3D gradient noise over 32 x 32 x 32, with cells of 32 voxels that the chunk straddles:");
         Console.WriteLine($"  scalar, a point at a time: {scalar * 1e6,7:0.0} us");
 
         var peak = PeakFlops();
@@ -210,7 +210,7 @@ internal static class TerrainFigures
 
     private static void Classification(ChunkId[] surface)
     {
-        Console.WriteLine("\nClassification of chunks over and under the surface chunks, nanoseconds a chunk:");
+        Console.WriteLine("\nClassification of chunks over and under the surface chunks, nanoseconds per chunk:");
         Measure("shell (450 m up)", Moved(surface, 450), s_planet.Classify);
         Measure("shell (500 m down)", Moved(surface, -500), s_planet.Classify);
         foreach (var metres in new[] { 150, 75, 50, 25, 0, -25, -50, -75, -150 })
@@ -254,7 +254,7 @@ internal static class TerrainFigures
                 total += (int)s_planet.Surface(chunk.Origin).X;
         }) / surface.Length;
         s_sink = total;
-        Console.WriteLine($"\nAsked for alone: a voxel's density {voxel * 1e9:0} ns, the surface along a line {ground * 1e6:0} us");
+        Console.WriteLine($"\nSingle queries: a voxel's density {voxel * 1e9:0} ns, the surface along a line {ground * 1e6:0} us");
     }
 
     private static ChunkId[] SurfaceChunks()

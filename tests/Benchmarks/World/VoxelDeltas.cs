@@ -34,7 +34,7 @@ public class VoxelDeltas
         {
             var place = WorldPosition.FromMetres(25 * random.NextDouble(), 2000 + 25 * random.NextDouble(), 25 * random.NextDouble());
             if (!TerrainBrush.TrySphere(place, 3 * 1024, out var brush))
-                throw new InvalidOperationException($"There is no brush at {place}.");
+                throw new InvalidOperationException($"Cannot create a brush at {place}.");
             if (i % 2 == 0)
                 TerrainEdits.Dig(field, brush, 255, ref amounts);
             else

@@ -39,7 +39,7 @@ internal static class VoxelEditTimes
 
             var place = WorldPosition.FromMetres(46 + 8 * random.NextDouble(), 2046 + 8 * random.NextDouble(), 46 + 8 * random.NextDouble());
             if (!TerrainBrush.TrySphere(place, 3 * 1024, out var brush))
-                throw new InvalidOperationException($"There is no brush at {place}.");
+                throw new InvalidOperationException($"Cannot create a brush at {place}.");
 
             var start = Stopwatch.GetTimestamp();
             var outcome = i % 2 == 0

@@ -40,7 +40,7 @@ public class VoxelEdits
         for (var i = 0; i < _brushes.Length; i++)
         {
             if (!TerrainBrush.TrySphere(WorldPosition.FromMetres(at + 0.5 * i, 2000 + at, at), 3 * 1024, out _brushes[i]))
-                throw new InvalidOperationException("The ball is no brush.");
+                throw new InvalidOperationException("The sphere is not a valid brush.");
         }
     }
 

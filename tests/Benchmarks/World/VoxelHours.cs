@@ -55,7 +55,7 @@ internal static class VoxelHours
                 random = random * 6364136223846793005 + 1442695040888963407;
                 var place = Place(planet, (int)(random >> 62), tick).Offset((long)(random >> 40 & 4095) - 2048, -1024, 0);
                 if (!TerrainBrush.TrySphere(place, 1024 + (int)(random >> 52 & 2047), out var brush))
-                    throw new InvalidOperationException($"There is no brush at {place}.");
+                    throw new InvalidOperationException($"Cannot create a brush at {place}.");
                 var outcome = (random >> 35 & 1) == 0
                     ? TerrainEdits.Dig(field, brush, 255, ref amounts, changed)
                     : TerrainEdits.Fill(field, brush, (Material)(random >> 33 & 3), 255, ref amounts, changed);

@@ -36,14 +36,14 @@ public sealed class BehaviourMix
         {
             var (name, share) = part.Split('=', 2) is [var left, var right] ? (left, right) : (part, "1");
             if (char.IsAsciiDigit(name[..1].FirstOrDefault('0')) || !Enum.TryParse<Behaviour>(name, ignoreCase: true, out var behaviour))
-                throw new FormatException($"'{name}' is no behaviour. There are {string.Join(", ", Enum.GetNames<Behaviour>()).ToLowerInvariant()}.");
+                throw new FormatException($"Unknown behaviour '{name}'; expected one of {string.Join(", ", Enum.GetNames<Behaviour>()).ToLowerInvariant()}.");
             if (!double.TryParse(share, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var number) || !double.IsFinite(number))
-                throw new FormatException($"'{share}' is no share of {name}.");
+                throw new FormatException($"'{share}' is not a valid weight for {name}.");
 
             mix._shares[(int)behaviour] = number;
         }
 
-        return mix._shares.Sum() > 0 ? mix : throw new FormatException("Somebody must do something: wander=1, for example.");
+        return mix._shares.Sum() > 0 ? mix : throw new FormatException("At least one behaviour needs a positive weight, such as wander=1.");
     }
 
     /// <summary>What the first, second, third … bot does: at each length of the list the shares are as near as they can be.</summary>

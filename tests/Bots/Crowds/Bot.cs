@@ -278,7 +278,7 @@ internal sealed class Bot : IDisposable
         client.StateChanged += state =>
         {
             if (state == ClientState.Reconnecting)
-                _crew.Say($"{client.Name} lost its server. {client.Problem}");
+                _crew.Say($"{client.Name} lost its connection. {client.Problem}");
         };
         client.Connect();
         return (client, new PlayerWatch(client, _crew.Measurements));

@@ -122,9 +122,9 @@ public sealed class Crowd
             countAt = Elapsed + CountEvery;
             var report = _count.Report(_bots, _pacer.Skipped, eachPlayer: false);
             if (playersMax == 0 && report.Players > 0)
-                _screen.Say("The first bot plays.");
+                _screen.Say("The first bot is playing.");
             if (playersMax < _options.Count && report.Players == _options.Count)
-                _screen.Say($"All {_options.Count} bots play.");
+                _screen.Say($"All {_options.Count} bots are playing.");
             playersMax = Math.Max(playersMax, report.Players);
             if (_allEntered)
                 allEnteredAt ??= Elapsed;
@@ -157,7 +157,7 @@ public sealed class Crowd
             var bot = _bots[i];
             bot.Step(mayLogOut);
             if (bot.TakeFailure() is { } failure)
-                _screen.Say($"{bot.Client.Name} gave up and tries again: {failure}");
+                _screen.Say($"{bot.Client.Name} failed and is retrying: {failure}");
             if ((i + _steps) % PictureEvery == 0)
                 bot.Draw(_steps + _pacer.Skipped);
         }

@@ -53,13 +53,13 @@ internal sealed class CrowdEntrance(CrowdOptions options, Crew crew, GatewayClie
             {
                 await request();
                 if (Interlocked.Exchange(ref _waiting, 0) == 1)
-                    say("The gateway answers.");
+                    say("The gateway is reachable.");
                 return;
             }
             catch (GatewayException exception) when (exception.Transient)
             {
                 if (Interlocked.Exchange(ref _waiting, 1) == 0)
-                    say($"{exception.Message} The bots wait for it.");
+                    say($"{exception.Message} Waiting for the gateway.");
                 asked = exception.RetryAfter;
             }
 

@@ -16,7 +16,7 @@ public readonly record struct Blackouts(TimeSpan Length, TimeSpan Every, bool Fo
         var parts = text.Split('/');
         return parts is [_, _] or [_, _, "all"] && Seconds(parts[0]) is { } dark && Seconds(parts[1]) is { } all && dark < all
             ? new Blackouts(dark, all, ForAll: parts.Length == 3)
-            : throw new FormatException($"'{text}' is no blackout: 2/60 is two seconds in each minute, 2/60/all the same for all at once.");
+            : throw new FormatException($"'{text}' is not a valid blackout; expected LENGTH/PERIOD in seconds, such as 2/60, or 2/60/all for all bots.");
 
         static TimeSpan? Seconds(string text) =>
             double.TryParse(text, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var seconds) && seconds is >= 0.001 and < 1e6
@@ -37,7 +37,7 @@ public readonly record struct Blackouts(TimeSpan Length, TimeSpan Every, bool Fo
 
     /// <summary>One line for people.</summary>
     public override string ToString() =>
-        string.Create(CultureInfo.InvariantCulture, $"{Length.TotalSeconds} s dark in {Every.TotalSeconds} s{(ForAll ? " for all" : "")}");
+        string.Create(CultureInfo.InvariantCulture, $"{Length.TotalSeconds} s outage every {Every.TotalSeconds} s{(ForAll ? " for all" : "")}");
 
     // From 0 to 1, by the last step of SplitMix64: neighbours have nothing in common.
     private static double Share(int seed, long stretch)

@@ -29,7 +29,8 @@ public sealed record NetworkConditions
 
     /// <summary>A network by its name. Fails with <see cref="FormatException"/>, for people.</summary>
     public static NetworkConditions Named(string name) =>
-        ByName.TryGetValue(name, out var known) ? known : throw new FormatException($"'{name}' is no network. There are {string.Join(", ", ByName.Keys)}.");
+        ByName.TryGetValue(name, out var known) ? known
+            : throw new FormatException($"Unknown network profile '{name}'; expected one of {string.Join(", ", ByName.Keys)}.");
 
     /// <summary>Datagrams that are lost, percent.</summary>
     public double LossPercent { get; init; }
@@ -62,13 +63,13 @@ public sealed record NetworkConditions
     public override string ToString()
     {
         if (AreNone)
-            return "as it is";
+            return "unimpaired";
 
         var parts = new List<string>();
         Say(LossPercent > 0, $"{LossPercent} % loss");
         Say(Delay > TimeSpan.Zero || Jitter > TimeSpan.Zero, $"{Delay.TotalMilliseconds} ± {Jitter.TotalMilliseconds} ms each way");
-        Say(ReorderPercent > 0, $"{ReorderPercent} % overtaken");
-        Say(DuplicatePercent > 0, $"{DuplicatePercent} % twice");
+        Say(ReorderPercent > 0, $"{ReorderPercent} % reordered");
+        Say(DuplicatePercent > 0, $"{DuplicatePercent} % duplicated");
         Say(KilobitsPerSecond > 0, $"{KilobitsPerSecond} kbit/s");
         Say(Blackout.Length > TimeSpan.Zero, $"{Blackout}");
         return string.Join(", ", parts);
