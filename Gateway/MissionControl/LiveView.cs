@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Net.WebSockets;
 using System.Text.Json;
 using PlanetarySurvival.Contracts.Mesh;
@@ -50,10 +51,14 @@ internal sealed class LiveView(MeshBoard board, ClosureBoard closures, GameServe
     /// <summary>Sends every new picture until the other side has had enough. Those that come while one is sent are left out.</summary>
     public async Task ShowAsync(WebSocket socket, CancellationToken cancellation)
     {
-        var known = 0UL;
+        var (known, joined) = (0UL, Stopwatch.GetTimestamp());
         while (true)
         {
+            // A silent server can delay an update by seconds. A new viewer must not start with a map from before it connected.
             var picture = await _next.Task.WaitAsync(cancellation);
+            if (picture.Sampled < joined)
+                continue;
+
             using var patience = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
             patience.CancelAfter(SendingMax);
             if (picture.Revision != known)
@@ -74,6 +79,7 @@ internal sealed class LiveView(MeshBoard board, ClosureBoard closures, GameServe
             await _watched.Task.WaitAsync(stoppingToken);
             await timer.WaitForNextTickAsync(stoppingToken);
 
+            var sampled = Stopwatch.GetTimestamp();
             var mesh = board.Current;
             if (mesh.Revision != revision || regions.Length == 0)
                 (revision, regions) = (mesh.Revision, JsonSerializer.SerializeToUtf8Bytes(RegionsNews.Of(mesh), JsonBody.Options));
@@ -84,12 +90,12 @@ internal sealed class LiveView(MeshBoard board, ClosureBoard closures, GameServe
                 server.IsInService ? servers.LookAsync(server, stoppingToken) : Task.FromResult<LookReply?>(null)));
             var now = JsonSerializer.SerializeToUtf8Bytes(
                 MeshNews.Of(mesh, looks, alerts.IsThere ? firing : [], closures), JsonBody.Options);
-            Interlocked.Exchange(ref _next, NewPromise()).SetResult(new Picture(revision, regions, now));
+            Interlocked.Exchange(ref _next, NewPromise()).SetResult(new Picture(sampled, revision, regions, now));
         }
     }
 
     private static TaskCompletionSource<Picture> NewPromise() => new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     /// <summary>Two messages: the first only for who does not know this revision.</summary>
-    private sealed record Picture(ulong Revision, byte[] Regions, byte[] Now);
+    private sealed record Picture(long Sampled, ulong Revision, byte[] Regions, byte[] Now);
 }

@@ -25,7 +25,7 @@ public sealed class MissionControlTests(GatewayFixture fixture)
             Closed = { new ClosedRegion { Region = Mesh.FakeMesh.RegionIds[1].Packed, Reason = "unreadable_data", Detail = "Row 7." } },
         };
         await fixture.Gateway.FollowsAsync(fixture.Mesh);
-        using var socket = await OpenAsync();
+        using var socket = await TakeSeatAsync();
 
         Assert.Equal(3, (await ReadAsync(socket)).GetProperty("regions").GetArrayLength());
         var server = (await ReadAsync(socket)).GetProperty("servers")[1];
@@ -44,31 +44,47 @@ public sealed class MissionControlTests(GatewayFixture fixture)
     }
 
     [Fact]
+    public async Task A_new_viewer_gets_no_update_that_was_sampled_before_it_connected()
+    {
+        fixture.Mesh.Reset();
+        using var earlier = await TakeSeatAsync();
+        var release = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var held = 0;
+        fixture.Mesh.Servers[0].BeforeLook = () =>
+        {
+            Interlocked.Increment(ref held);
+            return release.Task;
+        };
+        try
+        {
+            // The closure poller makes one of these calls, and the live map the other.
+            await Wait.UntilAsync(() => Volatile.Read(ref held) >= 2, "an update is being sampled");
+            fixture.Mesh.Change(map => map.Regions.RemoveAt(2));
+            await fixture.Gateway.FollowsAsync(fixture.Mesh);
+            using var later = await TakeSeatAsync();
+            release.SetResult();
+
+            Assert.Equal(2, (await ReadAsync(later)).GetProperty("regions").GetArrayLength());
+        }
+        finally
+        {
+            release.TrySetResult();
+        }
+    }
+
+    [Fact]
     public async Task Other_pages_may_not_look_and_no_more_than_there_are_seats()
     {
         fixture.Mesh.Reset();
         await Assert.ThrowsAsync<WebSocketException>(() => OpenAsync("https://elsewhere.example.org"));
-        using var own = await OpenAsync($"http://127.0.0.1:{fixture.Gateway.Http}");
+        using var own = await TakeSeatAsync($"http://127.0.0.1:{fixture.Gateway.Http}");
         Assert.Equal(HttpStatusCode.BadRequest, (await fixture.Gateway.Client.GetAsync("/map/live")).StatusCode);
 
-        var others = await Task.WhenAll(Enumerable.Range(1, LiveView.WatchersMax - 1).Select(_ => OpenAsync()));
+        var others = await Task.WhenAll(Enumerable.Range(1, LiveView.WatchersMax - 1).Select(_ => TakeSeatAsync()));
         await Assert.ThrowsAsync<WebSocketException>(() => OpenAsync());
         foreach (var other in others)
             other.Dispose();
-        await Wait.UntilAsync(
-            async () =>
-            {
-                try
-                {
-                    using var next = await OpenAsync();
-                    return true;
-                }
-                catch (WebSocketException)
-                {
-                    return false;
-                }
-            },
-            "a seat is free again");
+        using var next = await TakeSeatAsync();
         Assert.True((await ReadAsync(own)).TryGetProperty("regions", out _));
     }
 
@@ -86,6 +102,27 @@ public sealed class MissionControlTests(GatewayFixture fixture)
 
         Assert.DoesNotContain("//", page.Replace("<!doctype html>", "", StringComparison.Ordinal), StringComparison.Ordinal);
         Assert.Equal(HttpStatusCode.NotFound, (await fixture.Gateway.Client.GetAsync("/map/secret.js")).StatusCode);
+    }
+
+    /// <summary>The gateway frees a seat only when it notices that the socket has closed, which may be after the next test has begun.</summary>
+    private async Task<ClientWebSocket> TakeSeatAsync(string? origin = null)
+    {
+        ClientWebSocket? socket = null;
+        await Wait.UntilAsync(
+            async () =>
+            {
+                try
+                {
+                    socket = await OpenAsync(origin);
+                    return true;
+                }
+                catch (WebSocketException)
+                {
+                    return false;
+                }
+            },
+            "a seat is free");
+        return socket!;
     }
 
     private async Task<ClientWebSocket> OpenAsync(string? origin = null)

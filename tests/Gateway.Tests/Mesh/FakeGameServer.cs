@@ -46,6 +46,9 @@ internal sealed class FakeGameServer : IAsyncDisposable
     /// <summary>How it is and where its players are.</summary>
     public LookReply Look { get; set; } = new();
 
+    /// <summary>Runs before each response to Look, so that a test can delay it.</summary>
+    public Func<Task> BeforeLook { get; set; } = () => Task.CompletedTask;
+
     /// <summary>Whom the gateway had put out.</summary>
     public List<ulong> Kicked { get; } = [];
 
@@ -89,7 +92,11 @@ internal sealed class FakeGameServer : IAsyncDisposable
             return Task.FromResult(server.Locate(request));
         }
 
-        public override Task<LookReply> Look(LookRequest request, ServerCallContext context) => Task.FromResult(server.Look);
+        public override async Task<LookReply> Look(LookRequest request, ServerCallContext context)
+        {
+            await server.BeforeLook();
+            return server.Look;
+        }
 
         public override Task<KickReply> Kick(KickRequest request, ServerCallContext context)
         {
