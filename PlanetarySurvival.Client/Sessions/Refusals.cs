@@ -29,6 +29,7 @@ internal static class Refusals
         DenyReason.Unavailable => new(ProblemReason.PlayerMoving, $"{beginning}: the player's record is not available."),
         DenyReason.Left => new(ProblemReason.ServerGone, $"{beginning}: the player left the game."),
         DenyReason.Misconduct => new(ProblemReason.RulesBroken, $"{beginning}: the client sent too much invalid input."),
+        DenyReason.TooSlow => new(ProblemReason.ServerGone, $"{beginning}: the connection could not keep up with the data sent."),
         DenyReason.Kicked => new(ProblemReason.Kicked, $"{beginning}: an operator kicked the player."),
         _ => new(ProblemReason.ServerGone, $"{beginning}: reason code {(byte)deny}."),
     };
