@@ -37,8 +37,8 @@ public enum Material : byte
 /// </summary>
 /// <remarks><code>
 /// offset  size  field
-///      0     4  Which   bit i: there are units of item i
-///      4   4*n  Units   of those, by ascending item
+///      0     4  Which   bit i is set if item i has a non-zero count
+///      4   4*n  Units   the non-zero counts, in ascending item order
 /// </code></remarks>
 [InlineArray(ItemCount)]
 public struct Inventory : IEquatable<Inventory>

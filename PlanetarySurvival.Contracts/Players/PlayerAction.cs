@@ -72,10 +72,10 @@ public enum PlayerActionKind : byte
 /// <remarks><code>
 /// offset  size  field
 ///      0     1  Kind      1 dig, 2 fill, 3 take, 4 drop, 5 craft, 6 learn, 7 trade, 8 build, 9 store, 10 fetch, 11 dismantle, 12 instruct, 13 strike, 14 mend
-///      1     1  Hand      bit 7 the right one; bits 0 to 4 Item
-///      2     1  Size      radius in 1/16 m; 64 units of material, or pieces; times; number of a recipe
-///      3     6  X, Y, Z   1/1024 m from the point between the feet, along the world's axes; of a trade the item and Size asked for, and 0
-///      9     8  Target    id of the body or player; number of the recipe, technology or kind of structure; else 0
+///      1     1  Hand      bit 7: right hand; bits 0 to 4: Item
+///      2     1  Size      radius in 1/16 m; quantity in 64 material units or in pieces; craft count; or recipe number
+///      3     6  X, Y, Z   1/1024 m from the point between the feet, along the world axes; for a trade, the item and Size asked for, and 0
+///      9     8  Target    id of the body or player; number of the recipe, technology or structure type; otherwise 0
 /// </code></remarks>
 public readonly record struct PlayerAction(PlayerActionKind Kind, Hand Hand, Item Item, byte Size, short X, short Y, short Z, ulong Target)
 {

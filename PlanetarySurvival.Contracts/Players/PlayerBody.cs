@@ -30,7 +30,7 @@ public enum BodyFlags : byte
 ///     12    12  Velocity       three floats, m/s
 ///     24     1  Flags
 ///     25     1  GatherCooldown ticks until the next gather
-///     26     2  Fuel           ticks that the jetpack can burn
+///     26     2  Fuel           ticks of jetpack fuel left
 /// </code></remarks>
 public record struct PlayerBody(Vector3 Position, Vector3 Velocity, BodyFlags Flags, byte GatherCooldown, ushort Fuel = 0)
 {

@@ -36,8 +36,8 @@ public enum PlayerButtons : byte
 /// <param name="Action">The action performed in this tick; none by default.</param>
 /// <remarks><code>
 /// offset  size  field
-///      0     1  Right    wish to move right, -127 to 127
-///      1     1  Forward  wish to move forward, -127 to 127
+///      0     1  Right    sideways movement axis (right is positive), -127 to 127
+///      1     1  Forward  forward movement axis, -127 to 127
 ///      2     2  Yaw      heading, 1/65536 turn, from the local frame's reference direction
 ///      4     2  Pitch    1/65536 turn, up is positive
 ///      6     1  Buttons  bit 4: an action follows

@@ -62,8 +62,8 @@ public readonly record struct QuantisedPose(QuantisedPart Head, QuantisedPart Le
 /// <param name="Rotation">The unit quaternion in smallest-three encoding; see <see cref="SmallestThree"/>.</param>
 /// <remarks><code>
 /// offset  size  field
-///      0     6  X, Y, Z   2 mm, relative to the body: right, up, forward
-///      6     4  Rotation  bits 30 and 31 name the largest of x, y, z, w; the others follow in that order from bit 0 on, ten bits each
+///      0     6  X, Y, Z   units of 2 mm in body space: right, up, forward
+///      6     4  Rotation  bits 30 and 31: index of the largest of x, y, z, w; the other three follow in that order from bit 0, ten bits each
 /// </code></remarks>
 public readonly record struct QuantisedPart(short X, short Y, short Z, uint Rotation)
 {

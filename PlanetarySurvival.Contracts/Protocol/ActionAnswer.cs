@@ -16,9 +16,9 @@ namespace PlanetarySurvival.Contracts.Protocol;
 /// offset  size  field
 ///      0     1  Kind      20
 ///      1     4  Sequence  of the input that carried the action
-///      5     1  Refusal   0 if it was done
-///      6     8  Body      that was taken or laid down, or the structure; 0 if none
-///     14     4  Spent     units of the item that were filled in, laid down, stored or given away; of a strike or mend the structure's blows
+///      5     1  Refusal   0 if the action succeeded
+///      6     8  Body      id of the item drop picked up or created, or of the structure; 0 if none
+///     14     4  Spent     units used to fill, dropped, stored or given away; for a strike or repair, the structure's damage points
 ///     18     n  Gained    see Inventory
 ///   18+n     n  Contents  of the structure, see Inventory
 /// </code></remarks>

@@ -11,8 +11,8 @@ namespace PlanetarySurvival.Contracts.Protocol;
 /// offset  size  field
 ///      0     1  Kind    21
 ///      1     8  Chunk   ChunkId, packed
-///      9     8  Stamp   names this state of the chunk
-///     17     1  Change  0: in place of all edits of the chunk; 1: on top of them
+///      9     8  Stamp   the chunk version after this message
+///     17     1  Change  0: replaces all edits of the chunk; 1: applies on top of them
 ///     18     2  Length  of the delta, at most 60000
 ///     20     n  Delta   see ChunkDelta
 /// </code></remarks>

@@ -13,8 +13,8 @@ namespace PlanetarySurvival.Contracts.Protocol;
 /// <remarks><code>
 /// offset  size  field
 ///      0     1  Kind           1
-///      1     4  SnapshotTick   tick of the newest snapshot seen on this connection, 0 if none
-///      5     4  SnapshotMask   bit i: the snapshot of SnapshotTick - 1 - i came too
+///      1     4  SnapshotTick   tick of the newest snapshot received on this connection, 0 if none
+///      5     4  SnapshotMask   bit i: the snapshot of SnapshotTick - 1 - i was received
 ///      9    35  Pose           see QuantisedPose
 ///     44     4  FirstSequence  of the first input; sequences count from 1
 ///     48     1  Count          1 to 32

@@ -53,8 +53,8 @@ public readonly record struct Say(string Text)
 /// <remarks><code>
 /// offset  size  field
 ///      0     1  Kind    22
-///      1     8  Player  who speaks; 0 is an operator
-///      9   1+n  Name    at most 32 bytes; none of an operator
+///      1     8  Player  the sender; 0 for an operator
+///      9   1+n  Name    at most 32 bytes; empty for an operator
 ///      .   1+n  Text    1 to 200 bytes, no control characters
 /// </code></remarks>
 public readonly record struct ChatLine(PlayerId Player, string Name, string Text)

@@ -13,12 +13,12 @@ namespace PlanetarySurvival.Contracts.Protocol;
 /// <remarks><code>
 /// offset  size  field
 ///      0     1  Kind       23
-///      1     8  Player     who gives and asks
-///      9     1  Given      the item that comes from there
-///     10     1  GivenSize  64 units of material, or pieces; 0 for nothing
-///     11     1  Asked      the item that goes there
-///     12     1  AskedSize  likewise
-///     13     1  Done       1: it has happened; 0: it is offered
+///      1     8  Player     the other player
+///      9     1  Given      the item from the other player
+///     10     1  GivenSize  quantity in 64 material units or in pieces; 0 for nothing
+///     11     1  Asked      the item for the other player
+///     12     1  AskedSize  as GivenSize
+///     13     1  Done       1: a completed trade; 0: an offer
 /// </code></remarks>
 public readonly record struct TradeOffer(PlayerId Player, Goods Given, Goods Asked, bool IsDone)
 {

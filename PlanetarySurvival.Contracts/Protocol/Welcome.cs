@@ -16,7 +16,7 @@ namespace PlanetarySurvival.Contracts.Protocol;
 ///     21     8  PlayerEpoch
 ///     29     4  AppliedInput
 ///     33     8  Player
-///     41    16  Incarnation   of the server's process
+///     41    16  Incarnation   of the server process
 ///     57     8  PlanetSeed
 ///     65     4  PlanetRadius  m
 ///     69   1+n  Server        name, at most 63 bytes

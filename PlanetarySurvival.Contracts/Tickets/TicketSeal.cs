@@ -9,7 +9,7 @@ namespace PlanetarySurvival.Contracts.Tickets;
 /// offset  size  field
 ///      0    12  nonce   random
 ///     12    16  tag
-///     28     n  sealed  the Ticket
+///     28     n  sealed  the encrypted Ticket
 /// </code></remarks>
 public sealed class TicketSeal : IDisposable
 {

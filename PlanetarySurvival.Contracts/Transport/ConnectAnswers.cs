@@ -9,9 +9,9 @@ namespace PlanetarySurvival.Contracts.Transport;
 /// <remarks><code>
 /// offset  size  field
 ///      0     1  Kind        2
-///      1     4  Connection  that the client chose
+///      1     4  Connection  the client's connection id
 ///      5    16  Nonce       the client's
-///     21    16  Cookie      good for at least 8 s, from this address and with this nonce
+///     21    16  Cookie      valid for at least 8 s, for this address and nonce
 /// </code></remarks>
 public readonly record struct ConnectChallenge(uint Connection, Guid Nonce, Guid Cookie)
 {
@@ -46,7 +46,7 @@ public readonly record struct ConnectChallenge(uint Connection, Guid Nonce, Guid
 /// <remarks><code>
 /// offset  size  field
 ///      0     1  Kind        4
-///      1     4  Connection  that the client chose
+///      1     4  Connection  the client's connection id
 ///      5    16  Nonce       the client's
 ///     21     1  Reason
 /// </code></remarks>
@@ -87,11 +87,11 @@ public readonly record struct ConnectRefused(uint Connection, Guid Nonce, DenyRe
 /// <remarks><code>
 /// offset  size  field
 ///      0     1  Kind              3
-///      1     4  Connection        that the client chose
-///      5     4  ServerConnection  by which the server wants to be addressed
+///      1     4  Connection        the client's connection id
+///      5     4  ServerConnection  the server's connection id
 ///      9    16  ServerNonce       random, new for every connection
-///     25    16  Incarnation       of the server's process
-///     41    16  Proof             an empty text, sealed as datagram 0 with the 41 bytes before it as associated data
+///     25    16  Incarnation       of the server process
+///     41    16  Proof             tag of an empty plaintext, encrypted as datagram 0 with the preceding 41 bytes as associated data
 /// </code></remarks>
 public readonly record struct ConnectAccepted(uint Connection, uint ServerConnection, Guid ServerNonce, Guid Incarnation, Guid Proof)
 {

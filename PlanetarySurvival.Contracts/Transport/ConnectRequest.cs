@@ -16,12 +16,12 @@ namespace PlanetarySurvival.Contracts.Transport;
 ///      0     1  Kind        1
 ///      1     2  Version     ProtocolLimits.Version
 ///      3     1  Reason      0 join, 1 standby, 2 resume after a lost connection
-///      4     4  Connection  by which the client wants to be addressed
+///      4     4  Connection  the client's connection id
 ///      8    16  Nonce       random, new for every connection
-///     24    16  Cookie      of the challenge, zeros at first
+///     24    16  Cookie      from the challenge; zeros in the first request
 ///     40     2  Length      of the ticket, at most 256
-///     42     n  Ticket      and zeros up to offset 304
-///    304    16  Proof       of the ticket's secret, see below
+///     42     n  Ticket      zero-padded up to offset 304
+///    304    16  Proof       first half of the HMAC-SHA-256 of the preceding 304 bytes, keyed with the ticket's secret
 /// </code></remarks>
 public readonly ref struct ConnectRequest(ushort version, ConnectReason reason, uint connection, Guid nonce, Guid cookie, ReadOnlySpan<byte> ticket)
 {

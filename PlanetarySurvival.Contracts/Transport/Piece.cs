@@ -8,8 +8,8 @@ namespace PlanetarySurvival.Contracts.Transport;
 /// <param name="content">Its bytes: at least 1, and 592 where the message goes on.</param>
 /// <remarks><code>
 /// offset  size  field
-///      0     2  Number   the low 16 bits; each stream counts from 0
-///      2     2  Length   1 to 592; bit 15: the message goes on in the next piece
+///      0     2  Number   the low 16 bits; each stream numbers its fragments from 0
+///      2     2  Length   1 to 592; bit 15: the message continues in the next fragment
 ///      4     n  Content
 /// </code></remarks>
 internal readonly ref struct Piece(ushort number, bool more, ReadOnlySpan<byte> content)

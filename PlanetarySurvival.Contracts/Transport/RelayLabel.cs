@@ -11,7 +11,7 @@ namespace PlanetarySurvival.Contracts.Transport;
 ///      0     1  Kind      7
 ///      1    16  Address   the client's, IPv4 mapped into IPv6
 ///     17     2  Port      the client's
-///     19     4  Scope     of a link-local address, else 0
+///     19     4  Scope     scope id of a link-local address, otherwise 0
 ///     23     8  Tag       SipHash-2-4 of the 22 bytes before it
 ///     31     n  Datagram
 /// </code></remarks>

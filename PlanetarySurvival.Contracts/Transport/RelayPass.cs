@@ -9,7 +9,7 @@ namespace PlanetarySurvival.Contracts.Transport;
 /// <remarks><code>
 /// offset  size  field
 ///      0     4  Expires  Unix time in s, a whole hour
-///      4     4  Holder   a number of the player, another one each hour
+///      4     4  Holder   a pseudonym for the player, which changes every hour
 ///      8     8  Tag      SipHash-2-4 of the eight bytes before it
 /// </code></remarks>
 public readonly record struct RelayPass(uint Expires, uint Holder, ulong Tag)

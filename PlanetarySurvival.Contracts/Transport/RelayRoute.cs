@@ -11,8 +11,8 @@ namespace PlanetarySurvival.Contracts.Transport;
 /// offset  size  field
 ///      0     1  Kind      6
 ///      1     8  Server    the first bytes of the SHA-256 of the server's name
-///      9    16  Pass      as the gateway gave it
-///     25     n  Datagram  as it would go to the server itself
+///      9    16  Pass      the relay token from the gateway
+///     25     n  Datagram  the datagram as it would be sent directly to the server
 /// </code></remarks>
 public readonly record struct RelayRoute(ulong Server, RelayPass Pass)
 {

@@ -10,11 +10,11 @@ namespace PlanetarySurvival.Contracts.Transport;
 /// <remarks><code>
 /// offset  size  field
 ///      0     1  Kind          5
-///      1     4  Connection    the number by which the receiver wants to be addressed
+///      1     4  Connection    the receiver's connection id
 ///      5     3  Sequence      the low 24 bits; each side counts its datagrams from 1
-///      8     2  Newest        the low 16 bits of the newest sequence that came; sealed from here on
-///     10     4  Mask          bit i: Newest - 1 - i came too
-///     14     1  Delay         ms since Newest came; 255 for more
+///      8     2  Newest        the low 16 bits of the newest sequence received; encrypted from here on
+///     10     4  Mask          bit i: Newest - 1 - i was received
+///     14     1  Delay         ms since Newest was received; saturates at 255
 ///     15     n  Frames        see FrameKind
 ///   15+n    16  Tag
 /// </code></remarks>

@@ -61,7 +61,7 @@ public class HouseRules
     public void Links_in_documents_lead_somewhere() => AssertKept(DocumentRules.Links);
 
     [Fact]
-    public void Links_within_a_document_lead_to_a_heading() => AssertKept(DocumentRules.Anchors);
+    public void Links_with_an_anchor_lead_to_a_heading() => AssertKept(DocumentRules.Anchors);
 
     private static void AssertKept(Func<SourceTree, IEnumerable<Problem>> rule)
     {

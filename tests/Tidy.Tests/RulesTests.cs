@@ -193,6 +193,10 @@ public class RulesTests
     public void A_link_to_no_heading_is_found() => AssertFound(
         DocumentRules.Anchors, "a.md:1: There is no heading #two.", ("a.md", "[one](#one-and-more) [two](#two)\n## One, and more\n"));
 
+    [Fact]
+    public void A_link_to_no_heading_of_another_page_is_found() => AssertFound(
+        DocumentRules.Anchors, "a.md:1: There is no heading docs/b.md#two.", ("a.md", "[1](docs/b.md#one) [2](docs/b.md#two)"), ("docs/b.md", "# One"));
+
     private static void AssertFound(Func<SourceTree, IEnumerable<Problem>> rule, string expected, params (string Path, string Text)[] files) =>
         Assert.Equal(expected, Assert.Single(rule(SourceTree.Of(files))).ToString());
 }

@@ -26,15 +26,20 @@ public static partial class DocumentRules
 
     public static IEnumerable<Problem> Anchors(SourceTree tree)
     {
-        foreach (var file in tree.Files.Where(file => file.Extension == ".md"))
+        var documents = tree.Files.Where(file => file.Extension == ".md").ToList();
+        var headings = documents.ToDictionary(file => file.Path, file => file.Lines.Where(line => line.StartsWith('#')).Select(Anchor).ToHashSet());
+        foreach (var file in documents)
         {
-            var headings = file.Lines.Where(line => line.StartsWith('#')).Select(Anchor).ToHashSet();
             for (var i = 0; i < file.Lines.Length; i++)
             {
                 foreach (Match match in Link().Matches(file.Lines[i]))
                 {
-                    if (match.Groups[1].Value is ['#', .. var anchor] && !headings.Contains(anchor))
-                        yield return new(file.Path, i + 1, $"There is no heading #{anchor}.");
+                    if (match.Groups[1].Value.Split('#') is not [var target, var anchor])
+                        continue;
+
+                    var path = target.Length == 0 ? file.Path : Resolve(file.Folder, target);
+                    if (path is not null && headings.TryGetValue(path, out var known) && !known.Contains(anchor))
+                        yield return new(file.Path, i + 1, $"There is no heading {target}#{anchor}.");
                 }
             }
         }

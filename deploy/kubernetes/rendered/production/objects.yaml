@@ -1329,7 +1329,7 @@ data:
         },
         {
           "id": 5, "type": "timeseries", "title": "Packets dropped", "gridPos": { "x": 0, "y": 16, "w": 12, "h": 8 },
-          "description": "By reason. GameServer/README.md explains each reason.",
+          "description": "By reason. docs/troubleshooting.md explains the main ones.",
           "datasource": { "type": "prometheus", "uid": "${datasource}" },
           "fieldConfig": { "defaults": { "unit": "pps" }, "overrides": [] },
           "targets": [

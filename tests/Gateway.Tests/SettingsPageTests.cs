@@ -1,0 +1,10 @@
+using PlanetarySurvival.Gateway.Edge;
+
+namespace PlanetarySurvival.Gateway.Tests;
+
+public class SettingsPageTests
+{
+    [Fact]
+    public void The_configuration_page_lists_every_setting_with_its_default_and_range() =>
+        Assert.Equal(SettingsPage.InCode(typeof(EdgeOptions).Assembly), SettingsPage.OnPage("gateway"));
+}
