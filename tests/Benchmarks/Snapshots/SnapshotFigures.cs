@@ -24,7 +24,7 @@ internal static class SnapshotFigures
     public static int Run()
     {
         var crowd = new RecordedCrowd(Players, Bodies, Ticks, RadiusMetres);
-        Console.WriteLine($"50 avatars in view; payload before encryption. Colyseus for the same scene: 3850 kbit/s, 856 bits per update");
+        Console.WriteLine("50 avatars in view; payload before encryption");
         Console.WriteLine("budget kbit/s  round trip ms  bodies   kbit/s  largest    avatars/tick    bodies/tick  bits per avatar update, with all overhead");
         foreach (var (budget, bodies) in new[] { (TiersBytesPerSecond, 0), (AllBytesPerSecond, 0), (TiersBytesPerSecond, Bodies) })
         {
