@@ -24,6 +24,9 @@ internal sealed partial class Departure(
     /// <summary>Saying goodbye may take this long; after that the coordinators find out by themselves.</summary>
     public static readonly TimeSpan LeavingMax = TimeSpan.FromSeconds(1);
 
+    /// <summary>How long to wait for a map that shows this server as draining. That map includes every failover to it that was planned before.</summary>
+    public static readonly TimeSpan AnnouncingMax = TimeSpan.FromMilliseconds(500);
+
     // Clients hear from the next owner some ticks after the last region has gone. Whose connection ended before that would count a lost session.
     private static readonly TimeSpan Farewell = TimeSpan.FromMilliseconds(500);
 
@@ -69,12 +72,16 @@ internal sealed partial class Departure(
         Log.Draining(logger, regions);
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         timeout.CancelAfter(options.Value.DrainingMax);
+        for (var left = AnnouncingMax; left > TimeSpan.Zero && IsListedAsReady(map.Map, identity.Name); left -= Interval)
+            await Task.Delay(Interval, timeout.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         while (IsAboutToBeRelieved(map.Map, simulation.Status, identity.Name, identity.Incarnation) &&
             ticks.Failure is null && !timeout.IsCancellationRequested)
             await Task.Delay(Interval, timeout.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         if (regions > 0 && simulation.Status.Regions.Count == 0)
             await Task.Delay(Farewell, timeout.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
+
+    public static bool IsListedAsReady(MeshView view, string name) => view.Servers.Any(server => server.Ready && server.Name == name);
 
     /// <summary>
     /// To have given a region up is not enough: with a slow leader the next owner acts seconds later. The map says when, by naming another backup, for which

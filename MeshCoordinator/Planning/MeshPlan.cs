@@ -97,7 +97,7 @@ internal sealed partial class MeshPlan(MeshState state, MeshReports reports, Pla
             if (!region.OwnerGone && !reports.FencesWritable)
                 continue;
 
-            if (!IsBackupAwaited(region) && Successor(region) is { } successor)
+            if (!IsBackupAwaited(region) && Successor(region) is { } successor && (region.OwnerGone || !IsAboutToExit(successor)))
                 Do(new MeshCommand.TakeOver(region.Id, region.Epoch + 1, successor.Server.Incarnation, Stranger: null), region.Id, PlanReason.OwnerGone);
         }
     }
@@ -196,6 +196,13 @@ internal sealed partial class MeshPlan(MeshState state, MeshReports reports, Pla
         return (region.BackupSynced ? region.Backup : isPromoted ? region.Owner : null) is { } holder &&
             _state.Find(holder.Incarnation) is { State: ServerState.Suspect } && reports.SilenceOf(holder.Incarnation, now) < PlanRules.BackupBackWithin;
     }
+
+    /// <summary>
+    /// A stopping server with no regions and no ready peer exits without waiting for another map. A failover to it would only fence out the silent owner,
+    /// which may still write its final checkpoints.
+    /// </summary>
+    private bool IsAboutToExit(ServerShare share) =>
+        share.Regions == 0 && reports.Of(share.Server.Incarnation) is { Draining: true } && !_shares.Values.Any(other => other.IsReady);
 
     private ServerShare? Successor(RegionRecord region)
     {

@@ -200,6 +200,37 @@ public sealed class DurabilityTests
         }));
     }
 
+    /// <summary>The replica owns nothing, so it exits at once. The stop comes shortly before or after the leader fails the regions over to it.</summary>
+    [Theory]
+    [InlineData(1_850)]
+    [InlineData(1_950)]
+    [InlineData(2_050)]
+    [InlineData(2_150)]
+    public void A_stop_of_all_servers_while_the_owner_is_silent_leaves_final_checkpoints(int silentMilliseconds)
+    {
+        for (var seed = 1; seed <= 10; seed++)
+        {
+            var mesh = new WholeMesh(seed, servers: 2);
+            var (replica, owner, stopAfter) = (mesh.Servers["game-server-0"], mesh.Servers["game-server-1"], silentMilliseconds * Timeline.Millisecond);
+            var wasChecked = false;
+
+            Assert.Null(mesh.Run(12 * Second, _ =>
+            {
+                replica.Drains = true;
+                mesh.Time.After(3 * Second, () =>
+                {
+                    Assert.Empty(replica.World.Regions);
+                    CutFromCoordinators(mesh, owner, stopAfter + (Second / 5));
+                    mesh.Time.After(Second, () => replica.Drains = false);
+                    mesh.Time.After(stopAfter, replica.Terminate);
+                    mesh.Time.After(stopAfter, owner.Terminate);
+                    mesh.Time.After(stopAfter + (6 * Second), () => wasChecked = RestartFromFinalCheckpoints(mesh));
+                });
+            }));
+            Assert.True(wasChecked);
+        }
+    }
+
     /// <summary>The owner is not stopping yet when it releases the region, so its checkpoint still names both journals.</summary>
     [Fact]
     public void A_stop_of_all_servers_during_a_migration_leaves_final_checkpoints()
@@ -222,18 +253,23 @@ public sealed class DurabilityTests
                 return;
             }
 
-            Array.ForEach(mesh.Coordinators, coordinator => mesh.Network.Cut("game-server-1", coordinator.Name, Second));
+            CutFromCoordinators(mesh, mesh.Servers["game-server-1"], Second);
             foreach (var server in mesh.Servers.Values)
                 server.Terminate();
-            mesh.Time.After(4 * Second, () =>
-            {
-                Assert.DoesNotContain(mesh.Servers.Values, server => server.IsAlive);
-                Assert.All(mesh.Database.Notes.Values, note => Assert.Equal(JournalUse.None, note.Use));
-                wasChecked = true;
-                foreach (var server in mesh.Servers.Values)
-                    mesh.Restart(server, Timeline.Millisecond, isReported: true);
-            });
+            mesh.Time.After(4 * Second, () => wasChecked = RestartFromFinalCheckpoints(mesh));
         }
+    }
+
+    private static void CutFromCoordinators(WholeMesh mesh, GameServerProcess server, long duration) =>
+        Array.ForEach(mesh.Coordinators, coordinator => mesh.Network.Cut(server.Name, coordinator.Name, duration));
+
+    private static bool RestartFromFinalCheckpoints(WholeMesh mesh)
+    {
+        Assert.DoesNotContain(mesh.Servers.Values, server => server.IsAlive);
+        Assert.All(mesh.Database.Notes.Values, note => Assert.Equal(JournalUse.None, note.Use));
+        foreach (var server in mesh.Servers.Values)
+            mesh.Restart(server, Timeline.Millisecond, isReported: true);
+        return true;
     }
 
     [Fact]

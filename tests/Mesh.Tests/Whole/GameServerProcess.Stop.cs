@@ -24,11 +24,13 @@ internal sealed partial class GameServerProcess
         Time.Tell($"{Name} is asked to stop");
         IsTerminating = true;
         _simulation.BeginStop(StopPhase.Draining);
-        Await(() => !Departure.IsAboutToBeRelieved(Map, Status, Name, Incarnation), DrainingMax, () =>
-        {
-            _simulation.BeginStop(StopPhase.Closing);
-            Await(() => Status.IsClosed, (long)Departure.SavingMax.TotalMicroseconds, Leave);
-        });
+        Await(() => !Departure.IsListedAsReady(Map, Name), (long)Departure.AnnouncingMax.TotalMicroseconds, Drain);
+    });
+
+    private void Drain() => Await(() => !Departure.IsAboutToBeRelieved(Map, Status, Name, Incarnation), DrainingMax, () =>
+    {
+        _simulation.BeginStop(StopPhase.Closing);
+        Await(() => Status.IsClosed, (long)Departure.SavingMax.TotalMicroseconds, Leave);
     });
 
     private void Await(Func<bool> isDone, long left, Action then)
