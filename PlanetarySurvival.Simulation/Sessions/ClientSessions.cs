@@ -223,10 +223,12 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
                     continue;
                 }
 
-                // A frozen player may have gone on elsewhere. A new login, which knows no higher epoch, would take it for the newest state.
+                // A frozen player may have gone on elsewhere. A new login knows no higher epoch, even on a standby connection, and would take it for the
+                // newest state.
+                TakeSession(player, client);
                 if (!region.IsAuthoritative)
                     TellToWait(client);
-                else if (!client.Welcomed && player.IsVisible && !(player.IsFrozen && client.Join is not null))
+                else if (!client.Welcomed && player.IsVisible && !(player.IsFrozen && (client.Join is not null || client.Session > player.Session)))
                     Welcome(region, player, client);
                 if (region.IsAuthoritative && client.Welcomed && (world.Tick + (uint)client.Connection) % TicksPerOffer == 0)
                     Offer(region, player, client);
@@ -284,7 +286,7 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
         // It is told what was applied and goes on from there; what another one wanted beyond that is not its wish.
         player.Inputs.Reset(player.Inputs.Applied);
         player.Stance.Restart();
-        player.Session = Math.Max(player.Session, client.Session);
+        TakeSession(player, client);
 
         // A lost session counts once, whoever notices: the server that saw the connection go, or else the one that sees the player come back.
         if (client.Resumes && !player.LossCounted)
@@ -292,6 +294,13 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
         client.Resumes = false;
         player.LossCounted = false;
         player.Changed = player.Unsaved = true;
+    }
+
+    /// <summary>A frozen player keeps the session that it was frozen in, so that every owner of its region can tell a newer login.</summary>
+    private static void TakeSession(Player player, Client client)
+    {
+        if (client.Session > player.Session && !player.IsFrozen)
+            (player.Session, player.Changed, player.Unsaved) = (client.Session, true, true);
     }
 
     private void OnInput(Client client, ReadOnlySpan<byte> message)

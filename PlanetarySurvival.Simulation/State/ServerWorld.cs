@@ -192,7 +192,7 @@ internal sealed class ServerWorld(string server, Guid incarnation, VoxelField fi
 
         client.Offers[server.Name] = (server.Incarnation, Tick);
         Output.Requests.Add(new OfferStandby(
-            client.Connection, player.Id, player.Session, player.Name, server.Name, server.GameHost, server.GamePort));
+            client.Connection, player.Id, client.Session, player.Name, server.Name, server.GameHost, server.GamePort));
     }
 
     /// <summary>Gives a player up: it is elsewhere now, or left. Its client, if any, stands by.</summary>

@@ -1,3 +1,5 @@
+using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Contracts.Tickets;
 using PlanetarySurvival.Simulation.State;
 
 namespace PlanetarySurvival.Simulation.Tests.Scenarios;
@@ -177,7 +179,7 @@ public sealed class TransferRulesTests
 
         // A login from the row starts a new session, whose inputs are numbered from 1.
         var commit = new byte[1024];
-        var writer = new Contracts.Protocol.WireWriter(commit);
+        var writer = new WireWriter(commit);
         writer.Byte((byte)PeerFrameKind.TransferCommit);
         new TransferId(away.Region.Id, away.Region.Epoch, 1000).Write(ref writer);
         writer.UInt64(frozen.Region.Id.Packed);
@@ -190,9 +192,30 @@ public sealed class TransferRulesTests
         Assert.Null(back.Client);
     }
 
+    /// <summary>The new login reached the target, which offered the source as a standby. Only the frozen copy is left if the target then crashes.</summary>
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_new_login_is_not_shown_the_frozen_copy_of_its_player(bool isStandby)
+    {
+        _held.Add((PeerFrameKind.TransferAnswer, _target, null));
+        RunUntilSent(PeerFrameKind.TransferAnswer, _target);
+        var source = _mesh.Servers[_source].Simulation;
+        var frozen = source.World.Players[_client.Id];
+        var ticket = new Ticket(frozen.Id, frozen.Session + 1, DateTimeOffset.MaxValue, Guid.Empty, default, isStandby, _source, frozen.Name);
+
+        // The second connection replaces the first, and must not pass for the session that the player was frozen in.
+        foreach (var connection in (int[])[1000, 1001])
+        {
+            source.ClientConnected(connection, ticket, isStandby ? ConnectReason.Standby : ConnectReason.Join);
+            _mesh.Run(10);
+            Assert.Equal((true, connection, false), (frozen.IsFrozen, frozen.Client?.Connection, frozen.Client?.Welcomed));
+        }
+    }
+
     private static TransferId Id(byte[] frame)
     {
-        var reader = new Contracts.Protocol.WireReader(frame.AsSpan(1));
+        var reader = new WireReader(frame.AsSpan(1));
         return TransferId.Read(ref reader);
     }
 
