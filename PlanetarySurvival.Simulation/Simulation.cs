@@ -260,6 +260,7 @@ public sealed class Simulation
     /// <summary>The journal has a region's log up to a number on disk.</summary>
     public void JournalWritten(RegionId region, ulong epoch, ulong number)
     {
+        _saves.DiskAnswered();
         if (_world.Region(region) is { } ours && ours.Epoch == epoch)
             ours.Log.Written(number);
     }

@@ -35,15 +35,23 @@ internal sealed class SaveSchedule(ServerWorld world)
     /// <summary>A disk that answers just within a second would otherwise hold each of two checkpoints back for two flushes.</summary>
     private const uint JournalWaitTicksMax = ProtocolLimits.TickRate;
 
+    private uint _diskAnsweredTick;
+
+    public void DiskAnswered() => _diskAnsweredTick = world.Tick;
+
     public void Step()
     {
+        // All regions share the disk. If each waited its own second, a player who crosses several would wait for all of them in turn.
+        if (!world.Regions.Exists(AwaitsJournal))
+            _diskAnsweredTick = world.Tick;
+        var isDiskStalled = world.Tick - _diskAnsweredTick > JournalWaitTicksMax;
         foreach (var region in world.Regions)
         {
             if (region.Lease.HasEnded)
                 continue;
 
             var saves = region.Durability;
-            if (IsHeldBackByJournal(region))
+            if (isDiskStalled ? AwaitsJournal(region) : IsHeldBackByJournal(region))
                 region.Log.BypassJournal();
             if (saves is { PendingSave: { } unsent, WasSaveSent: false } && (unsent.Journal, unsent.Heir) != saves.WantedJournals)
                 PrepareAgain(region);
@@ -143,6 +151,8 @@ internal sealed class SaveSchedule(ServerWorld world)
     private static bool MayStart(OwnedRegion region, SaveRegion save) =>
         (!region.Durability.MayBePromoted || region.Log.Acknowledged >= save.Number) &&
         (save.Journal == JournalUse.None || region.Log.Journaled >= save.Number);
+
+    private static bool AwaitsJournal(OwnedRegion region) => !region.Lease.HasEnded && region.Log.IsJournaled && region.Log.Journaled < region.Log.Number;
 
     /// <summary>Acknowledgements wait for a checkpoint, which has waited too long for the journal.</summary>
     private bool IsHeldBackByJournal(OwnedRegion region) =>

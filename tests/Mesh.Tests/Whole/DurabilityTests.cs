@@ -80,6 +80,25 @@ public sealed class DurabilityTests
     }
 
     [Fact]
+    public void The_parts_of_a_split_region_do_not_wait_again_for_a_disk_that_has_stalled()
+    {
+        var mesh = new WholeMesh(1, servers: 2);
+
+        Assert.Null(mesh.Run(6 * Second, _ =>
+        {
+            mesh.DiskMicrosecondsMin = mesh.DiskMicrosecondsMax = 5 * Second;
+            mesh.Time.After(1500 * Timeline.Millisecond, () => mesh.Order(new MeshCommand.Divide(PlayedRegion(mesh).Id, PlayedRegion(mesh).Epoch)));
+            mesh.Time.After(2300 * Timeline.Millisecond, () =>
+            {
+                var parts = mesh.Owned.Where(region => region?.Id.Level == 1).ToArray();
+                Assert.NotEmpty(parts);
+                Assert.All(parts, part => Assert.NotEqual(0ul, part!.Durability.DurableNumber));
+                (mesh.DiskMicrosecondsMin, mesh.DiskMicrosecondsMax) = (0, WholeMesh.DiskMicrosecondsUsually);
+            });
+        }));
+    }
+
+    [Fact]
     public void A_stall_is_noticed_before_the_faults_end()
     {
         var mesh = new WholeMesh(1);
