@@ -22,6 +22,8 @@ internal sealed class FaultInjector(Action<string> report)
     public async Task<Run> PlayAsync(IReadOnlyList<Turn> turns, int bots, int servers, params string[] botOptions)
     {
         await using var mesh = await RunningMesh.StartAsync(servers);
+        mesh.KeepsFolder = true;
+        report($"If this run fails, its world and logs stay in {mesh.Folder}.");
         using var crowd = mesh.Begin(bots, "good", more: [.. _crowd, .. botOptions]);
         var coordinators = MeshMap.Coordinators(mesh.Application, Coordinators);
         await mesh.UntilPlayingAsync(bots, TimeSpan.FromSeconds(60 + 2 * bots));
@@ -47,7 +49,9 @@ internal sealed class FaultInjector(Action<string> report)
         await Task.Delay(Turn.CalmMax);
         await stop.CancelAsync();
         await watching;
-        return new Run(hits, await Promises.CollectAsync(mesh, crowd, areBack, Patience), alarms.Count);
+        var promises = await Promises.CollectAsync(mesh, crowd, areBack, Patience);
+        mesh.KeepsFolder = !promises.AreKept;
+        return new Run(hits, promises, alarms.Count);
     }
 
     private async Task<Hit> HitAsync(

@@ -1,4 +1,6 @@
+using System.Diagnostics;
 using System.Net.Http.Json;
+using System.Text.Json;
 using System.Text.Json.Serialization;
 
 namespace PlanetarySurvival.Integration.Tests.Crashes;
@@ -13,17 +15,17 @@ internal sealed record MeshMap(
     /// <summary>Asks the coordinators until one that leads satisfies.</summary>
     public static async Task<MeshMap> UntilAsync(IReadOnlyList<HttpClient> coordinators, Func<MeshMap, bool> satisfies, TimeSpan patience)
     {
-        using var limit = new CancellationTokenSource(patience);
-        while (true)
+        MeshMap? last = null;
+        for (var since = Stopwatch.StartNew(); since.Elapsed < patience; await Task.Delay(5))
         {
             foreach (var coordinator in coordinators)
             {
-                if (await TryGetAsync(coordinator) is { Leads: true } map && satisfies(map))
+                if (await TryGetAsync(coordinator) is { Leads: true } map && satisfies(last = map))
                     return map;
             }
-
-            await Task.Delay(5, limit.Token);
         }
+
+        throw new TimeoutException($"The mesh did not reach the expected state. The last map from a leader: {JsonSerializer.Serialize(last)}");
     }
 
     /// <summary>The resource of a coordinator.</summary>

@@ -19,25 +19,29 @@ internal sealed record Promises(CrowdReport Report, EstateCheck Standing, bool A
         return new Promises(report, standing, areBack, await PassedFences.CountAsync(database));
     }
 
+    public bool AreKept => AreBack && Report.Items.Checks > 0 && Violations.All(promise => promise.Count == 0);
+
+    private EstateCheck Machines => Report.Structures + Standing;
+
+    private (string What, long Count)[] Violations =>
+    [
+        ($"acknowledged inputs taken back, of {Report.Inputs.Safe}", Report.Inputs.SafeBroken),
+        ($"units of items lost, in {Report.Items.Checks} looks", Report.Items.Lost),
+        ("units of items doubled", Report.Items.Doubled),
+        ($"structures or units in them lost, in {Report.Structures.Checks} taken down and {Standing.Checks} left", Machines.Lost),
+        ("structures or units in them doubled", Machines.Doubled),
+        ("writes that passed a fence", FencesPassed),
+    ];
+
     /// <summary>Prints the counts. True if every promise was kept.</summary>
     public bool Print(Action<string> print)
     {
-        var machines = Report.Structures + Standing;
         print("");
         print($"{Report.Bots} bots, {(AreBack ? "all" : "NOT all")} back at the end, {Report.Disconnects} sessions lost, " +
             $"{Report.Relogs} logouts, {Report.Transfers} transfers, {Report.Inputs.Lost} inputs without an answer");
-        print($"machines mined {machines.Mined} units and burned {machines.Burned}");
-        (string What, long Count)[] promises =
-        [
-            ($"acknowledged inputs taken back, of {Report.Inputs.Safe}", Report.Inputs.SafeBroken),
-            ($"units of items lost, in {Report.Items.Checks} looks", Report.Items.Lost),
-            ("units of items doubled", Report.Items.Doubled),
-            ($"structures or units in them lost, in {Report.Structures.Checks} taken down and {Standing.Checks} left", machines.Lost),
-            ("structures or units in them doubled", machines.Doubled),
-            ("writes that passed a fence", FencesPassed),
-        ];
-        foreach (var (what, count) in promises)
+        print($"machines mined {Machines.Mined} units and burned {Machines.Burned}");
+        foreach (var (what, count) in Violations)
             print($"{what,-70}{count,10}");
-        return AreBack && Report.Items.Checks > 0 && promises.All(promise => promise.Count == 0);
+        return AreKept;
     }
 }

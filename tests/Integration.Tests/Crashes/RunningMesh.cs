@@ -26,6 +26,9 @@ internal sealed class RunningMesh : IAsyncDisposable
     /// <summary>Where its world and its logs are.</summary>
     public string Folder => _data.FullName;
 
+    /// <summary>Whether the folder outlives the application, for diagnosing a failure.</summary>
+    public bool KeepsFolder { get; set; }
+
     /// <summary>Starts everything and waits until players can come.</summary>
     /// <param name="servers">Game servers.</param>
     /// <param name="hasDashboard">Whether Aspire's dashboard runs.</param>
@@ -189,7 +192,8 @@ internal sealed class RunningMesh : IAsyncDisposable
             await _application.DisposeAsync();
         }
 
-        _data.Delete(recursive: true);
+        if (!KeepsFolder)
+            _data.Delete(recursive: true);
     }
 
     private int ProcessOf(string resource) =>
