@@ -33,7 +33,7 @@ internal sealed class AsyncSignal : IValueTaskSource
     void IValueTaskSource.GetResult(short token)
     {
         _source.GetResult(token);
-        Volatile.Write(ref _state, Idle);
+        Reset();
     }
 
     /// <inheritdoc/>
@@ -45,7 +45,10 @@ internal sealed class AsyncSignal : IValueTaskSource
 
     private ValueTask Taken()
     {
-        Volatile.Write(ref _state, Idle);
+        Reset();
         return ValueTask.CompletedTask;
     }
+
+    // A full fence: if the waiter read its work before this write took effect, a Set in between would be lost.
+    private void Reset() => Interlocked.Exchange(ref _state, Idle);
 }
