@@ -71,16 +71,10 @@ internal sealed class SeenWorld
     /// <summary>Reads a snapshot. False, with nothing changed, if it is malformed or differs from what did not come.</summary>
     public bool TryRead(ReadOnlySpan<byte> message, out Snapshot own)
     {
-        own = default;
         var reader = new SnapshotReader(message);
-        if (reader.Failed)
+        if (!TryOwn(ref reader, out own))
             return false;
 
-        var known = reader.KnownTick == 0 ? default : _own[reader.KnownTick % SnapshotLimits.TicksKept];
-        if (known.Tick != reader.KnownTick)
-            return false;
-
-        own = reader.Own(known);
         var count = 0;
         while (reader.TryNext(out var slot, out var change, out var age))
         {
@@ -98,6 +92,31 @@ internal sealed class SeenWorld
 
         _own[own.Tick % SnapshotLimits.TicksKept] = own;
         Take(own.Tick, _changes.AsSpan(0, count));
+        return true;
+    }
+
+    /// <summary>Reads only the player's own state, for load generators. <see cref="TryRead"/> cannot follow it on the same connection.</summary>
+    public bool TryReadOwn(ReadOnlySpan<byte> message, out Snapshot own)
+    {
+        var reader = new SnapshotReader(message);
+        if (!TryOwn(ref reader, out own) || reader.Failed)
+            return false;
+
+        _own[own.Tick % SnapshotLimits.TicksKept] = own;
+        return true;
+    }
+
+    private bool TryOwn(ref SnapshotReader reader, out Snapshot own)
+    {
+        own = default;
+        if (reader.Failed)
+            return false;
+
+        var known = reader.KnownTick == 0 ? default : _own[reader.KnownTick % SnapshotLimits.TicksKept];
+        if (known.Tick != reader.KnownTick)
+            return false;
+
+        own = reader.Own(known);
         return true;
     }
 

@@ -22,6 +22,7 @@ var gateway = new Option<Uri>("--gateway")
     },
 };
 var count = Number("--count", 24, 1, CrowdOptions.CountMax, "Number of bots.");
+var light = Number("--light", 0, 0, CrowdOptions.CountMax, "Number of additional light bots, which load the servers but neither see others nor predict.");
 var duration = Number("--duration", 0.0, 0, 31_536_000, "Seconds to play after all bots have joined; 0 plays until Ctrl+C.");
 var report = new Option<FileInfo?>("--report") { Description = "Write the final report to this file as JSON." };
 var prefix = new Option<string>("--prefix") { Description = "Accounts are named <prefix>-1, <prefix>-2 …", DefaultValueFactory = _ => "bot" };
@@ -62,12 +63,13 @@ prefix.Validators.Add(result =>
 
 var command = new RootCommand("Runs many simulated players in one process. They walk, talk, dig, build and fight across region boundaries.")
 {
-    gateway, count, duration, report, prefix, seed, behaviours, relay, relog, network, loss, delay, jitter, reorder, duplicate, bandwidth, blackout,
+    gateway, count, light, duration, report, prefix, seed, behaviours, relay, relog, network, loss, delay, jitter, reorder, duplicate, bandwidth, blackout,
 };
 command.SetAction((arguments, _) => Crowd.RunAsync(new CrowdOptions
 {
     Gateway = arguments.GetValue(gateway)!,
     Count = arguments.GetValue(count),
+    Light = arguments.GetValue(light),
     Duration = TimeSpan.FromSeconds(arguments.GetValue(duration)),
     Report = arguments.GetValue(report),
     Prefix = arguments.GetValue(prefix)!,

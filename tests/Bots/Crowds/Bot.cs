@@ -2,7 +2,6 @@ using System.Diagnostics;
 using System.Numerics;
 using PlanetarySurvival.Bots.Behaviours;
 using PlanetarySurvival.Bots.Motion;
-using PlanetarySurvival.Bots.Network;
 using PlanetarySurvival.Bots.Truth;
 using PlanetarySurvival.Client;
 using PlanetarySurvival.Contracts.Players;
@@ -46,12 +45,7 @@ internal sealed class Bot : IDisposable
         _tracked = new TrackedMotion((ulong)(uint)seed);
         Relogging = new Relogging(relogEvery, seed, Ledger);
         _eyes = new Eyes(crew.Measurements);
-        _options = new GameClientOptions
-        {
-            OpenSocket = () => crew.Network.AreNone ? new UdpSocket() : new ConditionedSocket(new UdpSocket(), crew.Network, seed, crew.BegunAt),
-            OpenGround = crew.Ground.Of,
-            UseRelay = relayed,
-        };
+        _options = crew.ClientOptions(seed, relayed);
         (Client, _watch) = Begin();
     }
 

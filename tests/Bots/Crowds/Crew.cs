@@ -2,6 +2,7 @@ using System.Diagnostics;
 using PlanetarySurvival.Bots.Behaviours;
 using PlanetarySurvival.Bots.Network;
 using PlanetarySurvival.Bots.Reports;
+using PlanetarySurvival.Client;
 using PlanetarySurvival.Contracts.Players;
 
 namespace PlanetarySurvival.Bots.Crowds;
@@ -27,6 +28,14 @@ internal sealed class Crew(NetworkConditions network, Action<string> say)
 
     /// <summary>Tells people what happened.</summary>
     public Action<string> Say { get; } = say;
+
+    /// <summary>The options of one bot's client. Any thread may call it.</summary>
+    public GameClientOptions ClientOptions(int seed, bool relayed) => new()
+    {
+        OpenSocket = () => Network.AreNone ? new UdpSocket() : new ConditionedSocket(new UdpSocket(), Network, seed, BegunAt),
+        OpenGround = Ground.Of,
+        UseRelay = relayed,
+    };
 
     public Bot? Find(PlayerId player) => _byPlayer.GetValueOrDefault(player);
 

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Runtime.InteropServices;
+using PlanetarySurvival.Bots.Light;
 using PlanetarySurvival.Bots.Pacing;
 using PlanetarySurvival.Bots.Reports;
 using PlanetarySurvival.Client;
@@ -15,6 +16,9 @@ public sealed class Crowd
 
     // The duration begins without those who do not come in although they have a session.
     private static readonly TimeSpan AllInMax = TimeSpan.FromMinutes(1);
+
+    // Light bots first run to their orbits, 500 m in a crowd of 500.
+    private static readonly TimeSpan InOrbitMax = TimeSpan.FromMinutes(2);
     private static readonly TimeSpan CountEvery = TimeSpan.FromSeconds(1);
 
     // Thirty pictures a second: placing everyone for each costs more than the steps.
@@ -28,13 +32,15 @@ public sealed class Crowd
     private readonly CrowdScreen _screen = new();
     private readonly Crew _crew;
     private readonly CrowdCount _count;
+    private readonly LightCrowd _light;
 
     private Crowd(CrowdOptions options, GatewayClient gateway, CancellationToken stop)
     {
         (_options, _stop) = (options, stop);
         _crew = new Crew(options.Network, _screen.Say);
-        _count = new CrowdCount(options.Count, _crew);
-        _entrance = new CrowdEntrance(options, _crew, gateway, _screen.Say);
+        _light = new LightCrowd(options.Light, _screen.Say);
+        _count = new CrowdCount(options.Count, _crew, _light);
+        _entrance = new CrowdEntrance(options, _crew, _light, gateway, _screen.Say);
     }
 
     private volatile bool _allEntered;
@@ -61,7 +67,7 @@ public sealed class Crowd
         try
         {
             await crowd._entrance.RunAsync(stop.Token);
-            crowd._screen.Say($"All {options.Count} bots are logged in.");
+            crowd._screen.Say($"All {options.Count + options.Light} bots are logged in.");
             crowd._allEntered = true;
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
@@ -77,7 +83,7 @@ public sealed class Crowd
         var report = await end.Task;
         if (options.Report is not null)
             report.Save(options.Report);
-        return report.Players == options.Count ? 0 : 1;
+        return report.Players == options.Count && (report.Light?.Players ?? 0) == options.Light ? 0 : 1;
 
         void Stop(PosixSignalContext context)
         {
@@ -128,7 +134,8 @@ public sealed class Crowd
             playersMax = Math.Max(playersMax, report.Players);
             if (_allEntered)
                 allEnteredAt ??= Elapsed;
-            if (report.Players == _options.Count || Elapsed - allEnteredAt > AllInMax)
+            var waited = Elapsed - allEnteredAt;
+            if ((report.Players == _options.Count || waited > AllInMax) && (_light.AreInOrbit || waited > InOrbitMax))
                 allInAt ??= BeginMeasuring();
             _crew.Meet(_bots);
             _screen.Show(report);
@@ -161,6 +168,8 @@ public sealed class Crowd
             if ((i + _steps) % PictureEvery == 0)
                 bot.Draw(_steps + _pacer.Skipped);
         }
+
+        _light.Step();
     }
 
     private void SayGoodbye()
@@ -169,18 +178,21 @@ public sealed class Crowd
             _bots.Add(late);
         foreach (var bot in _bots)
             bot.Client.Leave();
+        _light.Leave();
 
         var until = Elapsed + GoodbyeMax;
-        while (Elapsed < until && _bots.Exists(b => !b.IsGone))
+        while (Elapsed < until && (_bots.Exists(b => !b.IsGone) || !_light.AreGone))
         {
             _pacer.Wait();
             foreach (var bot in _bots)
                 bot.Client.Poll();
+            _light.Step();
         }
 
         _screen.Show(_count.Report(_bots, _pacer.Skipped, eachPlayer: false));
         _screen.Say($"{_bots.Count(b => b.IsGone)} of {_bots.Count} bots have left.");
         foreach (var bot in _bots)
             bot.Dispose();
+        _light.Dispose();
     }
 }

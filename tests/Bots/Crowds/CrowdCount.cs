@@ -1,11 +1,12 @@
 using System.Diagnostics;
+using PlanetarySurvival.Bots.Light;
 using PlanetarySurvival.Bots.Reports;
 using PlanetarySurvival.Client;
 
 namespace PlanetarySurvival.Bots.Crowds;
 
 /// <summary>Makes reports of a crowd. For the thread that steps the bots.</summary>
-internal sealed class CrowdCount(int asked, Crew crew)
+internal sealed class CrowdCount(int asked, Crew crew, LightCrowd light)
 {
     private long _measuredSince = crew.BegunAt;
     private (double Processor, long Bytes) _spent = Spent;
@@ -16,6 +17,7 @@ internal sealed class CrowdCount(int asked, Crew crew)
     public void BeginMeasuring()
     {
         crew.Measurements.Clear();
+        light.BeginMeasuring();
         _measuredSince = Stopwatch.GetTimestamp();
         _spent = Spent;
     }
@@ -34,6 +36,8 @@ internal sealed class CrowdCount(int asked, Crew crew)
             Players = inGame.Length,
             Seconds = Math.Round(Stopwatch.GetElapsedTime(crew.BegunAt).TotalSeconds, 3),
             SecondsMeasured = Math.Round(seconds, 3),
+            MeasuredFrom = DateTimeOffset.UtcNow.AddSeconds(-seconds),
+            Light = light.Report(),
             Network = crew.Network.ToString(),
             Behaviours = Count(inGame, bot => bot.Behaviour.ToString().ToLowerInvariant()),
             Servers = Count(inGame, bot => bot.Client.Server),

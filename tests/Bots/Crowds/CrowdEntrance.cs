@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using PlanetarySurvival.Bots.Behaviours;
+using PlanetarySurvival.Bots.Light;
 using PlanetarySurvival.Client;
 
 namespace PlanetarySurvival.Bots.Crowds;
@@ -8,7 +9,7 @@ namespace PlanetarySurvival.Bots.Crowds;
 /// Gives every bot an account and a session, two at a time: the gateway spends much on each password, and the crowd must not be what makes
 /// the mesh slow. Waits for a gateway that is not there yet.
 /// </summary>
-internal sealed class CrowdEntrance(CrowdOptions options, Crew crew, GatewayClient gateway, Action<string> say)
+internal sealed class CrowdEntrance(CrowdOptions options, Crew crew, LightCrowd light, GatewayClient gateway, Action<string> say)
 {
     private const int AtOnce = 2;
     private static readonly TimeSpan PauseMin = TimeSpan.FromMilliseconds(500);
@@ -22,7 +23,7 @@ internal sealed class CrowdEntrance(CrowdOptions options, Crew crew, GatewayClie
 
     /// <summary>Ends when all are in the queue. What waiting cannot mend is thrown as <see cref="GatewayException"/>.</summary>
     public Task RunAsync(CancellationToken cancellation) => Parallel.ForAsync(
-        1, options.Count + 1, new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancellation }, EnterAsync);
+        1, options.Count + options.Light + 1, new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = cancellation }, EnterAsync);
 
     private async ValueTask EnterAsync(int number, CancellationToken cancellation)
     {
@@ -38,7 +39,11 @@ internal sealed class CrowdEntrance(CrowdOptions options, Crew crew, GatewayClie
                 return true;
             },
             cancellation);
-        Ready.Enqueue(new Bot(login, _behaviours[number - 1], HashCode(options.Seed, number), crew, GoesThroughRelay(number), options.RelogEvery));
+        var (seed, relayed) = (HashCode(options.Seed, number), GoesThroughRelay(number));
+        if (number <= options.Count)
+            Ready.Enqueue(new Bot(login, _behaviours[number - 1], seed, crew, relayed, options.RelogEvery));
+        else
+            light.Ready.Enqueue(new LightBot(login, crew.ClientOptions(seed, relayed), new Orbit(number - options.Count - 1, options.Light), seed));
     }
 
     // Spread evenly over the numbers, and so over those of one behaviour.

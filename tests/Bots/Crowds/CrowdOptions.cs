@@ -18,6 +18,9 @@ public sealed class CrowdOptions
     /// <summary>Bots.</summary>
     public int Count { get; init; } = 24;
 
+    /// <summary>Light bots, in addition to <see cref="Count"/>.</summary>
+    public int Light { get; init; }
+
     /// <summary>How long to play once everyone is in; zero plays until a signal.</summary>
     public TimeSpan Duration { get; init; }
 

@@ -18,6 +18,12 @@ public sealed record CrowdReport
     /// <summary>Seconds that were measured: since everyone was in.</summary>
     public required double SecondsMeasured { get; init; }
 
+    /// <summary>When those seconds began.</summary>
+    public DateTimeOffset MeasuredFrom { get; init; }
+
+    /// <summary>The light bots, which count in no other field but <see cref="Cost"/>; null without any.</summary>
+    public LightReport? Light { get; init; }
+
     /// <summary>What was done to datagrams, for people.</summary>
     public required string Network { get; init; }
 
@@ -101,6 +107,10 @@ public sealed record CrowdReport
         File.Move(unfinished, file.FullName, overwrite: true);
     }
 }
+
+/// <summary>The load from light bots. Rates are per bot over the measured time; <paramref name="InView"/> is the mean number of others within 150 m.</summary>
+public sealed record LightReport(
+    int Bots, int Players, double InputsAppliedPerSecond, double SnapshotsPerSecond, double InView, long Transfers, long Disconnects, long InputsLost);
 
 /// <summary>Kilobits of UDP payload that one player received and sent in a second.</summary>
 public sealed record BandwidthReport(Quantiles Down, Quantiles Up);

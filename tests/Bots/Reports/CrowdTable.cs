@@ -13,7 +13,8 @@ public static class CrowdTable
         CultureInfo.InvariantCulture,
         $"{r.Seconds,5:0} s  {r.Players}/{r.Bots} players  {r.Transfers} transfers  {r.Disconnects} disconnects  " +
         $"age {r.Age.Ticks.P50:0}/{r.Age.Ticks.P99:0} ticks  correction {r.CorrectionMetres.P99:0.000} m  " +
-        $"down {r.KilobitsPerSecond.Down.P50:0} up {r.KilobitsPerSecond.Up.P50:0} kbit/s each  bots {r.Cost.ProcessorPercent:0} % cpu");
+        $"down {r.KilobitsPerSecond.Down.P50:0} up {r.KilobitsPerSecond.Up.P50:0} kbit/s each  bots {r.Cost.ProcessorPercent:0} % cpu" +
+        $"{(r.Light is { } light ? "  " + Line(light) : "")}");
 
     /// <summary>The whole table, with the newest events below it.</summary>
     public static IReadOnlyList<string> Lines(CrowdReport r, IReadOnlyCollection<string> events) =>
@@ -23,6 +24,7 @@ public static class CrowdTable
         Text($"{r.Items.Checks} inventory checks ({r.Relogs} after a logout), {r.Items.Lost} units lost, {r.Items.Doubled} duplicated"),
         Text($"{r.Structures.Checks} structure checks, {r.Structures.Lost} units lost, {r.Structures.Doubled} duplicated"),
         Text($"{r.Pauses.Count} pauses, the longest {r.Pauses.Select(pause => pause.Milliseconds).DefaultIfEmpty().Max():0} ms"),
+        .. r.Light is { } light ? [Line(light)] : (string[])[],
         "",
         .. Counts("servers", r.Servers),
         .. Counts("behaviours", r.Behaviours),
@@ -44,6 +46,9 @@ public static class CrowdTable
         "",
         .. events,
     ];
+
+    private static string Line(LightReport r) =>
+        Text($"{r.Players}/{r.Bots} light bots: {r.InputsAppliedPerSecond:0} inputs/s, {r.SnapshotsPerSecond:0} snapshots/s, {r.InView:0} in view");
 
     private static IEnumerable<string> Counts(string label, IReadOnlyDictionary<string, int> counts) =>
         [$"{label,-LabelWidth}{string.Join("  ", counts.Select(pair => Text($"{pair.Key} {pair.Value}")))}"];

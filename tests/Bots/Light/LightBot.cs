@@ -1,0 +1,144 @@
+using System.Numerics;
+using PlanetarySurvival.Bots.Behaviours;
+using PlanetarySurvival.Bots.Motion;
+using PlanetarySurvival.Client;
+using PlanetarySurvival.Client.Connections;
+using PlanetarySurvival.Client.Prediction;
+using PlanetarySurvival.Client.Sessions;
+using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Contracts.Snapshots;
+using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.World;
+
+namespace PlanetarySurvival.Bots.Light;
+
+/// <summary>
+/// A player that costs its server as much as a real one, and its own process little. It uses the SDK's session and input handling, but reads only its own
+/// state from a snapshot, and has no terrain and no prediction.
+/// </summary>
+public sealed class LightBot : IDisposable
+{
+    private static readonly TimeSpan PauseAfterFailure = TimeSpan.FromSeconds(5);
+
+    private readonly string _name;
+    private readonly ClientStatistics _statistics = new();
+    private readonly InputRing _inputs = new();
+    private readonly InputSender _sender;
+    private readonly Session _session;
+    private readonly TrackedMotion _tracked;
+    private readonly Orbit _orbit;
+    private Planet? _planet;
+    private QuantisedPose _pose = QuantisedPose.Standing;
+    private float _speed;
+    private TimeSpan _failedAt;
+
+    public LightBot(PlayerLogin login, GameClientOptions options, Orbit orbit, int seed)
+    {
+        (_name, _orbit, _tracked) = (login.Name, orbit, new TrackedMotion((ulong)(uint)seed));
+        _sender = new InputSender(_inputs, options.PacketsPerStepMax);
+        _session = new Session(login, options, _statistics, OnMessage);
+        _session.Connect();
+    }
+
+    /// <summary>Its position in the newest snapshot, in metres from the north pole.</summary>
+    public Vector3 Feet { get; private set; }
+
+    public bool InGame => _session.State is ClientState.Playing or ClientState.Waiting;
+
+    public bool IsGone => _session.State is ClientState.Left or ClientState.Failed;
+
+    public bool IsInOrbit => InGame && _orbit.IsReached;
+
+    public long InputsApplied => _inputs.CountOffset + _inputs.Applied;
+
+    /// <summary>Inputs that were acknowledged and then unknown, or that could not be resent.</summary>
+    public long InputsLost => _inputs.SafeBroken + _inputs.Lost;
+
+    public long Snapshots { get; private set; }
+
+    public long Transfers => _statistics.Transfers;
+
+    public long Disconnects => _statistics.SessionsLost;
+
+    /// <summary>Runs one tick. Returns a message if the client lost its connection or gave up in it. After giving up it connects again.</summary>
+    public string? Step(TimeSpan now)
+    {
+        var before = _session.State;
+        _session.Receive(now);
+        if (before == ClientState.Failed && now - _failedAt > PauseAfterFailure)
+            _session.Connect();
+        _session.Advance();
+        if (_session.Acts && _inputs.TryAdd(_orbit.Next(new Surroundings(Feet)).Input))
+            _pose = _tracked.Next(_speed);
+        if (_session is { Primary: { Connected: true } primary, State: not ClientState.Leaving })
+            _sender.Send(primary, _pose);
+        _session.Send();
+        if (_session.State == before || _session.State is not (ClientState.Failed or ClientState.Reconnecting))
+            return null;
+
+        _failedAt = now;
+        return $"{_name} {(IsGone ? "failed and is retrying:" : "lost its connection.")} {_session.Problem.Text}";
+    }
+
+    public void Leave()
+    {
+        if (!IsGone)
+            _session.Leave();
+    }
+
+    public void Dispose() => _session.Dispose();
+
+    // Terrain edits, chat and trade offers are acknowledged by the transport and not read.
+    private void OnMessage(ServerConnection connection, ReadOnlySpan<byte> message)
+    {
+        switch (message.IsEmpty ? MessageKind.None : (MessageKind)message[0])
+        {
+            case MessageKind.Snapshot when _planet is { } planet && connection.World.TryReadOwn(message, out var snapshot):
+                OnSnapshot(connection, snapshot, planet);
+                break;
+            case MessageKind.Welcome when Welcome.TryRead(message, out var welcome):
+                if (Follow(connection, new Authority(welcome.PlayerEpoch, welcome.Region, welcome.RegionEpoch), welcomes: true, welcome.AppliedInput))
+                    _planet ??= new Planet(welcome.PlanetSeed, (int)welcome.PlanetRadiusMetres);
+                break;
+            case MessageKind.StandbyOffer when StandbyOffer.TryRead(message, out var offer):
+                _session.Offer(offer);
+                break;
+            case MessageKind.Wait:
+                _session.Wait(connection);
+                break;
+        }
+    }
+
+    private void OnSnapshot(ServerConnection connection, in Snapshot snapshot, Planet planet)
+    {
+        if (!Follow(connection, new Authority(snapshot.PlayerEpoch, snapshot.Region, snapshot.RegionEpoch), welcomes: false, snapshot.AppliedInput))
+            return;
+
+        var isNewest = snapshot.Tick > connection.Seen.Tick;
+        connection.Seen = connection.Seen.With(snapshot.Tick);
+        if (!isNewest)
+            return;
+
+        Snapshots++;
+        _inputs.Acknowledge(snapshot.AppliedInput, snapshot.SafeInput);
+        Feet = WorldPosition.From(snapshot.Region.Origin, snapshot.Body.Position).RelativeTo(Surroundings.Pole(planet));
+        _speed = snapshot.Body.Velocity.Length();
+        _session.Play();
+    }
+
+    private bool Follow(ServerConnection connection, in Authority authority, bool welcomes, uint applied)
+    {
+        if (!_session.Believe(connection, authority, welcomes, out var tookOver))
+            return false;
+
+        if (tookOver)
+        {
+            _inputs.Resume(applied);
+            Span<byte> noTerrain = stackalloc byte[GroundHeld.SizeMax];
+            connection.Send(noTerrain[..GroundHeld.Write(noTerrain, [])], Delivery.Reliable);
+        }
+
+        return true;
+    }
+}
