@@ -1,5 +1,6 @@
 using System.Globalization;
 using PlanetarySurvival.Benchmarks;
+using PlanetarySurvival.Benchmarks.Capacity;
 using PlanetarySurvival.Benchmarks.Edge;
 using PlanetarySurvival.Benchmarks.Images;
 using PlanetarySurvival.Benchmarks.Planner;
@@ -23,6 +24,9 @@ return args switch
 {
     ["start"] => await StartFigures.RunAsync(busyLoopsPerCore: 0),
     ["start", var loops] when IsNumber(loops, out var number) => await StartFigures.RunAsync(number),
+    ["capacity"] => await CapacityFigures.RunAsync(players: 200, servers: 1, seconds: 60),
+    ["capacity", .. var more] when Numbers(more) is [var players, var servers] => await CapacityFigures.RunAsync(players, servers, seconds: 60),
+    ["capacity", .. var more] when Numbers(more) is [var players, var servers, var seconds] => await CapacityFigures.RunAsync(players, servers, seconds),
     ["play"] => await PlayFigures.RunAsync(50, "good", 60),
     ["play", var bots, var network] when IsNumber(bots, out var number) => await PlayFigures.RunAsync(number, network, 60),
     ["play", var bots, var network, var seconds] when IsNumber(bots, out var number) && IsNumber(seconds, out var time) =>
@@ -41,7 +45,8 @@ return args switch
     ["snapshots"] => SnapshotFigures.Run(),
     ["transport"] => TransportFigures.Run(seconds: 10),
     ["transport", var seconds] when IsNumber(seconds, out var number) => TransportFigures.Run(number),
-    ["transport-server", var way, var seconds] when IsNumber(seconds, out var number) => TransportFigures.Serve(way, number),
+    ["transport-server", var way, .. var more] when Numbers(more) is [var clients, var input, var snapshot, var seconds] =>
+        TransportFigures.Serve(way, new Traffic(clients, input, snapshot), seconds),
     ["edge"] => EdgeFigures.Run(seconds: 10),
     ["edge", var seconds] when IsNumber(seconds, out var number) => EdgeFigures.Run(number),
     ["edge-relay", var port] when IsNumber(port, out var number) => EdgeFigures.Serve(number),
@@ -63,6 +68,9 @@ return args switch
 
 static bool IsNumber(string text, out int number) => int.TryParse(text, CultureInfo.InvariantCulture, out number) && number > 0;
 
+static int[]? Numbers(string[] texts) =>
+    Array.TrueForAll(texts, text => IsNumber(text, out _)) ? Array.ConvertAll(texts, text => int.Parse(text, CultureInfo.InvariantCulture)) : null;
+
 static int Voxels()
 {
     VoxelEditTimes.Print();
@@ -73,6 +81,9 @@ static int Help()
 {
     Console.Error.WriteLine("""
         start [loops]      seconds from "dotnet run" until the bots play, with this many busy loops per core (default: none)
+        capacity [players servers [seconds]]
+                           CPU, memory and tick time of the game servers for a crowd with 50 players in view, beside bare UDP sockets and LiteNetLib;
+                           fails below 88 inputs or snapshots per player and second (200 players, 1 server, 60 s)
         play [bots network [seconds]]
                            latency and prediction error in a full mesh, against the goals; network is good, home, mobile or awful (50 bots, good, 60 s)
         trials kill-server|stop-server|drain-server|kill-leader|stop-leader|kill-database|hang-database|kill-cache|kill-all|all|calm [rounds bots servers]

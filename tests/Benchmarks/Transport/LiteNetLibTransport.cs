@@ -44,7 +44,7 @@ internal sealed class LiteNetLibClients : ITransportClients
 {
     private readonly NetManager[] _clients;
 
-    public LiteNetLibClients(int port) => _clients = [.. Enumerable.Range(0, TransportFigures.Clients).Select(_ =>
+    public LiteNetLibClients(int port, Traffic traffic) => _clients = [.. Enumerable.Range(0, traffic.Clients).Select(_ =>
     {
         var client = new NetManager(new EventBasedNetListener()) { AutoRecycle = true, MtuOverride = 1232, IPv6Enabled = false };
         client.StartInManualMode(0);

@@ -26,13 +26,15 @@ internal sealed class OurServer : ITransportServer
     private readonly ServiceProvider _services = new ServiceCollection().AddMetrics().BuildServiceProvider();
     private readonly Simulation.Simulation _simulation;
     private readonly ClientConnections _connections;
+    private readonly int _clients;
 
-    public OurServer()
+    public OurServer(Traffic traffic)
     {
+        _clients = traffic.Clients;
         using (var socket = PlainClients.Open())
             Port = ((IPEndPoint)socket.LocalEndPoint!).Port;
 
-        var options = new SimulationOptions { StandbyClientsMax = 2 * TransportFigures.Clients };
+        var options = new SimulationOptions { StandbyClientsMax = 2 * traffic.Clients };
         var identity = new ServerIdentity("game-server-0", Guid.NewGuid());
         _simulation = new Simulation.Simulation(identity.Name, identity.Incarnation, new Planet(1, 8000), options, new TerrainOptions());
         _connections = new ClientConnections(
@@ -51,7 +53,7 @@ internal sealed class OurServer : ITransportServer
     public void Tick(ReadOnlySpan<byte> snapshot)
     {
         _connections.DrainInto(_simulation);
-        for (var connection = 1; connection <= TransportFigures.Clients; connection++)
+        for (var connection = 1; connection <= _clients; connection++)
             _connections.Send(connection, snapshot, Delivery.Unreliable);
         _connections.Flush();
     }
@@ -70,11 +72,11 @@ internal sealed class OurClients : ITransportClients
     private readonly byte[] _datagram = new byte[TransportLimits.DatagramBytesMax];
     private readonly byte[] _received = new byte[2048];
 
-    public OurClients(int port)
+    public OurClients(int port, Traffic traffic)
     {
         _server = new IPEndPoint(IPAddress.Loopback, port).Serialize();
         using var seal = new TicketSeal(OurServer.Secret);
-        _clients = [.. Enumerable.Range(1, TransportFigures.Clients).Select(number => (PlainClients.Open(blocking: false), Handshake(number)))];
+        _clients = [.. Enumerable.Range(1, traffic.Clients).Select(number => (PlainClients.Open(blocking: false), Handshake(number)))];
 
         ClientHandshake Handshake(int number)
         {

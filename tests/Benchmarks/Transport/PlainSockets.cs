@@ -10,10 +10,14 @@ internal sealed class PlainServer : ITransportServer
 {
     private readonly Socket _socket = PlainClients.Open();
     private readonly ConcurrentDictionary<SocketAddress, SocketAddress> _clients = new();
-    private readonly byte[] _datagram = new byte[TransportFigures.SnapshotBytes + SealedConnection.Overhead];
+    private readonly byte[] _datagram;
     private long _received;
 
-    public PlainServer() => new Thread(Receive) { IsBackground = true }.Start();
+    public PlainServer(Traffic traffic)
+    {
+        _datagram = new byte[traffic.SnapshotBytes + SealedConnection.Overhead];
+        new Thread(Receive) { IsBackground = true }.Start();
+    }
 
     public int Port => ((IPEndPoint)_socket.LocalEndPoint!).Port;
 
@@ -53,11 +57,11 @@ internal sealed class PlainServer : ITransportServer
     }
 }
 
-internal sealed class PlainClients(int port) : ITransportClients
+internal sealed class PlainClients(int port, Traffic traffic) : ITransportClients
 {
-    private readonly Socket[] _sockets = [.. Enumerable.Range(0, TransportFigures.Clients).Select(_ => Open(blocking: false))];
+    private readonly Socket[] _sockets = [.. Enumerable.Range(0, traffic.Clients).Select(_ => Open(blocking: false))];
     private readonly SocketAddress _server = new IPEndPoint(IPAddress.Loopback, port).Serialize();
-    private readonly byte[] _datagram = new byte[TransportFigures.InputBytes + SealedConnection.Overhead];
+    private readonly byte[] _datagram = new byte[traffic.InputBytes + SealedConnection.Overhead];
     private readonly byte[] _received = new byte[2048];
 
     public static Socket Open(bool blocking = true)

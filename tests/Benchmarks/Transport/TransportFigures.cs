@@ -9,44 +9,38 @@ namespace PlanetarySurvival.Benchmarks.Transport;
 /// </summary>
 internal static class TransportFigures
 {
-    public const int Clients = 500;
-
-    /// <summary>Bytes of the game in a datagram; the plain sockets carry as much as our datagrams do around them.</summary>
-    public const int InputBytes = 60;
-    public const int SnapshotBytes = 600;
-
     private const int WarmSeconds = 4;
     private static readonly string[] Ways = ["plain", "ours", "litenetlib"];
 
     public static int Run(int seconds)
     {
-        Console.WriteLine($"{Clients} clients at 90 Hz, {InputBytes} bytes in and {SnapshotBytes} out; {seconds} s each; server CPU time");
+        var traffic = new Traffic(Clients: 500, InputBytes: 60, SnapshotBytes: 600);
+        Console.WriteLine($"{traffic.Clients} clients at 90 Hz, {traffic.InputBytes} bytes in and {traffic.SnapshotBytes} out; {seconds} s each; server CPU time");
         Console.WriteLine("transport   received/s     sent/s  us per datagram  % of a core at full rate  vs plain");
         var plain = 0.0;
         foreach (var way in Ways)
         {
-            var (received, sent, micros) = Measure(way, seconds);
-            var each = micros / (received + sent);
+            var (received, sent, each, cores) = Measure(way, traffic, seconds);
             plain = plain == 0 ? each : plain;
             Console.WriteLine(FormattableString.Invariant(
-                $"{way,-10} {received / seconds,11:0} {sent / seconds,10:0} {each,16:0.00} {each * Clients * 180 / 10_000,25:0.0} {each / plain,9:0.00}"));
+                $"{way,-10} {received / seconds,11:0} {sent / seconds,10:0} {each,16:0.00} {cores * 100,25:0.0} {each / plain,9:0.00}"));
         }
 
         return 0;
     }
 
     /// <summary>The server's process: says its port, and then what the measured seconds cost.</summary>
-    public static int Serve(string way, int seconds)
+    public static int Serve(string way, Traffic traffic, int seconds)
     {
         using ITransportServer server = way switch
         {
-            "plain" => new PlainServer(),
-            "ours" => new OurServer(),
+            "plain" => new PlainServer(traffic),
+            "ours" => new OurServer(traffic),
             _ => new LiteNetLibServer(),
         };
         Console.WriteLine(server.Port);
 
-        var snapshot = new byte[SnapshotBytes];
+        var snapshot = new byte[traffic.SnapshotBytes];
         snapshot[0] = 16;
         Tick(WarmSeconds);
         var (received, sent, cpu) = (server.Received, server.Sent, Process.GetCurrentProcess().TotalProcessorTime);
@@ -62,19 +56,20 @@ internal static class TransportFigures
             var answered = server.Received;
             Ticks.Run(TimeSpan.FromSeconds(length), () =>
             {
-                for (; server.Received - answered >= Clients; answered += Clients)
+                for (; server.Received - answered >= traffic.Clients; answered += traffic.Clients)
                     server.Tick(snapshot);
             });
         }
     }
 
-    private static (long Received, long Sent, double Micros) Measure(string way, int seconds)
+    /// <summary>Runs one transport. The cost per datagram is scaled to 90 Hz in both directions, which a busy machine may not reach.</summary>
+    public static (long Received, long Sent, double MicrosPerDatagram, double CoresAtFullRate) Measure(string way, Traffic traffic, int seconds)
     {
         var program = Environment.ProcessPath!;
         var start = new ProcessStartInfo(program) { RedirectStandardOutput = true };
         if (Path.GetFileNameWithoutExtension(program) == "dotnet")
             start.ArgumentList.Add(typeof(TransportFigures).Assembly.Location);
-        foreach (var argument in new[] { "transport-server", way, seconds.ToString(CultureInfo.InvariantCulture) })
+        foreach (var argument in (string[])["transport-server", way, $"{traffic.Clients}", $"{traffic.InputBytes}", $"{traffic.SnapshotBytes}", $"{seconds}"])
             start.ArgumentList.Add(argument);
 
         // Code as it is after minutes of play, from the first second on: compiling would count as the transport's time.
@@ -83,20 +78,24 @@ internal static class TransportFigures
         var port = int.Parse(server.StandardOutput.ReadLine()!, CultureInfo.InvariantCulture);
         using var clients = way switch
         {
-            "plain" => new PlainClients(port),
-            "ours" => new OurClients(port),
-            _ => (ITransportClients)new LiteNetLibClients(port),
+            "plain" => new PlainClients(port, traffic),
+            "ours" => new OurClients(port, traffic),
+            _ => (ITransportClients)new LiteNetLibClients(port, traffic),
         };
-        var input = new byte[InputBytes];
+        var input = new byte[traffic.InputBytes];
         input[0] = 1;
         var figures = server.StandardOutput.ReadLineAsync();
         Ticks.Run(TimeSpan.FromSeconds(WarmSeconds + seconds + 5), () => clients.Tick(input), () => figures.IsCompleted);
         var parts = (figures.GetAwaiter().GetResult() ?? throw new InvalidOperationException($"The server of {way} exited without results."))
             .Split(' ').Select(part => double.Parse(part, CultureInfo.InvariantCulture)).ToArray();
         server.WaitForExit();
-        return ((long)parts[0], (long)parts[1], parts[2]);
+        var each = parts[2] / (parts[0] + parts[1]);
+        return ((long)parts[0], (long)parts[1], each, each * traffic.Clients * 180 / 1e6);
     }
 }
+
+/// <summary>Clients, and the payload of their datagrams. Plain sockets add as many bytes as our encryption does.</summary>
+internal sealed record Traffic(int Clients, int InputBytes, int SnapshotBytes);
 
 /// <summary>A server's end: takes what comes, and sends a snapshot to everybody in each tick.</summary>
 internal interface ITransportServer : IDisposable
