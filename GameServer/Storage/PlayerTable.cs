@@ -120,16 +120,15 @@ internal sealed class PlayerTable(NpgsqlDataSource database, string server, Guid
             return new SaveResult(request.Region, request.Epoch, request.Number, SaveOutcome.Fenced, []);
 
         // A save that timed out can still reach the database after its repetition and the next one.
-        var notes = await JournalTable.ReadAsync(connection, [request.Region], cancellation);
-        if (notes.TryGetValue(request.Region, out var note) && note.Epoch == request.Epoch && note.Number > request.Number)
+        if (!await JournalTable.TryWriteAsync(connection, request, server, cancellation))
             return new SaveResult(request.Region, request.Epoch, request.Number, SaveOutcome.Committed, []);
 
         await using var batch = new NpgsqlBatch(connection) { Timeout = connection.CommandTimeout + (int)ExtraTime(request).TotalSeconds };
         foreach (var player in request.Players)
             batch.BatchCommands.Add(Update(player));
         RegionTable.AddTo(batch, request);
-        batch.BatchCommands.Add(JournalTable.Note(request, server));
-        await batch.ExecuteNonQueryAsync(cancellation);
+        if (batch.BatchCommands.Count > 0)
+            await batch.ExecuteNonQueryAsync(cancellation);
 
         var stale = new List<PlayerId>();
         for (var i = 0; i < request.Players.Count; i++)

@@ -22,6 +22,7 @@ public static class CheckpointsSql
         VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $2)
         ON CONFLICT (region) DO UPDATE SET epoch = excluded.epoch, number = excluded.number, server = excluded.server, journal = excluded.journal,
             transfers = excluded.transfers, heir_server = excluded.heir_server, heir_incarnation = excluded.heir_incarnation, heir_epoch = excluded.heir_epoch
+        WHERE region_journals.epoch <> excluded.epoch OR region_journals.number <= excluded.number
         """;
 
     public const string ReadMetadata =

@@ -241,6 +241,25 @@ public sealed class PlayerTableTests(WorldDatabase world) : IClassFixture<WorldD
     }
 
     [Fact]
+    public async Task A_save_does_not_lock_the_checkpoints_of_other_regions()
+    {
+        var (_, table) = Server();
+        var save = new SaveRegion(Region, 1, 1, []);
+        await table.SaveAsync(save, default);
+        await using var postgresOnly = NpgsqlDataSource.Create($"{world.ConnectionString};Application Name=PostgreSQL only");
+        await using var other = await postgresOnly.OpenConnectionAsync();
+
+        // With statistics the planner scans a small table. Predicate locks last as long as an overlapping transaction does.
+        await using var begin = new NpgsqlCommand("ANALYZE region_journals; COMMIT; BEGIN ISOLATION LEVEL SERIALIZABLE; SELECT 1", other);
+        await begin.ExecuteNonQueryAsync();
+        await table.SaveAsync(save with { Number = 2 }, default);
+
+        await using var locks = new NpgsqlCommand(
+            "SELECT count(*) FROM pg_locks WHERE mode = 'SIReadLock' AND locktype = 'relation' AND relation = 'region_journals'::regclass", other);
+        Assert.Equal(0L, await locks.ExecuteScalarAsync());
+    }
+
+    [Fact]
     public async Task Players_of_a_journal_are_taken_unless_somebody_has_them_since()
     {
         var (_, former) = Server();
