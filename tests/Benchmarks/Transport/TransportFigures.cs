@@ -15,7 +15,7 @@ internal static class TransportFigures
     public static int Run(int seconds)
     {
         var traffic = new Traffic(Clients: 500, InputBytes: 60, SnapshotBytes: 600);
-        Console.WriteLine($"{traffic.Clients} clients at 90 Hz, {traffic.InputBytes} bytes in and {traffic.SnapshotBytes} out; {seconds} s each; server CPU time");
+        Console.WriteLine($"{traffic.Clients} clients at 90 Hz, {traffic.InputBytes} bytes in and {traffic.SnapshotBytes} out; {seconds} s each; server CPU");
         Console.WriteLine("transport   received/s     sent/s  us per datagram  % of a core at full rate  vs plain");
         var plain = 0.0;
         foreach (var way in Ways)
