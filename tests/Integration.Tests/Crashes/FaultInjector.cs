@@ -19,6 +19,9 @@ internal sealed class FaultInjector(Action<string> report)
     private static readonly TimeSpan Outage = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan CalmRound = TimeSpan.FromMinutes(1);
 
+    // A server that is killed while it starts has no file of its own yet. No crash tears its predecessor's file again: that would be corruption.
+    private readonly HashSet<string> _tornFiles = [];
+
     public async Task<Run> PlayAsync(IReadOnlyList<Turn> turns, int bots, int servers, params string[] botOptions)
     {
         await using var mesh = await RunningMesh.StartAsync(servers);
@@ -63,7 +66,8 @@ internal sealed class FaultInjector(Action<string> report)
 
         var targets = Targets(trial.Target, before, choice);
         alarms.Expect(before.Servers.Where(server => targets.Contains(server.Name)));
-        string[] journals = trial.Signal == "KILL" ? [.. targets.Select(target => TornWrite.FileOf(mesh.Folder, target)).OfType<string>()] : [];
+        var newest = targets.Select(target => TornWrite.FileOf(mesh.Folder, target)).OfType<string>();
+        string[] journals = trial.Signal == "KILL" ? [.. newest.Where(_tornFiles.Add)] : [];
         var processes = targets.Select(target => mesh.Signal(target, trial.Signal)).ToArray();
         foreach (var journal in journals)
             TornWrite.Append(journal, choice);
