@@ -18,16 +18,17 @@ public class PeerLinksTests
 {
     private ulong _revision;
 
-    [Fact]
-    public async Task Frames_arrive_in_order_in_both_directions_after_the_link_is_up()
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Frames_arrive_in_order_in_both_directions_after_the_link_is_up(bool afterAbandonedAttempt)
     {
         await using var a = await TestServer.StartAsync("game-server-0", ticks: false);
         await using var b = await TestServer.StartAsync("game-server-1", ticks: false);
-        var (fromB, fromA) = (new Inbox(a), new Inbox(b));
+        if (afterAbandonedAttempt)
+            await AbandonAttemptAsync(a, b);
 
-        Map([a, b], a, b);
-        await fromA.UpAsync(a.Incarnation);
-        await fromB.UpAsync(b.Incarnation);
+        var (fromB, fromA) = await LinkAsync(a, b);
         for (var i = 0; i < 500; i++)
         {
             a.Get<PeerLinks>().Send("game-server-1", Encoding.UTF8.GetBytes($"a{i}"));
@@ -142,10 +143,7 @@ public class PeerLinksTests
     {
         await using var a = await TestServer.StartAsync("game-server-0", ticks: false);
         await using var b = await TestServer.StartAsync("game-server-1", ticks: false);
-        var (fromB, fromA) = (new Inbox(a), new Inbox(b));
-        Map([a, b], a, b);
-        await fromA.UpAsync(a.Incarnation);
-        await fromB.UpAsync(b.Incarnation);
+        var (fromB, fromA) = await LinkAsync(a, b);
 
         b.Get<PeerLinks>().CloseAll();
 
@@ -160,9 +158,7 @@ public class PeerLinksTests
     {
         await using var b = await TestServer.StartAsync("game-server-1", ticks: false);
         await using var old = await TestServer.StartAsync("game-server-0", ticks: false);
-        var fromA = new Inbox(b);
-        Map([old, b], old, b);
-        await fromA.UpAsync(old.Incarnation);
+        var (_, fromA) = await LinkAsync(old, b);
 
         await using var young = await TestServer.StartAsync("game-server-0", ticks: false);
         // The old one does not hear of it, and goes on trying.
@@ -180,10 +176,7 @@ public class PeerLinksTests
     {
         await using var a = await TestServer.StartAsync("game-server-0", ticks: false);
         await using var b = await TestServer.StartAsync("game-server-1", ticks: false);
-        var (fromB, fromA) = (new Inbox(a), new Inbox(b));
-        Map([a, b], a, b);
-        await fromA.UpAsync(a.Incarnation);
-        await fromB.UpAsync(b.Incarnation);
+        var (fromB, fromA) = await LinkAsync(a, b);
 
         // Nobody flushes: what leaves is what a ping happens to wake.
         var frame = new byte[100_000];
@@ -203,10 +196,7 @@ public class PeerLinksTests
     {
         await using var a = await TestServer.StartAsync("game-server-0", ticks: false);
         await using var b = await TestServer.StartAsync("game-server-1", ticks: false);
-        var (fromB, fromA) = (new Inbox(a), new Inbox(b));
-        Map([a, b], a, b);
-        await fromA.UpAsync(a.Incarnation);
-        await fromB.UpAsync(b.Incarnation);
+        var (fromB, fromA) = await LinkAsync(a, b);
 
         for (var i = 0; i < PeerLimits.InboundFramesMax + 500; i++)
         {
@@ -260,10 +250,33 @@ public class PeerLinksTests
         configure: services => services.AddSingleton(new LinkVersions(versions))
             .AddLogging(logging => logging.AddFilter<CapturedLogs>("Grpc.AspNetCore.Server.ServerCallHandler", LogLevel.Information)));
 
-    private static byte[] Hello(string name)
+    private static byte[] Hello(string name, Guid? incarnation = null)
     {
         var bytes = new byte[PeerHello.SizeMax];
-        return bytes[..new PeerHello(name, Guid.NewGuid(), LinkVersions.Legacy).Write(bytes)];
+        return bytes[..new PeerHello(name, incarnation ?? Guid.NewGuid(), LinkVersions.Legacy).Write(bytes)];
+    }
+
+    /// <summary>Links two servers and returns their inboxes. The story of each begins with the link that both ends have.</summary>
+    private async Task<(Inbox AtA, Inbox AtB)> LinkAsync(TestServer a, TestServer b)
+    {
+        var (atA, atB) = (new Inbox(a), new Inbox(b));
+        Map([a, b], a, b);
+
+        // The accepting end is up first, and also reports attempts whose hello timed out at the dialling end.
+        await atA.UpAsync(b.Incarnation);
+        atB.Drain();
+        atB.Story.RemoveRange(0, atB.Story.Count - 1);
+        return (atA, atB);
+    }
+
+    /// <summary>What a server does when the answer to its hello takes longer than <see cref="PeerLimits.HelloTimeout"/>.</summary>
+    private async Task AbandonAttemptAsync(TestServer a, TestServer b)
+    {
+        Map([a, b], b);
+        using var channel = MeshChannel.Create(b.GrpcAddress, TestServer.MeshSecret);
+        using var call = new Wire.GameServer.GameServerClient(channel).Link();
+        await call.RequestStream.WriteAsync(new Wire.PeerFrame { Payload = Google.Protobuf.ByteString.CopyFrom(Hello(a.Name, a.Incarnation)) });
+        Assert.True(await call.ResponseStream.MoveNext(default));
     }
 
     // A map of these servers, told to those.
