@@ -33,6 +33,8 @@ internal sealed class ClientSender(
     /// <summary>Runs until <see cref="Stop"/>; what was handed over before is sent.</summary>
     public void Run()
     {
+        // With a lower priority than the tick thread, this one falls behind on a busy machine and snapshots are dropped.
+        HighPriority.Begin();
         while (!_stopping)
         {
             _handedOver.WaitOne(Patience);

@@ -1,0 +1,54 @@
+using System.Runtime.InteropServices;
+
+namespace PlanetarySurvival.GameServer.Runtime;
+
+/// <summary>How the operating system treats the tick and send threads.</summary>
+public enum TickPriority
+{
+    /// <summary>Like any other thread.</summary>
+    Ordinary,
+
+    /// <summary>Before other threads (nice -15).</summary>
+    Nice,
+
+    /// <summary>Before everything that is not real-time (SCHED_FIFO 10).</summary>
+    RealTime,
+}
+
+/// <summary>Raises the scheduling priority of a thread.</summary>
+internal static partial class HighPriority
+{
+    private const int Fifo = 1;
+    private const int OtherPolicy = 0;
+
+    // Threads that this one happens to start (those of the thread pool) must not inherit its priority.
+    private const int ResetOnFork = 0x40000000;
+    private const int FifoPriority = 10;
+    private const int NiceValue = -15;
+
+    /// <summary>Raises the calling thread as far as the process is permitted to, and returns the result.</summary>
+    public static TickPriority Begin()
+    {
+        if (!OperatingSystem.IsLinux())
+        {
+            Thread.CurrentThread.Priority = ThreadPriority.Highest;
+            return TickPriority.Ordinary;
+        }
+
+        var priority = FifoPriority;
+        if (sched_setscheduler(0, Fifo | ResetOnFork, in priority) == 0)
+            return TickPriority.RealTime;
+
+        priority = 0;
+        _ = sched_setscheduler(0, OtherPolicy | ResetOnFork, in priority);
+        return setpriority(0, 0, NiceValue) == 0 ? TickPriority.Nice : TickPriority.Ordinary;
+    }
+
+    [LibraryImport("libc")]
+    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
+    private static partial int sched_setscheduler(int thread, int policy, in int parameter);
+
+    [LibraryImport("libc")]
+    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
+    private static partial int setpriority(int which, int who, int value);
+}
