@@ -262,7 +262,7 @@ public sealed class Simulation
     {
         _saves.DiskAnswered();
         if (_world.Region(region) is { } ours && ours.Epoch == epoch)
-            ours.Log.Written(number);
+            ours.Log.Written(number, keepsBypass: ours.Durability.PrefersDatabase);
     }
 
     /// <summary>A <see cref="GenerateChunk"/> was done.</summary>

@@ -35,6 +35,9 @@ internal sealed class SaveSchedule(ServerWorld world)
     /// <summary>A disk that answers just within a second would otherwise hold each of two checkpoints back for two flushes.</summary>
     private const uint JournalWaitTicksMax = ProtocolLimits.TickRate;
 
+    /// <summary>Players stand still while a log is closed, and a handover may need several flushes in turn.</summary>
+    private const uint ClosedJournalWaitTicksMax = ProtocolLimits.TickRate / 2;
+
     private uint _diskAnsweredTick;
 
     public void DiskAnswered() => _diskAnsweredTick = world.Tick;
@@ -51,7 +54,7 @@ internal sealed class SaveSchedule(ServerWorld world)
                 continue;
 
             var saves = region.Durability;
-            if (isDiskStalled ? AwaitsJournal(region) : IsHeldBackByJournal(region))
+            if (isDiskStalled || IsHandOverLate(region) ? AwaitsJournal(region) : IsHeldBackByJournal(region))
                 region.Log.BypassJournal();
             if (saves is { PendingSave: { } unsent, WasSaveSent: false } && (unsent.Journal, unsent.Heir) != saves.WantedJournals)
                 PrepareAgain(region);
@@ -153,6 +156,9 @@ internal sealed class SaveSchedule(ServerWorld world)
         (save.Journal == JournalUse.None || region.Log.Journaled >= save.Number);
 
     private static bool AwaitsJournal(OwnedRegion region) => !region.Lease.HasEnded && region.Log.IsJournaled && region.Log.Journaled < region.Log.Number;
+
+    private bool IsHandOverLate(OwnedRegion region) =>
+        region.Durability.PrefersDatabase && world.Tick - region.Lifecycle.LogClosedTick > ClosedJournalWaitTicksMax;
 
     /// <summary>Acknowledgements wait for a checkpoint, which has waited too long for the journal.</summary>
     private bool IsHeldBackByJournal(OwnedRegion region) =>

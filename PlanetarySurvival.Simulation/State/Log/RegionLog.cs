@@ -139,14 +139,14 @@ internal sealed class RegionLog
     /// <summary>The disk is slow: the database takes the journal's place until the disk's next answer.</summary>
     public void BypassJournal() => JournalCounts = false;
 
-    /// <summary>The journal has everything up to a number on disk.</summary>
-    public void Written(ulong number)
+    /// <summary>The journal has everything up to a number on disk. If it was bypassed, it counts again unless <paramref name="keepsBypass"/> is set.</summary>
+    public void Written(ulong number, bool keepsBypass = false)
     {
         if (number < _journalFrom)
             return;
 
         Journaled = Math.Max(Journaled, number);
-        (JournalCounts, _isWriting) = (true, true);
+        (JournalCounts, _isWriting) = (JournalCounts || !keepsBypass, true);
     }
 
     public ulong Player(in PlayerRecord player)

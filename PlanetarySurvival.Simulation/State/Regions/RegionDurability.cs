@@ -81,6 +81,11 @@ internal sealed class RegionDurability(OwnedRegion region, ServerWorld world)
     /// <summary>The last save failed or takes long.</summary>
     public bool IsDatabaseSlow { get; set; }
 
+    /// <summary>
+    /// The log is closed and the database answers. A bypassed journal then stays bypassed: going back to it would cost another checkpoint and another flush.
+    /// </summary>
+    public bool PrefersDatabase => region.Lifecycle.IsLogClosed && !IsDatabaseSlow;
+
     /// <summary>Whether recovery is sure to read this server's journal, whatever becomes of the pending save.</summary>
     private bool IsJournalNamed =>
         (SavedJournals is { } saved ? saved.Use == JournalUse.Needed : IsHeir) && PendingSave is null or { Journal: JournalUse.Needed };

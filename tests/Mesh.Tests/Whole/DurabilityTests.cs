@@ -1,3 +1,4 @@
+using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.MeshCoordinator.Mesh;
 using PlanetarySurvival.Simulation.State;
@@ -96,6 +97,35 @@ public sealed class DurabilityTests
                 (mesh.DiskMicrosecondsMin, mesh.DiskMicrosecondsMax) = (0, WholeMesh.DiskMicrosecondsUsually);
             });
         }));
+    }
+
+    /// <summary>Flushes of about a second are not yet a stalled disk, or only for a moment.</summary>
+    [Theory]
+    [InlineData(950)]
+    [InlineData(1020)]
+    public void A_migration_waits_only_half_a_second_for_a_slow_disk(int flushMilliseconds)
+    {
+        var mesh = new WholeMesh(1, servers: 2);
+        var closedTicksMax = 0u;
+
+        Assert.Null(mesh.Run(6 * Second, _ =>
+        {
+            var region = PlayedRegion(mesh);
+            mesh.DiskMicrosecondsMin = mesh.DiskMicrosecondsMax = flushMilliseconds * Timeline.Millisecond;
+            mesh.Time.After(200 * Timeline.Millisecond, () => mesh.Order(new MeshCommand.Move(region.Id, region.Epoch)));
+            mesh.Time.After(4 * Second, () => (mesh.DiskMicrosecondsMin, mesh.DiskMicrosecondsMax) = (0, WholeMesh.DiskMicrosecondsUsually));
+            var owner = mesh.Servers[mesh.Map.Regions[region.Id].Owner.Server].World;
+            for (var at = 0L; at < 4 * Second; at += 10 * Timeline.Millisecond)
+            {
+                mesh.Time.After(at, () =>
+                {
+                    if (owner.Region(region.Id) is { Lifecycle.IsLogClosed: true, Lease.HasEnded: false } closed)
+                        closedTicksMax = Math.Max(closedTicksMax, owner.Tick - closed.Lifecycle.LogClosedTick);
+                });
+            }
+        }));
+
+        Assert.InRange(closedTicksMax, 1u, 2u * ProtocolLimits.TickRate / 3);
     }
 
     [Fact]
