@@ -1,6 +1,7 @@
+using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using System.Text.Unicode;
+using PlanetarySurvival.ServiceDefaults;
 
 namespace PlanetarySurvival.Gateway;
 
@@ -15,6 +16,9 @@ internal static class JsonBody
 
     /// <summary>The format of the gateway's own messages.</summary>
     public static readonly JsonSerializerOptions Options = new(JsonSerializerDefaults.Web) { MaxDepth = DepthMax, NumberHandling = JsonNumberHandling.Strict };
+
+    private static readonly JsonSerializerOptions Reading = new(Options) { AllowDuplicateProperties = false, Converters = { new TimestampConverter() } };
+    private static readonly Encoding Utf8 = new UTF8Encoding(encoderShouldEmitUTF8Identifier: true, throwOnInvalidBytes: true);
 
     /// <summary>The body, or the problem to answer with.</summary>
     public static async Task<(T? Body, IResult? Problem)> ReadAsync<T>(HttpContext context) where T : class
@@ -37,24 +41,53 @@ internal static class JsonBody
 
         if (length > SizeMax)
             return (null, TooLarge);
-        return Parse<T>(buffer.AsSpan(0, length)) is { } body ? (body, null) : (null, Problems.Bad("The body is not valid JSON of the expected schema."));
+
+        var (body, problem) = Parse<T>(buffer[..length]);
+        return (body, body is null ? Problems.Bad(problem) : null);
     }
 
-    /// <summary>The value, or null for anything else than one of its type in valid UTF-8.</summary>
-    public static T? Parse<T>(ReadOnlySpan<byte> bytes) where T : class
+    /// <summary>The value, or what is wrong with it. A type with optional fields should disallow unmapped members, so that a misspelt one is refused.</summary>
+    public static (T? Body, string Problem) Parse<T>(byte[] bytes) where T : class
     {
-        if (!Utf8.IsValid(bytes))
-            return null;
-
         try
         {
-            return JsonSerializer.Deserialize<T>(bytes, Options);
+            // A byte order mark selects the encoding: Windows PowerShell saves files as UTF-16.
+            using var text = new StreamReader(new MemoryStream(bytes), Utf8);
+            return JsonSerializer.Deserialize<T>(text.ReadToEnd(), Reading) is { } body ? (body, "") : (null, NoObject<T>());
         }
-        catch (JsonException)
+        catch (DecoderFallbackException)
         {
-            return null;
+            return (null, "The body is not valid UTF-8.");
+        }
+        catch (JsonException problem)
+        {
+            return (null, Describe<T>(problem));
         }
     }
 
     private static IResult TooLarge => Problems.Of(StatusCodes.Status413PayloadTooLarge, $"The body is larger than {SizeMax} bytes.");
+
+    private static string Describe<T>(JsonException problem)
+    {
+        // The reader's own exception, which is a syntax error.
+        if (problem.InnerException is JsonException)
+            return $"The body is not valid JSON at line {problem.LineNumber + 1}, byte {problem.BytePositionInLine + 1}.";
+        if (problem.Path?[1..].Trim('.', '[', ']', '\'') is not { Length: > 0 } name)
+            return NoObject<T>();
+
+        var type = Reading.GetTypeInfo(typeof(T)).Properties.FirstOrDefault(field => field.Name.Equals(name, StringComparison.OrdinalIgnoreCase))?.PropertyType;
+        return type is null ? $"The field '{name}' is unknown. {NoObject<T>()}"
+            : $"'{name}' must appear once and be {(type == typeof(string) ? "a string" : type == typeof(int) ? "a whole number" : Timestamps.Forms)}.";
+    }
+
+    private static string NoObject<T>() => "The body must be a JSON object with these fields: " +
+        $"{string.Join(", ", Reading.GetTypeInfo(typeof(T)).Properties.Where(field => field.Get is not null).Select(field => field.Name))}.";
+
+    private sealed class TimestampConverter : JsonConverter<DateTimeOffset>
+    {
+        public override DateTimeOffset Read(ref Utf8JsonReader reader, Type type, JsonSerializerOptions options) =>
+            Timestamps.Parse(reader.GetString() ?? "") ?? throw new JsonException();
+
+        public override void Write(Utf8JsonWriter writer, DateTimeOffset value, JsonSerializerOptions options) => writer.WriteStringValue(value);
+    }
 }

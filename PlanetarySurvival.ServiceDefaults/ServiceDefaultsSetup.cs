@@ -16,6 +16,8 @@ public static class ServiceDefaultsSetup
         builder.Configuration.Sources.Insert(0, new MemoryConfigurationSource { InitialData = QuietLogging });
 
         ProcessSession.BeginIfConfigured();
+        LoopbackBypass.Install();
+        Durations.UseForSettings();
         builder.AddSecretFiles();
         builder.AddEndpointOptions();
         builder.AddLogs();

@@ -23,12 +23,9 @@ internal static class JournalTable
     }
 
     /// <summary>Reads what the rows of these regions say; those of which nothing was written are left out. Throws what the database throws.</summary>
-    public static async Task<Dictionary<RegionId, JournalNote>> ReadAsync(
-        NpgsqlDataSource database, IReadOnlyList<RegionId> regions, CancellationToken cancellation)
-    {
-        await using var connection = await database.OpenConnectionAsync(cancellation);
-        return await ReadAsync(connection, regions, cancellation);
-    }
+    public static Task<Dictionary<RegionId, JournalNote>> ReadAsync(
+        NpgsqlDataSource database, IReadOnlyList<RegionId> regions, CancellationToken cancellation) =>
+        database.RunSerializableAsync((connection, token) => ReadAsync(connection, regions, token), cancellation);
 
     /// <summary>Likewise, within a transaction.</summary>
     public static async Task<Dictionary<RegionId, JournalNote>> ReadAsync(

@@ -48,21 +48,13 @@ internal sealed class PlayerTable(NpgsqlDataSource database, string server, Guid
     /// <summary>Reads where a player was last. Throws what the database throws.</summary>
     public async Task<StoredPlace> ReadAsync(PlayerId player, CancellationToken cancellation)
     {
-        await using var connection = await database.OpenConnectionAsync(cancellation);
-        var row = await ReadRowAsync(connection, player, cancellation);
+        var row = await database.RunSerializableAsync((connection, token) => ReadRowAsync(connection, player, token), cancellation);
         return new StoredPlace(row?.Region, row?.Place);
     }
 
     /// <summary>Reads whom a player lets use what it has built. Throws what the database throws.</summary>
-    public async Task<HashSet<PlayerId>> ReadFriendsAsync(PlayerId owner, CancellationToken cancellation)
-    {
-        await using var command = database.Command(FriendsSql.Ids, (long)owner.Value);
-        await using var reader = await command.ExecuteReaderAsync(cancellation);
-        var friends = new HashSet<PlayerId>();
-        while (await reader.ReadAsync(cancellation))
-            friends.Add(new PlayerId((ulong)reader.GetInt64(0)));
-        return friends;
-    }
+    public async Task<HashSet<PlayerId>> ReadFriendsAsync(PlayerId owner, CancellationToken cancellation) =>
+        [.. await database.ReadRowsAsync(FriendsSql.Ids, [(long)owner.Value], row => new PlayerId((ulong)row.GetInt64(0)), cancellation)];
 
     private async Task<PlayerLoad> ClaimAsync(NpgsqlConnection connection, LoadPlayer request, CancellationToken cancellation)
     {

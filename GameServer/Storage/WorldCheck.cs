@@ -17,8 +17,6 @@ internal sealed class WorldCheck(NpgsqlDataSource database, Planet planet, GameC
     /// </summary>
     public const int FormatVersion = 1;
 
-    private readonly Dictionary<ContentId, string> _names = ContentId.NamesIn(content);
-
     /// <inheritdoc/>
     public async Task<IReadOnlyList<string>> FindConflictsAsync(CancellationToken cancellation)
     {
@@ -26,18 +24,10 @@ internal sealed class WorldCheck(NpgsqlDataSource database, Planet planet, GameC
         if (Conflicts(world) is [_, ..] conflicts)
             return conflicts;
 
-        // The scan reads every player and item drop, so it runs only when content may be missing.
-        if (world.Settings is null || !world.Content.Keys.All(_names.ContainsKey))
-        {
-            var used = await new ContentUsage(database, content).ScanAsync(cancellation);
-            var missing = used.Where(id => !_names.ContainsKey(id)).OrderBy(id => (id.Kind, id.Number)).ToArray();
-            if (missing.Length > 0)
-                return [.. missing.Select(id => $"The world still uses {Describe(id)}, which is missing from items.json.")];
-        }
+        if (await world.Content.FindMissingAsync(database, cancellation) is [_, ..] missing)
+            return missing;
 
         return await database.RunSerializableAsync(RecordAsync, cancellation);
-
-        string Describe(ContentId id) => world.Content.TryGetValue(id, out var name) ? $"{id} '{name}'" : id.ToString();
     }
 
     private List<string> Conflicts(StoredWorld world)
@@ -55,15 +45,7 @@ internal sealed class WorldCheck(NpgsqlDataSource database, Planet planet, GameC
                 conflicts.Add($"The storage format version is {FormatVersion}, but a newer build has raised the world to {stored.Format}.");
         }
 
-        foreach (var (id, name) in world.Content)
-        {
-            if (_names.TryGetValue(id, out var now) && now != name)
-                conflicts.Add($"The world has stored {id} as '{name}', but items.json calls it '{now}'.");
-            foreach (var moved in _names.Where(other => other.Value == name && other.Key.Kind == id.Kind && other.Key != id))
-                conflicts.Add($"The world has stored '{name}' as {id}, but items.json defines it as {moved.Key}.");
-        }
-
-        return conflicts;
+        return [.. conflicts, .. world.Content.Conflicts()];
     }
 
     // Compares again: another server may have recorded its values since the first read.
@@ -80,11 +62,10 @@ internal sealed class WorldCheck(NpgsqlDataSource database, Planet planet, GameC
             await settings.ExecuteNonQueryAsync(cancellation);
         }
 
-        if (_names.Where(entry => !world.Content.ContainsKey(entry.Key)).ToArray() is [_, ..] added)
+        if (world.Content.Added.ToArray() is [_, ..] added)
         {
             await using var names = connection.Command(
-                "INSERT INTO world_content (kind, number, name) SELECT * FROM ROWS FROM (unnest($1::TEXT[]), unnest($2::INT4[]), unnest($3::TEXT[]))",
-                added.Select(entry => entry.Key.Kind).ToArray(), added.Select(entry => entry.Key.Number).ToArray(),
+                WorldSettingsSql.AddContent, added.Select(entry => entry.Key.Kind).ToArray(), added.Select(entry => entry.Key.Number).ToArray(),
                 added.Select(entry => entry.Value).ToArray());
             await names.ExecuteNonQueryAsync(cancellation);
         }
@@ -92,7 +73,7 @@ internal sealed class WorldCheck(NpgsqlDataSource database, Planet planet, GameC
         return [];
     }
 
-    private static async Task<StoredWorld> ReadAsync(NpgsqlConnection connection, CancellationToken cancellation)
+    private async Task<StoredWorld> ReadAsync(NpgsqlConnection connection, CancellationToken cancellation)
     {
         StoredSettings? settings = null;
         await using (var command = connection.Command(WorldSettingsSql.Read))
@@ -102,18 +83,10 @@ internal sealed class WorldCheck(NpgsqlDataSource database, Planet planet, GameC
                 settings = new StoredSettings(row.GetDecimal(0), row.GetInt32(1), row.GetInt32(2), row.GetInt32(3));
         }
 
-        var names = new Dictionary<ContentId, string>();
-        await using (var command = connection.Command("SELECT kind, number, name FROM world_content ORDER BY kind, number"))
-        await using (var row = await command.ExecuteReaderAsync(cancellation))
-        {
-            while (await row.ReadAsync(cancellation))
-                names.Add(new ContentId(row.GetString(0), row.GetInt32(1)), row.GetString(2));
-        }
-
-        return new StoredWorld(settings, names);
+        return new StoredWorld(settings, await ContentChange.ReadAsync(connection, content, cancellation));
     }
 
     private sealed record StoredSettings(decimal Seed, int RadiusMetres, int Generator, int Format);
 
-    private sealed record StoredWorld(StoredSettings? Settings, Dictionary<ContentId, string> Content);
+    private sealed record StoredWorld(StoredSettings? Settings, ContentChange Content);
 }

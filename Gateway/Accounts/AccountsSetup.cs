@@ -17,6 +17,9 @@ internal static class AccountsSetup
         builder.Services.AddOptions<AccountOptions>().BindConfiguration(AccountOptions.Section)
             .Validate(accounts => AccountSeal.Of(accounts.Keys) is not null, $"Accounts:Keys must be set to {AccountSeal.Rule}.").ValidateOnStart();
         builder.Services.AddSingleton<AccountKeys>();
+        builder.Services.AddHostedService(services => services.GetRequiredService<AccountKeys>());
+        builder.Services.AddSingleton<IWorldCheck>(services => services.GetRequiredService<AccountKeys>());
+        builder.Services.AddExceptionHandler<UnreadablePassword>();
         builder.Services.AddSingleton(services => services.GetRequiredService<AccountKeys>().Seal);
         builder.Services.AddSingleton<AccountStore>();
     }
@@ -42,18 +45,24 @@ internal static class AccountsSetup
     }
 
     private static async Task<IResult> CreateAsync(
-        HttpContext context, AccountStore accounts, PasswordQueue passwords, RateLimits limits, IOptions<AccountOptions> options,
+        HttpContext context, AccountStore accounts, PasswordQueue passwords, RateLimits limits, IOptions<AccountOptions> options, MigrationGate gate,
         CancellationToken cancellation)
     {
         var (body, problem) = await JsonBody.ReadAsync<Credentials>(context);
         if (body is null)
             return problem!;
-        if (body.Problem is { } detail)
+        if ((body.Problem ?? Credentials.ProblemOfNew(body.Password)) is { } detail)
             return Problems.Bad(detail);
         if (await limits.TakeAsync(body.NameKey, cancellation) is { } retryAfter)
             return Problems.TooMany(context, retryAfter);
-        if (await accounts.FindAsync(body.NameKey, cancellation) is not null)
+        if (await accounts.FindPlayerAsync(body.NameKey, cancellation) is not null)
             return Taken();
+        if (body.HasReservedName)
+            return Problems.Bad("The name is reserved. Choose another.");
+
+        // Until the account keys are checked, the password could be encrypted with a wrong one.
+        if (!gate.IsOpen)
+            return Problems.ComeBack(context, "The gateway is starting.", seconds: 1);
 
         // The other half of a second with the same name may have got in before the hash was done: the insert decides.
         if (passwords.TryHash(body.Password!, cancellation, options.Value.HasCheapHash(body.NameKey)) is not { } hashing)
@@ -97,7 +106,7 @@ internal static class AccountsSetup
         var (body, problem) = await JsonBody.ReadAsync<PasswordChange>(context);
         if (body is null)
             return problem!;
-        if (Credentials.ProblemOf(body.New) is { } detail)
+        if (Credentials.ProblemOfNew(body.New) is { } detail)
             return Problems.Bad(detail);
         if (await ConfirmAsync(context, user, body.Password, accounts, passwords, limits, cancellation) is var (player, refusal) && refusal is not null)
             return refusal;

@@ -1,11 +1,9 @@
-using System.Net;
 using System.Security.Claims;
 using System.Threading.RateLimiting;
 using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.RateLimiting;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.Extensions.Options;
-using PlanetarySurvival.Gateway.Certificates;
 using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.Gateway.Admission;
@@ -44,11 +42,19 @@ internal static class AdmissionSetup
             .Configure(limits =>
             {
                 limits.AddressRequestsPerMinute *= isDevelopment ? DevelopmentFactor : 1;
+                limits.AddressRequestsBurst *= isDevelopment ? DevelopmentFactor : 1;
                 limits.AccountRequestsPerMinute *= isDevelopment ? DevelopmentFactor : 1;
                 limits.AccountPasswordsPerHour *= isDevelopment ? DevelopmentFactor : 1;
                 limits.AddressConnections *= isDevelopment ? DevelopmentFactor : 1;
             })
-            .BindConfiguration(RateLimitOptions.Section).ValidateDataAnnotations().ValidateOnStart();
+            .BindConfiguration(RateLimitOptions.Section)
+            .PostConfigure<IConfiguration>((limits, configuration) =>
+            {
+                var section = configuration.GetSection(RateLimitOptions.Section);
+                if (section[nameof(limits.AddressRequestsBurst)] is null && section[nameof(limits.AddressRequestsPerMinute)] is not null)
+                    limits.AddressRequestsBurst = limits.AddressRequestsPerMinute;
+            })
+            .ValidateDataAnnotations().ValidateOnStart();
 
         // Before the ports are named: defaults hold only for those that come later.
         builder.Services.Insert(0, ServiceDescriptor.Singleton<IConfigureOptions<KestrelServerOptions>, ConnectionLimits>());
@@ -71,12 +77,5 @@ internal static class AdmissionSetup
         app.UseRateLimiter();
     }
 
-    private static bool IsFromHere(AuthorizationHandlerContext context) =>
-        context.Resource is HttpContext { Connection.RemoteIpAddress: { } address } http &&
-        IPAddress.IsLoopback(address.IsIPv4MappedToIPv6 ? address.MapToIPv4() : address) && IsOwnName(http);
-
-    // A stranger's page in the developer's browser comes from this machine, too, once its name is turned to 127.0.0.1 (DNS rebinding).
-    private static bool IsOwnName(HttpContext context) => IPAddress.TryParse(context.Request.Host.Host, out _) ||
-        new[] { "localhost", context.RequestServices.GetRequiredService<IOptions<GatewayOptions>>().Value.Domain }
-            .Any(own => own is { Length: > 0 } && $".{context.Request.Host.Host}".EndsWith($".{own}", StringComparison.OrdinalIgnoreCase));
+    private static bool IsFromHere(AuthorizationHandlerContext context) => context.Resource is HttpContext http && LocalCaller.Is(http);
 }

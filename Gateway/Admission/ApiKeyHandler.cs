@@ -1,11 +1,13 @@
 using System.Buffers.Text;
 using System.Net.Http.Headers;
 using System.Security.Claims;
+using System.Security.Cryptography;
 using System.Text;
 using System.Text.Encodings.Web;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.Extensions.Options;
 using Npgsql;
+using PlanetarySurvival.ServiceDefaults;
 using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.Gateway.Admission;
@@ -15,8 +17,8 @@ namespace PlanetarySurvival.Gateway.Admission;
 /// The user name does not matter then. Browsers add that password to whatever another page makes them send, so it is good for looking only.
 /// </summary>
 internal sealed class ApiKeyHandler(
-    NpgsqlDataSource database, IOptionsMonitor<AuthenticationSchemeOptions> options, ILoggerFactory logger, UrlEncoder encoder)
-    : AuthenticationHandler<AuthenticationSchemeOptions>(options, logger, encoder)
+    NpgsqlDataSource database, IHostEnvironment environment, IOptions<MeshSecretOptions> mesh, IOptionsMonitor<AuthenticationSchemeOptions> options,
+    ILoggerFactory logger, UrlEncoder encoder) : AuthenticationHandler<AuthenticationSchemeOptions>(options, logger, encoder)
 {
     public const string Name = "ApiKey";
 
@@ -49,10 +51,14 @@ internal sealed class ApiKeyHandler(
     {
         if (Read(Request) is not { } key)
             return AuthenticateResult.NoResult();
-        if (await ApiKeyRows.UseAsync(database, key, Context.RequestAborted) is not var (name, role))
+        if ((IsOfLocalRun(key) ? ("ops on this machine", OperatorRole.Admin) : await ApiKeyRows.UseAsync(database, key, Context.RequestAborted))
+            is not var (name, role))
             return AuthenticateResult.Fail("The API key is unknown or has expired.");
 
         var identity = new ClaimsIdentity([new Claim(ClaimTypes.Name, $"{name} ({key})"), new Claim(ClaimTypes.Role, $"{role}")], Name);
         return AuthenticateResult.Success(new AuthenticationTicket(new ClaimsPrincipal(identity), Name));
     }
+
+    private bool IsOfLocalRun(ApiKey key) =>
+        environment.IsDevelopment() && LocalCaller.Is(Context) && CryptographicOperations.FixedTimeEquals(key.Hash, ApiKey.OfLocalRun(mesh.Value.Secret).Hash);
 }

@@ -3,22 +3,24 @@ using System.Threading.RateLimiting;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.Extensions.Options;
+using PlanetarySurvival.Gateway.Safeguards;
 using PlanetarySurvival.ServiceDefaults;
 
 namespace PlanetarySurvival.Gateway.Admission;
 
 /// <summary>
 /// Closes a connection too many before its handshake. Each port counts for itself, so that a crowd at the public one keeps no probe out. Addresses are
-/// counted at that one alone: at the others an ingress speaks for everybody.
+/// counted at that one alone: at the others an ingress speaks for everybody, as a trusted proxy does.
 /// </summary>
-internal sealed partial class ConnectionLimits(IOptions<RateLimitOptions> limits, IOptions<EndpointOptions> endpoints, ILogger<ConnectionLimits> logger)
+internal sealed partial class ConnectionLimits(
+    IOptions<RateLimitOptions> limits, IOptions<EndpointOptions> endpoints, IOptions<ProxyOptions> proxies, ILogger<ConnectionLimits> logger)
     : IConfigureOptions<KestrelServerOptions>, IDisposable
 {
     private readonly PartitionedRateLimiter<ConnectionContext> _ports = PartitionedRateLimiter.Create(
         (ConnectionContext connection) => AtMost(limits.Value.PortConnections, PortOf(connection)));
 
     private readonly PartitionedRateLimiter<ConnectionContext> _addresses = PartitionedRateLimiter.Create(
-        (ConnectionContext connection) => PortOf(connection) == endpoints.Value.Https
+        (ConnectionContext connection) => PortOf(connection) == endpoints.Value.Https && !proxies.Value.Trusts(AddressOf(connection))
             ? AtMost(limits.Value.AddressConnections, RateLimits.Key(AddressOf(connection)))
             : RateLimitPartition.GetNoLimiter(""));
 

@@ -14,6 +14,13 @@ internal sealed class RateLimitOptions
     [Range(1, 1_000_000)]
     public int AddressRequestsPerMinute { get; set; } = 60;
 
+    /// <summary>
+    /// Such requests that one address may make at once: a hundred players in one network each register, log in and get a ticket. If only
+    /// <see cref="AddressRequestsPerMinute"/> is configured, it is that.
+    /// </summary>
+    [Range(1, 1_000_000)]
+    public int AddressRequestsBurst { get; set; } = 400;
+
     /// <summary>Requests a minute for one account, from wherever.</summary>
     [Range(1, 1_000_000)]
     public int AccountRequestsPerMinute { get; set; } = 20;

@@ -23,7 +23,7 @@ internal sealed class RateLimits(IOptions<RateLimitOptions> options, SharedCache
     /// <summary>The bucket of the address that a request comes from.</summary>
     public RateLimitPartition<string> OfAddress(HttpContext context) => RateLimitPartition.Get(
         $"bucket:address:{Key(context.Connection.RemoteIpAddress)}",
-        key => new SharedBucket(key, Bucket(options.Value.AddressRequestsPerMinute, TimeSpan.FromMinutes(1)), cache));
+        key => new SharedBucket(key, Bucket(options.Value.AddressRequestsPerMinute, TimeSpan.FromMinutes(1), options.Value.AddressRequestsBurst), cache));
 
     /// <summary>The bucket of the API key that a request was let in with; none for other requests.</summary>
     public RateLimitPartition<string> OfKey(HttpContext context) => context.User.Identity is { AuthenticationType: ApiKeyHandler.Name, Name: var name }
@@ -61,10 +61,10 @@ internal sealed class RateLimits(IOptions<RateLimitOptions> options, SharedCache
         return lease.IsAcquired ? null : lease.TryGetMetadata(MetadataName.RetryAfter, out var wait) ? wait : Period;
     }
 
-    // All that is allowed within the time may come at once.
-    private static TokenBucketRateLimiterOptions Bucket(int limit, TimeSpan within) => new()
+    // Without a burst size, all that is allowed within the time may come at once.
+    private static TokenBucketRateLimiterOptions Bucket(int limit, TimeSpan within, int? burst = null) => new()
     {
-        TokenLimit = limit,
+        TokenLimit = burst ?? limit,
         TokensPerPeriod = Math.Max(1, (int)(limit / within.TotalSeconds)),
         ReplenishmentPeriod = limit >= within.TotalSeconds ? Period : within / limit,
         QueueLimit = 0,

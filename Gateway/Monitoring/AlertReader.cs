@@ -18,7 +18,14 @@ internal sealed class AlertReader : IDisposable
     public AlertReader(IOptions<MonitoringOptions> options)
     {
         if (options.Value.AlertManager is { Length: > 0 } address)
-            _http = new HttpClient { BaseAddress = new Uri(address), Timeout = Patience, MaxResponseContentBufferSize = AnswerBytesMax };
+        {
+            _http = new HttpClient(new SocketsHttpHandler { UseProxy = false })
+            {
+                BaseAddress = new Uri(address),
+                Timeout = Patience,
+                MaxResponseContentBufferSize = AnswerBytesMax,
+            };
+        }
     }
 
     /// <summary>Whether there is an AlertManager to ask.</summary>

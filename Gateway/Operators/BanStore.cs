@@ -24,6 +24,10 @@ internal sealed class BanStore(NpgsqlDataSource database)
         return await command.ExecuteNonQueryAsync(token) > 0;
     }, cancellation);
 
+    /// <summary>The bans that are in force, by name.</summary>
+    public Task<List<Ban>> ListAsync(CancellationToken cancellation) =>
+        database.ReadRowsAsync(BansSql.All, [], row => new Ban(row.GetString(0), row.GetDateTime(1), row.GetString(2)), cancellation);
+
     /// <summary>What to tell a player who is shut out; null if it is not.</summary>
     public Task<string?> FindAsync(PlayerId player, CancellationToken cancellation) => database.RunSerializableAsync(async (connection, token) =>
     {
@@ -32,3 +36,6 @@ internal sealed class BanStore(NpgsqlDataSource database)
         return await reader.ReadAsync(token) ? $"You are banned until {reader.GetDateTime(0):yyyy-MM-dd HH:mm} UTC: {reader.GetString(1)}" : null;
     }, cancellation);
 }
+
+/// <summary>A banned player's name, the end of the ban, and its reason. A permanent ban ends in the year 9999.</summary>
+internal sealed record Ban(string Name, DateTime Until, string Reason);

@@ -1,10 +1,14 @@
 using System.Globalization;
 using System.Security.Claims;
+using System.Security.Cryptography;
+using System.Text.Json.Serialization;
 using Microsoft.AspNetCore.Authentication;
 using Npgsql;
 using PlanetarySurvival.Gateway.Accounts;
 using PlanetarySurvival.Gateway.Admission;
 using PlanetarySurvival.Gateway.Map;
+using PlanetarySurvival.Gateway.Passwords;
+using PlanetarySurvival.ServiceDefaults;
 using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.Gateway.Operators;
@@ -13,6 +17,10 @@ namespace PlanetarySurvival.Gateway.Operators;
 internal static class OperatorsSetup
 {
     private const int ReasonLengthMax = 200;
+
+    // 79 random bits, without characters that look alike.
+    private const string PasswordAlphabet = "abcdefghjkmnpqrstuvwxyz23456789";
+    private const int PasswordLength = 16;
 
     public static void AddOperators(this WebApplicationBuilder builder)
     {
@@ -30,8 +38,14 @@ internal static class OperatorsSetup
         players.MapPut("ban", BanAsync)
             .WithSummary("Ban and kick a player").Accepts<OperatorOrder>("application/json").Produces<KickedReply>();
         players.MapDelete("ban", LiftAsync).WithSummary("Lift a player's ban").Produces(StatusCodes.Status204NoContent);
+        app.MapGet("/v1/admin/bans", async (BanStore bans, CancellationToken cancellation) => Results.Json(new BansReply(await bans.ListAsync(cancellation))))
+            .RequireAuthorization(AdmissionSetup.Operators).RequireRateLimiting(RateLimits.PerAddress)
+            .WithSummary("List the bans that are in force").Produces<BansReply>();
 
         var admin = app.MapGroup("/v1/admin").RequireAuthorization(AdmissionSetup.Admins).RequireRateLimiting(RateLimits.PerAddress);
+        admin.MapPost("players/{name}/password", ResetPasswordAsync)
+            .WithSummary("Give a player a random password, end all logins and kick the player")
+            .Produces<PasswordReply>().ProducesProblem(StatusCodes.Status404NotFound).ProducesProblem(StatusCodes.Status503ServiceUnavailable);
         admin.MapGet("audit", ShowAuditAsync)
             .WithSummary("Read the audit log, newest first")
             .WithDescription($"'before' is a timestamp such as 2026-12-23T06:00:00Z. 'top' is the number of entries, at most {AuditLog.TopMax}.")
@@ -55,6 +69,8 @@ internal static class OperatorsSetup
         var (order, problem) = await ReadAsync(context);
         if (order is null)
             return problem!;
+        if (order.Until is not null)
+            return Problems.Bad("'until' applies only to a ban. A kicked player may return at once.");
         if (await accounts.FindPlayerAsync(name, cancellation) is not { } player)
             return Unknown(name);
 
@@ -91,12 +107,28 @@ internal static class OperatorsSetup
         return await bans.LiftAsync(player, cancellation) ? Results.NoContent() : Problems.Of(StatusCodes.Status404NotFound, $"{name} is not banned.");
     }
 
+    private static async Task<IResult> ResetPasswordAsync(
+        string name, HttpContext context, ClaimsPrincipal user, AccountStore accounts, PasswordQueue passwords, AuditLog audit, GameServerCalls calls,
+        CancellationToken cancellation)
+    {
+        if (await accounts.FindPlayerAsync(name, cancellation) is not { } player)
+            return Unknown(name);
+
+        var password = RandomNumberGenerator.GetString(PasswordAlphabet, PasswordLength);
+        if (passwords.TryHash(password, cancellation) is not { } hashing)
+            return Problems.ComeBack(context, "Too many logins are in progress. Retry shortly.", PasswordQueue.RetryAfterSeconds);
+
+        await audit.NoteAsync(user, $"reset the password of {name}", "", cancellation);
+        await accounts.ChangePasswordAsync(player, await hashing, cancellation);
+        await calls.KickAsync(player, cancellation);
+        return Results.Json(new PasswordReply(password));
+    }
+
     private static async Task<IResult> ShowAuditAsync(
         AuditLog audit, TimeProvider time, CancellationToken cancellation, string? before = null, string top = "100")
     {
-        var until = time.GetUtcNow();
-        if (before is not null && !DateTimeOffset.TryParse(before, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out until))
-            return Problems.Bad("'before' must be a timestamp such as 2026-12-23T06:00:00Z.");
+        if ((before is null ? time.GetUtcNow() : Timestamps.Parse(before)) is not { } until)
+            return Problems.Bad($"'before' must be {Timestamps.Forms}.");
         if (!int.TryParse(top, CultureInfo.InvariantCulture, out var count) || count is < 1 or > AuditLog.TopMax)
             return Problems.Bad($"'top' must be 1 to {AuditLog.TopMax}.");
 
@@ -109,10 +141,10 @@ internal static class OperatorsSetup
         var (wish, problem) = await JsonBody.ReadAsync<ApiKeyWish>(context);
         if (wish is null)
             return problem!;
-        if (wish.Name is not { Length: > 0 and <= 64 } || wish.Name.Any(char.IsControl))
-            return Problems.Bad("'name' must identify the key's owner in 1 to 64 characters, without control characters.");
-        if (!Enum.TryParse<OperatorRole>(wish.Role, ignoreCase: true, out var role) || !Enum.IsDefined(role) || int.TryParse(wish.Role, out _))
-            return Problems.Bad("'role' must be service, operator or admin.");
+        if (!ApiKeyRows.IsName(wish.Name))
+            return Problems.Bad($"'name' must {ApiKeyRows.NameRule}.");
+        if (EnumNames.Parse<OperatorRole>(wish.Role) is not { } role)
+            return Problems.Bad($"'role' must be {EnumNames.Forms<OperatorRole>()}.");
         if (wish.Days < 1 || wish.Days > ApiKeyRows.LifetimeMax.Days)
             return Problems.Bad($"'days' must be 1 to {ApiKeyRows.LifetimeMax.Days}.");
 
@@ -124,6 +156,7 @@ internal static class OperatorsSetup
     private static async Task<IResult> RotateKeyAsync(
         string id, ClaimsPrincipal user, NpgsqlDataSource database, AuditLog audit, CancellationToken cancellation)
     {
+        id = ApiKey.IdOf(id);
         await audit.NoteAsync(user, $"give the key {id} another secret", "", cancellation);
         return await ApiKeyRows.RotateAsync(database, id, cancellation) is { } key
             ? Results.Json(new ApiKeyReply(key.Id, key.Text))
@@ -133,6 +166,7 @@ internal static class OperatorsSetup
     private static async Task<IResult> RemoveKeyAsync(
         string id, ClaimsPrincipal user, NpgsqlDataSource database, AuditLog audit, CancellationToken cancellation)
     {
+        id = ApiKey.IdOf(id);
         await audit.NoteAsync(user, $"remove the key {id}", "", cancellation);
         return await ApiKeyRows.RemoveAsync(database, id, cancellation) ? Results.NoContent() : NoKey(id);
     }
@@ -151,12 +185,24 @@ internal static class OperatorsSetup
 }
 
 /// <summary>The reason for a kick or ban, and the end of a ban. A ban without <c>until</c> is permanent.</summary>
+[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 internal sealed record OperatorOrder(string? Reason, DateTimeOffset? Until);
 
 /// <summary>Whether the player was in the world.</summary>
 internal sealed record KickedReply(bool WasPlaying);
 
+/// <summary>The bans that are in force.</summary>
+internal sealed record BansReply(IReadOnlyList<Ban> Bans);
+
+/// <summary>A player's new password, which is shown only once.</summary>
+internal sealed record PasswordReply(string Password)
+{
+    /// <summary>Leaves the password out, so that no log shows it.</summary>
+    public override string ToString() => nameof(PasswordReply);
+}
+
 /// <summary>The owner, role (service, operator or admin) and lifetime in days of a new API key.</summary>
+[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 internal sealed record ApiKeyWish(string? Name, string? Role, int Days = 90);
 
 /// <summary>An API key with its secret, which is shown only once.</summary>

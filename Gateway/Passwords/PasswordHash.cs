@@ -26,7 +26,7 @@ internal static class PasswordHash
     {
         var memory = isCheap ? CheapMemoryKibibytes : MemoryKibibytes;
         var salt = RandomNumberGenerator.GetBytes(SaltBytes);
-        var hash = Argon2(password, salt, memory, Iterations, HashBytes);
+        var hash = Argon2(PasswordForms.Composed(password), salt, memory, Iterations, HashBytes);
         return string.Create(
             CultureInfo.InvariantCulture, $"$argon2id$v=19$m={memory},t={Iterations},p=1${Encode(salt)}${Encode(hash)}");
     }
@@ -35,7 +35,9 @@ internal static class PasswordHash
     /// Whether the password is the one of the PHC string. Takes as long for null, and for a string that it cannot read, as for a real one,
     /// and says no.
     /// </summary>
-    public static bool Verify(string password, string? stored)
+    public static bool Verify(string password, string? stored) => PasswordForms.All(password).Any(form => VerifyForm(form, stored));
+
+    private static bool VerifyForm(string password, string? stored)
     {
         if (!TryRead(stored, out var memory, out var iterations, out var salt, out var expected))
         {

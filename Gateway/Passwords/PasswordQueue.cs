@@ -9,8 +9,8 @@ namespace PlanetarySurvival.Gateway.Passwords;
 /// </summary>
 internal sealed class PasswordQueue : IHostedService, IDisposable
 {
-    /// <summary>How many may wait.</summary>
-    public const int WaitingMax = 64;
+    /// <summary>How many may wait: about as many as are hashed before the SDK's request times out.</summary>
+    public const int WaitingMax = 100;
 
     /// <summary>What those are told that find it full.</summary>
     public const int RetryAfterSeconds = 2;

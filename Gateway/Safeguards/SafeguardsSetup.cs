@@ -1,4 +1,6 @@
+using Microsoft.AspNetCore.HttpOverrides;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
+using Microsoft.Extensions.Options;
 
 namespace PlanetarySurvival.Gateway.Safeguards;
 
@@ -23,6 +25,12 @@ internal static class SafeguardsSetup
             kestrel.Limits.MinRequestBodyDataRate = new MinDataRate(BodyBytesPerSecondMin, BodyGrace);
         });
 
+        // The setting may be one text or a list.
+        builder.Services.AddOptions<ProxyOptions>()
+            .Configure<IConfiguration>((proxies, configuration) => proxies.TrustedProxies = string.Join(
+                ',', configuration.GetSection($"{ProxyOptions.Section}:{nameof(proxies.TrustedProxies)}").AsEnumerable().Select(entry => entry.Value)))
+            .ValidateDataAnnotations().ValidateOnStart();
+
         // Before the filter of the framework that reads those headers.
         builder.Services.Insert(0, ServiceDescriptor.Singleton<IStartupFilter, DirectCallers>());
         builder.Services.AddHsts(hsts => hsts.MaxAge = HttpsOnly);
@@ -32,6 +40,7 @@ internal static class SafeguardsSetup
     /// <summary>Comes first, so that errors are answered with it, too.</summary>
     public static void UseSafeguards(this WebApplication app)
     {
+        app.UseTrustedProxies();
         app.Use((context, next) =>
         {
             context.Response.OnStarting(() =>
@@ -45,6 +54,20 @@ internal static class SafeguardsSetup
 
         // The length of a compressed answer tells something of what is in it. Tokens and keys are in answers to POST alone.
         app.UseWhen(context => HttpMethods.IsGet(context.Request.Method), reading => reading.UseResponseCompression());
+    }
+
+    /// <summary>The client is the last address in <c>X-Forwarded-For</c> that is not a trusted proxy.</summary>
+    private static void UseTrustedProxies(this WebApplication app)
+    {
+        var forwarding = new ForwardedHeadersOptions { ForwardedHeaders = ForwardedHeaders.XForwardedFor, ForwardLimit = null };
+        forwarding.KnownProxies.Clear();
+        forwarding.KnownIPNetworks.Clear();
+        foreach (var network in app.Services.GetRequiredService<IOptions<ProxyOptions>>().Value.Networks())
+            forwarding.KnownIPNetworks.Add(network);
+
+        // With empty lists the middleware would believe everybody.
+        if (forwarding.KnownIPNetworks.Count > 0)
+            app.UseForwardedHeaders(forwarding);
     }
 
     /// <summary>What a program behind the Gateway says itself stays: Grafana's pages would not work otherwise.</summary>

@@ -10,20 +10,10 @@ internal sealed partial class GenerationStore(NpgsqlDataSource database, ILogger
     private bool _failing;
 
     public Task<ulong?> NextAsync(CancellationToken cancellation) => TryAsync<ulong?>(
-        async () =>
-        {
-            await using var command = database.CreateCommand(FencesSql.NextGeneration);
-            return (ulong)Convert.ToInt64(await command.ExecuteScalarAsync(cancellation), System.Globalization.CultureInfo.InvariantCulture);
-        },
-        null, cancellation);
+        async () => (await database.ReadRowsAsync(FencesSql.NextGeneration, [], row => (ulong)row.GetInt64(0), cancellation)).Single(), null, cancellation);
 
     public Task<bool> TryBeginAsync(MeshGroup group, CancellationToken cancellation) => TryAsync(
-        async () =>
-        {
-            await using var command = database.Command(FencesSql.BeginGeneration, (long)group.Generation, group.Id);
-            return await command.ExecuteNonQueryAsync(cancellation) == 1;
-        },
-        false, cancellation);
+        async () => await database.ChangeRowsAsync(FencesSql.BeginGeneration, [(long)group.Generation, group.Id], cancellation) == 1, false, cancellation);
 
     private async Task<T> TryAsync<T>(Func<Task<T>> ask, T otherwise, CancellationToken cancellation)
     {

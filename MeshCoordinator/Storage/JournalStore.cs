@@ -13,8 +13,7 @@ internal sealed class JournalStore(NpgsqlDataSource database)
     /// </summary>
     public async Task<string?> ForfeitAsync(RegionId region, string by, CancellationToken cancellation)
     {
-        await using var command = database.Command(
-            CheckpointsSql.ForfeitJournals, (long)region.Packed, by, SharedSpace.Of(region).Select(id => (long)id.Packed).ToArray(), Guid.Empty);
-        return (string?)await command.ExecuteScalarAsync(cancellation);
+        object[] values = [(long)region.Packed, by, SharedSpace.Of(region).Select(id => (long)id.Packed).ToArray(), Guid.Empty];
+        return (await database.ReadRowsAsync(CheckpointsSql.ForfeitJournals, values, row => row.GetString(0), cancellation)).FirstOrDefault();
     }
 }

@@ -36,7 +36,7 @@ public sealed class GatewayClient : IDisposable
             throw new ArgumentException($"The gateway's address '{address}' is not an absolute http or https address.", nameof(address));
 
         Address = address;
-        _http = new HttpClient(handler ?? new SocketsHttpHandler { PooledConnectionIdleTimeout = IdleMax })
+        _http = new HttpClient(handler ?? new SocketsHttpHandler { PooledConnectionIdleTimeout = IdleMax, UseProxy = !address.IsLoopback })
         {
             BaseAddress = address.AbsolutePath.EndsWith('/') ? address : new Uri(address.AbsoluteUri + "/"),
             Timeout = TimeSpan.FromSeconds(15),

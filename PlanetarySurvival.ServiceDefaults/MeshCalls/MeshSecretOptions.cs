@@ -8,7 +8,8 @@ public sealed class MeshSecretOptions
     /// <summary>The configuration section.</summary>
     public const string Section = "Mesh";
 
-    /// <summary>Shown as a bearer token with each gRPC call of the inside. At least 16 characters; never logged.</summary>
-    [Required(ErrorMessage = "Mesh:Secret is not set. All services of a mesh need the same secret."), MinLength(16)]
-    public string Secret { get; set; } = "";
+    /// <summary>Shown as a bearer token with each gRPC call of the inside. Never logged.</summary>
+    [Required(ErrorMessage = "Mesh:Secret is not set. All services of a mesh need the same secret.")]
+    [RegularExpression("[ -~]{16,}", ErrorMessage = "Mesh:Secret must be at least 16 printable ASCII characters. Create one with: openssl rand -hex 24")]
+    public string Secret { get; set => field = SecretText.OneLine(value); } = "";
 }

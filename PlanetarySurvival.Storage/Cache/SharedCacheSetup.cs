@@ -18,8 +18,17 @@ public static class SharedCacheSetup
     {
         // Registered before Aspire binds its section, so that settings override these defaults. The first connection blocks a thread: one attempt only.
         builder.Services.Configure<ConfigurationOptions>(redis => (redis.AbortOnConnectFail, redis.ConnectRetry) = (false, 1));
+        string? password = null;
         builder.AddRedisClient(Name, settings =>
         {
+            if (settings.ConnectionString is { Length: > 0 } text)
+            {
+                // The password is set separately, because a connection string cannot hold one with a comma.
+                var address = ConnectionSetting.Parse(Name, text, CacheAddress.Parse);
+                (password, address.Password) = (address.Password, null);
+                settings.ConnectionString = address.ToString();
+            }
+
             // Replaces Aspire's check, which fails readiness. Everything in Redis can be rebuilt, so losing it only degrades a program.
             if (!settings.DisableHealthChecks)
                 builder.Services.AddHealthChecks().AddCheck<RedisHealthCheck>("redis", HealthStatus.Degraded, [], TimeSpan.FromSeconds(2));
@@ -29,6 +38,8 @@ public static class SharedCacheSetup
             settings.DisableAutoActivation = true;
         }, redis =>
         {
+            redis.Password ??= password;
+
             // While Redis is down, commands fail at once instead of queueing.
             redis.BacklogPolicy = BacklogPolicy.FailFast;
             redis.AsyncTimeout = (int)SharedCache.Patience.TotalMilliseconds;

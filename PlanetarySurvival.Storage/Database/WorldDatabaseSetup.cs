@@ -12,12 +12,10 @@ public static class WorldDatabaseSetup
 {
     /// <summary>
     /// What holds where the connection string says nothing else. A host that hangs is left after 4 s: a command is given up after two, and the attempt to
-    /// cancel it after two more. It is asked again after 5 minutes, since what is sent there too early fails. On PostgreSQL only SERIALIZABLE
-    /// transactions are protected from each other, so all are; CockroachDB's are by themselves.
+    /// cancel it after two more. It is asked again after 5 minutes, since what is sent there too early fails. There are no session settings, which
+    /// PgBouncer would refuse or lose: each transaction sets its own isolation level (<see cref="SerializableTransactions"/>).
     /// </summary>
-    private const string Defaults =
-        "Timeout=2;Command Timeout=2;Cancellation Timeout=500;Host Recheck Seconds=300;GSS Encryption Mode=Disable;" +
-        "Options='-c default_transaction_isolation=serializable';";
+    private const string Defaults = "Timeout=2;Command Timeout=2;Cancellation Timeout=500;Host Recheck Seconds=300;GSS Encryption Mode=Disable;";
 
     /// <summary>Registers a <see cref="NpgsqlDataSource"/> for <c>ConnectionStrings:world</c>.</summary>
     public static void AddWorldDatabase(this IHostApplicationBuilder builder, Action<NpgsqlSettings>? configureSettings = null)
@@ -25,6 +23,8 @@ public static class WorldDatabaseSetup
         builder.AddNpgsqlDataSource("world", settings =>
         {
             configureSettings?.Invoke(settings);
+            if (settings.ConnectionString is { Length: > 0 } text)
+                settings.ConnectionString = ConnectionSetting.Parse("world", text, DatabaseAddress.Parse).ConnectionString;
 
             // Replaces Aspire's check, which has no time-out and another name than the alerts use.
             if (!settings.DisableHealthChecks)

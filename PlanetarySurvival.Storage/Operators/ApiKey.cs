@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.Buffers.Text;
 using System.Security.Cryptography;
+using System.Text;
 
 namespace PlanetarySurvival.Storage;
 
@@ -28,6 +29,10 @@ public sealed record ApiKey(string Id, byte[] Secret)
     public static ApiKey Draw(string? id = null) =>
         new(id ?? Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(IdBytes)), RandomNumberGenerator.GetBytes(SecretBytes));
 
+    /// <summary>The admin key that <c>ops</c> uses against a local run. A gateway accepts it only in Development and only from its own machine.</summary>
+    public static ApiKey OfLocalRun(string meshSecret) => new(
+        new string('0', 2 * IdBytes), HMACSHA256.HashData(Encoding.UTF8.GetBytes(meshSecret), "planetary-survival local operator 1"u8));
+
     /// <summary>Null for what is none.</summary>
     public static ApiKey? Of(string? text)
     {
@@ -41,6 +46,14 @@ public sealed record ApiKey(string Id, byte[] Secret)
             Base64Url.DecodeFromChars(text.AsSpan(secretAt), secret, out _, out var length) == OperationStatus.Done && length == SecretBytes
             ? new ApiKey(id, secret)
             : null;
+    }
+
+    /// <summary>The id in whatever names a key: the id, <c>psk_ID</c> or the whole key. It never contains the secret, so it may be logged.</summary>
+    public static string IdOf(string text)
+    {
+        var id = text.Trim().ToLowerInvariant();
+        id = id.StartsWith(Prefix, StringComparison.Ordinal) ? id[Prefix.Length..] : id;
+        return id[..Math.Min(id.Length, 2 * IdBytes)];
     }
 
     /// <summary>Says only which key it is, so that no log ever shows one.</summary>

@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using Npgsql;
 
 namespace PlanetarySurvival.Storage;
@@ -8,6 +9,18 @@ public static class ApiKeyRows
     /// <summary>The longest that a key is good for.</summary>
     public static readonly TimeSpan LifetimeMax = TimeSpan.FromDays(365);
 
+    /// <summary>Reads all keys with the columns that <see cref="Import"/> takes.</summary>
+    public const string Export = "SELECT id, name, role, secret, former, made_at, expires_at, used_at FROM api_keys ORDER BY made_at, id";
+
+    /// <summary>Inserts a row of <see cref="Export"/>.</summary>
+    public const string Import = "INSERT INTO api_keys (id, name, role, secret, former, made_at, expires_at, used_at) VALUES ($1, $2, $3, $4, $5, $6, $7, $8)";
+
+    /// <summary>Deletes all keys.</summary>
+    public const string Clear = "DELETE FROM api_keys";
+
+    /// <summary>What <see cref="IsName"/> asks for, for error messages.</summary>
+    public const string NameRule = "identify the key's owner in 1 to 64 characters, without control characters";
+
     // After a rotation both secrets are good for a day, so that its programs can be given the new one in peace.
     private const string Use =
         """
@@ -15,13 +28,16 @@ public static class ApiKeyRows
         WHERE id = $1 AND expires_at > now() AND (secret = $2 OR (former = $2 AND made_at > now() - INTERVAL '1 day')) RETURNING name, role
         """;
 
+    /// <summary>Whether a key may have this name.</summary>
+    public static bool IsName([NotNullWhen(true)] string? name) => name is { Length: <= 64 } && !string.IsNullOrWhiteSpace(name) && !name.Any(char.IsControl);
+
     /// <summary>Makes a key.</summary>
     public static async Task<ApiKey> CreateAsync(
         NpgsqlDataSource database, string name, OperatorRole role, TimeSpan lifetime, CancellationToken cancellation)
     {
         var key = ApiKey.Draw();
-        await ExecuteAsync(
-            database, "INSERT INTO api_keys (id, name, role, secret, expires_at) VALUES ($1, $2, $3, $4, $5)",
+        await database.ChangeRowsAsync(
+            "INSERT INTO api_keys (id, name, role, secret, expires_at) VALUES ($1, $2, $3, $4, $5)",
             [key.Id, name, $"{role}", key.Hash, DateTime.UtcNow + lifetime], cancellation);
         return key;
     }
@@ -30,14 +46,14 @@ public static class ApiKeyRows
     public static async Task<ApiKey?> RotateAsync(NpgsqlDataSource database, string id, CancellationToken cancellation)
     {
         var key = ApiKey.Draw(id);
-        return await ExecuteAsync(
-            database, "UPDATE api_keys SET former = secret, secret = $2, made_at = now() WHERE id = $1 AND expires_at > now()", [id, key.Hash],
+        return await database.ChangeRowsAsync(
+            "UPDATE api_keys SET former = secret, secret = $2, made_at = now() WHERE id = $1 AND expires_at > now()", [id, key.Hash],
             cancellation) > 0 ? key : null;
     }
 
     /// <summary>Takes a key away at once. False if there is none.</summary>
     public static async Task<bool> RemoveAsync(NpgsqlDataSource database, string id, CancellationToken cancellation) =>
-        await ExecuteAsync(database, "DELETE FROM api_keys WHERE id = $1", [id], cancellation) > 0;
+        await database.ChangeRowsAsync("DELETE FROM api_keys WHERE id = $1", [id], cancellation) > 0;
 
     /// <summary>Whose key it is and what it lets do; null if it is not good (any more).</summary>
     public static Task<(string Name, OperatorRole Role)?> UseAsync(NpgsqlDataSource database, ApiKey key, CancellationToken cancellation) =>
@@ -63,13 +79,6 @@ public static class ApiKeyRows
             }
 
             return keys;
-        }, cancellation);
-
-    private static Task<int> ExecuteAsync(NpgsqlDataSource database, string sql, object[] values, CancellationToken cancellation) =>
-        database.RunSerializableAsync(async (connection, token) =>
-        {
-            await using var command = connection.Command(sql, values);
-            return await command.ExecuteNonQueryAsync(token);
         }, cancellation);
 }
 

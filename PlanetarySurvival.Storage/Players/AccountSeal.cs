@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
+using PlanetarySurvival.ServiceDefaults;
 
 namespace PlanetarySurvival.Storage;
 
@@ -28,10 +29,13 @@ public sealed class AccountSeal
     }
 
     /// <summary>What is asked of keys, for who gave others.</summary>
-    public const string Rule = "one or more comma-separated keys of at least 32 characters each, newest first";
+    public const string Rule = "one or more keys of at least 32 characters each, newest first, separated by commas or line breaks";
 
     /// <summary>The ids of the keys, the newest first. They are no secret.</summary>
-    public string KeyIds => string.Join(", ", _keys.Select(key => key.Id));
+    public string KeyIds => string.Join(", ", Ids);
+
+    /// <summary>The same as a list.</summary>
+    public IEnumerable<string> Ids => _keys.Select(key => key.Id);
 
     /// <summary>Takes keys as they are configured; null if they break the <see cref="Rule"/>.</summary>
     public static AccountSeal? Of(string? keys) => new AccountSeal() is var seal && seal.TryReplaceKeys(keys) ? seal : null;
@@ -39,7 +43,9 @@ public sealed class AccountSeal
     /// <summary>Goes on with other keys, also while it is in use. False, and nothing changes, if they break the <see cref="Rule"/>.</summary>
     public bool TryReplaceKeys(string? keys)
     {
-        if (keys?.Split(',', StringSplitOptions.TrimEntries) is not { } all || all.Any(key => key.Length < KeyLengthMin))
+        // dd1dfa4 split at commas only, so it read several lines as one key. That key still opens what it sealed, and is the only reading of wrapped Base64.
+        string[] all = [.. Checked(Split(keys)).Union(Checked((keys ?? "").Split(',', StringSplitOptions.TrimEntries)))];
+        if (all.Length == 0)
             return false;
 
         _keys = [.. all.Select(key => (Derive(key, "id", 4), Convert.FromHexString(Derive(key, "key", 32))))];
@@ -66,6 +72,17 @@ public sealed class AccountSeal
 
     /// <summary>The private half of a key that signs tokens. Throws <see cref="CryptographicException"/> with the reason if it does not open.</summary>
     public string Open(Guid tokenKey, string stored) => Open(Row(tokenKey), $"The token key {tokenKey:n}", stored);
+
+    private static string[] Split(string? keys)
+    {
+        const StringSplitOptions tidy = StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries;
+        var lines = SecretText.Trim(keys).Split(['\r', '\n'], tidy).Where(line => !line.StartsWith('#'));
+
+        // A comma may end a line, but an empty entry is refused: it may be a variable that was not set.
+        return string.Join('\n', lines).Replace(",\n", ",", StringComparison.Ordinal).Split([',', '\n'], StringSplitOptions.TrimEntries);
+    }
+
+    private static string[] Checked(string[] keys) => keys.All(key => key.Length >= KeyLengthMin) ? keys : [];
 
     private string Seal(byte[] row, string secret)
     {

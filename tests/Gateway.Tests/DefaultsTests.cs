@@ -103,10 +103,14 @@ public sealed class DefaultsTests(GatewayFixture fixture)
             await Wait.UntilAsync(() => gateway.Output.Contains(AccountSeal.Of(next)!.KeyIds), "the next key is read");
             await File.WriteAllTextAsync(file, "too short");
             await Wait.UntilAsync(() => gateway.Output.Contains("Keeping the previous account encryption keys"), "what is no key is refused");
+            await File.WriteAllTextAsync(file, next.Split(',')[0]);
+            await Wait.UntilAsync(() => gateway.Output.Contains("but stored passwords need the key"), "dropping a key that is in use is refused");
             var name = fixture.NewName();
             await gateway.LogInAsync(name);
 
-            Assert.True(AccountSeal.Of(next)!.IsNewest((string)(await fixture.ExecuteAsync($"SELECT password FROM accounts WHERE name = '{name}'"))!));
+            // Deleted, because the gateways of other tests lack its key.
+            var stored = (string)(await fixture.ExecuteAsync($"DELETE FROM accounts WHERE name = '{name}' RETURNING password"))!;
+            Assert.True(AccountSeal.Of(next)!.IsNewest(stored));
         }
         finally
         {

@@ -40,6 +40,8 @@ internal sealed class GatewayUnderTest : IAsyncDisposable
             ["ASPNETCORE_ENVIRONMENT"] = "Development",
             // Most of these processes live for seconds: recompiling methods after 2048 calls (hexadecimal) instead of 30 saves CPU time.
             ["DOTNET_TC_CallCountThreshold"] = "800",
+            // Nothing may depend on the machine's time zone.
+            ["TZ"] = "Asia/Tokyo",
             ["Mesh__Name"] = "gateway",
             ["Mesh__Secret"] = FakeMesh.Secret,
             ["Endpoints__Http"] = $"{http}",
@@ -109,6 +111,13 @@ internal sealed class GatewayUnderTest : IAsyncDisposable
         await _process.DisposeAsync();
     }
 
-    private Task<bool> AnswersAsync(string path) =>
-        _process.HasExited ? throw new InvalidOperationException($"The Gateway ended:\n{Output}") : Probe.IsReadyAsync(Client, path);
+    private async Task<bool> AnswersAsync(string path)
+    {
+        if (!_process.HasExited)
+            return await Probe.IsReadyAsync(Client, path);
+
+        // This also waits for the end of its output.
+        await _process.WaitForExitAsync(Timeout.InfiniteTimeSpan);
+        throw new InvalidOperationException($"The Gateway ended:\n{Output}");
+    }
 }

@@ -23,6 +23,9 @@ public sealed class PostgresServer : IAsyncDisposable
         Port = FreePorts.Next();
     }
 
+    /// <summary>The start of a command line for a program that refuses to run as root.</summary>
+    internal static string[] AsUnprivileged => Environment.IsPrivilegedProcess ? ["unshare", "--user", "--map-user=1000", "--map-group=1000"] : [];
+
     private string Log => Path.Combine(_folder, "log");
 
     /// <summary>The TCP port on 127.0.0.1.</summary>
@@ -119,11 +122,8 @@ public sealed class PostgresServer : IAsyncDisposable
         return Path.Combine(folder, "data");
     }
 
-    private static IEnumerable<string> Command(string program, params IEnumerable<string> arguments)
-    {
-        string[] asSomebodyElse = Environment.IsPrivilegedProcess ? ["unshare", "--user", "--map-user=1000", "--map-group=1000"] : [];
-        return [.. asSomebodyElse, Path.Combine(FindBinaries()!, program), .. arguments];
-    }
+    private static IEnumerable<string> Command(string program, params IEnumerable<string> arguments) =>
+        [.. AsUnprivileged, Path.Combine(FindBinaries()!, program), .. arguments];
 
     private async Task<bool> AnswersAsync()
     {

@@ -46,6 +46,9 @@ public class HouseRules
     public void The_SQL_of_a_shared_table_is_in_Storage() => AssertKept(LayerRules.SharedTables);
 
     [Fact]
+    public void Services_run_their_SQL_in_serializable_transactions() => AssertKept(LayerRules.ImplicitTransactions);
+
+    [Fact]
     public void Deterministic_code_takes_no_lock() => AssertKept(CodeRules.LocksInDeterministicCode);
 
     [Fact]

@@ -148,6 +148,12 @@ public class RulesTests
         ("PlanetarySurvival.Storage/B.cs", "\"UPDATE bans SET until = now()\""));
 
     [Fact]
+    public void SQL_outside_a_transaction_is_found() => AssertFound(
+        LayerRules.ImplicitTransactions,
+        "Gateway/A.cs:2: Use RunSerializableAsync, ReadRowsAsync or ChangeRowsAsync.",
+        ("Gateway/A.cs", "connection.Command(sql);\ndatabase.Command(sql);"));
+
+    [Fact]
     public void A_lock_in_deterministic_code_is_found() => AssertFound(
         CodeRules.LocksInDeterministicCode,
         "PlanetarySurvival.Simulation/A.cs:2: Deterministic code runs on one thread and takes no lock.",

@@ -160,7 +160,7 @@ public sealed class WorldCheckTests(WorldDatabase world) : IClassFixture<WorldDa
             await Wait.UntilAsync(() => process.HasExited, "the process exits");
 
             Assert.Contains("cannot start: Planet:RadiusMetres is 16000, but the world was created with 8000.", await process.StandardError.ReadToEndAsync());
-            Assert.Equal(ServerProcess.NotStarted, process.ExitCode);
+            Assert.Equal(ServiceDefaults.ServiceStart.Refused, process.ExitCode);
         }
         finally
         {

@@ -57,6 +57,25 @@ public sealed class AccountSealTests
     }
 
     [Theory]
+    [InlineData(New + "\n" + Old + "\n")]
+    [InlineData("\uFEFF" + New + "\r\n\r\n" + Old + "\r\n")]
+    [InlineData(New + ",\n  " + Old)]
+    [InlineData("# Newest first, and rotated every year in December.\n" + New + "\n" + Old)]
+    public void Keys_on_separate_lines_are_a_list(string keys)
+    {
+        var seal = AccountSeal.Of(keys)!;
+
+        Assert.Equal("hash", seal.Open(7, AccountSeal.Of(Old)!.Seal(7, "hash")));
+        Assert.Equal("hash", AccountSeal.Of(New)!.Open(7, seal.Seal(7, "hash")));
+    }
+
+    /// <summary>The ids are those that dd1dfa4 derives from the whole text.</summary>
+    [Theory]
+    [InlineData("aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa\nbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbb\n", "c18f0245")]
+    [InlineData("aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa\nwrapped==\n", "e60ed789")]
+    public void Lines_that_were_read_as_one_key_still_open_what_it_sealed(string keys, string id) => Assert.Contains(id, AccountSeal.Of(keys)!.Ids);
+
+    [Theory]
     [InlineData(null)]
     [InlineData("")]
     [InlineData("too short")]

@@ -8,6 +8,9 @@ public static partial class LayerRules
 {
     private static readonly string[] LayeredProjects = ["PlanetarySurvival.Simulation", "GameServer", "MeshCoordinator", "Gateway"];
 
+    // History, diagnostics and checks at start.
+    private static readonly string[] NeedNoIsolation = ["ContentUsage", "DatabaseReadiness", "OwnerStore", "RadiusCheck", "RevisionMirror", "TransferLog"];
+
     /// <summary>
     /// A node is a project's top-level folder with its subfolders, or a file at its root. A folder is a namespace, so code can only reach it by a using
     /// directive or a qualified name. A type at the root is visible everywhere, so any mention counts.
@@ -41,6 +44,13 @@ public static partial class LayerRules
         where use.Project != "PlanetarySurvival.Storage"
         select new Problem(use.File.Path, use.File.LineAt(use.Index), $"Several projects use {table.Key}: move its SQL to PlanetarySurvival.Storage/Tables.");
 
+    /// <summary>On PostgreSQL, a statement outside a SERIALIZABLE transaction is not ordered against the fences.</summary>
+    public static IEnumerable<Problem> ImplicitTransactions(SourceTree tree) =>
+        from file in tree.CSharp
+        where LayeredProjects.Contains(file.Path.Split('/')[0]) && !NeedNoIsolation.Contains(Path.GetFileNameWithoutExtension(file.Path))
+        from match in ImplicitStatement().Matches(file.Text)
+        select new Problem(file.Path, file.LineAt(match.Index), "Use RunSerializableAsync, ReadRowsAsync or ChangeRowsAsync.");
+
     private static Regex MentionOf(string root, IGrouping<string, SourceFile> node)
     {
         var types = string.Join('|', node.SelectMany(file => TopLevelType().Matches(file.Text)).Select(match => match.Groups[1].Value).Append("(?!)"));
@@ -71,4 +81,7 @@ public static partial class LayerRules
 
     [GeneratedRegex(@"\b(?:FROM|INTO|UPDATE|JOIN)\s+(?:public\.)?(?<table>[a-z_]+)\b(?![.(])")]
     private static partial Regex TableInStatement();
+
+    [GeneratedRegex(@"[dD]atabase\.(Command|CreateCommand|CreateBatch|OpenConnectionAsync)\(")]
+    private static partial Regex ImplicitStatement();
 }
