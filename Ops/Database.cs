@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Npgsql;
+using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.Ops;
 
@@ -7,35 +8,40 @@ namespace PlanetarySurvival.Ops;
 internal sealed class Database(NpgsqlConnectionStringBuilder settings)
 {
     private const string Variable = "ConnectionStrings__world";
-    private const string Example = "'Host=localhost;Database=world;Username=postgres'";
 
     /// <summary>Where it is. The mesh's programs read the same variable.</summary>
     public static Option<string?> Option { get; } = new("--database")
     {
-        Description = $"The connection string, such as {Example}. Defaults to {Variable}, which is safer for passwords.",
+        Description = $"The database, as {DatabaseAddress.Forms}. Defaults to {Variable}, which is safer for passwords.",
     };
 
     public NpgsqlConnectionStringBuilder Settings => settings;
 
     public string Name => settings.Database!;
 
-    public static Database Of(ParseResult parsed)
+    public static Database Of(ParseResult parsed) => Find(parsed) ?? throw Invalid($"it is missing. Expected {DatabaseAddress.Forms}");
+
+    /// <summary>Null if neither the option, the environment nor a local run names one.</summary>
+    public static Database? Find(ParseResult parsed)
     {
-        var words = parsed.GetValue(Option) ?? Environment.GetEnvironmentVariable(Variable);
+        if ((parsed.GetValue(Option) ?? LocalRun.Find(parsed)?.Database ?? Environment.GetEnvironmentVariable(Variable)) is not { } text)
+            return null;
+
         try
         {
             // No pool: a connection that is closed is gone, so that a database can be dropped.
-            var settings = new NpgsqlConnectionStringBuilder(words) { Pooling = false, CommandTimeout = 0 };
-            if (settings is { Host.Length: > 0, Database.Length: > 0 })
-                return new Database(settings);
+            var settings = DatabaseAddress.Parse(text);
+            (settings.Pooling, settings.CommandTimeout) = (false, 0);
+            return settings.Database is { Length: > 0 } ? new Database(settings) : throw Invalid($"it names no database. Expected {DatabaseAddress.Forms}");
         }
-        catch (ArgumentException)
+        catch (FormatException problem)
         {
-            // Said below.
+            throw Invalid(problem.Message);
         }
-
-        throw new CommandException(ExitCode.Usage, $"The connection string is missing or invalid. Use --database {Example}, or set {Variable}.");
     }
+
+    /// <summary>For statements with parameters and transactions. The caller disposes of it.</summary>
+    public NpgsqlDataSource Source() => NpgsqlDataSource.Create(settings);
 
     /// <summary>The one that each server has, to make, rename and drop others.</summary>
     public Database Server => Beside("postgres");
@@ -72,4 +78,6 @@ internal sealed class Database(NpgsqlConnectionStringBuilder settings)
             command.Parameters.Add(new NpgsqlParameter { Value = value });
         return await command.ExecuteScalarAsync(cancellation);
     }
+
+    private static CommandException Invalid(string reason) => new(ExitCode.Usage, $"The database address in --database or {Variable} is invalid: {reason}");
 }

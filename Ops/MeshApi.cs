@@ -1,8 +1,9 @@
 using System.CommandLine;
 using System.Net;
-using System.Net.Http.Headers;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
+using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.Ops;
 
@@ -12,17 +13,17 @@ internal sealed class MeshApi : IDisposable
     // So that neither need stand in a shell's history.
     private const string TokenVariable = "PLANETARY_TOKEN";
     private const string SecretVariable = "PLANETARY_SECRET";
+    private const string DefaultGateway = "http://localhost:8080";
 
     /// <summary>The regions of the largest mesh have 6 MB.</summary>
     private const int AnswerBytesMax = 32 * 1024 * 1024;
 
     private static readonly TimeSpan AnswerTimeMax = TimeSpan.FromSeconds(10);
 
-    private static readonly Option<Uri> Gateway = new("--gateway")
+    private static readonly Option<Uri?> Gateway = new("--gateway")
     {
-        Description = "The gateway's address.",
-        DefaultValueFactory = _ => new Uri("http://localhost:8080"),
-        CustomParser = result => Addresses.Parse(result, "--gateway", "http://localhost:8080"),
+        Description = $"The gateway's address. Defaults to that of the local run, then to {DefaultGateway}.",
+        CustomParser = result => Arguments.Address(result, DefaultGateway),
         Recursive = true,
     };
 
@@ -35,8 +36,8 @@ internal sealed class MeshApi : IDisposable
 
     private static readonly Option<Uri?> Coordinator = new("--coordinator")
     {
-        Description = "Sends the request to this coordinator instead of the gateway, such as http://localhost:8480. This bypasses the audit log.",
-        CustomParser = result => Addresses.Parse(result, "--coordinator", "http://localhost:8480"),
+        Description = "Sends the request to this coordinator instead of the gateway, such as http://localhost:8480.",
+        CustomParser = result => Arguments.Address(result, "http://localhost:8480"),
         Recursive = true,
     };
 
@@ -54,8 +55,11 @@ internal sealed class MeshApi : IDisposable
     private MeshApi(string program, Uri address, string credentials, string? key)
     {
         (_program, _address, _credentials) = (program, address, credentials);
-        if (!string.IsNullOrEmpty(key))
-            _http.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Bearer", key);
+        key = SecretText.OneLine(key);
+        if (key.Any(character => character is < ' ' or > '~'))
+            throw new CommandException(ExitCode.Usage, $"The key or secret has a character that is not printable ASCII. The {program} requires {credentials}.");
+        if (key.Length > 0)
+            _http.DefaultRequestHeaders.TryAddWithoutValidation("Authorization", key.StartsWith("Bearer ", StringComparison.Ordinal) ? key : $"Bearer {key}");
     }
 
     /// <summary>What <see cref="OfGateway"/> reads.</summary>
@@ -71,16 +75,24 @@ internal sealed class MeshApi : IDisposable
     public static MeshApi OfCoordinators(ParseResult parsed) => parsed.GetValue(Coordinator) is { } coordinator
         ? new MeshApi(
             "coordinator", new Uri(coordinator, "/v1/mesh/"), $"the mesh secret: pass it with --secret or in {SecretVariable}",
-            parsed.GetValue(Secret) ?? Environment.GetEnvironmentVariable(SecretVariable))
+            parsed.GetValue(Secret) ?? Environment.GetEnvironmentVariable(SecretVariable) ??
+            (coordinator.IsLoopback ? LocalRun.Find(parsed)?.MeshSecret : null))
         : AtGateway(parsed, "/coordinator/v1/mesh/");
 
     /// <summary>Whether <see cref="OfCoordinators"/> goes through the gateway.</summary>
     public static bool UsesGateway(ParseResult parsed) => parsed.GetValue(Coordinator) is null;
 
+    /// <summary>Whether the command line names a gateway or coordinator on another machine.</summary>
+    public static bool IsRemote(ParseResult parsed) => (parsed.GetValue(Coordinator) ?? parsed.GetValue(Gateway)) is { IsLoopback: false };
+
     /// <summary>What is shown at a path.</summary>
-    public async Task<T> ReadAsync<T>(string path, JsonTypeInfo<T> shape, CancellationToken cancellation)
+    public Task<T> ReadAsync<T>(string path, JsonTypeInfo<T> shape, CancellationToken cancellation) =>
+        AskAsync(HttpMethod.Get, path, null, shape, cancellation);
+
+    /// <summary>Sends a request and returns the response.</summary>
+    public async Task<T> AskAsync<T>(HttpMethod method, string path, HttpContent? content, JsonTypeInfo<T> shape, CancellationToken cancellation)
     {
-        var body = await SendAsync(HttpMethod.Get, path, cancellation);
+        var body = await SendAsync(method, path, content, cancellation);
         try
         {
             return JsonSerializer.Deserialize(body, shape) ?? throw Nonsense("the body is null.");
@@ -92,19 +104,25 @@ internal sealed class MeshApi : IDisposable
     }
 
     /// <summary>Has something done.</summary>
-    public Task DoAsync(HttpMethod method, string path, CancellationToken cancellation) => SendAsync(method, path, cancellation);
+    public Task DoAsync(HttpMethod method, string path, CancellationToken cancellation) => SendAsync(method, path, null, cancellation);
 
     public void Dispose() => _http.Dispose();
 
-    private static MeshApi AtGateway(ParseResult parsed, string path) => new(
-        "gateway", new Uri(parsed.GetRequiredValue(Gateway), path), $"credentials: pass an API key with --token or in {TokenVariable}",
-        parsed.GetValue(Token) ?? Environment.GetEnvironmentVariable(TokenVariable));
+    private static MeshApi AtGateway(ParseResult parsed, string path)
+    {
+        var local = LocalRun.Find(parsed);
+        var address = parsed.GetValue(Gateway) ?? local?.Gateway ?? new Uri(DefaultGateway);
+        var localKey = local is not null && address.IsLoopback && address.Port == local.Gateway.Port ? ApiKey.OfLocalRun(local.MeshSecret).Text : null;
+        return new MeshApi(
+            "gateway", new Uri(address, path), $"credentials: pass an API key with --token or in {TokenVariable}",
+            parsed.GetValue(Token) ?? Environment.GetEnvironmentVariable(TokenVariable) ?? localKey);
+    }
 
-    private async Task<byte[]> SendAsync(HttpMethod method, string path, CancellationToken cancellation)
+    private async Task<byte[]> SendAsync(HttpMethod method, string path, HttpContent? content, CancellationToken cancellation)
     {
         try
         {
-            using var request = new HttpRequestMessage(method, new Uri(_address, path));
+            using var request = new HttpRequestMessage(method, new Uri(_address, path)) { Content = content };
             using var response = await _http.SendAsync(request, cancellation);
             var body = await response.Content.ReadAsByteArrayAsync(cancellation);
             return response.IsSuccessStatusCode ? body : throw new CommandException(ExitCode.Refused, Describe(response, Detail(body)));
@@ -132,6 +150,7 @@ internal sealed class MeshApi : IDisposable
 
     private string Describe(HttpResponseMessage response, string? detail) => response.StatusCode switch
     {
+        HttpStatusCode.Forbidden when detail is null => $"The {_program} at {_address} requires {_credentials}. This command needs a key with a higher role.",
         HttpStatusCode.Unauthorized or HttpStatusCode.Forbidden => $"The {_program} at {_address} requires {_credentials}. {detail}".TrimEnd(),
         _ when detail is not null => detail,
         HttpStatusCode.NotFound => $"The server at {_address} returned 404 Not Found. Check that it is a {_program}.",

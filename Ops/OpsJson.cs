@@ -3,6 +3,7 @@ using System.Text.Json.Serialization;
 using PlanetarySurvival.Ops.Capacity;
 using PlanetarySurvival.Ops.Coordinators;
 using PlanetarySurvival.Ops.Mesh;
+using PlanetarySurvival.Ops.Players;
 using PlanetarySurvival.Ops.Top;
 using PlanetarySurvival.Ops.Traces;
 using PlanetarySurvival.Storage;
@@ -21,6 +22,11 @@ namespace PlanetarySurvival.Ops;
 [JsonSerializable(typeof(TopReport))]
 [JsonSerializable(typeof(IReadOnlyList<Alert>))]
 [JsonSerializable(typeof(Problem))]
+[JsonSerializable(typeof(LocalRun))]
+[JsonSerializable(typeof(ModerationOrder))]
+[JsonSerializable(typeof(KickedReply))]
+[JsonSerializable(typeof(BansReply))]
+[JsonSerializable(typeof(PasswordReply))]
 [JsonSerializable(typeof(IReadOnlyList<ApiKeyRow>))]
 [JsonSerializable(typeof(IReadOnlyList<TransferStep>))]
 [JsonSerializable(typeof(IReadOnlyList<string>))]

@@ -24,7 +24,7 @@ try
     var builder = DistributedApplication.CreateBuilder(LaunchArguments.From(args));
     var launch = builder.AddLaunch();
 
-    var meshSecret = builder.AddGeneratedSecret("mesh-secret", launch);
+    var meshSecret = builder.AddGeneratedSecret("mesh-secret", launch, isOneLine: true);
     var ticketSecret = builder.AddGeneratedSecret("ticket-secret", launch);
     var accountKeys = builder.AddGeneratedSecret("account-keys", launch);
 
@@ -64,6 +64,7 @@ try
     {
         var bots = builder.AddBots<Projects.Bots>("bots", launch.Bots, gateway, gameServers);
 
+        builder.AddRunFile(launch, gateway, world, cache, meshSecret, accountKeys);
         builder.AddWatching(coordinators, gameServers, meshSecret);
         builder.AddSupervision(stopOrder: [bots, [gateway, .. gameServers], coordinators]);
     }

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using PlanetarySurvival.Contracts.Cache;
 using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Storage;
 using Spectre.Console;
 using StackExchange.Redis;
 
@@ -22,33 +23,45 @@ internal static class SayCommand
             if (!Say.IsSayable(result.GetValueOrDefault<string>()))
                 result.AddError($"The announcement must be one line of 1 to {ProtocolLimits.ChatBytesMax} bytes.");
         });
-        var cache = new Option<string?>("--cache") { Description = $"The address of the mesh's Redis. Defaults to {Variable}, then to {Default}." };
-        var command = new Command("say", "Sends an announcement to all players.") { text, cache };
-        command.SetAction(async (parsed, _) =>
+        var cache = new Option<string?>("--cache") { Description = $"The mesh's Redis, as {CacheAddress.Forms}. Defaults to {Variable}, then to {Default}." };
+        return new Command("say", "Sends an announcement to all players.") { text, cache, Database.Option }.Running(errors, async (parsed, cancellation) =>
         {
-            var address = parsed.GetValue(cache) ?? Environment.GetEnvironmentVariable(Variable) ?? Default;
-            var (code, said) = await PublishAsync(address, parsed.GetRequiredValue(text));
-            (code == ExitCode.Success ? output : errors).Profile.Out.Writer.WriteLine(said);
-            return code;
+            var address = Parse(parsed.GetValue(cache) ?? LocalRun.Find(parsed)?.Cache ?? Environment.GetEnvironmentVariable(Variable) ?? Default);
+            var database = Database.Find(parsed);
+            output.Say($"Game servers that received the announcement: {await PublishAsync(address, parsed.GetRequiredValue(text))}.");
+            await Audit.TryNoteAsync(database, "announce", parsed.GetRequiredValue(text), errors, cancellation);
         });
-        return command;
     }
 
-    private static async Task<(int Code, string Said)> PublishAsync(string address, string text)
+    private static ConfigurationOptions Parse(string text)
     {
         try
         {
-            await using var redis = await ConnectionMultiplexer.ConnectAsync(address, options => options.ConnectRetry = 1);
-            var servers = await redis.GetSubscriber().PublishAsync(RedisChannel.Literal(CacheKeys.Announcements), text);
-            return servers > 0
-                ? (ExitCode.Success, $"Game servers that received the announcement: {servers}.")
-                : (ExitCode.Refused, "The announcement was not delivered: no game server is subscribed. Check that --cache is the mesh's Redis.");
+            var address = CacheAddress.Parse(text);
+            address.ConnectRetry = 1;
+            return address;
+        }
+        catch (FormatException problem)
+        {
+            throw new CommandException(ExitCode.Usage, $"The Redis address in --cache or {Variable} is invalid: {problem.Message}");
+        }
+    }
+
+    private static async Task<long> PublishAsync(ConfigurationOptions address, string text)
+    {
+        const string Failed = "The announcement was not delivered";
+        try
+        {
+            await using var redis = await ConnectionMultiplexer.ConnectAsync(address);
+            return await redis.GetSubscriber().PublishAsync(RedisChannel.Literal(CacheKeys.Announcements), text) is > 0 and var servers
+                ? servers
+                : throw new CommandException(ExitCode.Refused, $"{Failed}: no game server is subscribed. Check that --cache is the mesh's Redis.");
         }
         catch (Exception problem) when (problem is RedisException or TimeoutException)
         {
             // Without its secrets, if there are any.
-            var servers = string.Join(", ", ConfigurationOptions.Parse(address).EndPoints.Select(EndPointCollection.ToString));
-            return (ExitCode.Unreachable, $"The announcement was not delivered: Redis at {servers} is unreachable. Set its address with --cache.");
+            var servers = string.Join(", ", address.EndPoints.Select(EndPointCollection.ToString));
+            throw new CommandException(ExitCode.Unreachable, $"{Failed}: Redis at {servers} is unreachable. Check its address and password in --cache.");
         }
     }
 }

@@ -8,11 +8,19 @@ namespace PlanetarySurvival.Ops.Backups;
 internal static class BackupCommands
 {
     private const int KeyLengthMin = 32;
+    private const int KeepDaysMax = 36_500;
+    private const string LostKeysVariable = "Accounts__LostKeys";
 
     private static readonly Option<string> Key = new("--key-file")
     {
         Description = "A file with the passphrase that encrypts backups. To create one: openssl rand -base64 32 > KEYFILE",
         Required = true,
+        CustomParser = Arguments.Path,
+    };
+
+    private static readonly Option<string?> LostKeys = new("--lost-keys")
+    {
+        Description = $"Ids of account keys that the backup needs but that are lost. Those accounts need a password reset. Defaults to {LostKeysVariable}.",
     };
 
     private static readonly Option<string> From = new("--from") { Description = $"The backup location: {BackupPlace.Forms}.", Required = true };
@@ -32,11 +40,13 @@ internal static class BackupCommands
         var keepDays = new Option<int?>("--keep-days")
         {
             Description = "After a successful backup, deletes backups older than this many days. Ignored on CockroachDB. By default all are kept.",
+            CustomParser = result => Arguments.Whole(result, 0, KeepDaysMax),
         };
         var incremental = new Option<bool>("--incremental") { Description = "Backs up only the changes since the last backup. CockroachDB only." };
         yield return Running(
             new Command("backup", "Creates an encrypted backup of the database while the mesh runs.") { to, keepDays, incremental, Key, Database.Option },
-            (parsed, cancellation) => new BackupRun(Database.Of(parsed), ReadKey(parsed), time, Say)
+            (parsed, cancellation) => new BackupRun(
+                    Database.Of(parsed), ReadKey(parsed), time, Say, what => NoteAsync(parsed, "delete backups", what, cancellation))
                 .MakeAsync(parsed.GetRequiredValue(to), parsed.GetValue(keepDays), parsed.GetValue(incremental), cancellation));
 
         yield return Running(new Command("backups", "Lists the backups in a location, oldest first.") { From, Showing.Json }, async (parsed, cancellation) =>
@@ -47,30 +57,35 @@ internal static class BackupCommands
         yield return Running(
             new Command("restore", "Replaces the database with a backup, and keeps the old database under another name. Stop the mesh first.")
             {
-                Name, From, Key, Database.Option,
+                Name, From, Key, AccountKeys.KeysFile, LostKeys, Database.Option,
             },
             async (parsed, cancellation) =>
             {
                 var run = Restore(parsed);
                 var made = await run.RestoreAsync(cancellation);
                 Say($"Restored the backup of {made:u}. The previous database, if there was one, is kept as {run.Former}.");
+                Array.ForEach([.. run.Notices], Say);
+                await NoteAsync(parsed, "restore a backup", $"of {made:u}", cancellation);
             });
 
         var metrics = new Option<string?>("--metrics")
         {
             Description = "Writes the backup's timestamp to this file for the node exporter's textfile collector, such as /var/lib/node_exporter/backup.prom.",
+            CustomParser = Arguments.Path,
         };
         yield return Running(
             new Command("verify", "Verifies a backup by restoring it into a temporary database on the same server.")
             {
-                Name, From, Key, Database.Option, metrics,
+                Name, From, Key, AccountKeys.KeysFile, LostKeys, Database.Option, metrics,
             },
             async (parsed, cancellation) =>
             {
-                var made = await Restore(parsed).VerifyAsync(cancellation);
+                var run = Restore(parsed);
+                var made = await run.VerifyAsync(cancellation);
                 if (parsed.GetValue(metrics) is { } file)
                     await WriteMetricAsync(file, made, cancellation);
                 Say($"The backup of {made:u} can be restored: all integrity checks passed.");
+                Array.ForEach([.. run.Notices], Say);
             });
 
         yield return Running(
@@ -79,12 +94,17 @@ internal static class BackupCommands
             {
                 await Database.Of(parsed).ExecuteAsync(Fences.Raise(known: 0), cancellation);
                 Say("Raised the fencing tokens: earlier region owners can no longer write to the database.");
+                await NoteAsync(parsed, "raise the fencing tokens", "", cancellation);
             });
 
         Command Running(Command command, Func<ParseResult, CancellationToken, Task> act) => command.Running(errors, act);
 
-        RestoreRun Restore(ParseResult parsed) =>
-            new(Database.Of(parsed), parsed.GetRequiredValue(From), parsed.GetValue(Name), ReadKey(parsed), time.GetUtcNow());
+        RestoreRun Restore(ParseResult parsed) => new(
+            Database.Of(parsed), parsed.GetRequiredValue(From), parsed.GetValue(Name)?.Trim(), ReadKey(parsed), time.GetUtcNow(),
+            new AccountKeyCheck(AccountKeys.Find(parsed), parsed.GetValue(LostKeys) ?? Environment.GetEnvironmentVariable(LostKeysVariable)));
+
+        Task NoteAsync(ParseResult parsed, string did, string detail, CancellationToken cancellation) =>
+            Audit.TryNoteAsync(Database.Of(parsed), did, detail, errors, cancellation);
 
         void Say(string what) => output.Say(what);
     }

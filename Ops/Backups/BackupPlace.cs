@@ -1,9 +1,10 @@
 using System.Globalization;
+using System.Text.RegularExpressions;
 
 namespace PlanetarySurvival.Ops.Backups;
 
 /// <summary>Where backups lie. Their names are the times of their making, so the last one is the newest.</summary>
-internal abstract class BackupPlace
+internal abstract partial class BackupPlace
 {
     /// <summary>How a place is written on the command line.</summary>
     public const string Forms = "a folder or s3://BUCKET/PREFIX";
@@ -11,7 +12,11 @@ internal abstract class BackupPlace
     private const string NameFormat = "yyyyMMdd'T'HHmmss'Z.sql.gpg'";
 
     /// <summary>The place that these words name. Nothing is asked of it yet.</summary>
-    public static BackupPlace Parse(string words) => words.Contains("://", StringComparison.Ordinal) ? BucketPlace.Parse(words) : new FolderPlace(words);
+    public static BackupPlace Parse(string words) =>
+        NotAFolder().IsMatch(words) ? BucketPlace.Parse(words.Trim()) : new FolderPlace(Arguments.ExpandHome(words));
+
+    /// <summary>A location without the credentials that it may contain.</summary>
+    public static string Shown(string words) => Credentials().Replace(words, "***");
 
     public static string NameOf(DateTimeOffset time) => time.UtcDateTime.ToString(NameFormat, CultureInfo.InvariantCulture);
 
@@ -41,4 +46,11 @@ internal abstract class BackupPlace
     protected abstract Task<IEnumerable<string>> ListFilesAsync(CancellationToken cancellation);
 
     protected abstract Task DeleteAsync(string name, CancellationToken cancellation);
+
+    // Empty, a URL, or a mistyped one such as s3:/bucket, s3//bucket or host:/path. A drive letter has only one character before its colon.
+    [GeneratedRegex(@"\A\s*\z|://|\A[^/\\]{2,}:/|\A\s*(s3|gs)(:|//)|\A\s*arn:", RegexOptions.IgnoreCase)]
+    private static partial Regex NotAFolder();
+
+    [GeneratedRegex(@"(?<=:/+)[^/?]*:[^?]*(?=@)|(?<=[?&]\w*(KEY|SECRET|TOKEN|CREDENTIALS)\w*=)[^&]*", RegexOptions.IgnoreCase)]
+    private static partial Regex Credentials();
 }

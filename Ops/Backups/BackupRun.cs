@@ -5,7 +5,8 @@ namespace PlanetarySurvival.Ops.Backups;
 /// <param name="passphrase">Encrypts them.</param>
 /// <param name="time">Dates them.</param>
 /// <param name="say">Tells people what was done.</param>
-internal sealed class BackupRun(Database world, string passphrase, TimeProvider time, Action<string> say)
+/// <param name="noteDeletion">Records deleted backups in the audit log.</param>
+internal sealed class BackupRun(Database world, string passphrase, TimeProvider time, Action<string> say, Func<string, Task> noteDeletion)
 {
     /// <summary>Puts a backup into each of these places, whatever becomes of the others, and deletes those from more than so many days ago.</summary>
     public async Task MakeAsync(string[] places, int? keepDays, bool incremental, CancellationToken cancellation)
@@ -24,8 +25,8 @@ internal sealed class BackupRun(Database world, string passphrase, TimeProvider 
         await ForEachAsync(parsed, async place =>
         {
             await place.WriteAsync(name, file, cancellation);
-            if (keepDays is { } days)
-                await place.DeleteOldAsync(now - TimeSpan.FromDays(days), cancellation);
+            if (keepDays is { } days && await place.DeleteOldAsync(now - TimeSpan.FromDays(days), cancellation) is > 0 and var deleted)
+                await noteDeletion($"{deleted} older than {days} days, in {place}");
         });
     }
 
@@ -34,14 +35,15 @@ internal sealed class BackupRun(Database world, string passphrase, TimeProvider 
         var problems = new List<string>();
         foreach (var place in places)
         {
+            var shown = BackupPlace.Shown($"{place}");
             try
             {
                 await write(place);
-                say($"Backed up the database {world.Name} to {place}.");
+                say($"Backed up the database {world.Name} to {shown}.");
             }
             catch (Exception problem) when (CommandException.CodeOf(problem) is not null)
             {
-                problems.Add($"{place}: {problem.Message}");
+                problems.Add($"{shown}: {BackupPlace.Shown(problem.Message)}");
             }
         }
 

@@ -33,8 +33,8 @@ internal sealed class BucketPlace : BackupPlace
 
     public static new BucketPlace Parse(string words) =>
         Uri.TryCreate(words, UriKind.Absolute, out var address) && address is { Scheme: "s3", Host.Length: > 0 }
-            ? new BucketPlace(words, address)
-            : throw new CommandException(ExitCode.Usage, $"'{words}' is not a valid backup location; expected {Forms}.");
+            ? new BucketPlace(Shown(words), address)
+            : throw new CommandException(ExitCode.Usage, $"'{Shown(words)}' is not a valid backup location; expected {Forms}.");
 
     public override string ToString() => _words;
 

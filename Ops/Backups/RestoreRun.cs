@@ -10,12 +10,17 @@ namespace PlanetarySurvival.Ops.Backups;
 /// <param name="name">Which backup; null for the newest.</param>
 /// <param name="passphrase">What it was encrypted with.</param>
 /// <param name="now">For the names of databases.</param>
-internal sealed class RestoreRun(Database world, string place, string? name, string passphrase, DateTimeOffset now)
+/// <param name="keys">Checks the account keys.</param>
+internal sealed class RestoreRun(Database world, string place, string? name, string passphrase, DateTimeOffset now, AccountKeyCheck keys)
 {
+    private readonly List<string> _notices = [];
     private readonly string _now = now.UtcDateTime.ToString("yyyyMMddHHmmssfff", CultureInfo.InvariantCulture);
 
     /// <summary>What the database that was there is called after a restore.</summary>
     public string Former => $"{world.Name}_until_{_now}";
+
+    /// <summary>What the operator should know after a successful run.</summary>
+    public IReadOnlyList<string> Notices => _notices;
 
     /// <summary>Puts a backup in the place of the world's database and returns when that was made.</summary>
     public async Task<DateTimeOffset> RestoreAsync(CancellationToken cancellation)
@@ -23,16 +28,20 @@ internal sealed class RestoreRun(Database world, string place, string? name, str
         if (await world.Server.ReadAsync("SELECT count(*) FROM pg_stat_activity WHERE datname = $1", cancellation, world.Name) is > 0L and var connections)
             throw new CommandException(ExitCode.Refused, $"Stop the mesh first: {connections} connections to the database {world.Name} are open.");
 
-        var isThere = await world.Server.ReadAsync("SELECT count(*) FROM pg_database WHERE datname = $1", cancellation, world.Name) is > 0L;
+        var isThere = await IsThereAsync(cancellation);
         var generation = isThere ? await ReadGenerationAsync(cancellation) : 0;
         return await FillAsync(
-            async restored =>
+            async (restored, made) =>
             {
+                _notices.AddRange(await AccessRules.KeepAsync(isThere ? world : null, restored, made, cancellation));
                 await restored.ExecuteAsync(Fences.Raise(generation), cancellation);
                 await RenameAsync(restored, isThere, cancellation);
             },
             cancellation);
     }
+
+    private async Task<bool> IsThereAsync(CancellationToken cancellation) =>
+        await world.Server.ReadAsync("SELECT count(*) FROM pg_database WHERE datname = $1", cancellation, world.Name) is > 0L;
 
     private async Task RenameAsync(Database restored, bool isThere, CancellationToken cancellation)
     {
@@ -68,10 +77,10 @@ internal sealed class RestoreRun(Database world, string place, string? name, str
     }
 
     /// <summary>Throws if a backup cannot be restored as it was. Returns when it was made.</summary>
-    public Task<DateTimeOffset> VerifyAsync(CancellationToken cancellation) => FillAsync(_ => Task.CompletedTask, cancellation);
+    public Task<DateTimeOffset> VerifyAsync(CancellationToken cancellation) => FillAsync((_, _) => Task.CompletedTask, cancellation);
 
     /// <summary>Makes a database of the backup, and drops it unless it has another name by then.</summary>
-    private async Task<DateTimeOffset> FillAsync(Func<Database, Task> use, CancellationToken cancellation)
+    private async Task<DateTimeOffset> FillAsync(Func<Database, DateTimeOffset, Task> use, CancellationToken cancellation)
     {
         var restored = world.Beside($"{world.Name}_new_{_now}");
         try
@@ -79,7 +88,9 @@ internal sealed class RestoreRun(Database world, string place, string? name, str
             var made = await CockroachBackup.IsForAsync(world.Server, cancellation)
                 ? await new CockroachBackup(world, place, passphrase).RestoreAsync(name, restored, cancellation)
                 : await FillPostgresAsync(restored, cancellation);
-            await use(restored);
+            if (await keys.RunAsync(restored, await IsThereAsync(cancellation) ? world : null, cancellation) is { } notice)
+                _notices.Add(notice);
+            await use(restored, made);
             return made;
         }
         finally
@@ -94,7 +105,7 @@ internal sealed class RestoreRun(Database world, string place, string? name, str
         var names = await shelf.ListAsync(cancellation);
         var chosen = name ?? names.LastOrDefault();
         if (chosen is null || !names.Contains(chosen))
-            throw new CommandException(ExitCode.Refused, $"No backup{(name is null ? "" : $" named {name}")} was found in {place}.");
+            throw new CommandException(ExitCode.Refused, $"No backup{(name is null ? "" : $" named {name}")} was found in {shelf}.");
 
         using var folder = new ScratchFolder();
         var file = folder.File(chosen);

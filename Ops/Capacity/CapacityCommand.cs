@@ -12,9 +12,9 @@ internal static class CapacityCommand
     /// <param name="errors">For what went wrong.</param>
     public static Command Create(IAnsiConsole output, IAnsiConsole errors)
     {
-        var players = Number("--players", 1000, "Peak number of concurrent players.");
-        var perServer = Number("--players-per-server", 40, "Players per game server at which the autoscaler adds a server.");
-        var presence = Number("--presence", 1, "Average players as a fraction of the peak (0 to 1). Affects only the traffic.");
+        var players = Whole("--players", 1000, least: 0, "Peak number of concurrent players.");
+        var perServer = Whole("--players-per-server", 40, least: 1, "Players per game server at which the autoscaler adds a server.");
+        var presence = Number("--presence", 1, "Average players as a fraction of the peak (0 to 1). Affects only the traffic.", most: 1);
         var node = Number("--node-price", 0.34, "Dollars per hour for a node with eight cores and 16 GiB.");
         var storage = Number("--storage-price", 0.08, "Dollars per GiB of storage per month.");
         var traffic = Number("--traffic-price", 0.09, "Dollars per GB sent to players.");
@@ -25,18 +25,18 @@ internal static class CapacityCommand
             players, perServer, presence, node, storage, traffic, balancer, Showing.Json,
         }.Running(errors, (parsed, _) =>
         {
-            var prices = new Prices(Read(node), Read(storage), Read(traffic), Read(balancer));
-            var plan = CapacityPlan.Of((int)Read(players), (int)Read(perServer, least: 1), Read(presence, most: 1), prices);
+            var prices = new Prices(parsed.GetValue(node), parsed.GetValue(storage), parsed.GetValue(traffic), parsed.GetValue(balancer));
+            var plan = CapacityPlan.Of(parsed.GetValue(players), parsed.GetValue(perServer), parsed.GetValue(presence), prices);
             output.Show(parsed, plan, OpsJson.Default.CapacityPlan, shown => TableOf(shown, prices));
             return Task.CompletedTask;
-
-            double Read(Option<double> option, int least = 0, int most = NumberMax) => parsed.GetValue(option) is var value && value >= least && value <= most
-                ? value
-                : throw new CommandException(ExitCode.Usage, $"{option.Name} must be a number from {least} to {most}.");
         });
     }
 
-    private static Option<double> Number(string name, double standard, string what) => new(name) { Description = what, DefaultValueFactory = _ => standard };
+    private static Option<int> Whole(string name, int standard, int least, string what) =>
+        new(name) { Description = what, DefaultValueFactory = _ => standard, CustomParser = result => Arguments.Whole(result, least, NumberMax) };
+
+    private static Option<double> Number(string name, double standard, string what, int most = NumberMax) =>
+        new(name) { Description = what, DefaultValueFactory = _ => standard, CustomParser = result => Arguments.Number(result, most) };
 
     private static Table TableOf(CapacityPlan plan, Prices prices) => Cells.New("Resource", "Amount", "Unit price", "Per month")
         .AddRow("game servers", $"{plan.GameServers}")

@@ -62,10 +62,15 @@ internal static class CoordinatorCommands
         string Drain(ParseResult parsed) => $"servers/{Escaped(parsed, server)}/drain";
 
         Command Doing(Command command, HttpMethod method, Func<ParseResult, string> path, Func<ParseResult, string> done) =>
-            Asking(command, async (coordinator, parsed, cancellation) =>
+            Asking(command.Asking([Database.Option]), async (coordinator, parsed, cancellation) =>
             {
+                var database = MeshApi.UsesGateway(parsed) ? null : Database.Find(parsed);
                 await coordinator.DoAsync(method, path(parsed), cancellation);
                 output.Say(done(parsed));
+
+                // Afterwards, so that a database outage does not delay the change.
+                if (!MeshApi.UsesGateway(parsed))
+                    await Audit.TryNoteAsync(database, $"{method} /coordinator/v1/mesh/{path(parsed)}", "sent to a coordinator", errors, cancellation);
             });
 
         Command Asking(Command command, Func<MeshApi, ParseResult, CancellationToken, Task> act) =>
@@ -87,7 +92,7 @@ internal static class CoordinatorCommands
         return [.. regions.Select(region => closures[region.Id].FirstOrDefault() is { } closed ? region with { Open = false, Closed = closed } : region)];
     }
 
-    private static string Escaped(ParseResult parsed, Argument<string> argument) => Uri.EscapeDataString(parsed.GetRequiredValue(argument));
+    private static string Escaped(ParseResult parsed, Argument<string> argument) => Uri.EscapeDataString(parsed.GetRequiredValue(argument).Trim());
 
     private static string Escaped(ParseResult parsed, Option<string> option) => Uri.EscapeDataString(parsed.GetRequiredValue(option));
 }

@@ -1,6 +1,5 @@
 using System.CommandLine;
 using System.Globalization;
-using Npgsql;
 using PlanetarySurvival.Storage;
 using Spectre.Console;
 
@@ -13,19 +12,34 @@ internal static class KeyCommands
 {
     private const int DaysByDefault = 90;
 
-    private static readonly Argument<string> Id = new("id") { Description = "The key's id, as shown by 'ops key list'." };
+    private static readonly Argument<string> Id = new("id")
+    {
+        Description = "The key's id, as shown by 'ops key list', or the key itself.",
+        CustomParser = result => ApiKey.IdOf(result.Tokens.Single().Value),
+    };
 
     /// <param name="output">For what was found or done.</param>
     /// <param name="errors">For what went wrong.</param>
     public static Command Create(IAnsiConsole output, IAnsiConsole errors)
     {
         var name = new Argument<string>("name") { Description = "The key's owner. The audit log records this name with each action." };
+        name.Validators.Add(result =>
+        {
+            if (!ApiKeyRows.IsName(result.GetValueOrDefault<string>()))
+                result.AddError($"name must {ApiKeyRows.NameRule}.");
+        });
         var role = new Option<OperatorRole>("--role")
         {
             Description = "Service is read-only, Operator also manages players and servers, Admin also manages API keys.",
             Required = true,
+            CustomParser = Arguments.Name<OperatorRole>,
         };
-        var days = new Option<int>("--days") { Description = "The key's lifetime in days.", DefaultValueFactory = _ => DaysByDefault };
+        var days = new Option<int>("--days")
+        {
+            Description = "The key's lifetime in days.",
+            DefaultValueFactory = _ => DaysByDefault,
+            CustomParser = result => Arguments.Whole(result, 1, ApiKeyRows.LifetimeMax.Days),
+        };
         var create = new Command("create", "Creates an API key and prints it once.") { name, role, days, Database.Option };
         var list = new Command("list", "Lists all API keys, without their secrets.") { Database.Option, Showing.Json };
         var rotate = new Command("rotate", "Rotates a key's secret and prints it once. The old secret stays valid for one day.") { Id, Database.Option };
@@ -34,35 +48,32 @@ internal static class KeyCommands
         {
             create.Running(errors, async (parsed, cancellation) =>
             {
-                var lifetime = TimeSpan.FromDays(parsed.GetValue(days));
-                if (lifetime <= TimeSpan.Zero || lifetime > ApiKeyRows.LifetimeMax)
-                    throw new CommandException(ExitCode.Usage, $"--days must be 1 to {ApiKeyRows.LifetimeMax.Days}.");
-
-                await using var database = Open(parsed);
-                output.Say((await ApiKeyRows.CreateAsync(
-                    database, parsed.GetRequiredValue(name), parsed.GetRequiredValue(role), lifetime, cancellation)).Text);
+                var (owner, right, lifetime) = (parsed.GetRequiredValue(name), parsed.GetRequiredValue(role), parsed.GetValue(days));
+                await Database.Of(parsed).NoteAsync("create a key", $"{owner}, {right}, for {lifetime} days", cancellation);
+                await using var database = Database.Of(parsed).Source();
+                output.Say((await ApiKeyRows.CreateAsync(database, owner, right, TimeSpan.FromDays(lifetime), cancellation)).Text);
             }),
             list.Running(errors, async (parsed, cancellation) =>
             {
-                await using var database = Open(parsed);
+                await using var database = Database.Of(parsed).Source();
                 output.Show(parsed, await ApiKeyRows.ListAsync(database, cancellation), OpsJson.Default.IReadOnlyListApiKeyRow, Table);
             }),
             rotate.Running(errors, async (parsed, cancellation) =>
             {
-                await using var database = Open(parsed);
+                await Database.Of(parsed).NoteAsync($"give the key {parsed.GetRequiredValue(Id)} another secret", "", cancellation);
+                await using var database = Database.Of(parsed).Source();
                 output.Say((await ApiKeyRows.RotateAsync(database, parsed.GetRequiredValue(Id), cancellation) ?? throw Unknown(parsed)).Text);
             }),
             remove.Running(errors, async (parsed, cancellation) =>
             {
-                await using var database = Open(parsed);
+                await Database.Of(parsed).NoteAsync($"remove the key {parsed.GetRequiredValue(Id)}", "", cancellation);
+                await using var database = Database.Of(parsed).Source();
                 if (!await ApiKeyRows.RemoveAsync(database, parsed.GetRequiredValue(Id), cancellation))
                     throw Unknown(parsed);
                 output.Say("The API key is revoked.");
             }),
         };
     }
-
-    private static NpgsqlDataSource Open(ParseResult parsed) => NpgsqlDataSource.Create(Database.Of(parsed).Settings);
 
     private static Table Table(IReadOnlyList<ApiKeyRow> keys)
     {

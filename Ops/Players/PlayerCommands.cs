@@ -1,5 +1,4 @@
 using System.CommandLine;
-using Npgsql;
 using PlanetarySurvival.Storage;
 using Spectre.Console;
 
@@ -17,34 +16,36 @@ internal static class PlayerCommands
         var export = new Command("export", "Exports a player's personal data as JSON.") { Name, Database.Option };
         var yes = new Option<bool>("--yes") { Description = "Confirms the deletion, which cannot be undone." };
         var delete = new Command("delete", "Deletes a player's account and personal data.") { Name, yes, Database.Option };
-        yield return new Command("player", "Exports or deletes a player's data.")
+        yield return new Command("player", "Exports or deletes a player's data, or resets the password.")
         {
+            ModerationCommands.ResetPassword(output, errors),
             export.Running(errors, async (parsed, cancellation) =>
             {
-                await using var database = Open(parsed);
+                await using var database = Database.Of(parsed).Source();
                 var player = await FindAsync(parsed, cancellation);
                 var file = await PlayerRows.ReadAsync(database, player, cancellation) ?? throw Unknown(parsed);
                 output.Say((file with { Structures = await BuiltStructures.ReadAsync(database, player, cancellation) }).ToJson());
             }),
             delete.Running(errors, async (parsed, cancellation) =>
             {
-                await using var database = Open(parsed);
+                await using var database = Database.Of(parsed).Source();
                 var player = await FindAsync(parsed, cancellation);
                 if (!parsed.GetValue(yes))
                     throw new CommandException(ExitCode.Usage, "Nothing was deleted. Deletion cannot be undone; pass --yes to confirm it.");
+                await Database.Of(parsed).NoteAsync($"delete the player {player:x16}", "", cancellation);
                 if (!await PlayerRows.TryDeleteAsync(database, player, cancellation))
                     throw new CommandException(ExitCode.Refused, PlayerRows.IsHere);
                 output.Say($"Deleted {parsed.GetRequiredValue(Name)}. The player's structures remain, under the player id {player:x16}.");
             }),
         };
 
-        var keys = new Option<string>("--keys-file") { Description = "A file with the gateways' Accounts:Keys, newest first.", Required = true };
-        yield return new Command("reseal", "Re-encrypts all password hashes with the newest key, so that older keys can be removed.") { keys, Database.Option }
+        const string resealing = "Re-encrypts all password hashes with the newest key, so that older keys can be removed.";
+        yield return new Command("reseal", resealing) { AccountKeys.KeysFile, Database.Option }
             .Running(errors, async (parsed, cancellation) =>
             {
-                var seal = AccountSeal.Of(await File.ReadAllTextAsync(parsed.GetRequiredValue(keys), cancellation))
-                    ?? throw new CommandException(ExitCode.Usage, $"The file given by --keys-file must contain {AccountSeal.Rule}.");
-                await using var database = Open(parsed);
+                var seal = AccountKeys.Find(parsed) ?? throw new CommandException(ExitCode.Usage, "Pass the gateways' Accounts:Keys with --keys-file.");
+                await Database.Of(parsed).NoteAsync("re-encrypt the passwords", $"with the keys {seal.KeyIds}", cancellation);
+                await using var database = Database.Of(parsed).Source();
                 var (count, problems) = await Resealing.RunAsync(database, seal, cancellation);
                 output.Say($"Re-encrypted {count} password hashes.");
                 if (problems.Count > 0)
@@ -52,10 +53,8 @@ internal static class PlayerCommands
             });
     }
 
-    private static NpgsqlDataSource Open(ParseResult parsed) => NpgsqlDataSource.Create(Database.Of(parsed).Settings);
-
     private static async Task<long> FindAsync(ParseResult parsed, CancellationToken cancellation) => (long?)await Database.Of(parsed).ReadAsync(
-        AccountsSql.IdByName, cancellation, parsed.GetRequiredValue(Name).ToLowerInvariant()) ?? throw Unknown(parsed);
+        AccountsSql.IdByName, cancellation, parsed.GetRequiredValue(Name).Trim().ToLowerInvariant()) ?? throw Unknown(parsed);
 
     private static CommandException Unknown(ParseResult parsed) => new(ExitCode.Refused, $"Player {parsed.GetRequiredValue(Name)} does not exist.");
 }

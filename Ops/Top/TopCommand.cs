@@ -21,6 +21,7 @@ internal static class TopCommand
         {
             Description = "The column to sort servers by. Numbers are sorted in descending order.",
             DefaultValueFactory = _ => TopOrder.Busy,
+            CustomParser = Arguments.Name<TopOrder>,
         };
         var once = new Option<bool>("--once") { Description = "Prints once and exits. Implied by --json and by a non-interactive terminal." };
         return new Command("top", "Shows server load, the busiest regions and firing alerts, refreshed every second.") { sort, once, Showing.Json }

@@ -27,8 +27,8 @@ internal static class TraceCommands
                 whose, Database.Option, Showing.Json,
             }.Running(errors, async (parsed, cancellation) =>
             {
-                await using var database = NpgsqlDataSource.Create(Database.Of(parsed).Settings);
-                var steps = await ReadAsync(database, parsed.GetRequiredValue(whose), cancellation);
+                await using var database = Database.Of(parsed).Source();
+                var steps = await ReadAsync(database, parsed.GetRequiredValue(whose).Trim(), cancellation);
                 if (steps.Count == 0)
                     throw new CommandException(ExitCode.Refused, $"No transfer found for {parsed.GetRequiredValue(whose)}. Transfers are kept for 30 days.");
                 output.Show(parsed, steps, OpsJson.Default.IReadOnlyListTransferStep, Table);

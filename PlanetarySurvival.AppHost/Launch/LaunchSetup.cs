@@ -24,6 +24,7 @@ internal static class LaunchSetup
             Bots = Number(configuration, "bots", 24, 0, LocalLaunch.BotsMax),
             Monitoring = Switch(configuration, "monitoring", standard: true) && !Switch(configuration, "no-monitoring", standard: false),
             DataFolder = Path.GetFullPath(configuration["data"] ?? standard),
+            HasDefaultDataFolder = configuration["data"] is null,
             ToolFolder = Path.Combine(standard, "tools"),
             Ports = ports,
             Publishes = builder.ExecutionContext.IsPublishMode,

@@ -24,6 +24,9 @@ internal sealed class LocalLaunch
     /// <summary>Where the world and the logs lie.</summary>
     public required string DataFolder { get; init; }
 
+    /// <summary>Whether <see cref="DataFolder"/> is the checkout's own.</summary>
+    public bool HasDefaultDataFolder { get; init; }
+
     /// <summary>Where programs lie that were fetched for this machine: kept when the world is discarded.</summary>
     public required string ToolFolder { get; init; }
 

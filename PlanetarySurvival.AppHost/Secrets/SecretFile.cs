@@ -1,3 +1,4 @@
+using PlanetarySurvival.ServiceDefaults;
 using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.AppHost.Secrets;
@@ -10,7 +11,7 @@ internal static class SecretFile
         var folder = Path.Combine(dataFolder, "secrets");
         var path = Path.Combine(folder, name);
 
-        if (File.Exists(path) && File.ReadAllText(path) is { Length: > 0 } known)
+        if (File.Exists(path) && SecretText.Trim(File.ReadAllText(path)) is { Length: > 0 } known)
             return known;
 
         if (OperatingSystem.IsWindows())

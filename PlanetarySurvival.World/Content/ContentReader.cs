@@ -45,9 +45,9 @@ internal sealed class ContentReader
 
     public static GameContent ReadStandard()
     {
-        using var text = typeof(ContentReader).Assembly.GetManifestResourceStream("items.json")!;
-        using var document = JsonDocument.Parse(text);
-        return new ContentReader().Read(document.RootElement);
+        // A byte order mark selects the encoding, as it does for "ops content check".
+        using var text = new StreamReader(typeof(ContentReader).Assembly.GetManifestResourceStream("items.json")!);
+        return Read(text.ReadToEnd());
     }
 
     public static GameContent Read(string json)

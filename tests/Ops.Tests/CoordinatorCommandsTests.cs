@@ -4,13 +4,15 @@ namespace PlanetarySurvival.Ops.Tests;
 
 public class CoordinatorCommandsTests
 {
+    private const string NotAudited = "Warning: this change is not in the audit log. No database is set; pass --database.\n";
+
     [Fact]
     public async Task A_server_is_drained_with_the_secret_and_undrained()
     {
         await using var coordinator = new CannedServer("HTTP/1.1 204 No Content\r\nConnection: close\r\n\r\n");
 
         var (code, output, errors) = await RunAsync("drain", "game-server-1", "--coordinator", coordinator.Address, "--secret", "a long secret");
-        Assert.Equal((0, ""), (code, errors));
+        Assert.Equal((0, NotAudited), (code, errors));
         Assert.StartsWith("game-server-1 is draining.", output);
         Assert.StartsWith("PUT /v1/mesh/servers/game-server-1/drain HTTP/1.1", coordinator.Asked);
         Assert.Contains("Authorization: Bearer a long secret", coordinator.Asked);
@@ -35,7 +37,7 @@ public class CoordinatorCommandsTests
         await using var coordinator = new CannedServer("HTTP/1.1 204 No Content\r\nConnection: close\r\n\r\n");
 
         var (code, output, errors) = await RunAsync("forfeit", "0:-1,3,0", "--by", "ada & co", "--coordinator", coordinator.Address);
-        Assert.Equal((0, ""), (code, errors));
+        Assert.Equal((0, NotAudited), (code, errors));
         Assert.StartsWith("Region 0:-1,3,0 will open", output);
         Assert.StartsWith("PUT /v1/mesh/regions/0%3A-1%2C3%2C0/forfeit?by=ada%20%26%20co HTTP/1.1", coordinator.Asked);
     }

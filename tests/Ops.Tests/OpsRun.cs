@@ -22,7 +22,16 @@ internal sealed record OpsRun(int Code, string Output, string Errors)
         return new OpsRun(code, output.ToString(), errors.ToString());
     }
 
-    private static IAnsiConsole Terminal(TextWriter writer)
+    /// <summary>The whole program, writing to what it takes for a pipe.</summary>
+    public static async Task<OpsRun> OfProgramAsync(params string[] args)
+    {
+        using var output = new StringWriter();
+        using var errors = new StringWriter();
+        var code = await OpsCommand.RunAsync(args, Terminal(output, width: 80), Terminal(errors));
+        return new OpsRun(code, output.ToString(), errors.ToString());
+    }
+
+    private static IAnsiConsole Terminal(TextWriter writer, int width = 1000)
     {
         var console = AnsiConsole.Create(new AnsiConsoleSettings
         {
@@ -30,7 +39,7 @@ internal sealed record OpsRun(int Code, string Output, string Errors)
             Interactive = InteractionSupport.No,
             Out = new AnsiConsoleOutput(writer),
         });
-        console.Profile.Width = 1000;
+        console.Profile.Width = width;
         return console;
     }
 }

@@ -134,7 +134,7 @@ public sealed class BackupCommandsTests(BackedUpWorld world) : IClassFixture<Bac
         await AssertAsync(3, "no Planetary Survival tables", "backup", "--database", empty, "--to", place);
         await AssertAsync(3, "does not exist", "backup", "--database", $"{database};Database=nowhere", "--to", place);
         await AssertAsync(2, "127.0.0.1:1", "backup", "--database", "Host=127.0.0.1;Port=1;Database=world;Username=x", "--to", place);
-        await AssertAsync(1, "--database 'Host=", "backup", "--database", "here", "--to", place);
+        await AssertAsync(1, "--database or ConnectionStrings__world is invalid", "backup", "--database", "here", "--to", place);
         await AssertAsync(3, "No backup was found", "verify", "--database", database, "--from", place);
 
         async Task AssertAsync(int code, string said, params string[] args)

@@ -1,0 +1,100 @@
+using System.CommandLine;
+using System.Text.Json.Nodes;
+using Npgsql;
+using PlanetarySurvival.GameServer.Storage;
+using PlanetarySurvival.Storage;
+using PlanetarySurvival.World.Content;
+using Spectre.Console;
+
+namespace PlanetarySurvival.Ops.Content;
+
+/// <summary><c>ops content check</c>: validates <c>items.json</c> and compares it with a stored world. It changes nothing.</summary>
+internal static class ContentCommands
+{
+    private const int FileBytesMax = 1024 * 1024;
+
+    /// <param name="output">For the findings.</param>
+    /// <param name="errors">For what went wrong.</param>
+    public static Command Create(IAnsiConsole output, IAnsiConsole errors)
+    {
+        var file = new Argument<string>("file") { Description = "The content file, in the format of items.json.", CustomParser = Arguments.Path };
+        var check = new Command("check", "Validates a content file, and says what it would do to an existing world.") { file, Database.Option };
+        return new Command("content", "Checks the definitions of items, recipes, technologies and structures.")
+        {
+            check.Running(errors, async (parsed, cancellation) =>
+            {
+                var path = parsed.GetRequiredValue(file);
+                var (json, content) = await ReadAsync(path, cancellation);
+                output.Say(
+                    $"{path} is valid: {content.Items.Count} items, {content.Recipes.Count} recipes, {content.Technologies.Count} technologies " +
+                    $"and {content.Structures.Count} structures.");
+                foreach (var change in Redefined(JsonNode.Parse(json)!))
+                    output.Say($"Differs from this build, and applies to what players already have: {change}.");
+
+                if (Database.Find(parsed) is { } database)
+                    await CompareAsync(database, content, output, cancellation);
+                else
+                    output.Say("It was not compared with a world; pass --database for that.");
+            }),
+        };
+    }
+
+    private static async Task<(string Json, GameContent Content)> ReadAsync(string path, CancellationToken cancellation)
+    {
+        if (new FileInfo(path) is { Exists: true, Length: > FileBytesMax })
+            throw new CommandException(ExitCode.Refused, $"{path} is larger than {FileBytesMax} bytes.");
+
+        var json = await File.ReadAllTextAsync(path, cancellation);
+        try
+        {
+            return (json, GameContent.Parse(json));
+        }
+        catch (FormatException problem)
+        {
+            throw new CommandException(ExitCode.Refused, $"{path} is invalid. {problem.Message}", problem);
+        }
+    }
+
+    // A world records only numbers and names, so the other fields are compared with the content of this build.
+    private static IEnumerable<string> Redefined(JsonNode file)
+    {
+        using var text = new StreamReader(typeof(GameContent).Assembly.GetManifestResourceStream("items.json")!);
+        var before = Entries(JsonNode.Parse(text.ReadToEnd())!);
+        return
+            from entry in Entries(file)
+            let old = before.GetValueOrDefault(entry.Key)
+            where old is not null
+            from field in old.Select(pair => pair.Key).Union(entry.Value.Select(pair => pair.Key))
+            where field is not ("number" or "name") && !JsonNode.DeepEquals(old[field], entry.Value[field])
+            select $"{field} of {entry.Key} changes from {old[field]?.ToJsonString() ?? "none"} to {entry.Value[field]?.ToJsonString() ?? "none"}";
+
+        static Dictionary<string, JsonObject> Entries(JsonNode root) => root.AsObject().SelectMany(part => part.Value is JsonArray list
+            ? list.Select(entry => ($"'{entry!["name"]}' in {part.Key}", entry.AsObject()))
+            : [(part.Key, part.Value!.AsObject())]).ToDictionary();
+    }
+
+    private static async Task CompareAsync(Database world, GameContent content, IAnsiConsole output, CancellationToken cancellation)
+    {
+        await using var database = world.Source();
+        ContentChange change;
+        try
+        {
+            change = await database.RunSerializableAsync((connection, token) => ContentChange.ReadAsync(connection, content, token), cancellation);
+        }
+        catch (PostgresException problem) when (problem.SqlState == PostgresErrorCodes.UndefinedTable)
+        {
+            // A world from dd1dfa4 has recorded no names.
+            change = new ContentChange(content, []);
+        }
+
+        string[] conflicts = [.. change.Conflicts(), .. await change.FindMissingAsync(database, cancellation)];
+        if (conflicts.Length > 0)
+            throw new CommandException(ExitCode.Refused, string.Join('\n', [$"Game servers would not start on the database {world.Name}:", .. conflicts]));
+
+        foreach (var (id, name) in change.Added)
+            output.Say($"Adds {id} '{name}'.");
+        foreach (var (id, name) in change.Removed)
+            output.Say($"Removes {id} '{name}', which nothing in the database uses.");
+        output.Say($"Game servers would start on the database {world.Name}.");
+    }
+}
