@@ -26,6 +26,11 @@ internal static class AspireSetup
             return;
         }
 
+        // The dashboard inherits these. With HTTP_PROXY alone it would ask the proxy for the resources, and stay empty.
+        var direct = WithLoopback(Environment.GetEnvironmentVariable("no_proxy"), Environment.GetEnvironmentVariable("NO_PROXY"));
+        Environment.SetEnvironmentVariable("no_proxy", direct);
+        Environment.SetEnvironmentVariable("NO_PROXY", direct);
+
         configuration["Logging:LogLevel:Default"] ??= nameof(LogLevel.Warning);
         configuration["ASPNETCORE_URLS"] = launch.Dashboard.ToString();
         configuration["ASPIRE_DASHBOARD_OTLP_ENDPOINT_URL"] = $"http://localhost:{launch.Ports.TakeOrMove("dashboard", "otlp-grpc", OtlpGrpcPort)}";
@@ -42,6 +47,10 @@ internal static class AspireSetup
         // The default of 30 s could end during the ordered stop, and leave no time to clean up after it.
         builder.Services.Configure<HostOptions>(host => host.ShutdownTimeout = TimeSpan.FromMinutes(3));
     }
+
+    /// <summary>Merges lists of hosts that bypass the proxy, and adds this machine.</summary>
+    public static string WithLoopback(params string?[] lists) => lists.Contains("*") ? "*" : string.Join(
+        ',', $"{string.Join(',', lists)},localhost,127.0.0.1".Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries).Distinct());
 
     /// <summary>
     /// Adds a hosted service that starts before the orchestrator and stops after it. Others would start only when the last resource has, since the

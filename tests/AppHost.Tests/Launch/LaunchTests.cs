@@ -20,6 +20,13 @@ public sealed class LaunchTests
     public void What_is_not_understood_is_said(string argument) =>
         Assert.Contains(argument, Assert.Throws<DistributedApplicationException>(() => LaunchArguments.From([argument])).Message, StringComparison.Ordinal);
 
+    [Theory]
+    [InlineData(null, "localhost,127.0.0.1")]
+    [InlineData(".corp, localhost", ".corp,localhost,127.0.0.1")]
+    [InlineData("*", "*")]
+    public void This_machine_is_added_to_the_hosts_that_bypass_a_proxy(string? configured, string expected) =>
+        Assert.Equal(expected, AspireSetup.WithLoopback(null, configured));
+
     [Fact]
     public void A_secret_is_drawn_once_and_is_the_owners_alone()
     {
