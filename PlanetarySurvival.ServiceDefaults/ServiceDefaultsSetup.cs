@@ -17,7 +17,7 @@ public static class ServiceDefaultsSetup
 
         ProcessSession.BeginIfConfigured();
         LoopbackBypass.Install();
-        Durations.UseForSettings();
+        DurationSettings.Install(builder.Configuration);
         builder.AddSecretFiles();
         builder.AddEndpointOptions();
         builder.AddLogs();

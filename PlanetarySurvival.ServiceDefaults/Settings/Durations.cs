@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Globalization;
 using System.Text.RegularExpressions;
 
@@ -49,9 +48,6 @@ public static partial class Durations
         return sum;
     }
 
-    /// <summary>Makes the configuration binder of this process use <see cref="Parse"/>.</summary>
-    internal static void UseForSettings() => TypeDescriptor.AddAttributes(typeof(TimeSpan), new TypeConverterAttribute(typeof(Converter)));
-
     private static double Number(string text) => double.Parse(text, CultureInfo.InvariantCulture);
 
     [GeneratedRegex(@"\A(?:([0-9]{1,6})[.:])?([0-9]{1,4}):([0-5]?[0-9]):([0-5]?[0-9](?:\.[0-9]{1,7})?)\z")]
@@ -59,10 +55,4 @@ public static partial class Durations
 
     [GeneratedRegex(@"\A(?:([0-9]{1,5}(?:\.[0-9]{1,7})?) *([A-Za-z]+) *){1,4}\z")]
     private static partial Regex WithUnits();
-
-    private sealed class Converter : TimeSpanConverter
-    {
-        public override object? ConvertFrom(ITypeDescriptorContext? context, CultureInfo? culture, object value) =>
-            value is string text ? Parse(text) ?? throw new FormatException($"Expected {Forms}.") : base.ConvertFrom(context, culture, value);
-    }
 }

@@ -42,7 +42,7 @@ public sealed class TypedSettingsTests(GatewayFixture fixture)
     [InlineData("ConnectionStrings__world", "postgresql://ada:hunter2@127.0.0.1/world?ssl_mod=1", "ConnectionStrings:world is invalid: the parameter ssl_mod")]
     [InlineData("ConnectionStrings__cache", "default:hunter2@127.0.0.1", "ConnectionStrings:cache is invalid")]
     [InlineData("Mesh__Secret", "hunter2-with-ümlauts", "Mesh:Secret must be at least 16 printable ASCII")]
-    [InlineData("Jwt__Lifetime", "15:00", "'Jwt:Lifetime' to type 'System.TimeSpan'. Expected a duration with a unit")]
+    [InlineData("Jwt__Lifetime", "15 months", "'Jwt:Lifetime' to type 'System.TimeSpan'. Expected a duration with a unit")]
     [InlineData("Gateway__TrustedProxies", "10.0.0.0/8, 10.1", "Gateway:TrustedProxies contains '10.1'")]
     public async Task An_invalid_setting_is_named_without_a_secret_or_a_stack_trace(string name, string value, string reason)
     {
@@ -51,6 +51,14 @@ public sealed class TypedSettingsTests(GatewayFixture fixture)
         Assert.Contains(reason, output, StringComparison.Ordinal);
         Assert.DoesNotContain("hunter2", output, StringComparison.Ordinal);
         Assert.DoesNotContain("   at ", output, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task An_ambiguous_duration_keeps_its_released_meaning_and_is_named()
+    {
+        await using var gateway = await StartAsync(new() { ["Jwt__KeyAgeMax"] = "31" });
+
+        Assert.Contains("the duration '31' in Jwt:KeyAgeMax is ambiguous, and is read as 744 hours", gateway.Output, StringComparison.Ordinal);
     }
 
     [Fact]
