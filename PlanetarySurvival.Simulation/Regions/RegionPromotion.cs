@@ -25,10 +25,7 @@ internal sealed class RegionPromotion(ServerWorld world, RegionLoading loading, 
         // A sealed state of an older epoch than the last: the owner that it was handed over to has died since.
         var onPurpose = replica.Sealed && replica.Epoch + 1 == region.Epoch;
         foreach (var record in replica.Players.Values)
-        {
-            if (Promote(region, record, onPurpose, replica.IsOurs) is { } player)
-                sessions.Arrived(player);
-        }
+            Promote(region, record, onPurpose, replica.IsOurs);
 
         foreach (var (id, intent) in replica.Intents)
         {
@@ -37,15 +34,19 @@ internal sealed class RegionPromotion(ServerWorld world, RegionLoading loading, 
         }
 
         region.Transfers.FreezeLeavingDrops();
+
+        // Clients attach last: a player that is not frozen yet would adopt the session of a newer login, and then be shown to it.
+        foreach (var player in region.Players)
+            sessions.Arrived(player);
     }
 
-    private Player? Promote(OwnedRegion region, in PlayerRecord record, bool onPurpose, bool isOurs)
+    private void Promote(OwnedRegion region, in PlayerRecord record, bool onPurpose, bool isOurs)
     {
         // The same player can be here already, from a transfer that the former owner did not live to hear of: the higher epoch is the player.
         if (world.Players.TryGetValue(record.Id, out var present))
         {
             if (present.Epoch > record.Epoch)
-                return null;
+                return;
             world.Remove(present);
         }
 
@@ -61,6 +62,5 @@ internal sealed class RegionPromotion(ServerWorld world, RegionLoading loading, 
         player.LossCounted |= isLost;
         player.ArrivalUnconfirmed = onPurpose && !isOurs;
         world.Restore(player);
-        return player;
     }
 }

@@ -213,6 +213,27 @@ public sealed class TransferRulesTests
         }
     }
 
+    /// <summary>The new login is waiting at the replica of the source when that is promoted.</summary>
+    [Fact]
+    public void A_new_login_is_not_shown_the_frozen_copy_that_a_promoted_replica_inherits()
+    {
+        _held.UnionWith(_mesh.Servers.Keys.Select(server => (PeerFrameKind.TransferQuestion, (string?)server, (string?)null)));
+        _held.Add((PeerFrameKind.TransferCommit, _source, null));
+        var leaving = _mesh.Servers[_source].Simulation.World.Players[_client.Id];
+        var heir = _mesh.Regions.Single(view => view.Region == leaving.Region.Id).Backup!;
+        Assert.NotEqual(_target, heir);
+        RunUntilSent(PeerFrameKind.TransferCommit, _source);
+        var replica = _mesh.Servers[heir].Simulation;
+        var ticket = new Ticket(leaving.Id, leaving.Session + 1, DateTimeOffset.MaxValue, Guid.Empty, default, Standby: true, heir, leaving.Name);
+
+        replica.ClientConnected(1000, ticket, ConnectReason.Standby);
+        _mesh.Kill(_source);
+        _mesh.Run(60);
+
+        var frozen = replica.World.Players[_client.Id];
+        Assert.Equal((true, 1000, false), (frozen.IsFrozen, frozen.Client?.Connection, frozen.Client?.Welcomed));
+    }
+
     private static TransferId Id(byte[] frame)
     {
         var reader = new WireReader(frame.AsSpan(1));
