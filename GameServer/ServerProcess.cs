@@ -1,3 +1,4 @@
+using PlanetarySurvival.GameServer.Mesh;
 using PlanetarySurvival.GameServer.Runtime;
 using PlanetarySurvival.ServiceDefaults;
 using PlanetarySurvival.Storage;
@@ -13,6 +14,9 @@ internal static class ServerProcess
     /// <summary>A tick failed.</summary>
     public const int TickFailed = 70;
 
+    /// <summary>The coordinators no longer accept this incarnation. A restart helps.</summary>
+    public const int Retired = 75;
+
     private const string Name = "game server";
 
     /// <summary>Builds, runs, and returns the exit code.</summary>
@@ -23,9 +27,10 @@ internal static class ServerProcess
 
         var ticks = app.Services.GetRequiredService<TickLoop>();
         var gate = app.Services.GetRequiredService<MigrationGate>();
+        var mesh = app.Services.GetRequiredService<MeshLink>();
         await app.WaitForShutdownAsync();
         await ServiceStart.ReportAsync(Name, gate.Conflicts);
-        var code = gate.Conflicts.Count > 0 ? ServiceStart.Refused : ticks.Failure is null ? Stopped : TickFailed;
+        var code = gate.Conflicts.Count > 0 ? ServiceStart.Refused : ticks.Failure is not null ? TickFailed : mesh.IsRetired ? Retired : Stopped;
         await app.DisposeAsync();
         return code;
     }

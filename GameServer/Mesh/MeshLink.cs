@@ -18,7 +18,7 @@ internal sealed partial class MeshLink(
     ServerIdentity identity, IOptions<MeshOptions> mesh, IOptions<EndpointOptions> endpoints, IOptions<SimulationOptions> options,
     Simulation.Simulation simulation, TickLoop ticks, TickMeter meter, CoordinatorChannels coordinators, MeshInbox inbox,
         RegionReleases releases, AwaitedRegions awaited,
-    ProcessLoad load, ILogger<MeshLink> logger) : BackgroundService
+    ProcessLoad load, IHostApplicationLifetime lifetime, ILogger<MeshLink> logger) : BackgroundService
 {
     /// <summary>Between two heartbeats.</summary>
     public static readonly TimeSpan HeartbeatInterval = TimeSpan.FromMilliseconds(100);
@@ -43,11 +43,15 @@ internal sealed partial class MeshLink(
     private volatile bool _registered;
     private volatile bool _draining;
     private volatile bool _leaving;
+    private volatile bool _retired;
     private volatile bool _mapUnreadable;
     private long _lastAnswer;
 
     /// <summary>Whether a leader knows this incarnation.</summary>
     public bool IsRegistered => _registered;
+
+    /// <summary>Whether the coordinators refuse this incarnation for good. The process then stops.</summary>
+    public bool IsRetired => _retired;
 
     /// <summary>When a leader last answered, in clock microseconds; 0 if none did.</summary>
     public long LastAnswerMicroseconds => Volatile.Read(ref _lastAnswer);
@@ -132,6 +136,14 @@ internal sealed partial class MeshLink(
         {
             _registered = true;
             Log.Registered(logger, identity.Name, identity.Incarnation, coordinator.Address);
+            return;
+        }
+
+        if (reply is { Retired: true })
+        {
+            _leaving = _retired = true;
+            Log.Retired(logger, identity.Incarnation, identity.Name);
+            lifetime.StopApplication();
             return;
         }
 
@@ -348,5 +360,9 @@ internal sealed partial class MeshLink(
 
         [LoggerMessage(2143, LogLevel.Debug, "A request to the coordinator at {Address} failed: {Status}.")]
         public static partial void NoAnswer(ILogger logger, string address, StatusCode status);
+
+        [LoggerMessage(2144, LogLevel.Error, "Incarnation {Incarnation} was replaced or reported dead, so this process exits and must be restarted. " +
+            "If this recurs, check that only one process is named {Server} and that each start has a new Mesh:Incarnation.")]
+        public static partial void Retired(ILogger logger, Guid incarnation, string server);
     }
 }

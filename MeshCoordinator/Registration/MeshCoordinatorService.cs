@@ -39,11 +39,12 @@ internal sealed partial class MeshCoordinatorService(
             return new Wire.RegisterReply { Ok = true, Leadership = leaderships.Current() };
         }
 
-        var problem = state.Retired.Contains(holder.Incarnation)
+        var isRetired = state.Retired.Contains(holder.Incarnation);
+        var problem = isRetired
             ? $"This incarnation of {holder.Server} was replaced, has left, or was reported dead. Restart the server to get a new incarnation."
             : $"The mesh has reached its limit of {state.Servers.Count} servers.";
         Log.Refused(logger, holder.Server, holder.Incarnation, problem);
-        return new Wire.RegisterReply { Problem = problem, Leadership = leaderships.Current() };
+        return new Wire.RegisterReply { Problem = problem, Retired = isRetired, Leadership = leaderships.Current() };
     }
 
     public override async Task<Wire.HeartbeatReply> Heartbeat(Wire.HeartbeatRequest request, ServerCallContext context)

@@ -45,6 +45,19 @@ public sealed class MeshLinkTests(WorldDatabase world) : IClassFixture<WorldData
     }
 
     [Fact]
+    public async Task A_server_whose_incarnation_was_replaced_stops_so_that_it_is_restarted()
+    {
+        await using var coordinator = await OneHandCoordinator.StartAsync();
+        await using var server = await StartAsync(coordinator.Address);
+        await Wait.UntilAsync(() => coordinator.HeartbeatCount > 0, "a heartbeat");
+
+        (coordinator.Retires, coordinator.Forgets) = (true, true);
+
+        await Wait.UntilAsync(() => server.Lifetime.ApplicationStopping.IsCancellationRequested, "the stop");
+        Assert.True(server.Get<MeshLink>().IsRetired);
+    }
+
+    [Fact]
     public async Task The_leader_is_found_by_the_hint_of_another_coordinator_and_again_when_it_changes()
     {
         await using var a = await OneHandCoordinator.StartAsync();

@@ -34,6 +34,9 @@ internal sealed class OneHandCoordinator : Wire.MeshCoordinator.MeshCoordinatorB
 
     public volatile bool Forgets;
 
+    /// <summary>Refuses registrations for good.</summary>
+    public volatile bool Retires;
+
     /// <summary>How long each call waits before it is served.</summary>
     public TimeSpan Delay { get; set; }
 
@@ -100,6 +103,9 @@ internal sealed class OneHandCoordinator : Wire.MeshCoordinator.MeshCoordinatorB
     {
         lock (_lock)
         {
+            if (Retires)
+                return Task.FromResult(new Wire.RegisterReply { Problem = "replaced", Retired = true, Leadership = Leadership() });
+
             if (Leads)
             {
                 Registrations++;

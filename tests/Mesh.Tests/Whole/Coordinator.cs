@@ -65,7 +65,7 @@ internal sealed class Coordinator : Process
     public MeshState Known => _log.Applied;
 
     /// <summary>A game server wants to be known.</summary>
-    public void Register(Holder holder, int playersMax, Action<bool, int?> answer)
+    public void Register(Holder holder, int playersMax, Action<(bool Ok, bool IsRetired, int? Leader)> answer)
     {
         var replaced = default(ServerCounters);
         var leads = _desk.TryLead((state, memory, _) =>
@@ -75,13 +75,14 @@ internal sealed class Coordinator : Process
         });
         if (!leads)
         {
-            answer(false, _log.LeaderIndex);
+            answer((false, false, _log.LeaderIndex));
             return;
         }
 
         var addresses = new ServerAddresses("127.0.0.1", 7777, "https://127.0.0.1:9190", "http://127.0.0.1:8180");
         var command = new MeshCommand.Register(holder, addresses, (uint)playersMax, 0, replaced);
-        _log.Propose([command], ok => answer(ok && _log.Applied.IsLive(holder.Incarnation), _log.LeaderIndex));
+        _log.Propose(
+            [command], ok => answer((ok && _log.Applied.IsLive(holder.Incarnation), ok && _log.Applied.Retired.Contains(holder.Incarnation), _log.LeaderIndex)));
     }
 
     /// <summary>A heartbeat. The map is null if the asker has it already; the whole answer, if this coordinator does not lead.</summary>

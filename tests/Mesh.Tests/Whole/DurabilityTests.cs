@@ -166,6 +166,22 @@ public sealed class DurabilityTests
         Assert.Equal(losesItsDisk, mesh.Observer.IsForfeited);
     }
 
+    /// <summary>A process ended while its registration was in flight, and the request arrives after that of its successor.</summary>
+    [Fact]
+    public void A_server_that_a_late_registration_replaces_is_restarted()
+    {
+        var mesh = new WholeMesh(1);
+        var replaced = Guid.Empty;
+
+        Assert.Null(mesh.Run(4 * Second, _ =>
+        {
+            var owner = PlayedRegion(mesh).Owner;
+            replaced = mesh.Servers[owner.Server].Incarnation;
+            mesh.Leader!.Register(owner with { Incarnation = new IncarnationId(mesh.Time.Id()) }, playersMax: 50, _ => { });
+        }));
+        Assert.DoesNotContain(mesh.Servers.Values, server => server.Incarnation == replaced);
+    }
+
     /// <summary>The replica misses the map that replaces it, and is the only server left when the owner crashes.</summary>
     [Theory]
     [InlineData(Rule.None)]

@@ -27,6 +27,15 @@ internal sealed partial class GameServerProcess
         Await(() => !Departure.IsListedAsReady(Map, Name), (long)Departure.AnnouncingMax.TotalMicroseconds, Drain);
     });
 
+    private void ExitAsRetired()
+    {
+        if (IsTerminating)
+            return;
+
+        Terminate();
+        _mesh.Restart(this, Timeline.Second, isReported: true);
+    }
+
     private void Drain() => Await(() => !Departure.IsAboutToBeRelieved(Map, Status, Name, Incarnation), DrainingMax, () =>
     {
         _simulation.BeginStop(StopPhase.Closing);

@@ -287,10 +287,16 @@ internal sealed partial class GameServerProcess : Process
     private void Register()
     {
         var holder = new Holder(Name, new IncarnationId(Incarnation));
-        Call<(bool Ok, int? Leader)>(
-            (coordinator, answer) => coordinator.Register(holder, World.Options.PlayersPerServerMax, (ok, leader) => answer((ok, leader))),
+        Call<(bool Ok, bool IsRetired, int? Leader)>(
+            (coordinator, answer) => coordinator.Register(holder, World.Options.PlayersPerServerMax, answer),
             (asked, reply) =>
             {
+                if (reply is { IsRetired: true })
+                {
+                    ExitAsRetired();
+                    return;
+                }
+
                 _isRegistered |= reply is { Ok: true };
                 if (!_isRegistered)
                     TurnFrom(asked, reply?.Leader);

@@ -163,7 +163,7 @@ public sealed class CoordinatorProcessTests(ITestOutputHelper output)
 
         var again = await new FakeGameServer(cluster, "game-server-0").StartAsync();
         await Wait.UntilAsync(() => again.HoldsItsRegions, "the new start holds a region");
-        Assert.False((await servers[0].RegisterAsync()).Ok);
+        Assert.True(await servers[0].RegisterAsync() is { Ok: false, Retired: true });
         await StopAsync([again, .. servers[1..]]);
     }
 
