@@ -7,7 +7,7 @@ using PlanetarySurvival.Gateway.Tickets;
 namespace PlanetarySurvival.Gateway.Routes;
 
 /// <summary>Which game server a request is for: the one that it names, or the owner of the region or the player that it names.</summary>
-internal sealed class ServerChoice(MeshBoard board, AccountStore accounts, TicketOffice tickets)
+internal sealed class ServerChoice(MeshBoard board, AccountStore accounts, Whereabouts whereabouts)
 {
     /// <summary>The name of the server, null if any will do; or why there is none.</summary>
     public async Task<(string? Server, IResult? Problem)> FindAsync(HttpContext context)
@@ -25,7 +25,7 @@ internal sealed class ServerChoice(MeshBoard board, AccountStore accounts, Ticke
         if (await accounts.FindPlayerAsync(name, context.RequestAborted) is not { } player)
             return (null, Problems.Of(StatusCodes.Status404NotFound, $"Player {name} does not exist."));
 
-        var (found, wait) = await tickets.FindServerAsync(player, context.RequestAborted);
+        var (found, wait) = await whereabouts.FindAsync(player, context.RequestAborted);
         return (found?.Name, found is null ? Problems.ComeBack(context, wait!, seconds: 1) : null);
     }
 

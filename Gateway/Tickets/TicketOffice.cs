@@ -1,20 +1,17 @@
 using System.Diagnostics.Metrics;
 using System.Text.Json.Serialization;
 using Microsoft.Extensions.Options;
-using PlanetarySurvival.Contracts.Mesh;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Tickets;
 using PlanetarySurvival.Gateway.Accounts;
 using PlanetarySurvival.Gateway.Edge;
-using PlanetarySurvival.Gateway.Map;
 using PlanetarySurvival.Gateway.Tokens;
 
 namespace PlanetarySurvival.Gateway.Tickets;
 
 /// <summary>Finds the server that a player belongs to and seals a ticket for it.</summary>
 internal sealed class TicketOffice(
-    MeshBoard board, PlayerHints hints, GameServerCalls calls, AccountStore accounts, JoinTraces traces, IOptions<TicketOptions> options, TimeProvider time,
-    IMeterFactory meters) : IDisposable
+    Whereabouts whereabouts, AccountStore accounts, JoinTraces traces, IOptions<TicketOptions> options, TimeProvider time, IMeterFactory meters) : IDisposable
 {
     private readonly Lock _sealing = new();
     private readonly TicketSeal _seal = new(options.Value.Secret);
@@ -28,7 +25,7 @@ internal sealed class TicketOffice(
     public async Task<(TicketReply? Ticket, string? Wait)> IssueAsync(PlayerId player, string name, LoginTimes? login, CancellationToken cancellation)
     {
         var began = time.GetUtcNow();
-        var (server, wait) = await FindServerAsync(player, cancellation);
+        var (server, wait) = await whereabouts.FindAsync(player, cancellation);
         if (server is null)
             return (null, wait);
         if (await accounts.RaiseSessionAsync(player, cancellation) is not { } session)
@@ -45,25 +42,6 @@ internal sealed class TicketOffice(
         return (new TicketReply(
             server.Name, server.GameHost, server.GamePort, Convert.ToBase64String(bytes), Convert.ToBase64String(ticket.Secret.ToArray()),
             expires, session, player.ToString()), null);
-    }
-
-    /// <summary>The server that has a player or would let it in, or why there is none at the moment.</summary>
-    public async Task<(MeshServer? Server, string? Wait)> FindServerAsync(PlayerId player, CancellationToken cancellation)
-    {
-        var mesh = board.Current;
-        var servers = mesh.ServersInService.ToArray();
-
-        // The common case of a player who comes back at once: one call instead of one to each.
-        var hint = await hints.FindAsync(player);
-        if (servers.FirstOrDefault(server => server.Name == hint) is { } hinted &&
-            await calls.LocateAsync(hinted, player, readRecord: false, cancellation) is { Presence: Presence.Here })
-            return (hinted, null);
-
-        // Any of them can read the record; one is enough.
-        var reader = servers.Length == 0 ? 0 : Random.Shared.Next(servers.Length);
-        var answers = await Task.WhenAll(servers.Select(async (server, index) =>
-            (server, await calls.LocateAsync(server, player, readRecord: index == reader, cancellation))));
-        return Whereabouts.Decide(mesh, answers);
     }
 
     public void Dispose() => _seal.Dispose();

@@ -16,6 +16,7 @@ internal static class TicketsSetup
     {
         builder.Services.AddOptions<TicketOptions>().BindConfiguration(TicketOptions.Section).ValidateDataAnnotations().ValidateOnStart();
         builder.Services.AddSingleton<PlayerHints>();
+        builder.Services.AddSingleton<Whereabouts>();
         builder.Services.AddSingleton<GameServerCalls>();
         builder.Services.AddSingleton<JoinTraces>();
         builder.Services.AddSingleton<TicketOffice>();

@@ -1,45 +1,70 @@
+using Npgsql;
 using PlanetarySurvival.Contracts.Mesh;
+using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Gateway.Map;
+using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.Gateway.Tickets;
 
-/// <summary>Decides from what the servers said which of them a player belongs to; pure.</summary>
-internal static class Whereabouts
+/// <summary>
+/// Finds the server that has a player or would admit it. The owner of the region in the player's row decides: it keeps a player that was transferred away
+/// until the row names the target (rule T6), and it alone can admit a player that is offline (rule J1).
+/// </summary>
+internal sealed class Whereabouts(MeshBoard board, PlayerHints hints, GameServerCalls calls, NpgsqlDataSource database)
 {
-    /// <summary>
-    /// The server to go to, or why there is none at the moment. Who does not answer (null) may have the player, so a new beginning
-    /// elsewhere has to wait until it answers or the mesh has given it up.
-    /// </summary>
-    public static (MeshServer? Server, string? Wait) Decide(MeshSnapshot mesh, IReadOnlyList<(MeshServer Server, LocateReply? Reply)> answers)
+    private const int ReadersMax = 3;
+
+    /// <summary>The server, or why there is none at the moment.</summary>
+    public async Task<(MeshServer? Server, string? Wait)> FindAsync(PlayerId player, CancellationToken cancellation)
     {
-        var here = answers.Where(answer => answer.Reply?.Presence == Presence.Here).ToArray();
-        if (here.Length > 0)
+        var mesh = board.Current;
+        if (!mesh.ServersInService.Any())
+            return (null, "No game server is ready.");
+
+        var hint = await hints.FindAsync(player);
+        var asked = mesh.ServersInService.FirstOrDefault(server => server.Name == hint);
+        var reply = asked is null ? null : await calls.LocateAsync(asked, player, readRecord: false, cancellation);
+        if (reply is { Presence: Presence.Here })
+            return (asked, null);
+
+        var region = await ReadRegionAsync(player, cancellation);
+        if (region.IsNone || mesh.Region(region) is null)
         {
-            // More than one for the moment in which a transfer is confirmed: the one that owns the region it speaks of is right.
-            var owner = here.FirstOrDefault(answer => RegionOf(answer.Reply!) is { } region && mesh.OwnerOf(region) == answer.Server);
-            return (owner.Server ?? here[0].Server, null);
+            // Any game server knows a new player's spawn point, and has an inactive region activated.
+            (asked, reply) = await AskAnyAsync(mesh, player, cancellation);
+            if (reply is null)
+                return (null, "The game servers are unreachable.");
+            if (!RegionId.TryUnpack(reply.Region, out region))
+                return (null, "The player's last position cannot be read from the database.");
         }
 
-        if (answers.Any(answer => answer.Reply?.Presence == Presence.Moving))
-            return (null, "The player is being transferred between servers.");
-        if (answers.Count == 0)
-            return (null, "No game server is ready.");
-        if (answers.Any(answer => answer.Reply is null))
-            return (null, "A game server that may be hosting the player is unreachable.");
-
-        var record = answers.FirstOrDefault(answer => answer.Reply!.RecordRead).Reply;
-        if (record is null)
-            return (null, "The player's last position cannot be read from the database.");
-
-        if (RegionOf(record) is not { } place || mesh.OwnerOf(place) is not { } server)
+        if (mesh.OwnerOf(region) is not { } owner)
             return (null, "No game server is currently authoritative for the player's region.");
 
-        // Who is there already was found above, and comes back whenever it wants.
-        return mesh.Region(place) is { IsFull: true } full
-            ? (null, $"The player's region is full ({full.Players} players). Joining succeeds as soon as there is room.")
-            : (server, null);
+        return (owner == asked ? reply : await calls.LocateAsync(owner, player, readRecord: false, cancellation)) switch
+        {
+            null => (null, "A game server that may be hosting the player is unreachable."),
+            { Presence: Presence.Moving } => (null, "The player is being transferred between servers."),
+            { Presence: not Presence.Here } when mesh.Region(region) is { IsFull: true } full =>
+                (null, $"The player's region is full ({full.Players} players). Joining succeeds as soon as there is room."),
+            _ => (owner, null),
+        };
     }
 
-    private static RegionId? RegionOf(LocateReply reply) => RegionId.TryUnpack(reply.Region, out var region) ? region : null;
+    // Default if the player has never been saved.
+    private async Task<RegionId> ReadRegionAsync(PlayerId player, CancellationToken cancellation) =>
+        await database.ReadRowsAsync(PlayersSql.Region, [(long)player.Value], row => row.GetInt64(0), cancellation) is [var packed] &&
+        RegionId.TryUnpack((ulong)packed, out var region) ? region : default;
+
+    private async Task<(MeshServer? Server, LocateReply? Reply)> AskAnyAsync(MeshSnapshot mesh, PlayerId player, CancellationToken cancellation)
+    {
+        foreach (var server in mesh.ServersInService.Shuffle().Take(ReadersMax))
+        {
+            if (await calls.LocateAsync(server, player, readRecord: true, cancellation) is { } reply)
+                return (server, reply);
+        }
+
+        return default;
+    }
 }

@@ -6,6 +6,7 @@ public static class PlayersSql
     public const string TakeOver = "UPDATE players SET region = $3, online_incarnation = $4 WHERE player = $1 AND epoch <= $2";
     public const string Insert = "INSERT INTO players (player, epoch, session, inventory, online_incarnation, updated_at) VALUES ($1, 1, $2, $3, $4, now())";
     public const string BeginSession = "UPDATE players SET session = $2, online_incarnation = $3, updated_at = now() WHERE player = $1";
+    public const string Region = "SELECT region FROM players WHERE player = $1 AND region IS NOT NULL";
     public const string Load = "SELECT epoch, session, x, y, z, inventory, region, experience, technologies FROM players WHERE player = $1";
 
     public const string Save =

@@ -1,4 +1,5 @@
 using Npgsql;
+using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Gateway.Tests.Mesh;
 using PlanetarySurvival.Storage;
 
@@ -34,6 +35,13 @@ public sealed class GatewayFixture : IAsyncLifetime
         await using var command = new NpgsqlCommand(sql, connection);
         return await command.ExecuteScalarAsync();
     }
+
+    /// <summary>Saves a player in a region, as a game server would.</summary>
+    internal Task SaveAsync(string player, RegionId region) => ExecuteAsync(FormattableString.Invariant(
+        $"""
+        INSERT INTO players (player, epoch, session, inventory, region, updated_at)
+        VALUES ({Convert.ToInt64(player, 16)}, 1, 1, '', {region.Child(0).Child(0).Packed}, now())
+        """));
 
     public async ValueTask InitializeAsync()
     {

@@ -2,7 +2,6 @@ using PlanetarySurvival.Contracts.Mesh;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Gateway.Map;
 using PlanetarySurvival.Gateway.Passwords;
-using PlanetarySurvival.Gateway.Tickets;
 using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.Gateway.Tests;
@@ -30,25 +29,6 @@ public sealed class PureTests
 
         Assert.Null(mesh.Leader);
         Assert.Equal(10UL, mesh.Players);
-    }
-
-    [Fact]
-    public void Who_would_come_in_at_a_full_place_is_told_so_and_who_is_there_already_comes_back()
-    {
-        var (place, incarnation) = (new RegionId(0, 0, 4, 0), Guid.NewGuid());
-        var server = new MeshServer("game-server-0", incarnation, ServerState.Ready, "127.0.0.1", 7777, "http://127.0.0.1:1", "", 50);
-        var mesh = new MeshSnapshot
-        {
-            Servers = [server],
-            Regions = [new MeshRegion(place, server.Name, incarnation, "", 1, IsOpen: true, IsMoving: false, Players: 50) { IsFull = true }],
-        };
-
-        var newcomer = Whereabouts.Decide(mesh, [(server, new LocateReply { RecordRead = true, Region = place.Packed })]);
-        var present = Whereabouts.Decide(mesh, [(server, new LocateReply { Presence = Presence.Here, Region = place.Packed })]);
-
-        Assert.Null(newcomer.Server);
-        Assert.StartsWith("The player's region is full (50 players).", newcomer.Wait);
-        Assert.Equal(server, present.Server);
     }
 
     [Fact]

@@ -30,7 +30,7 @@ public sealed class RouteTests(GatewayFixture fixture)
     {
         await ResetAsync();
         var name = fixture.NewName();
-        await fixture.Gateway.LogInAsync(name);
+        await fixture.SaveAsync((await fixture.Gateway.LogInAsync(name)).Player, FakeMesh.RegionIds[2]);
         fixture.Mesh.Servers[2].Locate = _ => new LocateReply { Presence = Presence.Here };
 
         Assert.StartsWith("game-server-1 ", await ReadAsync("/api/servers/game-server-1/whoami/"), StringComparison.Ordinal);

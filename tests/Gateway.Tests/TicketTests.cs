@@ -2,10 +2,10 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
 using PlanetarySurvival.Contracts.Mesh;
-using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Tickets;
 using PlanetarySurvival.Contracts.Transport;
 using PlanetarySurvival.Gateway.Tests.Edge;
+using PlanetarySurvival.Gateway.Tests.Mesh;
 
 namespace PlanetarySurvival.Gateway.Tests;
 
@@ -45,41 +45,60 @@ public sealed class TicketTests(GatewayFixture fixture)
         Assert.Equal(6, tickets.Select(ticket => ticket.Nonce).Distinct().Count());
     }
 
-    [Fact]
-    public async Task A_player_who_is_somewhere_gets_a_ticket_for_there_whatever_the_record_says()
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_login_asks_only_the_owner_of_the_players_region(bool isPresent)
     {
         await ResetAsync();
-        var (player, token) = await fixture.Gateway.LogInAsync(fixture.NewName());
-        PlayerId.TryParse(player, out var id);
-        fixture.Mesh.Servers[2].Locate = request => new LocateReply { Presence = request.Player == id.Value ? Presence.Here : Presence.Absent };
+        var token = await SavedPlayerAsync(region: 2);
+        fixture.Mesh.Servers[2].Locate = _ => new LocateReply { Presence = isPresent ? Presence.Here : Presence.Absent };
 
         var reply = await TicketAsync(token);
 
         Assert.Equal("game-server-2", reply.GetProperty("server").GetString());
+        Assert.Equal([0, 0, 1], fixture.Mesh.Servers.Select(server => server.LocateCalls));
     }
 
     [Fact]
     public async Task A_player_between_two_servers_is_told_to_come_back_soon()
     {
         await ResetAsync();
-        var (_, token) = await fixture.Gateway.LogInAsync(fixture.NewName());
+        var token = await SavedPlayerAsync(region: 1);
         fixture.Mesh.Servers[1].Locate = _ => new LocateReply { Presence = Presence.Moving };
 
         await AssertComeBackAsync(token);
     }
 
     [Fact]
-    public async Task Nobody_begins_anew_while_a_server_that_may_have_the_player_is_silent()
+    public async Task A_silent_server_delays_only_the_players_of_its_own_regions()
     {
         await ResetAsync();
-        var (_, token) = await fixture.Gateway.LogInAsync(fixture.NewName());
+        var (_, newcomer) = await fixture.Gateway.LogInAsync(fixture.NewName());
         fixture.Mesh.Servers[1].Locate = _ => throw new InvalidOperationException("out of order");
-        await AssertComeBackAsync(token);
 
-        fixture.Mesh.Change(map => map.Servers[1].State = ServerState.Suspect);
+        await AssertComeBackAsync(await SavedPlayerAsync(region: 1));
+        Assert.Equal("game-server-2", (await TicketAsync(await SavedPlayerAsync(region: 2))).GetProperty("server").GetString());
+
+        // A new player's spawn point is asked of a server at random.
+        for (var i = 0; i < 10; i++)
+            Assert.Equal("game-server-0", (await TicketAsync(newcomer)).GetProperty("server").GetString());
+    }
+
+    [Fact]
+    public async Task A_full_region_refuses_a_player_that_is_offline_but_not_one_that_is_still_in_it()
+    {
+        await ResetAsync();
+        var token = await SavedPlayerAsync(region: 1);
+        fixture.Mesh.Fill(FakeMesh.RegionIds[1], players: 50);
+        fixture.Mesh.Change(_ => { });
         await fixture.Gateway.FollowsAsync(fixture.Mesh);
 
-        Assert.Equal("game-server-0", (await TicketAsync(token)).GetProperty("server").GetString());
+        using var answer = await fixture.Gateway.PostAsync("/v1/tickets", null, token);
+        Assert.Contains("region is full (50 players).", await answer.Content.ReadAsStringAsync(), StringComparison.Ordinal);
+
+        fixture.Mesh.Servers[1].Locate = _ => new LocateReply { Presence = Presence.Here };
+        Assert.Equal("game-server-1", (await TicketAsync(token)).GetProperty("server").GetString());
     }
 
     [Theory]
@@ -161,6 +180,13 @@ public sealed class TicketTests(GatewayFixture fixture)
         using var answer = await fixture.Gateway.PostAsync("/v1/tickets", null, token);
 
         Assert.Equal(HttpStatusCode.Unauthorized, answer.StatusCode);
+    }
+
+    private async Task<string> SavedPlayerAsync(int region)
+    {
+        var (player, token) = await fixture.Gateway.LogInAsync(fixture.NewName());
+        await fixture.SaveAsync(player, FakeMesh.RegionIds[region]);
+        return token;
     }
 
     private async Task ResetAsync()

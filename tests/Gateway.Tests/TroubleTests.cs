@@ -4,6 +4,7 @@ using System.Text.Json;
 using Npgsql;
 using PlanetarySurvival.Contracts.Mesh;
 using PlanetarySurvival.Gateway.Passwords;
+using PlanetarySurvival.Gateway.Tests.Mesh;
 using PlanetarySurvival.Storage;
 using StackExchange.Redis;
 
@@ -51,6 +52,7 @@ public sealed class TroubleTests(GatewayFixture fixture)
         await gateway.FollowsAsync(fixture.Mesh);
         await Wait.UntilAsync(async () => (await gateway.Client.GetStringAsync("/ready")).Contains("redis: Healthy"), "Redis is connected");
         var (player, token) = await gateway.LogInAsync(fixture.NewName());
+        await fixture.SaveAsync(player, FakeMesh.RegionIds[1]);
         fixture.Mesh.Servers[1].Locate = _ => new LocateReply { Presence = Presence.Here };
         await using var cache = await ConnectionMultiplexer.ConnectAsync(redis.ConnectionString);
 

@@ -45,6 +45,7 @@ internal sealed class FakeMesh : IAsyncDisposable
 
         Change(map =>
         {
+            _totals = _totals.Regions.Any(load => load.Full) ? new MeshTotals() : _totals;
             map.Servers.Clear();
             map.Servers.Add(Servers.Select(server => Entry(server, ServerState.Ready)));
             map.Regions.Clear();
@@ -81,6 +82,13 @@ internal sealed class FakeMesh : IAsyncDisposable
             _totals.Servers.Add(Servers.Select(server => new ServerLoad { Server = server.Name, Load = new Load { Players = 5 } }));
             _totals.Regions.Add(RegionIds.Select(id => new RegionLoad { Region = id.Packed, Players = 4 }));
         }
+    }
+
+    /// <summary>Reports a region as full until the next <see cref="Reset"/>.</summary>
+    public void Fill(RegionId region, uint players)
+    {
+        lock (_lock)
+            _totals = new MeshTotals { Regions = { new RegionLoad { Region = region.Packed, Players = players, Full = true } } };
     }
 
     public string Leader

@@ -81,8 +81,8 @@ internal sealed class Coordinator : Process
 
         var addresses = new ServerAddresses("127.0.0.1", 7777, "https://127.0.0.1:9190", "http://127.0.0.1:8180");
         var command = new MeshCommand.Register(holder, addresses, (uint)playersMax, 0, replaced);
-        _log.Propose(
-            [command], ok => answer((ok && _log.Applied.IsLive(holder.Incarnation), ok && _log.Applied.Retired.Contains(holder.Incarnation), _log.LeaderIndex)));
+        _log.Propose([command], ok => answer(
+            (ok && _log.Applied.IsLive(holder.Incarnation), ok && _log.Applied.Retired.Contains(holder.Incarnation), _log.LeaderIndex)));
     }
 
     /// <summary>A heartbeat. The map is null if the asker has it already; the whole answer, if this coordinator does not lead.</summary>

@@ -154,18 +154,18 @@ internal sealed partial class WholeMesh
     {
         var known = Coordinators[Time.Pick(CoordinatorCount)].Known;
         var asked = known.Servers.Values.Where(server => server.IsLive).Select(server => Servers[server.Name]).ToArray();
-        foreach (var server in asked)
-        {
-            if (server.IsRunning && server.Status.Present.TryGetValue(player.Id, out var presence))
-                return presence.Moving ? null : server;
-        }
 
-        if (asked.Any(server => !server.IsRunning) || !Database.Answers)
+        // The hint in Redis may be missing.
+        if (Time.Chance(0.5) && Array.Find(asked, server => server.IsRunning && IsMoving(server) == false) is { } hinted)
+            return hinted;
+        if (!Database.Answers)
             return null;
 
         var cell = Database.Find(player.Id)!.Cell;
         var owner = known.Regions.Values.FirstOrDefault(region => region.Id.Overlaps(cell))?.Owner.Server;
-        return asked.FirstOrDefault(server => server.Name == owner);
+        return Array.Find(asked, server => server.Name == owner && server.IsRunning && IsMoving(server) != true);
+
+        bool? IsMoving(GameServerProcess server) => server.Status.Present.TryGetValue(player.Id, out var presence) ? presence.Moving : null;
     }
 
     /// <summary>Some region is to be divided, or united with its siblings, if that can be.</summary>
