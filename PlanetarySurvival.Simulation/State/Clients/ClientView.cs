@@ -100,28 +100,41 @@ internal sealed class ClientView(int bytesPerSecondMax)
         }
 
         _stretch = Math.Clamp(_stretch * (0.5f + 0.5f * wanted / (0.95f * _budget.BitsPerTick - OwnBits)), 0.05f, 20);
-        var places = scene.Places;
-        for (var row = 0; row < places.Length; row++)
+        var range = ViewRange.Of(scene, viewer);
+        if (range.NearSteps == 0 || TryTakeIn(scene, viewer, range.NearSteps))
         {
-            if (viewer.Sees(places[row], Urgency.ViewSteps) && _slotOf[row] == 0 && scene[row].IsPresent && !IsOwn(scene[row], viewer))
-                TakeIn(scene, row);
+            TryTakeIn(scene, viewer, range.FarSteps);
+            return;
         }
+
+        // The slots are free once the client has heard of it, in time for one of the next looks.
+        foreach (ref var seen in _slots.AsSpan(0, _slotsEnd))
+            seen.IsFar |= seen.IsUsed && !viewer.Sees(scene.Places[seen.Row], range.FarSteps);
     }
 
     private static bool IsOwn(SceneEntity entity, in Viewer viewer) =>
         entity.Traits.Id == viewer.Player.Value && entity.Traits.Kind == EntityKind.Avatar;
 
-    private void TakeIn(Scene scene, int row)
+    /// <summary>Gives a slot to everything within a distance. False if the slots run out.</summary>
+    private bool TryTakeIn(Scene scene, in Viewer viewer, long steps)
     {
-        var free = 0;
-        while (free < _slotsEnd && _slots[free].IsUsed)
-            free++;
-        if (free == _slots.Length)
-            return;
+        var places = scene.Places;
+        for (int row = 0, free = 0; row < places.Length; row++)
+        {
+            if (_slotOf[row] != 0 || !viewer.Sees(places[row], steps) || !scene[row].IsPresent || IsOwn(scene[row], viewer))
+                continue;
 
-        _slotsEnd = Math.Max(_slotsEnd, free + 1);
-        _slots[free] = new Slot { IsUsed = true, Row = row, Serial = scene[row].Serial, Ticks = 1, Waited = TicksMax };
-        _slotOf[row] = (byte)(free + 1);
+            while (free < _slotsEnd && _slots[free].IsUsed)
+                free++;
+            if (free == _slots.Length)
+                return false;
+
+            _slotsEnd = Math.Max(_slotsEnd, free + 1);
+            _slots[free] = new Slot { IsUsed = true, Row = row, Serial = scene[row].Serial, Ticks = 1, Waited = TicksMax };
+            _slotOf[row] = (byte)(free + 1);
+        }
+
+        return true;
     }
 
     /// <summary>Marks what this snapshot tells of: what is due, and if that is too much, what has waited longest for its interval.</summary>

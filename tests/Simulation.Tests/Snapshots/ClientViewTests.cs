@@ -81,6 +81,35 @@ public class ClientViewTests
             Assert.InRange(stage.Tick - avatar.Tick, 0u, 60u);
     }
 
+    /// <summary>Entities stand in a row, a metre apart, and the viewer flies to its far end.</summary>
+    [Fact]
+    public void In_a_crowd_a_client_sees_the_nearest_entities_and_keeps_them_while_nothing_moves()
+    {
+        var stage = new SeenStage(8, players: 300, bodies: 300) { DelayTicks = 4, Budget = 32_000, ComesAndGoes = false, Moves = false };
+        stage.Run(200);
+        AssertSeesNearest(metres: 1);
+
+        for (var metres = 2; metres <= 200; metres++)
+        {
+            stage.MoveViewer(metres);
+            stage.Run(4);
+        }
+
+        stage.Run(200);
+        var seen = AssertSeesNearest(metres: 200);
+        stage.Run(200);
+        Assert.Equal(seen, AssertSeesNearest(metres: 200));
+
+        ulong[] AssertSeesNearest(int metres)
+        {
+            var avatars = stage.World.Avatars.ToArray().Select(avatar => avatar.Id.Value).Order().ToArray();
+            var bodies = stage.World.Bodies.ToArray().Select(body => body.Id.Value).ToArray();
+            var nearest = Enumerable.Range(2, 299).OrderBy(id => Math.Abs(id - metres)).Take(ViewRange.NearestCount / 2 - 2).Select(id => (ulong)id).ToArray();
+            Assert.Empty(nearest.Except(avatars.Intersect(bodies)));
+            return avatars;
+        }
+    }
+
     [Fact]
     public void A_budget_is_kept_and_the_near_are_told_of_most()
     {

@@ -45,6 +45,8 @@ internal sealed class SeenStage
 
     public bool ComesAndGoes { get; set; } = true;
 
+    public bool Moves { get; init; } = true;
+
     public ulong RegionEpoch { get; set; } = 1;
 
     public uint Tick { get; private set; }
@@ -67,6 +69,8 @@ internal sealed class SeenStage
 
     /// <summary>The client loses its memory, and has said otherwise.</summary>
     public void Forget() => (World, _seen) = (new SeenWorld(), default);
+
+    public void MoveViewer(int metres) => _things[0].Frame = _things[0].Frame with { Place = new GridPlace(500 * metres, 4_000_000, 0) };
 
     public void Run(int ticks)
     {
@@ -115,7 +119,8 @@ internal sealed class SeenStage
         {
             if (ComesAndGoes && thing.Traits.Id != PlayerId && _random.Next(200) == 0)
                 thing.IsThere = !thing.IsThere;
-            thing.Move(_random);
+            if (Moves)
+                thing.Move(_random);
             _truth[(thing.Traits, Tick)] = thing.Frame;
         }
 
@@ -186,7 +191,7 @@ internal sealed class SeenStage
 
         public bool IsThere { get; set; } = true;
 
-        public EntityFrame Frame { get; private set; } =
+        public EntityFrame Frame { get; set; } =
             new(place, 0, false, traits.Kind == EntityKind.Avatar ? QuantisedPose.Standing : default);
 
         public void Move(Random random)
