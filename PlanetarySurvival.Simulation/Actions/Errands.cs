@@ -66,7 +66,7 @@ internal sealed class Errands(ServerWorld world, GroundEdits edits)
             var units = Math.Min(player.Inventory[action.Item.Number], UnitsOf(action.Size));
             if (units == 0)
                 return ActionRefusal.NotCarried;
-            if (region.Bodies.Count >= RegionBodies.CountMax)
+            if (region.Bodies.RoomForDrops <= 0)
                 return ActionRefusal.Full;
 
             player.Inventory[action.Item.Number] -= units;
@@ -282,7 +282,7 @@ internal sealed class Errands(ServerWorld world, GroundEdits edits)
     }
 
     /// <summary>Whether there may be no room for a lump of each material.</summary>
-    private static bool IsCrowded(OwnedRegion region) => region.Bodies.Count + Inventory.MaterialCount > RegionBodies.CountMax;
+    private static bool IsCrowded(OwnedRegion region) => region.Bodies.RoomForDrops < Inventory.MaterialCount;
 
     private void Answer(string to, PlayerId player, in ActionAnswer answer, int lumps)
     {

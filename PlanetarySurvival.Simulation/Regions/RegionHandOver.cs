@@ -109,7 +109,7 @@ internal sealed class RegionHandOver(ServerWorld world, SaveSchedule saves)
         else if (world.Tick - _group[0].Lifecycle.QuiescingSinceTick > SettleTicksMax)
             GiveUp();
         else if (!_group[0].Lifecycle.IsLogClosed && _group.TrueForAll(CanBeSealed) &&
-            (isWhole || _group.Sum(part => part.Bodies.Count) <= RegionBodies.CountMax))
+            (isWhole || Math.Max(_group.Sum(part => part.Bodies.DropCount), _group.Sum(part => part.Bodies.StructureCount)) <= RegionBodies.CountMax))
             _group.ForEach(SealWhole);
         else if (_group[0].Lifecycle.IsLogClosed)
             Finish();

@@ -197,7 +197,7 @@ internal sealed class StructureActions(ServerWorld world, KnownStructures struct
     {
         var (lump, items) = TakeStock(region, id, its);
         Lump[] ruins = [.. Ruins.Of(lump.Body, items, region.NextBody)];
-        if (region.Bodies.Count + ruins.Length > RegionBodies.CountMax)
+        if (region.Bodies.RoomForDrops < ruins.Length)
             return ActionRefusal.Full;
 
         Remove(region, lump);

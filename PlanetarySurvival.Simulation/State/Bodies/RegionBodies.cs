@@ -9,11 +9,11 @@ namespace PlanetarySurvival.Simulation.State;
 /// <summary>A region's item drops and structures. Adding, changing and removing one also writes its log entry and marks it as unsaved.</summary>
 internal sealed class RegionBodies(RegionId region, RegionLog log, UnsavedParts unsaved)
 {
-    /// <summary>Lumps and structures in one region; no more can be dropped or built.</summary>
+    /// <summary>The most item drops in one region, and the most structures. Each has its own limit, so that litter cannot block building.</summary>
     public const int CountMax = 1024;
 
     /// <summary>
-    /// The most bodies that a region can load. It exceeds <see cref="CountMax"/> because a cold start merges the parts of a divided region, and is low
+    /// The most bodies that a region can load. It exceeds both limits together because a cold start merges the parts of a divided region, and is low
     /// enough for a complete copy to fit into one log frame.
     /// </summary>
     public const int RestoredMax = 3 * CountMax;
@@ -28,6 +28,13 @@ internal sealed class RegionBodies(RegionId region, RegionLog log, UnsavedParts 
 
     /// <summary>How many there are.</summary>
     public int Count => FreeCount + _frozen.Count;
+
+    public int StructureCount { get; private set; }
+
+    public int DropCount => Count - StructureCount;
+
+    /// <summary>How many more item drops fit.</summary>
+    public int RoomForDrops => Math.Min(CountMax - DropCount, RestoredMax - Count);
 
     /// <summary>How many of them move, or may: they come first, ascending by id.</summary>
     public int FreeCount => _world?.Count ?? 0;
@@ -51,7 +58,8 @@ internal sealed class RegionBodies(RegionId region, RegionLog log, UnsavedParts 
     /// <summary>Adds a body and logs it as given, or returns why not and changes nothing.</summary>
     public BodyRefusal Add(in Lump lump, bool wakes = false)
     {
-        var refusal = Count >= CountMax && !TryGet(lump.Body.Id, out _) ? BodyRefusal.RegionFull : Restore(wakes ? lump.Awake() : lump);
+        var isFull = lump.Structure is null ? RoomForDrops <= 0 : StructureCount >= CountMax;
+        var refusal = isFull && !TryGet(lump.Body.Id, out _) ? BodyRefusal.RegionFull : Restore(wakes ? lump.Awake() : lump);
         if (refusal == BodyRefusal.None)
             Log(lump);
         return refusal;
@@ -71,6 +79,7 @@ internal sealed class RegionBodies(RegionId region, RegionLog log, UnsavedParts 
                 return BodyRefusal.OutsideRegion;
 
             _frozen.Add(lump);
+            StructureCount++;
             StructuresChanged++;
             return BodyRefusal.None;
         }
@@ -154,8 +163,17 @@ internal sealed class RegionBodies(RegionId region, RegionLog log, UnsavedParts 
         if (_contents.Remove(id))
             return _world!.Remove(id);
 
-        StructuresChanged++;
-        return _frozen.RemoveAll(lump => lump.Body.Id == id) > 0;
+        if (_frozen.FindIndex(lump => lump.Body.Id == id) is not (>= 0 and var index))
+            return false;
+
+        if (_frozen[index].Structure is not null)
+        {
+            StructureCount--;
+            StructuresChanged++;
+        }
+
+        _frozen.RemoveAt(index);
+        return true;
     }
 
     private void Enlarge()

@@ -2,6 +2,8 @@ using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.World;
+using PlanetarySurvival.World.Bodies;
+using PlanetarySurvival.World.Content;
 using PlanetarySurvival.World.Voxels;
 
 namespace PlanetarySurvival.Simulation.Tests.Regions;
@@ -24,6 +26,25 @@ public class OwnedRegionTests
         Assert.True(region.IsAuthoritative);
         region.BeginTick(region.Lease.Deadline.Microseconds);
         Assert.False(region.IsAuthoritative);
+    }
+
+    [Fact]
+    public void Item_drops_and_structures_have_separate_limits()
+    {
+        var region = Region();
+        Lump Drop() => Lump.AtRest(region.NextBody(), Material.Stone, 64, Id.Centre);
+        Lump Wall() => Drop() with { Item = GameContent.Standard.Structures[0].Item, Units = 1, Structure = new Structure(new PlayerId(1)) };
+
+        for (var i = 0; i < RegionBodies.CountMax; i++)
+            Assert.Equal(BodyRefusal.None, region.Bodies.Add(Drop()));
+        Assert.Equal(BodyRefusal.RegionFull, region.Bodies.Add(Drop()));
+        for (var i = 0; i < RegionBodies.CountMax; i++)
+            Assert.Equal(BodyRefusal.None, region.Bodies.Add(Wall()));
+        Assert.Equal(BodyRefusal.RegionFull, region.Bodies.Add(Wall()));
+
+        region.Bodies.Freeze(region.Bodies[0].Body.Id);
+        region.Bodies.Remove(region.Bodies[RegionBodies.CountMax].Body.Id);
+        Assert.Equal((BodyRefusal.RegionFull, BodyRefusal.None), (region.Bodies.Add(Drop()), region.Bodies.Add(Wall())));
     }
 
     [Fact]
