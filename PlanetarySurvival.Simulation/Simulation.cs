@@ -59,7 +59,7 @@ public sealed class Simulation
         _sessions = new ClientSessions(_world, _chat);
         _backups = new BackupProtocol(_world);
         _ghosts = new GhostExchange(_world);
-        _lumps = new LumpCopies(_world, _ghosts);
+        _lumps = new LumpCopies(_world);
         _snapshots = new SnapshotStage(_world, _ghosts, _lumps);
         _saves = new SaveSchedule(_world);
         _handOver = new RegionHandOver(_world, _saves);
@@ -215,6 +215,7 @@ public sealed class Simulation
         _backups.FollowMap();
         _transfers.ForgetReplacedSources();
         _ghosts.FollowMap();
+        _lumps.FollowMap();
         _copies.FollowMap();
         _sessions.FollowMap();
         _board.Publish();

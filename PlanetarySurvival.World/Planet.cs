@@ -128,9 +128,24 @@ public sealed class Planet
     {
         var spread = NoiseLayer.Mix(player.Value);
         return Surface(new DoubleVector(Spread(spread), RadiusMetres, Spread(spread >> 32)));
-
-        static double Spread(ulong bits) => ((uint)bits / 4294967296.0 * 2 - 1) * SpawnSpreadMetres;
     }
+
+    /// <summary>
+    /// Returns a new player's spawn position on the surface above or below one of several points, chosen by the id and offset like
+    /// <see cref="SpawnPlace(PlayerId)"/>. Without points it is the north pole's.
+    /// </summary>
+    public WorldPosition SpawnPlace(PlayerId player, IReadOnlyList<WorldPosition> points)
+    {
+        if (points.Count == 0)
+            return SpawnPlace(player);
+
+        var spread = NoiseLayer.Mix(player.Value);
+        var point = DoubleVector.From(points[(int)(NoiseLayer.Mix(spread) % (ulong)points.Count)]).NormalizedOr(new DoubleVector(0, 1, 0)) * RadiusMetres;
+        var frame = new SurfaceFrame(point);
+        return Surface(point + frame.Right * Spread(spread) + frame.Forward * Spread(spread >> 32));
+    }
+
+    private static double Spread(ulong bits) => ((uint)bits / 4294967296.0 * 2 - 1) * SpawnSpreadMetres;
 
     /// <summary>The same bits by vectors of a chosen number of lanes: 1, 4, 8 or 16.</summary>
     internal void GenerateBy(int lanes, ChunkId chunk, Span<sbyte> density, Span<byte> material)

@@ -20,7 +20,7 @@ internal sealed class MeshInbox(ServerMetrics metrics)
     public MeshView Map => _map;
 
     /// <summary>Raised after the map changed, on the thread that received it.</summary>
-    public event Action<MeshView>? MapChanged;
+    public event Action? MapChanged;
 
     /// <summary>Takes an answer; an older map than the known one is ignored.</summary>
     public void Add(MeshView? map, LeaseGrant[] grants, params RelayedFrame[] relayed)
@@ -46,7 +46,7 @@ internal sealed class MeshInbox(ServerMetrics metrics)
         }
 
         if (changed)
-            MapChanged?.Invoke(_map);
+            MapChanged?.Invoke();
     }
 
     /// <summary>Gives the simulation what arrived since the last tick. Called by the tick thread.</summary>

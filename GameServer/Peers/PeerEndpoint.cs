@@ -1,5 +1,6 @@
 using Google.Protobuf;
 using Grpc.Core;
+using Microsoft.Extensions.Options;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.GameServer.Journals;
@@ -8,6 +9,7 @@ using PlanetarySurvival.GameServer.Operators;
 using PlanetarySurvival.GameServer.Runtime;
 using PlanetarySurvival.GameServer.Storage;
 using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.World;
 using Wire = PlanetarySurvival.Contracts.Mesh;
 
@@ -16,7 +18,7 @@ namespace PlanetarySurvival.GameServer.Peers;
 /// <summary>What a game server answers to the others and to the Gateway.</summary>
 internal sealed class PeerEndpoint(
     PeerLinks links, Simulation.Simulation simulation, PlayerStore store, RegionRecovery recovery, Planet planet, AwaitedRegions awaited,
-    KickInbox kicks, TickMeter ticks, HealthMetrics health)
+    KickInbox kicks, TickMeter ticks, HealthMetrics health, IOptions<SimulationOptions> options)
     : Wire.GameServer.GameServerBase
 {
     /// <inheritdoc/>
@@ -39,7 +41,7 @@ internal sealed class PeerEndpoint(
         }
         else if (request.ReadRecord && await store.ReadPlaceAsync(player, context.CancellationToken) is { } record)
         {
-            var region = record.Region ?? RegionId.At(planet.SpawnPlace(player), RegionId.LevelMax);
+            var region = record.Region ?? RegionId.At(options.Value.SpawnPlace(planet, player), RegionId.LevelMax);
             awaited.Add(region.Around(0));
             reply.RecordRead = true;
             reply.Region = region.Packed;

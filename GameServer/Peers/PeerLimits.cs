@@ -3,9 +3,6 @@ namespace PlanetarySurvival.GameServer.Peers;
 /// <summary>What servers may ask of each other.</summary>
 internal static class PeerLimits
 {
-    /// <summary>Peers that this server links to.</summary>
-    public const int PeersMax = 128;
-
     /// <summary>Bytes of one frame.</summary>
     public const int FrameBytesMax = 1024 * 1024;
 

@@ -14,7 +14,7 @@ using Wire = PlanetarySurvival.Contracts.Mesh;
 namespace PlanetarySurvival.GameServer.Peers;
 
 /// <summary>
-/// The links to all other living servers: one each, opened by the one with the lower name. Only the incarnation that the map names is
+/// The links to the servers in the <see cref="LinkPlan"/>: one each, opened by the one with the lower name. Only the incarnation that the map names is
 /// talked to, so a restarted server replaces its former self, and a former self is refused.
 /// </summary>
 internal sealed partial class PeerLinks : BackgroundService
@@ -27,6 +27,7 @@ internal sealed partial class PeerLinks : BackgroundService
     private readonly ServerIdentity _identity;
     private readonly string _planet;
     private readonly LinkVersions _versions;
+    private readonly LinkPlan _plan;
     private readonly MeshInbox _mesh;
     private readonly ServerMetrics _metrics;
     private readonly ILogger<PeerLinks> _logger;
@@ -49,6 +50,7 @@ internal sealed partial class PeerLinks : BackgroundService
         _planet = FormattableString.Invariant($"seed {planet.Seed}, radius {planet.RadiusMetres}");
         (_identity, _versions, _mesh, _metrics, _logger) = (identity, versions, mesh, metrics, logger);
         _secret = secret.Value.Secret;
+        _plan = new LinkPlan(identity.Name);
     }
 
     /// <summary>Links that work now.</summary>
@@ -154,7 +156,7 @@ internal sealed partial class PeerLinks : BackgroundService
     {
         _stopping = stoppingToken;
         _mesh.MapChanged += Follow;
-        Follow(_mesh.Map);
+        Follow();
 
         using var timer = new PeriodicTimer(PeerLimits.PingInterval);
         try
@@ -163,6 +165,7 @@ internal sealed partial class PeerLinks : BackgroundService
             {
                 foreach (var link in _open)
                     link.Beat();
+                Follow();
             }
         }
         catch (OperationCanceledException)
@@ -181,11 +184,13 @@ internal sealed partial class PeerLinks : BackgroundService
             link.Break();
     }
 
-    // Dials whom the map names, and lets go of whom it does not name any more.
-    private void Follow(MeshView map)
+    // Dials the servers that are needed, and ends the links to those that no longer are.
+    private void Follow()
     {
         lock (_lock)
         {
+            var map = _mesh.Map;
+            _plan.Update(map, TimeSpan.FromMicroseconds(MonotonicClock.NowMicroseconds));
             foreach (var link in _open)
             {
                 if (map.Server(link.Peer) is not { } server || server.Incarnation != link.Incarnation)
@@ -193,9 +198,7 @@ internal sealed partial class PeerLinks : BackgroundService
             }
 
             var wanted = map.Servers
-                .Where(server => server.Alive && string.CompareOrdinal(_identity.Name, server.Name) < 0)
-                .OrderBy(server => server.Name, StringComparer.Ordinal)
-                .Take(PeerLimits.PeersMax)
+                .Where(server => server.Alive && _plan.Needs(server.Name) && string.CompareOrdinal(_identity.Name, server.Name) < 0)
                 .ToDictionary(server => (server.Name, server.Incarnation));
 
             foreach (var (dialled, stop) in _dialled.ToArray())
@@ -323,8 +326,7 @@ internal sealed partial class PeerLinks : BackgroundService
 
         lock (_lock)
         {
-            if (_stopping.IsCancellationRequested || !IsCurrent(link.Peer, link.Incarnation) ||
-                _links.ContainsKey(link.Peer) || _links.Count >= PeerLimits.PeersMax)
+            if (_stopping.IsCancellationRequested || !IsCurrent(link.Peer, link.Incarnation) || _links.ContainsKey(link.Peer))
                 return false;
 
             _links[link.Peer] = link;

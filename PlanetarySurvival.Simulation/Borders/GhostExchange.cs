@@ -30,7 +30,6 @@ internal sealed class GhostExchange(ServerWorld world)
 
     private readonly Dictionary<PlayerId, Ghost> _ghosts = [];
     private readonly List<PlayerId> _old = [];
-    private readonly Dictionary<string, List<RegionId>> _regionsOf = new(StringComparer.Ordinal);
     private readonly Dictionary<(string Peer, RegionId Region), GhostList> _told = [];
     private readonly Dictionary<RegionId, GhostList> _heard = [];
     private readonly List<(PlayerId Id, EntityFrame Frame)> _near = [];
@@ -41,22 +40,8 @@ internal sealed class GhostExchange(ServerWorld world)
     /// <summary>A player on the other side of a border; false if there is none.</summary>
     public bool TryGet(PlayerId player, out Ghost ghost) => _ghosts.TryGetValue(player, out ghost);
 
-    /// <summary>The regions of each other server.</summary>
-    public Dictionary<string, List<RegionId>> Neighbours => _regionsOf;
-
     public void FollowMap()
     {
-        _regionsOf.Clear();
-        foreach (var view in world.Map.Regions)
-        {
-            if (view.Owner is not { } owner || owner == world.Server)
-                continue;
-
-            if (!_regionsOf.TryGetValue(owner, out var regions))
-                _regionsOf.Add(owner, regions = []);
-            regions.Add(view.Region);
-        }
-
         // Regions have other owners now: everybody begins with everything.
         _told.Clear();
         foreach (var region in _heard.Keys.Where(region => world.Map.Region(region) is null).ToArray())
@@ -76,10 +61,10 @@ internal sealed class GhostExchange(ServerWorld world)
             if (!region.IsAuthoritative || region.Players.Count == 0)
                 continue;
 
-            foreach (var (peer, regions) in _regionsOf)
+            foreach (var border in region.Borders)
             {
-                if (world.Peers.ContainsKey(peer))
-                    Send(region, peer, regions);
+                if (world.Peers.ContainsKey(border.Peer))
+                    Send(region, border);
             }
         }
 
@@ -107,39 +92,27 @@ internal sealed class GhostExchange(ServerWorld world)
         }
     }
 
-    private void Send(OwnedRegion region, string peer, List<RegionId> regions)
+    private void Send(OwnedRegion region, Border border)
     {
         _near.Clear();
         foreach (var player in region.Players)
         {
-            if (player.IsVisible && !player.IsFrozen && IsNear(player.Place, regions) && _near.Count < GhostList.CountMax)
+            if (player.IsVisible && !player.IsFrozen && border.IsWithin(RegionId.BorderZoneMetres, player.Place) && _near.Count < GhostList.CountMax)
                 _near.Add((player.Id, new EntityFrame(GridPlace.Of(player.Place), EntityFrame.Yaw(player.Yaw), IsGhost: true, player.Pose)));
         }
 
         if (_near.Count == 0)
             return;
 
-        if (!_told.TryGetValue((peer, region.Id), out var told))
-            _told.Add((peer, region.Id), told = new GhostList());
+        if (!_told.TryGetValue((border.Peer, region.Id), out var told))
+            _told.Add((border.Peer, region.Id), told = new GhostList());
         var buffer = world.Output.Reserve(HeaderSize + GhostList.SizeOf(_near.Count));
         var writer = new WireWriter(buffer);
         writer.Byte((byte)PeerFrameKind.Ghosts);
         writer.UInt64(region.Id.Packed);
         writer.UInt64(region.Epoch);
         var length = HeaderSize + told.Write(buffer[HeaderSize..], _near);
-        world.Output.CommitPeer(peer, length, region.Lease.Deadline);
-    }
-
-    /// <summary>Whether a place is in the border zone of one of these regions, or inside.</summary>
-    public static bool IsNear(WorldPosition place, List<RegionId> regions)
-    {
-        foreach (var region in regions)
-        {
-            if (region.DistanceMetres(place) < RegionId.BorderZoneMetres)
-                return true;
-        }
-
-        return false;
+        world.Output.CommitPeer(border.Peer, length, region.Lease.Deadline);
     }
 
     private void RemoveOld()

@@ -36,14 +36,18 @@ internal sealed class GroundCopies(ServerWorld world)
     private const int ChunkHeaderSize = 42;
     private const int WantedSize = 25;
 
-    /// <summary>Bytes of whole chunks that one peer is sent in a tick.</summary>
-    private const int BytesPerTick = 64 * 1024;
+    private const int NearMetres = RegionId.BorderZoneMetres + ChunkId.EdgeMetres;
 
-    private readonly Dictionary<string, Queue<(OwnedRegion Region, ChunkId Chunk)>> _toSend = new(StringComparer.Ordinal);
-    private readonly HashSet<(string Peer, RegionId Region, ulong Epoch)> _told = [];
+    /// <summary>Bytes of lists and whole chunks that all peers together are sent in a tick.</summary>
+    private const int BytesPerTick = 128 * 1024;
+
+    /// <summary>What a chunk counts against <see cref="BytesPerTick"/> beside its edits, so that many small ones do not make a tick long.</summary>
+    private const int BytesPerChunk = 64;
+
     private readonly HashSet<(RegionId Region, ulong Epoch)> _heard = [];
     private readonly HashSet<ChunkId> _awaited = [];
-    private Dictionary<string, (RegionId Region, ulong Epoch)[]> _regionsOf = [];
+    private Dictionary<(string Peer, OwnedRegion Region), Feed> _feeds = [];
+    private RegionId[] _owned = [];
 
     /// <summary>
     /// Whether a chunk is here as its owner has it. Who has just got a region does not know yet what was dug beyond its faces, and must not tell clients that
@@ -60,54 +64,65 @@ internal sealed class GroundCopies(ServerWorld world)
     /// <summary>Which servers are near changed; copies that nobody needs go.</summary>
     public void FollowMap()
     {
-        var owned = world.Map.Regions.Where(view => view.Owner is not null && view.Owner != world.Server)
-            .GroupBy(view => view.Owner!, view => (view.Region, view.Epoch)).ToDictionary(group => group.Key, group => group.ToArray());
-        foreach (var (peer, regions) in owned)
+        var feeds = new Dictionary<(string Peer, OwnedRegion Region), Feed>(_feeds.Count);
+        foreach (var region in world.Regions)
         {
             // A server that got a region needs what lies around it, also if it had it before: it forgot that in between.
-            if (!_regionsOf.TryGetValue(peer, out var known) || !known.SequenceEqual(regions))
-                PeerUp(peer);
+            foreach (var border in region.Borders)
+            {
+                var key = (border.Peer, region);
+                feeds[key] = _feeds.TryGetValue(key, out var feed) && feed.Border.HasEpochsOf(border) ? feed : new Feed(region, border);
+            }
         }
 
-        _regionsOf = owned;
+        _feeds = feeds;
         _heard.RemoveWhere(one => !world.IsCurrent(one.Region, one.Epoch));
-        foreach (var chunk in world.Ground.Chunks.Where(chunk => !IsNear(chunk, world.Regions.Select(region => (region.Id, region.Epoch)))).ToArray())
-            world.Ground.Forget(chunk);
+        var hasLostRegion = Array.Exists(_owned, region => world.Region(region) is null);
+        _owned = [.. world.Regions.Select(region => region.Id)];
+        if (hasLostRegion)
+            ForgetFarChunks();
     }
 
     /// <summary>A link is new: what was under way on the former one is lost.</summary>
     public void PeerUp(string peer)
     {
-        _told.RemoveWhere(told => told.Peer == peer);
-        _toSend.Remove(peer);
+        foreach (var feed in _feeds.Values)
+        {
+            if (feed.Border.Peer == peer)
+                feed.Restart();
+        }
     }
 
     public void Step()
     {
-        foreach (var (peer, regions) in _regionsOf)
+        var bytesLeft = BytesPerTick;
+        foreach (var feed in _feeds.Values)
         {
-            if (!world.Peers.ContainsKey(peer))
-                continue;
+            if (!feed.IsListed && bytesLeft > 0 && CanSend(feed))
+                bytesLeft -= SendList(feed);
+        }
 
-            foreach (var region in world.Regions)
+        // A chunk for each border in turn.
+        for (var before = int.MaxValue; bytesLeft > 0 && bytesLeft < before;)
+        {
+            before = bytesLeft;
+            foreach (var feed in _feeds.Values)
             {
-                if (region.IsAuthoritative && _told.Add((peer, region.Id, region.Epoch)))
-                    Begin(peer, region, regions);
+                if (feed.HasDueChunks && CanSend(feed))
+                    bytesLeft -= SendChunk(feed);
             }
-
-            if (_toSend.TryGetValue(peer, out var chunks))
-                SendSome(peer, chunks);
         }
     }
 
     /// <summary>An edit was made in a region of ours.</summary>
     public void Changed(OwnedRegion region, ChunkId chunk, ulong before, ReadOnlySpan<byte> change)
     {
-        foreach (var (peer, regions) in _regionsOf)
+        foreach (var border in region.Borders)
         {
             // Whoever has not been told of the region yet, or waits for the chunk, gets it as it is then.
-            if (world.Peers.ContainsKey(peer) && _told.Contains((peer, region.Id, region.Epoch)) && IsNear(chunk, regions) && !IsDue(peer, region, chunk))
-                Send(peer, region, chunk, before, change);
+            var feed = _feeds[(border.Peer, region)];
+            if (world.Peers.ContainsKey(border.Peer) && feed.IsListed && border.IsWithin(NearMetres, Middle(chunk)) && !feed.IsDue(chunk))
+                Send(border.Peer, region, chunk, before, change);
         }
     }
 
@@ -124,8 +139,8 @@ internal sealed class GroundCopies(ServerWorld world)
         var region = world.Region(id);
         if (kind == PeerFrameKind.GroundWanted)
         {
-            if (region?.Epoch == epoch && TryReadChunk(id, ref reader, out var wanted) && !IsDue(from, region, wanted))
-                Queue(from).Enqueue((region, wanted));
+            if (region?.Epoch == epoch && TryReadChunk(id, ref reader, out var wanted) && _feeds.TryGetValue((from, region), out var feed))
+                feed.Enqueue(wanted);
         }
         else if (region is null && kind == PeerFrameKind.GroundList)
         {
@@ -183,41 +198,48 @@ internal sealed class GroundCopies(ServerWorld world)
         _awaited.UnionWith(edited);
     }
 
-    private Queue<(OwnedRegion Region, ChunkId Chunk)> Queue(string peer)
+    private void ForgetFarChunks()
     {
-        if (!_toSend.TryGetValue(peer, out var chunks))
-            _toSend.Add(peer, chunks = new Queue<(OwnedRegion, ChunkId)>());
-        return chunks;
+        foreach (var root in world.Ground.Roots.Where(root => world.Region(root) is null).ToArray())
+        {
+            var near = Array.FindAll(_owned, region => region.Overlaps(root) || region.Touches(root));
+            foreach (var chunk in world.Ground.Of(root))
+            {
+                if (!Array.Exists(near, region => region.DistanceMetres(Middle(chunk)) < NearMetres))
+                    world.Ground.Forget(chunk);
+            }
+        }
     }
 
-    private bool IsDue(string peer, OwnedRegion region, ChunkId chunk) => _toSend.TryGetValue(peer, out var chunks) && chunks.Contains((region, chunk));
+    private bool CanSend(Feed feed) => feed.Region.IsAuthoritative && world.Peers.ContainsKey(feed.Border.Peer);
 
-    private void Begin(string peer, OwnedRegion region, (RegionId Region, ulong Epoch)[] regions)
+    // Returns its cost, which includes the search through all chunks of the region.
+    private int SendList(Feed feed)
     {
-        var chunks = world.Ground.Of(region.Id).Where(chunk => IsNear(chunk, regions)).ToArray();
-        var writer = new WireWriter(world.Output.Reserve(ListHeaderSize + 8 * chunks.Length));
+        var (region, all) = (feed.Region, world.Ground.Of(feed.Region.Id));
+        var chunks = all.FindAll(chunk => feed.Border.IsWithin(NearMetres, Middle(chunk)));
+        var writer = new WireWriter(world.Output.Reserve(ListHeaderSize + 8 * chunks.Count));
         writer.Byte((byte)PeerFrameKind.GroundList);
         writer.UInt64(region.Id.Packed);
         writer.UInt64(region.Epoch);
-        writer.UInt32((uint)chunks.Length);
+        writer.UInt32((uint)chunks.Count);
         foreach (var chunk in chunks)
+        {
             writer.UInt64(chunk.Packed);
-        Commit(peer, region, writer.Length);
+            feed.Enqueue(chunk);
+        }
 
-        var queue = Queue(peer);
-        foreach (var chunk in chunks)
-            queue.Enqueue((region, chunk));
+        Commit(feed.Border.Peer, region, writer.Length);
+        feed.IsListed = true;
+        return writer.Length + 8 * all.Count;
     }
 
-    private void SendSome(string peer, Queue<(OwnedRegion Region, ChunkId Chunk)> chunks)
+    private int SendChunk(Feed feed)
     {
-        for (var left = BytesPerTick; left > 0 && chunks.TryDequeue(out var next);)
-        {
-            var delta = world.Ground.Encode(next.Chunk);
-            if (next.Region.IsAuthoritative)
-                Send(peer, next.Region, next.Chunk, before: null, delta);
-            left -= delta.Length;
-        }
+        var chunk = feed.Dequeue();
+        var delta = world.Ground.Encode(chunk);
+        Send(feed.Border.Peer, feed.Region, chunk, before: null, delta);
+        return BytesPerChunk + delta.Length;
     }
 
     private void Send(string peer, OwnedRegion region, ChunkId chunk, ulong? before, ReadOnlySpan<byte> delta)
@@ -239,13 +261,43 @@ internal sealed class GroundCopies(ServerWorld world)
         world.Output.CommitPeer(peer, length, region.Lease.Deadline);
     }
 
-    private static bool IsNear(ChunkId chunk, IEnumerable<(RegionId Region, ulong Epoch)> regions)
-    {
-        var middle = Middle(chunk);
-        return regions.Any(near => near.Region.DistanceMetres(middle) < RegionId.BorderZoneMetres + ChunkId.EdgeMetres);
-    }
-
     private static WorldPosition Middle(ChunkId chunk) => chunk.Origin.Offset(HalfChunkUnits, HalfChunkUnits, HalfChunkUnits);
 
     private const int HalfChunkUnits = ChunkId.EdgeMetres * WorldPosition.UnitsPerMetre / 2;
+
+    /// <summary>How far a neighbour has been sent the terrain of one region.</summary>
+    private sealed class Feed(OwnedRegion region, Border border)
+    {
+        private readonly Queue<ChunkId> _queue = [];
+        private readonly HashSet<ChunkId> _due = [];
+
+        public OwnedRegion Region => region;
+
+        public Border Border => border;
+
+        public bool IsListed { get; set; }
+
+        public bool HasDueChunks => _queue.Count > 0;
+
+        public bool IsDue(ChunkId chunk) => _due.Contains(chunk);
+
+        public void Enqueue(ChunkId chunk)
+        {
+            if (_due.Add(chunk))
+                _queue.Enqueue(chunk);
+        }
+
+        public ChunkId Dequeue()
+        {
+            _due.Remove(_queue.Peek());
+            return _queue.Dequeue();
+        }
+
+        public void Restart()
+        {
+            IsListed = false;
+            _queue.Clear();
+            _due.Clear();
+        }
+    }
 }

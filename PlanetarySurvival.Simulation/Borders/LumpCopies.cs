@@ -17,14 +17,14 @@ namespace PlanetarySurvival.Simulation.Borders;
 ///     17     1  All     1: the receiver forgets the others of this region
 ///     18     n  Lumps   see Lump
 /// </code></remarks>
-internal sealed class LumpCopies(ServerWorld world, GhostExchange ghosts)
+internal sealed class LumpCopies(ServerWorld world)
 {
     private const uint TicksPerBatch = 3;
     private const uint TicksPerList = ProtocolLimits.TickRate;
     private const int HeaderSize = 18;
 
     /// <summary>Copies kept; further ones are not taken in until some go.</summary>
-    private const int CopiesMax = 4 * RegionBodies.CountMax;
+    private const int CopiesMax = 8 * RegionBodies.CountMax;
 
     /// <summary>A copy that is not repeated goes after three seconds.</summary>
     private const uint CopyTicks = 3 * TicksPerList;
@@ -42,6 +42,16 @@ internal sealed class LumpCopies(ServerWorld world, GhostExchange ghosts)
     /// <summary>Finds the copy of a lump.</summary>
     public bool TryGet(BodyId id, out LumpCopy copy) => _copies.TryGetValue(id, out copy);
 
+    /// <summary>Forgets what was sent across borders that no longer exist.</summary>
+    public void FollowMap()
+    {
+        foreach (var (peer, region) in _told.Keys)
+        {
+            if (world.Region(region)?.Borders.Any(border => border.Peer == peer) != true)
+                _told.Remove((peer, region));
+        }
+    }
+
     public void Step()
     {
         if (world.Tick % TicksPerBatch != 0)
@@ -49,10 +59,10 @@ internal sealed class LumpCopies(ServerWorld world, GhostExchange ghosts)
 
         foreach (var region in world.Regions)
         {
-            foreach (var (peer, regions) in ghosts.Neighbours)
+            foreach (var border in region.Borders)
             {
-                if (region.IsAuthoritative && world.Peers.ContainsKey(peer))
-                    Tell(region, peer, regions);
+                if (region.IsAuthoritative && world.Peers.ContainsKey(border.Peer))
+                    Tell(region, border);
             }
         }
 
@@ -125,13 +135,13 @@ internal sealed class LumpCopies(ServerWorld world, GhostExchange ghosts)
         }
     }
 
-    private void Tell(OwnedRegion region, string peer, List<RegionId> regions)
+    private void Tell(OwnedRegion region, Border border)
     {
         var (ids, count, moving) = (0ul, 0, 0);
         for (var row = 0; row < region.Bodies.Count; row++)
         {
             var body = region.Bodies[row].Body;
-            if (!IsNear(region, body.Place, regions))
+            if (!IsNear(region, body.Place, border))
                 continue;
 
             ids += body.Id.Value;
@@ -139,15 +149,15 @@ internal sealed class LumpCopies(ServerWorld world, GhostExchange ghosts)
             moving += body.IsAsleep ? 0 : 1;
         }
 
-        var told = _told.GetValueOrDefault((peer, region.Id));
+        var told = _told.GetValueOrDefault((border.Peer, region.Id));
         var isAll = told.Ids != ids || (count > 0 && world.Tick - told.Tick >= TicksPerList);
         if (isAll)
-            _told[(peer, region.Id)] = (ids, world.Tick);
+            _told[(border.Peer, region.Id)] = (ids, world.Tick);
         if (isAll || moving > 0)
-            Send(region, peer, regions, isAll, isAll ? count : moving);
+            Send(region, border, isAll, isAll ? count : moving);
     }
 
-    private void Send(OwnedRegion region, string peer, List<RegionId> regions, bool isAll, int count)
+    private void Send(OwnedRegion region, Border border, bool isAll, int count)
     {
         var writer = new WireWriter(world.Output.Reserve(HeaderSize + count * Lump.SizeMax));
         writer.Byte((byte)PeerFrameKind.Lumps);
@@ -157,20 +167,20 @@ internal sealed class LumpCopies(ServerWorld world, GhostExchange ghosts)
         for (var row = 0; row < region.Bodies.Count; row++)
         {
             var lump = region.Bodies[row];
-            if ((isAll || !lump.Body.IsAsleep) && IsNear(region, lump.Body.Place, regions))
+            if ((isAll || !lump.Body.IsAsleep) && IsNear(region, lump.Body.Place, border))
                 lump.Write(ref writer);
         }
 
-        world.Output.CommitPeer(peer, writer.Length, region.Lease.Deadline);
+        world.Output.CommitPeer(border.Peer, writer.Length, region.Lease.Deadline);
     }
 
-    private static bool IsNear(OwnedRegion region, WorldPosition place, List<RegionId> regions)
+    private static bool IsNear(OwnedRegion region, WorldPosition place, Border border)
     {
         // Most lie deep inside.
         const long zone = RegionId.BorderZoneMetres * WorldPosition.UnitsPerMetre;
         var far = region.Id.EdgeMetres * (long)WorldPosition.UnitsPerMetre - zone;
         var (x, y, z) = (place.X - region.Origin.X, place.Y - region.Origin.Y, place.Z - region.Origin.Z);
-        return (x < zone || y < zone || z < zone || x > far || y > far || z > far) && GhostExchange.IsNear(place, regions);
+        return (x < zone || y < zone || z < zone || x > far || y > far || z > far) && border.IsWithin(RegionId.BorderZoneMetres, place);
     }
 }
 

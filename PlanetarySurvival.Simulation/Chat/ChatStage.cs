@@ -34,7 +34,7 @@ internal sealed class ChatStage(ServerWorld world)
         Span<byte> line = stackalloc byte[ChatLine.SizeMax];
         line = line[..new ChatLine(player.Id, player.Name, say.Text).Write(line)];
         Tell(player.Place, line);
-        TellNeighbours(player.Place, line);
+        TellNeighbours(player.Region, player.Place, line);
     }
 
     /// <summary>An operator says something to all players; they hear it from nobody.</summary>
@@ -74,11 +74,11 @@ internal sealed class ChatStage(ServerWorld world)
         world.Output.CommitClient(client.Connection, line.Length, Delivery.Reliable, Deadline.None);
     }
 
-    private void TellNeighbours(WorldPosition place, ReadOnlySpan<byte> line)
+    private void TellNeighbours(OwnedRegion region, WorldPosition place, ReadOnlySpan<byte> line)
     {
-        foreach (var peer in world.Peers.Keys)
+        foreach (var border in region.Borders)
         {
-            if (!HasRegionNear(peer, place))
+            if (!world.Peers.ContainsKey(border.Peer) || !border.IsWithin(ProtocolLimits.EarshotMetres, place))
                 continue;
 
             var writer = new WireWriter(world.Output.Reserve(HeaderSize + line.Length));
@@ -87,18 +87,7 @@ internal sealed class ChatStage(ServerWorld world)
             writer.Int64(place.Y);
             writer.Int64(place.Z);
             writer.Bytes(line);
-            world.Output.CommitPeer(peer, writer.Length, Deadline.None);
+            world.Output.CommitPeer(border.Peer, writer.Length, Deadline.None);
         }
-    }
-
-    private bool HasRegionNear(string peer, WorldPosition place)
-    {
-        foreach (var view in world.Map.Regions)
-        {
-            if (view.Owner == peer && view.Region.DistanceMetres(place) < ProtocolLimits.EarshotMetres)
-                return true;
-        }
-
-        return false;
     }
 }

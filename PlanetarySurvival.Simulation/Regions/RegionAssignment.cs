@@ -25,6 +25,9 @@ internal sealed class RegionAssignment(ServerWorld world, BackupProtocol replica
             if (IsOurs(view) && world.Region(view.Region) is null)
                 Open(view, previous.Region(view.Region)?.Owner);
         }
+
+        foreach (var region in world.Regions)
+            region.Borders = Border.Of(map.Touching(region.Id), world.Server);
     }
 
     public void Loaded(RegionLoad load)
@@ -40,7 +43,7 @@ internal sealed class RegionAssignment(ServerWorld world, BackupProtocol replica
     private void Open(RegionView view, string? previousOwner)
     {
         var region = new OwnedRegion(view, world) { Lifecycle = { LoadAtTick = world.Tick } };
-        world.Regions.Add(region);
+        world.AddRegion(region);
         if (world.HasJournal)
             region.Log.BeginJournal();
         var replica = replication.Take(view);
@@ -67,7 +70,7 @@ internal sealed class RegionAssignment(ServerWorld world, BackupProtocol replica
 
         for (var i = region.Players.Count - 1; i >= 0; i--)
             world.HandOver(region.Players[i], (next ?? world.Map.RegionAt(region.Players[i].Place))?.Owner);
-        world.Regions.Remove(region);
+        world.RemoveRegion(region);
     }
 
     /// <summary>

@@ -45,6 +45,7 @@ internal sealed class RegionLoading(ServerWorld world)
 
     public void Step()
     {
+        var bytesLeft = GroundArrival.BytesPerTick;
         foreach (var region in world.Regions)
         {
             if (region is { IsAuthoritative: true, Lifecycle.PreviousOwner: { } former })
@@ -59,7 +60,7 @@ internal sealed class RegionLoading(ServerWorld world)
                 world.Output.Requests.Add(new LoadRegion(region.Id, region.Epoch));
             }
 
-            if (region.Lifecycle.LoadingTerrain?.Step() != true)
+            if (region.Lifecycle.LoadingTerrain?.Step(ref bytesLeft) != true)
                 continue;
 
             if (region.Lifecycle.LoadingTerrain.Malformed is { } chunk)

@@ -14,6 +14,7 @@ internal sealed class Reachability(ServerWorld world)
     /// <summary>A replica that stopped answering is avoided for 4 s. By then its link has timed out, if the cause was the network.</summary>
     private const uint AvoidedTicks = 4 * ProtocolLimits.TickRate;
 
+    private readonly LinkPlan _links = new(world.Server);
     private readonly Dictionary<Guid, uint> _unlinkedSince = [];
     private readonly Dictionary<Guid, uint> _avoidedUntil = [];
 
@@ -32,11 +33,12 @@ internal sealed class Reachability(ServerWorld world)
                 _avoidedUntil.Remove(incarnation);
         }
 
+        _links.Update(world.Map, TimeSpan.FromMicroseconds(world.Now));
         var (names, unlinked) = (default(List<string>), 0);
         foreach (var server in world.Map.Servers)
         {
             var since = world.Tick;
-            if (!server.Alive || world.IsLinked(server.Name))
+            if (!server.Alive || !_links.Needs(server.Name) || world.IsLinked(server.Name))
                 _unlinkedSince.Remove(server.Incarnation);
             else
                 (since, unlinked) = (_unlinkedSince[server.Incarnation] = _unlinkedSince.GetValueOrDefault(server.Incarnation, since), unlinked + 1);

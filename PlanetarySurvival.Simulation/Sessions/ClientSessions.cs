@@ -171,7 +171,7 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
             return;
         }
 
-        var place = load.Place ?? world.Planet.SpawnPlace(load.Player);
+        var place = load.Place ?? world.Options.SpawnPlace(world.Planet, load.Player);
         var player = new Player(load.Player, client.Name, client.Session, load.Epoch, region)
         {
             Body = new PlayerBody(place.RelativeTo(region.Origin), default, BodyFlags.None, 0),
@@ -270,7 +270,7 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
 
     // While a region has an open transfer of the player, the row may be older than the player at the transfer's target.
     private LoadPlayer Load(Client client) => new(
-        client.Connection, client.Id, client.Session, RegionId.At(world.Planet.SpawnPlace(client.Id), RegionId.LevelMax),
+        client.Connection, client.Id, client.Session, RegionId.At(world.Options.SpawnPlace(world.Planet, client.Id), RegionId.LevelMax),
         world.Regions.Where(region => region.IsAuthoritative && !region.Transfers.IsLeaving(client.Id))
             .ToDictionary(region => region.Id, region => region.Epoch));
 
@@ -393,10 +393,13 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
     {
         OfferServer(player, client, region.View.Backup);
         var place = player.Place;
-        foreach (var view in world.Map.Regions)
+        foreach (var border in region.Borders)
         {
-            if (view.Region != region.Id && view.Open && view.Region.DistanceMetres(place) < RegionId.BorderZoneMetres)
-                OfferServer(player, client, view.Owner);
+            foreach (var view in border.Regions)
+            {
+                if (view.Open && view.Region.DistanceMetres(place) < RegionId.BorderZoneMetres)
+                    OfferServer(player, client, border.Peer);
+            }
         }
     }
 

@@ -15,6 +15,7 @@ internal sealed class ServerWorld(string server, Guid incarnation, VoxelField fi
     private const uint HandedOverTicks = 45;
 
     private readonly SpaceEpochs _knownEpochs = new();
+    private readonly Dictionary<RegionId, OwnedRegion> _regionsById = [];
 
     public string Server { get; } = server;
 
@@ -102,15 +103,18 @@ internal sealed class ServerWorld(string server, Guid incarnation, VoxelField fi
             region.Bodies.WakeNear(place, radiusMetres);
     }
 
-    public OwnedRegion? Region(RegionId id)
-    {
-        foreach (var region in Regions)
-        {
-            if (region.Id == id)
-                return region;
-        }
+    public OwnedRegion? Region(RegionId id) => _regionsById.GetValueOrDefault(id);
 
-        return null;
+    public void AddRegion(OwnedRegion region)
+    {
+        _regionsById.Add(region.Id, region);
+        Regions.Add(region);
+    }
+
+    public void RemoveRegion(OwnedRegion region)
+    {
+        _regionsById.Remove(region.Id);
+        Regions.Remove(region);
     }
 
     /// <summary>Whether a server is this one, or the link to the process that the map names is up.</summary>

@@ -1,9 +1,13 @@
 using System.ComponentModel.DataAnnotations;
+using System.Globalization;
+using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.World;
 
 namespace PlanetarySurvival.Simulation.State;
 
 /// <summary>How a server simulates.</summary>
-public sealed class SimulationOptions
+public sealed class SimulationOptions : IValidatableObject
 {
     /// <summary>The configuration section.</summary>
     public const string Section = "Simulation";
@@ -27,4 +31,27 @@ public sealed class SimulationOptions
     /// <summary>Bytes a second of snapshots for one client: 256 kbit/s. Where many are in view, those who matter less are told of less often.</summary>
     [Range(8_000, 1_000_000)]
     public int SnapshotBytesPerSecondMax { get; init; } = 32_000;
+
+    /// <summary>Where new players begin, each as "x,y,z" in metres from the planet's centre; the north pole if there are none.</summary>
+    public IReadOnlyList<string> SpawnPoints { get; init; } = [];
+
+    /// <summary>Where a player begins that has never been saved.</summary>
+    public WorldPosition SpawnPlace(Planet planet, PlayerId player) =>
+        planet.SpawnPlace(player, [.. SpawnPoints.Select(text => Position(text) ?? throw new FormatException(Problem(text)))]);
+
+    /// <inheritdoc/>
+    public IEnumerable<ValidationResult> Validate(ValidationContext validationContext) =>
+        SpawnPoints.Where(text => Position(text) is null).Select(text => new ValidationResult(Problem(text)));
+
+    private static string Problem(string text) =>
+        $"{Section}:{nameof(SpawnPoints)} has \"{text}\". Expected x,y,z in metres from the planet's centre, 1 m to 10,000 km from it, such as 0,-8000,0.";
+
+    // Positions get pasted from JSON and logs, with brackets and spaces.
+    private static WorldPosition? Position(string? text)
+    {
+        var metres = Array.ConvertAll(
+            (text ?? "").Split([',', ' ', '\t', '\r', '\n', '(', ')', '[', ']'], StringSplitOptions.RemoveEmptyEntries),
+            part => double.TryParse(part, NumberStyles.Float, CultureInfo.InvariantCulture, out var number) ? number : double.NaN);
+        return metres is [var x, var y, var z] && Math.Sqrt(x * x + y * y + z * z) is >= 1 and <= 10_000_000 ? WorldPosition.FromMetres(x, y, z) : null;
+    }
 }

@@ -5,6 +5,7 @@ using PlanetarySurvival.Benchmarks.Edge;
 using PlanetarySurvival.Benchmarks.Images;
 using PlanetarySurvival.Benchmarks.Planner;
 using PlanetarySurvival.Benchmarks.Play;
+using PlanetarySurvival.Benchmarks.Scale;
 using PlanetarySurvival.Benchmarks.Seeing;
 using PlanetarySurvival.Benchmarks.Server;
 using PlanetarySurvival.Benchmarks.Snapshots;
@@ -58,6 +59,7 @@ return args switch
     ["storage"] => await StorageFigures.RunAsync(),
     ["planner"] => PlannerFigures.Run(),
     ["planner", var days] when IsNumber(days, out var number) => PlannerFigures.RunDays(number),
+    ["scale"] => ScaleFigures.Run(),
     ["maps"] => MapFigures.Run(),
     ["images"] => await ImageFigures.RunAsync(),
     ["seeing"] => await new SeeingFigures(bots: 30, servers: 3).RunAsync(),
@@ -110,6 +112,7 @@ static int Help()
         storage            save rate and load time of a region with 100000 edits, on PostgreSQL with fsync
         planner            the coordinator leader's planning time for 1000 servers, 20000 regions and 50000 players
         planner <days>     load distribution and region migrations over this many simulated days of moving crowds
+        scale              one server's tick time and links in meshes of up to 1000 servers and 20000 regions
         maps               size, encoding and decoding time of region map updates, for 1000 servers and 20000 regions
         images             size and start-up time of the images from ./build images, each run in a mesh on a read-only file system (needs root)
         seeing [bots servers]

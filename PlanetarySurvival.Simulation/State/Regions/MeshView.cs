@@ -58,6 +58,36 @@ public sealed class MeshView
         return null;
     }
 
+    /// <summary>The active regions of any level that touch a region at a face, an edge or a corner.</summary>
+    internal List<RegionView> Touching(RegionId region)
+    {
+        var touching = new List<RegionView>();
+        for (var i = 0; i < 27; i++)
+        {
+            var cell = region.Neighbour(i / 9 - 1, i / 3 % 3 - 1, i % 3 - 1);
+            if (!cell.IsNone && cell != region)
+                Collect(cell);
+        }
+
+        return touching;
+
+        void Collect(RegionId cell)
+        {
+            if (RegionAround(cell) is { } view)
+            {
+                if (view.Region == cell || !touching.Contains(view))
+                    touching.Add(view);
+                return;
+            }
+
+            for (var i = 0; i < 8 && Epochs.HasParts(cell); i++)
+            {
+                if (cell.Child(i).Touches(region))
+                    Collect(cell.Child(i));
+            }
+        }
+    }
+
     /// <summary>The active region that contains a place, whatever its level, or null.</summary>
     public RegionView? RegionAt(WorldPosition place)
     {

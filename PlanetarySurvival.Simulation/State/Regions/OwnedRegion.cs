@@ -28,6 +28,9 @@ internal sealed class OwnedRegion
     /// <summary>The region's newest entry in the map.</summary>
     public RegionView View { get; set; }
 
+    /// <summary>The servers that own the regions around it, as of the newest map.</summary>
+    public Border[] Borders { get; set; } = [];
+
     public List<Player> Players { get; } = [];
 
     public RegionBodies Bodies { get; private set; }

@@ -28,6 +28,9 @@ internal sealed class SpaceEpochs
         return highest;
     }
 
+    /// <summary>Whether an epoch of a smaller region inside this one is known.</summary>
+    public bool HasParts(RegionId region) => _inside.ContainsKey(region);
+
     private static void Raise(Dictionary<RegionId, ulong> epochs, RegionId region, ulong epoch)
     {
         if (epochs.GetValueOrDefault(region) < epoch)

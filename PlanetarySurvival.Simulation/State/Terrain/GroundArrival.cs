@@ -15,8 +15,11 @@ public readonly record struct ChunkEdits(ChunkId Chunk, ulong Stamp, byte[]? Del
 /// </summary>
 internal sealed class GroundArrival
 {
-    /// <summary>Bytes of deltas that one tick takes in: at most 2 ms.</summary>
-    private const int BytesPerTick = 256 * 1024;
+    /// <summary>Bytes of deltas that one tick takes in, for all regions together: about 2 ms.</summary>
+    public const int BytesPerTick = 256 * 1024;
+
+    /// <summary>What a chunk counts beside its edits, so that many small ones do not make a tick long.</summary>
+    private const int BytesPerChunk = 512;
 
     private readonly GroundLedger _here;
     private readonly GroundLedger? _replica;
@@ -45,9 +48,9 @@ internal sealed class GroundArrival
     public ChunkId? Malformed { get; private set; }
 
     /// <summary>Takes the next ones in. True once all were tried.</summary>
-    public bool Step()
+    public bool Step(ref int bytesLeft)
     {
-        for (var left = BytesPerTick; left > 0 && _edits.TryDequeue(out var edits);)
+        while (bytesLeft > 0 && _edits.TryDequeue(out var edits))
         {
             if (_here.StampOf(edits.Chunk) == edits.Stamp)
                 continue;
@@ -55,7 +58,7 @@ internal sealed class GroundArrival
             var delta = edits.Stamp == 0 ? ChunkDelta.None : edits.Delta is { } stored ? stored : _replica!.Encode(edits.Chunk);
             if (!_here.TryTake(edits.Chunk, edits.Stamp, isChange: false, delta))
                 Malformed ??= edits.Chunk;
-            left -= delta.Length;
+            bytesLeft -= BytesPerChunk + delta.Length;
         }
 
         return _edits.Count == 0;

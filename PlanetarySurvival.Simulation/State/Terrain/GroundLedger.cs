@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.World.Edits;
 using PlanetarySurvival.World.Voxels;
@@ -14,6 +15,7 @@ internal sealed class GroundLedger(VoxelField field)
     public const int HeaderSize = 21;
 
     private readonly Dictionary<ChunkId, ulong> _stamps = [];
+    private readonly Dictionary<RegionId, HashSet<ChunkId>> _byRoot = [];
     private byte[] _buffer = [];
 
     /// <summary>Grows with every change.</summary>
@@ -26,16 +28,27 @@ internal sealed class GroundLedger(VoxelField field)
     public ulong StampOf(ChunkId chunk) => _stamps.GetValueOrDefault(chunk);
 
     /// <summary>The edited chunks of a region.</summary>
-    public List<ChunkId> Of(RegionId region) => [.. _stamps.Keys.Where(chunk => chunk.Region(region.Level) == region)];
+    public List<ChunkId> Of(RegionId region) => _byRoot.TryGetValue(region.Around(0), out var chunks)
+        ? [.. region.Level == 0 ? chunks : chunks.Where(chunk => chunk.Region(region.Level) == region)]
+        : [];
+
+    /// <summary>The regions of level 0 that have edited chunks.</summary>
+    public Dictionary<RegionId, HashSet<ChunkId>>.KeyCollection Roots => _byRoot.Keys;
 
     /// <summary>Notes that an edit made another state of a chunk.</summary>
     public void Changed(ChunkId chunk, ulong stamp)
     {
         Revision++;
-        if (field.DeltaOf(chunk) is null)
-            _stamps.Remove(chunk);
-        else
+        var root = chunk.Region();
+        if (field.DeltaOf(chunk) is not null)
+        {
             _stamps[chunk] = stamp;
+            (CollectionsMarshal.GetValueRefOrAddDefault(_byRoot, root, out _) ??= []).Add(chunk);
+        }
+        else if (_stamps.Remove(chunk) && _byRoot[root].Remove(chunk) && _byRoot[root].Count == 0)
+        {
+            _byRoot.Remove(root);
+        }
     }
 
     /// <summary>Takes a state from elsewhere: all edits of a chunk, or a change on top of those that are here. False if it is none or has no room.</summary>

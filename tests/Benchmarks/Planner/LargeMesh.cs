@@ -15,13 +15,14 @@ internal sealed class LargeMesh
     private readonly RegionId[] _plain;
     private readonly HashSet<IncarnationId> _silent = [];
 
-    public LargeMesh(int servers, int regions, int players)
+    public LargeMesh(int servers, int regions, int players, int regionsPerServer = 64)
     {
         var edge = (int)Math.Ceiling(Math.Sqrt(regions));
         _plain = [.. Enumerable.Range(0, regions).Select(i => new RegionId(0, i % edge, 4, i / edge))];
         Rules = PlanRules.From(new PlanningOptions { SettleFor = TimeSpan.Zero, RegionsMax = regions + 8, MovesPerMinute = 100_000 }, new PlanetOptions());
 
-        RegisteredMillis = PlannerFigures.Millis(() => State = MeshState.Empty.Apply(Enumerable.Range(0, servers).Select(Registration)));
+        RegisteredMillis = PlannerFigures.Millis(() =>
+            State = MeshState.Empty.Apply(Enumerable.Range(0, servers).Select(server => Registration(server, regionsPerServer))));
         while (State.Regions.Count < regions)
         {
             Hear();
@@ -133,9 +134,9 @@ internal sealed class LargeMesh
     private System.Collections.Immutable.ImmutableArray<RegionId> Wanted(int server) =>
         [.. _plain.Skip(server * _plain.Length / State.Servers.Count).Take(_plain.Length / State.Servers.Count + 1)];
 
-    private static MeshCommand Registration(int server) => new MeshCommand.Register(
+    private static MeshCommand Registration(int server, int regionsMax) => new MeshCommand.Register(
         new Holder($"game-server-{server}", Incarnation(server)), new ServerAddresses("127.0.0.1", 7777, "https://127.0.0.1:9190", "http://127.0.0.1:8180"),
-        PlayersMax: 200, RegionsMax: 64, default);
+        PlayersMax: 200, (uint)regionsMax, default);
 
     private static IncarnationId Incarnation(int server) => new(new Guid(server + 1, 1, 1, [1, 1, 1, 1, 1, 1, 1, 1]));
 }

@@ -99,11 +99,8 @@ internal static class StorageFigures
         var load = await table.LoadAsync(new LoadRegion(Region, 1), default);
         var ground = new GroundLedger(new VoxelField(planet, chunksMax: 20_000));
         var arrival = new GroundArrival(ground, Region, load.Chunks);
-        while (!arrival.Step())
-        {
-        }
-
-        if (ground.Chunks.Count != rows || arrival.Malformed is not null)
+        var bytesLeft = int.MaxValue;
+        if (!arrival.Step(ref bytesLeft) || ground.Chunks.Count != rows || arrival.Malformed is not null)
             throw new InvalidOperationException($"Only {ground.Chunks.Count} of {rows} chunks were loaded.");
     }
 

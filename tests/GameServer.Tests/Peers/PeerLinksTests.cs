@@ -3,6 +3,7 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.GameServer.Mesh;
 using PlanetarySurvival.GameServer.Peers;
 using PlanetarySurvival.GameServer.Runtime;
@@ -43,6 +44,24 @@ public class PeerLinksTests
         Assert.Equal(Enumerable.Range(0, 500).Select(i => $"b{i}"), fromB.Frames);
         await Wait.UntilAsync(() => a.Get<PeerLinks>().Links[0].RoundTrip is not null, "a measured round trip");
         await Wait.UntilAsync(() => a.Get<PeerLinks>().Links[0].OutboundBytes == 0, "an empty queue");
+    }
+
+    [Fact]
+    public async Task In_a_large_mesh_a_server_links_to_its_neighbour_but_not_to_a_far_server()
+    {
+        await using var a = await TestServer.StartAsync("game-server-0", ticks: false);
+        await using var far = await TestServer.StartAsync("game-server-1", ticks: false);
+        await using var near = await TestServer.StartAsync("game-server-2", ticks: false);
+        var idle = Enumerable.Range(3, LinkPlan.FullMeshServersMax).Select(i => a.View with { Name = $"game-server-{i}", Alive = false });
+        var map = new MeshView(1, [a.View, far.View, near.View, .. idle], [Region(a, x: 0), Region(near, x: 1), Region(far, x: 5)]);
+
+        foreach (var server in new[] { far, near, a })
+            server.Get<MeshInbox>().Add(map, []);
+
+        await Wait.UntilAsync(() => a.Get<PeerLinks>().Links.Any(link => link.RoundTrip is not null), "a link that has carried a ping");
+        Assert.Equal("game-server-2", Assert.Single(a.Get<PeerLinks>().Links).Peer);
+
+        static RegionView Region(TestServer owner, int x) => new(new RegionId(0, x, 4, 0), 1, owner.Name, owner.Incarnation, null, default, false, true, false);
     }
 
     [Fact]

@@ -166,6 +166,21 @@ public sealed class DurabilityTests
         Assert.Equal(losesItsDisk, mesh.Observer.IsForfeited);
     }
 
+    /// <summary>Most servers have no link, so a failover or a new replica has to wait for one.</summary>
+    [Fact]
+    public void A_mesh_with_links_only_between_neighbours_loses_nothing()
+    {
+        foreach (var seed in Enumerable.Range(1, Soak.Or(2, 40)))
+        {
+            var mesh = new WholeMesh(seed, servers: LinkPlan.FullMeshServersMax + 4);
+            Assert.Null(mesh.Run(8 * Second, storm =>
+            {
+                Assert.Contains(mesh.Servers.Values, server => server.World.Peers.Count < mesh.Servers.Count - 1);
+                storm.Mix(Second, [storm.KillServer, storm.Terminate, storm.Drain, storm.CutServers, storm.Reshape, storm.Relog]);
+            }));
+        }
+    }
+
     /// <summary>A process ended while its registration was in flight, and the request arrives after that of its successor.</summary>
     [Fact]
     public void A_server_that_a_late_registration_replaces_is_restarted()

@@ -18,7 +18,8 @@ internal sealed class PeerLink(Timeline time, Network network, GameServerProcess
     public GameServerProcess Other(GameServerProcess server) => server == one ? other : one;
 
     /// <summary>Whether both maps name the other's incarnation, so that a link may be.</summary>
-    public static bool IsWanted(GameServerProcess one, GameServerProcess other) => Knows(one.Map, other) && Knows(other.Map, one);
+    public static bool IsWanted(GameServerProcess one, GameServerProcess other) =>
+        Knows(one.Map, other) && Knows(other.Map, one) && LinkPlan.PeersOf(one.Map, one.Name).Contains(other.Name);
 
     public void Begin()
     {
