@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
 using PlanetarySurvival.Contracts.Mesh;
+using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Contracts.Tickets;
 using PlanetarySurvival.Contracts.Transport;
 using PlanetarySurvival.Gateway.Tests.Edge;
@@ -89,13 +90,18 @@ public sealed class TicketTests(GatewayFixture fixture)
     public async Task A_full_region_refuses_a_player_that_is_offline_but_not_one_that_is_still_in_it()
     {
         await ResetAsync();
-        var token = await SavedPlayerAsync(region: 1);
-        fixture.Mesh.Fill(FakeMesh.RegionIds[1], players: 50);
-        fixture.Mesh.Change(_ => { });
-        await fixture.Gateway.FollowsAsync(fixture.Mesh);
+        var region = new RegionId(0, 5, 3, 5);
+        var (player, token) = await fixture.Gateway.LogInAsync(fixture.NewName());
+        await fixture.SaveAsync(player, region);
+        fixture.Mesh.ReportFull(region, players: 50);
+        fixture.Mesh.Change(map => map.Regions.Add(FakeMesh.Entry(region, fixture.Mesh.Servers[1], fixture.Mesh.Servers[2])));
 
-        using var answer = await fixture.Gateway.PostAsync("/v1/tickets", null, token);
-        Assert.Contains("region is full (50 players).", await answer.Content.ReadAsStringAsync(), StringComparison.Ordinal);
+        // Any coordinator sends the map, but only the leader the loads, so they can arrive later.
+        await Wait.UntilAsync(async () =>
+        {
+            using var answer = await fixture.Gateway.PostAsync("/v1/tickets", null, token);
+            return (await answer.Content.ReadAsStringAsync()).Contains("region is full (50 players).", StringComparison.Ordinal);
+        }, "the refusal");
 
         fixture.Mesh.Servers[1].Locate = _ => new LocateReply { Presence = Presence.Here };
         Assert.Equal("game-server-1", (await TicketAsync(token)).GetProperty("server").GetString());

@@ -45,7 +45,6 @@ internal sealed class FakeMesh : IAsyncDisposable
 
         Change(map =>
         {
-            _totals = _totals.Regions.Any(load => load.Full) ? new MeshTotals() : _totals;
             map.Servers.Clear();
             map.Servers.Add(Servers.Select(server => Entry(server, ServerState.Ready)));
             map.Regions.Clear();
@@ -84,8 +83,7 @@ internal sealed class FakeMesh : IAsyncDisposable
         }
     }
 
-    /// <summary>Reports a region as full until the next <see cref="Reset"/>.</summary>
-    public void Fill(RegionId region, uint players)
+    public void ReportFull(RegionId region, uint players)
     {
         lock (_lock)
             _totals = new MeshTotals { Regions = { new RegionLoad { Region = region.Packed, Players = players, Full = true } } };
