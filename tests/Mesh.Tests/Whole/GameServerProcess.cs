@@ -153,7 +153,11 @@ internal sealed partial class GameServerProcess : Process
     {
         _inbox.DrainInto(_simulation);
         for (var left = _arrived.Count; left > 0; left--)
+        {
+            _mesh.Ledger.NoteNewPlayers(this);
             _arrived.Dequeue()();
+        }
+
         _mesh.Ledger.Check(this);
         _simulation.Step(now, DateTimeOffset.UnixEpoch.AddMicroseconds(Time.Now));
         _mesh.Ledger.Check(this);

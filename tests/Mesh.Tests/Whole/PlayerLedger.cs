@@ -32,6 +32,13 @@ internal sealed class PlayerLedger(Observer observer)
         }
     }
 
+    /// <summary>Called before each message, which may give an item to a player that the previous one has admitted.</summary>
+    public void NoteNewPlayers(GameServerProcess server)
+    {
+        foreach (var player in server.World.Players.Values)
+            CopyOf(player);
+    }
+
     /// <summary>Called before and after each tick.</summary>
     public void Check(GameServerProcess server)
     {
@@ -47,9 +54,7 @@ internal sealed class PlayerLedger(Observer observer)
 
         foreach (var player in server.World.Players.Values)
         {
-            var (account, now) = (_accounts[player.Id], new State(player.Epoch, player.Inputs.Applied, player.Inventory, player.Progress));
-            if (!_copies.TryGetValue(player, out var copy))
-                _copies.Add(player, copy = new Copy(now, account.States.Count));
+            var (account, copy, now) = (_accounts[player.Id], CopyOf(player), State.Of(player));
             if (now != copy.Last)
             {
                 account.States.Add(copy.Last = now);
@@ -65,6 +70,13 @@ internal sealed class PlayerLedger(Observer observer)
             if (player.Epoch >= account.FirstEpoch)
                 account.Acknowledged = Math.Max(account.Acknowledged, player.SafeInput);
         }
+    }
+
+    private Copy CopyOf(Player player)
+    {
+        if (!_copies.TryGetValue(player, out var copy))
+            _copies.Add(player, copy = new Copy(State.Of(player), _accounts[player.Id].States.Count));
+        return copy;
     }
 
     private void Begin(GameServerProcess server, Player player, Account account, Copy copy)
@@ -97,6 +109,8 @@ internal sealed class PlayerLedger(Observer observer)
     private readonly record struct State(ulong Epoch, uint Applied, Inventory Inventory, Progress Progress)
     {
         public static State Of(in PlayerRecord record) => new(record.Epoch, record.AppliedInput, record.Inventory, record.Progress);
+
+        public static State Of(Player player) => new(player.Epoch, player.Inputs.Applied, player.Inventory, player.Progress);
     }
 
     private sealed class Account
