@@ -44,6 +44,8 @@ public sealed class Simulation
     private readonly RegionLoading _loading;
     private readonly RegionAssignment _assignment;
     private readonly GroundCopies _copies;
+    private readonly GroundFeeds _feeds;
+    private readonly TerrainPaging _paging;
     private readonly GroundStage _ground;
     private readonly ActionStage _actions;
     private readonly Errands _errands;
@@ -65,10 +67,12 @@ public sealed class Simulation
         _handOver = new RegionHandOver(_world, _saves);
         _bases = new BaseStage(_world);
         _bodies = new BodyStage(_world);
-        _loading = new RegionLoading(_world);
-        _assignment = new RegionAssignment(_world, _backups, _loading, new RegionPromotion(_world, _loading, _sessions));
         _copies = new GroundCopies(_world);
-        _ground = new GroundStage(_world, _copies);
+        _feeds = new GroundFeeds(_world);
+        _paging = new TerrainPaging(_world, _copies, _feeds, _ghosts, terrain);
+        _loading = new RegionLoading(_world, _paging);
+        _assignment = new RegionAssignment(_world, _backups, _loading, new RegionPromotion(_world, _loading, _sessions));
+        _ground = new GroundStage(_world, _copies, _feeds);
         _structures = new KnownStructures(_world, _lumps);
         var edits = new GroundEdits(_world, _ground, _ghosts, _structures);
         _errands = new Errands(_world, edits);
@@ -101,6 +105,7 @@ public sealed class Simulation
         foreach (var region in _world.Regions)
             region.BeginTick(nowMicroseconds);
 
+        _paging.Step();
         foreach (var region in _world.Regions)
         {
             if (region.IsAuthoritative)
@@ -118,7 +123,7 @@ public sealed class Simulation
         _transfers.SendDurableCloses();
         _ghosts.Step();
         _lumps.Step();
-        _copies.Step();
+        _feeds.Step();
         _sessions.Step();
         _snapshots.Step();
         _ground.Step();
@@ -139,11 +144,15 @@ public sealed class Simulation
     public void ClientMessage(int connection, ReadOnlySpan<byte> message) => _sessions.Message(connection, message);
 
     /// <summary>A link to a peer is up; frames of a former link do not arrive any more.</summary>
-    public void PeerUp(string peer, Guid peerIncarnation)
+    public void PeerUp(string peer, Guid peerIncarnation, bool pagesTerrain = true)
     {
         _world.Peers[peer] = peerIncarnation;
+        if (pagesTerrain)
+            _world.OldPeers.Remove(peer);
+        else
+            _world.OldPeers.Add(peer);
         _backups.PeerUp(peer);
-        _copies.PeerUp(peer);
+        _feeds.PeerUp(peer);
         _ghosts.PeerUp();
     }
 
@@ -153,8 +162,11 @@ public sealed class Simulation
     /// <summary>A link broke.</summary>
     public void PeerDown(string peer, Guid peerIncarnation)
     {
-        if (_world.Peers.GetValueOrDefault(peer) == peerIncarnation)
-            _world.Peers.Remove(peer);
+        if (_world.Peers.GetValueOrDefault(peer) != peerIncarnation)
+            return;
+
+        _world.Peers.Remove(peer);
+        _world.OldPeers.Remove(peer);
     }
 
     /// <summary>A peer's simulation sent something.</summary>
@@ -186,8 +198,11 @@ public sealed class Simulation
             case PeerFrameKind.Errand or PeerFrameKind.ErrandAnswer:
                 _errands.OnFrame(peer, frame);
                 break;
-            case PeerFrameKind.GroundList or PeerFrameKind.Ground or PeerFrameKind.GroundWanted:
+            case PeerFrameKind.GroundList or PeerFrameKind.Ground:
                 _copies.OnFrame(peer, frame);
+                break;
+            case PeerFrameKind.GroundWanted or PeerFrameKind.GroundGroupWanted:
+                _feeds.OnFrame(peer, frame);
                 break;
             case PeerFrameKind.Chat:
                 _chat.OnFrame(frame);
@@ -216,6 +231,7 @@ public sealed class Simulation
         _transfers.ForgetReplacedSources();
         _ghosts.FollowMap();
         _lumps.FollowMap();
+        _feeds.FollowMap();
         _copies.FollowMap();
         _sessions.FollowMap();
         _board.Publish();
@@ -229,6 +245,9 @@ public sealed class Simulation
 
     /// <summary>A <see cref="LoadRegion"/> ended.</summary>
     public void RegionLoaded(RegionLoad load) => _assignment.Loaded(load);
+
+    /// <summary>A <see cref="LoadChunks"/> ended.</summary>
+    public void ChunksLoaded(ChunksLoad load) => _paging.Loaded(load);
 
     /// <summary>A <see cref="LoadFriends"/> ended.</summary>
     public void FriendsLoaded(FriendsLoad load) => _friendships.Loaded(load);
@@ -286,6 +305,9 @@ public sealed class Simulation
 
     /// <summary>All that this server has; for checks from outside.</summary>
     internal ServerWorld World => _world;
+
+    /// <summary>Lets a test evict chunks at any moment.</summary>
+    internal TerrainPaging Paging => _paging;
 
     /// <summary>Players that this server may move at this moment, and in which region; for checks from outside.</summary>
     internal IEnumerable<(PlayerId Player, RegionId Region)> Authorities() =>

@@ -14,8 +14,11 @@ internal sealed record LinkVersions(VersionRange Range)
     /// <summary>The only version of the releases that do not negotiate.</summary>
     public const int Legacy = 4;
 
+    /// <summary>The first version in which logs and terrain lists name paged-out chunks.</summary>
+    public const int Paging = 5;
+
     /// <summary>What this build speaks. A release that changes a frame raises the maximum and keeps speaking the previous release's version.</summary>
-    public static readonly LinkVersions Supported = new(new VersionRange(4, 4));
+    public static readonly LinkVersions Supported = new(new VersionRange(4, 5));
 
     private const string Key = "link-versions";
 

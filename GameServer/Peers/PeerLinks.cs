@@ -69,7 +69,7 @@ internal sealed partial class PeerLinks : BackgroundService
             switch (inbound.Kind)
             {
                 case PeerEventKind.Up:
-                    simulation.PeerUp(link.Peer, link.Incarnation);
+                    simulation.PeerUp(link.Peer, link.Incarnation, pagesTerrain: link.Version >= LinkVersions.Paging);
                     break;
                 case PeerEventKind.Frame when link.IsUpForSimulation:
                     simulation.PeerMessage(link.Peer, link.Incarnation, inbound.Content);

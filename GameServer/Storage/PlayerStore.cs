@@ -20,6 +20,9 @@ internal sealed partial class PlayerStore(
     private readonly BoundedQueue<SaveRegion> _saves = new(StorageLimits.SavesQueuedMax);
     private readonly BoundedQueue<LoadRegion> _regionLoads = new(StorageLimits.RegionLoadsQueuedMax);
     private readonly BoundedQueue<LoadFriends> _friendLoads = new(StorageLimits.FriendLoadsQueuedMax);
+    // A region has at most one request in flight.
+    private readonly BoundedQueue<LoadChunks> _chunkLoads = new(int.MaxValue);
+    private readonly AsyncSignal _chunkLoadAdded = new();
     private readonly AsyncSignal _friendLoadAdded = new();
     private readonly AsyncSignal _loadAdded = new();
     private readonly AsyncSignal _regionLoadAdded = new();
@@ -53,6 +56,13 @@ internal sealed partial class PlayerStore(
             _results.EnqueueAlways(Failed(request));
     }
 
+    /// <summary>Asks for paged-out chunks. Called by the tick thread.</summary>
+    public void Request(LoadChunks request)
+    {
+        _chunkLoads.EnqueueAlways(request);
+        _chunkLoadAdded.Set();
+    }
+
     /// <summary>Asks for a player's friends. Called by the tick thread.</summary>
     public void Request(LoadFriends request)
     {
@@ -84,6 +94,9 @@ internal sealed partial class PlayerStore(
                 case RegionLoad load:
                     simulation.RegionLoaded(load);
                     break;
+                case ChunksLoad load:
+                    simulation.ChunksLoaded(load);
+                    break;
                 case FriendsLoad load:
                     simulation.FriendsLoaded(load);
                     break;
@@ -102,6 +115,7 @@ internal sealed partial class PlayerStore(
     protected override Task ExecuteAsync(CancellationToken stoppingToken) => Task.WhenAll(
         ServeAsync(_loads, _loadAdded, StorageLimits.LoadsAtOnceMax, LoadAsync, stoppingToken),
         ServeAsync(_regionLoads, _regionLoadAdded, StorageLimits.LoadsAtOnceMax, LoadAsync, stoppingToken),
+        ServeAsync(_chunkLoads, _chunkLoadAdded, StorageLimits.LoadsAtOnceMax, LoadAsync, stoppingToken),
         ServeAsync(_friendLoads, _friendLoadAdded, StorageLimits.LoadsAtOnceMax, LoadAsync, stoppingToken),
         ServeAsync(_saves, _saveAdded, StorageLimits.SavesAtOnceMax, SaveAsync, stoppingToken));
 
@@ -152,6 +166,9 @@ internal sealed partial class PlayerStore(
         async Task<RegionLoad> LoadAsync(CancellationToken token) =>
             await recovery.CompleteAsync(await _table.LoadAsync(request, token), _table.TakeAsync, token);
     }
+
+    private async Task LoadAsync(LoadChunks request, CancellationToken cancellation) =>
+        _results.EnqueueAlways(new ChunksLoad(request, await TryAsync(token => _table.LoadAsync(request, token), cancellation)));
 
     private async Task LoadAsync(LoadFriends request, CancellationToken cancellation)
     {

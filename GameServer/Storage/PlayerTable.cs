@@ -38,6 +38,11 @@ internal sealed class PlayerTable(NpgsqlDataSource database, string server, Guid
             : new RegionLoad(request.Region, request.Epoch, SaveOutcome.Fenced, IsNew: false, [], []),
         cancellation, StorageLimits.RegionLoadExtraTime);
 
+    /// <summary>Reads paged-out chunks. It needs no fence, because the rows are applied only under a valid lease. Throws what the database throws.</summary>
+    public Task<List<ChunkEdits>> LoadAsync(LoadChunks request, CancellationToken cancellation) => database.RunSerializableAsync(
+        (connection, token) => RegionTable.ReadChunksAsync(connection, request.Region, request.Chunks.Select(chunk => (long)chunk.Packed), token),
+        cancellation, request.Chunks.Count * StorageLimits.SaveTimePerRow);
+
     /// <summary>
     /// Notes that these players are with us, so that nobody else claims their rows, and returns those whose rows have a higher epoch: they are somewhere
     /// else. Throws what the database throws.

@@ -46,20 +46,42 @@ internal static class RegionTable
         }
     }
 
-    /// <summary>Reads all of a region.</summary>
+    /// <summary>Reads a region; of more edited chunks than the request takes, only the ids.</summary>
     public static async Task<RegionLoad> ReadAsync(NpgsqlConnection connection, LoadRegion request, CancellationToken cancellation)
     {
         var whole = (long)request.Region.Around(0).Packed;
-        var isMade = (await ReadAsync(connection, "SELECT 1 FROM regions_made WHERE region = $1", whole, _ => true, cancellation)).Count > 0;
-        var chunks = await ReadAsync(connection, "SELECT chunk, stamp, delta FROM region_chunks WHERE region = $1", whole, Chunk, cancellation);
-        chunks.RemoveAll(row => request.Region.Level > 0 && !row.Chunk.IsNone && row.Chunk.Region(request.Region.Level) != request.Region);
-        var lumps = await ReadAsync(connection, CheckpointsSql.ReadBodies, Inside(request.Region), Lump, cancellation);
+        var isMade = (await ReadAsync(connection, "SELECT 1 FROM regions_made WHERE region = $1", [whole], _ => true, cancellation)).Count > 0;
+        var ids = await ReadAsync(connection, "SELECT chunk FROM region_chunks WHERE region = $1", [whole], row => row.GetInt64(0), cancellation);
+        ids.RemoveAll(id => request.Region.Level > 0 && ChunkId.TryUnpack((ulong)id, out var chunk) && chunk.Region(request.Region.Level) != request.Region);
+
+        // A row with an invalid id is always read, so that it keeps the region closed.
+        var pagedOut = new ChunkSet();
+        if (ids.Count > request.ChunksMax)
+            ids.RemoveAll(id => TryAdd(pagedOut, id));
+        var chunks = ids.Count == 0 ? [] : await ReadChunksAsync(connection, request.Region, ids, cancellation);
+        var lumps = await ReadAsync(connection, CheckpointsSql.ReadBodies, [Inside(request.Region)], Lump, cancellation);
         var notes = await JournalTable.ReadAsync(connection, [.. SharedSpace.Of(request.Region)], cancellation);
         return new RegionLoad(request.Region, request.Epoch, SaveOutcome.Committed, !isMade, chunks, lumps)
         {
+            PagedOut = pagedOut,
             Notes = JournalNote.SpeakingFor(request.Region, notes),
         };
+
+        bool TryAdd(ChunkSet set, long id)
+        {
+            if (!ChunkId.TryUnpack((ulong)id, out var chunk) || chunk.Region(request.Region.Level) != request.Region)
+                return false;
+
+            set.Add(chunk);
+            return true;
+        }
     }
+
+    /// <summary>Reads the rows of the given chunks that exist.</summary>
+    public static Task<List<ChunkEdits>> ReadChunksAsync(NpgsqlConnection connection, RegionId region, IEnumerable<long> ids, CancellationToken cancellation) =>
+        ReadAsync(
+            connection, "SELECT chunk, stamp, delta FROM region_chunks WHERE region = $1 AND chunk = ANY($2)", [(long)region.Around(0).Packed, ids.ToArray()],
+            Chunk, cancellation);
 
     private static long[] Inside(RegionId region) => [.. SharedSpace.Of(region).Where(id => id.Level >= region.Level).Select(id => (long)id.Packed)];
 
@@ -75,9 +97,9 @@ internal static class RegionTable
     }
 
     private static async Task<List<T>> ReadAsync<T>(
-        NpgsqlConnection connection, string sql, object region, Func<NpgsqlDataReader, T> read, CancellationToken cancellation)
+        NpgsqlConnection connection, string sql, object[] values, Func<NpgsqlDataReader, T> read, CancellationToken cancellation)
     {
-        await using var command = connection.Command(sql, region);
+        await using var command = connection.Command(sql, values);
         await using var reader = await command.ExecuteReaderAsync(cancellation);
         var rows = new List<T>();
         while (await reader.ReadAsync(cancellation))

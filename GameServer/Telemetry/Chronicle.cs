@@ -59,6 +59,12 @@ internal sealed partial class Chronicle(
             case TransferTaken taken:
                 transfers.Tell(taken, at);
                 break;
+            case ChunkNotLoaded { IsDeleted: true } deleted:
+                Log.ChunkDeleted(logger, (long)deleted.Chunk.Packed, deleted.Region.ToString());
+                break;
+            case ChunkNotLoaded malformed:
+                Log.ChunkMalformed(logger, (long)malformed.Chunk.Packed, malformed.Region.ToString());
+                break;
             default:
                 throw new InvalidOperationException($"No handler is defined for the telemetry event {happening.GetType().Name}.");
         }
@@ -68,5 +74,12 @@ internal sealed partial class Chronicle(
     {
         [LoggerMessage(2300, LogLevel.Warning, "Dropped {Count} telemetry events without a trace or log line: the queue was full.")]
         public static partial void NotTold(ILogger logger, long count);
+
+        [LoggerMessage(2301, LogLevel.Error,
+            "Row {Chunk} of region_chunks in region {Region} is malformed. Players and item drops next to that chunk wait until the row is repaired.")]
+        public static partial void ChunkMalformed(ILogger logger, long chunk, string region);
+
+        [LoggerMessage(2302, LogLevel.Warning, "Row {Chunk} of region_chunks in region {Region} was deleted outside the mesh. The chunk is unedited again.")]
+        public static partial void ChunkDeleted(ILogger logger, long chunk, string region);
     }
 }

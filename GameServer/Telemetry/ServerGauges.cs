@@ -32,6 +32,12 @@ internal sealed class ServerGauges
             "closed_regions", () => Closed(simulation.Status), description: "Regions that this server owns and keeps closed, by reason.");
         meter.CreateObservableGauge(
             "terrain_chunks_loaded", () => simulation.Status.Chunks, description: "Terrain chunks in memory.");
+        meter.CreateObservableGauge(
+            "terrain_edited_chunks", () => simulation.Status.EditedChunks, description: "Edited chunks in memory, including copies from neighbours.");
+        meter.CreateObservableGauge(
+            "terrain_paged_out_chunks", () => simulation.Status.PagedOutChunks, description: "Edited chunks of this server that are only in the database.");
+        meter.CreateObservableGauge(
+            "terrain_waiting_players", () => simulation.Status.PlayersAwaitingTerrain, description: "Players who cannot move until a chunk is paged in.");
         meter.CreateObservableCounter(
             "player_refusals_total", () => Refused(simulation.Status.Refusals),
             description: "Client packets, inputs and poses rejected by validation, by reason.");

@@ -87,6 +87,9 @@ internal sealed class ServerTick(
             case LoadRegion load:
                 storage.Request(load);
                 break;
+            case LoadChunks load:
+                storage.Request(load);
+                break;
             case LoadFriends load:
                 storage.Request(load);
                 break;

@@ -66,7 +66,7 @@ public enum ActionRefusal : byte
 
     /// <summary>
     /// The previous action was fewer than <see cref="PlayerAction.TicksBetween"/> inputs ago, the machines there are still catching up on time in which no
-    /// player was near, or the server is still loading the friend list of the structure's owner. Try again.
+    /// player was near, or the server is still loading the terrain there or the friend list of the structure's owner. Try again.
     /// </summary>
     TooSoon = 2,
 

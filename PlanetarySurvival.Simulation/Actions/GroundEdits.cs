@@ -30,6 +30,8 @@ internal sealed class GroundEdits(ServerWorld world, GroundStage ground, GhostEx
     {
         if (IsBuiltOn(ball))
             return ActionRefusal.Blocked;
+        if (region.Paging.PagedOut.IsNear(ball.From))
+            return ActionRefusal.TooSoon;
 
         _changes.Clear();
         return Finish(region, ball, TerrainEdits.Dig(world.Field, ball, FullStrength, ref gained, part: region.Id, changes: _changes));
@@ -40,6 +42,8 @@ internal sealed class GroundEdits(ServerWorld world, GroundStage ground, GhostEx
     {
         if (IsBuiltOn(ball))
             return ActionRefusal.Blocked;
+        if (region.Paging.PagedOut.IsNear(ball.From))
+            return ActionRefusal.TooSoon;
 
         _changes.Clear();
         Span<TerrainBrush> spared = stackalloc TerrainBrush[TerrainEdits.SparedMax];

@@ -20,7 +20,7 @@ internal static class InputStage
         {
             player.Time.Pass(world.Now);
             player.Conduct.Pass();
-            if (!player.IsFrozen)
+            if (!player.IsFrozen && !region.Paging.PagedOut.IsNear(player.Place))
                 Step(player, region, world, actions);
         }
     }

@@ -15,7 +15,7 @@ internal sealed class BodyStage(ServerWorld world)
     {
         foreach (var region in world.Regions)
         {
-            if (!region.IsAuthoritative || region.Bodies.Count == 0)
+            if (!region.IsAuthoritative || region.Bodies.Count == 0 || region.Bodies.IsAwakeNear(region.Paging.PagedOut))
                 continue;
 
             region.Bodies.Step(world.Field, world.Structures, _players.AsSpan(0, Players(region)));

@@ -5,187 +5,132 @@ using PlanetarySurvival.Simulation.State;
 namespace PlanetarySurvival.Simulation.Borders;
 
 /// <summary>
-/// The edited ground of border zones, for the servers on the other side, so that players near a face stand on what its owner says. A server that a link or a
-/// map brings near is sent which chunks are edited there, then these, some in each tick; changes follow as they are made. Equal stamps mean equal edits, so a
-/// change counts only on top of the very state that it was made of: who lacks that asks for the chunk.
+/// Copies of the neighbours' terrain edits near this server's regions, as <see cref="GroundFeeds"/> sends them. Equal stamps mean equal edits, so a change
+/// applies only to the state that it was made from; a server without that state asks for the whole chunk.
 /// </summary>
-/// <remarks>Three frames. The chunks of a region that are edited near the receiver; it forgets the edits of all others:
-/// <code>
-/// offset  size  field
-///      0     1  Kind    8
-///      1     8  Region  the sender's
-///      9     8  Epoch
-///     17     4  Count   chunks that follow, 8 bytes each
-/// </code>
-/// One chunk:
-/// <code>
-/// offset  size  field
-///      0     1  Kind    9
-///      1     8  Region  the sender's
-///      9     8  Epoch
-///     17     8  Chunk
-///     25     8  Stamp
-///     33     1  Change  1: on top of the state before
-///     34     8  Before  the stamp of that state
-///     42     n  Delta
-/// </code>
-/// Who asks for one sends its kind, 15, and the region, epoch and chunk as they came.</remarks>
 internal sealed class GroundCopies(ServerWorld world)
 {
-    private const int ListHeaderSize = 21;
-    private const int ChunkHeaderSize = 42;
-    private const int WantedSize = 25;
-
-    private const int NearMetres = RegionId.BorderZoneMetres + ChunkId.EdgeMetres;
-
-    /// <summary>Bytes of lists and whole chunks that all peers together are sent in a tick.</summary>
-    private const int BytesPerTick = 128 * 1024;
-
-    /// <summary>What a chunk counts against <see cref="BytesPerTick"/> beside its edits, so that many small ones do not make a tick long.</summary>
-    private const int BytesPerChunk = 64;
-
-    private readonly HashSet<(RegionId Region, ulong Epoch)> _heard = [];
-    private readonly HashSet<ChunkId> _awaited = [];
-    private Dictionary<(string Peer, OwnedRegion Region), Feed> _feeds = [];
+    /// <summary>The regions whose owners have listed their edited chunks, each with the listed chunks that are not here.</summary>
+    private readonly Dictionary<RegionId, (ulong Epoch, ChunkSet Missing)> _listed = [];
     private RegionId[] _owned = [];
 
-    /// <summary>
-    /// Whether a chunk is here as its owner has it. Who has just got a region does not know yet what was dug beyond its faces, and must not tell clients that
-    /// nobody ever did.
-    /// </summary>
-    public bool IsKnown(ChunkId chunk)
+    public bool IsAnyMissing
     {
-        if (world.Map.RegionAt(Middle(chunk)) is not { } view)
-            return false;
+        get
+        {
+            foreach (var (_, missing) in _listed.Values)
+            {
+                if (missing.Count > 0)
+                    return true;
+            }
 
-        return world.Region(view.Region) is { } ours ? ours.Lifecycle.IsLoaded : _heard.Contains((view.Region, view.Epoch)) && !_awaited.Contains(chunk);
+            return false;
+        }
     }
 
-    /// <summary>Which servers are near changed; copies that nobody needs go.</summary>
+    /// <summary>Whether a chunk is here as its owner has it. Otherwise clients must not be told that it is unedited.</summary>
+    public bool IsKnown(ChunkId chunk)
+    {
+        if (world.Map.RegionAt(chunk.Origin) is not { } view)
+            return false;
+
+        return world.Region(view.Region) is { } ours
+            ? ours.Lifecycle.IsLoaded && !ours.Paging.PagedOut.Contains(chunk)
+            : MissingIn(view)?.Contains(chunk) == false;
+    }
+
+    /// <summary>Drops the lists of former owners, and the copies that are no longer near a region of this server.</summary>
     public void FollowMap()
     {
-        var feeds = new Dictionary<(string Peer, OwnedRegion Region), Feed>(_feeds.Count);
-        foreach (var region in world.Regions)
+        foreach (var (region, (epoch, _)) in _listed)
         {
-            // A server that got a region needs what lies around it, also if it had it before: it forgot that in between.
-            foreach (var border in region.Borders)
-            {
-                var key = (border.Peer, region);
-                feeds[key] = _feeds.TryGetValue(key, out var feed) && feed.Border.HasEpochsOf(border) ? feed : new Feed(region, border);
-            }
+            if (!world.IsCurrent(region, epoch))
+                _listed.Remove(region);
         }
 
-        _feeds = feeds;
-        _heard.RemoveWhere(one => !world.IsCurrent(one.Region, one.Epoch));
         var hasLostRegion = Array.Exists(_owned, region => world.Region(region) is null);
         _owned = [.. world.Regions.Select(region => region.Id)];
         if (hasLostRegion)
             ForgetFarChunks();
     }
 
-    /// <summary>A link is new: what was under way on the former one is lost.</summary>
-    public void PeerUp(string peer)
+    /// <summary>Drops a copy from memory. <see cref="Fetch"/> gets it again.</summary>
+    public void Evict(ChunkId chunk)
     {
-        foreach (var feed in _feeds.Values)
-        {
-            if (feed.Border.Peer == peer)
-                feed.Restart();
-        }
+        world.Ground.Forget(chunk);
+
+        // A list can be ahead of the map, so the map cannot say which one has the chunk.
+        for (var level = 0; level <= RegionId.LevelMax; level++)
+            _listed.GetValueOrDefault(chunk.Region(level)).Missing?.Add(chunk);
     }
 
-    public void Step()
+    /// <summary>Asks the owner for the missing chunks of a group.</summary>
+    public void Fetch(ChunkGroup group)
     {
-        var bytesLeft = BytesPerTick;
-        foreach (var feed in _feeds.Values)
-        {
-            if (!feed.IsListed && bytesLeft > 0 && CanSend(feed))
-                bytesLeft -= SendList(feed);
-        }
-
-        // A chunk for each border in turn.
-        for (var before = int.MaxValue; bytesLeft > 0 && bytesLeft < before;)
-        {
-            before = bytesLeft;
-            foreach (var feed in _feeds.Values)
-            {
-                if (feed.HasDueChunks && CanSend(feed))
-                    bytesLeft -= SendChunk(feed);
-            }
-        }
-    }
-
-    /// <summary>An edit was made in a region of ours.</summary>
-    public void Changed(OwnedRegion region, ChunkId chunk, ulong before, ReadOnlySpan<byte> change)
-    {
-        foreach (var border in region.Borders)
-        {
-            // Whoever has not been told of the region yet, or waits for the chunk, gets it as it is then.
-            var feed = _feeds[(border.Peer, region)];
-            if (world.Peers.ContainsKey(border.Peer) && feed.IsListed && border.IsWithin(NearMetres, Middle(chunk)) && !feed.IsDue(chunk))
-                Send(border.Peer, region, chunk, before, change);
-        }
-    }
-
-    /// <summary>One of the three frames arrived.</summary>
-    public void OnFrame(string from, ReadOnlySpan<byte> frame)
-    {
-        var reader = new WireReader(frame);
-        var kind = (PeerFrameKind)reader.Byte();
-        var packed = reader.UInt64();
-        var epoch = reader.UInt64();
-        if (reader.Failed || !RegionId.TryUnpack(packed, out var id) || !world.IsCurrent(id, epoch))
+        if (world.Map.RegionAt(group.Corner.Origin) is not { Owner: { } owner } view || MissingIn(view)?.Within(group) is not { Mask: not 0 } missing ||
+            !world.Peers.ContainsKey(owner))
             return;
 
-        var region = world.Region(id);
-        if (kind == PeerFrameKind.GroundWanted)
-        {
-            if (region?.Epoch == epoch && TryReadChunk(id, ref reader, out var wanted) && _feeds.TryGetValue((from, region), out var feed))
-                feed.Enqueue(wanted);
-        }
-        else if (region is null && kind == PeerFrameKind.GroundList)
-        {
-            OnList(id, epoch, ref reader);
-        }
-        else if (region is null && TryReadChunk(id, ref reader, out var chunk))
-        {
-            OnChunk(from, frame, chunk, ref reader);
-        }
+        var writer = GroundFeeds.Begin(world.Output, PeerFrameKind.GroundGroupWanted, view.Region, view.Epoch, ChunkGroup.Size);
+        missing.Write(ref writer);
+        world.Output.CommitPeer(owner, writer.Length, Deadline.None);
     }
 
-    private static bool TryReadChunk(RegionId region, ref WireReader reader, out ChunkId chunk) =>
-        ChunkId.TryUnpack(reader.UInt64(), out chunk) && !reader.Failed && chunk.Region(region.Level) == region;
+    /// <summary>A list or a chunk arrived.</summary>
+    public void OnFrame(string from, ReadOnlySpan<byte> frame)
+    {
+        var reader = new WireReader(frame[1..]);
+        if (!GroundFeeds.TryReadHeader(world, ref reader, out var region, out var epoch) || world.Region(region) is not null)
+            return;
 
-    private void OnChunk(string from, ReadOnlySpan<byte> frame, ChunkId chunk, ref WireReader reader)
+        if ((PeerFrameKind)frame[0] == PeerFrameKind.GroundList)
+            OnList(region, epoch, ref reader);
+        else if (GroundFeeds.TryReadChunk(region, ref reader, out var chunk))
+            OnChunk(from, region, epoch, chunk, ref reader);
+    }
+
+    private ChunkSet? MissingIn(RegionView view) => _listed.TryGetValue(view.Region, out var list) && list.Epoch == view.Epoch ? list.Missing : null;
+
+    private void OnChunk(string from, RegionId region, ulong epoch, ChunkId chunk, ref WireReader reader)
     {
         var (stamp, isChange, before) = (reader.UInt64(), reader.Byte() != 0, reader.UInt64());
         if (reader.Failed)
             return;
 
+        var missing = _listed.GetValueOrDefault(region).Missing;
         if (!isChange || world.Ground.StampOf(chunk) == before)
         {
             world.Ground.TryTake(chunk, stamp, isChange, reader.Bytes(reader.Remaining));
-            _awaited.Remove(chunk);
+            missing?.Remove(chunk);
             return;
         }
 
-        var answer = world.Output.Reserve(WantedSize);
-        frame[..WantedSize].CopyTo(answer);
-        answer[0] = (byte)PeerFrameKind.GroundWanted;
-        world.Output.CommitPeer(from, WantedSize, Deadline.None);
+        // The owner may page the chunk out before the request reaches it.
+        missing?.Add(chunk);
+        var writer = GroundFeeds.Begin(world.Output, PeerFrameKind.GroundWanted, region, epoch, sizeof(ulong));
+        writer.UInt64(chunk.Packed);
+        world.Output.CommitPeer(from, writer.Length, Deadline.None);
     }
 
     private void OnList(RegionId region, ulong epoch, ref WireReader reader)
     {
-        var count = reader.UInt32();
-        if (reader.Remaining != count * 8L)
-            return;
-
-        var edited = new HashSet<ChunkId>();
-        for (var i = 0u; i < count; i++)
+        var edited = new ChunkSet();
+        for (var left = reader.UInt32(); left > 0; left--)
         {
-            if (ChunkId.TryUnpack(reader.UInt64(), out var chunk))
-                edited.Add(chunk);
+            if (!GroundFeeds.TryReadChunk(region, ref reader, out var chunk))
+                return;
+            edited.Add(chunk);
         }
+
+        while (reader.Remaining > 0)
+        {
+            if (!ChunkGroup.TryRead(region, ref reader, out var group))
+                return;
+            edited.Add(group);
+        }
+
+        if (reader.Failed)
+            return;
 
         foreach (var chunk in world.Ground.Of(region))
         {
@@ -193,9 +138,7 @@ internal sealed class GroundCopies(ServerWorld world)
                 world.Ground.Forget(chunk);
         }
 
-        _heard.Add((region, epoch));
-        _awaited.RemoveWhere(chunk => chunk.Region(region.Level) == region);
-        _awaited.UnionWith(edited);
+        _listed[region] = (epoch, edited);
     }
 
     private void ForgetFarChunks()
@@ -205,99 +148,9 @@ internal sealed class GroundCopies(ServerWorld world)
             var near = Array.FindAll(_owned, region => region.Overlaps(root) || region.Touches(root));
             foreach (var chunk in world.Ground.Of(root))
             {
-                if (!Array.Exists(near, region => region.DistanceMetres(Middle(chunk)) < NearMetres))
+                if (!Array.Exists(near, region => region.DistanceMetres(GroundFeeds.Middle(chunk)) < GroundFeeds.NearMetres))
                     world.Ground.Forget(chunk);
             }
-        }
-    }
-
-    private bool CanSend(Feed feed) => feed.Region.IsAuthoritative && world.Peers.ContainsKey(feed.Border.Peer);
-
-    // Returns its cost, which includes the search through all chunks of the region.
-    private int SendList(Feed feed)
-    {
-        var (region, all) = (feed.Region, world.Ground.Of(feed.Region.Id));
-        var chunks = all.FindAll(chunk => feed.Border.IsWithin(NearMetres, Middle(chunk)));
-        var writer = new WireWriter(world.Output.Reserve(ListHeaderSize + 8 * chunks.Count));
-        writer.Byte((byte)PeerFrameKind.GroundList);
-        writer.UInt64(region.Id.Packed);
-        writer.UInt64(region.Epoch);
-        writer.UInt32((uint)chunks.Count);
-        foreach (var chunk in chunks)
-        {
-            writer.UInt64(chunk.Packed);
-            feed.Enqueue(chunk);
-        }
-
-        Commit(feed.Border.Peer, region, writer.Length);
-        feed.IsListed = true;
-        return writer.Length + 8 * all.Count;
-    }
-
-    private int SendChunk(Feed feed)
-    {
-        var chunk = feed.Dequeue();
-        var delta = world.Ground.Encode(chunk);
-        Send(feed.Border.Peer, feed.Region, chunk, before: null, delta);
-        return BytesPerChunk + delta.Length;
-    }
-
-    private void Send(string peer, OwnedRegion region, ChunkId chunk, ulong? before, ReadOnlySpan<byte> delta)
-    {
-        var writer = new WireWriter(world.Output.Reserve(ChunkHeaderSize + delta.Length));
-        writer.Byte((byte)PeerFrameKind.Ground);
-        writer.UInt64(region.Id.Packed);
-        writer.UInt64(region.Epoch);
-        writer.UInt64(chunk.Packed);
-        writer.UInt64(world.Ground.StampOf(chunk));
-        writer.Byte(before is null ? (byte)0 : (byte)1);
-        writer.UInt64(before ?? 0);
-        writer.Bytes(delta);
-        Commit(peer, region, writer.Length);
-    }
-
-    private void Commit(string peer, OwnedRegion region, int length)
-    {
-        world.Output.CommitPeer(peer, length, region.Lease.Deadline);
-    }
-
-    private static WorldPosition Middle(ChunkId chunk) => chunk.Origin.Offset(HalfChunkUnits, HalfChunkUnits, HalfChunkUnits);
-
-    private const int HalfChunkUnits = ChunkId.EdgeMetres * WorldPosition.UnitsPerMetre / 2;
-
-    /// <summary>How far a neighbour has been sent the terrain of one region.</summary>
-    private sealed class Feed(OwnedRegion region, Border border)
-    {
-        private readonly Queue<ChunkId> _queue = [];
-        private readonly HashSet<ChunkId> _due = [];
-
-        public OwnedRegion Region => region;
-
-        public Border Border => border;
-
-        public bool IsListed { get; set; }
-
-        public bool HasDueChunks => _queue.Count > 0;
-
-        public bool IsDue(ChunkId chunk) => _due.Contains(chunk);
-
-        public void Enqueue(ChunkId chunk)
-        {
-            if (_due.Add(chunk))
-                _queue.Enqueue(chunk);
-        }
-
-        public ChunkId Dequeue()
-        {
-            _due.Remove(_queue.Peek());
-            return _queue.Dequeue();
-        }
-
-        public void Restart()
-        {
-            IsListed = false;
-            _queue.Clear();
-            _due.Clear();
         }
     }
 }

@@ -1,6 +1,7 @@
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Simulation.Bodies;
 using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.Simulation.Transfers;
 using PlanetarySurvival.World.Bodies;
 
@@ -10,7 +11,7 @@ namespace PlanetarySurvival.Simulation.Regions;
 /// Brings the edited ground and the lumps of a region that opens: from the replica that was kept here, else from the database. The region does not act
 /// before it has them; the tick goes on meanwhile.
 /// </summary>
-internal sealed class RegionLoading(ServerWorld world)
+internal sealed class RegionLoading(ServerWorld world, TerrainPaging paging)
 {
     /// <summary>The database is asked again after half a second.</summary>
     private const uint TicksPerRetry = ProtocolLimits.TickRate / 2;
@@ -34,6 +35,7 @@ internal sealed class RegionLoading(ServerWorld world)
 
         region.Lifecycle.LoadAtTick = null;
         region.Lifecycle.BeginLoad(new GroundArrival(world.Ground, region.Id, replica.Ground), replica);
+        region.Paging.PagedOut.AddRange(replica.PagedOut.Groups);
 
         // The log begins anew with the epoch, and so do its numbers.
         foreach (var chunk in replica.Unsaved.Chunks.Keys)
@@ -57,7 +59,7 @@ internal sealed class RegionLoading(ServerWorld world)
             if (region.Lifecycle.LoadAtTick <= world.Tick && region.View.Open)
             {
                 region.Lifecycle.LoadAtTick = null;
-                world.Output.Requests.Add(new LoadRegion(region.Id, region.Epoch));
+                world.Output.Requests.Add(new LoadRegion(region.Id, region.Epoch) { ChunksMax = paging.ChunksPerLoadMax });
             }
 
             if (region.Lifecycle.LoadingTerrain?.Step(ref bytesLeft) != true)
@@ -111,6 +113,7 @@ internal sealed class RegionLoading(ServerWorld world)
         }
 
         region.Lifecycle.BeginLoad(new GroundArrival(world.Ground, region.Id, load.Chunks));
+        region.Paging.PagedOut.AddRange(load.PagedOut.Groups);
         region.Transfers.FreezeLeavingDrops();
         if (load.IsNew)
             Seed(region);

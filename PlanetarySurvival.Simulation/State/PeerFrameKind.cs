@@ -53,4 +53,7 @@ internal enum PeerFrameKind : byte
 
     /// <summary>The sender has run its last tick. No fields.</summary>
     Stopped = 17,
+
+    /// <summary>The edits of several chunks near a border are asked for. Since link version 5.</summary>
+    GroundGroupWanted = 18,
 }

@@ -56,6 +56,9 @@ internal sealed class ServerWorld(string server, Guid incarnation, VoxelField fi
     /// <summary>Links that are up: name and incarnation at the other end.</summary>
     public Dictionary<string, Guid> Peers { get; } = new(StringComparer.Ordinal);
 
+    /// <summary>The linked peers whose release does not page terrain.</summary>
+    public HashSet<string> OldPeers { get; } = new(StringComparer.Ordinal);
+
     /// <summary>
     /// Players with a client that went to another server, and until when this one still names them: the other's report may come a heartbeat later.
     /// </summary>

@@ -40,7 +40,22 @@ public sealed record LoadPlayer(int Connection, PlayerId Player, ulong Session, 
 }
 
 /// <summary>Read the edited ground and the lumps of a region, once its fence is ours; answered with <see cref="RegionLoad"/>.</summary>
-public sealed record LoadRegion(RegionId Region, ulong Epoch) : SimulationRequest;
+public sealed record LoadRegion(RegionId Region, ulong Epoch) : SimulationRequest
+{
+    /// <summary>If the region has more edited chunks than this, only their ids are read.</summary>
+    public int ChunksMax { get; init; } = int.MaxValue;
+}
+
+/// <summary>Read the rows of paged-out chunks; answered with <see cref="ChunksLoad"/>.</summary>
+public sealed record LoadChunks(RegionId Region, IReadOnlyList<ChunkId> Chunks) : SimulationRequest;
+
+/// <summary>How a <see cref="LoadChunks"/> ended.</summary>
+/// <param name="Request">The request itself, not a copy.</param>
+/// <param name="Rows">The rows that exist; null if the database did not answer.</param>
+public sealed record ChunksLoad(LoadChunks Request, IReadOnlyList<ChunkEdits>? Rows);
+
+/// <summary>The row of a paged-out chunk is malformed, so the chunk stays paged out, or was deleted, so the chunk is unedited again.</summary>
+public sealed record ChunkNotLoaded(RegionId Region, ChunkId Chunk, bool IsDeleted) : Happening;
 
 /// <summary>Read whom a player lets use what it has built; answered with <see cref="FriendsLoad"/>.</summary>
 public sealed record LoadFriends(PlayerId Owner) : SimulationRequest;
@@ -182,6 +197,9 @@ public readonly record struct LumpSave(ulong Id, byte[]? State, RegionId Cell);
 public sealed record RegionLoad(
     RegionId Region, ulong Epoch, SaveOutcome Outcome, bool IsNew, IReadOnlyList<ChunkEdits> Chunks, IReadOnlyList<LumpSave> Lumps)
 {
+    /// <summary>The edited chunks that were not read, because there are more than <see cref="LoadRegion.ChunksMax"/>.</summary>
+    internal ChunkSet PagedOut { get; init; } = new();
+
     /// <summary>What the rows say of themselves: those of this region, and of the regions that had its space when it was divided otherwise.</summary>
     internal IReadOnlyDictionary<RegionId, JournalNote> Notes { get; init; } = new Dictionary<RegionId, JournalNote>();
 

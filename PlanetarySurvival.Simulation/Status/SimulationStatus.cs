@@ -42,6 +42,15 @@ public sealed record SimulationStatus(
     /// <summary>Region loads that were refused because of stored data that cannot be read.</summary>
     public int GroundRefused { get; init; }
 
+    /// <summary>Edited chunks in memory, including copies from neighbours.</summary>
+    public int EditedChunks { get; init; }
+
+    /// <summary>Edited chunks of this server's regions that are only in the database.</summary>
+    public int PagedOutChunks { get; init; }
+
+    /// <summary>Players who cannot move until a chunk is paged in.</summary>
+    public int PlayersAwaitingTerrain { get; init; }
+
     /// <summary>What players' clients were refused, for those that ever were.</summary>
     public IReadOnlyDictionary<PlayerId, RefusalCounts> Refused { get; init; } = new Dictionary<PlayerId, RefusalCounts>();
 

@@ -39,9 +39,11 @@ internal sealed class StatusBoard(ServerWorld world, ClientSessions sessions, Ba
         _regions.Clear();
         var present = new Dictionary<PlayerId, PlayerPresence>(world.Players.Count);
         Dictionary<PlayerId, RefusalCounts>? refused = null;
+        var (pagedOut, awaiting) = (0, 0);
         foreach (var region in world.Regions)
         {
             var players = 0;
+            pagedOut += region.Paging.PagedOut.Count;
             foreach (var player in region.Players)
             {
                 if (sessions.IsPlaying(player))
@@ -55,6 +57,8 @@ internal sealed class StatusBoard(ServerWorld world, ClientSessions sessions, Ba
                     player.Client?.Path.RoundTripMilliseconds ?? 0, player.Client?.Path.LossShare ?? 0);
                 if (player.Conduct.WasRefused)
                     (refused ??= [])[player.Id] = player.Conduct.Counts;
+                if (region.Paging.PagedOut.IsNear(player.Place))
+                    awaiting++;
                 Want(player.Place);
             }
 
@@ -83,6 +87,9 @@ internal sealed class StatusBoard(ServerWorld world, ClientSessions sessions, Ba
             Relay = relay.Current(),
             IsClosed = handOver.IsClosed && !backups.AwaitsMigration,
             GroundRefused = world.GroundRefused,
+            EditedChunks = world.Ground.Chunks.Count,
+            PagedOutChunks = pagedOut,
+            PlayersAwaitingTerrain = awaiting,
             Refused = refused ?? SimulationStatus.None.Refused,
         };
     }

@@ -10,7 +10,7 @@ namespace PlanetarySurvival.Simulation.Terrain;
 /// Tells of edits: each change at once to the region's log, to the clients near it and to the neighbours; and to each client, nearest first and as fast as
 /// its way bears it, the edited chunks around it that it does not have as they are.
 /// </summary>
-internal sealed class GroundStage(ServerWorld world, GroundCopies copies)
+internal sealed class GroundStage(ServerWorld world, GroundCopies copies, GroundFeeds feeds)
 {
     /// <summary>Chunks so far around a player are told of.</summary>
     private const int NearChunks = 4;
@@ -58,7 +58,7 @@ internal sealed class GroundStage(ServerWorld world, GroundCopies copies)
             region.Unsaved.Chunks[chunk] = region.Log.Ground(chunk, stamp, isChange: true, isSaved: false, bytes);
             world.Ground.Changed(chunk, stamp);
             TellClients(chunk, before, bytes);
-            copies.Changed(region, chunk, before, bytes);
+            feeds.Changed(region, chunk, before, bytes);
         }
     }
 

@@ -16,4 +16,8 @@ public sealed class TerrainOptions
     /// <summary>Chunks at hand at most, 64 KiB each; the least recently wanted goes.</summary>
     [Range(64, 65_536)]
     public int ChunksMax { get; init; } = VoxelField.ChunksMaxDefault;
+
+    /// <summary>Edited chunks that stay in memory although nothing is near them. Further ones are paged out to the database.</summary>
+    [Range(0, 1_000_000)]
+    public int EditedChunksKept { get; init; } = 4096;
 }

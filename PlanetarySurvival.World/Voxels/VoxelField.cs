@@ -85,6 +85,9 @@ public sealed class VoxelField
     /// </summary>
     public bool TakesAllDeltas { get; init; }
 
+    /// <summary>Whether the limits on edits apply; true by default. A server turns them off while it can page edits out to its database.</summary>
+    public bool LimitsEdits { get; set; } = true;
+
     /// <summary>The number of loaded chunks that have voxel storage.</summary>
     public int Chunks { get; private set; }
 
@@ -295,7 +298,7 @@ public sealed class VoxelField
     internal HeldChunk? Find(ChunkId id) => _chunks.Find(id);
 
     /// <summary>Whether there is room for the edits of some more chunks and blocks.</summary>
-    internal bool HasRoom(int chunks, int blocks) => EditedChunks + chunks <= EditedChunksMax && _blocks.Left >= blocks;
+    internal bool HasRoom(int chunks, int blocks) => !LimitsEdits || (EditedChunks + chunks <= EditedChunksMax && _blocks.Left >= blocks);
 
     /// <summary>The chunk, made ready to be edited. The caller has looked whether there is room.</summary>
     internal HeldChunk HoldForEdit(ChunkId id)

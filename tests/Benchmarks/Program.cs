@@ -57,6 +57,7 @@ return args switch
     ["journal"] => await JournalFigures.RunAsync(players: 50, seconds: 30),
     ["journal", var players] when IsNumber(players, out var number) => await JournalFigures.RunAsync(number, seconds: 30),
     ["storage"] => await StorageFigures.RunAsync(),
+    ["paging"] => await PagingFigures.RunAsync(),
     ["planner"] => PlannerFigures.Run(),
     ["planner", var days] when IsNumber(days, out var number) => PlannerFigures.RunDays(number),
     ["scale"] => ScaleFigures.Run(),
@@ -110,6 +111,7 @@ static int Help()
         edits              server time per terrain edit from input to output, and its bytes in the log, to clients and in the database
         journal [players]  journal flush latency and bytes per second (50 players, half a minute)
         storage            save rate and load time of a region with 100000 edits, on PostgreSQL with fsync
+        paging             failover time and memory of a game server with 204800 edited chunks, beside one in a new world (five minutes)
         planner            the coordinator leader's planning time for 1000 servers, 20000 regions and 50000 players
         planner <days>     load distribution and region migrations over this many simulated days of moving crowds
         scale              one server's tick time and links in meshes of up to 1000 servers and 20000 regions

@@ -148,6 +148,28 @@ internal sealed class RegionBodies(RegionId region, RegionLog log, UnsavedParts 
     /// <summary>The ground changed there: what lies near wakes.</summary>
     public void WakeNear(WorldPosition place, double radiusMetres) => _world?.WakeNear(place, radiusMetres);
 
+    /// <summary>Adds the chunk of each body that is awake.</summary>
+    public void AddAwakeChunks(HashSet<ChunkId> chunks)
+    {
+        for (var row = 0; row < FreeCount && _world!.AwakeCount > 0; row++)
+        {
+            if (_world[row] is { IsAsleep: false } body)
+                chunks.Add(ChunkId.At(body.Place));
+        }
+    }
+
+    /// <summary>Whether a body that is awake is in or next to one of the chunks.</summary>
+    public bool IsAwakeNear(ChunkSet chunks)
+    {
+        for (var row = 0; row < FreeCount && chunks.Count > 0 && _world!.AwakeCount > 0; row++)
+        {
+            if (_world[row] is { IsAsleep: false } body && chunks.IsNear(body.Place))
+                return true;
+        }
+
+        return false;
+    }
+
     /// <summary>Advances by a tick.</summary>
     public void Step(VoxelField field, SolidStructures structures, ReadOnlySpan<KinematicCapsule> players)
     {

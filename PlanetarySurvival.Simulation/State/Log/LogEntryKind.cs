@@ -38,4 +38,7 @@ internal enum LogEntryKind : byte
 
     /// <summary>From here on the backup has everything.</summary>
     Complete = 12,
+
+    /// <summary>The edits of a <see cref="ChunkGroup"/> are only in the database, until a <see cref="Ground"/> entry has them. Since link version 5.</summary>
+    PagedOut = 13,
 }

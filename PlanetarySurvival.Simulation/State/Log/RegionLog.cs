@@ -43,7 +43,7 @@ internal sealed class RegionLog
     private int _pendingLength;
     private int _pendingCount;
     private bool _sendAll;
-    private Queue<ChunkId>? _toCopy;
+    private Queue<(ChunkId Chunk, bool IsGroup)>? _toCopy;
     private uint _waitingSinceTick;
     private uint _writtenTick;
     private bool _isWriting;
@@ -230,6 +230,13 @@ internal sealed class RegionLog
         return End(writer.Length);
     }
 
+    public ulong PagedOut(ChunkGroup chunks)
+    {
+        var writer = Begin(LogEntryKind.PagedOut);
+        chunks.Write(ref writer);
+        return End(writer.Length);
+    }
+
     public ulong Lump(in Lump lump, bool isSaved = false)
     {
         var writer = Begin(LogEntryKind.Lump);
@@ -339,14 +346,23 @@ internal sealed class RegionLog
         // What is gone here may still be in the database.
         foreach (var lump in region.Unsaved.Lumps.Keys.Where(lump => !region.Bodies.TryGet(lump, out _)))
             LumpGone(lump);
-        _toCopy = new Queue<ChunkId>(ground.Of(region.Id).Union(region.Unsaved.Chunks.Keys));
+        _toCopy = new Queue<(ChunkId, bool)>(region.Paging.PagedOut.Groups.Select(group => (group.Corner, true))
+            .Concat(ground.Of(region.Id).Union(region.Unsaved.Chunks.Keys).Select(chunk => (chunk, false))));
     }
 
-    private void Copy(OwnedRegion region, GroundLedger ground, Queue<ChunkId> chunks, int bytes)
+    private void Copy(OwnedRegion region, GroundLedger ground, Queue<(ChunkId Chunk, bool IsGroup)> chunks, int bytes)
     {
         // After thousands of item drops and structures the terrain waits for the next tick.
-        for (var end = Math.Min(_pendingLength + bytes, PendingBytesMax / 2); _pendingLength < end && chunks.TryDequeue(out var chunk);)
-            Ground(chunk, ground.StampOf(chunk), isChange: false, isSaved: !region.Unsaved.Chunks.ContainsKey(chunk), ground.Encode(chunk));
+        for (var end = Math.Min(_pendingLength + bytes, PendingBytesMax / 2); _pendingLength < end && chunks.TryDequeue(out var next);)
+        {
+            // A chunk that was paged in or out since the copy began has had its own entry.
+            var (chunk, pagedOut) = (next.Chunk, region.Paging.PagedOut);
+            if (next.IsGroup)
+                PagedOut(pagedOut.Within(ChunkGroup.Around(chunk)));
+            else if (!pagedOut.Contains(chunk))
+                Ground(chunk, ground.StampOf(chunk), isChange: false, isSaved: !region.Unsaved.Chunks.ContainsKey(chunk), ground.Encode(chunk));
+        }
+
         if (chunks.Count > 0)
             return;
 

@@ -34,6 +34,9 @@ internal sealed class Replica(RegionId region, ulong epoch, Planet planet)
     /// <summary>The edits of its ground, apart from the field of this server: they count only together with the rest.</summary>
     public GroundLedger Ground => field ??= new GroundLedger(new VoxelField(planet, chunksMax: 1) { TakesAllDeltas = true });
 
+    /// <summary>The edited chunks that only the database has.</summary>
+    public ChunkSet PagedOut { get; } = new();
+
     /// <summary>What the database does not have yet.</summary>
     public UnsavedParts Unsaved { get; } = new();
 
@@ -68,6 +71,7 @@ internal sealed class Replica(RegionId region, ulong epoch, Planet planet)
             replica.Lumps.Add(region.Bodies[row].Body.Id, region.Bodies[row]);
         foreach (var chunk in ground.Of(region.Id))
             replica.Ground.TryTake(chunk, ground.StampOf(chunk), isChange: false, ground.Encode(chunk));
+        replica.PagedOut.AddRange(region.Paging.PagedOut.Groups);
         foreach (var (chunk, number) in region.Unsaved.Chunks)
             replica.Unsaved.Chunks.Add(chunk, number);
         foreach (var (lump, number) in region.Unsaved.Lumps)
@@ -105,6 +109,8 @@ internal sealed class Replica(RegionId region, ulong epoch, Planet planet)
             if (chunk.IsNone || (!IsReplayed(chunk.Region(RegionId.LevelMax)) && !replica.Ground.TryTake(chunk, stamp, isChange: false, delta)))
                 throw StoredRows.Unreadable(chunk);
         }
+
+        replica.PagedOut.AddRange(rows.PagedOut.Groups.Where(group => !IsReplayed(group.Cell)));
 
         // A journal holds all item drops of its region. The row's cell says whose a drop is: it may lie beyond a boundary.
         var copies = rows.Lumps.Where(row => !IsReplayed(row.Cell)).Select(StoredRows.ReadLump).Concat(replayed.SelectMany(
@@ -174,6 +180,8 @@ internal sealed class Replica(RegionId region, ulong epoch, Planet planet)
                 Ground.TryTake(chunk, other.Ground.StampOf(chunk), isChange: false, other.Ground.Encode(chunk));
         }
 
+        PagedOut.AddRange(other.PagedOut.Groups.Where(group => isTaken(group.Cell)));
+
         // Whoever asks about a transfer asks the region around its cell; that may be any of the parts.
         foreach (var (id, outcome) in other.Outcomes)
             Outcomes[id] = outcome;
@@ -238,6 +246,9 @@ internal sealed class Replica(RegionId region, ulong epoch, Planet planet)
             case LogEntryKind.Ground:
                 return TryApplyGround(number, ref reader);
 
+            case LogEntryKind.PagedOut:
+                return TryApplyPagedOut(ref reader);
+
             case LogEntryKind.Lump:
                 var isSaved = reader.Byte() != 0;
                 var lump = Lump.Read(ref reader);
@@ -282,6 +293,24 @@ internal sealed class Replica(RegionId region, ulong epoch, Planet planet)
         // A change to a chunk that has not been copied yet is contained in the copy that comes.
         if ((flags & 2) == 0)
             Unsaved.Chunks[chunk] = number;
+        PagedOut.Remove(chunk);
         return Ground.TryTake(chunk, stamp, isChange: (flags & 1) != 0, delta);
+    }
+
+    private bool TryApplyPagedOut(ref WireReader reader)
+    {
+        if (!ChunkGroup.TryRead(Region, ref reader, out var group))
+            return false;
+
+        // A copy numbers unsaved chunks later than the owner does. Left unsaved, this chunk's row would be deleted after a promotion.
+        PagedOut.Add(group);
+        foreach (var chunk in group)
+        {
+            Unsaved.Chunks.Remove(chunk);
+            if (Ground.StampOf(chunk) != 0)
+                Ground.Forget(chunk);
+        }
+
+        return true;
     }
 }

@@ -42,6 +42,8 @@ internal sealed class OwnedRegion
 
     public UnsavedParts Unsaved { get; } = new();
 
+    public RegionPaging Paging { get; } = new();
+
     public RegionLease Lease { get; }
 
     public RegionLifecycle Lifecycle { get; }
@@ -74,6 +76,7 @@ internal sealed class OwnedRegion
     {
         Bodies = new RegionBodies(Id, Log, Unsaved);
         Transfers.Clear();
+        Paging.PagedOut.Clear();
         Lifecycle.DiscardTerrain();
     }
 }

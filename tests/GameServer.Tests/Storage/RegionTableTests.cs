@@ -53,6 +53,24 @@ public sealed class RegionTableTests(WorldDatabase world) : IClassFixture<WorldD
     }
 
     [Fact]
+    public async Task A_region_with_too_many_chunks_loads_their_ids_and_the_rows_on_request()
+    {
+        var table = Table();
+        var (part, first) = (_region.Child(7), ChunkId.At(_region.Child(7).Centre));
+        ChunkId[] chunks = [first, first.Neighbour(1, 0, 0), first.Neighbour(0, 9, 0), ChunkId.At(_region.Child(0).Centre)];
+        await table.SaveAsync(new SaveRegion(_region, 1, 5, []) { Chunks = [.. chunks.Select((chunk, i) => new ChunkEdits(chunk, 3, [(byte)i]))] }, default);
+
+        var whole = await table.LoadAsync(new LoadRegion(part, 2) { ChunksMax = 3 }, default);
+        var paged = await table.LoadAsync(new LoadRegion(part, 2) { ChunksMax = 2 }, default);
+        var rows = await table.LoadAsync(new LoadChunks(part, [chunks[2], first.Neighbour(2, 2, 2)]), default);
+
+        Assert.Equal((3, 0), (whole.Chunks.Count, whole.PagedOut.Count));
+        Assert.Empty(paged.Chunks);
+        Assert.Equal(chunks[..3], chunks.Where(paged.PagedOut.Contains));
+        Assert.Equal([2], Assert.Single(rows).Delta!);
+    }
+
+    [Fact]
     public async Task Who_loads_a_region_ends_the_writing_of_its_former_owner()
     {
         var (former, heir) = (Table(), Table());

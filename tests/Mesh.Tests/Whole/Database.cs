@@ -122,15 +122,25 @@ internal sealed class Database(Timeline time, Observer observer, Rule without)
     }
 
     /// <summary>As <c>PlayerTable.LoadAsync</c>.</summary>
-    public RegionLoad Load(LoadRegion load, Guid asker) => !TryHold(load.Region, load.Epoch, new IncarnationId(asker))
-        ? new RegionLoad(load.Region, load.Epoch, SaveOutcome.Fenced, false, [], [])
-        : new RegionLoad(
-            load.Region, load.Epoch, SaveOutcome.Committed, !_made.Contains(load.Region.Around(0)),
-            [.. _chunks.Values.Where(row => row.Chunk.Region(load.Region.Level) == load.Region)],
+    public RegionLoad Load(LoadRegion load, Guid asker)
+    {
+        if (!TryHold(load.Region, load.Epoch, new IncarnationId(asker)))
+            return new RegionLoad(load.Region, load.Epoch, SaveOutcome.Fenced, false, [], []);
+
+        var (chunks, pagedOut) = (_chunks.Values.Where(row => row.Chunk.Region(load.Region.Level) == load.Region).ToList(), new ChunkSet());
+        if (chunks.Count > load.ChunksMax)
+            chunks.ForEach(row => pagedOut.Add(row.Chunk));
+        return new RegionLoad(
+            load.Region, load.Epoch, SaveOutcome.Committed, !_made.Contains(load.Region.Around(0)), pagedOut.Count > 0 ? [] : chunks,
             [.. _lumps.Where(row => row.Key.Cell.Overlaps(load.Region)).Select(row => new LumpSave(row.Key.Lump, row.Value, row.Key.Cell))])
         {
+            PagedOut = pagedOut,
             Notes = JournalNote.SpeakingFor(load.Region, _notes),
         };
+    }
+
+    /// <summary>As <c>RegionTable.ReadChunksAsync</c>.</summary>
+    public List<ChunkEdits> Read(IEnumerable<ChunkId> chunks) => [.. chunks.Where(_chunks.ContainsKey).Select(chunk => _chunks[chunk])];
 
     /// <summary>As <c>PlayerTable.TakeAsync</c>: the players of a journal that are somewhere else by now.</summary>
     public IReadOnlyList<PlayerId> Take(IEnumerable<PlayerWhereabouts> players)

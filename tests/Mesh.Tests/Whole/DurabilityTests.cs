@@ -3,7 +3,6 @@ using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.MeshCoordinator.Mesh;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Testing;
-using PlanetarySurvival.World.Voxels;
 
 namespace PlanetarySurvival.Mesh_Tests.Whole;
 
@@ -352,10 +351,12 @@ public sealed class DurabilityTests
         return true;
     }
 
-    [Fact]
-    public void A_failover_keeps_all_edited_chunks_beyond_the_limit_of_one_server()
+    /// <summary>The smaller world fits into memory region by region, but not on one server.</summary>
+    [Theory]
+    [InlineData(1500)]
+    [InlineData(50_000)]
+    public void A_failover_keeps_all_edited_chunks_and_only_a_bounded_number_in_memory(int perRegion)
     {
-        const int perRegion = VoxelField.EditedChunksMax / 4 + 100;
         var mesh = new WholeMesh(7500001, servers: 2);
         OldWorld.AddEdits(mesh, perRegion);
 
@@ -364,8 +365,11 @@ public sealed class DurabilityTests
             mesh.Kill(mesh.Servers["game-server-0"], isReported: true, inTick: false, restartAfter: 3 * Second);
             mesh.Time.After(2 * Second, () =>
             {
+                var inMemory = mesh.Servers["game-server-1"].World.Ground.Chunks;
                 Assert.All(mesh.Owned, region => Assert.True(region!.IsAuthoritative));
-                Assert.Equal(4 * perRegion, mesh.Servers["game-server-1"].World.Ground.Chunks.Count(chunk => chunk.Y <= ThinWorld.OldEditsY));
+                Assert.InRange(inMemory.Count, 0, mesh.Terrain.EditedChunksKept);
+                Assert.Equal(4 * perRegion, mesh.Database.Chunks.Select(row => row.Chunk).Count(chunk => chunk.Y <= ThinWorld.OldEditsY &&
+                    inMemory.Contains(chunk) != mesh.Owned.Any(region => region!.Paging.PagedOut.Contains(chunk))));
             });
         }));
     }

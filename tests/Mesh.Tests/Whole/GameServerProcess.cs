@@ -14,7 +14,6 @@ using PlanetarySurvival.MeshCoordinator.Mesh;
 using PlanetarySurvival.MeshCoordinator.Planning;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Simulation.Status;
-using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.Simulation.Transfers;
 using ServerMetrics = GameServer::PlanetarySurvival.GameServer.Runtime.ServerMetrics;
 
@@ -33,7 +32,6 @@ internal sealed partial class GameServerProcess : Process
     private const long TickSilenceMax = Timeline.Second;
 
     private static readonly ServerMetrics Metrics = new(UnseenMeters.Factory);
-    private static readonly TerrainOptions Terrain = new() { RadiusMetres = 0, ChunksMax = 64 };
 
     private readonly WholeMesh _mesh;
     private readonly Simulation.Simulation _simulation;
@@ -54,7 +52,7 @@ internal sealed partial class GameServerProcess : Process
     {
         _mesh = mesh;
         Incarnation = incarnation;
-        _simulation = new Simulation.Simulation(name, Incarnation, ThinWorld.Planet, mesh.OptionsOf(name), Terrain);
+        _simulation = new Simulation.Simulation(name, Incarnation, ThinWorld.Planet, mesh.OptionsOf(name), mesh.Terrain);
         _schedule = new TickSchedule(Clock, ProtocolLimits.TickRate);
         _coordinator = time.Pick(mesh.Coordinators.Length);
         _disk = mesh.DiskOf(name);
@@ -217,6 +215,9 @@ internal sealed partial class GameServerProcess : Process
             Die();
     }
 
+    /// <summary>Before the next tick, evicts half of the edited chunks, although players are near them.</summary>
+    public void EvictTerrain() => _arrived.Enqueue(() => World.Ground.Chunks.Where(_ => Time.Chance(0.5)).ToList().ForEach(_simulation.Paging.Evict));
+
     private void Handle(SimulationRequest request)
     {
         switch (request)
@@ -236,6 +237,13 @@ internal sealed partial class GameServerProcess : Process
             case LoadRegion load:
                 _mesh.Database.Ask(this, () => _mesh.Database.Load(load, Incarnation), answer => Complete(
                     answer ?? new RegionLoad(load.Region, load.Epoch, SaveOutcome.Failed, false, [], [])));
+                break;
+            case LoadChunks load:
+                _mesh.Database.Ask(
+                    this, () => _mesh.Database.Read(load.Chunks), rows => _arrived.Enqueue(() => _simulation.ChunksLoaded(new ChunksLoad(load, rows))));
+                break;
+            case ChunkNotLoaded missing:
+                _mesh.Observer.Fail($"{Name} finds no readable row of the paged-out chunk {missing.Chunk}");
                 break;
             case SaveRegion save:
                 _mesh.Database.Ask(this, () => _mesh.Database.Save(save, Name, Incarnation), answer => _arrived.Enqueue(() => _simulation.RegionSaved(

@@ -54,6 +54,8 @@ internal sealed class Liveness(WholeMesh mesh)
     {
         if (player.Server is not { } server || player.Inputs <= player.Last.SafeInput || server.World.Players.GetValueOrDefault(player.Id) is not { } avatar)
             return false;
+        if (!mesh.Database.IsHealthy && avatar.Region.Paging.PagedOut.IsNear(avatar.Place))
+            return false;
 
         var targets = avatar.Region.Transfers.Outgoing.Values.Where(transfer => transfer.Traveller.Player == player.Id).Select(transfer => transfer.Target);
         return able.GetValueOrDefault(avatar.Region.Id)?.Owner.Incarnation.Value == server.Incarnation &&

@@ -75,12 +75,8 @@ internal sealed class Matter(WholeMesh mesh)
                 lump.AddMaterials(ref sum);
         }
 
-        var ground = new GroundLedger(new VoxelField(ThinWorld.Planet, chunksMax: 1) { TakesAllDeltas = true });
-        foreach (var (chunk, stamp, bytes) in mesh.Database.Chunks)
-        {
-            ground.TryTake(chunk, stamp, isChange: false, bytes);
-            Add(ref sum, ground, chunk);
-        }
+        foreach (var row in mesh.Database.Chunks)
+            Add(ref sum, row.Chunk, row.Stamp, row.Delta);
 
         Compare(sum, "the database holds");
     }
@@ -125,10 +121,12 @@ internal sealed class Matter(WholeMesh mesh)
 
         var ground = mesh.Servers[region.View.Owner!].World.Ground;
         foreach (var chunk in ground.Of(region.Id))
-            Add(ref sum, ground, chunk);
+            Add(ref sum, chunk, ground.StampOf(chunk), ground.Encode(chunk));
+        foreach (var row in region.Paging.PagedOut.Count > 0 ? mesh.Database.Chunks.Where(row => region.Paging.PagedOut.Contains(row.Chunk)) : [])
+            Add(ref sum, row.Chunk, row.Stamp, row.Delta);
     }
 
-    private void Add(ref MaterialAmounts sum, GroundLedger ground, ChunkId chunk)
+    private void Add(ref MaterialAmounts sum, ChunkId chunk, ulong stamp, ReadOnlySpan<byte> delta)
     {
         if (chunk.Y <= ThinWorld.OldEditsY)
         {
@@ -136,8 +134,8 @@ internal sealed class Matter(WholeMesh mesh)
             return;
         }
 
-        if (!_chunks.TryGetValue((chunk, ground.StampOf(chunk)), out var edits))
-            _chunks.Add((chunk, ground.StampOf(chunk)), edits = Edits(chunk, ground.Encode(chunk)));
+        if (!_chunks.TryGetValue((chunk, stamp), out var edits))
+            _chunks.Add((chunk, stamp), edits = Edits(chunk, delta));
         for (var i = 0; i < MaterialAmounts.MaterialsMax; i++)
             sum[i] += edits[i];
     }

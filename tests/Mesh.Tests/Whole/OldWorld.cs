@@ -17,7 +17,7 @@ internal static class OldWorld
     public static void AddEdits(WholeMesh mesh, int perRegion)
     {
         foreach (var (x, z, i) in from x in new[] { 1, -1 } from z in new[] { 1, -1 } from i in Enumerable.Range(0, perRegion) select (x, z, i))
-            mesh.Database.Add(new ChunkEdits(new ChunkId(x * (10 + i % 60), ThinWorld.OldEditsY - i / 3600, z * (10 + i / 60 % 60)), 1, OneBlock));
+            mesh.Database.Add(new ChunkEdits(new ChunkId(x * (10 + i % 70), ThinWorld.OldEditsY - i / 4900, z * (10 + i / 70 % 70)), 1, OneBlock));
         mesh.Matter.OldChunks += 4 * perRegion;
     }
 

@@ -6,6 +6,7 @@ using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.MeshCoordinator.Leases;
 using PlanetarySurvival.MeshCoordinator.Mesh;
 using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.Simulation.Tests.Scenarios;
 using Wire = GameServer::PlanetarySurvival.Contracts.Mesh;
 
@@ -37,6 +38,10 @@ internal sealed partial class WholeMesh
     public WholeMesh(int seed, Rule without = Rule.None, TextWriter? story = null, int servers = 3)
     {
         (_seed, _without) = (seed, without);
+
+        // Every fourth seed pages out as much terrain as it can.
+        var pages = seed % 4 == 3;
+        Terrain = new TerrainOptions { RadiusMetres = 0, ChunksMax = 64, EditedChunksKept = pages ? 0 : new TerrainOptions().EditedChunksKept };
         Time = new Timeline(seed, story);
         Network = new Network(Time);
         Observer = new Observer(Time);
@@ -52,9 +57,13 @@ internal sealed partial class WholeMesh
         _log.Elect(Coordinators[0].Log);
         TendInTime();
         CountInTime();
+        if (pages)
+            EvictInTime();
     }
 
     public Timeline Time { get; }
+
+    public TerrainOptions Terrain { get; }
 
     public Network Network { get; }
 
@@ -319,6 +328,12 @@ internal sealed partial class WholeMesh
     {
         Matter.CheckOwners();
         CountInTime();
+    });
+
+    private void EvictInTime() => Time.After(Time.Between(Timeline.Millisecond, 600 * Timeline.Millisecond), () =>
+    {
+        Servers.Values.ElementAt(Time.Pick(Servers.Count)).EvictTerrain();
+        EvictInTime();
     });
 
     private void TendInTime()

@@ -197,7 +197,7 @@ public class OneThreadDiggersTests
             client.Made == client.Last.AppliedInput, $"{mesh.At}: {client.Id} applied {client.Last.AppliedInput} of {client.Made}"));
     }
 
-    private static void AssertSameGround(OneThreadMesh mesh, OneThreadClient client)
+    internal static void AssertSameGround(OneThreadMesh mesh, OneThreadClient client)
     {
         var place = WorldPosition.From(client.Last.Region.Origin, client.Last.Body.Position);
         var near = Ground(mesh).Where(chunk => chunk.Key.Origin.DistanceMetres(place) < 40).ToArray();
@@ -218,7 +218,7 @@ public class OneThreadDiggersTests
         from chunk in node.Simulation.World.Ground.Of(owned.Region.Id)
         select (node.Simulation.World, chunk, owned.World);
 
-    private static SortedDictionary<ChunkId, ulong> Ground(OneThreadMesh mesh)
+    internal static SortedDictionary<ChunkId, ulong> Ground(OneThreadMesh mesh)
     {
         var ground = new SortedDictionary<ChunkId, ulong>();
         foreach (var (world, region) in mesh.Acting())

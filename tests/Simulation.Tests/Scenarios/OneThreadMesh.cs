@@ -38,6 +38,7 @@ internal sealed class OneThreadMesh
     private readonly Dictionary<RegionId, JournalNote> _notes = [];
     private readonly Dictionary<string, SimulatedDisk> _disks = [];
     private readonly bool _hasDisks;
+    private readonly TerrainOptions _terrainOptions;
 
     // Of its own, too.
     private readonly Random _disk;
@@ -48,8 +49,10 @@ internal sealed class OneThreadMesh
     /// <param name="servers">How many.</param>
     /// <param name="seed">For all that happens by chance.</param>
     /// <param name="hasDisks">Whether the servers keep journals.</param>
-    public OneThreadMesh(int servers, int seed, bool hasDisks = false)
+    /// <param name="editedChunksKept">Replaces the default of that setting.</param>
+    public OneThreadMesh(int servers, int seed, bool hasDisks = false, int? editedChunksKept = null)
     {
+        _terrainOptions = editedChunksKept is { } kept ? new TerrainOptions { EditedChunksKept = kept } : new TerrainOptions();
         _seed = seed;
         _hasDisks = hasDisks;
         _disk = new Random(seed * 31 + 7);
@@ -126,6 +129,8 @@ internal sealed class OneThreadMesh
     /// <summary>By the names of the servers; they outlive the processes.</summary>
     public IReadOnlyDictionary<string, SimulatedDisk> Disks => _disks;
 
+    public IDictionary<ChunkId, ChunkEdits> ChunkRows => _chunks;
+
     /// <summary>Whom players let use what they have built.</summary>
     public Dictionary<PlayerId, HashSet<PlayerId>> Friends { get; } = [];
 
@@ -142,7 +147,7 @@ internal sealed class OneThreadMesh
     public void Start(string name)
     {
         var incarnation = Guid.NewGuid();
-        var simulation = new Simulation(name, incarnation, _planet, new SimulationOptions(), new TerrainOptions());
+        var simulation = new Simulation(name, incarnation, _planet, new SimulationOptions(), _terrainOptions);
         var node = new Node(name, incarnation, simulation);
         Servers[name] = node;
         if (_hasDisks)
@@ -203,6 +208,13 @@ internal sealed class OneThreadMesh
                 _regions.Remove(part.Region);
             _regions.Add(parts.Key, Unasked(parts.First()) with { Region = parts.Key, Epoch = epoch });
         }
+    }
+
+    /// <summary>Evicts edited chunks, by default all, although players are near them.</summary>
+    public void EvictTerrain(Func<ChunkId, bool>? isChosen = null)
+    {
+        foreach (var simulation in Servers.Values.Where(node => node.Alive).Select(node => node.Simulation))
+            simulation.World.Ground.Chunks.Where(isChosen ?? (_ => true)).ToList().ForEach(simulation.Paging.Evict);
     }
 
     public void Cut(string a, string b, int ticks)
@@ -325,6 +337,12 @@ internal sealed class OneThreadMesh
         {
             foreach (var chunk in world.Ground.Of(region.Id))
                 AddEdits(sum, chunk, world.Field.DeltaOf(chunk)!);
+            foreach (var row in _chunks.Values.Where(row => region.Paging.PagedOut.Contains(row.Chunk)))
+            {
+                var delta = new ChunkDelta();
+                Assert.True(delta.TryDecode(row.Delta));
+                AddEdits(sum, row.Chunk, delta);
+            }
         }
 
         return sum;
@@ -494,6 +512,11 @@ internal sealed class OneThreadMesh
 
             case LoadRegion load:
                 Database(node, () => node.Simulation.RegionLoaded(Load(node, load)));
+                break;
+
+            case LoadChunks load:
+                Database(node, () => node.Simulation.ChunksLoaded(
+                    new ChunksLoad(load, DatabaseAnswers ? [.. _chunks.Values.Where(row => load.Chunks.Contains(row.Chunk))] : null)));
                 break;
 
             case LoadFriends load:

@@ -1,0 +1,254 @@
+using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Simulation.State;
+
+namespace PlanetarySurvival.Simulation.Borders;
+
+/// <summary>
+/// Sends the terrain edits in border zones to the neighbours (see <see cref="GroundCopies"/>). A new neighbour gets a list of the edited chunks, then those
+/// that are in memory, some in each tick; changes follow as they are made. It asks for paged-out chunks when it needs them.
+/// </summary>
+/// <remarks>The list of a region's edited chunks near the receiver, which forgets the edits of all others:
+/// <code>
+/// offset  size  field
+///      0     1  Kind    8
+///      1     8  Region  the sender's
+///      9     8  Epoch
+///     17     4  Count   chunks that follow, 8 bytes each; then, up to the end, the paged-out chunks as groups (link version 5)
+/// </code>
+/// One chunk:
+/// <code>
+/// offset  size  field
+///      0     1  Kind    9
+///      1     8  Region  the sender's
+///      9     8  Epoch
+///     17     8  Chunk
+///     25     8  Stamp
+///     33     1  Change  1: on top of the state before
+///     34     8  Before  the stamp of that state
+///     42     n  Delta
+/// </code>
+/// A request has the kind, the owner's region and epoch, and a chunk (kind 15) or a <see cref="ChunkGroup"/> (kind 18).</remarks>
+internal sealed class GroundFeeds(ServerWorld world)
+{
+    public const int NearMetres = RegionId.BorderZoneMetres + ChunkId.EdgeMetres;
+
+    private const int HeaderSize = 17;
+    private const int HalfChunkUnits = ChunkId.EdgeMetres * WorldPosition.UnitsPerMetre / 2;
+
+    /// <summary>More than the diagonal of a group.</summary>
+    private const int GroupMetres = 2 * ChunkGroup.Edge * ChunkId.EdgeMetres;
+
+    /// <summary>Bytes of lists and whole chunks that all peers together are sent in a tick.</summary>
+    private const int BytesPerTick = 128 * 1024;
+
+    /// <summary>What a chunk counts against <see cref="BytesPerTick"/> beside its edits, so that many small ones do not make a tick long.</summary>
+    private const int BytesPerChunk = 64;
+
+    private Dictionary<(string Peer, OwnedRegion Region), Feed> _feeds = [];
+
+    /// <summary>The corners of groups in which a neighbour asked for paged-out chunks. It asks again until it has them.</summary>
+    public HashSet<ChunkId> Requested { get; } = [];
+
+    public static WorldPosition Middle(ChunkId chunk) => chunk.Origin.Offset(HalfChunkUnits, HalfChunkUnits, HalfChunkUnits);
+
+    /// <summary>Reserves a frame with so many bytes after its header, and writes the header.</summary>
+    public static WireWriter Begin(OutputBuffer output, PeerFrameKind kind, RegionId region, ulong epoch, int size)
+    {
+        var writer = new WireWriter(output.Reserve(HeaderSize + size));
+        writer.Byte((byte)kind);
+        writer.UInt64(region.Packed);
+        writer.UInt64(epoch);
+        return writer;
+    }
+
+    /// <summary>False if the header after the kind is malformed, or names an outdated epoch.</summary>
+    public static bool TryReadHeader(ServerWorld world, ref WireReader reader, out RegionId region, out ulong epoch)
+    {
+        var isRegion = RegionId.TryUnpack(reader.UInt64(), out region);
+        epoch = reader.UInt64();
+        return !reader.Failed && isRegion && world.IsCurrent(region, epoch);
+    }
+
+    public static bool TryReadChunk(RegionId region, ref WireReader reader, out ChunkId chunk) =>
+        ChunkId.TryUnpack(reader.UInt64(), out chunk) && !reader.Failed && chunk.Region(region.Level) == region;
+
+    /// <summary>Starts a feed for each new neighbour.</summary>
+    public void FollowMap()
+    {
+        var feeds = new Dictionary<(string Peer, OwnedRegion Region), Feed>(_feeds.Count);
+        foreach (var region in world.Regions)
+        {
+            // A server that got a region needs what lies around it, also if it had it before: it forgot that in between.
+            foreach (var border in region.Borders)
+            {
+                var key = (border.Peer, region);
+                feeds[key] = _feeds.TryGetValue(key, out var feed) && feed.Border.HasEpochsOf(border) ? feed : new Feed(region, border);
+            }
+        }
+
+        _feeds = feeds;
+    }
+
+    /// <summary>A link is new: what was under way on the former one is lost.</summary>
+    public void PeerUp(string peer)
+    {
+        foreach (var feed in _feeds.Values)
+        {
+            if (feed.Border.Peer == peer)
+                feed.Restart();
+        }
+    }
+
+    public void Step()
+    {
+        var bytesLeft = BytesPerTick;
+        foreach (var feed in _feeds.Values)
+        {
+            if (!feed.IsListed && bytesLeft > 0 && CanSend(feed))
+                bytesLeft -= SendList(feed);
+        }
+
+        // A chunk for each border in turn.
+        for (var before = int.MaxValue; bytesLeft > 0 && bytesLeft < before;)
+        {
+            before = bytesLeft;
+            foreach (var feed in _feeds.Values)
+            {
+                if (feed.HasDueChunks && CanSend(feed))
+                    bytesLeft -= SendChunk(feed);
+            }
+        }
+    }
+
+    /// <summary>An edit was made in a region of ours.</summary>
+    public void Changed(OwnedRegion region, ChunkId chunk, ulong before, ReadOnlySpan<byte> change)
+    {
+        foreach (var border in region.Borders)
+        {
+            // Whoever has not been told of the region yet, or waits for the chunk, gets it as it is then.
+            var feed = _feeds[(border.Peer, region)];
+            if (world.Peers.ContainsKey(border.Peer) && feed.IsListed && border.IsWithin(NearMetres, Middle(chunk)) && !feed.IsDue(chunk))
+                Send(border.Peer, region, chunk, before, change);
+        }
+    }
+
+    /// <summary>A neighbour asks for chunks.</summary>
+    public void OnFrame(string from, ReadOnlySpan<byte> frame)
+    {
+        var reader = new WireReader(frame[1..]);
+        if (!TryReadHeader(world, ref reader, out var id, out var epoch) || world.Region(id) is not { } region || region.Epoch != epoch ||
+            !_feeds.TryGetValue((from, region), out var feed))
+            return;
+
+        ChunkGroup group;
+        if ((PeerFrameKind)frame[0] == PeerFrameKind.GroundWanted && TryReadChunk(id, ref reader, out var one))
+            group = ChunkGroup.Of(one);
+        else if (!ChunkGroup.TryRead(id, ref reader, out group))
+            return;
+
+        foreach (var chunk in group)
+        {
+            if (region.Paging.PagedOut.Contains(chunk))
+                Requested.Add(group.Corner);
+            else
+                feed.Enqueue(chunk);
+        }
+    }
+
+    private static List<ChunkGroup> PagedOutNear(Feed feed)
+    {
+        var near = new ChunkSet();
+        foreach (var group in feed.Region.Paging.PagedOut.Groups.Where(group => feed.Border.IsWithin(NearMetres + GroupMetres, group.Corner.Origin)))
+        {
+            foreach (var chunk in group)
+            {
+                if (feed.Border.IsWithin(NearMetres, Middle(chunk)))
+                    near.Add(chunk);
+            }
+        }
+
+        return [.. near.Groups];
+    }
+
+    private bool CanSend(Feed feed) => feed.Region.IsAuthoritative && world.Peers.ContainsKey(feed.Border.Peer);
+
+    // Returns its cost, which includes the search through all chunks of the region.
+    private int SendList(Feed feed)
+    {
+        var (region, all, groups) = (feed.Region, world.Ground.Of(feed.Region.Id), PagedOutNear(feed));
+        var chunks = all.FindAll(chunk => feed.Border.IsWithin(NearMetres, Middle(chunk)));
+        var writer = Begin(world.Output, PeerFrameKind.GroundList, region.Id, region.Epoch, 4 + 8 * chunks.Count + ChunkGroup.Size * groups.Count);
+        writer.UInt32((uint)chunks.Count);
+        foreach (var chunk in chunks)
+        {
+            writer.UInt64(chunk.Packed);
+            feed.Enqueue(chunk);
+        }
+
+        foreach (var group in groups)
+            group.Write(ref writer);
+        world.Output.CommitPeer(feed.Border.Peer, writer.Length, region.Lease.Deadline);
+        feed.IsListed = true;
+        return writer.Length + 8 * all.Count + region.Paging.PagedOut.Count;
+    }
+
+    private int SendChunk(Feed feed)
+    {
+        // The neighbour counts every queued chunk as missing, and asks again when it needs one that was paged out meanwhile.
+        var chunk = feed.Dequeue();
+        if (feed.Region.Paging.PagedOut.Contains(chunk))
+            return BytesPerChunk;
+
+        var delta = world.Ground.Encode(chunk);
+        Send(feed.Border.Peer, feed.Region, chunk, before: null, delta);
+        return BytesPerChunk + delta.Length;
+    }
+
+    private void Send(string peer, OwnedRegion region, ChunkId chunk, ulong? before, ReadOnlySpan<byte> delta)
+    {
+        var writer = Begin(world.Output, PeerFrameKind.Ground, region.Id, region.Epoch, 25 + delta.Length);
+        writer.UInt64(chunk.Packed);
+        writer.UInt64(world.Ground.StampOf(chunk));
+        writer.Byte(before is null ? (byte)0 : (byte)1);
+        writer.UInt64(before ?? 0);
+        writer.Bytes(delta);
+        world.Output.CommitPeer(peer, writer.Length, region.Lease.Deadline);
+    }
+
+    /// <summary>How far a neighbour has been sent the terrain of one region.</summary>
+    private sealed class Feed(OwnedRegion region, Border border)
+    {
+        private readonly Queue<ChunkId> _queue = [];
+        private readonly HashSet<ChunkId> _due = [];
+
+        public OwnedRegion Region => region;
+
+        public Border Border => border;
+
+        public bool IsListed { get; set; }
+
+        public bool HasDueChunks => _queue.Count > 0;
+
+        public bool IsDue(ChunkId chunk) => _due.Contains(chunk);
+
+        public void Enqueue(ChunkId chunk)
+        {
+            if (_due.Add(chunk))
+                _queue.Enqueue(chunk);
+        }
+
+        public ChunkId Dequeue()
+        {
+            _due.Remove(_queue.Peek());
+            return _queue.Dequeue();
+        }
+
+        public void Restart()
+        {
+            IsListed = false;
+            _queue.Clear();
+            _due.Clear();
+        }
+    }
+}
