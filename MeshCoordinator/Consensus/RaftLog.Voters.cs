@@ -98,7 +98,9 @@ internal sealed partial class RaftLog
         var listeningSince = _known.Now;
         while (true)
         {
-            _folder.WriteBeat(_footing.Life, ++_beat);
+            // Written first: an answer on another thread may tell the beat just before the process is killed.
+            _folder.WriteBeat(_footing.Life, _beat + 1);
+            _beat++;
             var card = await CardAsync(stoppingToken);
             foreach (var answer in await _peers.IntroduceAsync(card, stoppingToken))
                 _known.Hear(answer.Card);

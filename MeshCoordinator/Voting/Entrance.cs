@@ -20,7 +20,10 @@ internal sealed partial class Entrance(
     private ulong _beat;
     private volatile bool _founding;
 
-    /// <summary>What others are told meanwhile.</summary>
+    /// <summary>
+    /// What others are told meanwhile. It has the beat of the last completed question: a peer that learned the next one from an answer would report it as
+    /// already heard, which reads as a restored log.
+    /// </summary>
     public Card Card => new()
     {
         Seat = self,
@@ -86,10 +89,14 @@ internal sealed partial class Entrance(
 
     private async Task<IReadOnlyCollection<Answer>> AskAsync(CancellationToken cancellation)
     {
-        if (_footing.Life != Guid.Empty)
-            folder.WriteBeat(_footing.Life, ++_beat);
+        if (_footing.Life == Guid.Empty)
+            return await peers.IntroduceAsync(Card, cancellation);
 
-        return await peers.IntroduceAsync(Card, cancellation);
+        var beat = _beat + 1;
+        folder.WriteBeat(_footing.Life, beat);
+        var answers = await peers.IntroduceAsync(Card with { Beat = beat }, cancellation);
+        _beat = beat;
+        return answers;
     }
 
     private async Task<Entry?> FoundAsync(ulong generation, IEnumerable<Answer> answers, CancellationToken cancellation)

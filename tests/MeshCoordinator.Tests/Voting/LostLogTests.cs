@@ -86,6 +86,7 @@ public sealed class LostLogTests
         Assert.Equal(Standing.Empty, (await group.CardAsync(0))!.Standing);
 
         await group.StartAsync(2);
+        await Wait.UntilAsync(async () => await group.CardAsync(0) is { Standing: Standing.Voting }, "the one without a log votes again");
         await group.UntilVotersAsync(0, 1, 2);
         Assert.Single(group.Logs[await group.LeaderAsync()]!.Applied.Servers);
         Assert.Equal(1UL, group.Generations);
