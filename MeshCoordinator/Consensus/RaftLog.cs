@@ -101,7 +101,8 @@ internal sealed partial class RaftLog : BackgroundService, IMeshLog, IAsyncDispo
             await OpenAsync(await _entrance.EnterAsync(stoppingToken), stoppingToken);
             var timeouts = new RaftTimeouts(_cluster!, _options, IsMajorityRunning, SilenceOf, _time, _logger);
             await await Task.WhenAny(
-                _machine!.Halted, timeouts.RunAsync(running.Token), FollowElectionsAsync(running.Token), KeepAcquaintedAsync(running.Token));
+                _machine!.Halted, timeouts.RunAsync(running.Token), FollowElectionsAsync(running.Token), KeepAcquaintedAsync(running.Token),
+                FollowerLinks.KeepAsync(_cluster!, _time, running.Token));
         }
         catch (OperationCanceledException) when (stoppingToken.IsCancellationRequested)
         {
