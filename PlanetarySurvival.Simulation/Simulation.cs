@@ -91,6 +91,9 @@ public sealed class Simulation
     /// <summary>What others in the process may know; replaced every few ticks, read by any thread.</summary>
     public SimulationStatus Status => _board.Status;
 
+    /// <summary><see cref="SimulationStatus.ExpectsRegion"/> for the tick thread, which would allocate if it read the status.</summary>
+    public bool ExpectsRegion => _board.IsRegionExpected;
+
     /// <summary>One tick: 1/90 s. The stages stand in the order in which they happen.</summary>
     /// <param name="nowMicroseconds">The lease clock.</param>
     /// <param name="time">The time of day.</param>

@@ -99,18 +99,17 @@ internal sealed partial class MeshLink(
 
     private async Task KeepHeartbeatsAsync(CancellationToken cancellation)
     {
+        await using var timer = new Timer(_ => inbox.HeartbeatDue.Set(), null, HeartbeatInterval, HeartbeatInterval);
         while (!cancellation.IsCancellationRequested && !_leaving)
         {
-            var began = MonotonicClock.NowMicroseconds;
             if (!_registered)
                 await AskAsync(coordinator => RegisterAsync(coordinator, cancellation));
             else if (Volatile.Read(ref _underWay) < HeartbeatsUnderWayMax)
                 _ = HeartbeatAsync(cancellation);
 
-            do
+            if (simulation.Status.ExpectsRegion)
                 await PauseAsync(HurriedInterval, cancellation);
-            while (!cancellation.IsCancellationRequested && !simulation.Status.ExpectsRegion &&
-                MonotonicClock.NowMicroseconds - began < HeartbeatInterval.TotalMicroseconds);
+            await inbox.HeartbeatDue.WaitAsync();
         }
     }
 

@@ -33,6 +33,8 @@ internal sealed class ServerTick(
         kicks.DrainInto(simulation);
         simulation.Step(nowMicroseconds, time.GetUtcNow());
         HandOut();
+        if (simulation.ExpectsRegion)
+            mesh.HeartbeatDue.Set();
     }
 
     /// <summary>After the last tick: peers and clients are told.</summary>

@@ -24,6 +24,9 @@ public sealed record SimulationStatus(
     IReadOnlyList<PlayerId> Playing, ulong Transfers, ulong Disconnects, int Chunks, ulong TicksWithoutInput, RefusalCounts Refusals,
     IReadOnlyDictionary<PlayerId, PlayerPresence> Present)
 {
+    /// <summary>Orders statuses, of which one tick can publish several.</summary>
+    internal long Sequence { get; init; }
+
     /// <summary>A region will be ours in a moment, or is and waits for its first permission: nobody acts for its players meanwhile.</summary>
     public bool ExpectsRegion { get; init; }
 

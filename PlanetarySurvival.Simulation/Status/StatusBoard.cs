@@ -1,5 +1,3 @@
-using System.Runtime.InteropServices;
-using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.Simulation.Replication;
@@ -17,28 +15,25 @@ internal sealed class StatusBoard(ServerWorld world, ClientSessions sessions, Ba
 
     private const uint TicksPerStatus = 9;
 
-    private readonly HashSet<RegionId> _wanted = [];
-    private readonly List<PlayerId> _playing = [];
-    private readonly List<RegionStatus> _regions = [];
     private readonly Reachability _reachability = new(world);
-    private volatile SimulationStatus _status = SimulationStatus.None;
+    private readonly StatusExchange _exchange = new();
 
-    public SimulationStatus Status => _status;
+    /// <summary>For any thread.</summary>
+    public SimulationStatus Status => _exchange.Read();
+
+    /// <summary><see cref="SimulationStatus.ExpectsRegion"/> of the last published status, for the tick thread.</summary>
+    public bool IsRegionExpected { get; private set; }
 
     /// <summary>Publishes at intervals, and at once when others should hurry.</summary>
     public void Step()
     {
-        if (world.Tick % TicksPerStatus == 0 || (ExpectsRegion() && !_status.ExpectsRegion))
+        if (world.Tick % TicksPerStatus == 0 || (ExpectsRegion() && !IsRegionExpected))
             Publish();
     }
 
     public void Publish()
     {
-        _wanted.Clear();
-        _playing.Clear();
-        _regions.Clear();
-        var present = new Dictionary<PlayerId, PlayerPresence>(world.Players.Count);
-        Dictionary<PlayerId, RefusalCounts>? refused = null;
+        var draft = _exchange.Begin();
         var (pagedOut, awaiting) = (0, 0);
         foreach (var region in world.Regions)
         {
@@ -49,55 +44,47 @@ internal sealed class StatusBoard(ServerWorld world, ClientSessions sessions, Ba
                 if (sessions.IsPlaying(player))
                 {
                     players++;
-                    _playing.Add(player.Id);
+                    draft.Playing.Add(player.Id);
                 }
 
-                present[player.Id] = new PlayerPresence(
+                draft.Present.Add(new(player.Id, new PlayerPresence(
                     region.Id, player.Place, player.IsFrozen || !region.IsAuthoritative, player.SinceTick, player.Inputs.Waiting, player.Inputs.TicksWithout,
-                    player.Client?.Path.RoundTripMilliseconds ?? 0, player.Client?.Path.LossShare ?? 0);
+                    player.Client?.Path.RoundTripMilliseconds ?? 0, player.Client?.Path.LossShare ?? 0)));
                 if (player.Conduct.WasRefused)
-                    (refused ??= [])[player.Id] = player.Conduct.Counts;
+                    draft.Refused.Add(new(player.Id, player.Conduct.Counts));
                 if (region.Paging.PagedOut.IsNear(player.Place))
                     awaiting++;
-                Want(player.Place);
+                Want(player.Place, draft.Wanted);
             }
 
             if (!region.Lease.HasEnded)
             {
                 var synced = region.Durability.HasInSyncReplica || region.Log.IsCaughtUp ? region.Log.Backup : default;
-                _regions.Add(new RegionStatus(region.Id, region.Epoch, region.IsAuthoritative, region.Lease.WasGranted, players, synced)
+                draft.Regions.Add(new RegionStatus(region.Id, region.Epoch, region.IsAuthoritative, region.Lease.WasGranted, players, synced)
                 {
                     Closure = region.Lifecycle.Closure,
                 });
             }
         }
 
-        var (here, expects) = (_playing.Count, ExpectsRegion());
-        world.HandedOver.RemoveAll(gone => world.Tick >= gone.UntilTick || world.Players.ContainsKey(gone.Player));
-        foreach (var (player, _) in world.HandedOver)
-            _playing.Add(player);
-
-        _status = new SimulationStatus(
-            world.Tick, world.Map.Revision, here, world.Players.Count, Copy(_regions, _status.Regions), [.. _wanted], Copy(_playing, _status.Playing),
-            world.Transfers, world.Disconnects, world.Field.Chunks, world.TicksWithoutInput, world.Refusals, present)
+        IsRegionExpected = ExpectsRegion();
+        draft.Counts = new SimulationCounts(
+            world.Tick, world.Map.Revision, draft.Playing.Count, world.Transfers, world.Disconnects, world.Field.Chunks, world.TicksWithoutInput,
+            world.Refusals, IsRegionExpected, handOver.IsClosed && !backups.AwaitsMigration, world.GroundRefused, world.Ground.Chunks.Count, pagedOut,
+            awaiting);
+        for (var i = world.HandedOver.Count - 1; i >= 0; i--)
         {
-            ExpectsRegion = expects,
-            Expected = expects ? [.. backups.Expected.Concat(Reshaped()).Select(region => (region, world.Map.Epochs.Of(region) + 1))] : [],
-            Unreachable = _reachability.Unreachable(),
-            Relay = relay.Current(),
-            IsClosed = handOver.IsClosed && !backups.AwaitsMigration,
-            GroundRefused = world.GroundRefused,
-            EditedChunks = world.Ground.Chunks.Count,
-            PagedOutChunks = pagedOut,
-            PlayersAwaitingTerrain = awaiting,
-            Refused = refused ?? SimulationStatus.None.Refused,
-        };
-    }
+            if (world.Tick >= world.HandedOver[i].UntilTick || world.Players.ContainsKey(world.HandedOver[i].Player))
+                world.HandedOver.RemoveAt(i);
+        }
 
-    // Nobody changes what was published, so the last copy serves again while it is true: most of the time.
-    private static T[] Copy<T>(List<T> now, IReadOnlyList<T> last)
-        where T : IEquatable<T> =>
-        last is T[] same && CollectionsMarshal.AsSpan(now).SequenceEqual(same) ? same : [.. now];
+        foreach (var (player, _) in world.HandedOver)
+            draft.Playing.Add(player);
+        draft.Expected = IsRegionExpected ? [.. backups.Expected.Concat(Reshaped()).Select(region => (region, world.Map.Epochs.Of(region) + 1))] : [];
+        draft.Unreachable = _reachability.Unreachable();
+        draft.Relay = relay.Current();
+        _exchange.Publish();
+    }
 
     // One that was given up stays until a map says what came of it: its parts may be ours again.
     private bool ExpectsRegion() => backups.ExpectsPromotion || world.Regions.Exists(region => region.Lease.HasEnded || !region.Lease.WasGranted);
@@ -114,7 +101,7 @@ internal sealed class StatusBoard(ServerWorld world, ClientSessions sessions, Ba
         }
     }
 
-    private void Want(WorldPosition place)
+    private static void Want(WorldPosition place, HashSet<RegionId> wanted)
     {
         var home = RegionId.At(place);
         if (home.IsNone)
@@ -128,7 +115,7 @@ internal sealed class StatusBoard(ServerWorld world, ClientSessions sessions, Ba
                 {
                     var near = home.Neighbour(x, y, z);
                     if (!near.IsNone && near.DistanceMetres(place) < WantedMetres)
-                        _wanted.Add(near);
+                        wanted.Add(near);
                 }
             }
         }
