@@ -10,7 +10,7 @@ namespace PlanetarySurvival.Simulation.Transfers;
 /// <summary>The source's side of the <see cref="TransferProtocol"/>: it begins, commits, aborts and closes transfers.</summary>
 internal sealed class TransferSource(ServerWorld world, Errands errands, TransferChannel channel)
 {
-    /// <summary>An unanswered commit or query is repeated every 100 ms.</summary>
+    /// <summary>An unanswered commit or query is repeated every 100 ms at first.</summary>
     private const uint TicksPerRepeat = 9;
 
     /// <summary>An intent that could not be committed for two seconds is aborted (rule T5).</summary>
@@ -84,10 +84,12 @@ internal sealed class TransferSource(ServerWorld world, Errands errands, Transfe
         _scratch.AddRange(region.Transfers.Outgoing.Values);
         foreach (var transfer in _scratch)
         {
+            if (transfer.State != TransferState.Intended && !IsRepeatDue(transfer))
+                continue;
+
             var target = world.Map.RegionAround(transfer.Target);
             var owner = target is { Open: true } ? target.Owner : null;
             var reachable = owner is not null && (transfer.Traveller.IsLump ? world.IsLinked(owner) : CanReach(region, owner));
-            var repeats = world.Tick - transfer.SentTick >= TicksPerRepeat;
             switch (transfer.State)
             {
                 case TransferState.Intended when transfer.Traveller.IsLump:
@@ -96,14 +98,29 @@ internal sealed class TransferSource(ServerWorld world, Errands errands, Transfe
                 case TransferState.Intended:
                     ContinuePlayer(region, transfer, target?.Region ?? transfer.Target, reachable ? owner : null);
                     break;
-                case TransferState.Committed when reachable && repeats:
+                case TransferState.Committed when reachable:
                     SendCommit(region, transfer, owner!);
                     break;
-                case TransferState.Committed or TransferState.Asking when owner is not null && repeats:
+                case TransferState.Committed or TransferState.Asking when owner is not null:
                     SendQuery(region, transfer, owner);
                     break;
             }
         }
+    }
+
+    /// <summary>
+    /// No arrival of a player is confirmed during a database outage, so open transfers pile up, and their repeats back off. A player who may still be
+    /// waiting for the commit loses at most a sixteenth of the time waited, and a second. Nobody waits if the player has been here again since.
+    /// </summary>
+    private bool IsRepeatDue(OutgoingTransfer transfer)
+    {
+        var silence = world.Tick - transfer.SentTick;
+        if (silence < TicksPerRepeat || transfer.State != TransferState.Committed || transfer.Traveller.IsLump)
+            return silence >= TicksPerRepeat;
+
+        var age = world.Tick - transfer.CommittedTick;
+        var isAwaited = world.Players.GetValueOrDefault(transfer.Traveller.Player)?.Transfer == transfer;
+        return silence >= (isAwaited ? Math.Min(age / 16, ProtocolLimits.TickRate) : age / 4);
     }
 
     private void ContinuePlayer(OwnedRegion region, OutgoingTransfer transfer, RegionId target, string? owner)

@@ -69,8 +69,12 @@ internal sealed class RegionTransfers(OwnedRegion region)
     /// <summary>Forgets a source's decisions below an id, and raises its watermark.</summary>
     public void ForgetBelow(TransferId lowestOpen)
     {
-        foreach (var old in Outcomes.Keys.Where(known => known.Source == lowestOpen.Source && known.IsBelow(lowestOpen)).ToArray())
-            Outcomes.Remove(old);
+        foreach (var known in Outcomes.Keys)
+        {
+            if (known.Source == lowestOpen.Source && known.IsBelow(lowestOpen))
+                Outcomes.Remove(known);
+        }
+
         if (Watermarks.TryGetValue(lowestOpen.Source, out var mark) && !mark.IsBelow(lowestOpen))
             return;
 

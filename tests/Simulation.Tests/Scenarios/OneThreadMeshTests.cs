@@ -285,7 +285,38 @@ public class OneThreadMeshTests
     }
 
     [Fact]
-    public void A_warm_tick_allocates_nothing_but_its_status_and_the_rows_to_save()
+    public void Transfers_that_pile_up_in_a_database_outage_are_repeated_ever_less_often()
+    {
+        var mesh = new OneThreadMesh(servers: 3, seed: 8, hasDisks: true);
+        var clients = Enumerable.Range(1, 8).Select(i => Walker(mesh, (ulong)i)).ToArray();
+        foreach (var client in clients)
+            client.Behaviour = _ => new PlayerInput(0, 127, Lap(Place(client)), 0, PlayerButtons.Run);
+        mesh.Run(90 * 10);
+
+        mesh.DatabaseAnswers = false;
+        mesh.Run(90 * 60);
+        var (open, commits) = (OpenTransfers(), 0);
+        mesh.Carries = (_, _, frame) => (commits += (PeerFrameKind)frame[0] == PeerFrameKind.TransferCommit ? 1 : 0) >= 0;
+        mesh.Run(90);
+
+        Assert.True(open > 100 && commits < 2 * open, $"{open} open transfers caused {commits} commits in a second");
+        mesh.DatabaseAnswers = true;
+        mesh.Run(90 * 2);
+        Assert.InRange(OpenTransfers(), 0, clients.Length);
+
+        int OpenTransfers() => mesh.Acting().Sum(owned => owned.Region.Transfers.Outgoing.Count);
+
+        // Around the pole, at a distance of about 6 m.
+        static ushort Lap(WorldPosition place)
+        {
+            var (x, z) = (place.X / (double)WorldPosition.UnitsPerMetre, place.Z / (double)WorldPosition.UnitsPerMetre);
+            var turn = Math.PI / 2 + Math.Clamp((Math.Sqrt(x * x + z * z) - 6) / 3, -1.5, 1.5);
+            return (ushort)(int)((Math.Atan2(x, z) + turn) / Math.Tau * 65536);
+        }
+    }
+
+    [Fact]
+    public void A_warm_tick_allocates_only_for_checkpoints_and_transfers()
     {
         var mesh = new OneThreadMesh(servers: 1, seed: 8);
         for (var i = 1; i <= 24; i++)
@@ -294,11 +325,23 @@ public class OneThreadMeshTests
         // Once all the way round, so that all of the ground is at hand.
         mesh.Run(90 * 45);
 
-        mesh.BytesAllocated = 0;
-        mesh.Run(900);
+        var regions = mesh.Servers.Values.Single().Simulation.World.Regions;
+        var (plain, total) = (new List<long>(), 0L);
+        for (var i = 0; i < 900; i++)
+        {
+            mesh.BytesAllocated = 0;
+            var wasTransferring = IsTransferring();
+            mesh.Run(1);
+            total += mesh.BytesAllocated;
+            if (!wasTransferring && !IsTransferring() && regions.TrueForAll(region => region.Durability.CheckpointTick != mesh.Tick))
+                plain.Add(mesh.BytesAllocated);
+        }
 
-        // Ten times a second the status. Four times, since there is no backup, 24 rows of 208 bytes: 222 bytes a tick.
-        Assert.True(mesh.BytesAllocated / 900 < 800, $"{mesh.BytesAllocated / 900.0:0.0} bytes a tick");
+        // Without a replica there are four checkpoints a second, each with 24 rows of 208 bytes: 222 bytes a tick.
+        Assert.True(plain.Count > 300 && plain.Sum() == 0, $"{plain.Count} ticks: {string.Join(' ', plain)}");
+        Assert.True(total / 900 < 500, $"{total / 900.0:0.0} bytes a tick");
+
+        bool IsTransferring() => regions.Exists(region => region.Transfers.Outgoing.Count + region.Transfers.Closing.Count > 0);
     }
 
     /// <summary>
