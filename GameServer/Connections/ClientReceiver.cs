@@ -16,16 +16,29 @@ internal sealed partial class ClientReceiver(
     // Anyone can send a request with any version, so the warning must not be a way to fill the log.
     private static readonly TimeSpan BetweenVersionWarnings = TimeSpan.FromSeconds(10);
 
+    /// <summary>Waking the thread costs more than a datagram does. With this many in a millisecond, it lets them gather for one.</summary>
+    private const int BusyDatagramsPerMillisecond = 2;
+
+    private const int RateWindowMicroseconds = 100_000;
+
     private readonly byte[] _answer = new byte[TransportLimits.DatagramBytesMax];
     private long? _versionWarnedAt;
 
     /// <summary>Runs until the socket is closed.</summary>
     public void Run()
     {
+        var (windowStart, count, isBusy) = (MonotonicClock.NowMicroseconds, 0L, false);
         while (socket.TryReceive(out var datagram, out var from))
         {
+            var now = MonotonicClock.NowMicroseconds;
             if (datagram.Length > 0 && Take(datagram, from) is { } reason)
                 metrics.PacketDropped(reason);
+
+            count++;
+            if (now - windowStart >= RateWindowMicroseconds)
+                (windowStart, count, isBusy) = (now, 0, 1000 * count >= BusyDatagramsPerMillisecond * (now - windowStart));
+            if (isBusy && socket.IsDrained)
+                Thread.Sleep(1);
         }
     }
 

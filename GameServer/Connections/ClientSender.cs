@@ -18,6 +18,9 @@ internal sealed class ClientSender(
     // Without ticks it looks by itself, as often as a tick would make it.
     private static readonly TimeSpan Patience = TimeSpan.FromMilliseconds(11);
 
+    // Without connections nothing becomes due, and the first one is answered by the receiving thread.
+    private static readonly TimeSpan IdlePatience = TimeSpan.FromMilliseconds(100);
+
     // Each client's path is reported ten times a second, a ninth of them at a time.
     private const int RoundsPerReport = 9;
 
@@ -37,7 +40,7 @@ internal sealed class ClientSender(
         HighPriority.Begin();
         while (!_stopping)
         {
-            _handedOver.WaitOne(Patience);
+            _handedOver.WaitOne(connections.IsEmpty ? IdlePatience : Patience);
             SendAll();
         }
 

@@ -39,6 +39,9 @@ internal sealed class ClientSocket : IDisposable
     /// <summary>Datagrams that were sent.</summary>
     public long DatagramsSent => _port.DatagramsSent;
 
+    /// <summary>Whether the next receive would wait.</summary>
+    public bool IsDrained => _port.IsDrained;
+
     /// <summary>Takes the port.</summary>
     public void Bind(int port) => _port.Bind(port, nameof(EndpointOptions.Game));
 

@@ -1,5 +1,6 @@
 using System.Buffers.Binary;
 using System.Numerics;
+using System.Runtime.CompilerServices;
 
 namespace PlanetarySurvival.Contracts.Snapshots;
 
@@ -17,6 +18,7 @@ public ref struct BitWriter(Span<byte> buffer)
     public readonly int Bits => _bytes * 8 + _openBits;
 
     /// <summary>Writes the lowest 0 to 64 bits of a value. Its higher bits must be 0.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public void Write(ulong value, int bits)
     {
         _open |= value << _openBits;
@@ -43,6 +45,12 @@ public ref struct BitWriter(Span<byte> buffer)
     {
         var one = value + 1UL;
         var more = BitOperations.Log2(one);
+        if (more < 32)
+        {
+            Write(((1UL << more) - 1) | ((one - (1UL << more)) << (more + 1)), 2 * more + 1);
+            return;
+        }
+
         Write((1UL << more) - 1, more + 1);
         Write(one - (1UL << more), more);
     }
@@ -58,8 +66,11 @@ public ref struct BitWriter(Span<byte> buffer)
     {
         for (; bits >= 64; bits -= 64, source = source[8..])
             Write(BinaryPrimitives.ReadUInt64LittleEndian(source), 64);
-        for (; bits > 0; bits -= 8, source = source[1..])
-            Write(source[0], Math.Min(bits, 8));
+
+        var rest = 0UL;
+        for (var i = 0; 8 * i < bits; i++)
+            rest |= (ulong)source[i] << (8 * i);
+        Write(rest, bits);
     }
 
     /// <summary>Pads the last byte with zeros and returns the length in bytes.</summary>

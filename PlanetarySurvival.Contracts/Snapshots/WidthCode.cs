@@ -48,8 +48,21 @@ public sealed class WidthCode(ReadOnlySpan<byte> lengths)
         if (width == 0)
             return;
 
+        // Most groups fit into one word, and one write is one unpredictable branch instead of several.
+        var (word, used) = (0UL, 0);
         foreach (var number in numbers)
-            bits.Write(BitWriter.Folded(number), width);
+        {
+            if (used + width > 64)
+            {
+                bits.Write(word, used);
+                (word, used) = (0, 0);
+            }
+
+            word |= (ulong)BitWriter.Folded(number) << used;
+            used += width;
+        }
+
+        bits.Write(word, used);
     }
 
     /// <summary>Reads a group. Malformed data sets <see cref="BitReader.Failed"/> and yields zeros.</summary>

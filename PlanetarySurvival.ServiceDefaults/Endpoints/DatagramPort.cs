@@ -42,6 +42,22 @@ public sealed class DatagramPort : IDisposable
     /// <summary>Datagrams that were sent.</summary>
     public long DatagramsSent => Volatile.Read(ref _datagramsSent);
 
+    /// <summary>Whether no datagram is waiting. False if the port is closed, which <see cref="Receive"/> then reports.</summary>
+    public bool IsDrained
+    {
+        get
+        {
+            try
+            {
+                return _socket.Available == 0;
+            }
+            catch (Exception exception) when (exception is ObjectDisposedException or SocketException)
+            {
+                return false;
+            }
+        }
+    }
+
     /// <summary>Takes a port; 0 takes a free one.</summary>
     /// <param name="port">Which.</param>
     /// <param name="name">How <see cref="EndpointOptions"/> calls it.</param>

@@ -15,10 +15,10 @@ internal sealed class ClientView(int bytesPerSecondMax)
     private const uint LookTicks = 8;
 
     /// <summary>Ticks after which what appears is told again, unless the client has heard.</summary>
-    private const float AppearTicks = 5;
+    private const int AppearTicks = 5;
 
     /// <summary>Nothing waits longer than this for its turn, so that a state to differ from is always at hand.</summary>
-    private const float TicksMax = 24;
+    private const int TicksMax = 24;
 
     /// <summary>About what the player's own state takes.</summary>
     private const int OwnBits = 300;
@@ -29,14 +29,18 @@ internal sealed class ClientView(int bytesPerSecondMax)
     private readonly Slot[] _slots = new Slot[SnapshotLimits.SlotsMax];
     private readonly byte[] _slotOf = new byte[Scene.EntitiesMax];
     private readonly Snapshot[] _own = new Snapshot[SnapshotLimits.TicksKept];
-    private readonly (float Waited, int Slot)[] _due = new (float, int)[SnapshotLimits.SlotsMax];
+
+    // The numbers of the slots in use, ascending. After a crowd has dispersed they are few and far apart.
+    private readonly byte[] _used = new byte[SnapshotLimits.SlotsMax];
     private SendBudget _budget = new(bytesPerSecondMax);
-    private int _slotsEnd;
+    private int _usedCount;
     private ulong _received;
     private ulong _sent;
     private float _bits;
     private float _stretch = 1;
     private uint _lastTick;
+
+    private ReadOnlySpan<byte> UsedSlots => _used.AsSpan(0, _usedCount);
 
     /// <summary>Writes what the client is told in this tick and returns its length.</summary>
     /// <param name="buffer">At least <see cref="ProtocolLimits.DatagramBytesMax"/>.</param>
@@ -47,14 +51,15 @@ internal sealed class ClientView(int bytesPerSecondMax)
     /// <param name="path">The way to it.</param>
     public int Write(Span<byte> buffer, Scene scene, in Snapshot own, in Viewer viewer, SnapshotsSeen seen, in ClientPath path)
     {
-        Advance(own, seen);
+        var ticks = Math.Min(own.Tick - _lastTick, 64);
+        Advance(own, seen, ticks);
         _budget.Follow(own.Tick, path);
         if (_lastTick == 0 || (own.Tick + viewer.Player.Value) % LookTicks == 0)
             Look(scene, viewer);
 
         var writer = new SnapshotWriter(buffer, own, Known(own.Tick));
-        Choose(scene, writer.Bits);
-        WriteOthers(ref writer, scene);
+        Span<Update> updates = stackalloc Update[_usedCount];
+        WriteOthers(ref writer, scene, updates[..Choose(scene, ticks, writer.Bits, updates)]);
         _bits -= writer.Bits;
         _own[own.Tick % SnapshotLimits.TicksKept] = own;
         _sent |= 1;
@@ -62,15 +67,11 @@ internal sealed class ClientView(int bytesPerSecondMax)
         return writer.Finish();
     }
 
-    /// <summary>Moves the masks on to this tick, and notes what has arrived.</summary>
-    private void Advance(in Snapshot own, SnapshotsSeen seen)
+    /// <summary>Moves the masks on to this tick, and notes what has arrived. Those of the slots follow in <see cref="Choose"/>.</summary>
+    private void Advance(in Snapshot own, SnapshotsSeen seen, uint ticks)
     {
-        var ticks = Math.Min(own.Tick - _lastTick, 64);
         _received = Older(_received, ticks);
         _sent = own.HasAuthorityOf(_own[_lastTick % SnapshotLimits.TicksKept]) ? Older(_sent, ticks) : 0;
-        for (var slot = 0; slot < _slotsEnd; slot++)
-            _slots[slot].Sent = Older(_slots[slot].Sent, ticks);
-
         if (seen.Tick != 0 && own.Tick - seen.Tick is > 0 and < SnapshotLimits.TicksKept and var age)
             _received |= 1UL << (int)age | Older(seen.Mask, age + 1);
     }
@@ -87,16 +88,16 @@ internal sealed class ClientView(int bytesPerSecondMax)
     {
         // All intervals are stretched by as much as makes them fit the budget; it is found by what was spent since the last look.
         var wanted = 0f;
-        for (var slot = 0; slot < _slotsEnd; slot++)
+        foreach (var slot in UsedSlots)
         {
             ref var seen = ref _slots[slot];
-            if (!seen.IsUsed || seen.IsLeaving)
+            if (seen.IsLeaving)
                 continue;
 
             var entity = scene[seen.Row];
             seen.IsFar = !viewer.Sees(entity.Now.Place, Urgency.ForgetSteps);
-            seen.Ticks = Math.Clamp(MathF.Round(Urgency.Ticks(viewer, entity) * _stretch), 1, TicksMax);
-            wanted += seen.Bits / seen.Ticks;
+            seen.Ticks = (byte)Math.Clamp(MathF.Round(Urgency.Ticks(viewer, entity) * _stretch), 1, TicksMax);
+            wanted += (float)seen.Bits / seen.Ticks;
         }
 
         _stretch = Math.Clamp(_stretch * (0.5f + 0.5f * wanted / (0.95f * _budget.BitsPerTick - OwnBits)), 0.05f, 20);
@@ -108,8 +109,8 @@ internal sealed class ClientView(int bytesPerSecondMax)
         }
 
         // The slots are free once the client has heard of it, in time for one of the next looks.
-        foreach (ref var seen in _slots.AsSpan(0, _slotsEnd))
-            seen.IsFar |= seen.IsUsed && !viewer.Sees(scene.Places[seen.Row], range.FarSteps);
+        foreach (var slot in UsedSlots)
+            _slots[slot].IsFar |= !viewer.Sees(scene.Places[_slots[slot].Row], range.FarSteps);
     }
 
     private static bool IsOwn(SceneEntity entity, in Viewer viewer) =>
@@ -124,21 +125,23 @@ internal sealed class ClientView(int bytesPerSecondMax)
             if (_slotOf[row] != 0 || !viewer.Sees(places[row], steps) || !scene[row].IsPresent || IsOwn(scene[row], viewer))
                 continue;
 
-            while (free < _slotsEnd && _slots[free].IsUsed)
+            while (free < _usedCount && _used[free] == free)
                 free++;
             if (free == _slots.Length)
                 return false;
 
-            _slotsEnd = Math.Max(_slotsEnd, free + 1);
-            _slots[free] = new Slot { IsUsed = true, Row = row, Serial = scene[row].Serial, Ticks = 1, Waited = TicksMax };
+            Array.Copy(_used, free, _used, free + 1, _usedCount++ - free);
+            _used[free] = (byte)free;
+            _slots[free] = new Slot { Row = (ushort)row, Serial = scene[row].Serial, Ticks = 1, Waited = TicksMax };
             _slotOf[row] = (byte)(free + 1);
         }
 
         return true;
     }
 
-    /// <summary>Marks what this snapshot tells of: what is due, and if that is too much, what has waited longest for its interval.</summary>
-    private void Choose(Scene scene, int used)
+    /// <summary>Lists what this snapshot tells of, by slot: what is due, and if that is too much, what has waited longest for its interval.</summary>
+    /// <returns>The length of the list, including the entries that were put off.</returns>
+    private int Choose(Scene scene, uint ticks, int used, Span<Update> updates)
     {
         // What begins to move does not wait for the next look.
         foreach (var row in scene.Woken)
@@ -149,53 +152,76 @@ internal sealed class ClientView(int bytesPerSecondMax)
 
         _bits = Math.Min(_bits + _budget.BitsPerTick, 8 * ProtocolLimits.DatagramBytesMax);
         var room = 8 * ProtocolLimits.DatagramBytesMax - used;
-        var (count, needed, someGone) = (0, 0, scene.GoneTick > _lastTick);
-        for (var slot = 0; slot < _slotsEnd; slot++)
+        var (count, kept, needed, someGone) = (0, 0, 0, scene.GoneTick > _lastTick);
+        foreach (var slot in UsedSlots)
         {
             ref var seen = ref _slots[slot];
-            if (!seen.IsUsed)
-                continue;
-
+            seen.Sent = Older(seen.Sent, ticks);
             if (seen.IsLeaving || seen.IsFar || (someGone && !IsThere(scene, seen)))
             {
-                Leave(ref seen);
                 room -= PrefixBits;
-                continue;
+                if (TryLeave(ref seen))
+                    continue;
+
+                updates[count++] = new Update { Slot = slot, Change = EntityChange.Vanishes };
+            }
+            else if (IsDue(ref seen))
+            {
+                updates[count++] = Encode(scene, slot, ref seen);
+                needed += seen.Bits;
             }
 
-            // What is not known yet is told again soon, what is known at its interval.
-            var known = _received & seen.Sent;
-            if (++seen.Waited < (known == 0 ? AppearTicks : seen.Ticks))
-                continue;
-
-            seen.Age = known == 0 ? 0 : BitOperations.TrailingZeroCount(known);
-            seen.GoesOn = seen.Age is > 0 and < 32 && (known >> (2 * seen.Age) & 1) != 0;
-            seen.Code = scene.Encoded(scene[seen.Row], seen.Age, seen.GoesOn);
-            seen.Bits = PrefixBits + seen.Code.Bits;
-            needed += seen.Bits;
-            _due[count++] = (-seen.Waited / seen.Ticks, slot);
+            _used[kept++] = slot;
         }
 
-        Mark(_due.AsSpan(0, count), needed, Math.Min(room, (int)_bits - used));
+        _usedCount = kept;
+        room = Math.Min(room, (int)_bits - used);
+        if (needed > room)
+            PutOff(updates[..count], room);
+        return count;
     }
 
     private static bool IsThere(Scene scene, in Slot seen) => scene[seen.Row].IsPresent && scene[seen.Row].Serial == seen.Serial;
 
-    private void Mark(Span<(float Waited, int Slot)> due, int needed, int room)
+    /// <summary>What is not known yet is told again soon, what is known at its interval.</summary>
+    private bool IsDue(ref Slot seen) => ++seen.Waited >= ((_received & seen.Sent) == 0 ? AppearTicks : seen.Ticks);
+
+    private Update Encode(Scene scene, byte slot, ref Slot seen)
     {
-        if (needed > room)
-            due.Sort();
-        foreach (var (_, slot) in due)
+        var known = _received & seen.Sent;
+        var age = known == 0 ? 0 : BitOperations.TrailingZeroCount(known);
+        var goesOn = age is > 0 and < 32 && (known >> (2 * age) & 1) != 0;
+        var code = scene.Encoded(scene[seen.Row], age, goesOn);
+        seen.Bits = (ushort)(PrefixBits + code.Bits);
+        var change = age == 0 ? EntityChange.Appears : goesOn ? EntityChange.GoesOn : EntityChange.Changes;
+        return new Update { Slot = slot, Change = change, Age = (byte)age, Code = code };
+    }
+
+    private void PutOff(Span<Update> updates, int room)
+    {
+        // Positive floats order like their bits, and integer keys sort several times faster than tuples.
+        Span<uint> keys = stackalloc uint[updates.Length];
+        for (var i = 0; i < updates.Length; i++)
         {
-            ref var seen = ref _slots[slot];
-            seen.IsChosen = seen.Bits <= room;
-            if (seen.IsChosen)
-                room -= seen.Bits;
+            ref var seen = ref _slots[updates[i].Slot];
+            keys[i] = (~BitConverter.SingleToUInt32Bits(seen.Waited / seen.Ticks) & ~0xFFu) | (uint)i;
+        }
+
+        keys.Sort();
+        foreach (var key in keys)
+        {
+            ref var update = ref updates[(byte)key];
+            if (update.Change == EntityChange.Vanishes)
+                continue;
+
+            update.IsPutOff = _slots[update.Slot].Bits > room;
+            if (!update.IsPutOff)
+                room -= _slots[update.Slot].Bits;
         }
     }
 
-    /// <summary>The client is told until it has heard; then the slot is free.</summary>
-    private void Leave(ref Slot seen)
+    /// <summary>The client is told until it has heard. Then the slot is free, and the result is true.</summary>
+    private bool TryLeave(ref Slot seen)
     {
         if (!seen.IsLeaving)
         {
@@ -205,67 +231,60 @@ internal sealed class ClientView(int bytesPerSecondMax)
                 _slotOf[seen.Row] = 0;
         }
 
-        seen.IsUsed = (_received & seen.Sent) == 0;
-        seen.IsChosen = seen.IsUsed;
+        return (_received & seen.Sent) != 0;
     }
 
-    private void WriteOthers(ref SnapshotWriter writer, Scene scene)
+    private void WriteOthers(ref SnapshotWriter writer, Scene scene, scoped ReadOnlySpan<Update> updates)
     {
-        for (var slot = 0; slot < _slotsEnd; slot++)
+        foreach (ref readonly var update in updates)
         {
-            ref var seen = ref _slots[slot];
-            if (!seen.IsChosen)
-                continue;
-
             // What a slot takes before its code was only guessed; in a full datagram the last may have to wait.
-            seen.IsChosen = false;
-            var code = seen.IsLeaving ? default : seen.Code;
-            if (writer.Bits + SnapshotLimits.PrefixBitsMax + code.Bits > 8 * ProtocolLimits.DatagramBytesMax)
+            if (update.IsPutOff || writer.Bits + SnapshotLimits.PrefixBitsMax + update.Code.Bits > 8 * ProtocolLimits.DatagramBytesMax)
                 continue;
 
+            ref var seen = ref _slots[update.Slot];
             seen.Sent |= 1;
             seen.Waited = 0;
-            if (seen.IsLeaving)
-            {
-                writer.Vanish(slot);
-                continue;
-            }
-
-            var change = seen.Age == 0 ? EntityChange.Appears : seen.GoesOn ? EntityChange.GoesOn : EntityChange.Changes;
-            writer.Copy(slot, change, seen.Age, scene.Bytes(code), code.Bits);
+            if (update.Change == EntityChange.Vanishes)
+                writer.Vanish(update.Slot);
+            else
+                writer.Copy(update.Slot, update.Change, update.Age, scene.Bytes(update.Code), update.Code.Bits);
         }
     }
 
-    /// <summary>An entity that the client knows, or is about to.</summary>
+    /// <summary>An entity that the client knows, or is about to. It has 24 bytes, because reading the slots of all clients is bound by cache misses.</summary>
     private struct Slot
     {
-        public int Row;
-        public uint Serial;
-
         /// <summary>In which ticks it was told of.</summary>
         public ulong Sent;
 
-        /// <summary>Ticks between two updates.</summary>
-        public float Ticks;
+        public uint Serial;
 
-        /// <summary>Ticks since the last one.</summary>
+        /// <summary>Ticks since the last update.</summary>
         public float Waited;
 
-        /// <summary>What the last one took.</summary>
-        public int Bits;
+        public ushort Row;
 
-        /// <summary>What this one says.</summary>
-        public EntityCodeBits Code;
+        /// <summary>What the last update took.</summary>
+        public ushort Bits;
 
-        /// <summary>Ticks since the newest state that the client has; 0 if it has none.</summary>
-        public int Age;
+        /// <summary>Ticks between two updates.</summary>
+        public byte Ticks;
 
-        /// <summary>Whether the client has the state as much older again, too.</summary>
-        public bool GoesOn;
-
-        public bool IsUsed;
         public bool IsFar;
         public bool IsLeaving;
-        public bool IsChosen;
+    }
+
+    /// <summary>What a snapshot would say of one slot.</summary>
+    private struct Update
+    {
+        public EntityCodeBits Code;
+        public EntityChange Change;
+        public byte Slot;
+
+        /// <summary>Ticks since the newest state that the client has; 0 if it has none.</summary>
+        public byte Age;
+
+        public bool IsPutOff;
     }
 }
