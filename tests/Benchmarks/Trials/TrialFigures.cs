@@ -27,7 +27,9 @@ internal static class TrialFigures
         Console.WriteLine(string.Create(
             CultureInfo.InvariantCulture, $"snapshot gap during a transfer: p50 {border.P50:0} ms, p99 {border.P99:0} ms"));
         Console.WriteLine($"{"",-46}{"median",10}{"max",10}{"goal",14}");
-        var reached = true;
+        var reached = run.Promises.Report.Pauses.Count < Bots.Reports.Measurements.PausesMax;
+        if (!reached)
+            Console.WriteLine("The bots kept only their newest pauses: those of the earlier rounds are missing below.");
         foreach (var trial in run.Hits.GroupBy(hit => hit.Trial))
         {
             var acts = trial.Select(hit => hit.Milliseconds).ToArray();

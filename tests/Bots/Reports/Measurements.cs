@@ -7,7 +7,7 @@ namespace PlanetarySurvival.Bots.Reports;
 public sealed class Measurements
 {
     /// <summary>Pauses that are kept; the oldest go first.</summary>
-    public const int PausesMax = 10_000;
+    public const int PausesMax = 100_000;
 
     private readonly Dictionary<(PlayerActionKind Kind, string Outcome), long> _actions = [];
     private readonly Queue<PauseReport> _pauses = [];

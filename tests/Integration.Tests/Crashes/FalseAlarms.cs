@@ -8,8 +8,8 @@ internal sealed class FalseAlarms(IReadOnlyList<HttpClient> coordinators, Action
     private readonly HashSet<string> _accused = [];
     private readonly HashSet<string> _hit = [];
 
-    /// <summary>How many, each start of a process once.</summary>
-    public int Count => _accused.Except(_hit).Count();
+    /// <summary>How many, each start of a process once. One that is killed later still counts.</summary>
+    public int Count { get; private set; }
 
     /// <summary>These starts of servers are killed or stopped now.</summary>
     public void Expect(IEnumerable<MeshMap.Server> servers) => _hit.UnionWith(servers.Select(server => server.Incarnation));
@@ -26,8 +26,11 @@ internal sealed class FalseAlarms(IReadOnlyList<HttpClient> coordinators, Action
 
                 foreach (var server in map.Servers.Where(server => server.State is "suspect" or "dead" && _accused.Add(server.Incarnation)))
                 {
-                    if (!_hit.Contains(server.Incarnation))
-                        report($"{DateTimeOffset.Now:HH:mm:ss} {server.Name} lives and is taken for dead.");
+                    if (_hit.Contains(server.Incarnation))
+                        continue;
+
+                    Count++;
+                    report($"{DateTimeOffset.Now:HH:mm:ss} {server.Name} is alive but was declared {server.State}.");
                 }
             }
 
