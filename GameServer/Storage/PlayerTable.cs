@@ -104,6 +104,7 @@ internal sealed class PlayerTable(NpgsqlDataSource database, string server, Guid
         if (players.Count == 0)
             return [];
 
+        players = [.. players.OrderBy(player => player.Player.Value)];
         await using var batch = new NpgsqlBatch(connection);
         foreach (var (player, epoch, cell) in players)
             batch.BatchCommands.Add(Commands.ForBatch(PlayersSql.TakeOver, (long)player.Value, (long)epoch, (long)cell.Packed, incarnation));
@@ -121,17 +122,20 @@ internal sealed class PlayerTable(NpgsqlDataSource database, string server, Guid
             return new SaveResult(request.Region, request.Epoch, request.Number, SaveOutcome.Committed, []);
 
         await using var batch = new NpgsqlBatch(connection) { Timeout = connection.CommandTimeout + (int)ExtraTime(request).TotalSeconds };
-        foreach (var player in request.Players)
+
+        // Two regions save a player who crosses between them. In different orders they would deadlock, which PostgreSQL notices only after a second.
+        var players = request.Players.OrderBy(player => player.Player.Value).ToArray();
+        foreach (var player in players)
             batch.BatchCommands.Add(Update(player));
         RegionTable.AddTo(batch, request);
         if (batch.BatchCommands.Count > 0)
             await batch.ExecuteNonQueryAsync(cancellation);
 
         var stale = new List<PlayerId>();
-        for (var i = 0; i < request.Players.Count; i++)
+        for (var i = 0; i < players.Length; i++)
         {
             if (batch.BatchCommands[i].RecordsAffected == 0)
-                stale.Add(request.Players[i].Player);
+                stale.Add(players[i].Player);
         }
 
         return new SaveResult(request.Region, request.Epoch, request.Number, SaveOutcome.Committed, stale);

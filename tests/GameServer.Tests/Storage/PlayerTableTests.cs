@@ -5,6 +5,7 @@ using PlanetarySurvival.GameServer.Journals;
 using PlanetarySurvival.GameServer.Storage;
 using PlanetarySurvival.Simulation.Recovery;
 using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.GameServer.Tests.Storage;
 
@@ -276,6 +277,34 @@ public sealed class PlayerTableTests(WorldDatabase world) : IClassFixture<WorldD
         Assert.Equal(LoadOutcome.Elsewhere, (await former.ClaimAsync(Load(session: 2), default)).Outcome);
         var claimed = await heir.ClaimAsync(Load(session: 2) with { Regions = new Dictionary<RegionId, ulong> { [next] = 1 } }, default);
         Assert.Equal((LoadOutcome.Claimed, next), (claimed.Outcome, claimed.Region));
+    }
+
+    [Fact]
+    public async Task A_save_locks_players_in_the_order_of_their_ids_so_that_two_saves_cannot_deadlock()
+    {
+        var (server, table) = Server();
+        var higher = new PlayerId(Interlocked.Increment(ref s_nextPlayer));
+        await table.ClaimAsync(Load(session: 1), default);
+        await table.ClaimAsync(Load(session: 1) with { Player = higher }, default);
+        await Fence(Region, 1, server);
+        await using var postgresOnly = NpgsqlDataSource.Create($"{world.ConnectionString};Application Name=PostgreSQL only");
+        await using var otherSave = await postgresOnly.OpenConnectionAsync();
+        await using var transaction = await otherSave.BeginTransactionAsync();
+        await LockAsync(_player);
+
+        var save = table.SaveAsync(new SaveRegion(Region, 1, 1, [Row(higher, 1, true, Region), Row(_player, 1, true, Region)]), default);
+        await using var blocked = postgresOnly.CreateCommand($"SELECT count(*) FROM pg_stat_activity WHERE {otherSave.ProcessID} = ANY(pg_blocking_pids(pid))");
+        await Wait.UntilAsync(async () => await blocked.ExecuteScalarAsync() is > 0L, "the save waits for the lower id");
+        await LockAsync(higher);
+        await transaction.CommitAsync();
+
+        Assert.Equal(SaveOutcome.Committed, (await save).Outcome);
+
+        async Task LockAsync(PlayerId player)
+        {
+            await using var command = new NpgsqlCommand($"SELECT 1 FROM players WHERE player = {player.Value} FOR UPDATE NOWAIT", otherSave);
+            await command.ExecuteNonQueryAsync();
+        }
     }
 
     private (Guid Incarnation, PlayerTable Table) Server()
