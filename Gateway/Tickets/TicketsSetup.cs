@@ -19,6 +19,7 @@ internal static class TicketsSetup
         builder.Services.AddSingleton<Whereabouts>();
         builder.Services.AddSingleton<GameServerCalls>();
         builder.Services.AddSingleton<JoinTraces>();
+        builder.Services.AddSingleton<TicketQueue>();
         builder.Services.AddSingleton<TicketOffice>();
     }
 
@@ -29,15 +30,18 @@ internal static class TicketsSetup
             .Produces<TicketReply>().ProducesProblem(StatusCodes.Status403Forbidden).ProducesProblem(StatusCodes.Status503ServiceUnavailable);
 
     private static async Task<IResult> IssueAsync(
-        HttpContext context, ClaimsPrincipal user, TicketOffice office, BanStore bans, RelayDoor relays, RateLimits limits, CancellationToken cancellation,
-        bool relay = false)
+        HttpContext context, ClaimsPrincipal user, TicketQueue queue, TicketOffice office, BanStore bans, RelayDoor relays, RateLimits limits,
+        CancellationToken cancellation, bool relay = false)
     {
         if (!PlayerTokens.TryRead(user, out var player, out var name))
             return Problems.Unauthorized("The token does not identify a player.");
         if (await limits.TakeAsync(player.ToString(), cancellation) is { } retryAfter)
             return Problems.TooMany(context, retryAfter);
 
-        if (await bans.FindAsync(player, cancellation) is { } ban)
+        var (isChecked, ban) = await queue.TryRunAsync(() => bans.FindAsync(player, cancellation), cancellation);
+        if (!isChecked)
+            return Problems.ComeBack(context, "Too many players are joining at once, or the database is slow.", RetryAfterSeconds);
+        if (ban is not null)
             return Problems.Of(StatusCodes.Status403Forbidden, ban);
 
         var (ticket, wait) = await office.IssueAsync(player, name, PlayerTokens.LoginOf(user), cancellation);

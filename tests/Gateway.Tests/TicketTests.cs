@@ -1,12 +1,14 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
+using Npgsql;
 using PlanetarySurvival.Contracts.Mesh;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Contracts.Tickets;
 using PlanetarySurvival.Contracts.Transport;
 using PlanetarySurvival.Gateway.Tests.Edge;
 using PlanetarySurvival.Gateway.Tests.Mesh;
+using PlanetarySurvival.Gateway.Tickets;
 
 namespace PlanetarySurvival.Gateway.Tests;
 
@@ -44,6 +46,31 @@ public sealed class TicketTests(GatewayFixture fixture)
 
         Assert.Equal<ulong[]>([1, 2, 3, 4, 5, 6], [.. tickets.Select(ticket => ticket.Session).Order()]);
         Assert.Equal(6, tickets.Select(ticket => ticket.Nonce).Distinct().Count());
+    }
+
+    [Fact]
+    public async Task A_crowd_waits_in_the_gateway_instead_of_in_a_slow_database()
+    {
+        await ResetAsync();
+        var tokens = new List<string>();
+        while (tokens.Count < 2 * TicketQueue.Turns)
+            tokens.Add((await fixture.Gateway.LogInAsync(fixture.NewName())).Token);
+        await using var blocker = new NpgsqlConnection($"{fixture.Database.ConnectionString};Application Name=PostgreSQL only");
+        await blocker.OpenAsync();
+        await using (var command = new NpgsqlCommand("BEGIN; LOCK TABLE bans", blocker))
+            await command.ExecuteNonQueryAsync();
+
+        var tickets = Task.WhenAll(tokens.Select(token => TicketAsync(token)));
+        await Wait.UntilAsync(async () => await BlockedAsync() >= TicketQueue.Turns, "the first requests are in the database");
+        await Task.Delay(TimeSpan.FromMilliseconds(300));
+        var blocked = await BlockedAsync();
+        await using (var command = new NpgsqlCommand("COMMIT", blocker))
+            await command.ExecuteNonQueryAsync();
+
+        await tickets;
+        Assert.Equal(TicketQueue.Turns, blocked);
+
+        async Task<long> BlockedAsync() => (long)(await fixture.ExecuteAsync("SELECT count(*) FROM pg_locks WHERE NOT granted"))!;
     }
 
     [Theory]
