@@ -10,23 +10,22 @@ public enum TickPriority
 
     /// <summary>Before other threads (nice -15).</summary>
     Nice,
-
-    /// <summary>Before everything that is not real-time (SCHED_FIFO 10).</summary>
-    RealTime,
 }
 
 /// <summary>Raises the scheduling priority of a thread.</summary>
+/// <remarks>
+/// Never to real-time: .NET spins while it waits for a garbage collection. A real-time thread would keep the collector's thread off its core, and the whole
+/// process would stand still until the kernel's real-time throttle intervenes after 0.95 s.
+/// </remarks>
 internal static partial class HighPriority
 {
-    private const int Fifo = 1;
     private const int OtherPolicy = 0;
 
     // Threads that this one happens to start (those of the thread pool) must not inherit its priority.
     private const int ResetOnFork = 0x40000000;
-    private const int FifoPriority = 10;
     private const int NiceValue = -15;
 
-    /// <summary>Raises the calling thread as far as the process is permitted to, and returns the result.</summary>
+    /// <summary>Raises the calling thread if the process is permitted to, and returns the result.</summary>
     public static TickPriority Begin()
     {
         if (!OperatingSystem.IsLinux())
@@ -35,12 +34,7 @@ internal static partial class HighPriority
             return TickPriority.Ordinary;
         }
 
-        var priority = FifoPriority;
-        if (sched_setscheduler(0, Fifo | ResetOnFork, in priority) == 0)
-            return TickPriority.RealTime;
-
-        priority = 0;
-        _ = sched_setscheduler(0, OtherPolicy | ResetOnFork, in priority);
+        _ = sched_setscheduler(0, OtherPolicy | ResetOnFork, parameter: 0);
         return setpriority(0, 0, NiceValue) == 0 ? TickPriority.Nice : TickPriority.Ordinary;
     }
 

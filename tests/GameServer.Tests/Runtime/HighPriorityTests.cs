@@ -6,7 +6,7 @@ namespace PlanetarySurvival.GameServer.Tests.Runtime;
 public class HighPriorityTests
 {
     [Fact]
-    public async Task The_tick_and_send_threads_have_the_highest_priority_that_is_permitted()
+    public async Task The_tick_and_send_threads_have_a_raised_priority_that_cannot_starve_the_garbage_collector()
     {
         Assert.SkipUnless(OperatingSystem.IsLinux(), "Thread priorities are read from /proc.");
         var permitted = await Task.Factory.StartNew(
@@ -17,6 +17,7 @@ public class HighPriorityTests
             },
             TaskCreationOptions.LongRunning);
 
+        Assert.False(permitted.StartsWith('-'), "The priority is real-time.");
         await using var server = await TestServer.StartAsync();
 
         foreach (var name in (string[])["Tick", "Send"])
@@ -26,7 +27,7 @@ public class HighPriorityTests
         }
     }
 
-    // Null if the thread has ended. The priority is field 18 of proc_pid_stat(5), which covers nice values and real-time priorities.
+    // Null if the thread has ended. The priority is field 18 of proc_pid_stat(5), which is negative for real-time, and otherwise 20 + nice.
     private static NativeThread? Read(string folder)
     {
         try
