@@ -56,7 +56,8 @@ internal sealed class TicketSearch(PlayerLogin login, GameClientOptions options)
                 return null;
 
             _cancellation ??= new CancellationTokenSource();
-            _request = FindAsync(_cancellation.Token);
+            var cancellation = _cancellation.Token;
+            _request = Task.Run(() => FindAsync(cancellation), CancellationToken.None);
         }
 
         if (!_request.IsCompleted)
@@ -87,7 +88,9 @@ internal sealed class TicketSearch(PlayerLogin login, GameClientOptions options)
 
     private async Task<Found> FindAsync(CancellationToken cancellation)
     {
+        var warmUp = WarmUp.Done;
         var ticket = await login.RequestTicketAsync(options.UseRelay, cancellation).ConfigureAwait(false);
+        await warmUp.ConfigureAwait(false);
         return new Found(ticket, await HostAddress
             .ResolveAsync(ticket.Relay?.Host ?? ticket.Host, ticket.Relay?.Port ?? ticket.Port, cancellation).ConfigureAwait(false));
     }

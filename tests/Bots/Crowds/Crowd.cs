@@ -4,6 +4,7 @@ using PlanetarySurvival.Bots.Light;
 using PlanetarySurvival.Bots.Pacing;
 using PlanetarySurvival.Bots.Reports;
 using PlanetarySurvival.Client;
+using PlanetarySurvival.Client.Sessions;
 using PlanetarySurvival.Contracts.Protocol;
 
 namespace PlanetarySurvival.Bots.Crowds;
@@ -58,7 +59,10 @@ public sealed class Crowd
         using var interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, Stop);
         using var terminate = PosixSignalRegistration.Create(PosixSignal.SIGTERM, Stop);
         using var gateway = new GatewayClient(options.Gateway);
-        WarmUp.Run();
+
+        // On first use the JIT would block the thread that steps all bots, on a busy machine for longer than a session survives.
+        WarmUp.Compile(typeof(Crowd).Assembly);
+        await WarmUp.Done;
         var crowd = new Crowd(options, gateway, stop.Token);
 
         var end = new TaskCompletionSource<CrowdReport>(TaskCreationOptions.RunContinuationsAsynchronously);

@@ -43,8 +43,10 @@ internal sealed class CrowdEntrance(CrowdOptions options, Crew crew, LightCrowd 
         if (number <= options.Count)
             Ready.Enqueue(new Bot(login, _behaviours[number - 1], seed, crew, relayed, options.RelogEvery));
         else
-            light.Ready.Enqueue(new LightBot(login, crew.ClientOptions(seed, relayed), new Orbit(number - options.Count - 1, options.Light), seed));
+            light.Ready.Enqueue(new LightBot(login, crew.ClientOptions(seed, relayed), OrbitOf(number - options.Count - 1), seed));
     }
+
+    private Orbit OrbitOf(int index) => options.Sprint ? Orbit.Sprint(index) : new Orbit(index, options.Light);
 
     // Spread evenly over the numbers, and so over those of one behaviour.
     private bool GoesThroughRelay(int number) => number * options.RelayPercent / 100 > (number - 1) * options.RelayPercent / 100;
