@@ -1,6 +1,7 @@
 using System.Globalization;
 using PlanetarySurvival.Benchmarks;
 using PlanetarySurvival.Benchmarks.Capacity;
+using PlanetarySurvival.Benchmarks.Clients;
 using PlanetarySurvival.Benchmarks.Edge;
 using PlanetarySurvival.Benchmarks.Images;
 using PlanetarySurvival.Benchmarks.Planner;
@@ -28,6 +29,10 @@ return args switch
     ["capacity"] => await CapacityFigures.RunAsync(players: 200, servers: 1, seconds: 60),
     ["capacity", .. var more] when Numbers(more) is [var players, var servers] => await CapacityFigures.RunAsync(players, servers, seconds: 60),
     ["capacity", .. var more] when Numbers(more) is [var players, var servers, var seconds] => await CapacityFigures.RunAsync(players, servers, seconds),
+    ["sdk"] => await SdkFigures.RunAsync(),
+    ["sdk-client", var gateway] => await SdkFigures.PlayAsync(new Uri(gateway)),
+    ["reconnect"] => await ReconnectFigures.RunAsync(players: 1000),
+    ["reconnect", var players] when IsNumber(players, out var number) => await ReconnectFigures.RunAsync(number),
     ["play"] => await PlayFigures.RunAsync(50, "good", 60),
     ["play", var bots, var network] when IsNumber(bots, out var number) => await PlayFigures.RunAsync(number, network, 60),
     ["play", var bots, var network, var seconds] when IsNumber(bots, out var number) && IsNumber(seconds, out var time) =>
@@ -35,6 +40,8 @@ return args switch
     ["trials", var name] when Trial.Named(name) is { Count: > 0 } trials => await TrialFigures.RunAsync(trials, rounds: 10, bots: 24, servers: 3),
     ["trials", var name, var rounds, var bots, var servers] when Trial.Named(name) is { Count: > 0 } trials && IsNumber(rounds, out var number) &&
         IsNumber(bots, out var crowd) && IsNumber(servers, out var count) => await TrialFigures.RunAsync(trials, number, crowd, count),
+    ["transfers"] => await TransferFigures.RunAsync(100_000),
+    ["transfers", var count] when IsNumber(count, out var number) => await TransferFigures.RunAsync(number),
     ["upgrade", var checkout] => await RollingUpgrade.RunAsync(checkout),
     ["terrain"] => TerrainFigures.Run(),
     ["voxels"] => Voxels(),
@@ -87,12 +94,16 @@ static int Help()
         capacity [players servers [seconds]]
                            CPU, memory and tick time of the game servers for a crowd with 50 players in view, beside bare UDP sockets and LiteNetLib;
                            fails below 88 inputs or snapshots per player and second (200 players, 1 server, 60 s)
+        sdk                CPU time of one SDK client with 50 players in view, and its longest steps while it joins
+        reconnect [players]
+                           seconds until a crowd is back in the world after every service was killed (1000 players)
         play [bots network [seconds]]
                            latency and prediction error in a full mesh, against the goals; network is good, home, mobile or awful (50 bots, good, 60 s)
         trials kill-server|stop-server|drain-server|kill-leader|stop-leader|kill-database|hang-database|kill-cache|kill-all|all|calm [rounds bots servers]
                            chaos experiments: recovery time, player pauses and data loss, while players keep crossing region boundaries
                            with 2 % packet loss (10 rounds, 24 bots, 3 servers); a calm round lasts a minute, injects no fault
                            and reports the CPU usage of a game server
+        transfers [count]  the gap that players see at a transfer, and what is lost, while the leader is killed once a minute (100000, about an hour)
         upgrade <folder>   a rolling upgrade from the built checkout in <folder> to this build, while the old bots play; fails if a session or
                            acknowledged data is lost (three minutes)
         transport [seconds]

@@ -23,6 +23,7 @@ var gateway = new Option<Uri>("--gateway")
 };
 var count = Number("--count", 24, 1, CrowdOptions.CountMax, "Number of bots.");
 var light = Number("--light", 0, 0, CrowdOptions.CountMax, "Number of additional light bots, which load the servers but neither see others nor predict.");
+var sprint = new Option<bool>("--sprint") { Description = "Light bots run tight laps around the pole, and cross a region boundary about once a second." };
 var duration = Number("--duration", 0.0, 0, 31_536_000, "Seconds to play after all bots have joined; 0 plays until Ctrl+C.");
 var report = new Option<FileInfo?>("--report") { Description = "Write the final report to this file as JSON." };
 var prefix = new Option<string>("--prefix") { Description = "Accounts are named <prefix>-1, <prefix>-2 …", DefaultValueFactory = _ => "bot" };
@@ -63,13 +64,15 @@ prefix.Validators.Add(result =>
 
 var command = new RootCommand("Runs many simulated players in one process. They walk, talk, dig, build and fight across region boundaries.")
 {
-    gateway, count, light, duration, report, prefix, seed, behaviours, relay, relog, network, loss, delay, jitter, reorder, duplicate, bandwidth, blackout,
+    gateway, count, light, sprint, duration, report, prefix, seed, behaviours, relay, relog, network, loss, delay, jitter, reorder, duplicate, bandwidth,
+    blackout,
 };
 command.SetAction((arguments, _) => Crowd.RunAsync(new CrowdOptions
 {
     Gateway = arguments.GetValue(gateway)!,
     Count = arguments.GetValue(count),
     Light = arguments.GetValue(light),
+    Sprint = arguments.GetValue(sprint),
     Duration = TimeSpan.FromSeconds(arguments.GetValue(duration)),
     Report = arguments.GetValue(report),
     Prefix = arguments.GetValue(prefix)!,

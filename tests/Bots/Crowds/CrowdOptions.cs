@@ -21,6 +21,9 @@ public sealed class CrowdOptions
     /// <summary>Light bots, in addition to <see cref="Count"/>.</summary>
     public int Light { get; init; }
 
+    /// <summary>Whether light bots run tight laps around the pole, for as many transfers as possible.</summary>
+    public bool Sprint { get; init; }
+
     /// <summary>How long to play once everyone is in; zero plays until a signal.</summary>
     public TimeSpan Duration { get; init; }
 

@@ -32,6 +32,8 @@ public sealed class LightBot : IDisposable
     private QuantisedPose _pose = QuantisedPose.Standing;
     private float _speed;
     private TimeSpan _failedAt;
+    private TimeSpan _now;
+    private (string? Server, TimeSpan At) _heard;
 
     public LightBot(PlayerLogin login, GameClientOptions options, Orbit orbit, int seed)
     {
@@ -59,12 +61,16 @@ public sealed class LightBot : IDisposable
 
     public long Transfers => _statistics.Transfers;
 
+    /// <summary>If a new server's first snapshot came in the last step: the time since the last snapshot of the one before.</summary>
+    public TimeSpan? TransferGap { get; private set; }
+
     public long Disconnects => _statistics.SessionsLost;
 
     /// <summary>Runs one tick. Returns a message if the client lost its connection or gave up in it. After giving up it connects again.</summary>
     public string? Step(TimeSpan now)
     {
         var before = _session.State;
+        (_now, TransferGap) = (now, null);
         _session.Receive(now);
         if (before == ClientState.Failed && now - _failedAt > PauseAfterFailure)
             _session.Connect();
@@ -121,6 +127,9 @@ public sealed class LightBot : IDisposable
             return;
 
         Snapshots++;
+        if (_heard.Server is { } former && former != _session.Server)
+            TransferGap = _now - _heard.At;
+        _heard = (_session.Server, _now);
         _inputs.Acknowledge(snapshot.AppliedInput, snapshot.SafeInput);
         Feet = WorldPosition.From(snapshot.Region.Origin, snapshot.Body.Position).RelativeTo(Surroundings.Pole(planet));
         _speed = snapshot.Body.Velocity.Length();

@@ -12,6 +12,7 @@ internal sealed class LightCrowd(int asked, Action<string> say) : IDisposable
     private const int ViewersMax = 100;
 
     private readonly List<LightBot> _bots = [];
+    private readonly Distribution _transferMilliseconds = new();
     private readonly long _begunAt = Stopwatch.GetTimestamp();
     private (TimeSpan At, long Inputs, long Snapshots) _measuredFrom;
 
@@ -35,6 +36,8 @@ internal sealed class LightCrowd(int asked, Action<string> say) : IDisposable
         {
             if (bot.Step(now) is { } problem)
                 say(problem);
+            if (bot.TransferGap is { } gap)
+                _transferMilliseconds.Add(gap.TotalMilliseconds);
         }
     }
 
@@ -53,7 +56,7 @@ internal sealed class LightCrowd(int asked, Action<string> say) : IDisposable
         return new LightReport(
             asked, playing.Length, Math.Round((totals.Inputs - _measuredFrom.Inputs) / playerSeconds, 1),
             Math.Round((totals.Snapshots - _measuredFrom.Snapshots) / playerSeconds, 1), Math.Round(inView.DefaultIfEmpty().Average(), 1),
-            _bots.Sum(bot => bot.Transfers), _bots.Sum(bot => bot.Disconnects), _bots.Sum(bot => bot.InputsLost));
+            _bots.Sum(bot => bot.Transfers), _bots.Sum(bot => bot.Disconnects), _bots.Sum(bot => bot.InputsLost), _transferMilliseconds.ToQuantiles());
     }
 
     public void Leave()

@@ -17,11 +17,13 @@ public sealed class Orbit : IBehaviour
 
     private const float StrideMetres = 15;
     private const float ArrivedMetres = 3;
+    private const float SprintMetres = 8;
     private const float GoldenAngle = 2.39996323f;
 
     private readonly Legs _legs = new();
     private readonly float _radius;
     private readonly float _stride;
+    private readonly bool _sprints;
     private float _angle;
 
     /// <summary>The orbit of one player, counted from 0, in a crowd of this size.</summary>
@@ -32,18 +34,24 @@ public sealed class Orbit : IBehaviour
         _angle = index * GoldenAngle % MathF.Tau;
     }
 
+    private Orbit(int index) =>
+        (_radius, _stride, _angle, _sprints) = (SprintMetres, (index % 2 == 0 ? 1 : -1) * MathF.PI / 2, (index / 2 % 4 + 0.5f) * MathF.PI / 2, true);
+
     /// <summary>Whether the player has reached its circle.</summary>
     public bool IsReached { get; private set; }
 
     /// <summary>The next waypoint.</summary>
     public Vector3 Target => _radius * new Vector3(MathF.Cos(_angle), 0, MathF.Sin(_angle));
 
+    /// <summary>A lap with one waypoint in each of the four regions at the pole, run at full speed.</summary>
+    public static Orbit Sprint(int index) => new(index);
+
     /// <inheritdoc/>
     public Wish Next(in Surroundings here)
     {
         if (Legs.Distance(here.Feet, Target) < ArrivedMetres)
             (IsReached, _angle) = (true, (_angle + _stride) % MathF.Tau);
-        return _legs.Go(here, Target, run: !IsReached);
+        return _legs.Go(here, Target, run: _sprints || !IsReached);
     }
 
     // In a disc of half the view distance all see each other, which is as much as a small crowd can.
