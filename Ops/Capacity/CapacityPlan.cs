@@ -15,13 +15,13 @@ internal sealed record CapacityPlan(
     int GameServers, int Gateways, double Cores, double CoresBusy, double MemoryGibibytes, int StorageGibibytes, int Nodes, double MegabitsOut,
     double TerabytesOut, MonthlyCost Dollars)
 {
-    // Measured (docs/benchmarks.md: seeing, edge, play).
-    private const double CoresPerServer = 0.029;
-    private const double CoresPerPlayer = 0.008;
+    // Measured (docs/benchmarks.md: capacity, seeing, edge, play). The first two give an upper bound of all runs from 10 to 200 players on a server.
+    private const double CoresPerServer = 0.1;
+    private const double CoresPerPlayer = 0.003;
     private const double RelayCoresPerPlayer = 2 * 90 / 112_000.0;
 
     // The payload, and 28 bytes of IP and UDP 90 times a second.
-    private const double KilobitsPerPlayer = 256 + 20;
+    private const double KilobitsPerPlayer = 268 + 20;
 
     // Three each of coordinators, CockroachDB and Redis; Prometheus and Grafana.
     private const double OtherCores = 3 * (1 + 2 + 0.5) + 1 + 0.5;
