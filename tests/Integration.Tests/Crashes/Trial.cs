@@ -14,7 +14,7 @@ internal sealed record Trial(string Name, Target Target, string Signal, int Medi
         new("kill-server", Target.Owner, "KILL", 1000, 1000, 3000),
         new("stop-server", Target.Owner, "STOP", 6000, 6000, 8000),
         new("drain-server", Target.Owner, "TERM", 10_000, 30_000, 250),
-        new("kill-leader", Target.Leader, "KILL", 400, 1200, 250),
+        new("kill-leader", Target.Leader, "KILL", 350, 700, 250),
         new("stop-leader", Target.Leader, "STOP", 400, 1200, 250),
         new("kill-database", Target.Database, "KILL", 10_000, 30_000, 250),
         new("kill-cache", Target.Cache, "KILL", 10_000, 30_000, 250),
