@@ -96,7 +96,7 @@ static int Help()
                            fails below 88 inputs or snapshots per player and second (200 players, 1 server, 60 s)
         sdk                CPU time of one SDK client with 50 players in view, and its longest steps while it joins
         reconnect [players]
-                           seconds until a crowd is back in the world after every service was killed (1000 players)
+                           seconds until a crowd is back in the world after gateway, coordinators and game servers were killed (1000 players)
         play [bots network [seconds]]
                            latency and prediction error in a full mesh, against the goals; network is good, home, mobile or awful (50 bots, good, 60 s)
         trials kill-server|stop-server|drain-server|kill-leader|stop-leader|kill-database|hang-database|kill-cache|kill-all|all|calm [rounds bots servers]

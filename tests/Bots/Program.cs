@@ -23,7 +23,7 @@ var gateway = new Option<Uri>("--gateway")
 };
 var count = Number("--count", 24, 1, CrowdOptions.CountMax, "Number of bots.");
 var light = Number("--light", 0, 0, CrowdOptions.CountMax, "Number of additional light bots, which load the servers but neither see others nor predict.");
-var sprint = new Option<bool>("--sprint") { Description = "Light bots run tight laps around the pole, and cross a region boundary about once a second." };
+var sprint = new Option<bool>("--sprint") { Description = "Light bots run tight laps around the pole, and cross a region boundary every second or two." };
 var duration = Number("--duration", 0.0, 0, 31_536_000, "Seconds to play after all bots have joined; 0 plays until Ctrl+C.");
 var report = new Option<FileInfo?>("--report") { Description = "Write the final report to this file as JSON." };
 var prefix = new Option<string>("--prefix") { Description = "Accounts are named <prefix>-1, <prefix>-2 …", DefaultValueFactory = _ => "bot" };

@@ -7,8 +7,8 @@ using PlanetarySurvival.Integration.Tests.Crashes;
 namespace PlanetarySurvival.Benchmarks.Clients;
 
 /// <summary>
-/// How long a crowd takes to return after every service was killed. All ask for a ticket at once, with the tokens that they had. Each leaves at its first
-/// snapshot, because two cores cannot keep a thousand playing.
+/// How long a crowd takes to return after gateway, coordinators and game servers were killed. All ask for a ticket at once, with the tokens that they had.
+/// Each leaves at its first snapshot, because two cores cannot keep a thousand playing.
 /// </summary>
 internal static class ReconnectFigures
 {

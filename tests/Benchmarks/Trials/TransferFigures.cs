@@ -4,7 +4,7 @@ using PlanetarySurvival.Integration.Tests.Crashes;
 
 namespace PlanetarySurvival.Benchmarks.Trials;
 
-/// <summary>Light bots cross between three servers about once a second each, while the Raft leader is killed once a minute.</summary>
+/// <summary>Light bots cross between three servers every second or two, while the Raft leader is killed once a minute.</summary>
 internal static class TransferFigures
 {
     private const int SdkBots = 4;
