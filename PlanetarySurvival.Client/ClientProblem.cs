@@ -65,4 +65,7 @@ public enum ProblemReason
 
     /// <summary>An operator kicked the player. If the player is banned, the next connection attempt reports until when.</summary>
     Kicked,
+
+    /// <summary>The game does not call <see cref="GameClient.Step"/> 90 times a second. Only <see cref="GameClient.Warning"/> has this reason.</summary>
+    WrongStepRate,
 }

@@ -241,6 +241,13 @@ public sealed partial class GameClient
             StateChanged?.Invoke(State);
         }
 
+        if (_warningTold != Warning)
+        {
+            _warningTold = Warning;
+            if (Warning.Reason != ProblemReason.None)
+                (Warned ?? (warning => Console.Error.WriteLine(warning)))(Warning);
+        }
+
         while (_actions.TryTakeResult(out var result))
             ActionAnswered?.Invoke(result);
         while (_ground.TryTakeChanged(out var chunk))

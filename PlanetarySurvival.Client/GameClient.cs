@@ -1,6 +1,7 @@
 using System.Numerics;
 using PlanetarySurvival.Client.Actions;
 using PlanetarySurvival.Client.Ground;
+using PlanetarySurvival.Client.Pacing;
 using PlanetarySurvival.Client.Prediction;
 using PlanetarySurvival.Client.Quality;
 using PlanetarySurvival.Client.Sessions;
@@ -16,14 +17,14 @@ using PlanetarySurvival.World.Voxels;
 namespace PlanetarySurvival.Client;
 
 /// <summary>
-/// The client of one player. It handles server selection, region transfers, failover and reconnection. Call <see cref="Step"/> 90 times a second and
-/// <see cref="Frame"/> before rendering each frame, from one thread. It has no thread of its own, never blocks, and throws only on misuse; <see cref="State"/>
-/// and <see cref="Problem"/> report network and server failures.
+/// The client of one player. It handles server selection, region transfers, failover and reconnection. Call <see cref="Update"/> once per rendered frame,
+/// from one thread. It has no thread of its own, never blocks, and throws only on misuse; <see cref="State"/> and <see cref="Problem"/> report network and
+/// server failures.
 /// </summary>
 /// <remarks>
 /// Every <see cref="Vector3"/> and <see cref="Placement"/> is in metres from <see cref="Origin"/> along the world axes: at the north pole, x is right, y is up
-/// and z is forward. Events are raised at the end of <see cref="Step"/> and <see cref="Poll"/> on the calling thread, when the state is consistent, so a
-/// handler may call any member.
+/// and z is forward. Events are raised at the end of <see cref="Update"/>, <see cref="Step"/> and <see cref="Poll"/> on the calling thread, when the state is
+/// consistent, so a handler may call any member.
 /// </remarks>
 public sealed partial class GameClient : IDisposable
 {
@@ -41,9 +42,12 @@ public sealed partial class GameClient : IDisposable
     private readonly PlaybackClock _playback = new();
     private readonly Surroundings _surroundings = new();
     private readonly OwnView _ownView = new();
+    private readonly FixedSteps _steps = new();
+    private readonly StepRate _stepRate = new();
     private readonly Func<Planet, VoxelField> _openGround;
 
     private ClientState _stateTold;
+    private ClientProblem _warningTold = ClientProblem.None;
     private TimeSpan _followedAt;
     private ushort _yaw;
     private double _framedAt;
@@ -68,6 +72,9 @@ public sealed partial class GameClient : IDisposable
 
     /// <summary>Raised when <see cref="State"/> changes. <see cref="Problem"/> gives the cause.</summary>
     public event Action<ClientState>? StateChanged;
+
+    /// <summary>Raised when a <see cref="Warning"/> appears. Without a handler, the warning is written to standard error.</summary>
+    public event Action<ClientProblem>? Warned;
 
     /// <summary>
     /// Raised with the final result of an action, exactly once for each call of <see cref="Dig"/>, <see cref="Craft"/> or another action method.
@@ -94,7 +101,10 @@ public sealed partial class GameClient : IDisposable
     public ClientState State => _session.State;
 
     /// <summary>Why the client is not playing: a reason code and a human-readable message.</summary>
-    public ClientProblem Problem => _session.Problem;
+    public ClientProblem Problem => _stepRate.Explain(_session.Problem);
+
+    /// <summary>A mistake of the game that does not stop the client: <see cref="Step"/> has been called at a wrong rate for three seconds.</summary>
+    public ClientProblem Warning => _stepRate.Warning;
 
     /// <summary>The player's id; 0 before the first ticket.</summary>
     public PlayerId Player => _session.Player;
@@ -172,11 +182,38 @@ public sealed partial class GameClient : IDisposable
         _session.Connect();
     }
 
-    /// <summary>Runs one tick (1/90 s): processes received messages, records and predicts the input if the player may move, sends, and raises events.</summary>
+    /// <summary>
+    /// Advances the client to the present, at any frame rate: processes received messages, runs the 90 Hz steps that are due, updates <see cref="Me"/>,
+    /// <see cref="Others"/> and <see cref="Bodies"/>, and raises events. Call it once per rendered frame, instead of <see cref="Step"/> and
+    /// <see cref="Frame"/>. After a hitch it catches up at most a quarter of a second.
+    /// </summary>
+    /// <param name="input">The controls in this frame. If no step is due, its buttons count for the next step.</param>
+    public void Update(in PlayerInput input)
+    {
+        Receive();
+        if (_steps.Add(input, Ticks(_clock.Now)))
+        {
+            while (_steps.TryTake(out var step))
+                Make(step);
+
+            // Once, however many steps there were, and never without one: servers limit the packet rate.
+            Send();
+        }
+
+        Frame(_steps.Part);
+        Tell();
+    }
+
+    /// <summary>
+    /// Runs one tick (1/90 s): processes received messages, records and predicts the input if the player may move, sends, and raises events. It is for games
+    /// with their own 90 Hz loop; any other rate sets <see cref="Warning"/>. Other games call <see cref="Update"/>.
+    /// </summary>
     /// <returns>False if the player cannot move now and the input was discarded.</returns>
     public bool Step(in PlayerInput input)
     {
         Receive();
+        if (State is ClientState.Playing or ClientState.Waiting)
+            _stepRate.Count(_clock.Now);
         var made = Make(input);
         Send();
         Tell();
@@ -211,7 +248,7 @@ public sealed partial class GameClient : IDisposable
     }
 
     /// <summary>
-    /// Sets <see cref="Pose"/> from the scene placements of the headset and controllers. Call it before <see cref="Step"/>, as often as needed.
+    /// Sets <see cref="Pose"/> from the scene placements of the headset and controllers. Call it before <see cref="Update"/> or <see cref="Step"/>.
     /// </summary>
     public void Track(in Placement head, in Placement left, in Placement right, in FingerBends fingers = default)
     {

@@ -13,9 +13,9 @@ client.StateChanged += state => Console.WriteLine($"{state}. {client.Problem}");
 client.ActionAnswered += answer => Console.WriteLine($"{answer.Kind}: {answer.Outcome}.");
 client.Connect();
 
-var (region, way, end) = (default(RegionId), Vector3.Zero, 60 * 90);
+var (region, way, end) = (default(RegionId), Vector3.Zero, TimeSpan.FromMinutes(1));
 var clock = Stopwatch.StartNew();
-for (var tick = 1; tick < end && client.State != ClientState.Failed; tick++)
+while (client.State is not (ClientState.Left or ClientState.Failed))
 {
     if (client.State == ClientState.Playing && region.IsNone)
     {
@@ -27,24 +27,18 @@ for (var tick = 1; tick < end && client.State != ClientState.Failed; tick++)
     else if (client.Region != region)
     {
         region = client.Region;
-        end = tick + 90;
+        end = clock.Elapsed + TimeSpan.FromSeconds(1);
         Console.WriteLine($"{client.Name} crossed the border to {region} on {client.Server}.");
     }
+    else if (clock.Elapsed > end)
+    {
+        client.Leave();
+    }
 
-    // A game calls Step from its physics, 90 times a second, and Frame before each picture. Here a clock stands in for both.
+    // A game calls Update once per frame, at any frame rate, and then draws client.Me, client.Others and client.Bodies.
     var (yaw, pitch) = client.Heading(way);
-    client.Step(new PlayerInput(Right: 0, Forward: way == Vector3.Zero ? (sbyte)0 : (sbyte)127, yaw, pitch, PlayerButtons.Run));
-    client.Frame();
-    var early = TimeSpan.FromSeconds(tick / 90.0) - clock.Elapsed;
-    if (early > TimeSpan.Zero)
-        Thread.Sleep(early);
-}
-
-client.Leave();
-while (client.State == ClientState.Leaving)
-{
-    client.Poll();
-    Thread.Sleep(10);
+    client.Update(new PlayerInput(Right: 0, Forward: way == Vector3.Zero ? (sbyte)0 : (sbyte)127, yaw, pitch, PlayerButtons.Run));
+    Thread.Sleep(1000 / 72);
 }
 
 Console.WriteLine(client.Statistics);

@@ -256,6 +256,9 @@ internal sealed class Bot : IDisposable
     private (GameClient Client, PlayerWatch Watch) Begin()
     {
         var client = new GameClient(_login, _options);
+
+        // An overloaded crowd leaves steps out, and reports that once for all bots.
+        client.Warned += _ => { };
         client.ActionAnswered += answer =>
         {
             _crew.Measurements.Add(answer);

@@ -20,6 +20,7 @@ internal sealed class Stage : IDisposable
 
     // Kept until the client takes it, so that the player's walk does not depend on how many ticks the gateway took to answer.
     private PlayerInput? _next;
+    private double _ticksDue;
 
     public Stage(GameClientOptions? options = null)
     {
@@ -111,6 +112,17 @@ internal sealed class Stage : IDisposable
 
     /// <summary>One tick in which the player wants nothing.</summary>
     public void Stand() => Tick(default(PlayerInput));
+
+    /// <summary>Lets the time of a frame pass, in which the servers tick as often as is due. The test then calls the client.</summary>
+    public void Pass(double seconds)
+    {
+        Clock.Advance(TimeSpan.FromSeconds(seconds));
+        for (_ticksDue += seconds * ProtocolLimits.TickRate; _ticksDue >= 1; _ticksDue--)
+        {
+            foreach (var server in _servers)
+                server.Tick();
+        }
+    }
 
     private void Tick(bool stepping) => Tick(
         stepping ? _next ??= new PlayerInput((sbyte)_random.Next(-127, 128), 127, (ushort)_random.Next(65536), 0, (PlayerButtons)_random.Next(8)) : null);
