@@ -24,7 +24,7 @@ public enum ProblemReason
     /// <summary>The gateway is temporarily unavailable or is rate-limiting the client.</summary>
     GatewayBusy,
 
-    /// <summary>The gateway denied access (HTTP 401 or 403): the name or password is wrong, or the account is banned.</summary>
+    /// <summary>The gateway denied access: the name or password is wrong, or the stored login has ended.</summary>
     WrongPassword,
 
     /// <summary>The gateway rejected the request, or the response is not a valid gateway response.</summary>
@@ -68,4 +68,7 @@ public enum ProblemReason
 
     /// <summary>The game does not call <see cref="GameClient.Step"/> 90 times a second. Only <see cref="GameClient.Warning"/> has this reason.</summary>
     WrongStepRate,
+
+    /// <summary>The account is banned. The text gives the reason and the end of the ban.</summary>
+    Banned,
 }

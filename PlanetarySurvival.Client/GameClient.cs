@@ -169,7 +169,10 @@ public sealed partial class GameClient : IDisposable
     /// </summary>
     public VoxelField? Field { get; private set; }
 
-    /// <summary>Starts connecting. Call it once, and again only after <see cref="ClientState.Left"/> or <see cref="ClientState.Failed"/>.</summary>
+    /// <summary>
+    /// Starts connecting, and takes the player over from any other device; automatic reconnects never do. Call it once, and again only after
+    /// <see cref="ClientState.Left"/> or <see cref="ClientState.Failed"/>.
+    /// </summary>
     /// <exception cref="InvalidOperationException">The client is connecting, connected or leaving.</exception>
     public void Connect()
     {

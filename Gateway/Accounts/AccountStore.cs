@@ -58,12 +58,26 @@ internal sealed class AccountStore(NpgsqlDataSource database, AccountSeal seal)
             return await batch.ExecuteNonQueryAsync(token);
         }, cancellation);
 
-    /// <summary>Counts the player's next session, notes that a ticket is given for it, and returns it; null if there is no such player.</summary>
-    public Task<ulong?> RaiseSessionAsync(PlayerId player, CancellationToken cancellation) => database.RunSerializableAsync<ulong?>(async (connection, token) =>
-    {
-        await using var command = connection.Command(AccountsSql.NextSession, (long)player.Value);
-        return await command.ExecuteScalarAsync(token) is long session ? (ulong)session : null;
-    }, cancellation);
+    /// <summary>The names of those players that exist.</summary>
+    public async Task<Dictionary<PlayerId, string>> NamesAsync(IEnumerable<PlayerId> players, CancellationToken cancellation) =>
+        (await database.ReadRowsAsync(
+            AccountsSql.Names, [players.Select(player => (long)player.Value).ToArray()],
+            row => (new PlayerId((ulong)row.GetInt64(0)), row.GetString(1)), cancellation)).ToDictionary();
+
+    /// <summary>
+    /// Starts the player's next session and returns it. Null if there is no such player, or if this is a reconnect and another client has started a session
+    /// since. Sessions that this client started without receiving the response do not count.
+    /// </summary>
+    /// <param name="player">Whose session.</param>
+    /// <param name="client">The requesting client's random id, if it has one.</param>
+    /// <param name="resume">For a reconnect, the last session that the client knows; null for a deliberate login.</param>
+    /// <param name="cancellation">Gives up.</param>
+    public Task<ulong?> RaiseSessionAsync(PlayerId player, Guid? client, long? resume, CancellationToken cancellation) =>
+        database.RunSerializableAsync<ulong?>(async (connection, token) =>
+        {
+            await using var command = connection.Command(AccountsSql.NextSession, (long)player.Value, client ?? Guid.NewGuid(), resume ?? long.MaxValue);
+            return await command.ExecuteScalarAsync(token) is long session ? (ulong)session : null;
+        }, cancellation);
 
     // 63 bits: the column is signed. 0 is nobody.
     private static PlayerId DrawPlayer()

@@ -19,16 +19,17 @@ internal sealed class TicketOffice(
         "gateway_tickets_issued_total", description: "Tickets issued for joining a game server.");
 
     /// <summary>
-    /// A ticket, or why there is none at the moment. Both are null if there is no such player. Each ticket is a new session of the player,
-    /// which ends the one before.
+    /// A ticket, or why there is none at the moment. Each ticket is a new session of the player, which ends the one before. Both are null if
+    /// <see cref="AccountStore.RaiseSessionAsync"/> refuses the session.
     /// </summary>
-    public async Task<(TicketReply? Ticket, string? Wait)> IssueAsync(PlayerId player, string name, LoginTimes? login, CancellationToken cancellation)
+    public async Task<(TicketReply? Ticket, string? Wait)> IssueAsync(
+        PlayerId player, string name, Guid? client, long? resume, LoginTimes? login, CancellationToken cancellation)
     {
         var began = time.GetUtcNow();
         var (server, wait) = await whereabouts.FindAsync(player, cancellation);
         if (server is null)
             return (null, wait);
-        if (await accounts.RaiseSessionAsync(player, cancellation) is not { } session)
+        if (await accounts.RaiseSessionAsync(player, client, resume, cancellation) is not { } session)
             return (null, null);
 
         var expires = time.GetUtcNow() + Ticket.LifetimeMax;

@@ -1,4 +1,5 @@
 using System.Security.Claims;
+using PlanetarySurvival.Gateway.Accounts;
 using PlanetarySurvival.Gateway.Admission;
 using PlanetarySurvival.Gateway.Edge;
 using PlanetarySurvival.Gateway.Map;
@@ -26,12 +27,16 @@ internal static class TicketsSetup
     public static void MapTickets(this WebApplication app) =>
         app.MapPost("/v1/tickets", IssueAsync).RequireAuthorization().RequireRateLimiting(RateLimits.PerAddress)
             .WithSummary("Request a ticket for the player's game server")
-            .WithDescription("403: the player is banned. 503: no server can accept the player now; Retry-After gives the seconds to wait.")
-            .Produces<TicketReply>().ProducesProblem(StatusCodes.Status403Forbidden).ProducesProblem(StatusCodes.Status503ServiceUnavailable);
+            .WithDescription(
+                "A ticket takes the player over from other devices. An automatic reconnect must not: it sends the session of its last ticket as 'resume', " +
+                "and in every request the same random 'client'. 403: the player is banned. 409: another client has logged in since that session. " +
+                "503: no server can accept the player now; Retry-After gives the seconds to wait.")
+            .Produces<TicketReply>().ProducesProblem(StatusCodes.Status403Forbidden).ProducesProblem(StatusCodes.Status409Conflict)
+            .ProducesProblem(StatusCodes.Status503ServiceUnavailable);
 
     private static async Task<IResult> IssueAsync(
         HttpContext context, ClaimsPrincipal user, TicketQueue queue, TicketOffice office, BanStore bans, RelayDoor relays, RateLimits limits,
-        CancellationToken cancellation, bool relay = false)
+        AccountStore accounts, CancellationToken cancellation, bool relay = false, Guid? client = null, long? resume = null)
     {
         if (!PlayerTokens.TryRead(user, out var player, out var name))
             return Problems.Unauthorized("The token does not identify a player.");
@@ -44,10 +49,11 @@ internal static class TicketsSetup
         if (ban is not null)
             return Problems.Of(StatusCodes.Status403Forbidden, ban);
 
-        var (ticket, wait) = await office.IssueAsync(player, name, PlayerTokens.LoginOf(user), cancellation);
+        var (ticket, wait) = await office.IssueAsync(player, name, client, resume, PlayerTokens.LoginOf(user), cancellation);
         return ticket is not null
             ? Results.Json(ticket with { Relay = relays.Open(player, context.Request.Host.Host, relay) })
             : wait is not null ? Problems.ComeBack(context, wait, RetryAfterSeconds)
-            : Problems.Unauthorized("The account no longer exists.");
+            : (await accounts.NamesAsync([player], cancellation)).Count == 0 ? Problems.Unauthorized("The account no longer exists.")
+            : Problems.Of(StatusCodes.Status409Conflict, "The account has logged in from another client.");
     }
 }

@@ -16,7 +16,11 @@ namespace PlanetarySurvival.Client;
 /// <param name="Relay">Through whom; null if the client connects to the server itself.</param>
 internal sealed record GameTicket(
     string Server, string Host, ushort Port, byte[] Ticket, TicketSecret Secret, DateTimeOffset Expires, ulong Session, PlayerId Player,
-    RelayTicket? Relay = null);
+    RelayTicket? Relay = null)
+{
+    /// <summary>The server's UDP port for LiteNetLib; 0 if it has none.</summary>
+    public ushort LiteNetLibPort { get; init; }
+}
 
 /// <summary>The way through a relay.</summary>
 /// <param name="Host">Its name or address.</param>

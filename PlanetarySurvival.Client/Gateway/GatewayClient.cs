@@ -85,11 +85,11 @@ public sealed class GatewayClient : IDisposable
     /// <see cref="GatewayFailure.Unavailable"/>.
     /// </summary>
     /// <param name="session">The player's.</param>
-    /// <param name="relay">Whether to ask for the way through a relay.</param>
+    /// <param name="wanted">The parameters.</param>
     /// <param name="cancellation">Gives up.</param>
-    internal async Task<GameTicket> RequestTicketAsync(GatewaySession session, bool relay, CancellationToken cancellation = default)
+    internal async Task<GameTicket> RequestTicketAsync(GatewaySession session, TicketRequest wanted, CancellationToken cancellation = default)
     {
-        using var request = Post(relay ? "v1/tickets?relay=true" : "v1/tickets", new NoFields(), GatewayJson.Default.NoFields);
+        using var request = Post(wanted.Path, new NoFields(), GatewayJson.Default.NoFields);
         request.Headers.Authorization = new AuthenticationHeaderValue("Bearer", session.Token);
         using var answer = await SendAsync(request, cancellation).ConfigureAwait(false);
         await ThrowUnlessSuccessAsync(answer, cancellation).ConfigureAwait(false);
@@ -134,7 +134,10 @@ public sealed class GatewayClient : IDisposable
 
         return new GameTicket(
             ticket.Server, ticket.Host, (ushort)ticket.Port, bytes[..length].ToArray(), TicketSecret.From(secret), ticket.Expires, ticket.Session, player,
-            ticket.Relay is null ? null : Check(answer, ticket.Relay));
+            ticket.Relay is null ? null : Check(answer, ticket.Relay))
+        {
+            LiteNetLibPort = ticket.LiteNetLibPort ?? 0,
+        };
     }
 
     private static RelayTicket Check(HttpResponseMessage answer, RelayAnswer relay)
@@ -194,7 +197,10 @@ public sealed class GatewayClient : IDisposable
         };
         var detail = await ReadProblemAsync(answer, cancellation).ConfigureAwait(false);
         throw new GatewayException(
-            failure, $"The gateway at {Address} returned {(int)answer.StatusCode}{(detail.Length == 0 ? "." : $": {detail}")}", RetryAfter(answer));
+            failure, $"The gateway at {Address} returned {(int)answer.StatusCode}{(detail.Length == 0 ? "." : $": {detail}")}", RetryAfter(answer))
+        {
+            Status = answer.StatusCode,
+        };
     }
 
     private static async Task<string> ReadProblemAsync(HttpResponseMessage answer, CancellationToken cancellation)

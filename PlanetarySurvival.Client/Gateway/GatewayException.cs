@@ -1,3 +1,5 @@
+using System.Net;
+
 namespace PlanetarySurvival.Client;
 
 /// <summary>A gateway request failed. <see cref="Failure"/> gives the category, and the message is human-readable.</summary>
@@ -12,4 +14,18 @@ public sealed class GatewayException(GatewayFailure failure, string message, Tim
 
     /// <summary>Whether the same request may succeed later.</summary>
     public bool Transient => Failure is GatewayFailure.Unreachable or GatewayFailure.Unavailable or GatewayFailure.TooManyRequests;
+
+    /// <summary>The status of the response, if it was an error.</summary>
+    internal HttpStatusCode? Status { get; init; }
+
+    /// <summary>What the failure of a login or a ticket request means to the player.</summary>
+    internal ProblemReason Reason => (Failure, Status) switch
+    {
+        (GatewayFailure.Unreachable, _) => ProblemReason.GatewayUnreachable,
+        (GatewayFailure.Unavailable or GatewayFailure.TooManyRequests, _) => ProblemReason.GatewayBusy,
+        (_, HttpStatusCode.Unauthorized) => ProblemReason.WrongPassword,
+        (_, HttpStatusCode.Forbidden) => ProblemReason.Banned,
+        (_, HttpStatusCode.Conflict) => ProblemReason.PlayedElsewhere,
+        _ => ProblemReason.GatewayRefused,
+    };
 }

@@ -12,7 +12,8 @@ internal sealed record RefreshRequest(string Refresh);
 internal sealed record SessionAnswer(string? Token, DateTimeOffset Expires, string? Refresh);
 
 internal sealed record TicketAnswer(
-    string? Server, string? Host, int Port, string? Ticket, string? Secret, DateTimeOffset Expires, ulong Session, string? Player, RelayAnswer? Relay);
+    string? Server, string? Host, int Port, string? Ticket, string? Secret, DateTimeOffset Expires, ulong Session, string? Player, RelayAnswer? Relay,
+    ushort? LiteNetLibPort);
 
 internal sealed record RelayAnswer(string? Host, int Port, string? Pass);
 

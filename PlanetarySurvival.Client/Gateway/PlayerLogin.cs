@@ -31,13 +31,13 @@ public sealed class PlayerLogin(GatewayClient gateway, string name, string passw
     }
 
     /// <summary>Asks for a ticket, logging in first where that is needed. Fails with <see cref="GatewayException"/>.</summary>
-    internal async Task<GameTicket> RequestTicketAsync(bool relay, CancellationToken cancellation = default)
+    internal async Task<GameTicket> RequestTicketAsync(TicketRequest wanted, CancellationToken cancellation = default)
     {
         if (_session is { } known && known.Expires - RenewBefore > _time.GetUtcNow())
         {
             try
             {
-                return await gateway.RequestTicketAsync(known, relay, cancellation).ConfigureAwait(false);
+                return await gateway.RequestTicketAsync(known, wanted, cancellation).ConfigureAwait(false);
             }
             catch (GatewayException exception) when (exception.Failure == GatewayFailure.Unauthorized)
             {
@@ -47,7 +47,7 @@ public sealed class PlayerLogin(GatewayClient gateway, string name, string passw
 
         var session = await RenewAsync(cancellation).ConfigureAwait(false);
         _session = session;
-        return await gateway.RequestTicketAsync(session, relay, cancellation).ConfigureAwait(false);
+        return await gateway.RequestTicketAsync(session, wanted, cancellation).ConfigureAwait(false);
     }
 
     private async Task<GatewaySession> RenewAsync(CancellationToken cancellation)

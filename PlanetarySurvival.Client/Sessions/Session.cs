@@ -71,7 +71,7 @@ internal sealed class Session : IDisposable
     public void Connect()
     {
         (State, Problem) = (ClientState.Connecting, ClientProblem.None);
-        _search.Begin(_now);
+        _search.BeginLogin(_now);
     }
 
     /// <summary>Reads what has arrived; each message goes to who was named at the beginning.</summary>

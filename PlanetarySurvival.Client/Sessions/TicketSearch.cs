@@ -9,6 +9,7 @@ namespace PlanetarySurvival.Client.Sessions;
 /// </summary>
 internal sealed class TicketSearch(PlayerLogin login, GameClientOptions options) : IDisposable
 {
+    private TicketRequest _wanted = new(options.UseRelay, Client: Guid.NewGuid());
     private CancellationTokenSource? _cancellation;
     private Task<Found>? _request;
     private TimeSpan _begunAt;
@@ -25,6 +26,13 @@ internal sealed class TicketSearch(PlayerLogin login, GameClientOptions options)
 
     /// <summary>Whether another try can only fail the same way.</summary>
     public bool Hopeless { get; private set; }
+
+    /// <summary>Begins a deliberate login. Only its first ticket takes the player over from another device; all later ones are reconnects.</summary>
+    public void BeginLogin(TimeSpan now)
+    {
+        _wanted = _wanted with { Resume = null };
+        Begin(now);
+    }
 
     public void Begin(TimeSpan now)
     {
@@ -56,8 +64,8 @@ internal sealed class TicketSearch(PlayerLogin login, GameClientOptions options)
                 return null;
 
             _cancellation ??= new CancellationTokenSource();
-            var cancellation = _cancellation.Token;
-            _request = Task.Run(() => FindAsync(cancellation), CancellationToken.None);
+            var (wanted, cancellation) = (_wanted, _cancellation.Token);
+            _request = Task.Run(() => FindAsync(wanted, cancellation), CancellationToken.None);
         }
 
         if (!_request.IsCompleted)
@@ -65,6 +73,8 @@ internal sealed class TicketSearch(PlayerLogin login, GameClientOptions options)
 
         var request = _request;
         _request = null;
+        if (request.IsCompletedSuccessfully)
+            _wanted = _wanted with { Resume = request.Result.Ticket.Session };
         if (request.IsCompletedSuccessfully && request.Result.Endpoint is not null)
             return request.Result;
 
@@ -86,22 +96,14 @@ internal sealed class TicketSearch(PlayerLogin login, GameClientOptions options)
 
     public void Dispose() => Stop();
 
-    private async Task<Found> FindAsync(CancellationToken cancellation)
+    private async Task<Found> FindAsync(TicketRequest wanted, CancellationToken cancellation)
     {
         var warmUp = WarmUp.Done;
-        var ticket = await login.RequestTicketAsync(options.UseRelay, cancellation).ConfigureAwait(false);
+        var ticket = await login.RequestTicketAsync(wanted, cancellation).ConfigureAwait(false);
         await warmUp.ConfigureAwait(false);
         return new Found(ticket, await HostAddress
             .ResolveAsync(ticket.Relay?.Host ?? ticket.Host, ticket.Relay?.Port ?? ticket.Port, cancellation).ConfigureAwait(false));
     }
-
-    private static ProblemReason ReasonOf(GatewayFailure failure) => failure switch
-    {
-        GatewayFailure.Unreachable => ProblemReason.GatewayUnreachable,
-        GatewayFailure.Unavailable or GatewayFailure.TooManyRequests => ProblemReason.GatewayBusy,
-        GatewayFailure.Unauthorized => ProblemReason.WrongPassword,
-        _ => ProblemReason.GatewayRefused,
-    };
 
     private void Fail(Task<Found> request, TimeSpan now)
     {
@@ -113,7 +115,7 @@ internal sealed class TicketSearch(PlayerLogin login, GameClientOptions options)
         else if (request.Exception?.InnerException is GatewayException failure)
         {
             Hopeless = !failure.Transient;
-            Retry(new ClientProblem(ReasonOf(failure.Failure), failure.Message), now, failure.RetryAfter);
+            Retry(new ClientProblem(failure.Reason, failure.Message), now, failure.RetryAfter);
         }
         else
         {

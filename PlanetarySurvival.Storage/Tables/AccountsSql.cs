@@ -7,11 +7,16 @@ public static class AccountsSql
     public const string ByName = "SELECT player, name, password FROM accounts WHERE name_key = $1";
     public const string IdByName = "SELECT player FROM accounts WHERE name_key = $1";
     public const string SetPassword = "UPDATE accounts SET password = $2 WHERE player = $1";
-    public const string NextSession = "UPDATE accounts SET session = session + 1, ticket_at = now() WHERE player = $1 RETURNING session";
     public const string Names = "SELECT player, name FROM accounts WHERE player = ANY($1)";
     public const string PageOfPasswords = "SELECT player, password FROM accounts WHERE player > $1 ORDER BY player LIMIT 500";
     public const string ReplacePassword = "UPDATE accounts SET password = $3 WHERE player = $1 AND password = $2";
     public const string KeysInUse = "SELECT substring(password, 4, 8), count(*) FROM accounts WHERE password LIKE 'v1:%' GROUP BY 1 ORDER BY 1";
+
+    public const string NextSession =
+        """
+        UPDATE accounts SET session = session + 1, ticket_at = now(), ticket_client = $2
+        WHERE player = $1 AND (session <= $3 OR ticket_client = $2) RETURNING session
+        """;
 
     public const string Insert =
         """

@@ -48,6 +48,29 @@ public sealed class TicketTests(GatewayFixture fixture)
         Assert.Equal(6, tickets.Select(ticket => ticket.Nonce).Distinct().Count());
     }
 
+    [Theory]
+    [InlineData("")]
+    [InlineData("?client=22222222-2222-2222-2222-222222222222")]
+    public async Task A_reconnect_is_refused_after_another_client_has_logged_in_but_not_after_a_lost_response(string other)
+    {
+        await ResetAsync();
+        var (_, token) = await fixture.Gateway.LogInAsync(fixture.NewName());
+        var mine = $"/v1/tickets?client={Guid.NewGuid()}";
+        Assert.Equal(1ul, await SessionAsync(mine));
+        Assert.Equal(2ul, await SessionAsync($"{mine}&resume=1"));
+        Assert.Equal(3ul, await SessionAsync($"{mine}&resume=1"));
+
+        Assert.Equal(4ul, await SessionAsync($"/v1/tickets{other}"));
+        using var refused = await fixture.Gateway.PostAsync($"{mine}&resume=3", null, token);
+        Assert.Equal(HttpStatusCode.Conflict, refused.StatusCode);
+
+        // The refusal started no session. A client that the gateway does not know, as after a login through an older gateway, resumes the newest one.
+        Assert.Equal(5ul, await SessionAsync($"/v1/tickets?client={Guid.NewGuid()}&resume=4"));
+        Assert.Equal(6ul, await SessionAsync(mine));
+
+        async Task<ulong> SessionAsync(string path) => Open(await TicketAsync(token, path: path)).Session;
+    }
+
     [Fact]
     public async Task A_crowd_waits_in_the_gateway_instead_of_in_a_slow_database()
     {

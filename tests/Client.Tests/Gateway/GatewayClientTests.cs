@@ -7,6 +7,7 @@ namespace PlanetarySurvival.Client.Tests.Gateway;
 public sealed class GatewayClientTests
 {
     private static readonly CancellationToken Cancellation = TestContext.Current.CancellationToken;
+    private static readonly TicketRequest Direct = new(Relay: false, Guid.NewGuid());
 
     [Fact]
     public async Task An_account_is_made_once()
@@ -30,7 +31,7 @@ public sealed class GatewayClientTests
     {
         using var stage = new Stage();
         await stage.GatewayClient.CreateAccountAsync("ada", "a long password", Cancellation);
-        var failure = await Assert.ThrowsAsync<GatewayException>(() => stage.Login.RequestTicketAsync(relay: false, Cancellation));
+        var failure = await Assert.ThrowsAsync<GatewayException>(() => stage.Login.RequestTicketAsync(Direct, Cancellation));
         Assert.Equal(GatewayFailure.Unavailable, failure.Failure);
         Assert.Equal(TimeSpan.FromSeconds(1), failure.RetryAfter);
         Assert.True(failure.Transient);
@@ -46,7 +47,7 @@ public sealed class GatewayClientTests
         await stage.GatewayClient.CreateAccountAsync("ada", "a long password", Cancellation);
         await stage.Login.LogInAsync(Cancellation);
         (stage.Gateway.Token, stage.Gateway.Refresh) = ("token-2", refresh);
-        var ticket = await stage.Login.RequestTicketAsync(relay: false, Cancellation);
+        var ticket = await stage.Login.RequestTicketAsync(Direct, Cancellation);
         Assert.Equal("game-server-0", ticket.Server);
         Assert.NotEmpty(ticket.Ticket);
         Assert.Equal(passwords, stage.Gateway.Passwords);
@@ -64,7 +65,7 @@ public sealed class GatewayClientTests
         await stage.Login.LogInAsync(Cancellation);
         await stage.Login.LogOutAsync(Cancellation);
         Assert.Equal("""{"refresh":"refresh-1"}""", stage.Gateway.LoggedOut);
-        await stage.Login.RequestTicketAsync(relay: false, Cancellation);
+        await stage.Login.RequestTicketAsync(Direct, Cancellation);
         Assert.Equal(2, stage.Gateway.Passwords);
     }
 
@@ -86,8 +87,22 @@ public sealed class GatewayClientTests
         stage.Gateway.Target = stage.Server("game-server-0");
         stage.Gateway.TicketBody = body;
         await stage.GatewayClient.CreateAccountAsync("ada", "a long password", Cancellation);
-        var failure = await Assert.ThrowsAsync<GatewayException>(() => stage.Login.RequestTicketAsync(relay: false, Cancellation));
+        var failure = await Assert.ThrowsAsync<GatewayException>(() => stage.Login.RequestTicketAsync(Direct, Cancellation));
         Assert.Equal(GatewayFailure.Malformed, failure.Failure);
+    }
+
+    [Theory]
+    [InlineData("", 0)]
+    [InlineData(""","liteNetLibPort":7778""", 7778)]
+    public async Task A_ticket_has_the_LiteNetLib_port_if_the_gateway_names_one(string field, int port)
+    {
+        using var stage = new Stage();
+        stage.Gateway.Target = stage.Server("game-server-0");
+        stage.Gateway.TicketBody = $$"""
+            {"server":"s","host":"h","port":7777,"ticket":"AQID","secret":"AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=","player":"0000000000000001"{{field}}}
+            """;
+        await stage.GatewayClient.CreateAccountAsync("ada", "a long password", Cancellation);
+        Assert.Equal(port, (await stage.Login.RequestTicketAsync(Direct, Cancellation)).LiteNetLibPort);
     }
 
     [Fact]

@@ -42,6 +42,31 @@ public sealed class SleepTests
     }
 
     [Fact]
+    public async Task A_device_that_wakes_after_another_has_logged_in_gets_no_ticket_until_it_connects_deliberately()
+    {
+        using var stage = new Stage();
+        var before = await stage.PlayAsync();
+        var saved = before.Acting!.Copy();
+        saved.PlayerEpoch++;
+        before.Kill();
+        var after = stage.Server("game-server-1");
+        after.Begin = () => saved;
+        stage.Gateway.Target = after;
+        stage.Gateway.Session++;
+        await stage.Login.RequestTicketAsync(new TicketRequest(Relay: false, Client: Guid.NewGuid()), TestContext.Current.CancellationToken);
+
+        stage.Clock.Advance(TimeSpan.FromHours(1));
+        stage.Run(1);
+        stage.RunUntil(() => stage.Client.State != ClientState.Reconnecting);
+        Assert.Equal((ClientState.Failed, ProblemReason.PlayedElsewhere), (stage.Client.State, stage.Client.Problem.Reason));
+        Assert.Equal(2, stage.Gateway.Tickets);
+
+        stage.Client.Connect();
+        stage.RunUntil(() => stage.Client.State == ClientState.Playing);
+        Assert.Equal([ConnectReason.Join], after.Reasons);
+    }
+
+    [Fact]
     public async Task A_pause_that_servers_bear_changes_nothing()
     {
         using var stage = new Stage();

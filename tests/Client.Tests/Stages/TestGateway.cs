@@ -43,6 +43,9 @@ internal sealed class TestGateway : IDisposable
     /// <summary>Counts the player's logins.</summary>
     public int Session = 1;
 
+    /// <summary>The id of the client that got the last ticket.</summary>
+    public volatile string? LastClient;
+
     /// <summary>The body of the next ticket, instead of a good one.</summary>
     public volatile string? TicketBody;
 
@@ -123,9 +126,13 @@ internal sealed class TestGateway : IDisposable
         if (request.Headers["Authorization"] != $"Bearer {Token}")
             return (401, """{"title":"The session is over."}""");
 
+        if (int.TryParse(request.QueryString["resume"], out var resume) && resume < Session && request.QueryString["client"] != LastClient)
+            return (409, """{"title":"The account has logged in from another client."}""");
+
         if (Target is not { } target)
             return (503, """{"title":"The player is moving."}""");
 
+        LastClient = request.QueryString["client"];
         Interlocked.Increment(ref _tickets);
         var (ticket, secret) = TestListener.Ticket(target.Name, Player, standby: false);
         return (200, TicketBody ?? $$"""
