@@ -1,0 +1,110 @@
+using System.Numerics;
+using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.World;
+using PlanetarySurvival.World.Edits;
+using PlanetarySurvival.World.Meshing;
+using PlanetarySurvival.World.Voxels;
+
+namespace PlanetarySurvival.Client.Meshes;
+
+/// <summary>Builds the mesh of a cube. It has its own copy of the terrain, because the client's is not thread-safe.</summary>
+internal sealed class CubeMesher(Planet planet)
+{
+    // Overhangs and cave mouths deviate from the approximate surface.
+    private const int RoughnessMetres = 8;
+    private const int SkirtUnits = 2 * ChunkId.VoxelUnits;
+
+    private readonly VoxelField _field = new(planet, chunksMax: 128) { TakesAllDeltas = true };
+    private readonly ChunkMesher _mesher = new();
+    private readonly byte[] _delta = new byte[ChunkDelta.DeltaBytesMax];
+    private MeshVertex[] _vertices = [];
+    private int[] _indices = [];
+
+    public bool HasEdits(ChunkId chunk) => _field.DeltaOf(chunk) is not null;
+
+    public void CopyEdits(ChunkId chunk, VoxelField source)
+    {
+        var length = source.EncodeDelta(chunk, _delta);
+        var outcome = _field.LoadDelta(chunk, length == 0 ? ChunkDelta.None : _delta.AsSpan(0, length));
+        if (outcome != DeltaOutcome.Taken)
+            throw new InvalidOperationException($"The {length} bytes of edits of chunk {chunk} could not be copied: {outcome}.");
+    }
+
+    /// <summary>Returns null if the cube has no surface.</summary>
+    public TerrainMesh? Build(Cube cube)
+    {
+        if (cube.Level == 0)
+            Load(cube);
+        else if (!IsNearSurface(cube))
+            return null;
+
+        MeshSize size;
+        while (!TryMesh(cube, out size))
+            (_vertices, _indices) = (new MeshVertex[2 * size.Vertices], new int[2 * size.Indices]);
+        if (size.IsEmpty)
+            return null;
+
+        var (vertices, indices) = (_vertices[..size.Vertices], _indices[..size.Indices]);
+        if (cube.Level > 0)
+            (vertices, indices) = WithSkirt(vertices, indices);
+        return new TerrainMesh(cube.Origin, cube.Level, vertices, indices);
+    }
+
+    private bool TryMesh(Cube cube, out MeshSize size) => cube.Level == 0
+        ? _mesher.TryMesh(_field, new ChunkId(cube.X, cube.Y, cube.Z), _vertices, _indices, out size)
+        : _mesher.TryMesh(planet, cube.X, cube.Y, cube.Z, cube.Level, _vertices, _indices, out size);
+
+    // Generating whole chunks is much faster than the field's fallback, which computes single voxels.
+    private void Load(Cube cube)
+    {
+        foreach (var chunk in cube.Around(1).Select(near => new ChunkId(near.X, near.Y, near.Z)).Where(chunk => !_field.Want(chunk)))
+        {
+            var voxels = _field.Blank(chunk);
+            voxels.Generate(planet);
+            _field.Install(voxels);
+        }
+    }
+
+    // A coarse cube samples 34³ single voxels, so 5³ approximate heights first exclude the sky and the deep underground with its caves.
+    private bool IsNearSurface(Cube cube)
+    {
+        var (step, lowest, highest) = (cube.EdgeMetres / 4f, double.MaxValue, double.MinValue);
+        for (var i = 0; i < 125; i++)
+        {
+            var place = WorldPosition.From(cube.Origin, new Vector3(i % 5, i / 5 % 5, i / 25) * step);
+            var height = place.MetresFromCentre - planet.SurfaceRoughly(place).MetresFromCentre;
+            (lowest, highest) = (Math.Min(lowest, height), Math.Max(highest, height));
+        }
+
+        var margin = step / 2 + RoughnessMetres;
+        return lowest < margin && highest > -margin;
+    }
+
+    // Meshes of different levels do not join. A strip that hangs from the open edges into the rock hides the cracks.
+    private static (MeshVertex[], int[]) WithSkirt(MeshVertex[] vertices, int[] indices)
+    {
+        var open = new HashSet<(int From, int To)>();
+        for (var i = 0; i < indices.Length; i++)
+        {
+            var (from, to) = (indices[i], indices[i % 3 == 2 ? i - 2 : i + 1]);
+            if (!open.Remove((to, from)))
+                open.Add((from, to));
+        }
+
+        var (allVertices, allIndices) = (vertices.ToList(), indices.ToList());
+        foreach (var (from, to) in open)
+        {
+            var next = allVertices.Count;
+            allVertices.AddRange([Sunk(vertices[from]), Sunk(vertices[to])]);
+            allIndices.AddRange([to, from, next, to, next, next + 1]);
+        }
+
+        return ([.. allVertices], [.. allIndices]);
+
+        static MeshVertex Sunk(MeshVertex vertex)
+        {
+            var place = new Vector3(vertex.X, vertex.Y, vertex.Z) - vertex.Normal * SkirtUnits;
+            return vertex with { X = (short)place.X, Y = (short)place.Y, Z = (short)place.Z };
+        }
+    }
+}
