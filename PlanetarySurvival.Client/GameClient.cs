@@ -1,6 +1,7 @@
 using System.Numerics;
 using PlanetarySurvival.Client.Actions;
 using PlanetarySurvival.Client.Ground;
+using PlanetarySurvival.Client.Names;
 using PlanetarySurvival.Client.Pacing;
 using PlanetarySurvival.Client.Prediction;
 using PlanetarySurvival.Client.Quality;
@@ -44,6 +45,7 @@ public sealed partial class GameClient : IDisposable
     private readonly OwnView _ownView = new();
     private readonly FixedSteps _steps = new();
     private readonly StepRate _stepRate = new();
+    private readonly NameCache _names;
     private readonly Func<Planet, VoxelField> _openGround;
 
     private ClientState _stateTold;
@@ -66,6 +68,7 @@ public sealed partial class GameClient : IDisposable
         _predicted = new PredictedPlayer(_inputs, _surroundings.Structures);
         _acknowledged = new AcknowledgedInventory(_inputs, _predicted);
         _sender = new InputSender(_inputs, options.PacketsPerStepMax);
+        _names = new NameCache(login);
         _openGround = options.OpenGround;
         Name = login.Name;
     }
@@ -103,8 +106,11 @@ public sealed partial class GameClient : IDisposable
     /// <summary>Why the client is not playing: a reason code and a human-readable message.</summary>
     public ClientProblem Problem => _stepRate.Explain(_session.Problem);
 
-    /// <summary>A mistake of the game that does not stop the client: <see cref="Step"/> has been called at a wrong rate for three seconds.</summary>
-    public ClientProblem Warning => _stepRate.Warning;
+    /// <summary>
+    /// A problem that does not stop the client: <see cref="Step"/> has been called at a wrong rate for three seconds, or the gateway refuses the lookups of
+    /// <see cref="NameOf"/>.
+    /// </summary>
+    public ClientProblem Warning => _stepRate.Warning.Reason != ProblemReason.None ? _stepRate.Warning : _names.Warning;
 
     /// <summary>The player's id; 0 before the first ticket.</summary>
     public PlayerId Player => _session.Player;
@@ -182,6 +188,7 @@ public sealed partial class GameClient : IDisposable
 
         if (Problem.Reason == ProblemReason.PlayedElsewhere)
             _acknowledged.Forget();
+        _names.Restart();
         _session.Connect();
     }
 
@@ -261,6 +268,12 @@ public sealed partial class GameClient : IDisposable
 
     /// <summary>Converts a direction in the scene to the yaw and pitch of a <see cref="PlayerInput"/> that looks and walks that way.</summary>
     public (ushort Yaw, short Pitch) Heading(Vector3 direction) => Upright.Looking(Position, direction);
+
+    /// <summary>
+    /// Returns a player's name, or null while it is unknown. It never blocks: unknown names are looked up at the gateway in the background while the client
+    /// plays, and then cached. Call it in each frame that shows the name.
+    /// </summary>
+    public string? NameOf(PlayerId player) => player.IsNone ? null : player == Player ? Name : _names.Find(player);
 
     /// <summary>Digs out a sphere of terrain and adds its materials to the inventory.</summary>
     /// <param name="place">The centre, at most 6 m from the hand.</param>
@@ -434,6 +447,7 @@ public sealed partial class GameClient : IDisposable
             return;
 
         _isDisposed = true;
+        _names.Dispose();
         _session.Dispose();
     }
 }

@@ -32,6 +32,9 @@ internal static class AccountsSetup
             .ProducesProblem(StatusCodes.Status503ServiceUnavailable);
         app.MapGet("/v1/account/data", ShowAsync).RequireAuthorization().RequireRateLimiting(RateLimits.PerAddress)
             .WithSummary("Export the player's personal data").Produces<PlayerFile>();
+        app.MapGet("/v1/names", PlayerNames.ShowAsync).RequireAuthorization()
+            .WithSummary("Look up players' names").WithDescription($"'players' is 1 to {PlayerNames.PlayersMax} player ids, separated by commas.")
+            .Produces<NamesReply>().ProducesProblem(StatusCodes.Status400BadRequest);
 
         var account = app.MapGroup("/v1/account").RequireAuthorization().RequireRateLimiting(RateLimits.PerAddress)
             .ProducesProblem(StatusCodes.Status403Forbidden).ProducesProblem(StatusCodes.Status503ServiceUnavailable);

@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Http.Headers;
 using System.Net.Http.Json;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
@@ -14,7 +13,7 @@ namespace PlanetarySurvival.Client;
 /// The HTTP client for the gateway: accounts, sessions and tickets. Each call makes one request without retries, and failures throw
 /// <see cref="GatewayException"/>. Thread-safe; any number of players may share one.
 /// </summary>
-public sealed class GatewayClient : IDisposable
+public sealed partial class GatewayClient : IDisposable
 {
     /// <summary>The largest answer that is read, in bytes.</summary>
     internal const int AnswerBytesMax = 64 * 1024;
@@ -89,8 +88,8 @@ public sealed class GatewayClient : IDisposable
     /// <param name="cancellation">Gives up.</param>
     internal async Task<GameTicket> RequestTicketAsync(GatewaySession session, TicketRequest wanted, CancellationToken cancellation = default)
     {
-        using var request = Post(wanted.Path, new NoFields(), GatewayJson.Default.NoFields);
-        request.Headers.Authorization = new AuthenticationHeaderValue("Bearer", session.Token);
+        using var request = Authorized(session, HttpMethod.Post, wanted.Path);
+        request.Content = JsonContent.Create(new NoFields(), GatewayJson.Default.NoFields);
         using var answer = await SendAsync(request, cancellation).ConfigureAwait(false);
         await ThrowUnlessSuccessAsync(answer, cancellation).ConfigureAwait(false);
         var ticket = await ReadAsync(answer, GatewayJson.Default.TicketAnswer, cancellation).ConfigureAwait(false);

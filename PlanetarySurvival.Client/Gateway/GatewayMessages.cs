@@ -17,6 +17,14 @@ internal sealed record TicketAnswer(
 
 internal sealed record RelayAnswer(string? Host, int Port, string? Pass);
 
+internal sealed record PasswordChange(string Password, string New);
+
+internal sealed record FriendsAnswer(string[]? Friends);
+
+internal sealed record LeaderboardAnswer(RankedPlayer[]? Players);
+
+internal sealed record NamesAnswer(Dictionary<string, string>? Names);
+
 /// <summary>The fields of an RFC 9457 problem that are shown to people.</summary>
 internal sealed record ProblemAnswer(string? Title, string? Detail);
 
@@ -26,5 +34,9 @@ internal sealed record ProblemAnswer(string? Title, string? Detail);
 [JsonSerializable(typeof(RefreshRequest))]
 [JsonSerializable(typeof(SessionAnswer))]
 [JsonSerializable(typeof(TicketAnswer))]
+[JsonSerializable(typeof(PasswordChange))]
+[JsonSerializable(typeof(FriendsAnswer))]
+[JsonSerializable(typeof(LeaderboardAnswer))]
+[JsonSerializable(typeof(NamesAnswer))]
 [JsonSerializable(typeof(ProblemAnswer))]
 internal sealed partial class GatewayJson : JsonSerializerContext;

@@ -1,7 +1,11 @@
+using System.Net;
+using PlanetarySurvival.Contracts.Players;
+
 namespace PlanetarySurvival.Client;
 
 /// <summary>
-/// One player's login. It logs in, refreshes the session for as long as the gateway allows, and requests tickets. Use it for one request at a time.
+/// One player's login, and the gateway requests that need it. It logs in when needed and refreshes the session for as long as the gateway allows. Failures
+/// throw <see cref="GatewayException"/>. Thread-safe.
 /// </summary>
 public sealed class PlayerLogin(GatewayClient gateway, string name, string password, TimeProvider? time = null)
 {
@@ -9,62 +13,166 @@ public sealed class PlayerLogin(GatewayClient gateway, string name, string passw
     private static readonly TimeSpan RenewBefore = TimeSpan.FromSeconds(10);
 
     private readonly TimeProvider _time = time ?? TimeProvider.System;
-    private GatewaySession? _session;
+
+    // Guards the fields below: of two concurrent refreshes, only the later one's token would be valid.
+    private readonly SemaphoreSlim _turn = new(1);
+    private string? _password = password;
+    private volatile GatewaySession? _session;
+
+    /// <summary>
+    /// Raised with each new <see cref="RefreshToken"/>, and with null when the login has ended. Store it at once: it replaces the previous one, whose later use
+    /// ends the login. The handler runs on the thread pool and must not wait for another call of this login.
+    /// </summary>
+    public event Action<string?>? RefreshTokenChanged;
 
     /// <summary>The player's name.</summary>
     public string Name { get; } = name;
 
-    /// <summary>Logs in now, so that a wrong password throws <see cref="GatewayException"/> immediately. Otherwise the first ticket request logs in.</summary>
-    public async Task LogInAsync(CancellationToken cancellation = default) =>
-        _session = await gateway.LogInAsync(Name, password, cancellation).ConfigureAwait(false);
+    /// <summary>The secret for <see cref="FromRefreshToken"/>, valid until 30 days after the password was entered; null if not logged in.</summary>
+    public string? RefreshToken => _session?.Refresh;
 
-    /// <summary>
-    /// Discards the session and revokes its refresh token at the gateway. Other devices stay logged in. The next ticket request logs in with the password
-    /// again.
-    /// </summary>
-    public async Task LogOutAsync(CancellationToken cancellation = default)
+    /// <summary>Continues an earlier login without the password. If it has ended, requests fail with <see cref="GatewayFailure.Unauthorized"/>.</summary>
+    /// <param name="gateway">The gateway.</param>
+    /// <param name="name">The player's name.</param>
+    /// <param name="refreshToken">The last token from <see cref="RefreshTokenChanged"/>.</param>
+    /// <param name="time">The clock, for tests; null for the system clock.</param>
+    public static PlayerLogin FromRefreshToken(GatewayClient gateway, string name, string refreshToken, TimeProvider? time = null)
     {
-        var refresh = _session?.Refresh;
-        _session = null;
-        if (refresh is not null)
-            await gateway.LogOutAsync(refresh, cancellation).ConfigureAwait(false);
+        ArgumentException.ThrowIfNullOrWhiteSpace(refreshToken);
+        return new PlayerLogin(gateway, name, "", time) { _password = null, _session = new GatewaySession("", DateTimeOffset.UnixEpoch, refreshToken) };
     }
 
-    /// <summary>Asks for a ticket, logging in first where that is needed. Fails with <see cref="GatewayException"/>.</summary>
-    internal async Task<GameTicket> RequestTicketAsync(TicketRequest wanted, CancellationToken cancellation = default)
+    /// <summary>Logs in now, so that a wrong password or an ended login throws immediately. Otherwise the first request logs in.</summary>
+    public Task LogInAsync(CancellationToken cancellation = default) => ReplaceSessionAsync(
+        async () => _password is null
+            ? await RenewAsync(cancellation).ConfigureAwait(false)
+            : await gateway.LogInAsync(Name, _password, cancellation).ConfigureAwait(false),
+        cancellation);
+
+    /// <summary>
+    /// Discards the session and revokes its refresh token at the gateway. Other devices stay logged in. The next request logs in with the password again, if
+    /// there is one.
+    /// </summary>
+    public Task LogOutAsync(CancellationToken cancellation = default) => ReplaceSessionAsync(async () =>
     {
-        if (_session is { } known && known.Expires - RenewBefore > _time.GetUtcNow())
+        var refresh = RefreshToken;
+        Keep(null);
+        if (refresh is not null)
+            await gateway.LogOutAsync(refresh, cancellation).ConfigureAwait(false);
+        return null;
+    }, cancellation);
+
+    /// <summary>
+    /// Changes the password, which ends the player's logins on all devices. This one logs in again with the new password. A wrong old password is
+    /// <see cref="GatewayFailure.Unauthorized"/>, and an unacceptable new one <see cref="GatewayFailure.Refused"/>.
+    /// </summary>
+    public async Task ChangePasswordAsync(string oldPassword, string newPassword, CancellationToken cancellation = default)
+    {
+        await AskAsync(session => gateway.ChangePasswordAsync(session, oldPassword, newPassword, cancellation), cancellation).ConfigureAwait(false);
+        await ReplaceSessionAsync(async () =>
+        {
+            _password = newPassword;
+            Keep(null);
+            try
+            {
+                return await gateway.LogInAsync(Name, newPassword, cancellation).ConfigureAwait(false);
+            }
+            catch (GatewayException exception) when (exception.Transient)
+            {
+                // The password has changed, so this call has succeeded. The next request logs in.
+                return null;
+            }
+        }, CancellationToken.None).ConfigureAwait(false);
+    }
+
+    /// <summary>Returns the names of the player's friends, who may use the player's structures.</summary>
+    public Task<IReadOnlyList<string>> GetFriendsAsync(CancellationToken cancellation = default) =>
+        AskAsync(session => gateway.GetFriendsAsync(session, cancellation), cancellation);
+
+    /// <summary>Adds a friend. Returns false if no other player has that name. More than 100 friends are <see cref="GatewayFailure.Refused"/>.</summary>
+    public Task<bool> AddFriendAsync(string friend, CancellationToken cancellation = default) =>
+        AskAsync(session => gateway.ChangeFriendAsync(session, HttpMethod.Put, friend, cancellation), cancellation);
+
+    /// <summary>Removes a friend. Returns false if the player has no friend of that name.</summary>
+    public Task<bool> RemoveFriendAsync(string friend, CancellationToken cancellation = default) =>
+        AskAsync(session => gateway.ChangeFriendAsync(session, HttpMethod.Delete, friend, cancellation), cancellation);
+
+    /// <summary>Returns the players with the most experience, highest first.</summary>
+    /// <param name="top">How many, 1 to 100; other values are <see cref="GatewayFailure.Refused"/>.</param>
+    /// <param name="cancellation">Cancels the request.</param>
+    public Task<IReadOnlyList<RankedPlayer>> GetLeaderboardAsync(int top = 10, CancellationToken cancellation = default) =>
+        AskAsync(session => gateway.GetLeaderboardAsync(session, top, cancellation), cancellation);
+
+    internal Task<Dictionary<PlayerId, string>> GetNamesAsync(PlayerId[] players, CancellationToken cancellation) =>
+        AskAsync(session => gateway.GetNamesAsync(session, players, cancellation), cancellation);
+
+    internal Task<GameTicket> RequestTicketAsync(TicketRequest wanted, CancellationToken cancellation = default) =>
+        AskAsync(session => gateway.RequestTicketAsync(session, wanted, cancellation), cancellation);
+
+    private async Task<T> AskAsync<T>(Func<GatewaySession, Task<T>> request, CancellationToken cancellation)
+    {
+        var known = _session;
+        if (known is not null && known.Expires - RenewBefore > _time.GetUtcNow())
         {
             try
             {
-                return await gateway.RequestTicketAsync(known, wanted, cancellation).ConfigureAwait(false);
+                return await request(known).ConfigureAwait(false);
             }
-            catch (GatewayException exception) when (exception.Failure == GatewayFailure.Unauthorized)
+            catch (GatewayException exception) when (exception.Status == HttpStatusCode.Unauthorized)
             {
                 // The token ended early (the gateways have new keys): what follows decides whether the player may come in.
             }
         }
 
-        var session = await RenewAsync(cancellation).ConfigureAwait(false);
-        _session = session;
-        return await gateway.RequestTicketAsync(session, wanted, cancellation).ConfigureAwait(false);
+        var renewed = await ReplaceSessionAsync(
+            async () => _session is { } newer && newer != known ? newer : await RenewAsync(cancellation).ConfigureAwait(false),
+            cancellation).ConfigureAwait(false);
+        return await request(renewed!).ConfigureAwait(false);
+    }
+
+    private async Task<GatewaySession?> ReplaceSessionAsync(Func<Task<GatewaySession?>> next, CancellationToken cancellation)
+    {
+        await _turn.WaitAsync(cancellation).ConfigureAwait(false);
+        try
+        {
+            Keep(await next().ConfigureAwait(false));
+            return _session;
+        }
+        finally
+        {
+            _turn.Release();
+        }
     }
 
     private async Task<GatewaySession> RenewAsync(CancellationToken cancellation)
     {
-        if (_session?.Refresh is { } refresh)
+        if (RefreshToken is { } refresh)
         {
             try
             {
-                return await gateway.RefreshAsync(refresh, cancellation).ConfigureAwait(false);
+                // Never cancelled: the gateway may have rotated the token already, and only the response has the new one.
+                return await gateway.RefreshAsync(refresh, CancellationToken.None).ConfigureAwait(false);
             }
-            catch (GatewayException exception) when (exception.Failure == GatewayFailure.Unauthorized)
+            catch (GatewayException exception) when (exception.Status == HttpStatusCode.Unauthorized)
             {
                 // That login is over: the password begins another one.
-                _session = null;
+                Keep(null);
             }
         }
 
-        return await gateway.LogInAsync(Name, password, cancellation).ConfigureAwait(false);
+        return _password is not null
+            ? await gateway.LogInAsync(Name, _password, cancellation).ConfigureAwait(false)
+            : throw new GatewayException(GatewayFailure.Unauthorized, $"The stored login of {Name} has expired or was revoked. Log in with the password.")
+            {
+                Status = HttpStatusCode.Unauthorized,
+            };
+    }
+
+    private void Keep(GatewaySession? session)
+    {
+        var before = RefreshToken;
+        _session = session;
+        if (RefreshToken != before)
+            RefreshTokenChanged?.Invoke(RefreshToken);
     }
 }

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Net;
 using System.Text;
+using System.Text.Json;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Testing;
 
@@ -9,12 +10,16 @@ namespace PlanetarySurvival.Client.Tests.Stages;
 /// <summary>A gateway that answers as the real one does, on a free port, and sends everyone where the test says.</summary>
 internal sealed class TestGateway : IDisposable
 {
+    /// <summary>The only player without a name.</summary>
+    public static readonly PlayerId Deleted = new(1);
+
     private readonly HttpListener _listener = new();
     private readonly CancellationTokenSource _stop = new();
     private readonly Task _serving;
     private readonly ConcurrentDictionary<string, string> _accounts = new();
     private int _tickets;
     private int _passwords;
+    private int _nameRequests;
 
     public TestGateway(PlayerId player)
     {
@@ -46,6 +51,9 @@ internal sealed class TestGateway : IDisposable
     /// <summary>The id of the client that got the last ticket.</summary>
     public volatile string? LastClient;
 
+    /// <summary>The status of name lookups.</summary>
+    public volatile int NamesStatus = 200;
+
     /// <summary>The body of the next ticket, instead of a good one.</summary>
     public volatile string? TicketBody;
 
@@ -54,6 +62,8 @@ internal sealed class TestGateway : IDisposable
 
     /// <summary>Of the game servers, as tickets name it.</summary>
     public string Host { get; set; } = "127.0.0.1";
+
+    public int NameRequests => _nameRequests;
 
     public int Tickets => _tickets;
 
@@ -94,6 +104,7 @@ internal sealed class TestGateway : IDisposable
             "/v1/sessions" => LogIn(body),
             "/v1/sessions/refresh" => body == $$"""{"refresh":"{{Refresh}}"}""" ? (200, SessionBody()) : (401, """{"title":"The login is over."}"""),
             "/v1/tickets" => Ticket(context.Request),
+            "/v1/names" => Names(context.Request.QueryString["players"]!.Split(',')),
             _ => (404, ""),
         };
 
@@ -102,6 +113,13 @@ internal sealed class TestGateway : IDisposable
         if (status == 503)
             context.Response.AddHeader("Retry-After", "1");
         context.Response.Close(Encoding.UTF8.GetBytes(answer), willBlock: true);
+    }
+
+    private (int Status, string Body) Names(string[] players)
+    {
+        Interlocked.Increment(ref _nameRequests);
+        var names = players.Except([Deleted.ToString()]).ToDictionary(player => player, player => $"player-{Convert.ToUInt64(player, 16)}");
+        return (NamesStatus, JsonSerializer.Serialize(new { names }));
     }
 
     private (int Status, string Body) LogOut(string body)

@@ -1,0 +1,61 @@
+using System.Net;
+using System.Net.Http.Headers;
+using System.Net.Http.Json;
+using System.Text.Json.Serialization.Metadata;
+using PlanetarySurvival.Contracts.Players;
+
+namespace PlanetarySurvival.Client;
+
+// Requests about players: friends, names, the leaderboard and the password. PlayerLogin supplies their session.
+public sealed partial class GatewayClient
+{
+    internal async Task<IReadOnlyList<string>> GetFriendsAsync(GatewaySession session, CancellationToken cancellation) =>
+        await GetAsync(session, "v1/friends", GatewayJson.Default.FriendsAnswer, answer => answer.Friends, cancellation).ConfigureAwait(false);
+
+    /// <summary>Adds (PUT) or removes (DELETE) a friend. False if the name is not found.</summary>
+    internal async Task<bool> ChangeFriendAsync(GatewaySession session, HttpMethod method, string friend, CancellationToken cancellation)
+    {
+        ArgumentException.ThrowIfNullOrWhiteSpace(friend);
+        using var request = Authorized(session, method, $"v1/friends/{Uri.EscapeDataString(friend)}");
+        using var answer = await SendAsync(request, cancellation).ConfigureAwait(false);
+        if (answer.StatusCode != HttpStatusCode.NotFound)
+            await ThrowUnlessSuccessAsync(answer, cancellation).ConfigureAwait(false);
+        return answer.IsSuccessStatusCode;
+    }
+
+    internal async Task<IReadOnlyList<RankedPlayer>> GetLeaderboardAsync(GatewaySession session, int top, CancellationToken cancellation) =>
+        await GetAsync(session, $"v1/leaderboard?top={top}", GatewayJson.Default.LeaderboardAnswer, answer => answer.Players, cancellation)
+            .ConfigureAwait(false);
+
+    /// <summary>The names of those players that exist.</summary>
+    internal async Task<Dictionary<PlayerId, string>> GetNamesAsync(GatewaySession session, PlayerId[] players, CancellationToken cancellation)
+    {
+        var path = $"v1/names?players={string.Join(',', players)}";
+        var names = await GetAsync(session, path, GatewayJson.Default.NamesAnswer, answer => answer.Names, cancellation).ConfigureAwait(false);
+        return players.Where(player => names.ContainsKey(player.ToString())).ToDictionary(player => player, player => names[player.ToString()]);
+    }
+
+    /// <summary>Returns true, or throws.</summary>
+    internal async Task<bool> ChangePasswordAsync(GatewaySession session, string oldPassword, string newPassword, CancellationToken cancellation)
+    {
+        using var request = Authorized(session, HttpMethod.Put, "v1/account/password");
+        request.Content = JsonContent.Create(new PasswordChange(oldPassword, newPassword), GatewayJson.Default.PasswordChange);
+        using var answer = await SendAsync(request, cancellation).ConfigureAwait(false);
+        await ThrowUnlessSuccessAsync(answer, cancellation).ConfigureAwait(false);
+        return true;
+    }
+
+    private async Task<TField> GetAsync<TBody, TField>(
+        GatewaySession session, string path, JsonTypeInfo<TBody> type, Func<TBody, TField?> field, CancellationToken cancellation)
+    {
+        using var request = Authorized(session, HttpMethod.Get, path);
+        using var answer = await SendAsync(request, cancellation).ConfigureAwait(false);
+        await ThrowUnlessSuccessAsync(answer, cancellation).ConfigureAwait(false);
+        return await ReadAsync(answer, type, cancellation).ConfigureAwait(false) is { } body && field(body) is { } value
+            ? value
+            : throw Malformed(answer, "the list is missing");
+    }
+
+    private static HttpRequestMessage Authorized(GatewaySession session, HttpMethod method, string path) =>
+        new(method, path) { Headers = { Authorization = new AuthenticationHeaderValue("Bearer", session.Token) } };
+}
