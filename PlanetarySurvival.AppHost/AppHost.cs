@@ -7,6 +7,7 @@ using PlanetarySurvival.AppHost.GameServers;
 using PlanetarySurvival.AppHost.Gateways;
 using PlanetarySurvival.AppHost.Launch;
 using PlanetarySurvival.AppHost.Monitoring;
+using PlanetarySurvival.AppHost.Playing;
 using PlanetarySurvival.AppHost.Secrets;
 using PlanetarySurvival.AppHost.Watching;
 
@@ -63,10 +64,11 @@ try
     if (builder.ExecutionContext.IsRunMode)
     {
         var bots = builder.AddBots<Projects.Bots>("bots", launch.Bots, gateway, gameServers);
+        var play = builder.AddPlay<Projects.Play>("play", gateway, launch);
 
         builder.AddRunFile(launch, gateway, world, cache, meshSecret, accountKeys);
         builder.AddWatching(coordinators, gameServers, meshSecret);
-        builder.AddSupervision(stopOrder: [bots, [gateway, .. gameServers], coordinators]);
+        builder.AddSupervision(stopOrder: [[play, .. bots], [gateway, .. gameServers], coordinators]);
     }
 
     builder.AddCluster(launch);

@@ -95,6 +95,10 @@ internal sealed class StartScreen(
         writer.WriteLine();
         writer.WriteLine("  Planetary Survival is up.");
         writer.WriteLine();
+
+        if (Port("play", "http") is { } play)
+            writer.WriteLine($"  Play        http://localhost:{play}");
+
         writer.WriteLine($"  Dashboard   {launch.DashboardLogin}");
 
         if (Port("gateway", "http") is { } gateway)

@@ -36,7 +36,7 @@ public sealed partial class AppHostTests
         await using var builder = await CreateAsync(data);
 
         Assert.Equal(
-            ["mesh-coordinator-0", "mesh-coordinator-1", "mesh-coordinator-2", "game-server-0", "gateway"],
+            ["mesh-coordinator-0", "mesh-coordinator-1", "mesh-coordinator-2", "game-server-0", "gateway", "play"],
             builder.Resources.OfType<ProjectResource>().Select(r => r.Name));
 
         var server = builder.Resources.OfType<ProjectResource>().Single(r => r.Name == "game-server-0");

@@ -63,6 +63,7 @@ public sealed class ManifestTests
         Assert.Equal(["game-server"], names.Where(name => name.StartsWith("game-server", StringComparison.Ordinal)));
         Assert.Equal(3, names.Count(name => name.StartsWith("mesh-coordinator-", StringComparison.Ordinal)));
         Assert.DoesNotContain("bots", names);
+        Assert.DoesNotContain("play", names);
     }
 
     [Fact]

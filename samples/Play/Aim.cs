@@ -1,0 +1,44 @@
+using System.Numerics;
+using PlanetarySurvival.Client;
+using PlanetarySurvival.World.Content;
+using PlanetarySurvival.World.Queries;
+
+namespace PlanetarySurvival.Play;
+
+/// <summary>What a player points at within reach: a point of the terrain, or of an item drop or structure.</summary>
+internal sealed record Aim(Vector3 Place, Vector3 Normal, BodyView? Body = null)
+{
+    // Servers allow 6 m from the hand, and the ray may start at the eyes.
+    private const float ReachMetres = 5.2f;
+    private const float StepMetres = 0.1f;
+
+    public static Aim? Along(Placement pointer, GameClient client)
+    {
+        var ray = new GroundRayQuestion(pointer.Position, Vector3.Transform(Vector3.UnitZ, pointer.Rotation), ReachMetres);
+        var aim = GroundQueries.TryRaycast(client.Field!, client.Origin, ray, out var ground) ? new Aim(ground.Position, ground.Normal) : null;
+        var nearest = aim is null ? ReachMetres : ground.DistanceMetres;
+        foreach (var body in client.Bodies)
+        {
+            if (Vector3.Distance(body.Centre.Position, ray.From) > 2 * ReachMetres)
+                continue;
+
+            for (var metres = 0f; metres < nearest; metres += StepMetres)
+            {
+                var place = ray.From + ray.Direction * metres;
+                if (Touches(body, place))
+                    (aim, nearest) = (new Aim(place, -ray.Direction, body), metres);
+            }
+        }
+
+        return aim;
+    }
+
+    private static bool Touches(BodyView body, Vector3 place)
+    {
+        var local = body.Centre.To(Placement.None with { Position = place }).Position;
+        var parts = GameContent.Standard.FindStructure(body.Item.Number)?.Solid ?? [new(body.Shape, default)];
+        return parts.Any(part =>
+            Vector3.Abs(local - part.Middle) - new Vector3(part.Shape.HalfX, part.Shape.HalfY, part.Shape.HalfZ)
+                is { X: < StepMetres, Y: < StepMetres, Z: < StepMetres });
+    }
+}

@@ -1,0 +1,129 @@
+// Other players, item drops and structures.
+import * as THREE from './three.module.js';
+import { horizon, scene } from './stage.js';
+import { MATERIALS } from './terrain.js';
+
+const NAME_METRES = 50;
+const [BALL, BOX, LIMB] = [new THREE.SphereGeometry(1, 20, 14), new THREE.BoxGeometry(2, 2, 2), new THREE.CapsuleGeometry(1, 4, 5, 12).scale(1, 1 / 6, 1)];
+const Y = new THREE.Vector3(0, 1, 0);
+
+const paints = new Map();
+const paint = colour => paints.get(colour) ?? paints.set(colour, new THREE.MeshPhongMaterial({ color: colour, shininess: 50 })).get(colour);
+const [WHITE, DARK] = ['#c9cdd2', '#171c26'];
+
+export const colourOfItem = item => MATERIALS[item]?.getStyle() ?? `hsl(${item * 47 % 360}, 30%, 45%)`;
+
+function part(parent, geometry, colour, scale, position = [0, 0, 0]) {
+  const mesh = Object.assign(new THREE.Mesh(geometry, paint(colour)), { castShadow: true, receiveShadow: true });
+  mesh.scale.fromArray(scale);
+  mesh.position.fromArray(position);
+  parent.add(mesh);
+  return mesh;
+}
+
+function place(object, placement) {
+  object.position.fromArray(placement);
+  object.quaternion.fromArray(placement, 3);
+}
+
+function stretch(limb, from, to) {
+  const way = to.clone().sub(from);
+  limb.position.lerpVectors(from, to, 0.5);
+  limb.scale.y = way.length() + 2 * limb.scale.x;
+  limb.quaternion.setFromUnitVectors(Y, way.normalize());
+}
+
+export function createHand() {
+  const hand = new THREE.Group();
+  part(hand, BALL, DARK, [0.055, 0.06, 0.085]);
+  return hand;
+}
+
+class Avatar extends THREE.Group {
+  constructor({ id }) {
+    super();
+    const suit = `hsl(${parseInt(id.slice(-4), 16) * 47 % 360}, 70%, 42%)`;
+    Object.assign(this, { body: new THREE.Group(), head: new THREE.Group(), hands: [createHand(), createHand()], stride: 0, swing: 0 });
+    this.add(this.body, this.head, ...this.hands);
+    this.torso = part(this, LIMB, suit, [0.2, 1, 0.19]);
+    this.arms = this.hands.map(() => part(this, LIMB, WHITE, [0.06, 1, 0.06]));
+    this.legs = this.hands.map(() => part(this, LIMB, WHITE, [0.09, 1, 0.09]));
+    this.pack = part(this.body, BOX, WHITE, [0.16, 0.22, 0.08], [0, 0, 0.24]);
+    part(this.head, BALL, WHITE, [0.17, 0.18, 0.18], [0, 0, 0.04]);
+    part(this.head, BALL, DARK, [0.135, 0.1, 0.12], [0, 0, -0.04]);
+  }
+
+  show({ name, body, head, left, right }) {
+    const before = this.body.position.clone();
+    place(this.body, body);
+    place(this.head, head);
+
+    // Only the head and the hands are tracked. The rest hangs between them, and the legs swing with the distance walked.
+    const metres = Math.min(before.distanceTo(this.body.position), 0.4);
+    this.stride += 3 * metres;
+    this.swing += ((metres > 0.005 ? 0.35 : 0) - this.swing) * 0.2;
+    const at = (x, y, z) => this.body.localToWorld(new THREE.Vector3(x, y, z));
+    const eyes = this.body.worldToLocal(this.head.position.clone());
+    stretch(this.torso, at(0, eyes.y * 0.6, 0), at(eyes.x, eyes.y - 0.38, eyes.z + 0.06));
+    this.pack.position.set(eyes.x, eyes.y - 0.48, eyes.z / 2 + 0.26);
+    [left, right].forEach((hand, i) => {
+      const side = 2 * i - 1;
+      place(this.hands[i], hand);
+      stretch(this.arms[i], at(eyes.x + 0.23 * side, eyes.y - 0.3, eyes.z + 0.06), this.hands[i].position);
+      stretch(this.legs[i], at(0.1 * side, eyes.y * 0.52, 0), at(0.12 * side, 0.08, side * this.swing * Math.sin(this.stride)));
+    });
+
+    if (name && !this.label) this.add(this.label = createLabel(name));
+    this.label?.position.copy(at(eyes.x, eyes.y + 0.25, eyes.z));
+    if (this.label) this.label.visible = this.body.position.distanceTo(horizon.position) < NAME_METRES;
+  }
+
+  release() {
+    this.label?.material.map.dispose();
+    this.label?.material.dispose();
+  }
+}
+
+function createLabel(name) {
+  const canvas = Object.assign(document.createElement('canvas'), { width: 512, height: 48 });
+  const pen = Object.assign(canvas.getContext('2d'), { font: '600 30px system-ui, sans-serif', textAlign: 'center', lineWidth: 6, lineJoin: 'round' });
+  Object.assign(pen, { strokeStyle: '#10161f', fillStyle: '#fff' }).strokeText(name, 256, 34, 500);
+  pen.fillText(name, 256, 34, 500);
+  const map = Object.assign(new THREE.CanvasTexture(canvas), { colorSpace: THREE.SRGBColorSpace });
+  const label = new THREE.Sprite(new THREE.SpriteMaterial({ map, sizeAttenuation: false, toneMapped: false, depthWrite: false }));
+  label.scale.set(0.4, 0.0375, 1);
+  label.center.set(0.5, 0);
+  return Object.assign(label, { name, renderOrder: 1 });
+}
+
+class Body extends THREE.Group {
+  constructor({ item, shape }, content) {
+    super();
+    const structure = content.structures[item];
+    for (const { shape: { kind, halfX: x, halfY: y, halfZ: z }, middle } of structure?.parts ?? [{ shape }])
+      part(this, kind === 'Sphere' ? BALL : BOX, colourOfItem(item), [x, y, z], middle);
+    if (structure) part(this, BOX, WHITE, [shape.halfX + 0.03, 0.04, shape.halfZ + 0.03], [0, shape.halfY, 0]);
+  }
+
+  show({ centre }) {
+    place(this, centre);
+  }
+}
+
+export const [avatars, bodies] = [new Map(), new Map()];
+
+export function showFigures(world, content) {
+  for (const [shown, seen, Figure] of [[avatars, world.others, Avatar], [bodies, world.bodies, Body]]) {
+    const ids = new Set(seen.map(one => one.id));
+    for (const [id, figure] of shown) {
+      if (ids.has(id)) continue;
+      figure.removeFromParent().release?.();
+      shown.delete(id);
+    }
+
+    for (const one of seen) {
+      if (!shown.has(one.id)) scene.add(shown.set(one.id, new Figure(one, content)).get(one.id));
+      shown.get(one.id).show(one);
+    }
+  }
+}

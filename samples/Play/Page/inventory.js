@@ -1,0 +1,39 @@
+// The belt of carried items and affordable structures, and the crafting panel.
+import { colourOfItem } from './figures.js';
+import { $, element, listItems } from './hud.js';
+import { send } from './link.js';
+
+let [slots, chosen, shown] = [[], undefined, ''];
+
+export const selected = () => slots.find(slot => slot.number === chosen) ?? slots[0];
+export const select = index => (chosen = slots[index]?.number ?? chosen);
+export const step = by => select((slots.indexOf(selected()) + by + slots.length) % slots.length);
+
+export function showInventory({ inventory, experience, learned }, content) {
+  const state = JSON.stringify([inventory, experience, learned, chosen]);
+  if (state === shown) return;
+  shown = state;
+
+  const affords = ({ takes }) => Object.entries(takes).every(([item, units]) => inventory[item] >= units);
+  slots = [
+    ...Object.entries(inventory).map(([item, units]) => ({ number: +item, name: content.items[item], note: units, use: item < 16 && 'Fill' })),
+    ...Object.entries(content.structures).filter(([, kind]) => affords(kind)).map(([item, { name }]) => ({ number: +item, name, note: 'build', use: 'Build' })),
+  ];
+  $('slots').replaceChildren(...slots.map((slot, index) => {
+    const item = element('li', { className: slot === selected() ? 'selected' : '' }, element('b', {}, `${index + 1}  ${slot.name}`), `\n${slot.note}`);
+    item.style.borderColor = colourOfItem(slot.number);
+    return item;
+  }));
+
+  const row = (name, cost, ...more) => element('p', {}, element('span', {}, `${name} `, element('span', { className: 'dim' }, cost)), ...more);
+  const button = (kind, number, isPossible) => element('button', { disabled: !isPossible, onclick: () => send('deed', { kind, number }) }, kind);
+  $('crafting').replaceChildren(
+    element('h2', {}, `Technologies (${experience} experience)`),
+    ...content.technologies.filter(({ number }) => !learned.includes(number))
+      .map(({ name, number, experience: cost }) => row(name, `${cost} experience`, button('Learn', number, experience >= cost))),
+    element('h2', {}, 'Recipes'),
+    ...content.recipes.filter(({ needs }) => needs === null || learned.includes(needs))
+      .map(recipe => row(recipe.name, listItems(recipe.takes, content), button('Craft', recipe.number, affords(recipe)))),
+    element('h2', {}, 'Structures, which appear in the belt once you carry their cost'),
+    ...Object.values(content.structures).map(({ name, takes }) => row(name, listItems(takes, content))));
+}

@@ -1,0 +1,65 @@
+// The SDK's terrain meshes, coloured by material, with the region borders painted on the ground.
+import * as THREE from './three.module.js';
+import { borderGlsl, borderUniforms } from './borders.js';
+import { scene, shared, sharedGlsl } from './stage.js';
+
+// Linear colours of stone, sand, soil, iron, coal, copper, ice and titanium.
+export const MATERIALS = [
+  [0.23, 0.21, 0.19], [0.45, 0.36, 0.22], [0.17, 0.1, 0.055], [0.33, 0.16, 0.09], [0.05, 0.05, 0.055], [0.14, 0.3, 0.24], [0.68, 0.73, 0.8], [0.4, 0.43, 0.5],
+].map(rgb => new THREE.Color(...rgb));
+
+const HEADER_BYTES = 24;
+const VERTEX_BYTES = 12;
+
+export const ground = new THREE.Group();
+scene.add(ground);
+
+const material = new THREE.MeshLambertMaterial({ shadowSide: THREE.BackSide });
+material.onBeforeCompile = shader => {
+  const varyings = 'varying vec3 place, outward, bare; varying float fertile;';
+  Object.assign(shader.uniforms, shared, borderUniforms, { palette: { value: MATERIALS } });
+  shader.vertexShader = `${varyings} attribute vec2 kind; uniform vec3 palette[8];\n${shader.vertexShader}`.replace('#include <fog_vertex>', `
+    #include <fog_vertex>
+    place = (modelMatrix * vec4(position, 1)).xyz;
+    outward = mat3(modelMatrix) * normal;
+    bare = palette[int(kind.x)];
+    fertile = float(kind == vec2(2, 0));`);
+  shader.fragmentShader = `${varyings} ${sharedGlsl} ${borderGlsl}\n${shader.fragmentShader}`.replace('#include <color_fragment>', `
+    float metres = length(vViewPosition), patches = layers(place * .05), clumps = layers(place * .8), grain = layers(place * 9.);
+    float flatness = dot(normalize(outward), normalize(place - centre));
+    float grows = smoothstep(.66, .8, flatness + .2 * (clumps - .5)) * smoothstep(.4, .6, fertile + .7 * (clumps - .5));
+    vec3 grass = mix(vec3(.04, .105, .016), vec3(.15, .2, .04), smoothstep(.2, .8, patches));
+    diffuseColor.rgb = mix(bare * (.75 + .5 * patches), grass, grows)
+      * (1. + .55 * (clumps - .5) / (1. + metres * .006) + .8 * (grain - .5) / (1. + metres * .08))
+      * (.55 + .45 * smoothstep(0., 1.2, distance(place, centre) - water));
+    vec4 border = borderAt(place, metres);
+    diffuseColor.rgb *= 1. - border.a;
+    totalEmissiveRadiance += border.rgb * border.a;`);
+};
+
+// The layout is that of MeshMessage.cs.
+export function addMesh(bytes) {
+  const [id, scale, count] = new Int32Array(bytes, 0, 3);
+  const attribute = (Type, size, offset, normalised) => {
+    const numbers = new Type(bytes, HEADER_BYTES, count * VERTEX_BYTES / Type.BYTES_PER_ELEMENT);
+    return new THREE.InterleavedBufferAttribute(new THREE.InterleavedBuffer(numbers, VERTEX_BYTES / Type.BYTES_PER_ELEMENT), size, offset, normalised);
+  };
+  const geometry = new THREE.BufferGeometry()
+    .setAttribute('position', attribute(Int16Array, 3, 0, true))
+    .setAttribute('kind', attribute(Uint8Array, 2, 6, false))
+    .setAttribute('normal', attribute(Int8Array, 3, 8, true))
+    .setIndex(new THREE.BufferAttribute(new Uint32Array(bytes, HEADER_BYTES + count * VERTEX_BYTES), 1));
+
+  const mesh = Object.assign(new THREE.Mesh(geometry, material), { name: id, castShadow: scale === 1, receiveShadow: true });
+  mesh.position.fromArray(new Float32Array(bytes, 12, 3));
+  mesh.scale.set(1, 1, -1).multiplyScalar(scale * 32767 / 1024);
+  ground.add(mesh);
+}
+
+export function removeMesh(id) {
+  ground.getObjectByName(id).removeFromParent().geometry.dispose();
+}
+
+export function clearMeshes() {
+  for (const mesh of [...ground.children]) removeMesh(mesh.name);
+}
