@@ -108,7 +108,7 @@ public sealed class ClientStatistics
 
     internal void Read(Session session, InputRing inputs, AcknowledgedInventory acknowledged)
     {
-        var transport = session.Connections;
+        var transport = session.Connections.Traffic;
         (PacketsSent, PacketsReceived) = (transport.PacketsSent, transport.PacketsReceived);
         (BytesSent, BytesReceived) = (transport.BytesSent, transport.BytesReceived);
         (InputsMade, InputsApplied, InputsSafe) =

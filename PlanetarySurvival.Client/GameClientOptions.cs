@@ -1,3 +1,4 @@
+using System.Net;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.World;
 using PlanetarySurvival.World.Voxels;
@@ -47,6 +48,12 @@ public sealed class GameClientOptions
     /// Packets of <see cref="ProtocolLimits.InputsPerPacketMax"/> inputs in one step while the server has fallen behind.
     /// </summary>
     internal int PacketsPerStepMax { get; init; } = 4;
+
+    /// <summary>Looks up the addresses of a host name.</summary>
+    internal Func<string, CancellationToken, Task<IPAddress[]>> Resolve { get; init; } = Dns.GetHostAddressesAsync;
+
+    /// <summary>The transport of the game traffic. The default is <see cref="GameTransport.Native"/>.</summary>
+    public GameTransport Transport { get; init; }
 
     /// <summary>
     /// Whether to request the gateway's UDP relay, for networks that cannot reach the game servers directly. A gateway may also assign it unrequested.

@@ -1,45 +1,53 @@
-using PlanetarySurvival.Contracts.Transport;
+using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Simulation.State;
 
 namespace PlanetarySurvival.GameServer.Connections;
 
-/// <summary>One client's connection, shared by the threads that receive and send. The id is never used again while the process lives.</summary>
-internal sealed class ClientConnection(int id, SealedConnection end, ClientRoute route) : IDisposable
+/// <summary>
+/// One client's connection on any transport, shared by the threads that receive and send. The id is never used again while the process lives. Times are
+/// in microseconds.
+/// </summary>
+internal abstract class ClientConnection(int id) : IDisposable
 {
-    private NetworkAddress _address = end.Address;
-    private ClientRoute _route = route;
-    private int _isGone;
+    private int _isPresent;
 
     public int Id { get; } = id;
 
-    /// <summary>Held by who uses <see cref="End"/>, for a few microseconds. The tick thread never takes it.</summary>
+    /// <summary>Held for a few microseconds around the abstract members and <see cref="Dispose"/>. The tick thread never takes it.</summary>
     public Lock Lock { get; } = new();
 
-    public SealedConnection End { get; } = end;
-
-    /// <summary>Whether nothing may be done with the <see cref="End"/> any more. Under the lock.</summary>
+    /// <summary>Whether the connection was disposed. Under the lock.</summary>
     public bool IsOver { get; private set; }
 
     /// <summary>Messages that wait for the tick.</summary>
     public int Queued;
 
-    /// <summary>Whether the simulation has lost it, or will hear so next.</summary>
-    public bool IsGone => Volatile.Read(ref _isGone) != 0;
+    /// <summary>Whether the simulation knows the connection, or will with its next tick.</summary>
+    public bool IsPresent => Volatile.Read(ref _isPresent) != 0;
 
-    /// <summary>The way to it; changes when the client has proven another address. Under the lock.</summary>
-    public ClientRoute Route(ClientSocket socket)
-    {
-        if (_address != End.Address)
-            (_address, _route) = (End.Address, socket.RouteTo(End.Address));
-        return _route;
-    }
+    /// <summary>Whether the tick must take some of the client's messages before more are received.</summary>
+    public bool IsTooFast => Volatile.Read(ref Queued) >= ConnectionLimits.MessagesQueuedPerClientMax;
 
-    /// <summary>True for the first who calls it.</summary>
-    public bool TryLeave() => Interlocked.Exchange(ref _isGone, 1) == 0;
+    /// <summary>How far above its game port another server listens for this client's transport.</summary>
+    public abstract int PortOffset { get; }
 
-    /// <summary>Gives up the keys. Under the lock.</summary>
-    public void Dispose()
-    {
-        IsOver = true;
-        End.Dispose();
-    }
+    /// <summary>What the transport has measured of the network path.</summary>
+    public abstract ClientPath Path { get; }
+
+    public void Enter() => Volatile.Write(ref _isPresent, 1);
+
+    /// <summary>True for the first caller after <see cref="Enter"/>.</summary>
+    public bool TryLeave() => Interlocked.Exchange(ref _isPresent, 0) != 0;
+
+    /// <summary>Sends or queues a message, unless the connection is closing. False if the queue is full.</summary>
+    public abstract bool TrySend(ReadOnlySpan<byte> message, Delivery delivery, long now);
+
+    /// <summary>Tells the client why the connection ends. Only the first call counts.</summary>
+    public abstract void Close(DenyReason reason, long now);
+
+    /// <summary>Sends what is due. False once the connection has ended or timed out, and must be disposed.</summary>
+    public abstract bool Update(long now);
+
+    /// <summary>Releases the keys.</summary>
+    public virtual void Dispose() => IsOver = true;
 }

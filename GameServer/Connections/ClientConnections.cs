@@ -12,19 +12,16 @@ namespace PlanetarySurvival.GameServer.Connections;
 
 /// <summary>
 /// The clients' connections, as the tick thread sees them: it takes what has come and hands over what shall leave, and makes no system call for a
-/// datagram. One thread receives (<see cref="ClientReceiver"/>), one sends (<see cref="ClientSender"/>).
+/// datagram. Each <see cref="IClientTransport"/> receives, and one thread sends (<see cref="ClientSender"/>).
 /// </summary>
-internal sealed partial class ClientConnections : IHostedService, IDisposable
+internal sealed class ClientConnections : IHostedService, IDisposable
 {
     private readonly ConcurrentDictionary<int, ClientConnection> _connections = new();
-    private readonly EndpointOptions _endpoints;
     private readonly ClientInbox _inbox;
-    private readonly ClientSocket _socket;
-    private readonly ServerHandshake _handshake;
+    private readonly ClientAdmission _admission;
+    private readonly IClientTransport[] _transports;
     private readonly TicketSeal _seal;
     private readonly ClientSender _sender;
-    private readonly ILogger<ClientConnections> _logger;
-    private readonly Thread _receiving;
     private readonly Thread _sending;
 
     public ClientConnections(
@@ -33,46 +30,46 @@ internal sealed partial class ClientConnections : IHostedService, IDisposable
     {
         // Each player may stand by and be about to be replaced by its own next connection.
         var connectionsMax = 2 * (simulation.Value.PlayersPerServerMax + simulation.Value.StandbyClientsMax);
-        (_endpoints, _logger) = (endpoints.Value, logger);
+        var handshake = new ServerHandshake(identity.Name, identity.Incarnation, tickets.Value.Secret, RandomNumberGenerator.GetBytes(32));
+        var relays = new RelaySeal(tickets.Value.Secret);
         _inbox = new ClientInbox(metrics);
-        _socket = new ClientSocket(_endpoints.Host, tickets.Value.Secret, metrics);
-        _handshake = new ServerHandshake(identity.Name, identity.Incarnation, tickets.Value.Secret, RandomNumberGenerator.GetBytes(32));
+        _admission = new ClientAdmission(handshake, _connections, connectionsMax, _inbox, metrics, time, logger);
+        _transports = [new NativeTransport(endpoints.Value, relays, _connections, _admission, _inbox, metrics, logger)];
+        if (endpoints.Value.LiteNetLibOffset is { } offset)
+            _transports = [.. _transports, new LiteNetTransport(endpoints.Value, offset, relays, _connections, _admission, _inbox, metrics, logger)];
         _seal = new TicketSeal(tickets.Value.Secret);
-        _sender = new ClientSender(_socket, _connections, _inbox, _seal, metrics, time);
-        var receiver = new ClientReceiver(_socket, _connections, connectionsMax, _handshake, _inbox, metrics, time, logger);
-        _receiving = new Thread(receiver.Run) { Name = "Receive", IsBackground = true };
+        _sender = new ClientSender(_transports, _connections, _inbox, _seal, metrics, time);
         _sending = new Thread(_sender.Run) { Name = "Send", IsBackground = true };
     }
 
     /// <summary>Clients that are connected now.</summary>
-    public int Count => _connections.Count(connection => !connection.Value.IsGone);
+    public int Count => _connections.Count(connection => connection.Value.IsPresent);
 
     /// <summary>Messages of clients that wait for the next tick.</summary>
     public int Waiting => _inbox.Count;
 
     /// <summary>UDP payload bytes that were received.</summary>
-    public long BytesReceived => _socket.BytesReceived;
+    public long BytesReceived => _transports.Sum(transport => transport.Traffic.BytesReceived);
 
     /// <summary>UDP payload bytes that were sent.</summary>
-    public long BytesSent => _socket.BytesSent;
+    public long BytesSent => _transports.Sum(transport => transport.Traffic.BytesSent);
 
     /// <summary>Datagrams that were received, good or not.</summary>
-    public long DatagramsReceived => _socket.DatagramsReceived;
+    public long DatagramsReceived => _transports.Sum(transport => transport.Traffic.DatagramsReceived);
 
     /// <summary>Datagrams that were sent.</summary>
-    public long DatagramsSent => _socket.DatagramsSent;
+    public long DatagramsSent => _transports.Sum(transport => transport.Traffic.DatagramsSent);
 
     /// <inheritdoc/>
     public Task StartAsync(CancellationToken cancellationToken)
     {
-        _socket.Bind(_endpoints.Game);
-        _receiving.Start();
+        foreach (var transport in _transports)
+            transport.Start();
         _sending.Start();
-        Log.Listening(_logger, _endpoints.Host, _endpoints.Game);
         return Task.CompletedTask;
     }
 
-    /// <summary>Sends what was handed over, the goodbyes among it, and gives up the port.</summary>
+    /// <summary>Sends what was handed over, the goodbyes among it, and closes the ports.</summary>
     public Task StopAsync(CancellationToken cancellationToken)
     {
         Close();
@@ -117,7 +114,7 @@ internal sealed partial class ClientConnections : IHostedService, IDisposable
     {
         Close();
         _sender.Dispose();
-        _handshake.Dispose();
+        _admission.Dispose();
         _seal.Dispose();
         foreach (var (_, connection) in _connections)
             connection.Dispose();
@@ -128,14 +125,7 @@ internal sealed partial class ClientConnections : IHostedService, IDisposable
         _sender.Stop();
         if (_sending.IsAlive)
             _sending.Join();
-        _socket.Dispose();
-        if (_receiving.IsAlive)
-            _receiving.Join();
-    }
-
-    private static partial class Log
-    {
-        [LoggerMessage(2000, LogLevel.Information, "Listening for clients on {Host}, UDP port {Port}.")]
-        public static partial void Listening(ILogger logger, string host, int port);
+        foreach (var transport in _transports)
+            transport.Dispose();
     }
 }

@@ -1,5 +1,5 @@
 using PlanetarySurvival.Contracts.Protocol;
-using PlanetarySurvival.Contracts.Transport;
+using PlanetarySurvival.Contracts.Tickets;
 using PlanetarySurvival.GameServer.Runtime;
 using PlanetarySurvival.Simulation.State;
 
@@ -16,7 +16,8 @@ internal sealed class ClientInbox(ServerMetrics metrics)
     public int Count => _events.Count;
 
     /// <summary>A client came in; it hears of nothing before this.</summary>
-    public void Admit(ClientConnection connection, HandshakeAdmission admission) => _events.EnqueueAlways(new Event(connection, admission, 0));
+    public void Admit(ClientConnection connection, in Ticket ticket, ConnectReason reason) =>
+        _events.EnqueueAlways(new Event(connection, new Admission(ticket, reason), 0));
 
     /// <summary>A client is gone.</summary>
     public void End(ClientConnection connection) => _events.EnqueueAlways(new Event(connection, null, 0));
@@ -56,7 +57,7 @@ internal sealed class ClientInbox(ServerMetrics metrics)
                     simulation.ClientMessage(next.Connection.Id, buffer.AsSpan(0, next.Length));
                     _buffers.Return(buffer);
                     break;
-                case HandshakeAdmission admission:
+                case Admission admission:
                     simulation.ClientConnected(next.Connection.Id, admission.Ticket, admission.Reason);
                     break;
                 default:
@@ -71,4 +72,6 @@ internal sealed class ClientInbox(ServerMetrics metrics)
 
     /// <summary>A message (bytes), an admission, or null for the end.</summary>
     private readonly record struct Event(ClientConnection Connection, object? Content, int Length);
+
+    private sealed record Admission(Ticket Ticket, ConnectReason Reason);
 }

@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Tickets;
-using PlanetarySurvival.Contracts.Transport;
 using PlanetarySurvival.GameServer.Runtime;
 using PlanetarySurvival.Simulation.State;
 
@@ -12,7 +11,7 @@ namespace PlanetarySurvival.GameServer.Connections;
 /// signs of life. It also finds out who is silent.
 /// </summary>
 internal sealed class ClientSender(
-    ClientSocket socket, ConcurrentDictionary<int, ClientConnection> connections, ClientInbox inbox, TicketSeal seal, ServerMetrics metrics,
+    IClientTransport[] transports, ConcurrentDictionary<int, ClientConnection> connections, ClientInbox inbox, TicketSeal seal, ServerMetrics metrics,
     TimeProvider time) : IDisposable
 {
     // Without ticks it looks by itself, as often as a tick would make it.
@@ -28,7 +27,7 @@ internal sealed class ClientSender(
     private readonly AutoResetEvent _handedOver = new(false);
     private readonly BoundedQueue<ClientBatch> _full = new(ConnectionLimits.TicksQueuedMax);
     private readonly BoundedQueue<ClientBatch> _empty = new(ConnectionLimits.TicksQueuedMax);
-    private readonly byte[] _datagram = new byte[TransportLimits.DatagramBytesMax];
+    private readonly byte[] _offer = new byte[StandbyOffer.SizeMax];
     private ClientBatch _filling = new();
     private int _round;
     private volatile bool _stopping;
@@ -96,6 +95,9 @@ internal sealed class ClientSender(
             lock (connection.Lock)
                 Update(connection, now);
         }
+
+        foreach (var transport in transports)
+            transport.Flush();
     }
 
     private void Send(ClientConnection connection, in ClientBatch.Entry entry, ReadOnlySpan<byte> message)
@@ -111,76 +113,43 @@ internal sealed class ClientSender(
             return;
         }
 
-        switch (entry.Request)
-        {
-            case DisconnectClient disconnect:
-                Close(connection, disconnect.Reason, now);
-                break;
-            case OfferStandby offer:
-                Queue(connection, Write(offer, _datagram), Delivery.Reliable, now);
-                break;
-            default:
-                if (entry.Delivery == Delivery.Unreliable)
-                    Send(connection, connection.End.Write(message, _datagram, now));
-                else
-                    Queue(connection, message, entry.Delivery, now);
-                break;
-        }
-    }
-
-    private void Queue(ClientConnection connection, ReadOnlySpan<byte> message, Delivery delivery, long now)
-    {
-        if (!connection.End.IsClosing && !connection.End.TrySend(message, delivery))
+        if (entry.Request is DisconnectClient disconnect)
+            Close(connection, disconnect.Reason, now);
+        else if (!connection.TrySend(entry.Request is OfferStandby offer ? Write(offer, connection.PortOffset) : message, entry.Delivery, now))
             Close(connection, DenyReason.TooSlow, now);
     }
 
     private void Close(ClientConnection connection, DenyReason reason, long now)
     {
-        connection.End.Close(reason, now);
+        connection.Close(reason, now);
         if (connection.TryLeave())
             inbox.End(connection);
     }
 
     private void Update(ClientConnection connection, long now)
     {
-        var end = connection.End;
-        if (end.Ended is not null || end.HasLingered(now) || now - end.HeardAt > ConnectionLimits.SilenceMicrosMax)
+        if (!connection.Update(now))
         {
             connections.TryRemove(connection.Id, out _);
             if (connection.TryLeave())
                 inbox.End(connection);
             connection.Dispose();
-            return;
         }
-
-        while (end.WriteDue(_datagram, now) is > 0 and var length)
-            Send(connection, length);
-        if (end.WriteChallenge(_datagram, now, out var to) is > 0 and var challenge)
-            socket.Send(_datagram.AsSpan(0, challenge), socket.RouteTo(to));
-        if (connection.Id % RoundsPerReport == _round % RoundsPerReport)
-            Report(connection);
-    }
-
-    private void Report(ClientConnection connection)
-    {
-        var end = connection.End;
-        var path = new ClientPath(end.RoundTripMicros / 1000f, end.LossShare, end.BytesPerSecond, end.BulkBytesWaiting);
-        inbox.Measure(connection, path);
-        metrics.PathMeasured(path);
-    }
-
-    private void Send(ClientConnection connection, int length)
-    {
-        if (length > 0)
-            socket.Send(_datagram.AsSpan(0, length), connection.Route(socket));
+        else if (connection.IsPresent && connection.Id % RoundsPerReport == _round % RoundsPerReport)
+        {
+            var path = connection.Path;
+            inbox.Measure(connection, path);
+            metrics.PathMeasured(path);
+        }
     }
 
     /// <summary>Mints a ticket for another server.</summary>
-    private ReadOnlySpan<byte> Write(OfferStandby offer, Span<byte> message)
+    private ReadOnlySpan<byte> Write(OfferStandby offer, int portOffset)
     {
         var ticket = new Ticket(
             offer.Player, offer.Session, time.GetUtcNow() + Ticket.LifetimeMax, Guid.NewGuid(), TicketSecret.Create(), Standby: true,
             offer.Server, offer.Name);
-        return message[..new StandbyOffer(offer.Server, offer.Host, offer.Port, ticket.Secret, seal.Seal(ticket)).Write(message)];
+        var message = new StandbyOffer(offer.Server, offer.Host, (ushort)(offer.Port + portOffset), ticket.Secret, seal.Seal(ticket));
+        return _offer.AsSpan(0, message.Write(_offer));
     }
 }

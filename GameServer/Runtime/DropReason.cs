@@ -1,3 +1,5 @@
+using PlanetarySurvival.Contracts.Transport;
+
 namespace PlanetarySurvival.GameServer.Runtime;
 
 /// <summary>Why a packet was not used: the label <c>reason</c> of <c>packets_dropped_total</c>.</summary>
@@ -50,4 +52,17 @@ internal enum DropReason
 
     /// <summary>Coordinators' answers that came faster than the ticks took them.</summary>
     MeshQueueFull,
+}
+
+internal static class DatagramFates
+{
+    /// <summary>Null if the datagram was taken.</summary>
+    public static DropReason? ToDropReason(this DatagramFate fate) => fate switch
+    {
+        DatagramFate.Taken => null,
+        DatagramFate.Repeated => DropReason.Repeated,
+        DatagramFate.Forged => DropReason.Forged,
+        DatagramFate.BeyondWindow => DropReason.BeyondWindow,
+        _ => DropReason.Malformed,
+    };
 }

@@ -1,8 +1,10 @@
 using System.Collections.Frozen;
 using System.Net;
 using System.Net.Sockets;
+using Microsoft.Extensions.Options;
 using PlanetarySurvival.Contracts.Transport;
 using PlanetarySurvival.Gateway.Map;
+using PlanetarySurvival.ServiceDefaults;
 
 namespace PlanetarySurvival.Gateway.Edge;
 
@@ -10,13 +12,14 @@ namespace PlanetarySurvival.Gateway.Edge;
 internal sealed class RelayServers : IDisposable
 {
     private readonly MeshBoard _board;
+    private readonly int? _liteNetLibOffset;
     private volatile FrozenDictionary<ulong, NetworkAddress> _addresses = FrozenDictionary<ulong, NetworkAddress>.Empty;
     private Place[] _known = [];
     private Task _following = Task.CompletedTask;
 
-    public RelayServers(MeshBoard board)
+    public RelayServers(MeshBoard board, IOptions<EndpointOptions> endpoints)
     {
-        _board = board;
+        (_board, _liteNetLibOffset) = (board, endpoints.Value.LiteNetLibOffset);
         _board.Changed += Follow;
         Follow(_board.Current);
     }
@@ -37,11 +40,17 @@ internal sealed class RelayServers : IDisposable
     private async Task FollowAsync(Place[] places)
     {
         var found = await Task.WhenAll(places.Select(async place => (place.Name, Address: await FindAsync(place))));
-        _addresses = found.Where(server => server.Address is not null)
-            .ToFrozenDictionary(server => RelayRoute.NumberOf(server.Name), server => server.Address!.Value);
+        _addresses = found.Where(server => server.Address is not null).SelectMany(server => PortsOf(server.Name, server.Address!.Value)).ToFrozenDictionary();
 
         // Who was not found is looked for again.
         _known = found.All(server => server.Address is not null) ? places : [];
+    }
+
+    private IEnumerable<KeyValuePair<ulong, NetworkAddress>> PortsOf(string server, NetworkAddress game)
+    {
+        yield return new(RelayRoute.NumberOf(server), game);
+        if (_liteNetLibOffset is { } offset)
+            yield return new(RelayRoute.LiteNetNumberOf(server), game with { Port = (ushort)(game.Port + offset) });
     }
 
     private static async Task<NetworkAddress?> FindAsync(Place place)

@@ -6,12 +6,14 @@ using PlanetarySurvival.Contracts.Tickets;
 using PlanetarySurvival.Gateway.Accounts;
 using PlanetarySurvival.Gateway.Edge;
 using PlanetarySurvival.Gateway.Tokens;
+using PlanetarySurvival.ServiceDefaults;
 
 namespace PlanetarySurvival.Gateway.Tickets;
 
 /// <summary>Finds the server that a player belongs to and seals a ticket for it.</summary>
 internal sealed class TicketOffice(
-    Whereabouts whereabouts, AccountStore accounts, JoinTraces traces, IOptions<TicketOptions> options, TimeProvider time, IMeterFactory meters) : IDisposable
+    Whereabouts whereabouts, AccountStore accounts, JoinTraces traces, IOptions<TicketOptions> options, IOptions<EndpointOptions> endpoints, TimeProvider time,
+    IMeterFactory meters) : IDisposable
 {
     private readonly Lock _sealing = new();
     private readonly TicketSeal _seal = new(options.Value.Secret);
@@ -42,15 +44,19 @@ internal sealed class TicketOffice(
         traces.Tell(ticket, login, began);
         return (new TicketReply(
             server.Name, server.GameHost, server.GamePort, Convert.ToBase64String(bytes), Convert.ToBase64String(ticket.Secret.ToArray()),
-            expires, session, player.ToString()), null);
+            expires, session, player.ToString(), server.GamePort + endpoints.Value.LiteNetLibOffset), null);
     }
 
     public void Dispose() => _seal.Dispose();
 }
 
-/// <summary>The game server's address, the encrypted ticket and its secret (both Base64), and the ticket's expiry.</summary>
+/// <summary>
+/// The game server's address, the encrypted ticket and its secret (both Base64), and the ticket's expiry. The LiteNetLib port is absent if that transport is
+/// turned off.
+/// </summary>
 internal sealed record TicketReply(
-    string Server, string Host, int Port, string Ticket, string Secret, DateTimeOffset Expires, ulong Session, string Player)
+    string Server, string Host, int Port, string Ticket, string Secret, DateTimeOffset Expires, ulong Session, string Player,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] int? LiteNetLibPort = null)
 {
     /// <summary>The UDP relay to connect through; null if the client connects to the server directly.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]

@@ -1,3 +1,4 @@
+using System.Globalization;
 using PlanetarySurvival.AppHost.Deployments;
 using PlanetarySurvival.AppHost.Launch;
 
@@ -5,6 +6,7 @@ namespace PlanetarySurvival.AppHost.GameServers;
 
 internal static class GameServerSetup
 {
+    private const int LiteNetLibOffset = 3;
     private const int GamePort = 7777;
     private const int QueryPort = 7778;
     private const int GossipPort = 7779;
@@ -39,10 +41,14 @@ internal static class GameServerSetup
         return servers;
     }
 
+    /// <summary>Tells a game server or the gateway where game servers listen for LiteNetLib clients.</summary>
+    public static IResourceBuilder<ProjectResource> WithLiteNetLibOffset(this IResourceBuilder<ProjectResource> program) =>
+        program.WithEnvironment("Endpoints__LiteNetLibOffset", LiteNetLibOffset.ToString(CultureInfo.InvariantCulture));
+
     private static IResourceBuilder<ProjectResource> AddGameServer<TProject>(
         this IDistributedApplicationBuilder builder, string name, int i, LocalLaunch launch)
         where TProject : IProjectMetadata, new() => builder.AddProgram<TProject>(name)
-            .WithUdp(launch.Port(name, "game", GamePort + PortStep * i, GamePort), "game", "Endpoints__Game")
+            .WithGamePorts(launch.Publishes ? GamePort : launch.Ports.TakePair(name, "game", "litenetlib", GamePort + PortStep * i, LiteNetLibOffset))
             .WithTcp(launch.Port(name, "query", QueryPort + PortStep * i, QueryPort), "query", "Endpoints__Query")
             .WithUdp(launch.Port(name, "gossip", GossipPort + PortStep * i, DeployedGossipPort), "gossip", "Endpoints__Gossip")
             .WithHttp(launch.Port(name, "http", HttpPort + PortStep * i, DeployedHttpPort))
@@ -52,6 +58,9 @@ internal static class GameServerSetup
             .WithProbes()
             .WithLink("Status", "/v1/server")
             .WithLink("Metrics", "/metrics", "telemetry");
+
+    private static IResourceBuilder<ProjectResource> WithGamePorts(this IResourceBuilder<ProjectResource> server, int port) =>
+        server.WithUdp(port, "game", "Endpoints__Game").WithUdp(port + LiteNetLibOffset, "litenetlib", env: null).WithLiteNetLibOffset();
 
     private static void Shape(KubernetesResource resource)
     {

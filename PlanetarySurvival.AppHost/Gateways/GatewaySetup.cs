@@ -1,5 +1,6 @@
 using k8s.Models;
 using PlanetarySurvival.AppHost.Deployments;
+using PlanetarySurvival.AppHost.GameServers;
 using PlanetarySurvival.AppHost.Launch;
 
 namespace PlanetarySurvival.AppHost.Gateways;
@@ -29,6 +30,7 @@ internal static class GatewaySetup
             .WithHttp(launch.Port(name, "http", HttpPort, HttpPort))
             .WithHttps(launch.Port(name, "https", HttpsPort, HttpsPort), "https", "Endpoints__Https")
             .WithUdp(launch.Port(name, "edge", EdgePort, DeployedEdgePort), "edge", "Endpoints__Edge")
+            .WithLiteNetLibOffset()
             .WithExternalHttpEndpoints()
             .WithProbes()
             .OnKubernetes(Shape)

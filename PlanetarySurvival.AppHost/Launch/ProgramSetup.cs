@@ -73,7 +73,7 @@ internal static class ProgramSetup
         program.WithEndpoint(port, port, "tcp", name, env, isProxied: false, protocol: ProtocolType.Tcp);
 
     // The schema of the manifest knows no transport "udp".
-    public static IResourceBuilder<ProjectResource> WithUdp(this IResourceBuilder<ProjectResource> program, int port, string name, string env) =>
+    public static IResourceBuilder<ProjectResource> WithUdp(this IResourceBuilder<ProjectResource> program, int port, string name, string? env) =>
         program.WithEndpoint(port, port, "udp", name, env, isProxied: false, protocol: ProtocolType.Udp).WithEndpoint(
             name, endpoint => endpoint.Transport = "tcp");
 

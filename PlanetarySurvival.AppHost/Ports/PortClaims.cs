@@ -16,7 +16,7 @@ internal sealed class PortClaims : IDisposable
 
     private readonly Lock _lock = new();
     private readonly List<Socket> _held = [];
-    private Queue<int> _left = [];
+    private SortedSet<int> _left = [];
 
     /// <summary>Whether a port of 127.0.0.1 is free now, for TCP and UDP.</summary>
     public static bool IsFree(int port)
@@ -27,14 +27,16 @@ internal sealed class PortClaims : IDisposable
     }
 
     /// <summary>Another port; null if there is none left.</summary>
-    public int? Next()
+    /// <param name="offset">If not 0, the port that lies so far above it is claimed too.</param>
+    public int? Next(int offset = 0)
     {
         lock (_lock)
         {
             while (_left.Count > 0 || TryClaimBlock())
             {
-                var port = _left.Dequeue();
-                if (IsFree(port))
+                var port = _left.Min;
+                _left.Remove(port);
+                if (IsFree(port) && (offset == 0 || (_left.Remove(port + offset) && IsFree(port + offset))))
                     return port;
             }
 

@@ -3,28 +3,23 @@ using System.Net.Sockets;
 
 namespace PlanetarySurvival.Client.Connections;
 
-/// <summary>From a host name or address and a port to where datagrams go.</summary>
+/// <summary>Resolves a host name or address.</summary>
 internal static class HostAddress
 {
-    /// <summary>Without a look-up; null if the host is a name.</summary>
-    public static IPEndPoint? Literal(string host, ushort port) =>
-        IPAddress.TryParse(host, out var address) ? new IPEndPoint(address, port) : null;
-
-    /// <summary>With a look-up where one is needed, IPv4 first. Null if there is no such host.</summary>
-    public static async Task<IPEndPoint?> ResolveAsync(string host, ushort port, CancellationToken cancellation)
+    /// <summary>The host's first IPv4 address and its first IPv6 address, as far as it has them. Empty if there is no such host.</summary>
+    public static async Task<IPAddress[]> ResolveAsync(string host, GameClientOptions options, CancellationToken cancellation)
     {
-        if (Literal(host, port) is { } literal)
-            return literal;
+        if (IPAddress.TryParse(host, out var literal))
+            return [literal];
 
         try
         {
-            var addresses = await Dns.GetHostAddressesAsync(host, cancellation).ConfigureAwait(false);
-            var best = Array.Find(addresses, a => a.AddressFamily == AddressFamily.InterNetwork) ?? addresses.FirstOrDefault();
-            return best is null ? null : new IPEndPoint(best, port);
+            var addresses = await options.Resolve(host, cancellation).ConfigureAwait(false);
+            return [.. addresses.DistinctBy(address => address.AddressFamily).OrderBy(address => address.AddressFamily != AddressFamily.InterNetwork)];
         }
         catch (Exception exception) when (exception is SocketException or ArgumentException)
         {
-            return null;
+            return [];
         }
     }
 }

@@ -16,4 +16,12 @@ public interface IDatagramSocket : IDisposable
     /// <summary>Receives the next datagram from any sender. Returns its length, or 0 if there is none.</summary>
     /// <param name="buffer">A buffer large enough for any datagram of the protocol. Larger datagrams are dropped.</param>
     int Receive(Span<byte> buffer);
+
+    /// <summary>
+    /// Sends from a new source port from now on. The client calls it when all servers are silent, because a load balancer may have pinned the old port to a
+    /// dead relay. The default does nothing; a wrapper should pass it on.
+    /// </summary>
+    void Rebind()
+    {
+    }
 }

@@ -1,18 +1,18 @@
 using PlanetarySurvival.Client.Snapshots;
 using PlanetarySurvival.Contracts.Protocol;
-using PlanetarySurvival.Contracts.Transport;
 
 namespace PlanetarySurvival.Client.Connections;
 
-/// <summary>One connection to one server process, from the attempt to its end.</summary>
-internal sealed class ServerConnection(
-    ServerConnections connections, ServerPlace place, ConnectReason reason, ClientHandshake handshake, TimeSpan now)
+/// <summary>One connection to one server process on any transport, from the attempt to its end.</summary>
+internal abstract class ServerConnection(ServerPlace place, ConnectReason reason, TimeSpan now) : IDisposable
 {
-    // Servers give a sign of life every half second. If none came, the other way is tried, and the first one again after that.
-    private static readonly TimeSpan SilentWayMax = TimeSpan.FromSeconds(1);
+    /// <summary>Servers send at least every half second. After this long without a datagram, the next way is tried.</summary>
+    public static readonly TimeSpan SilentWayMax = TimeSpan.FromSeconds(1);
+
+    // Three keep-alives. A server that was only paused goes on sending to the former way, which must not count for one that leads nowhere.
+    private static readonly TimeSpan UnansweredWayMax = TimeSpan.FromSeconds(1.6);
 
     private SeenWorld? _world;
-    private ServerWay _way = place.First;
     private TimeSpan _wayTakenAt = now;
 
     public ServerPlace Place { get; } = place;
@@ -22,15 +22,19 @@ internal sealed class ServerConnection(
 
     public ConnectReason Reason { get; } = reason;
 
-    public ClientHandshake Handshake { get; } = handshake;
+    /// <summary>The one of the place's ways that datagrams take now.</summary>
+    public ServerWay Way { get; set; } = place.Ways[0];
 
-    public bool Connected => Handshake.Connection is not null;
+    public abstract bool Connected { get; }
+
+    /// <summary>Why the server refused or ended the connection; null if it has not.</summary>
+    public abstract DenyReason? Ended { get; }
 
     /// <summary>Smoothed; zero before it was measured.</summary>
-    public TimeSpan RoundTrip => TimeSpan.FromMicroseconds(Handshake.Connection?.RoundTripMicros ?? 0);
+    public abstract TimeSpan RoundTrip { get; }
 
     /// <summary>The part of what was sent that did not arrive.</summary>
-    public double LossOut => Handshake.Connection?.LossShare ?? 0;
+    public abstract double LossOut { get; }
 
     public TimeSpan OpenedAt { get; } = now;
 
@@ -53,37 +57,41 @@ internal sealed class ServerConnection(
     public bool ServerWaits { get; set; }
 
     /// <summary>When the last datagram came; when the connection was opened, before the first.</summary>
-    public TimeSpan SignOfLifeAt => Handshake.Connection is { } connection ? TimeSpan.FromMicroseconds(connection.HeardAt) : OpenedAt;
+    public abstract TimeSpan SignOfLifeAt { get; }
+
+    /// <summary>When the server last showed that it receives the client's datagrams.</summary>
+    protected abstract TimeSpan AnsweredAt { get; }
+
+    /// <summary>Begins a step of the client, and reads the connection's own socket if it has one.</summary>
+    public abstract void Poll(TimeSpan now);
+
+    /// <summary>The next message that has arrived; valid until the next call.</summary>
+    public abstract bool TryTake(out ReadOnlySpan<byte> message);
 
     /// <summary>Sends one message; lost if the connection does not stand.</summary>
-    public void Send(ReadOnlySpan<byte> message, Delivery delivery)
-    {
-        if (Handshake.Connection is not { } connection)
-            return;
+    public abstract void Send(ReadOnlySpan<byte> message, Delivery delivery);
 
-        if (delivery == Delivery.Unreliable)
-            connections.Send(connection.Write(message, connections.Buffer, connections.Now), _way);
-        else if (!connection.TrySend(message, delivery))
-            connection.Close(DenyReason.TooSlow, connections.Now);
+    /// <summary>Sends what is due, on the next way if the current one has failed.</summary>
+    public void Update(TimeSpan now)
+    {
+        if (now - _wayTakenAt > SilentWayMax && (now - SignOfLifeAt > SilentWayMax || now - AnsweredAt > UnansweredWayMax))
+        {
+            (Way, _wayTakenAt) = (Place.Ways[(Array.IndexOf(Place.Ways, Way) + 1) % Place.Ways.Length], now);
+            OnSilence();
+        }
+
+        SendDue(now);
     }
 
-    /// <summary>Sends what is due.</summary>
-    public void Update(long now)
-    {
-        if (Place.Second is { } second && TimeSpan.FromMicroseconds(now) is var time && time - SignOfLifeAt > SilentWayMax && time - _wayTakenAt > SilentWayMax)
-            (_way, _wayTakenAt) = (_way == second ? Place.First : second, time);
+    /// <summary>Tells the server that the connection is over.</summary>
+    public abstract void SayClosed();
 
-        connections.Send(Handshake.Write(connections.Buffer, now), _way);
-        while (Handshake.Connection?.WriteDue(connections.Buffer, now) is > 0 and var length)
-            connections.Send(length, _way);
-    }
+    public abstract void Dispose();
 
-    /// <summary>Tells the server that the connection is over. Nobody drives it after that, so that it is said at once as often as else over time.</summary>
-    public void SayClosed(long now)
+    protected abstract void SendDue(TimeSpan now);
+
+    /// <summary>Called once a second while the server does not answer.</summary>
+    protected virtual void OnSilence()
     {
-        Handshake.Connection?.Close(DenyReason.Idle, now);
-        for (var i = 0; i < SealedConnection.ClosesMin; i++)
-            Update(now + i * SealedConnection.CloseMicros);
-        Handshake.Connection?.Dispose();
     }
 }

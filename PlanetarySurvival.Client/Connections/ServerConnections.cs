@@ -1,3 +1,4 @@
+using System.Net.Sockets;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Tickets;
 using PlanetarySurvival.Contracts.Transport;
@@ -9,9 +10,9 @@ internal delegate void MessageReceived(ServerConnection connection, ReadOnlySpan
 internal delegate void ConnectionEnded(ServerConnection connection, bool byServer, DenyReason deny);
 
 /// <summary>
-/// All connections of one client over one socket, driven by whoever polls it: no thread of its own. At most one connection a server.
+/// All connections of one client, driven by whoever polls it: no thread of its own. At most one connection a server.
 /// </summary>
-internal sealed class ServerConnections(IDatagramSocket socket, TimeSpan silenceMax, MessageReceived received, ConnectionEnded ended) : IDisposable
+internal sealed class ServerConnections(GameClientOptions options, MessageReceived received, ConnectionEnded ended) : IDisposable
 {
     // A server that lives answers within a round trip; the request is repeated four times a second.
     private static readonly TimeSpan ConnectMax = TimeSpan.FromSeconds(5);
@@ -19,55 +20,55 @@ internal sealed class ServerConnections(IDatagramSocket socket, TimeSpan silence
     // Whoever floods the client's port holds up its frame for a millisecond, no longer.
     private const int DatagramsPerPollMax = 1024;
 
+    // A handshake's cookie is bound to the source port, so a slow handshake needs the port for longer.
+    private static readonly TimeSpan SilentHandshakeMax = TimeSpan.FromSeconds(2.5);
+
+    private readonly IDatagramSocket? _socket = options.Transport == GameTransport.Native ? options.OpenSocket() : null;
     private readonly List<ServerConnection> _open = [];
     private readonly byte[] _received = new byte[TransportLimits.DatagramBytesMax + 1];
-    private readonly byte[] _routed = new byte[TransportLimits.DatagramBytesMax];
     private uint _lastNumber;
+    private TimeSpan _reboundAt;
+
+    // That of the last way that led to a server. A new connection starts with it.
+    private AddressFamily _family = AddressFamily.InterNetwork;
 
     public IReadOnlyList<ServerConnection> Open => _open;
 
-    public long PacketsSent { get; private set; }
-
-    public long PacketsReceived { get; private set; }
-
-    public long BytesSent { get; private set; }
-
-    public long BytesReceived { get; private set; }
-
-    /// <summary>Where a datagram is made before <see cref="Send"/>.</summary>
-    public byte[] Buffer { get; } = new byte[TransportLimits.DatagramBytesMax];
-
-    /// <summary>The time of the last call, in microseconds.</summary>
-    public long Now { get; private set; }
+    public TrafficCount Traffic { get; } = new();
 
     /// <summary>Reads what has arrived and tells the owner, on this thread.</summary>
     public void Receive(TimeSpan now)
     {
-        Now = Micros(now);
-        for (var i = 0; i < DatagramsPerPollMax && socket.Receive(_received) is > 0 and var length; i++)
+        for (var i = _open.Count - 1; i >= 0; i = Math.Min(i, _open.Count) - 1)
         {
-            PacketsReceived++;
-            BytesReceived += length;
+            _open[i].Poll(now);
+            Deliver(_open[i]);
+        }
+
+        for (var i = 0; i < DatagramsPerPollMax && _socket?.Receive(_received) is > 0 and var length; i++)
+        {
+            Traffic.Received(length);
             if (Find(_received.AsSpan(0, length)) is { } connection)
-                Receive(connection, _received.AsSpan(0, length));
+            {
+                connection.Receive(_received.AsSpan(0, length), now);
+                Deliver(connection);
+            }
         }
     }
 
     /// <summary>Sends what is queued, repeats what was not answered and finds out who is gone.</summary>
     public void Update(TimeSpan now)
     {
-        Now = Micros(now);
-        for (var i = _open.Count - 1; i >= 0; i--)
-        {
-            // The owner may have closed several when it heard of one.
-            if (i >= _open.Count)
-                continue;
+        RebindIfSilent(now);
 
+        // The owner may close several when it hears of one.
+        for (var i = _open.Count - 1; i >= 0; i = Math.Min(i, _open.Count) - 1)
+        {
             var connection = _open[i];
-            if (now - connection.SignOfLifeAt > (connection.Connected ? silenceMax : ConnectMax))
+            if (now - connection.SignOfLifeAt > (connection.Connected ? options.ConnectionSilenceMax : ConnectMax))
                 End(connection, byServer: false, DenyReason.None);
             else
-                connection.Update(Now);
+                connection.Update(now);
         }
     }
 
@@ -75,7 +76,7 @@ internal sealed class ServerConnections(IDatagramSocket socket, TimeSpan silence
     {
         foreach (var connection in _open)
         {
-            if (connection.Server == place.Server && connection.Place.Endpoint.Equals(place.Endpoint))
+            if (connection.Server == place.Server && connection.Place.Address == place.Address)
                 return connection;
         }
 
@@ -86,10 +87,12 @@ internal sealed class ServerConnections(IDatagramSocket socket, TimeSpan silence
     public ServerConnection Connect(ServerPlace place, ConnectReason reason, byte[] ticket, in TicketSecret secret, TimeSpan now)
     {
         if (Find(place) is not null)
-            throw new InvalidOperationException($"A connection to {place.Server} at {place.Endpoint} already exists.");
+            throw new InvalidOperationException($"A connection to {place.Server} at {place.Address} already exists.");
 
-        var handshake = new ClientHandshake(reason, ticket, secret, ++_lastNumber, Guid.NewGuid());
-        var connection = new ServerConnection(this, place, reason, handshake, now);
+        place = place with { Ways = [.. place.Ways.OrderBy(way => way.Route is null).ThenBy(way => way.AddressFamily != _family)] };
+        ServerConnection connection = _socket is null
+            ? new LiteNetConnection(place, reason, now, new TicketLayer(reason, ticket, secret, Guid.NewGuid()), Traffic)
+            : new NativeConnection(place, reason, now, new ClientHandshake(reason, ticket, secret, ++_lastNumber, Guid.NewGuid()), _socket, Traffic);
         _open.Add(connection);
         return connection;
     }
@@ -97,27 +100,11 @@ internal sealed class ServerConnections(IDatagramSocket socket, TimeSpan silence
     /// <summary>Closes without telling the owner; the server is told if the connection stands.</summary>
     public void Close(ServerConnection connection)
     {
-        if (_open.Remove(connection))
-            connection.SayClosed(Now);
-    }
-
-    /// <summary>Sends what was made in the <see cref="Buffer"/>.</summary>
-    public void Send(int length, ServerWay way)
-    {
-        if (length == 0)
+        if (!_open.Remove(connection))
             return;
 
-        ReadOnlySpan<byte> datagram = Buffer.AsSpan(0, length);
-        if (way.Route.Length > 0)
-        {
-            way.Route.CopyTo(_routed, 0);
-            datagram.CopyTo(_routed.AsSpan(way.Route.Length));
-            datagram = _routed.AsSpan(0, way.Route.Length + length);
-        }
-
-        socket.Send(datagram, way.Address);
-        PacketsSent++;
-        BytesSent += datagram.Length;
+        connection.SayClosed();
+        connection.Dispose();
     }
 
     /// <summary>Closes everything, tells the servers, and gives up the socket.</summary>
@@ -125,13 +112,29 @@ internal sealed class ServerConnections(IDatagramSocket socket, TimeSpan silence
     {
         while (_open is [.., var last])
             Close(last);
-        socket.Dispose();
+        _socket?.Dispose();
     }
 
-    private static long Micros(TimeSpan time) => time.Ticks / TimeSpan.TicksPerMicrosecond;
+    // A load balancer pins a UDP flow to one relay, even a dead one, and a new source port is a new flow. The port is shared, so it stays while any server
+    // is heard.
+    private void RebindIfSilent(TimeSpan now)
+    {
+        var (lastAt, patience) = (_reboundAt, SilentHandshakeMax);
+        foreach (var connection in _open)
+        {
+            lastAt = connection.SignOfLifeAt > lastAt ? connection.SignOfLifeAt : lastAt;
+            patience = connection.Connected ? ServerConnection.SilentWayMax : patience;
+        }
+
+        if (_open.Count == 0 || now - lastAt <= patience)
+            return;
+
+        _reboundAt = now;
+        _socket?.Rebind();
+    }
 
     // Each datagram from a server names the connection by the client's number, right after its kind.
-    private ServerConnection? Find(ReadOnlySpan<byte> datagram)
+    private NativeConnection? Find(ReadOnlySpan<byte> datagram)
     {
         if (datagram.Length < 5)
             return null;
@@ -139,36 +142,30 @@ internal sealed class ServerConnections(IDatagramSocket socket, TimeSpan silence
         var number = BitConverter.ToUInt32(datagram[1..]);
         foreach (var connection in _open)
         {
-            if (connection.Handshake.Number == number)
-                return connection;
+            if (connection is NativeConnection native && native.Number == number)
+                return native;
         }
 
         return null;
     }
 
-    private void Receive(ServerConnection connection, ReadOnlySpan<byte> datagram)
+    private void Deliver(ServerConnection connection)
     {
-        connection.Handshake.Read(datagram, Now);
-        if (connection.Handshake.Refused is { } refused)
+        // The owner may close the connection while it reads.
+        while (_open.Contains(connection) && connection.TryTake(out var message))
         {
-            End(connection, byServer: true, refused);
-            return;
+            _family = connection.Way.AddressFamily;
+            received(connection, message);
         }
 
-        if (connection.Handshake.Connection is not { } end || end.Receive(datagram, default, Now) != DatagramFate.Taken)
-            return;
-
-        // The owner may close the connection while it reads.
-        while (_open.Contains(connection) && end.TryTake(out var message, out _))
-            received(connection, message);
-        if (end.Ended is { } reason && _open.Contains(connection))
+        if (connection.Ended is { } reason && _open.Contains(connection))
             End(connection, byServer: true, reason);
     }
 
     private void End(ServerConnection connection, bool byServer, DenyReason reason)
     {
         _open.Remove(connection);
-        connection.Handshake.Connection?.Dispose();
+        connection.Dispose();
         ended(connection, byServer, reason);
     }
 }

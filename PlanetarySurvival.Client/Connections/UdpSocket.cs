@@ -20,8 +20,8 @@ public sealed class UdpSocket : IDatagramSocket
         ref var socket = ref to.Family == AddressFamily.InterNetworkV6 ? ref _ipv6 : ref _ipv4;
         try
         {
-            socket ??= Open(to.Family);
-            socket.SendTo(datagram, SocketFlags.None, to);
+            socket ??= TryOpen(to.Family);
+            socket?.SendTo(datagram, SocketFlags.None, to);
         }
         catch (SocketException exception)
         {
@@ -39,11 +39,34 @@ public sealed class UdpSocket : IDatagramSocket
     }
 
     /// <inheritdoc/>
+    public void Rebind()
+    {
+        Close(ref _ipv4);
+        Close(ref _ipv6);
+    }
+
+    /// <inheritdoc/>
     public void Dispose()
     {
         _isDisposed = true;
-        Close(ref _ipv4);
-        Close(ref _ipv6);
+        Rebind();
+    }
+
+    /// <summary>Opens a non-blocking socket on a free port. Null if the system has no such address family or no socket to spare.</summary>
+    internal static Socket? TryOpen(AddressFamily family)
+    {
+        Socket? socket = null;
+        try
+        {
+            socket = new Socket(family, SocketType.Dgram, ProtocolType.Udp) { Blocking = false, ReceiveBufferSize = BufferBytes };
+            socket.Bind(new IPEndPoint(family == AddressFamily.InterNetworkV6 ? IPAddress.IPv6Any : IPAddress.Any, 0));
+        }
+        catch (SocketException)
+        {
+            Close(ref socket);
+        }
+
+        return socket;
     }
 
     private static int Receive(ref Socket? socket, Span<byte> buffer)
@@ -62,13 +85,6 @@ public sealed class UdpSocket : IDatagramSocket
         }
 
         return 0;
-    }
-
-    private static Socket Open(AddressFamily family)
-    {
-        var socket = new Socket(family, SocketType.Dgram, ProtocolType.Udp) { Blocking = false, ReceiveBufferSize = BufferBytes };
-        socket.Bind(new IPEndPoint(family == AddressFamily.InterNetworkV6 ? IPAddress.IPv6Any : IPAddress.Any, 0));
-        return socket;
     }
 
     private static void Close(ref Socket? socket)

@@ -43,11 +43,11 @@ internal sealed class NetworkMeter
 
         if (_judged > 0)
             _lossIn += ((double)_missing / _judged - _lossIn) * Weight;
-        var (received, sent) = (connections.BytesReceived - _bytes.In, connections.BytesSent - _bytes.Out);
+        var (received, sent) = (connections.Traffic.BytesReceived - _bytes.In, connections.Traffic.BytesSent - _bytes.Out);
         Quality = new NetworkQuality(
             primary?.RoundTrip ?? TimeSpan.Zero, Ticks(playback.Jitter), _lossIn, primary?.LossOut ?? 0, received / passed.TotalSeconds,
             sent / passed.TotalSeconds, Ticks(playback.Delay));
-        (_lookedAt, _bytes, _missing, _judged) = (now, (connections.BytesReceived, connections.BytesSent), 0, 0);
+        (_lookedAt, _bytes, _missing, _judged) = (now, (connections.Traffic.BytesReceived, connections.Traffic.BytesSent), 0, 0);
     }
 
     private static TimeSpan Ticks(double ticks) => TimeSpan.FromSeconds(ticks / ProtocolLimits.TickRate);

@@ -1,4 +1,3 @@
-using System.Net;
 using System.Text;
 using PlanetarySurvival.Client.Connections;
 using PlanetarySurvival.Contracts.Players;
@@ -32,9 +31,9 @@ internal sealed class Session : IDisposable
     public Session(PlayerLogin login, GameClientOptions options, ClientStatistics statistics, MessageReceived received)
     {
         (_options, _statistics) = (options, statistics);
-        _connections = new ServerConnections(options.OpenSocket(), options.ConnectionSilenceMax, received, OnEnded);
+        _connections = new ServerConnections(options, received, OnEnded);
         _search = new TicketSearch(login, options);
-        _offers = new StandbyOffers(options.StandbysMax);
+        _offers = new StandbyOffers(options);
         _departures = new Departures(statistics, options.SilenceMax);
     }
 
@@ -270,7 +269,7 @@ internal sealed class Session : IDisposable
         }
         else if (_candidate is null && _search.Poll(_now) is { } found)
         {
-            Enter(found.Ticket, found.Endpoint!);
+            Enter(found.Ticket, found.Place!, found.Relay);
         }
         else if (_search.Problem.Reason != ProblemReason.None)
         {
@@ -278,7 +277,7 @@ internal sealed class Session : IDisposable
         }
     }
 
-    private void Enter(GameTicket ticket, IPEndPoint endpoint)
+    private void Enter(GameTicket ticket, ServerPlace place, RelayEntrance? relay)
     {
         if (!Player.IsNone && Player != ticket.Player)
         {
@@ -291,11 +290,7 @@ internal sealed class Session : IDisposable
         // A new login: connections of the old one stand by for nothing, and servers would end them as replaced.
         if (_login != ticket.Session)
             GiveUpAll();
-        _login = ticket.Session;
-        _relay = ticket.Relay is { } relay ? new RelayEntrance(endpoint, relay.Pass) : null;
-        var place = _relay is null
-            ? new ServerPlace(ticket.Server, endpoint)
-            : new ServerPlace(ticket.Server, _relay, HostAddress.Literal(ticket.Host, ticket.Port));
+        (_login, _relay) = (ticket.Session, relay);
         if (_connections.Find(place) is { } former)
             GiveUp(former);
 

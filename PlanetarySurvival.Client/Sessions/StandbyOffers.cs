@@ -5,7 +5,7 @@ using PlanetarySurvival.Contracts.Protocol;
 namespace PlanetarySurvival.Client.Sessions;
 
 /// <summary>Invitations to connect to further servers beforehand, until their hosts' addresses are known.</summary>
-internal sealed class StandbyOffers(int offersMax) : IDisposable
+internal sealed class StandbyOffers(GameClientOptions options) : IDisposable
 {
     private readonly List<Pending> _pending = [];
     private readonly CancellationTokenSource _disposed = new();
@@ -15,7 +15,7 @@ internal sealed class StandbyOffers(int offersMax) : IDisposable
     /// <param name="relay">Through whom the player reaches all servers; null if it goes to them directly.</param>
     public void Add(in StandbyOffer offer, RelayEntrance? relay)
     {
-        if (_pending.Count >= offersMax)
+        if (_pending.Count >= options.StandbysMax)
             return;
 
         _pending.Add(new Pending(offer, FindAsync(offer.Server, offer.Host, offer.Port, relay)));
@@ -54,9 +54,10 @@ internal sealed class StandbyOffers(int offersMax) : IDisposable
     private async Task<ServerPlace?> FindAsync(string server, string host, ushort port, RelayEntrance? relay)
     {
         if (relay is not null)
-            return new ServerPlace(server, relay, HostAddress.Literal(host, port));
+            return ServerPlace.Relayed(server, host, port, relay, options.Transport);
 
-        return await HostAddress.ResolveAsync(host, port, _disposed.Token).ConfigureAwait(false) is { } endpoint ? new ServerPlace(server, endpoint) : null;
+        var addresses = await HostAddress.ResolveAsync(host, options, _disposed.Token).ConfigureAwait(false);
+        return addresses.Length > 0 ? ServerPlace.Direct(server, host, port, addresses) : null;
     }
 
     private sealed record Pending(StandbyOffer Offer, Task<ServerPlace?> Place);

@@ -1,4 +1,3 @@
-using System.Net;
 using PlanetarySurvival.Client.Connections;
 
 namespace PlanetarySurvival.Client.Sessions;
@@ -16,8 +15,8 @@ internal sealed class TicketSearch(PlayerLogin login, GameClientOptions options)
     private TimeSpan _nextAt;
     private int _tries;
 
-    /// <summary>A ticket and where to show it: at the server's address or that of the relay before it.</summary>
-    public sealed record Found(GameTicket Ticket, IPEndPoint? Endpoint);
+    /// <summary>A ticket, where to present it (null if the host has no address), and the relay that it names.</summary>
+    public sealed record Found(GameTicket Ticket, ServerPlace? Place, RelayEntrance? Relay);
 
     public bool Active { get; private set; }
 
@@ -75,7 +74,7 @@ internal sealed class TicketSearch(PlayerLogin login, GameClientOptions options)
         _request = null;
         if (request.IsCompletedSuccessfully)
             _wanted = _wanted with { Resume = request.Result.Ticket.Session };
-        if (request.IsCompletedSuccessfully && request.Result.Endpoint is not null)
+        if (request.IsCompletedSuccessfully && request.Result.Place is not null)
             return request.Result;
 
         Fail(request, now);
@@ -101,8 +100,18 @@ internal sealed class TicketSearch(PlayerLogin login, GameClientOptions options)
         var warmUp = WarmUp.Done;
         var ticket = await login.RequestTicketAsync(wanted, cancellation).ConfigureAwait(false);
         await warmUp.ConfigureAwait(false);
-        return new Found(ticket, await HostAddress
-            .ResolveAsync(ticket.Relay?.Host ?? ticket.Host, ticket.Relay?.Port ?? ticket.Port, cancellation).ConfigureAwait(false));
+        var port = options.Transport == GameTransport.LiteNetLib ? ticket.LiteNetLibPort : ticket.Port;
+        if (port == 0)
+            throw new GatewayException(GatewayFailure.Refused, "The mesh does not offer the LiteNetLib transport: Endpoints:LiteNetLibOffset is not set.");
+
+        var addresses = await HostAddress.ResolveAsync(ticket.Relay?.Host ?? ticket.Host, options, cancellation).ConfigureAwait(false);
+        if (addresses.Length == 0)
+            return new Found(ticket, null, null);
+        if (ticket.Relay is not { } relay)
+            return new Found(ticket, ServerPlace.Direct(ticket.Server, ticket.Host, port, addresses), null);
+
+        var entrance = new RelayEntrance(relay.Host, relay.Port, addresses, relay.Pass);
+        return new Found(ticket, ServerPlace.Relayed(ticket.Server, ticket.Host, port, entrance, options.Transport), entrance);
     }
 
     private void Fail(Task<Found> request, TimeSpan now)

@@ -46,20 +46,8 @@ public sealed class ClientHandshake(ConnectReason reason, byte[] ticket, TicketS
             (_cookie, _writtenAt) = (challenge.Cookie, now - TransportLimits.RequestMicros);
         else if (ConnectRefused.TryRead(datagram, out var refused) && (refused.Connection, refused.Nonce) == (connection, nonce))
             Refused = refused.Reason;
-        else if (ConnectAccepted.TryRead(datagram, out var accepted) && accepted.Connection == connection)
-            Accept(datagram, accepted, now);
-    }
-
-    private void Accept(ReadOnlySpan<byte> datagram, in ConnectAccepted accepted, long now)
-    {
-        var keys = ConnectionKeys.Derive(secret, nonce, accepted.ServerNonce, accepted.Incarnation);
-        if (keys.Prove(datagram) == accepted.Proof)
-        {
+        else if (ConnectAccepted.TryRead(datagram, out var accepted) && accepted.Connection == connection &&
+            ConnectionKeys.Accept(datagram, accepted, secret, nonce) is { } keys)
             Connection = new SealedConnection(keys, accepted.ServerConnection, now);
-            return;
-        }
-
-        keys.ClientToServer.Dispose();
-        keys.ServerToClient.Dispose();
     }
 }

@@ -34,6 +34,18 @@ public readonly record struct ConnectionKeys(SealKey ClientToServer, SealKey Ser
         return new Guid(tag);
     }
 
+    /// <summary>Derives the client's keys from the server's acceptance. Returns null if its proof is wrong.</summary>
+    internal static ConnectionKeys? Accept(ReadOnlySpan<byte> datagram, in ConnectAccepted accepted, in TicketSecret secret, Guid clientNonce)
+    {
+        var keys = Derive(secret, clientNonce, accepted.ServerNonce, accepted.Incarnation);
+        if (keys.Prove(datagram) == accepted.Proof)
+            return keys;
+
+        keys.ClientToServer.Dispose();
+        keys.ServerToClient.Dispose();
+        return null;
+    }
+
     private static SealKey Derive(ReadOnlySpan<byte> material, ReadOnlySpan<byte> salt, ReadOnlySpan<byte> purpose)
     {
         Span<byte> key = stackalloc byte[SealKey.KeySize];

@@ -23,4 +23,10 @@ public enum DatagramKind : byte
 
     /// <summary>A <see cref="RelayLabel"/> followed by another datagram, between relays and game servers.</summary>
     Labelled = 7,
+
+    /// <summary>A LiteNetLib packet, encrypted by a <see cref="PacketCipher"/>.</summary>
+    LiteNetPacket = 8,
+
+    /// <summary>The same with an address-validation cookie, which the server sends to a new client address and the client returns from there.</summary>
+    LiteNetCookie = 9,
 }

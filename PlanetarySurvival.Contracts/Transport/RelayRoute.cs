@@ -22,6 +22,9 @@ public readonly record struct RelayRoute(ulong Server, RelayPass Pass)
     /// <summary>Returns the number that identifies a server: the first eight bytes of the SHA-256 of its name.</summary>
     public static ulong NumberOf(string server) => BinaryPrimitives.ReadUInt64LittleEndian(SHA256.HashData(Encoding.UTF8.GetBytes(server)));
 
+    /// <summary>Returns the number that identifies a server's LiteNetLib port: that of its name followed by <c>/litenetlib</c>.</summary>
+    public static ulong LiteNetNumberOf(string server) => NumberOf(server + "/litenetlib");
+
     /// <summary>Writes the header.</summary>
     public void Write(Span<byte> buffer)
     {

@@ -82,7 +82,7 @@ public sealed class SealedConnection : IDisposable
             TransportLimits.ReliableWindow, isServer ? TransportLimits.ClientMessageBytesMax : TransportLimits.ServerMessageBytesMax);
         _bulkIn = new PieceReceiver(isServer ? 0 : TransportLimits.BulkWindow, TransportLimits.ServerMessageBytesMax);
         _budget = new PathBudget(now);
-        (HeardAt, _sentAt, _newestAt, _bulkAt, _challengedAt) = (now, now, now, now, now - ChallengeMicros);
+        (HeardAt, AcknowledgedAt, _sentAt, _newestAt, _bulkAt, _challengedAt) = (now, now, now, now, now, now - ChallengeMicros);
     }
 
     /// <summary>Creates the server's end.</summary>
@@ -109,6 +109,9 @@ public sealed class SealedConnection : IDisposable
 
     /// <summary>The time at which the last authentic datagram was received, in microseconds.</summary>
     public long HeardAt { get; private set; }
+
+    /// <summary>The time at which the peer last acknowledged a new datagram, in microseconds.</summary>
+    public long AcknowledgedAt { get; private set; }
 
     /// <summary>Why the peer closed the connection; null if it has not.</summary>
     public DenyReason? Ended { get; private set; }
@@ -416,6 +419,7 @@ public sealed class SealedConnection : IDisposable
             return;
 
         var isNews = newest > _sent.NewestArrived;
+        AcknowledgedAt = isNews ? now : AcknowledgedAt;
         Acknowledge(newest);
         if (isNews && opened[6] < 255 && _sent.Age(newest, now) is >= 0 and var age)
             _budget.Measured(age - opened[6] * 1000L);

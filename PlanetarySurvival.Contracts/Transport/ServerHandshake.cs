@@ -68,7 +68,54 @@ public sealed class ServerHandshake : IDisposable
         if (!_budget.TryTake(from, now))
             return default;
 
-        var denied = Check(datagram, request, date, out var ticket);
+        if (Screen(datagram, request, date, isFull, answer, out var ticket) is { } settled)
+            return settled;
+
+        var (accepted, keys) = Admit(request, ticket, answer);
+        var connection = new SealedConnection(keys, request.Connection, from, Cookies, accepted.ServerNonce, now);
+        return new HandshakeOutcome(ConnectAccepted.Size, DenyReason.None, new(accepted.ServerConnection, ticket, request.Reason, connection))
+        {
+            Protocol = request.Version,
+        };
+    }
+
+    /// <summary>
+    /// Processes the request of a LiteNetLib client. There is no challenge, so the caller must validate the client's address before it sends more than the
+    /// response.
+    /// </summary>
+    /// <param name="datagram">The datagram as received.</param>
+    /// <param name="date">The wall-clock time, for ticket expiry.</param>
+    /// <param name="isFull">True to refuse new connections.</param>
+    /// <param name="answer">The buffer for the response.</param>
+    public HandshakeOutcome AnswerLiteNet(ReadOnlySpan<byte> datagram, DateTimeOffset date, bool isFull, Span<byte> answer)
+    {
+        if (!ConnectRequest.TryRead(datagram, out var request))
+            return default;
+        if (!Protocols.Contains(request.Version))
+            return Refuse(request, DenyReason.Version, answer);
+        if (Screen(datagram, request, date, isFull, answer, out var ticket) is { } settled)
+            return settled;
+
+        var (accepted, keys) = Admit(request, ticket, answer);
+        var cipher = new PacketCipher(keys.ServerToClient, keys.ClientToServer, request.Connection);
+        return new HandshakeOutcome(ConnectAccepted.Size, DenyReason.None, null)
+        {
+            Protocol = request.Version,
+            LiteNet = new LiteNetAdmission(accepted.ServerConnection, ticket, request.Reason, accepted.ServerNonce, cipher),
+        };
+    }
+
+    /// <inheritdoc/>
+    public void Dispose() => _seal.Dispose();
+
+    private static HandshakeOutcome Refuse(in ConnectRequest request, DenyReason reason, Span<byte> answer) =>
+        new(new ConnectRefused(request.Connection, request.Nonce, reason).Write(answer), reason, null) { Protocol = request.Version };
+
+    // Null if the request opens a new connection.
+    private HandshakeOutcome? Screen(
+        ReadOnlySpan<byte> datagram, in ConnectRequest request, DateTimeOffset date, bool isFull, Span<byte> answer, out Ticket ticket)
+    {
+        var denied = Check(datagram, request, date, out ticket);
         if (denied != DenyReason.None)
             return Refuse(request, denied, answer);
 
@@ -81,16 +128,8 @@ public sealed class ServerHandshake : IDisposable
                 : Refuse(request, DenyReason.TicketUsed, answer);
         }
 
-        return isFull || _used.Count >= TicketsRememberedMax
-            ? Refuse(request, DenyReason.Full, answer)
-            : Admit(request, ticket, from, now, answer);
+        return isFull || _used.Count >= TicketsRememberedMax ? Refuse(request, DenyReason.Full, answer) : null;
     }
-
-    /// <inheritdoc/>
-    public void Dispose() => _seal.Dispose();
-
-    private static HandshakeOutcome Refuse(in ConnectRequest request, DenyReason reason, Span<byte> answer) =>
-        new(new ConnectRefused(request.Connection, request.Nonce, reason).Write(answer), reason, null) { Protocol = request.Version };
 
     private DenyReason Check(ReadOnlySpan<byte> datagram, in ConnectRequest request, DateTimeOffset date, out Ticket ticket)
     {
@@ -106,7 +145,7 @@ public sealed class ServerHandshake : IDisposable
         return ticket.Server == _server ? DenyReason.None : DenyReason.TicketElsewhere;
     }
 
-    private HandshakeOutcome Admit(in ConnectRequest request, in Ticket ticket, in NetworkAddress from, long now, Span<byte> answer)
+    private (ConnectAccepted Answer, ConnectionKeys Keys) Admit(in ConnectRequest request, in Ticket ticket, Span<byte> answer)
     {
         var id = ++_lastConnection;
         var nonce = Nonce(id);
@@ -114,12 +153,11 @@ public sealed class ServerHandshake : IDisposable
         var accepted = new ConnectAccepted(request.Connection, id, nonce, _incarnation, default);
         accepted.Write(answer);
         accepted = accepted with { Proof = keys.Prove(answer) };
-        var length = accepted.Write(answer);
+        accepted.Write(answer);
 
         _used.Add(ticket.Nonce, new Use(request.Nonce, accepted));
         _expiring.Enqueue(ticket.Nonce, ticket.Expires);
-        var connection = new SealedConnection(keys, request.Connection, from, Cookies, nonce, now);
-        return new HandshakeOutcome(length, DenyReason.None, new HandshakeAdmission(id, ticket, request.Reason, connection)) { Protocol = request.Version };
+        return (accepted, keys);
     }
 
     // Random to everyone else, since the key is, and new each time, since the number is.
@@ -152,6 +190,9 @@ public readonly record struct HandshakeOutcome(int Length, DenyReason Refused, H
 {
     /// <summary>The protocol version of a client that was refused or newly accepted; otherwise 0.</summary>
     public ushort Protocol { get; init; }
+
+    /// <summary>The newly accepted LiteNetLib connection, if there is one.</summary>
+    public LiteNetAdmission? LiteNet { get; init; }
 }
 
 /// <summary>A newly accepted connection.</summary>
@@ -160,3 +201,11 @@ public readonly record struct HandshakeOutcome(int Length, DenyReason Refused, H
 /// <param name="Reason">Why the client connected.</param>
 /// <param name="Sealed">The server's end of the connection.</param>
 public sealed record HandshakeAdmission(uint Connection, Ticket Ticket, ConnectReason Reason, SealedConnection Sealed);
+
+/// <summary>A newly accepted LiteNetLib connection, whose address is not validated yet.</summary>
+/// <param name="Connection">The server's connection id, from the same sequence as those of native connections.</param>
+/// <param name="Ticket">The ticket that the client presented.</param>
+/// <param name="Reason">Why the client connected.</param>
+/// <param name="Nonce">The server's nonce, for the connection's address cookies.</param>
+/// <param name="Cipher">The server's end of the encryption.</param>
+public sealed record LiteNetAdmission(uint Connection, Ticket Ticket, ConnectReason Reason, Guid Nonce, PacketCipher Cipher);

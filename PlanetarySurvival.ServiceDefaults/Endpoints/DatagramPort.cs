@@ -126,7 +126,8 @@ public sealed class DatagramPort : IDisposable
     /// <inheritdoc/>
     public void Dispose() => _socket.Dispose();
 
-    private static IPAddress AddressOf(string host) => host switch
+    /// <summary>The address to bind for <see cref="EndpointOptions.Host"/>.</summary>
+    public static IPAddress AddressOf(string host) => host switch
     {
         "*" => Socket.OSSupportsIPv6 ? IPAddress.IPv6Any : IPAddress.Any,
         "localhost" => IPAddress.Loopback,

@@ -32,6 +32,13 @@ public sealed class EndpointOptions
     [Range(1, 65535)]
     public int Game { get; set; } = 7777;
 
+    /// <summary>
+    /// UDP: how far above its game port each game server listens for LiteNetLib clients. It must be the same on all game servers and gateways, because the
+    /// mesh map holds only the game port. By custom 3.
+    /// </summary>
+    [Range(1, 65534)]
+    public int? LiteNetLibOffset { get; set; }
+
     /// <summary>UDP: the relay for players who do not go to the game servers directly. By custom 7770.</summary>
     [Range(1, 65535)]
     public int? Edge { get; set; }

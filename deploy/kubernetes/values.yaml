@@ -14,6 +14,7 @@ config:
     HTTP_PORTS: "8080"
     Endpoints__Host: "*"
     Endpoints__Game: "7777"
+    Endpoints__LiteNetLibOffset: "3"
     Endpoints__Query: "7778"
     Endpoints__Gossip: "7946"
     Endpoints__Http: "8080"
@@ -29,6 +30,7 @@ config:
     Endpoints__Http: "8080"
     Endpoints__Https: "8443"
     Endpoints__Edge: "7777"
+    Endpoints__LiteNetLibOffset: "3"
     Endpoints__Telemetry: "8081"
   mesh_coordinator:
     OTEL_DOTNET_EXPERIMENTAL_OTLP_RETRY: "in_memory"

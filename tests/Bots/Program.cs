@@ -36,6 +36,7 @@ var behaviours = new Option<BehaviourMix>("--behaviours")
 };
 
 var relay = Number("--relay", 50, 0, 100, "Percentage of bots that connect through the gateway's UDP relay; the others connect to the game servers directly.");
+var liteNetLib = Number("--litenetlib", 0, 0, 100, "Percentage of bots that use the LiteNetLib transport instead of the native one.");
 var relog = Number("--relog", 0.0, 0, 86_400, "Mean seconds until a bot logs out, logs in again and checks its inventory; 0 disables this.");
 
 var network = new Option<NetworkConditions>("--network")
@@ -64,9 +65,15 @@ prefix.Validators.Add(result =>
 
 var command = new RootCommand("Runs many simulated players in one process. They walk, talk, dig, build and fight across region boundaries.")
 {
-    gateway, count, light, sprint, duration, report, prefix, seed, behaviours, relay, relog, network, loss, delay, jitter, reorder, duplicate, bandwidth,
-    blackout,
+    gateway, count, light, sprint, duration, report, prefix, seed, behaviours, relay, liteNetLib, relog, network, loss, delay, jitter, reorder, duplicate,
+    bandwidth, blackout,
 };
+command.Validators.Add(result =>
+{
+    Option[] simulated = [network, loss, delay, jitter, reorder, duplicate, bandwidth, blackout];
+    if (result.GetResult(liteNetLib)?.Tokens is [{ Value: not "0" }] && simulated.FirstOrDefault(option => result.GetResult(option)?.Tokens is [_]) is { } used)
+        result.AddError($"--litenetlib cannot be combined with {used.Name}: the simulated network does not apply to LiteNetLib's own sockets.");
+});
 command.SetAction((arguments, _) => Crowd.RunAsync(new CrowdOptions
 {
     Gateway = arguments.GetValue(gateway)!,
@@ -79,6 +86,7 @@ command.SetAction((arguments, _) => Crowd.RunAsync(new CrowdOptions
     Seed = arguments.GetValue(seed),
     Behaviours = arguments.GetValue(behaviours)!,
     RelayPercent = arguments.GetValue(relay),
+    LiteNetLibPercent = arguments.GetValue(liteNetLib),
     RelogEvery = TimeSpan.FromSeconds(arguments.GetValue(relog)),
     Network = Conditions(arguments),
 }));

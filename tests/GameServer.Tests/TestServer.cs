@@ -22,6 +22,7 @@ internal sealed class TestServer : IAsyncDisposable
 {
     public const string TicketSecret = "the tickets' secret of the tests";
     public const string MeshSecret = "the mesh's secret of the tests";
+    public const int LiteNetLibOffset = 1;
     private readonly WebApplication _app;
 
     private TestServer(WebApplication app, string name, Guid incarnation, Ports ports) =>
@@ -34,6 +35,8 @@ internal sealed class TestServer : IAsyncDisposable
     public Guid Incarnation { get; }
 
     public int GamePort => ports.Game;
+
+    public int LiteNetLibPort => ports.Game + LiteNetLibOffset;
 
     public int QueryPort => ports.Query;
 
@@ -64,7 +67,7 @@ internal sealed class TestServer : IAsyncDisposable
             $"--Mesh:Name={name}", $"--Mesh:Incarnation={id}", $"--Mesh:Secret={MeshSecret}", $"--Tickets:Secret={TicketSecret}",
             .. (coordinators ?? [$"https://127.0.0.1:{nowhere}"]).Select((address, i) => $"--Mesh:Coordinators:{i}={address}"),
             $"--Endpoints:Http={ports.Http}", $"--Endpoints:Grpc={ports.Grpc}", $"--Endpoints:Game={ports.Game}",
-            $"--Endpoints:Query={ports.Query}",
+            $"--Endpoints:Query={ports.Query}", $"--Endpoints:LiteNetLibOffset={LiteNetLibOffset}",
             $"--ConnectionStrings:world={database ?? $"Host=127.0.0.1;Port={nowhere};Username=nobody;Timeout=1"}",
             $"--ConnectionStrings:cache={cache ?? $"127.0.0.1:{nowhere}"},connectTimeout=100",
             .. settings ?? [],
@@ -121,7 +124,7 @@ internal sealed class TestServer : IAsyncDisposable
 
         public int Grpc { get; } = FreePorts.Next();
 
-        public int Game { get; } = FreePorts.Next();
+        public int Game { get; } = FreePorts.Next(LiteNetLibOffset);
 
         public int Query { get; } = FreePorts.Next();
     }

@@ -18,11 +18,11 @@ internal sealed class Walker : IAsyncDisposable
     private readonly Dictionary<uint, ActionResult> _answers = [];
     private volatile bool _stopping;
 
-    private Walker(MeshApplication mesh, GatewayClient gateway, PlayerLogin login, bool relay)
+    private Walker(MeshApplication mesh, GatewayClient gateway, PlayerLogin login, GameClientOptions options)
     {
         _mesh = mesh;
         _gateway = gateway;
-        Client = new GameClient(login, new GameClientOptions { UseRelay = relay });
+        Client = new GameClient(login, options);
         Client.ActionAnswered += answer => _answers[answer.Number] = answer;
         _thread = new Thread(Run) { IsBackground = true, Name = login.Name };
     }
@@ -32,13 +32,13 @@ internal sealed class Walker : IAsyncDisposable
     /// <summary>The next input; null stands still without making one.</summary>
     public volatile Func<GameClient, PlayerInput>? Behaviour;
 
-    public static async Task<Walker> EnterAsync(MeshApplication mesh, string name, bool relay = false)
+    public static async Task<Walker> EnterAsync(MeshApplication mesh, string name, bool relay = false, GameTransport transport = GameTransport.Native)
     {
         var gateway = new GatewayClient(mesh.Gateway.BaseAddress!);
         await gateway.CreateAccountAsync(name, Password);
         var login = new PlayerLogin(gateway, name, Password);
         await login.LogInAsync();
-        var walker = new Walker(mesh, gateway, login, relay);
+        var walker = new Walker(mesh, gateway, login, new GameClientOptions { UseRelay = relay, Transport = transport });
         walker.Client.Connect();
         walker._thread.Start();
         await walker.UntilAsync(client => client.State == ClientState.Playing, "plays");

@@ -30,7 +30,7 @@ public sealed partial class ChartTests : IDisposable
     }
 
     [Theory]
-    [InlineData("game-server-headless", "game-server", "7777/UDP 7778/TCP 7946/UDP 8080/TCP 8081/TCP 9090/TCP")]
+    [InlineData("game-server-headless", "game-server", "7777/UDP 7778/TCP 7780/UDP 7946/UDP 8080/TCP 8081/TCP 9090/TCP")]
     [InlineData("game-server-lb", "gateway", "7777/UDP")]
     [InlineData("mesh-coordinator", "mesh-coordinator", "8080/TCP 9090/TCP")]
     [InlineData("cockroachdb-public", "cockroachdb", "8080/TCP 26257/TCP")]

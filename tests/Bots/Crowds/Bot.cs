@@ -38,14 +38,14 @@ internal sealed class Bot : IDisposable
     private int _pauseTicks;
     private string? _failure;
 
-    public Bot(PlayerLogin login, Behaviour behaviour, int seed, Crew crew, bool relayed, TimeSpan relogEvery)
+    public Bot(PlayerLogin login, Behaviour behaviour, int seed, Crew crew, GameClientOptions options, TimeSpan relogEvery)
     {
         (_login, Behaviour, _crew) = (login, behaviour, crew);
         _behaviour = BehaviourMix.Begin(behaviour, seed);
         _tracked = new TrackedMotion((ulong)(uint)seed);
         Relogging = new Relogging(relogEvery, seed, Ledger);
         _eyes = new Eyes(crew.Measurements);
-        _options = crew.ClientOptions(seed, relayed);
+        _options = options;
         (Client, _watch) = Begin();
     }
 

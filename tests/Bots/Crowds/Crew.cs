@@ -30,11 +30,12 @@ internal sealed class Crew(NetworkConditions network, Action<string> say)
     public Action<string> Say { get; } = say;
 
     /// <summary>The options of one bot's client. Any thread may call it.</summary>
-    public GameClientOptions ClientOptions(int seed, bool relayed) => new()
+    public GameClientOptions ClientOptions(int seed, bool relayed, GameTransport transport) => new()
     {
         OpenSocket = () => Network.AreNone ? new UdpSocket() : new ConditionedSocket(new UdpSocket(), Network, seed, BegunAt),
         OpenGround = Ground.Of,
         UseRelay = relayed,
+        Transport = transport,
     };
 
     public Bot? Find(PlayerId player) => _byPlayer.GetValueOrDefault(player);

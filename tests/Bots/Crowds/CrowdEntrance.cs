@@ -39,17 +39,21 @@ internal sealed class CrowdEntrance(CrowdOptions options, Crew crew, LightCrowd 
                 return true;
             },
             cancellation);
-        var (seed, relayed) = (HashCode(options.Seed, number), GoesThroughRelay(number));
+
+        // The transport changes half as often as the relay does, so that all four combinations occur.
+        var seed = HashCode(options.Seed, number);
+        var transport = IsAmong(number / 2 + 1, options.LiteNetLibPercent) ? GameTransport.LiteNetLib : GameTransport.Native;
+        var client = crew.ClientOptions(seed, IsAmong(number, options.RelayPercent), transport);
         if (number <= options.Count)
-            Ready.Enqueue(new Bot(login, _behaviours[number - 1], seed, crew, relayed, options.RelogEvery));
+            Ready.Enqueue(new Bot(login, _behaviours[number - 1], seed, crew, client, options.RelogEvery));
         else
-            light.Ready.Enqueue(new LightBot(login, crew.ClientOptions(seed, relayed), OrbitOf(number - options.Count - 1), seed));
+            light.Ready.Enqueue(new LightBot(login, client, OrbitOf(number - options.Count - 1), seed));
     }
 
     private Orbit OrbitOf(int index) => options.Sprint ? Orbit.Sprint(index) : new Orbit(index, options.Light);
 
     // Spread evenly over the numbers, and so over those of one behaviour.
-    private bool GoesThroughRelay(int number) => number * options.RelayPercent / 100 > (number - 1) * options.RelayPercent / 100;
+    private static bool IsAmong(int number, int percent) => number * percent / 100 > (number - 1) * percent / 100;
 
     private async Task PatientlyAsync(Func<Task<bool>> request, CancellationToken cancellation)
     {

@@ -42,6 +42,9 @@ public sealed class CrowdOptions
     /// <summary>How many go through the gateway's relay; the others go to the game servers directly.</summary>
     public int RelayPercent { get; init; } = 50;
 
+    /// <summary>How many use the LiteNetLib transport, among those with and without the relay alike.</summary>
+    public int LiteNetLibPercent { get; init; }
+
     /// <summary>Mean time of play after which a bot logs out and straight back in; zero for never.</summary>
     public TimeSpan RelogEvery { get; init; }
 

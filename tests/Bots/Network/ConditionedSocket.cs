@@ -45,6 +45,9 @@ public sealed class ConditionedSocket(IDatagramSocket socket, NetworkConditions 
     }
 
     /// <inheritdoc/>
+    public void Rebind() => socket.Rebind();
+
+    /// <inheritdoc/>
     public void Dispose() => socket.Dispose();
 
     private void Add(DelayLine line, ReadOnlySpan<byte> datagram, SocketAddress? to)

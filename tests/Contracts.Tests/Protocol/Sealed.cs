@@ -51,6 +51,7 @@ internal static class Sealed
         ["ServerKey"] = Key("planetary-survival server to client v1"),
         ["FromClientOpen"] = Opened(FromClient, Key("planetary-survival client to server v1")),
         ["FromServerOpen"] = Opened(FromServer, Key("planetary-survival server to client v1")),
+        ["LiteNetCookie"] = Written(buffer => new PacketCipher(Keys().ClientToServer, Keys().ServerToClient, 9).Seal([0, 0xca, 0xfe], Bytes(0xc0), buffer)),
     };
 
     public static SealedConnection Client() => new(Keys(), 9, 0);

@@ -18,7 +18,7 @@ public sealed class CrashTests(ITestOutputHelper output)
 
         // Only here do bots log out and in: the benchmarks measure pauses, which a logout would hide.
         var turns = Soak.IsOn ? Turn.AtRandom(rounds: 4, seed) : Turn.Short(seed);
-        var run = await new FaultInjector(output.WriteLine).PlayAsync(turns, bots: 18, servers: 3, "--relog", "8");
+        var run = await new FaultInjector(output.WriteLine).PlayAsync(turns, bots: 18, servers: 3, "--relog", "8", "--litenetlib", "50");
 
         Assert.True(run.Promises.Print(output.WriteLine), "A promise was broken; the output has the counts.");
         Assert.True(run.Promises.Report.Relogs > 0, "No bot logged out.");

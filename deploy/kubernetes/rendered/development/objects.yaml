@@ -59,6 +59,7 @@ spec:
         - { port: 8080, protocol: TCP }
         - { port: 9090, protocol: TCP }
         - { port: 7777, protocol: UDP }
+        - { port: 7780, protocol: UDP }
       from:
         - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: planetary-survival } }
           podSelector: { matchLabels: { planetary-survival/role: gateway } }
@@ -196,6 +197,7 @@ spec:
         - { port: 8080, protocol: TCP }
         - { port: 9090, protocol: TCP }
         - { port: 7777, protocol: UDP }
+        - { port: 7780, protocol: UDP }
       to:
         - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: planetary-survival } }
           podSelector: { matchLabels: { planetary-survival/role: game-server } }
@@ -2091,6 +2093,7 @@ data:
   HTTP_PORTS: "8080"
   Endpoints__Host: "*"
   Endpoints__Game: "7777"
+  Endpoints__LiteNetLibOffset: "3"
   Endpoints__Query: "7778"
   Endpoints__Gossip: "7946"
   Endpoints__Http: "8080"
@@ -2117,6 +2120,7 @@ data:
   Endpoints__Http: "8080"
   Endpoints__Https: "8443"
   Endpoints__Edge: "7777"
+  Endpoints__LiteNetLibOffset: "3"
   Endpoints__Telemetry: "8081"
 kind: "ConfigMap"
 metadata:
@@ -2498,6 +2502,10 @@ spec:
       port: 7777
       protocol: "UDP"
       targetPort: 7777
+    - name: "litenetlib"
+      port: 7780
+      protocol: "UDP"
+      targetPort: 7780
     - name: "query"
       port: 7778
       protocol: "TCP"
@@ -2744,7 +2752,7 @@ spec:
   template:
     metadata:
       annotations:
-        planetary-survival/settings: "93bb55b8d4c9798890f49e2dfccff108a6d8ebf1be8f90beb55b47c8b6ab9474"
+        planetary-survival/settings: "719b07aded71c796c1ab0179d151ca643add2e510de1d2dc6ed3bf21fa379da6"
       labels:
         app.kubernetes.io/name: "planetary-survival"
         app.kubernetes.io/component: "gateway"
@@ -3289,7 +3297,7 @@ spec:
   template:
     metadata:
       annotations:
-        planetary-survival/settings: "142369c4cfe0026739fa8cc6d64b200541878a485f996e33040784555f9f9959"
+        planetary-survival/settings: "6f47304f4812bb2f9ffbb6efd614765b586289bff1cbccdb67f4e9a4be13f335"
       labels:
         app.kubernetes.io/name: "planetary-survival"
         app.kubernetes.io/component: "game-server"
@@ -3361,6 +3369,9 @@ spec:
           ports:
             - containerPort: 7777
               name: "game"
+              protocol: "UDP"
+            - containerPort: 7780
+              name: "litenetlib"
               protocol: "UDP"
             - containerPort: 7778
               name: "query"

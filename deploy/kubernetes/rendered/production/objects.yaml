@@ -59,6 +59,7 @@ spec:
         - { port: 8080, protocol: TCP }
         - { port: 9090, protocol: TCP }
         - { port: 7777, protocol: UDP }
+        - { port: 7780, protocol: UDP }
       from:
         - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: planetary-survival } }
           podSelector: { matchLabels: { planetary-survival/role: gateway } }
@@ -196,6 +197,7 @@ spec:
         - { port: 8080, protocol: TCP }
         - { port: 9090, protocol: TCP }
         - { port: 7777, protocol: UDP }
+        - { port: 7780, protocol: UDP }
       to:
         - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: planetary-survival } }
           podSelector: { matchLabels: { planetary-survival/role: game-server } }
@@ -2046,6 +2048,7 @@ data:
   HTTP_PORTS: "8080"
   Endpoints__Host: "*"
   Endpoints__Game: "7777"
+  Endpoints__LiteNetLibOffset: "3"
   Endpoints__Query: "7778"
   Endpoints__Gossip: "7946"
   Endpoints__Http: "8080"
@@ -2072,6 +2075,7 @@ data:
   Endpoints__Http: "8080"
   Endpoints__Https: "8443"
   Endpoints__Edge: "7777"
+  Endpoints__LiteNetLibOffset: "3"
   Endpoints__Telemetry: "8081"
 kind: "ConfigMap"
 metadata:
@@ -2477,6 +2481,10 @@ spec:
       port: 7777
       protocol: "UDP"
       targetPort: 7777
+    - name: "litenetlib"
+      port: 7780
+      protocol: "UDP"
+      targetPort: 7780
     - name: "query"
       port: 7778
       protocol: "TCP"
@@ -2723,7 +2731,7 @@ spec:
   template:
     metadata:
       annotations:
-        planetary-survival/settings: "e13c0c4fba871718fe5fe87e189751e48c39f6c2b6466676e11f295c80199ee5"
+        planetary-survival/settings: "2d4310b2b9f23974df9b3227656eb256fa855462f52626870c0e76439072d67f"
       labels:
         app.kubernetes.io/name: "planetary-survival"
         app.kubernetes.io/component: "gateway"
@@ -3222,7 +3230,7 @@ spec:
   template:
     metadata:
       annotations:
-        planetary-survival/settings: "115d646726025ff8355f3baea71408a669cf9cff5c1b8baf7b5a5857cf69c372"
+        planetary-survival/settings: "1af8b0eaa261a5d846432e6e24aa7fdda3e830acd37d9382eb05764504303b10"
       labels:
         app.kubernetes.io/name: "planetary-survival"
         app.kubernetes.io/component: "game-server"
@@ -3294,6 +3302,9 @@ spec:
           ports:
             - containerPort: 7777
               name: "game"
+              protocol: "UDP"
+            - containerPort: 7780
+              name: "litenetlib"
               protocol: "UDP"
             - containerPort: 7778
               name: "query"

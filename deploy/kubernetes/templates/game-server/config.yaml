@@ -7,6 +7,7 @@ data:
   HTTP_PORTS: "{{ .Values.config.game_server.HTTP_PORTS }}"
   Endpoints__Host: "{{ .Values.config.game_server.Endpoints__Host }}"
   Endpoints__Game: "{{ .Values.config.game_server.Endpoints__Game }}"
+  Endpoints__LiteNetLibOffset: "{{ .Values.config.game_server.Endpoints__LiteNetLibOffset }}"
   Endpoints__Query: "{{ .Values.config.game_server.Endpoints__Query }}"
   Endpoints__Gossip: "{{ .Values.config.game_server.Endpoints__Gossip }}"
   Endpoints__Http: "{{ .Values.config.game_server.Endpoints__Http }}"

@@ -15,6 +15,10 @@ spec:
       port: 7777
       protocol: "UDP"
       targetPort: 7777
+    - name: "litenetlib"
+      port: 7780
+      protocol: "UDP"
+      targetPort: 7780
     - name: "query"
       port: 7778
       protocol: "TCP"

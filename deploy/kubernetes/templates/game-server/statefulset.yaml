@@ -93,6 +93,9 @@ spec:
             - containerPort: 7777
               name: "game"
               protocol: "UDP"
+            - containerPort: 7780
+              name: "litenetlib"
+              protocol: "UDP"
             - containerPort: 7778
               name: "query"
               protocol: "TCP"

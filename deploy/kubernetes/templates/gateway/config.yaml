@@ -9,6 +9,7 @@ data:
   Endpoints__Http: "{{ .Values.config.gateway.Endpoints__Http }}"
   Endpoints__Https: "{{ .Values.config.gateway.Endpoints__Https }}"
   Endpoints__Edge: "{{ .Values.config.gateway.Endpoints__Edge }}"
+  Endpoints__LiteNetLibOffset: "{{ .Values.config.gateway.Endpoints__LiteNetLibOffset }}"
   Endpoints__Telemetry: "{{ .Values.config.gateway.Endpoints__Telemetry }}"
 kind: "ConfigMap"
 metadata:

@@ -7,7 +7,7 @@ flows:
   - { from: [anybody], to: [game-server], tcp: [7778], udp: [7778] }
 
   # The mesh.
-  - { from: [gateway], to: [game-server], tcp: [8080, 9090], udp: [7777] }
+  - { from: [gateway], to: [game-server], tcp: [8080, 9090], udp: [7777, 7780] }
   - { from: [gateway], to: [mesh-coordinator], tcp: [8080, 9090] }
   - { from: [game-server], to: [game-server, mesh-coordinator], tcp: [9090], udp: [7946] }
   - { from: [mesh-coordinator], to: [mesh-coordinator], tcp: [7946, 9090], udp: [7946] }

@@ -10,7 +10,7 @@ namespace PlanetarySurvival.GameServer.Connections;
 /// The clients' UDP port. Datagrams that a relay passed on have its label before them; it is taken off here, and put before whatever goes back that way.
 /// One thread receives and answers handshakes, another sends the rest.
 /// </summary>
-internal sealed class ClientSocket : IDisposable
+internal sealed class NativeSocket : IDisposable
 {
     private readonly DatagramPort _port;
     private readonly RelaySeal _relays;
@@ -20,24 +20,14 @@ internal sealed class ClientSocket : IDisposable
     private int _labelLength;
 
     /// <summary>For an address of this machine, localhost, or * for all.</summary>
-    public ClientSocket(string host, string ticketSecret, ServerMetrics metrics)
+    public NativeSocket(string host, RelaySeal relays, ServerMetrics metrics)
     {
-        (_relays, _metrics) = (new RelaySeal(ticketSecret), metrics);
+        (_relays, _metrics) = (relays, metrics);
         _port = new DatagramPort(host, error => metrics.PacketDropped(error == SocketError.MessageSize ? DropReason.TooLarge : DropReason.SocketError));
         _from = _port.NewAddress();
     }
 
-    /// <summary>UDP payload bytes that were received.</summary>
-    public long BytesReceived => _port.BytesReceived;
-
-    /// <summary>UDP payload bytes that were sent.</summary>
-    public long BytesSent => _port.BytesSent;
-
-    /// <summary>Datagrams that were received.</summary>
-    public long DatagramsReceived => _port.DatagramsReceived;
-
-    /// <summary>Datagrams that were sent.</summary>
-    public long DatagramsSent => _port.DatagramsSent;
+    public Traffic Traffic => new(_port.BytesReceived, _port.BytesSent, _port.DatagramsReceived, _port.DatagramsSent);
 
     /// <summary>Whether the next receive would wait.</summary>
     public bool IsDrained => _port.IsDrained;

@@ -1,0 +1,62 @@
+using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Contracts.Transport;
+using PlanetarySurvival.Simulation.State;
+
+namespace PlanetarySurvival.GameServer.Connections;
+
+/// <summary>A connection on the native transport.</summary>
+/// <param name="id">The server's connection id.</param>
+/// <param name="end">The server's end.</param>
+/// <param name="socket">The game port.</param>
+/// <param name="datagram">The send thread's buffer, shared by all connections.</param>
+internal sealed class NativeConnection(int id, SealedConnection end, NativeSocket socket, byte[] datagram) : ClientConnection(id)
+{
+    private NetworkAddress _address = end.Address;
+    private ClientRoute _route = socket.RouteTo(end.Address);
+
+    /// <summary>Use it under the lock.</summary>
+    public SealedConnection End => end;
+
+    public override int PortOffset => 0;
+
+    public override ClientPath Path => new(end.RoundTripMicros / 1000f, end.LossShare, end.BytesPerSecond, end.BulkBytesWaiting);
+
+    public override bool TrySend(ReadOnlySpan<byte> message, Delivery delivery, long now)
+    {
+        if (delivery != Delivery.Unreliable)
+            return end.IsClosing || end.TrySend(message, delivery);
+
+        Send(end.Write(message, datagram, now));
+        return true;
+    }
+
+    public override void Close(DenyReason reason, long now) => end.Close(reason, now);
+
+    public override bool Update(long now)
+    {
+        if (end.Ended is not null || end.HasLingered(now) || now - end.HeardAt > ConnectionLimits.SilenceMicrosMax)
+            return false;
+
+        while (end.WriteDue(datagram, now) is > 0 and var length)
+            Send(length);
+        if (end.WriteChallenge(datagram, now, out var to) is > 0 and var challenge)
+            socket.Send(datagram.AsSpan(0, challenge), socket.RouteTo(to));
+        return true;
+    }
+
+    public override void Dispose()
+    {
+        base.Dispose();
+        end.Dispose();
+    }
+
+    private void Send(int length)
+    {
+        if (length == 0)
+            return;
+
+        if (_address != end.Address)
+            (_address, _route) = (end.Address, socket.RouteTo(end.Address));
+        socket.Send(datagram.AsSpan(0, length), _route);
+    }
+}

@@ -1,0 +1,137 @@
+using System.Net;
+using System.Net.Sockets;
+using LiteNetLib;
+using LiteNetLib.Layers;
+using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Contracts.Transport;
+
+namespace PlanetarySurvival.Client.Connections;
+
+/// <summary>A connection on the LiteNetLib transport: a <see cref="NetManager"/> in manual mode, which has a socket of its own and no thread.</summary>
+internal sealed class LiteNetConnection : ServerConnection
+{
+    private readonly TicketLayer _ticket;
+    private readonly TrafficCount _traffic;
+    private readonly Manager _manager;
+
+    // Not handled inside LiteNetLib's callback, which would catch and log the game's exceptions.
+    private readonly Queue<NetPacketReader> _received = [];
+    private readonly NetPeer? _peer;
+    private NetPacketReader? _taken;
+    private DenyReason? _ended;
+    private bool _connected;
+    private TimeSpan _signOfLifeAt;
+    private TimeSpan _polledAt;
+    private TimeSpan _updatedAt;
+
+    public LiteNetConnection(ServerPlace place, ConnectReason reason, TimeSpan now, TicketLayer ticket, TrafficCount traffic)
+        : base(place, reason, now)
+    {
+        (_ticket, _traffic, _signOfLifeAt, _updatedAt) = (ticket, traffic, now, now);
+        var listener = new EventBasedNetListener();
+        listener.PeerConnectedEvent += _ => _connected = true;
+        listener.NetworkReceiveEvent += (_, reader, _, _) => _received.Enqueue(reader);
+        listener.PeerDisconnectedEvent += (_, info) => _ended = info.AdditionalData.TryGetByte(out var deny) ? (DenyReason)deny : DenyReason.None;
+        _manager = new Manager(listener, new Layer(this))
+        {
+            ChannelsCount = TicketLayer.Channels,
+            MtuOverride = TransportLimits.DatagramBytesMax - TicketLayer.Overhead,
+            IPv6Enabled = place.Ways.Any(way => way.AddressFamily == AddressFamily.InterNetworkV6),
+            PingInterval = TransportLimits.KeepAliveMicros / 1000,
+
+            // The first attempts carry the ticket, so this delay is part of every connect. The SDK has time-outs of its own.
+            ReconnectDelay = 50,
+            MaxConnectAttempts = int.MaxValue,
+            DisconnectTimeout = int.MaxValue,
+        };
+        if (_manager.StartInManualMode(0))
+            _peer = _manager.Connect(Way, key: "");
+        else
+            _ended = DenyReason.None;
+    }
+
+    public override bool Connected => _connected;
+
+    public override DenyReason? Ended => _ticket.Refused ?? _ended;
+
+    public override TimeSpan RoundTrip => TimeSpan.FromMilliseconds(_peer?.RoundTripTime ?? 0);
+
+    public override double LossOut => 0;
+
+    public override TimeSpan SignOfLifeAt => _signOfLifeAt;
+
+    // The layer sends wherever the last datagram came from, so a way that works in one direction only is not kept.
+    protected override TimeSpan AnsweredAt => _signOfLifeAt;
+
+    public override void Poll(TimeSpan now)
+    {
+        _polledAt = now;
+        _manager.PollEvents();
+    }
+
+    public override bool TryTake(out ReadOnlySpan<byte> message)
+    {
+        _taken?.Recycle();
+        message = _received.TryDequeue(out _taken) ? _taken.GetRemainingBytesSpan() : default;
+        return _taken is not null;
+    }
+
+    public override void Send(ReadOnlySpan<byte> message, Delivery delivery) =>
+        _peer?.Send(message, delivery == Delivery.Unreliable ? DeliveryMethod.Unreliable : DeliveryMethod.ReliableOrdered);
+
+    public override void SayClosed() => _peer?.Disconnect();
+
+    public override void Dispose()
+    {
+        _manager.Stop(sendDisconnectMessages: false);
+        _ticket.Dispose();
+    }
+
+    protected override void SendDue(TimeSpan now)
+    {
+        _manager.ManualUpdate((float)(now - _updatedAt).TotalMilliseconds);
+        _updatedAt = now;
+    }
+
+    protected override void OnSilence() => _manager.Rebind();
+
+    private sealed class Manager(INetEventListener listener, PacketLayerBase layer) : NetManager(listener, layer)
+    {
+        /// <summary>Takes a new IPv4 source port. LiteNetLib gives no access to its IPv6 socket; there, the next connection has a new port.</summary>
+        public void Rebind()
+        {
+            if (UdpSocket.TryOpen(AddressFamily.InterNetwork) is not { } socket)
+                return;
+
+            _udpSocketv4?.Dispose();
+            _udpSocketv4 = socket;
+        }
+    }
+
+    // LiteNetLib knows the server by the address of the first way, whichever way the datagrams take.
+    private sealed class Layer(LiteNetConnection connection) : PacketLayerBase(TicketLayer.Overhead)
+    {
+        public override void ProcessInboundPacket(ref IPEndPoint endPoint, ref byte[] data, ref int length)
+        {
+            connection._traffic.Received(length);
+            length = connection._ticket.Unwrap(data.AsSpan(0, length));
+            if (length == 0)
+                return;
+
+            foreach (var way in connection.Place.Ways)
+            {
+                if (way.Equals(endPoint))
+                    connection.Way = way;
+            }
+
+            (connection._signOfLifeAt, endPoint) = (connection._polledAt, connection._peer!);
+        }
+
+        public override void ProcessOutBoundPacket(ref IPEndPoint endPoint, ref byte[] data, ref int offset, ref int length)
+        {
+            (endPoint, connection._ticket.Route) = (connection.Way, connection.Way.Route);
+            connection._ticket.Wrap(ref data, ref offset, ref length);
+            connection._traffic.Sent(length);
+        }
+    }
+}
