@@ -66,6 +66,8 @@ internal sealed class ActionStage(ServerWorld world, GroundEdits edits, Errands 
             return refusal;
         if (!player.Region.Id.Contains(place))
             return Elsewhere(player, action, place, world.Map.RegionAt(place)?.Region ?? default);
+        if (action.Kind == PlayerActionKind.Fill && player.Inventory[action.Item.Number] == 0)
+            return ActionRefusal.NotCarried;
         if (IsFull(player.Inventory))
             return ActionRefusal.Full;
 
@@ -74,9 +76,6 @@ internal sealed class ActionStage(ServerWorld world, GroundEdits edits, Errands 
         refusal = action.Kind == PlayerActionKind.Dig
             ? edits.Dig(player.Region, ball, ref amounts)
             : edits.Fill(player.Region, ball, (Material)action.Item.Number, ref amounts);
-        if (refusal == ActionRefusal.Nothing && action.Kind == PlayerActionKind.Fill && player.Inventory[action.Item.Number] == 0)
-            return ActionRefusal.NotCarried;
-
         for (var i = 0; i < Inventory.MaterialCount; i++)
             player.Inventory[i] = (uint)amounts[i];
         if (action.Kind == PlayerActionKind.Dig)

@@ -32,6 +32,8 @@ internal sealed class GroundEdits(ServerWorld world, GroundStage ground, GhostEx
             return ActionRefusal.Blocked;
         if (region.Paging.PagedOut.IsNear(ball.From))
             return ActionRefusal.TooSoon;
+        if (!TerrainEdits.WouldDig(world.Field, ball, FullStrength, region.Id))
+            return ActionRefusal.Nothing;
 
         _changes.Clear();
         return Finish(region, ball, TerrainEdits.Dig(world.Field, ball, FullStrength, ref gained, part: region.Id, changes: _changes));
@@ -61,8 +63,15 @@ internal sealed class GroundEdits(ServerWorld world, GroundStage ground, GhostEx
                 return ActionRefusal.Nothing;
         }
 
+        spared = spared[..count];
+        if (!TerrainEdits.WouldFill(world.Field, ball, material, FullStrength, carried[(int)material], spared, region.Id))
+        {
+            var hasRoom = TerrainEdits.WouldFill(world.Field, ball, material, FullStrength, VoxelContent.UnitsMax, spared, region.Id);
+            return hasRoom ? ActionRefusal.NotCarried : ActionRefusal.Nothing;
+        }
+
         return Finish(region, ball, TerrainEdits.Fill(
-            world.Field, ball, material, FullStrength, ref carried, spared: spared[..count], part: region.Id, changes: _changes));
+            world.Field, ball, material, FullStrength, ref carried, spared: spared, part: region.Id, changes: _changes));
     }
 
     private bool IsBuiltOn(TerrainBrush ball) => structures.Any(structure => BuildRules.IsBuiltOn(structure.Body, ball));
@@ -83,8 +92,6 @@ internal sealed class GroundEdits(ServerWorld world, GroundStage ground, GhostEx
     {
         if (outcome.Refusal != EditRefusal.None)
             return ActionRefusal.Full;
-        if (outcome.Voxels == 0)
-            return ActionRefusal.Nothing;
 
         ground.Changed(region, _changes);
         world.WakeNear(ball.From, ball.RadiusUnits / (double)WorldPosition.UnitsPerMetre);

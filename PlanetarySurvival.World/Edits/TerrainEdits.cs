@@ -67,8 +67,38 @@ public static class TerrainEdits
         if (spared.Length > SparedMax)
             return new EditOutcome(EditRefusal.TooManySpared, 0, 0);
 
-        // Those far away limit nothing.
-        Span<BrushDistance> near = stackalloc BrushDistance[SparedMax];
+        var near = Near(brush, spared, stackalloc BrushDistance[SparedMax]);
+        return Apply(new TerrainStroke(field, brush, strength, material, digs: false, ref carried, near, changes), brush, changed, part);
+    }
+
+    /// <summary>
+    /// Whether <see cref="Dig"/> would yield any material. One that yields none may still change densities near the brush. This call changes nothing.
+    /// </summary>
+    public static bool WouldDig(VoxelField field, in TerrainBrush brush, byte strength, RegionId part = default)
+    {
+        var gained = default(MaterialAmounts);
+        return WouldMoveMaterial(new TerrainStroke(field, brush, strength, default, digs: true, ref gained, [], null), brush, part);
+    }
+
+    /// <summary>
+    /// Whether <see cref="Fill"/> would use any of the carried units. One that uses none may still change densities near the brush. This call changes nothing.
+    /// </summary>
+    public static bool WouldFill(
+        VoxelField field, in TerrainBrush brush, Material material, byte strength, long units, ReadOnlySpan<TerrainBrush> spared = default,
+        RegionId part = default)
+    {
+        if ((int)material >= MaterialAmounts.MaterialsMax || spared.Length > SparedMax)
+            return false;
+
+        var carried = default(MaterialAmounts);
+        carried[(int)material] = units;
+        var near = Near(brush, spared, stackalloc BrushDistance[SparedMax]);
+        return WouldMoveMaterial(new TerrainStroke(field, brush, strength, material, digs: false, ref carried, near, null), brush, part);
+    }
+
+    // Those far away limit nothing.
+    private static Span<BrushDistance> Near(scoped in TerrainBrush brush, scoped ReadOnlySpan<TerrainBrush> spared, Span<BrushDistance> near)
+    {
         var count = 0;
         foreach (ref readonly var body in spared)
         {
@@ -76,7 +106,22 @@ public static class TerrainEdits
                 near[count++] = new BrushDistance(body);
         }
 
-        return Apply(new TerrainStroke(field, brush, strength, material, digs: false, ref carried, near[..count], changes), brush, changed, part);
+        return near[..count];
+    }
+
+    private static bool WouldMoveMaterial(TerrainStroke stroke, in TerrainBrush brush, RegionId part)
+    {
+        if (brush.RadiusUnits == 0)
+            return false;
+
+        Span<ChunkId> chunks = stackalloc ChunkId[TerrainBrush.ChunksMax];
+        foreach (var chunk in chunks[..brush.ListChunks(chunks)])
+        {
+            if ((part.IsNone || chunk.Region(part.Level) == part) && stroke.WouldMoveMaterialIn(chunk))
+                return true;
+        }
+
+        return false;
     }
 
     private static EditOutcome Apply(TerrainStroke stroke, in TerrainBrush brush, Span<ChunkId> changed, RegionId part)

@@ -18,7 +18,9 @@ internal ref struct TerrainStroke
     private readonly ref MaterialAmounts _amounts;
     private readonly ReadOnlySpan<BrushDistance> _spared;
     private readonly TerrainChanges? _changes;
-    private bool _hasRunOut;
+    private bool _isOver;
+    private bool _isDryRun;
+    private bool _wouldMove;
 
     // The chunk that is being edited.
     private ChunkId _id;
@@ -57,6 +59,14 @@ internal ref struct TerrainStroke
         return _field.HasRoom(newChunks, blocks);
     }
 
+    /// <summary>Whether the stroke would change the content of a voxel in one chunk. It writes no voxel, but spoils the stroke and its amounts.</summary>
+    public bool WouldMoveMaterialIn(ChunkId id)
+    {
+        _isDryRun = true;
+        ApplyTo(id);
+        return _wouldMove;
+    }
+
     /// <summary>Edits one chunk.</summary>
     /// <returns>How many voxels changed.</returns>
     public int ApplyTo(ChunkId id)
@@ -72,7 +82,7 @@ internal ref struct TerrainStroke
         var (lowZ, highZ) = (Math.Max(_low.Z, _origin.Z), Math.Min(_high.Z, _origin.Z + ChunkId.EdgeVoxels - 1));
         for (var z = lowZ; z <= highZ; z++)
         {
-            for (var y = lowY; y <= highY && !_hasRunOut; y++)
+            for (var y = lowY; y <= highY && !_isOver; y++)
                 ApplyToRow(y, z);
         }
 
@@ -107,7 +117,7 @@ internal ref struct TerrainStroke
             else if (density < -steps)
             {
                 Fill(x, y, z, index + i, density, Math.Min(-steps, VoxelDensity.Max));
-                if (_hasRunOut)
+                if (_isOver)
                     return;
             }
         }
@@ -142,7 +152,7 @@ internal ref struct TerrainStroke
             var carried = Math.Max(0, _amounts[_material]);
             if (after - kept > carried)
             {
-                _hasRunOut = true;
+                _isOver = true;
                 after = (int)carried + kept;
                 if (after <= before)
                     return;
@@ -160,6 +170,13 @@ internal ref struct TerrainStroke
     // Writes a voxel, and what that is to the chunk's delta.
     private void Put(int x, int y, int z, int index, sbyte before, sbyte density, byte material)
     {
+        if (_isDryRun)
+        {
+            _wouldMove |= VoxelContent.Of(density) != VoxelContent.Of(before);
+            _isOver |= _wouldMove;
+            return;
+        }
+
         if (_changed++ == 0)
         {
             _held = _field.HoldForEdit(_id);

@@ -59,6 +59,39 @@ public class OneThreadErrandsTests
         Assert.Equal(before, mesh.Material());
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_dig_or_fill_either_moves_material_or_is_refused_and_changes_no_terrain(bool isBeyondTheFace)
+    {
+        var mesh = new OneThreadMesh(servers: 1, seed: 33);
+        mesh.Run(100);
+        var (client, way) = StandingBeforeTheFace(mesh);
+        var x = isBeyondTheFace ? way : (short)(-way / 2);
+        var player = mesh.Acting().SelectMany(owned => owned.Region.Players).Single();
+
+        // One unit cannot replace a voxel that is partly of another material.
+        foreach (var units in (uint[])[0, 1])
+        {
+            player.Inventory[(int)Material.Titanium] = units;
+            var filled = Do(mesh, client, new PlayerAction(PlayerActionKind.Fill, Hand.Right, Material.Titanium, 16, x, 0, 0, 0));
+            Assert.Equal(ActionRefusal.NotCarried, filled.Refusal);
+            Assert.Equal(units, client.Last.Inventory[(int)Material.Titanium]);
+            Assert.Empty(client.Ground.Chunks);
+        }
+
+        var refusals = new HashSet<ActionRefusal>();
+        for (short y = 3000; y >= 0; y -= 150)
+        {
+            var dug = Do(mesh, client, new PlayerAction(PlayerActionKind.Dig, Hand.Right, default, 16, x, y, 0, 0));
+            Assert.Equal(dug.Refusal == ActionRefusal.None, dug.Gained.Total > 0);
+            Assert.Equal(client.Last.Inventory.Total > 1, client.Ground.Chunks.Any());
+            refusals.Add(dug.Refusal);
+        }
+
+        Assert.Equal([ActionRefusal.None, ActionRefusal.Nothing], refusals.Order());
+    }
+
     /// <summary>Kills, cuts, moves and slow answers at random. Single seeds are those that failed once.</summary>
     [Theory]
     [InlineData(0, 25)]
