@@ -58,7 +58,7 @@ public sealed partial class GameClient
                 _session.Wait(connection);
                 break;
             case MessageKind.ActionAnswer when ActionAnswer.TryRead(message, out var answer):
-                _actions.Answer(answer);
+                _actions.Answer(answer, connection, isPrimary: connection == _session.Primary);
                 break;
             case MessageKind.GroundDelta when GroundDelta.TryRead(message, out var delta):
                 OnGround(connection, delta);
@@ -89,6 +89,7 @@ public sealed partial class GameClient
             _ground.Clear();
         }
 
+        _actions.Resume(welcome.AppliedInput, connection);
         if (tookOver)
             GoOnFrom(welcome.AppliedInput);
     }
@@ -109,9 +110,11 @@ public sealed partial class GameClient
         if (!_session.Believe(connection, authority, welcomes: false, out var tookOver))
             return;
 
+        var isNewest = snapshot.Tick > connection.Seen.Tick;
+        if (tookOver || (isNewest && snapshot.AppliedInput < _inputs.Applied))
+            _actions.Resume(snapshot.AppliedInput, connection);
         if (tookOver)
             GoOnFrom(snapshot.AppliedInput);
-        var isNewest = snapshot.Tick > connection.Seen.Tick;
         connection.Seen = connection.Seen.With(snapshot.Tick);
         Hear(snapshot.Tick, connection.World);
         if (isNewest)
@@ -197,7 +200,7 @@ public sealed partial class GameClient
         {
             _yaw = input.Yaw;
             _ownView.Step(_predicted.Predict(Field!));
-            if (_actions.TryLeave(_inputs.Made, out var wish))
+            if (_actions.TryLeave(_inputs.Made, _session.Primary!, out var wish))
             {
                 _inputs.Attach(wish.From(Position));
                 _predicted.PredictAction();

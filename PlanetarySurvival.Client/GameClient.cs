@@ -335,8 +335,7 @@ public sealed partial class GameClient : IDisposable
 
     /// <summary>
     /// Gives goods to another player within 2.5 m. If goods are asked in return, this is an offer: the other client raises <see cref="TradeOffered"/> and can
-    /// accept within ten seconds with the mirrored trade. If the players are in different regions, one is transferred first: retry after
-    /// <see cref="ActionRefusal.Elsewhere"/>.
+    /// accept within ten seconds with the mirrored trade.
     /// </summary>
     /// <param name="other">The other player.</param>
     /// <param name="given">The goods to give.</param>

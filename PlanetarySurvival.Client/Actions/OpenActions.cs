@@ -1,3 +1,4 @@
+using PlanetarySurvival.Client.Connections;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 
@@ -8,10 +9,17 @@ namespace PlanetarySurvival.Client.Actions;
 /// input's sequence finds it again, whichever server answers. An answer is final once the input is safe: until then a server may die and the next one
 /// answer anew.
 /// </summary>
+/// <remarks>
+/// A server refuses an action beyond a border with <see cref="ActionRefusal.Elsewhere"/> and transfers the player. Such an action is sent again in a new input,
+/// but only once the refusal is final: before that, a failover could still apply the first input, and the action would take effect twice.
+/// </remarks>
 internal sealed class OpenActions
 {
     /// <summary>Actions without an answer; further ones are answered with <see cref="ActionOutcome.TooMany"/>.</summary>
     public const int OpenMax = 64;
+
+    /// <summary>How often an action is sent. Each attempt waits for the log like the transfer does, so a slow mesh needs no more of them.</summary>
+    public const int AttemptsMax = 8;
 
     // The answer leaves in the tick that applies the input, which became safe after that. What has not come by now died with its server.
     private static readonly TimeSpan AnswerMax = TimeSpan.FromSeconds(3);
@@ -33,8 +41,11 @@ internal sealed class OpenActions
         return _newest;
     }
 
-    /// <summary>The oldest that has not left yet goes with the input of that sequence. False if there is none, or it is too soon.</summary>
-    public bool TryLeave(uint sequence, out ActionWish wish)
+    /// <summary>
+    /// The oldest that has not left yet goes to a server with the input of that sequence. False if there is none, it is too soon, or it would overtake an
+    /// action that may have to be sent again.
+    /// </summary>
+    public bool TryLeave(uint sequence, ServerConnection server, out ActionWish wish)
     {
         wish = default;
         if (_leftAt != 0 && sequence - _leftAt < PlayerAction.TicksBetween)
@@ -42,10 +53,14 @@ internal sealed class OpenActions
 
         foreach (ref var open in _open.AsSpan(0, _count))
         {
+            if (open.IsCrossing)
+                return false;
             if (open.Sequence != 0)
                 continue;
 
             open.Sequence = _leftAt = sequence;
+            open.Server = server;
+            open.Attempts++;
             wish = open.Wish;
             return true;
         }
@@ -53,13 +68,26 @@ internal sealed class OpenActions
         return false;
     }
 
-    /// <summary>A server has applied the input that carried an action, and says what came of it.</summary>
-    public void Answer(in ActionAnswer answer)
+    /// <summary>
+    /// A server has applied the input that carried an action, and says what came of it. A former primary counts only for inputs that its successor does not
+    /// apply again.
+    /// </summary>
+    public void Answer(in ActionAnswer answer, ServerConnection server, bool isPrimary)
     {
         foreach (ref var open in _open.AsSpan(0, _count))
         {
-            if (open.Sequence == answer.Sequence)
+            if (open.Sequence != 0 && open.Sequence == answer.Sequence && (isPrimary || open.Server == server))
                 open.Answer = answer;
+        }
+    }
+
+    /// <summary>A server will apply the inputs after that sequence, so earlier answers to them are void.</summary>
+    public void Resume(uint applied, ServerConnection server)
+    {
+        foreach (ref var open in _open.AsSpan(0, _count))
+        {
+            if (open.Sequence > applied)
+                (open.Server, open.Answer, open.SafeAt) = (server, null, null);
         }
     }
 
@@ -73,7 +101,9 @@ internal sealed class OpenActions
                 continue;
 
             open.SafeAt ??= now;
-            if (open.Answer is { } answer)
+            if (open.Answer is { Refusal: ActionRefusal.Elsewhere } && open.Attempts < AttemptsMax)
+                (open.Sequence, open.Answer, open.SafeAt) = (0, null, null);
+            else if (open.Answer is { } answer)
                 Close(i--, ActionResult.Of(open.Number, open.Wish.Kind, answer));
             else if (now - open.SafeAt > AnswerMax)
                 Close(i--, new ActionResult(open.Number, open.Wish.Kind, ActionOutcome.Unknown));
@@ -110,5 +140,11 @@ internal sealed class OpenActions
         public ActionWish Wish;
         public ActionAnswer? Answer;
         public TimeSpan? SafeAt;
+        public int Attempts;
+
+        // The connection whose server applies the input.
+        public ServerConnection? Server;
+
+        public readonly bool IsCrossing => Sequence != 0 && (Answer is { } answer ? answer.Refusal == ActionRefusal.Elsewhere : Attempts > 1);
     }
 }
