@@ -3,7 +3,7 @@ import * as THREE from './three.module.js';
 import { horizon, scene } from './stage.js';
 import { MATERIALS } from './terrain.js';
 
-const NAME_METRES = 50;
+const NAME_METRES = 40;
 const [BALL, BOX, LIMB] = [new THREE.SphereGeometry(1, 20, 14), new THREE.BoxGeometry(2, 2, 2), new THREE.CapsuleGeometry(1, 4, 5, 12).scale(1, 1 / 6, 1)];
 const Y = new THREE.Vector3(0, 1, 0);
 
@@ -91,7 +91,7 @@ function createLabel(name) {
   pen.fillText(name, 256, 34, 500);
   const map = Object.assign(new THREE.CanvasTexture(canvas), { colorSpace: THREE.SRGBColorSpace });
   const label = new THREE.Sprite(new THREE.SpriteMaterial({ map, sizeAttenuation: false, toneMapped: false, depthWrite: false }));
-  label.scale.set(0.4, 0.0375, 1);
+  label.scale.set(0.32, 0.03, 1);
   label.center.set(0.5, 0);
   return Object.assign(label, { name, renderOrder: 1 });
 }

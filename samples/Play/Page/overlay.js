@@ -20,10 +20,13 @@ export function showOverlay({ server, roundTrip, world }) {
   const ahead = shared.up.value.clone().cross(right);
   const onMap = way => [way.dot(right) * PIXELS_PER_METRE, -way.dot(ahead) * PIXELS_PER_METRE];
 
-  const next = regions.find(({ owner, way }) => owner && owner !== server && way.lengthSq() > 0);
+  const next = regions.find(({ owner }) => owner && owner !== server);
   write('border', problem ?? (next ? `${Math.round(next.way.length())} m to ${next.owner}` : 'no other server nearby'));
   $('arrow').hidden = !next;
-  if (next) Object.assign($('arrow').style, { rotate: `${Math.atan2(next.way.dot(right), next.way.dot(ahead))}rad`, color: colourOf(next.owner) });
+
+  // The transfer comes a little after the border. Until then the arrow keeps its direction.
+  if (next?.way.lengthSq() > 0)
+    Object.assign($('arrow').style, { rotate: `${Math.atan2(next.way.dot(right), next.way.dot(ahead))}rad`, color: colourOf(next.owner) });
   drawMap(regions, vertical, world.others, onMap);
 }
 

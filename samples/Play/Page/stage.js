@@ -2,7 +2,7 @@
 import * as THREE from './three.module.js';
 
 export const isLow = new URLSearchParams(location.search).get('quality') === 'low';
-export const distances = isLow ? { detailMetres: 25, viewMetres: 100 } : { detailMetres: 60, viewMetres: 2500 };
+export const distances = isLow ? { detailMetres: 25, viewMetres: 150 } : { detailMetres: 60, viewMetres: 2500 };
 
 export const renderer = new THREE.WebGLRenderer({ canvas: document.getElementById('view'), antialias: !isLow });
 renderer.toneMapping = THREE.ACESFilmicToneMapping;
@@ -20,7 +20,7 @@ scene.add(horizon.add(rig.add(camera)));
 const SHADOW_METRES = 45;
 const SUN = new THREE.Vector3(-0.75, 0.5, 0.35).normalize();
 const sun = new THREE.DirectionalLight(0xffeed6, 4.2);
-const daylight = new THREE.HemisphereLight(0xa9c8ff, 0x6b6a48, 1.25);
+const daylight = new THREE.HemisphereLight(0xa9c8ff, 0x8a8468, 1.7);
 sun.castShadow = true;
 sun.shadow.mapSize.set(2048, 2048);
 sun.shadow.normalBias = 0.12;

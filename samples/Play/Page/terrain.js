@@ -1,7 +1,8 @@
 // The SDK's terrain meshes, coloured by material, with the region borders painted on the ground.
 import * as THREE from './three.module.js';
 import { borderGlsl, borderUniforms } from './borders.js';
-import { scene, shared, sharedGlsl } from './stage.js';
+import { grassGlsl, plantGrass } from './grass.js';
+import { isLow, scene, shared, sharedGlsl } from './stage.js';
 
 // Linear colours of stone, sand, soil, iron, coal, copper, ice and titanium.
 export const MATERIALS = [
@@ -24,12 +25,11 @@ material.onBeforeCompile = shader => {
     outward = mat3(modelMatrix) * normal;
     bare = palette[int(kind.x)];
     fertile = float(kind == vec2(2, 0));`);
-  shader.fragmentShader = `${varyings} ${sharedGlsl} ${borderGlsl}\n${shader.fragmentShader}`.replace('#include <color_fragment>', `
+  shader.fragmentShader = `${varyings} ${sharedGlsl} ${grassGlsl} ${borderGlsl}\n${shader.fragmentShader}`.replace('#include <color_fragment>', `
     float metres = length(vViewPosition), patches = layers(place * .05), clumps = layers(place * .8), grain = layers(place * 9.);
     float flatness = dot(normalize(outward), normalize(place - centre));
     float grows = smoothstep(.66, .8, flatness + .2 * (clumps - .5)) * smoothstep(.4, .6, fertile + .7 * (clumps - .5));
-    vec3 grass = mix(vec3(.04, .105, .016), vec3(.15, .2, .04), smoothstep(.2, .8, patches));
-    diffuseColor.rgb = mix(bare * (.75 + .5 * patches), grass, grows)
+    diffuseColor.rgb = mix(bare * (.75 + .5 * patches), grassAt(place), grows)
       * (1. + .55 * (clumps - .5) / (1. + metres * .006) + .8 * (grain - .5) / (1. + metres * .08))
       * (.55 + .45 * smoothstep(0., 1.2, distance(place, centre) - water));
     vec4 border = borderAt(place, metres);
@@ -54,10 +54,11 @@ export function addMesh(bytes) {
   mesh.position.fromArray(new Float32Array(bytes, 12, 3));
   mesh.scale.set(1, 1, -1).multiplyScalar(scale * 32767 / 1024);
   ground.add(mesh);
+  if (scale === 1 && !isLow) plantGrass(mesh);
 }
 
 export function removeMesh(id) {
-  ground.getObjectByName(id).removeFromParent().geometry.dispose();
+  ground.getObjectByName(id).removeFromParent().traverse(part => part.geometry?.dispose());
 }
 
 export function clearMeshes() {

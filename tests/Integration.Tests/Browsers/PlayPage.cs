@@ -1,0 +1,89 @@
+using Microsoft.Playwright;
+using PlanetarySurvival.Testing;
+using static Microsoft.Playwright.Assertions;
+
+namespace PlanetarySurvival.Integration.Tests.Browsers;
+
+/// <summary>
+/// Plays the page of <c>samples/Play</c> with keys and the mouse, and reads its scene. Positions are metres from the planet's centre along the axes of three.js.
+/// The player never turns, so forward is -z.
+/// </summary>
+internal sealed class PlayPage(IPage page)
+{
+    private const string Modules = """
+        const [{ Raycaster, Vector3 }, { camera, horizon, shared }, { ground }, { avatars }] =
+          await Promise.all(['three.module', 'stage', 'terrain', 'figures'].map(name => import(`/${name}.js`)));
+        const centre = shared.centre.value, feet = horizon.position.clone().sub(centre);
+        """;
+
+    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
+
+    public async Task<string> TextAsync(string selector) => await page.Locator(selector).TextContentAsync() ?? "";
+
+    public Task UntilDrawnAsync() => Expect(page.Locator("#view")).ToHaveAttributeAsync("aria-busy", "false", new() { Timeout = 120_000 });
+
+    public Task<double[]> FeetAsync() => ReadAsync<double[]>("feet.toArray()");
+
+    public Task<string[]> DrawnNamesAsync() => ReadAsync<string[]>("[...avatars.values()].map(avatar => avatar.label?.name ?? '')");
+
+    /// <summary>The y of the terrain mesh above or below a position; NaN if there is none.</summary>
+    public Task<double> DrawnGroundAsync(double[] place) => ReadAsync<double>(
+        "new Raycaster(new Vector3(...at).add(centre).add({ x: 0, y: 3, z: 0 }), new Vector3(0, -1, 0)).intersectObject(ground)[0]?.point.y - centre.y", place);
+
+    /// <summary>The overlay's arrow in radians clockwise from forward. Without one it is the way to the pole, where the servers meet.</summary>
+    public Task<double> WayToBorderAsync() => ReadAsync<double>("arrow.hidden ? Math.atan2(-feet.x, feet.z) : parseFloat(arrow.style.rotate) || 0");
+
+    /// <summary>Runs and jumps along a way, in radians clockwise from forward, until a condition holds.</summary>
+    public async Task RunAsync(Func<Task<double>> way, string what, Func<Task<bool>> condition)
+    {
+        string[] held = [];
+        await Wait.UntilAsync(
+            async () =>
+            {
+                var (right, forward) = Math.SinCos(await way());
+                var (keys, parts) = ((string[])["Shift", "Space", "KeyD", "KeyA", "KeyW", "KeyS"], (double[])[1, 1, right, -right, forward, -forward]);
+                await HoldAsync([.. keys.Where((_, i) => parts[i] > 0.38)]);
+                return await condition();
+            },
+            what, Patience);
+        await HoldAsync([]);
+
+        async Task HoldAsync(string[] keys)
+        {
+            foreach (var key in held.Except(keys))
+                await page.Keyboard.UpAsync(key);
+            foreach (var key in keys.Except(held))
+                await page.Keyboard.DownAsync(key);
+            held = keys;
+        }
+    }
+
+    /// <summary>Captures the mouse with a click and looks at the feet.</summary>
+    public async Task LookDownAsync()
+    {
+        await page.Mouse.ClickAsync(320, 250);
+        await Wait.UntilAsync(() => ReadAsync<bool>("document.pointerLockElement !== null"), "the mouse is captured");
+        await page.Keyboard.DownAsync("ArrowDown");
+        await Wait.UntilAsync(() => ReadAsync<bool>("camera.rotation.x <= -1.5"), "the player looks down");
+        await page.Keyboard.UpAsync("ArrowDown");
+    }
+
+    /// <summary>Waits until the player stands still on complete terrain, and returns where.</summary>
+    public async Task<double[]> RestAsync()
+    {
+        var (place, frames) = (Array.Empty<double>(), 0);
+        await Wait.UntilAsync(
+            async () =>
+            {
+                await page.EvaluateAsync("new Promise(requestAnimationFrame)");
+                var (before, now) = (place, await FeetAsync());
+                (place, frames) = (now, before.Length > 0 && before.Zip(now).All(pair => Math.Abs(pair.First - pair.Second) < 0.002) ? frames + 1 : 0);
+                return frames >= 5;
+            },
+            "the player stands still", Patience);
+        await UntilDrawnAsync();
+        return place;
+    }
+
+    private Task<T> ReadAsync<T>(string expression, object? at = null) => page.EvaluateAsync<T>($"async at => {{ {Modules} return {expression}; }}", at);
+}

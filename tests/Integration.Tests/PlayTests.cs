@@ -1,0 +1,125 @@
+using System.Net;
+using System.Net.WebSockets;
+using System.Text;
+using System.Text.Json;
+using System.Text.RegularExpressions;
+using Microsoft.Playwright;
+using PlanetarySurvival.Integration.Tests.Browsers;
+using PlanetarySurvival.Testing;
+using static Microsoft.Playwright.Assertions;
+
+namespace PlanetarySurvival.Integration.Tests;
+
+/// <summary>The browser client of <c>samples/Play</c>, on a real mesh.</summary>
+[Collection(SharedMesh.Name)]
+public sealed class PlayTests(MeshApplication mesh, Chromium chromium)
+{
+    private const string Login = """{"type":"login","name":"tester","password":"a long password","detailMetres":25,"viewMetres":25}""";
+
+    // Other tests spawn, walk and build nearer to the pole, and must not fall into the hole.
+    private const int HoleMetresFromPole = 50;
+
+    private Uri Address => mesh.App.GetEndpoint("play", "http");
+
+    [Fact]
+    public async Task A_newcomer_walks_over_a_border_digs_survives_the_kill_of_its_server_and_sees_the_hole_again()
+    {
+        await using var visit = await Visit.OpenAsync(
+            await chromium.GetAsync(), new Uri(Address, "/?quality=low"), new() { ViewportSize = new() { Width = 640, Height = 400 } });
+        var (page, player) = (visit.Page, new PlayPage(visit.Page));
+        await player.UntilDrawnAsync();
+        var name = await player.TextAsync("#name");
+        await MeetAsync(page, player, name);
+
+        var region = await player.TextAsync("#region");
+        await player.RunAsync(
+            player.WayToBorderAsync, "a transfer over a border",
+            async () => await page.Locator("#changes .transfer").CountAsync() > 0 && await player.TextAsync("#region") != region);
+        await player.RunAsync(
+            async () => await player.FeetAsync() is var feet ? Math.Atan2(feet[0], -feet[2]) : 0, "a place away from the pole",
+            async () => await player.FeetAsync() is var feet && double.Hypot(feet[0], feet[2]) > HoleMetresFromPole);
+
+        await player.LookDownAsync();
+        var place = await player.RestAsync();
+        var before = await player.DrawnGroundAsync(place);
+        await page.Mouse.DownAsync();
+        await page.Mouse.UpAsync();
+        await Expect(page.Locator("#lines")).ToContainTextAsync(new Regex(@"Dig: \d+ "));
+        await Wait.UntilAsync(async () => await player.DrawnGroundAsync(place) < before - 0.5, "the hole is drawn");
+        await player.RestAsync();
+        var (hole, carried) = (await player.DrawnGroundAsync(place), await player.TextAsync("#slots"));
+
+        var (server, disconnects) = (await player.TextAsync("#server"), (await mesh.MeshAsync()).Disconnects);
+        var killed = mesh.Signal(server, "KILL");
+
+        await Expect(page.Locator("#changes .failover")).ToContainTextAsync($"{server} → game-server-", new() { Timeout = 60_000 });
+        await page.Keyboard.DownAsync("f");
+        await Wait.UntilAsync(async () => (await player.FeetAsync())[1] > before + 0.5, "the player flies out of the hole");
+        await page.Keyboard.UpAsync("f");
+        await mesh.UntilAsync(now => now.Disconnects > disconnects, "the lost session is counted");
+
+        // The reload starts a new client, which knows only what the new server tells it.
+        await page.ReloadAsync();
+        await player.UntilDrawnAsync();
+        await Wait.UntilAsync(async () => Math.Abs(await player.DrawnGroundAsync(place) - hole) < 0.01, "the same hole is drawn again");
+        Assert.Equal((name, carried), (await player.TextAsync("#name"), await player.TextAsync("#slots")));
+        await page.ScreenshotAsync(new() { Path = Path.Combine(AppContext.BaseDirectory, "play.png") });
+
+        await page.GotoAsync("about:blank");
+        await mesh.UntilReplacedAsync(server, killed);
+        await mesh.UntilAsync(
+            now => now.Players == 0 && now.Servers.Count(other => other is { State: "ready", Regions: > 0 }) == 3, "the player left, and all servers are back");
+    }
+
+    [Theory]
+    [InlineData("Origin", "http://localhost:1")]
+    [InlineData("Origin", "null")]
+    [InlineData("Host", "other.invalid")]
+    public async Task Another_page_cannot_open_the_socket(string header, string value)
+    {
+        using var socket = Socket();
+        socket.Options.SetRequestHeader(header, value);
+        await Assert.ThrowsAsync<WebSocketException>(() => ConnectAsync(socket));
+        Assert.Equal(HttpStatusCode.Forbidden, socket.HttpStatusCode);
+    }
+
+    [Theory]
+    [InlineData(Login, "[", "invalid message")]
+    [InlineData(Login, "{}", "must be a login")]
+    [InlineData(",\"viewMetres\":25", "", "viewMetres")]
+    [InlineData("\"viewMetres\":25", "\"viewMetres\":1", "25 to 10,000 m")]
+    [InlineData("tester", "x", "3 to 32")]
+    public async Task A_bad_login_is_answered_with_its_cause(string part, string replacement, string cause)
+    {
+        using var socket = Socket();
+        await ConnectAsync(socket);
+        await socket.SendAsync(Encoding.UTF8.GetBytes(Login.Replace(part, replacement)), WebSocketMessageType.Text, true, CancellationToken.None);
+
+        var answer = new byte[4096];
+        var length = (await socket.ReceiveAsync(answer, CancellationToken.None).WaitAsync(TimeSpan.FromMinutes(1))).Count;
+        Assert.Contains(cause, JsonElement.Parse(answer.AsSpan(0, length)).GetProperty("text").GetString(), StringComparison.Ordinal);
+    }
+
+    private async Task MeetAsync(IPage page, PlayPage player, string name)
+    {
+        await using var walker = await Walker.EnterAsync(mesh, "neighbour");
+        var heard = new List<(string, string)>();
+        walker.Read(client =>
+        {
+            client.Heard += line => heard.Add((line.Name, line.Text));
+            return true;
+        });
+        await Wait.UntilAsync(async () => (await player.DrawnNamesAsync()).Contains("neighbour"), "the other player has a name tag");
+
+        await page.Keyboard.PressAsync("Enter");
+        await page.Keyboard.TypeAsync("hi");
+        await page.Keyboard.PressAsync("Enter");
+        await walker.UntilAsync(_ => heard.Contains((name, "hi")), "hears the browser's player");
+        await walker.UntilAsync(client => client.Say("<b>hello</b>"), "answers");
+        await Expect(page.Locator("#lines")).ToContainTextAsync("neighbour: <b>hello</b>");
+    }
+
+    private static ClientWebSocket Socket() => new() { Options = { CollectHttpResponseDetails = true, Proxy = null } };
+
+    private Task ConnectAsync(ClientWebSocket socket) => socket.ConnectAsync(new Uri($"ws://127.0.0.1:{Address.Port}/game"), CancellationToken.None);
+}
