@@ -2,7 +2,6 @@ using System.Net;
 using System.Net.WebSockets;
 using System.Text;
 using System.Text.Json;
-using System.Text.RegularExpressions;
 using Microsoft.Playwright;
 using PlanetarySurvival.Integration.Tests.Browsers;
 using PlanetarySurvival.Testing;
@@ -44,7 +43,7 @@ public sealed class PlayTests(MeshApplication mesh, Chromium chromium)
         var before = await player.DrawnGroundAsync(place);
         await page.Mouse.DownAsync();
         await page.Mouse.UpAsync();
-        await Expect(page.Locator("#lines")).ToContainTextAsync(new Regex(@"Dig: \d+ "));
+        await Expect(page.Locator("#lines")).ToContainTextAsync("Dig: gained");
         await Wait.UntilAsync(async () => await player.DrawnGroundAsync(place) < before - 0.5, "the hole is drawn");
         await player.RestAsync();
         var (hole, carried) = (await player.DrawnGroundAsync(place), await player.TextAsync("#slots"));

@@ -27,7 +27,7 @@ export const borderGlsl = `
     for (int i = 0; i < ${REGIONS_MAX}; i++) {
       vec3 inside = (cubes[i].w - abs(place - cubes[i].xyz)) / slope;
       if (min(inside.x, min(inside.y, inside.z)) < 0.) continue;
-      vec3 line = clamp((.2 - inside) / pixel + .7, 0., 1.) * .85 + .07 * exp(-inside * .8);
+      vec3 line = clamp((.07 + .006 * min(metres, 30.) - inside) / pixel + .7, 0., 1.) * .85 + .07 * exp(-inside * 2.5);
       return vec4(owners[i], max(line.x, max(line.y, line.z)) * (1. - smoothstep(60., 300., metres)));
     }
     return vec4(0);
@@ -51,12 +51,12 @@ const walls = new THREE.Mesh(new THREE.BoxGeometry(2, 2, 2), new THREE.ShaderMat
     varying vec3 place, outward;
     void main() {
       vec3 way = place - cameraPosition, lines = (1. - smoothstep(0., 1.2, abs(fract(place) - .5) / (fwidth(place) + .004))) * (1. - abs(outward));
-      float fade = (1. - smoothstep(-2., 9., dot(way, up))) * (1. - smoothstep(4., 30., length(way))) * step(abs(dot(outward, up)), .8);
+      float fade = (1. - smoothstep(-2., 4., dot(way, up))) * (1. - smoothstep(4., 30., length(way))) * step(abs(dot(outward, up)), .8);
       vec3 behind = place + outward;
       gl_FragColor = vec4(0);
       for (int i = 0; i < ${REGIONS_MAX}; i++)
         if (all(lessThan(abs(behind - cubes[i].xyz), vec3(cubes[i].w))))
-          gl_FragColor = vec4(owners[i], fade * (.05 + .5 * max(lines.x, max(lines.y, lines.z)) / (1. + length(way) * .03)));
+          gl_FragColor = vec4(owners[i], fade * (.03 + .4 * max(lines.x, max(lines.y, lines.z)) / (1. + length(way) * .03)));
       #include <colorspace_fragment>
     }`,
 }));

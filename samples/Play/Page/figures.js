@@ -11,7 +11,7 @@ const paints = new Map();
 const paint = colour => paints.get(colour) ?? paints.set(colour, new THREE.MeshPhongMaterial({ color: colour, shininess: 50 })).get(colour);
 const [WHITE, DARK] = ['#c9cdd2', '#171c26'];
 
-export const colourOfItem = item => MATERIALS[item]?.getStyle() ?? `hsl(${item * 47 % 360}, 30%, 45%)`;
+export const colourOfItem = item => MATERIALS[item]?.getStyle() ?? `hsl(${(item * 67 + 41) % 360}, 55%, 40%)`;
 
 function part(parent, geometry, colour, scale, position = [0, 0, 0]) {
   const mesh = Object.assign(new THREE.Mesh(geometry, paint(colour)), { castShadow: true, receiveShadow: true });
@@ -89,7 +89,7 @@ function createLabel(name) {
   const pen = Object.assign(canvas.getContext('2d'), { font: '600 30px system-ui, sans-serif', textAlign: 'center', lineWidth: 6, lineJoin: 'round' });
   Object.assign(pen, { strokeStyle: '#10161f', fillStyle: '#fff' }).strokeText(name, 256, 34, 500);
   pen.fillText(name, 256, 34, 500);
-  const map = Object.assign(new THREE.CanvasTexture(canvas), { colorSpace: THREE.SRGBColorSpace });
+  const map = Object.assign(new THREE.CanvasTexture(canvas), { colorSpace: THREE.SRGBColorSpace, minFilter: THREE.LinearFilter });
   const label = new THREE.Sprite(new THREE.SpriteMaterial({ map, sizeAttenuation: false, toneMapped: false, depthWrite: false }));
   label.scale.set(0.32, 0.03, 1);
   label.center.set(0.5, 0);
@@ -102,7 +102,11 @@ class Body extends THREE.Group {
     const structure = content.structures[item];
     for (const { shape: { kind, halfX: x, halfY: y, halfZ: z }, middle } of structure?.parts ?? [{ shape }])
       part(this, kind === 'Sphere' ? BALL : BOX, colourOfItem(item), [x, y, z], middle);
-    if (structure) part(this, BOX, WHITE, [shape.halfX + 0.03, 0.04, shape.halfZ + 0.03], [0, shape.halfY, 0]);
+    if (!structure) return;
+
+    const { halfX: x, halfY: y, halfZ: z } = shape;
+    part(this, BOX, WHITE, [x + 0.03, 0.04, z + 0.03], [0, y, 0]);
+    for (const corner of [[x, 0, z], [x, 0, -z], [-x, 0, z], [-x, 0, -z]]) part(this, BOX, DARK, [0.025, y, 0.025], corner);
   }
 
   show({ centre }) {

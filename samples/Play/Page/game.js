@@ -93,7 +93,7 @@ function show({ world, isTerrainComplete }) {
   showInventory(world, content);
   showOverlay(frame);
   $('view').ariaBusy = !isTerrainComplete;
-  Object.assign($('fuel'), { value: world.fuel, hidden: world.fuel >= $('fuel').max });
+  Object.assign($('fuel'), { max: Math.max($('fuel').max, world.fuel), value: world.fuel, hidden: world.fuel >= $('fuel').max });
 
   const { aim } = world;
   write('target', content.structures[aim?.item]?.name ?? content.items[aim?.item] ?? '');

@@ -42,7 +42,7 @@ export function plantGrass(mesh) {
     for (let count = corners.every(isFertile) ? TUFTS_PER_TRIANGLE : 0; count > 0; count--) {
       // Seeded by the corner, so that grass stays in place when the chunk is remeshed.
       const seed = (position.getX(corners[0]) + 3 * position.getZ(corners[0]) + 7 * position.getX(corners[1])) * 9973 * count + 1e6;
-      const [a, b] = [seed % 1, seed * 7.3 % 1].sort();
+      const [a, b] = [seed % 1, seed * 7.3 % 1].sort((x, y) => x - y);
       THREE.Triangle.getInterpolatedAttribute(position, ...corners, { x: a, y: b - a, z: 1 - b }, point).toArray(roots, roots.length);
     }
   }

@@ -3,6 +3,7 @@ const LINES_MAX = 8;
 
 // By the SDK's ActionRefusal and ActionOutcome.
 const REASONS = {
+  Done: 'done',
   TooSoon: 'too soon, try again',
   OutOfReach: 'it is out of reach',
   Blocked: 'something is in the way',
@@ -38,8 +39,8 @@ export function addLine(text, speaker) {
 export const listItems = (items, content) => Object.entries(items).map(([item, units]) => `${units} ${content.items[item]}`).join(', ');
 
 export function showResult({ kind, outcome, refusal, gained }, content) {
-  const reason = outcome === 'Refused' ? refusal : outcome;
-  addLine(`${kind}: ${outcome === 'Done' ? listItems(gained, content) || 'done' : REASONS[reason] ?? reason}`);
+  const [reason, items] = [outcome === 'Refused' ? refusal : outcome, listItems(gained, content)];
+  addLine(`${kind}: ${items ? `gained ${items}` : REASONS[reason] ?? reason}`);
 }
 
 export function openChat(say) {

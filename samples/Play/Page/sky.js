@@ -2,7 +2,7 @@
 import * as THREE from './three.module.js';
 import { camera, distances, horizon, scene, shared, sharedGlsl } from './stage.js';
 
-const AIR = new THREE.FogExp2(0xc4d6e8, 1.25 / distances.viewMetres);
+const AIR = new THREE.FogExp2(0xc4d6e8, 1.8 / distances.viewMetres);
 const UNDERWATER = new THREE.FogExp2(0x1d5f7a, 0.06);
 
 const surface = (fragment, options) => new THREE.ShaderMaterial({

@@ -6,7 +6,7 @@ import { isLow, scene, shared, sharedGlsl } from './stage.js';
 
 // Linear colours of stone, sand, soil, iron, coal, copper, ice and titanium.
 export const MATERIALS = [
-  [0.23, 0.21, 0.19], [0.45, 0.36, 0.22], [0.17, 0.1, 0.055], [0.33, 0.16, 0.09], [0.05, 0.05, 0.055], [0.14, 0.3, 0.24], [0.68, 0.73, 0.8], [0.4, 0.43, 0.5],
+  [0.23, 0.21, 0.19], [0.42, 0.31, 0.16], [0.17, 0.1, 0.055], [0.33, 0.16, 0.09], [0.05, 0.05, 0.055], [0.14, 0.3, 0.24], [0.68, 0.73, 0.8], [0.4, 0.43, 0.5],
 ].map(rgb => new THREE.Color(...rgb));
 
 const HEADER_BYTES = 24;
@@ -28,7 +28,7 @@ material.onBeforeCompile = shader => {
   shader.fragmentShader = `${varyings} ${sharedGlsl} ${grassGlsl} ${borderGlsl}\n${shader.fragmentShader}`.replace('#include <color_fragment>', `
     float metres = length(vViewPosition), patches = layers(place * .05), clumps = layers(place * .8), grain = layers(place * 9.);
     float flatness = dot(normalize(outward), normalize(place - centre));
-    float grows = smoothstep(.66, .8, flatness + .2 * (clumps - .5)) * smoothstep(.4, .6, fertile + .7 * (clumps - .5));
+    float grows = smoothstep(.66, .8, flatness + .2 * (clumps - .5)) * smoothstep(.35, .65, fertile + .6 * (clumps + grain - 1.));
     diffuseColor.rgb = mix(bare * (.75 + .5 * patches), grassAt(place), grows)
       * (1. + .55 * (clumps - .5) / (1. + metres * .006) + .8 * (grain - .5) / (1. + metres * .08))
       * (.55 + .45 * smoothstep(0., 1.2, distance(place, centre) - water));
