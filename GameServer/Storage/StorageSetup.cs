@@ -23,6 +23,7 @@ internal static class StorageSetup
         builder.Services.AddSingleton<TransferLog>();
         builder.Services.AddHostedService(services => services.GetRequiredService<TransferLog>());
         builder.Services.AddHostedService<PresenceCache>();
+        builder.Services.AddHostedService<BoundaryCache>();
         builder.Services.AddHostedService<LeaseProlonging>();
         builder.Services.AddHealthChecks().AddCheck<DatabaseReadiness>("database", HealthStatus.Degraded, tags: [], timeout: CheckTimeout);
         return builder;

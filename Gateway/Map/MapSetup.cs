@@ -18,10 +18,13 @@ internal static class MapSetup
         builder.Services.AddHealthChecks().AddCheck<MapHealthCheck>("map");
     }
 
-    public static void MapMesh(this WebApplication app) =>
+    public static void MapMesh(this WebApplication app)
+    {
         app.MapGet("/v1/mesh", ShowAsync)
             .RequireAuthorization(AdmissionSetup.LocalDevelopmentOrToken)
             .WithSummary("Get the mesh status: leader, game servers, regions and player totals").Produces<MeshReport>();
+        app.MapBoundaries();
+    }
 
     // Any player's token may read the page. The detail of a closure names files and rows, so it needs an API key.
     private static async Task<IResult> ShowAsync(HttpContext context, MeshBoard board, ClosureBoard closures, IAuthorizationService authorization)

@@ -4,14 +4,17 @@ using System.Text.Json;
 using PlanetarySurvival.Contracts.Mesh;
 using PlanetarySurvival.Gateway.Map;
 using PlanetarySurvival.Gateway.Monitoring;
+using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.Gateway.MissionControl;
 
 /// <summary>Asks all game servers where their players are, as long as somebody looks, and tells everybody who does the same.</summary>
-internal sealed class LiveView(MeshBoard board, ClosureBoard closures, GameServerCalls servers, AlertReader alerts) : BackgroundService
+internal sealed class LiveView(MeshBoard board, ClosureBoard closures, GameServerCalls servers, AlertReader alerts, SharedCache cache) : BackgroundService
 {
     /// <summary>Who comes later has to wait until one of these goes.</summary>
     public const int WatchersMax = 50;
+
+    private const int UpdatesPerBoundaryRead = 4;
 
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan BetweenAlerts = TimeSpan.FromSeconds(1);
@@ -74,7 +77,7 @@ internal sealed class LiveView(MeshBoard board, ClosureBoard closures, GameServe
         using var timer = new PeriodicTimer(Interval);
         var (revision, regions) = (0UL, Array.Empty<byte>());
         var (firing, asked) = (Array.Empty<Alert>() as IReadOnlyList<Alert>, 0L);
-        while (!stoppingToken.IsCancellationRequested)
+        for (var update = 0L; !stoppingToken.IsCancellationRequested; update++)
         {
             await _watched.Task.WaitAsync(stoppingToken);
             await timer.WaitForNextTickAsync(stoppingToken);
@@ -88,8 +91,10 @@ internal sealed class LiveView(MeshBoard board, ClosureBoard closures, GameServe
 
             var looks = await Task.WhenAll(mesh.Servers.Select(server =>
                 server.IsInService ? servers.LookAsync(server, stoppingToken) : Task.FromResult<LookReply?>(null)));
-            var now = JsonSerializer.SerializeToUtf8Bytes(
-                MeshNews.Of(mesh, looks, alerts.IsThere ? firing : [], closures), JsonBody.Options);
+            var news = MeshNews.Of(mesh, looks, alerts.IsThere ? firing : [], closures);
+            if (update % UpdatesPerBoundaryRead == 0)
+                news = news with { Boundaries = (await BoundaryReport.ReadAsync(cache, mesh.Regions))?.Regions ?? [] };
+            var now = JsonSerializer.SerializeToUtf8Bytes(news, JsonBody.Options);
             Interlocked.Exchange(ref _next, NewPromise()).SetResult(new Picture(sampled, revision, regions, now));
         }
     }

@@ -1,6 +1,7 @@
 using PlanetarySurvival.Contracts.Mesh;
 using PlanetarySurvival.Gateway.Map;
 using PlanetarySurvival.Gateway.Monitoring;
+using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.Gateway.MissionControl;
 
@@ -9,6 +10,9 @@ internal sealed record MeshNews(
     string? Leader, ulong Term, ulong Players, ulong Transfers, ulong Disconnects, IReadOnlyList<ServerNews> Servers, IReadOnlyList<Alert>? Alerts,
     IReadOnlyList<ClosureNews> Closed)
 {
+    /// <summary>The boundary cache, once a second; null in the updates between. Empty without Redis.</summary>
+    public IReadOnlyList<RegionBoundary>? Boundaries { get; init; }
+
     /// <param name="mesh">As the coordinators know it.</param>
     /// <param name="looks">What each of its servers said; null for one that did not answer.</param>
     /// <param name="alerts">Those that fire.</param>

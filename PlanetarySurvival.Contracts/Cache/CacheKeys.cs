@@ -1,4 +1,5 @@
 using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Space;
 
 namespace PlanetarySurvival.Contracts.Cache;
 
@@ -22,4 +23,7 @@ public static class CacheKeys
 
     /// <summary>The key that holds the name of the game server on which a player was last seen.</summary>
     public static string ServerOf(PlayerId player) => $"player:{player}";
+
+    /// <summary>The key of a region's overlap zones and their entities. It includes the epoch, so a former owner cannot overwrite its successor.</summary>
+    public static string BoundaryOf(RegionId region, ulong epoch) => FormattableString.Invariant($"boundary:{region}:{epoch}");
 }

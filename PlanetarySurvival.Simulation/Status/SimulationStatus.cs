@@ -57,6 +57,15 @@ public sealed record SimulationStatus(
     /// <summary>What players' clients were refused, for those that ever were.</summary>
     public IReadOnlyDictionary<PlayerId, RefusalCounts> Refused { get; init; } = new Dictionary<PlayerId, RefusalCounts>();
 
+    /// <summary>Each of this server's regions with each adjoining region of another server. Up to a second old.</summary>
+    public IReadOnlyList<(RegionId Region, RegionId Neighbour)> Neighbours { get; init; } = [];
+
+    /// <summary>This server's entities that are close to one of the <see cref="Neighbours"/>. Up to a second old.</summary>
+    public IReadOnlyList<BoundaryEntity> BoundaryEntities { get; init; } = [];
+
+    /// <summary>Whether there are more than <see cref="BoundaryEntities"/> lists.</summary>
+    public bool IsBoundaryTruncated { get; init; }
+
     /// <summary>The regions that this server owns and keeps closed.</summary>
     public IEnumerable<(RegionId Region, RegionClosure Closure)> ClosedRegions =>
         Regions.Where(region => region.Closure is not null).Select(region => (region.Region, region.Closure!));

@@ -16,6 +16,7 @@ internal sealed class StatusBoard(ServerWorld world, ClientSessions sessions, Ba
     private const uint TicksPerStatus = 9;
 
     private readonly Reachability _reachability = new(world);
+    private readonly BoundarySurvey _boundaries = new(world);
     private readonly StatusExchange _exchange = new();
 
     /// <summary>For any thread.</summary>
@@ -83,6 +84,10 @@ internal sealed class StatusBoard(ServerWorld world, ClientSessions sessions, Ba
         draft.Expected = IsRegionExpected ? [.. backups.Expected.Concat(Reshaped()).Select(region => (region, world.Map.Epochs.Of(region) + 1))] : [];
         draft.Unreachable = _reachability.Unreachable();
         draft.Relay = relay.Current();
+        _boundaries.Step();
+        draft.Neighbours.AddRange(_boundaries.Neighbours);
+        draft.BoundaryEntities.AddRange(_boundaries.Entities);
+        draft.IsBoundaryTruncated = _boundaries.IsTruncated;
         _exchange.Publish();
     }
 

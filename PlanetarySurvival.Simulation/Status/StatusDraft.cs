@@ -24,6 +24,12 @@ internal sealed class StatusDraft
 
     public List<KeyValuePair<PlayerId, RefusalCounts>> Refused { get; } = [];
 
+    public List<(RegionId Region, RegionId Neighbour)> Neighbours { get; } = [];
+
+    public List<BoundaryEntity> BoundaryEntities { get; } = [];
+
+    public bool IsBoundaryTruncated { get; set; }
+
     public IReadOnlyList<(RegionId Region, ulong Epoch)> Expected { get; set; } = [];
 
     public IReadOnlyList<string> Unreachable { get; set; } = [];
@@ -37,6 +43,8 @@ internal sealed class StatusDraft
         Playing.Clear();
         Present.Clear();
         Refused.Clear();
+        Neighbours.Clear();
+        BoundaryEntities.Clear();
     }
 
     /// <summary>An immutable copy, which shares the lists that are unchanged since the last one.</summary>
@@ -49,6 +57,9 @@ internal sealed class StatusDraft
         Expected = Expected,
         Unreachable = Unreachable,
         Relay = Relay,
+        Neighbours = Copy(Neighbours, last.Neighbours),
+        BoundaryEntities = Copy(BoundaryEntities, last.BoundaryEntities),
+        IsBoundaryTruncated = IsBoundaryTruncated,
         IsClosed = Counts.IsClosed,
         GroundRefused = Counts.GroundRefused,
         EditedChunks = Counts.EditedChunks,

@@ -1,4 +1,5 @@
-// Logs in, runs over the nearest border and leaves, with LiteNetLib and without the SDK: dotnet run --project samples/LiteNet http://127.0.0.1:8080
+// Logs in, runs over borders until another server has the player, and leaves. It uses LiteNetLib instead of the SDK.
+// dotnet run --project samples/LiteNet http://127.0.0.1:8080
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
@@ -16,10 +17,12 @@ var account = new { name = "grace", password = "a long password" };
 (await gateway.PostAsJsonAsync("v1/accounts", account)).Dispose(); // 409 if it exists
 gateway.DefaultRequestHeaders.Authorization = new("Bearer", (await PostAsync<Login>("v1/sessions", account)).Token);
 var ticket = await PostAsync<GameTicket>("v1/tickets", null);
+if (ticket.LiteNetLibPort == 0)
+    throw new InvalidOperationException("The mesh does not offer LiteNetLib: Endpoints:LiteNetLibOffset is not set.");
 
 var connections = new Dictionary<string, (NetManager Manager, TicketLayer Layer)>();
-var (primary, isLeaving) = (default(NetPeer), false);
-var (me, firstRegion, applied) = (default(Snapshot), default(RegionId), 0u);
+var (primary, firstServer, isLeaving) = (default(NetPeer), default(NetPeer), false);
+var (me, region, applied) = (default(Snapshot), default(RegionId), 0u);
 var inputs = new List<PlayerInput>(); // input n is at index n - 1
 var packet = new byte[InputPacket.SizeMax];
 Connect(ticket.Server, ticket.Host, ticket.LiteNetLibPort, ConnectReason.Join, ticket.Ticket, TicketSecret.From(ticket.Secret));
@@ -42,7 +45,7 @@ for (var tick = 0; tick < 10_000 && await ticks.WaitForNextTickAsync(); tick++)
         manager.ManualUpdate(12);
 }
 
-Console.Error.WriteLine("No border was crossed in two minutes.");
+Console.Error.WriteLine("No other server took the player over in two minutes. Does the mesh have only one?");
 return 1;
 
 // Each server has its own NetManager, because a packet layer has the keys of one connection.
@@ -92,23 +95,19 @@ void Receive(NetPeer peer, ReadOnlySpan<byte> message)
 
 void Run(NetPeer server)
 {
-    if (firstRegion.IsNone)
+    if (me.Region != region)
+        Console.WriteLine($"grace {(region.IsNone ? "is in" : "crossed the border to")} region {region = me.Region} on {server.Tag}.");
+    if (server != (firstServer ??= server))
     {
-        firstRegion = me.Region;
-        Console.WriteLine($"grace is in region {me.Region} on {server.Tag}.");
-    }
-    else if (me.Region != firstRegion)
-    {
-        Console.WriteLine($"grace crossed the border to {me.Region} on {server.Tag}.");
         server.Send([(byte)MessageKind.Leave], DeliveryMethod.ReliableOrdered);
         isLeaving = true;
         return;
     }
 
-    // Regions meet where x is 0. At the north pole, a yaw of a quarter turn faces +x.
-    var yaw = (ushort)(WorldPosition.From(me.Region.Origin, me.Body.Position).X < 0 ? 16_384 : 49_152);
+    // Players start at the north pole, where regions meet at x = 0 and z = 0. Yaw 0 faces +z there, and a quarter turn +x. This leads around the pole.
+    var yaw = (ushort)(16_384 * (region.X < 0 ? (region.Z < 0 ? 1 : 2) : (region.Z < 0 ? 0 : 3)));
     if (inputs.Count - applied < ProtocolLimits.InputsPerPacketMax)
-        inputs.Add(new PlayerInput(Right: 0, Forward: 127, yaw, Pitch: 0, PlayerButtons.Run));
+        inputs.Add(new PlayerInput(Right: 0, Forward: 127, yaw, Pitch: 0, PlayerButtons.Run | PlayerButtons.Jump));
 
     // Every packet repeats the inputs that the server has not applied, so a lost one costs nothing.
     var pending = inputs.Skip((int)applied).Take(ProtocolLimits.InputsPerPacketMax).ToArray();

@@ -3,6 +3,7 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Numerics;
 using System.Security.Authentication;
+using System.Text.RegularExpressions;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Playwright;
 using Npgsql;
@@ -89,6 +90,13 @@ public class JourneyTests(MeshApplication mesh, Chromium chromium)
         await Expect(page.Locator("#players")).ToHaveTextAsync("1", new() { Timeout = 60_000 });
         await Expect(page.Locator("#servers tr")).ToHaveCountAsync(3);
         await page.WaitForSelectorAsync("html[data-ready]", new() { State = WaitForSelectorState.Attached });
+
+        // The player circles the pole, where the regions of several servers meet.
+        await Expect(page.Locator("#overlap")).ToHaveTextAsync(new Regex("^[1-9]"));
+        await Wait.UntilAsync(
+            async () => await mesh.Gateway.GetAsync("/v1/boundaries") is { IsSuccessStatusCode: true } answer &&
+                (await answer.Content.ReadAsStringAsync()).Contains($"\"kind\":\"player\",\"id\":\"{walker.Client.Player}\"", StringComparison.Ordinal),
+            "the boundary cache lists the player");
 
         // A picture of nothing is small.
         var globe = page.Locator("#globe");

@@ -4,6 +4,7 @@ import {
   Vector3, WebGLRenderer,
 } from './three.module.js';
 import { Ground } from './ground.js';
+import { Zones } from './zones.js';
 
 const PLAYERS_MAX = 20_000;
 const EDGE_METRES = 2000;
@@ -20,6 +21,8 @@ export class Globe {
   #changed = [];
   #told = 0;
   #interval = 0.25;
+  #zones = new Zones();
+  #wasMoved = false;
 
   constructor(canvas, planet, colourOf) {
     this.canvas = canvas;
@@ -32,7 +35,7 @@ export class Globe {
     this.ground = new Ground(planet);
     this.dots = makeDots();
     this.halos = makeHalos(this.dots.geometry);
-    this.scene.add(this.ground.group, this.halos, this.dots);
+    this.scene.add(this.ground.group, this.#zones.pins, this.halos, this.dots);
 
     // Players begin at the north pole, so it is turned towards the camera.
     this.#turn.setFromAxisAngle(new Vector3(1, 0, 0), -Math.PI / 3);
@@ -49,6 +52,11 @@ export class Globe {
       this.#changed.push(box);
       this.scene.add(box);
     }
+  }
+
+  showZones(regions) {
+    this.#zones.show(regions);
+    this.ground.hatch(this.#zones.nearestTo(this.camera.position));
   }
 
   // Dots glide from where they are drawn to where they are now, in the time between two pictures.
@@ -85,6 +93,13 @@ export class Globe {
       attribute.addUpdateRange(0, attribute.itemSize * count);
       attribute.needsUpdate = true;
     }
+
+    // The map opens on the players, unless the viewer has chosen a view before there were any.
+    if (!this.#wasMoved && count > 0) {
+      this.goToPlayers();
+      this.height = this.goalHeight;
+      this.#turn.copy(this.#goal);
+    }
   }
 
   goToPlayers() {
@@ -97,7 +112,7 @@ export class Globe {
     const ways = some.map(one => some.reduce((sum, other) => sum + one.distanceTo(other), 0));
     const middle = some[ways.indexOf(Math.min(...ways))];
     const spread = places.map(place => place.distanceTo(middle)).sort((a, b) => a - b)[Math.floor(places.length * 0.9)];
-    this.#goTo(middle.clone().normalize(), Math.max(200, spread * 3));
+    this.#goTo(middle.clone().normalize(), Math.max(240, spread * 3));
   }
 
   goToPlanet() {
@@ -113,6 +128,7 @@ export class Globe {
   }
 
   #goTo(direction, height) {
+    this.#wasMoved = true;
     this.goalHeight = height;
     if (direction)
       this.#goal = new Quaternion().setFromUnitVectors(new Vector3(0, 0, 1).applyQuaternion(this.#turn), direction).multiply(this.#turn);
@@ -171,6 +187,7 @@ export class Globe {
   }
 
   #rotate(right, down) {
+    this.#wasMoved = true;
     this.#goal = null;
     const angle = Math.min(1, this.height / this.planet.radiusMetres) * 0.0022;
     this.#turn
@@ -179,6 +196,7 @@ export class Globe {
   }
 
   #zoom(factor) {
+    this.#wasMoved = true;
     this.goalHeight = Math.min(this.planet.radiusMetres * 4, Math.max(NEAREST_METRES, this.goalHeight * factor));
   }
 
@@ -270,7 +288,7 @@ function makeDots() {
     vertexShader: `${PLACE}
       void main() {
         gl_Position = placed();
-        gl_PointSize = scale * (7.0 + 24.0 * spark);
+        gl_PointSize = scale * (10.0 + 24.0 * spark);
       }`,
     // A transfer is a ring that runs outwards.
     fragmentShader: `
@@ -278,7 +296,7 @@ function makeDots() {
       varying float spark;
       void main() {
         float out_ = 2.0 * length(gl_PointCoord - 0.5);
-        float dot_ = 7.0 / (7.0 + 24.0 * spark);
+        float dot_ = 10.0 / (10.0 + 24.0 * spark);
         bool isRing = spark > 0.0 && out_ > 1.0 - 0.25 * spark - 0.1 && out_ < 1.0;
         if (out_ > dot_ && !isRing) discard;
         gl_FragColor = vec4(isRing ? vec3(1.0) : out_ > dot_ * 0.72 ? vec3(0.05) : tint, isRing ? spark : 1.0);

@@ -11,6 +11,7 @@ const ASKED_AT_ONCE = 4;
 const EDGE_METRES = 2000;
 const SMALLEST_METRES = 500;
 const CELLS_MAX = 128;
+const ZONES_MAX = 48;
 
 const COLOURS = ['#8b8680', '#d8c08a', '#6f8f4e', '#a5654a', '#4c4a4a', '#a8703f', '#eef3f7', '#8f93a3'].map(hex => new Color(hex));
 
@@ -68,6 +69,13 @@ export class Ground {
     owners.value = texture;
     start.value.set(...origin);
     extent.value.set(...size).multiplyScalar(cell);
+  }
+
+  // Hatches the ground inside the first of these boxes, as many as the shader takes.
+  hatch(boxes) {
+    const { zones, zoneCorners } = this.material.uniforms;
+    zones.value = Math.min(boxes.length, ZONES_MAX);
+    zoneCorners.value.set(boxes.slice(0, ZONES_MAX).flatMap(({ min, max }) => [...min, ...max]));
   }
 
   // Metres over the mean surface in a direction, as well as the finest tile there knows; water counts as ground.
@@ -221,6 +229,7 @@ function makeMaterial({ waterMetres }) {
     uniforms: {
       water: { value: waterMetres }, sun: { value: new Vector3() },
       owners: { value: null }, origin: { value: new Vector3() }, extent: { value: new Vector3(1, 1, 1) },
+      zones: { value: 0 }, zoneCorners: { value: new Float32Array(6 * ZONES_MAX) },
     },
     vertexShader: `
       uniform float water;
@@ -238,7 +247,8 @@ function makeMaterial({ waterMetres }) {
     fragmentShader: `
       precision highp sampler3D;
       uniform sampler3D owners;
-      uniform vec3 origin, extent, sun;
+      uniform vec3 origin, extent, sun, zoneCorners[${2 * ZONES_MAX}];
+      uniform int zones;
       in vec3 place, ground;
       in float depth;
       out vec4 colour;
@@ -257,6 +267,15 @@ function makeMaterial({ waterMetres }) {
             vec3 off = abs(fract(place / edge + 0.5) - 0.5) * edge / max(fwidth(place), vec3(0.001));
             float line = 1.0 - clamp(min(off.x, min(off.y, off.z)) - 0.8, 0.0, 1.0);
             base = mix(base, owner.rgb, 0.28 + 0.6 * line);
+          }
+        }
+
+        if (fract((gl_FragCoord.x + gl_FragCoord.y) / 16.0) < 0.125) {
+          for (int i = 0; i < zones; i++) {
+            if (all(greaterThan(place, zoneCorners[2 * i])) && all(lessThan(place, zoneCorners[2 * i + 1]))) {
+              base = mix(base, vec3(1.0), 0.16);
+              break;
+            }
           }
         }
 

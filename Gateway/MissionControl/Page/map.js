@@ -21,6 +21,11 @@ function take(message) {
     globe?.showPlayers(mesh.servers);
   }
 
+  if (message.boundaries) {
+    element('overlap').textContent = message.boundaries.length === 0 ? '–' : message.boundaries.flatMap(({ entities }) => entities).length;
+    globe?.showZones(message.boundaries);
+  }
+
   if (mesh)
     panel.show(mesh, regions);
 }

@@ -29,7 +29,7 @@ internal sealed class RelayUnderTest : IDisposable
     public RelayUnderTest(string host = "127.0.0.1", int perAddress = 100_000)
     {
         var board = new MeshBoard(1);
-        _servers = new RelayServers(board);
+        _servers = new RelayServers(board, Options.Create(new EndpointOptions()));
         _relay = new Relay(
             Options.Create(new EdgeOptions { AddressDatagramsPerSecond = perAddress }),
             Options.Create(new EndpointOptions { Host = host, Edge = _address.Port }),

@@ -2,6 +2,7 @@ using System.Numerics;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Status;
 using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Simulation.Tests.Scenarios;
@@ -29,6 +30,24 @@ public class OneThreadLumpsTests
         var arrived = mesh.AllLumps().Single(other => other.Body.Id == lump.Body.Id);
         Assert.True(holder.Contains(arrived.Body.Place));
         Assert.Equal((lump.Item.Number, lump.Units), (arrived.Item.Number, arrived.Units));
+    }
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(3)]
+    public void The_status_lists_what_is_near_the_regions_of_other_servers(int servers)
+    {
+        var mesh = new OneThreadMesh(servers, seed: 21);
+        mesh.Join(1);
+        mesh.Run(200);
+        foreach (var (id, place) in new[] { (77ul, Above(-1.5, 1)), (78ul, Above(-700, 700).Offset(0, -300 * WorldPosition.UnitsPerMetre, 0)) })
+            mesh.Lay(mesh.RegionAt(place)!.Region, Lump.AtRest(new BodyId(id), Material.Iron, 640, place.X / 1024.0, place.Y / 1024.0, place.Z / 1024.0));
+        mesh.Run(100);
+
+        // The drops that a region starts with have large ids.
+        var listed = mesh.Servers.Values.SelectMany(node => node.Simulation.Status.BoundaryEntities).Where(entity => entity.Id < 100)
+            .Select(entity => (entity.Kind, entity.Id));
+        Assert.Equal(servers == 1 ? [] : [(BoundaryEntityKind.Player, 1ul), (BoundaryEntityKind.Drop, 77ul)], listed.Order().ToArray());
     }
 
     [Fact]

@@ -1,0 +1,90 @@
+using System.Numerics;
+using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Simulation.State;
+
+namespace PlanetarySurvival.Simulation.Status;
+
+/// <summary>Lists once a second what is in the overlap zones: the parts of this server's regions that are close to another server's.</summary>
+internal sealed class BoundarySurvey(ServerWorld world)
+{
+    /// <summary>For all regions together, players first. A copy of the list stays off the large object heap.</summary>
+    public const int EntitiesMax = 2048;
+
+    private uint _dueTick;
+
+    public List<(RegionId Region, RegionId Neighbour)> Neighbours { get; } = [];
+
+    public List<BoundaryEntity> Entities { get; } = [];
+
+    /// <summary>Whether entities were left out.</summary>
+    public bool IsTruncated { get; private set; }
+
+    public void Step()
+    {
+        if (world.Tick < _dueTick)
+            return;
+
+        (_dueTick, IsTruncated) = (world.Tick + ProtocolLimits.TickRate, false);
+        Neighbours.Clear();
+        Entities.Clear();
+        foreach (var region in world.Regions)
+        {
+            foreach (var border in region.Borders)
+            {
+                foreach (var neighbour in border.Regions)
+                    Neighbours.Add((region.Id, neighbour.Region));
+            }
+
+            foreach (var player in region.Players)
+            {
+                if (player.IsVisible)
+                    Add(region, BoundaryEntityKind.Player, player.Id.Value, player.Place);
+            }
+        }
+
+        foreach (var region in world.Regions)
+        {
+            for (var row = 0; row < region.Bodies.Count && region.Borders.Length > 0; row++)
+            {
+                var lump = region.Bodies[row];
+                Add(region, lump.Structure is null ? BoundaryEntityKind.Drop : BoundaryEntityKind.Structure, lump.Body.Id.Value, lump.Body.Place);
+            }
+        }
+    }
+
+    private void Add(OwnedRegion region, BoundaryEntityKind kind, ulong id, WorldPosition place)
+    {
+        foreach (var border in region.Borders)
+        {
+            if (!border.IsWithin(RegionId.BorderZoneMetres, place))
+                continue;
+
+            if (Entities.Count < EntitiesMax)
+                Entities.Add(new BoundaryEntity(region.Id, id, place.RelativeTo(default), kind));
+            else
+                IsTruncated = true;
+            return;
+        }
+    }
+}
+
+/// <summary>An entity in an overlap zone.</summary>
+/// <param name="Region">The region that owns it.</param>
+/// <param name="Id">Its player id or body id.</param>
+/// <param name="Place">In metres from the planet's centre.</param>
+/// <param name="Kind">What it is.</param>
+public readonly record struct BoundaryEntity(RegionId Region, ulong Id, Vector3 Place, BoundaryEntityKind Kind);
+
+/// <summary>What a <see cref="BoundaryEntity"/> is.</summary>
+public enum BoundaryEntityKind
+{
+    /// <summary>A player.</summary>
+    Player,
+
+    /// <summary>An item drop.</summary>
+    Drop,
+
+    /// <summary>A structure.</summary>
+    Structure,
+}
