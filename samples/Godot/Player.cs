@@ -2,56 +2,71 @@ using Godot;
 using PlanetarySurvival.Client;
 using PlanetarySurvival.Contracts.Players;
 
-/// <summary>The player's node: an XROrigin3D with a camera and two controllers. Set physics/common/physics_ticks_per_second to 90.</summary>
+/// <summary>The local player: logs in, passes the headset and the controls to the SDK once per frame, and moves to where the SDK predicts.</summary>
 public partial class Player : XROrigin3D
 {
+    [Export] public string Gateway = "http://127.0.0.1:8080";
+    [Export] public string Account = "ada";
+    [Export] public string Password = "a long password";
     [Export] public XRCamera3D Head = null!;
     [Export] public XRController3D Left = null!;
     [Export] public XRController3D Right = null!;
-    [Export] public PackedScene Puppet = null!;
+    [Export] public Terrain Terrain = null!;
+    [Export] public Avatars Avatars = null!;
 
-    private readonly Dictionary<PlayerId, Node3D> _others = [];
+    private GatewayClient _gateway = null!;
     private GameClient _client = null!;
+    private bool _wasDigging;
 
-    public override void _Ready()
+    public override async void _Ready()
     {
-        _client = new GameClient(new PlayerLogin(new GatewayClient(new Uri("http://127.0.0.1:8080")), "ada", "a long password"));
+        GetViewport().UseXR = XRServer.FindInterface("OpenXR")?.IsInitialized() ?? false;
+        _gateway = new GatewayClient(new Uri(Gateway));
+        _client = new GameClient(new PlayerLogin(_gateway, Account, Password));
         _client.StateChanged += state => GD.Print($"{state}. {_client.Problem}");
-        _client.Connect();
-    }
-
-    public override void _PhysicsProcess(double delta)
-    {
-        var (stick, look) = (Left.GetVector2("primary"), -Head.GlobalBasis.Z);
-        var (yaw, pitch) = _client.Heading(new(look.X, look.Y, -look.Z));
-        _client.Track(Ours(Head), Ours(Left), Ours(Right));
-        _client.Step(new PlayerInput((sbyte)(127 * stick.X), (sbyte)(127 * stick.Y), yaw, pitch, PlayerButtons.None));
+        _client.Warned += warning => GD.PushWarning(warning.Text);
+        _client.ActionAnswered += result => GD.Print($"{result.Kind}: {result.Outcome}, {result.Refusal}");
+        Terrain.Follow(_client);
+        try
+        {
+            // Godot continues on the main thread.
+            await _gateway.CreateAccountAsync(Account, Password);
+            _client.Connect();
+        }
+        catch (GatewayException failure)
+        {
+            GD.PushError(failure.Message);
+        }
     }
 
     public override void _Process(double delta)
     {
-        _client.Frame((float)Engine.GetPhysicsInterpolationFraction());
-        GlobalPosition = Godots(_client.Me.Body).Origin;
-        foreach (var puppet in _others.Values)
-            puppet.Visible = false;
-        foreach (ref readonly var other in _client.Others)
-        {
-            if (!_others.TryGetValue(other.Id, out var puppet))
-                AddSibling(_others[other.Id] = puppet = Puppet.Instantiate<Node3D>());
-            (puppet.Visible, puppet.GlobalTransform) = (true, Godots(other.Head));
-        }
+        var keys = Input.GetVector("ui_left", "ui_right", "ui_down", "ui_up");
+        var stick = (Left.GetVector2("primary") + keys).LimitLength();
+        var jumps = Right.IsButtonPressed("ax_button") || Input.IsKeyPressed(Key.Space);
+        var digs = Right.IsButtonPressed("trigger_click") || Input.IsKeyPressed(Key.E);
+        if (digs && !_wasDigging)
+            _client.Dig((Right.GlobalPosition - 2 * Right.GlobalBasis.Z).ToSdk(), radiusMetres: 1.5f);
+        _wasDigging = digs;
+
+        var (yaw, pitch) = _client.Heading((-Head.GlobalBasis.Z).ToSdk());
+        _client.Track(Head.ToSdk(), Left.ToSdk(), Right.ToSdk());
+        _client.Update(new PlayerInput((sbyte)(127 * stick.X), (sbyte)(127 * stick.Y), yaw, pitch, jumps ? PlayerButtons.Jump : PlayerButtons.None));
+        if (_client.Region.IsNone)
+            return;
+
+        // The play area tilts with the planet's surface, but does not turn with the head.
+        var body = _client.Me.Body.ToGodot();
+        GlobalTransform = new Transform3D(new Basis(new Quaternion(Vector3.Up, body.Basis.Y.Normalized())), body.Origin);
+        Terrain.Draw();
+        Avatars.Draw(_client);
     }
 
-    // Forward is -z in Godot and +z in the SDK.
-    private static Placement Ours(Node3D node)
+    public override void _ExitTree()
     {
-        var (place, turn) = (node.GlobalPosition, node.GlobalBasis.GetRotationQuaternion());
-        return new Placement(new(place.X, place.Y, -place.Z), new(-turn.X, -turn.Y, turn.Z, turn.W));
-    }
-
-    private static Transform3D Godots(in Placement placement)
-    {
-        var (place, turn) = (placement.Position, placement.Rotation);
-        return new Transform3D(new Basis(new Quaternion(-turn.X, -turn.Y, turn.Z, turn.W)), new Vector3(place.X, place.Y, -place.Z));
+        _client.Leave();
+        _client.Poll();
+        _client.Dispose();
+        _gateway.Dispose();
     }
 }

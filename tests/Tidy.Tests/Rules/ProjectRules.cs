@@ -84,6 +84,10 @@ public static partial class ProjectRules
         {
             foreach (var (element, line) in SourceTree.Elements(file, "PackageReference").Concat(SourceTree.Elements(file, "PackageVersion")))
             {
+                // Only a sample that was copied out of the checkout uses this project's own packages, and it has no Directory.Packages.props.
+                if (element.Attribute("Include")?.Value.StartsWith("PlanetarySurvival.", StringComparison.Ordinal) == true)
+                    continue;
+
                 if (element.Name.LocalName == "PackageVersion" || (element.Attribute("Version") ?? element.Attribute("VersionOverride")) is not null)
                     yield return new(file.Path, line, $"The version of {element.Attribute("Include")?.Value} belongs into Directory.Packages.props.");
             }

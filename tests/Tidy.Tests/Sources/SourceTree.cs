@@ -9,7 +9,8 @@ public sealed class SourceTree(IReadOnlyList<SourceFile> files, IReadOnlySet<str
         [".cs", ".csproj", ".props", ".targets", ".sln", ".md", ".proto", ".sql", ".json", ".yml", ".yaml", ".razor", ".html", ".css", ".js"];
 
     // What builds, tests and running leave behind.
-    private static readonly HashSet<string> IgnoredFolders = ["bin", "obj", ".git", ".vs", ".idea", ".data", "node_modules", "artifacts", "TestResults"];
+    private static readonly HashSet<string> IgnoredFolders =
+        ["bin", "obj", ".git", ".godot", ".vs", ".idea", ".data", "node_modules", "artifacts", "TestResults"];
 
     private static readonly Lazy<SourceTree> Whole = new(Load);
 
