@@ -1,85 +1,112 @@
 using System.IO.Compression;
+using System.Text.RegularExpressions;
 using System.Xml.Linq;
 using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.Client.Tests.Packages;
 
-/// <summary>What a game's programmer gets: one file that a fresh project can use.</summary>
-public sealed class PackageTests
+/// <summary>What a game's programmer gets: packages whose READMEs are enough to use them, outside the checkout.</summary>
+public sealed class PackageTests : IDisposable
 {
-    private const string Package = "PlanetarySurvival.Client";
+    private const string Client = "PlanetarySurvival.Client";
+    private const string World = "PlanetarySurvival.World";
+    private const string Contracts = "PlanetarySurvival.Contracts";
+
+    private readonly string _folder = Directory.CreateTempSubdirectory("sdk-package-").FullName;
+
+    // One that no cache knows.
+    private readonly string _version = $"0.0.0-test.{DateTime.UtcNow.Ticks}";
+
+    private string Godot => Path.Combine(_folder, "Godot");
+
+    private string Feed => Path.Combine(Godot, "packages");
 
     [Fact]
-    public async Task The_sample_compiles_against_the_package_on_both_frameworks()
+    public async Task A_game_a_bare_client_and_the_Godot_sample_build_from_the_packages_and_their_READMEs()
     {
-        var root = SourceRoot.Find();
-        var folder = Directory.CreateTempSubdirectory("sdk-package-");
-
-        // One that no cache knows.
-        var version = $"0.0.0-test.{DateTime.UtcNow.Ticks}";
-        try
+        // In the configuration of this test, most is compiled already. Packing the client builds the other two.
+        var (root, configuration) = (SourceRoot.Find(), Soak.Or(new DirectoryInfo(AppContext.BaseDirectory).Parent!.Name, "Release"));
+        foreach (var package in (string[])[Client, World, Contracts])
         {
-            // In the configuration of this test, most of the package is compiled already.
-            var configuration = Soak.Or(new DirectoryInfo(AppContext.BaseDirectory).Parent!.Name, "Release");
             await ChildProcess.RunAsync(root,
             [
-                "dotnet", "pack", $"{Package}/{Package}.csproj", "--no-restore", "-c", configuration, "-o", folder.FullName, $"-p:PackageVersion={version}",
-                "-m:1", "-v", "quiet",
+                "dotnet", "pack", package, package == Client ? "--no-restore" : "--no-build", "-c", configuration, "-o", Feed,
+                $"-p:PackageVersion={_version}", "-m:1", "-v", "quiet",
             ]);
-            CheckContent(Path.Combine(folder.FullName, $"{Package}.{version}.nupkg"));
-
-            File.Copy(Path.Combine(root, "samples", "Walk", "Program.cs"), Path.Combine(folder.FullName, "Program.cs"));
-            await File.WriteAllTextAsync(Path.Combine(folder.FullName, "Game.csproj"), Project(folder.FullName, version));
-            await ChildProcess.RunAsync(folder.FullName, ["dotnet", "build", "-m:1", "-v", "quiet"]);
-
-            Assert.All(["net8.0", "net10.0"], framework => Assert.All(
-                ["Game", Package, "PlanetarySurvival.World", "PlanetarySurvival.Contracts"],
-                name => Assert.True(File.Exists(Path.Combine(folder.FullName, "bin", "Debug", framework, $"{name}.dll")), $"{name} for {framework}")));
         }
-        finally
-        {
-            folder.Delete(recursive: true);
-            var cached = new DirectoryInfo(Path.Combine(PackagesFolder(), Package.ToLowerInvariant(), version));
-            if (cached.Exists)
-                cached.Delete(recursive: true);
-        }
+
+        var (client, contracts) = (Check(Client, [World, "LiteNetLib"]), Check(Contracts, []));
+        Check(World, [Contracts]);
+        WriteProject("Game", "net8.0;net10.0", client, FirstBlock(client, "csharp"));
+        WriteProject("Bare", "net8.0", contracts, $"Console.WriteLine(new {Contracts}.Players.PlayerId(1));");
+        foreach (var file in Directory.GetFiles(Path.Combine(root, "samples", "Godot")))
+            File.Copy(file, Path.Combine(Godot, Path.GetFileName(file)));
+        await File.WriteAllTextAsync(Path.Combine(_folder, "All.slnx"), """
+            <Solution><Project Path="Game/Game.csproj" /><Project Path="Bare/Bare.csproj" /><Project Path="Godot/GodotPlayer.csproj" /></Solution>
+            """);
+
+        await ChildProcess.RunAsync(_folder, ["dotnet", "build", $"-p:SdkVersion={_version}", "-warnaserror", "-m:1", "-v", "quiet"]);
+
+        Assert.All(["Game/bin/Debug/net8.0", "Game/bin/Debug/net10.0", "Godot/.godot/mono/temp/bin/Debug"], output =>
+            Assert.Equal([Client, Contracts, World], SdkAssemblies(output)));
+        Assert.Equal([Contracts], SdkAssemblies("Bare/bin/Debug/net8.0"));
     }
 
-    private static void CheckContent(string package)
+    public void Dispose()
     {
-        using var archive = ZipFile.OpenRead(package);
-        var names = archive.Entries.Select(entry => entry.FullName).ToArray();
-        Assert.Contains("README.md", names);
-        foreach (var framework in new[] { "net8.0", "net10.0" })
-        {
-            foreach (var assembly in new[] { Package, "PlanetarySurvival.World", "PlanetarySurvival.Contracts" })
-            {
-                Assert.Contains($"lib/{framework}/{assembly}.dll", names);
-                Assert.Contains($"lib/{framework}/{assembly}.xml", names);
-            }
-        }
-
-        using var specification = archive.GetEntry($"{Package}.nuspec")!.Open();
-        Assert.DoesNotContain(XDocument.Load(specification).Descendants(), element => element.Name.LocalName == "dependency");
+        Directory.Delete(_folder, recursive: true);
+        var cache = Environment.GetEnvironmentVariable("NUGET_PACKAGES") is { Length: > 0 } folder
+            ? folder
+            : Path.Combine(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), ".nuget", "packages");
+        foreach (var cached in new[] { Client, World, Contracts }.Select(name => Path.Combine(cache, name.ToLowerInvariant(), _version)).Where(Path.Exists))
+            Directory.Delete(cached, recursive: true);
     }
 
-    private static string Project(string source, string version) => $"""
-        <Project Sdk="Microsoft.NET.Sdk">
-          <PropertyGroup>
-            <OutputType>Exe</OutputType>
-            <TargetFrameworks>net8.0;net10.0</TargetFrameworks>
-            <Nullable>enable</Nullable>
-            <ImplicitUsings>enable</ImplicitUsings>
-            <TreatWarningsAsErrors>true</TreatWarningsAsErrors>
-            <RestoreAdditionalProjectSources>{source}</RestoreAdditionalProjectSources>
-          </PropertyGroup>
-          <ItemGroup>
-            <PackageReference Include="{Package}" Version="{version}" />
-          </ItemGroup>
-        </Project>
-        """;
+    /// <summary>Checks a package and returns its README.</summary>
+    private string Check(string package, string[] dependencies)
+    {
+        using var archive = ZipFile.OpenRead(Path.Combine(Feed, $"{package}.{_version}.nupkg"));
+        Assert.All(["net8.0", "net10.0"], framework => Assert.NotNull(archive.GetEntry($"lib/{framework}/{package}.xml")));
 
-    private static string PackagesFolder() => Environment.GetEnvironmentVariable("NUGET_PACKAGES") is { Length: > 0 } folder
-        ? folder
-        : Path.Combine(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), ".nuget", "packages");
+        var specification = XDocument.Parse(Read($"{package}.nuspec")).Descendants().ToLookup(element => element.Name.LocalName);
+        var versions = specification["dependency"].ToLookup(element => element.Attribute("id")!.Value, element => element.Attribute("version")!.Value);
+        Assert.Contains("Planetary Survival", specification["description"].Single().Value, StringComparison.Ordinal);
+        Assert.Equal(dependencies.Order(), versions.Select(dependency => dependency.Key).Order());
+        Assert.All(versions[World].Concat(versions[Contracts]), version => Assert.Equal($"[{_version}]", version));
+
+        // The project has no public address, so any link to another file would be dead.
+        var readme = Read("README.md");
+        Assert.DoesNotMatch(@"\]\((?!#|https://)", readme);
+        return readme;
+
+        string Read(string name)
+        {
+            using var reader = new StreamReader(archive.GetEntry(name)!.Open());
+            return reader.ReadToEnd();
+        }
+    }
+
+    private void WriteProject(string name, string frameworks, string readme, string program)
+    {
+        var folder = Directory.CreateDirectory(Path.Combine(_folder, name)).FullName;
+        var install = FirstBlock(readme, "xml").Replace("FOLDER", Feed, StringComparison.Ordinal).Replace("VERSION", _version, StringComparison.Ordinal);
+        File.WriteAllText(Path.Combine(folder, "Program.cs"), program);
+        File.WriteAllText(Path.Combine(folder, $"{name}.csproj"), $"""
+            <Project Sdk="Microsoft.NET.Sdk">
+              <PropertyGroup>
+                <OutputType>Exe</OutputType>
+                <TargetFrameworks>{frameworks}</TargetFrameworks>
+                <Nullable>enable</Nullable>
+                <ImplicitUsings>enable</ImplicitUsings>
+              </PropertyGroup>
+              {install}
+            </Project>
+            """);
+    }
+
+    private IEnumerable<string?> SdkAssemblies(string output) =>
+        Directory.GetFiles(Path.Combine(_folder, output), "PlanetarySurvival.*.dll").Select(Path.GetFileNameWithoutExtension).Order();
+
+    private static string FirstBlock(string readme, string language) =>
+        Regex.Match(readme, $"```{language}\n(.*?)```", RegexOptions.Singleline).Groups[1].Value;
 }
