@@ -36,7 +36,7 @@ var behaviours = new Option<BehaviourMix>("--behaviours")
 };
 
 var relay = Number("--relay", 50, 0, 100, "Percentage of bots that connect through the gateway's UDP relay; the others connect to the game servers directly.");
-var liteNetLib = Number("--litenetlib", 0, 0, 100, "Percentage of bots that use the LiteNetLib transport instead of the native one.");
+var liteNetLib = Number("--litenetlib", 0, 0, 100, "Percentage of bots that use the LiteNetLib transport. The simulated network does not apply to them.");
 var relog = Number("--relog", 0.0, 0, 86_400, "Mean seconds until a bot logs out, logs in again and checks its inventory; 0 disables this.");
 
 var network = new Option<NetworkConditions>("--network")
@@ -68,12 +68,6 @@ var command = new RootCommand("Runs many simulated players in one process. They 
     gateway, count, light, sprint, duration, report, prefix, seed, behaviours, relay, liteNetLib, relog, network, loss, delay, jitter, reorder, duplicate,
     bandwidth, blackout,
 };
-command.Validators.Add(result =>
-{
-    Option[] simulated = [network, loss, delay, jitter, reorder, duplicate, bandwidth, blackout];
-    if (result.GetResult(liteNetLib)?.Tokens is [{ Value: not "0" }] && simulated.FirstOrDefault(option => result.GetResult(option)?.Tokens is [_]) is { } used)
-        result.AddError($"--litenetlib cannot be combined with {used.Name}: the simulated network does not apply to LiteNetLib's own sockets.");
-});
 command.SetAction((arguments, _) => Crowd.RunAsync(new CrowdOptions
 {
     Gateway = arguments.GetValue(gateway)!,
