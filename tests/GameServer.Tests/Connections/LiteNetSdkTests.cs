@@ -1,0 +1,64 @@
+using System.Net;
+using System.Net.Sockets;
+using PlanetarySurvival.Client;
+using PlanetarySurvival.Client.Connections;
+using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Contracts.Tickets;
+using PlanetarySurvival.Testing;
+
+namespace PlanetarySurvival.GameServer.Tests.Connections;
+
+/// <summary>The SDK's end of the LiteNetLib transport, against a real server.</summary>
+public class LiteNetSdkTests
+{
+    [Fact]
+    public async Task The_SDK_skips_a_dead_address_and_leaves_a_flow_that_a_load_balancer_has_pinned_to_a_dead_relay()
+    {
+        await using var server = await TestServer.StartAsync();
+        using var nobody = Open();
+        using var balancer = Open();
+        var (target, buffer) = (new IPEndPoint(IPAddress.Loopback, server.LiteNetLibPort), new byte[2048]);
+        var (client, deadFlow, ended) = ((EndPoint?)null, (EndPoint?)null, (DenyReason?)null);
+        using var connections = new ServerConnections(
+            new GameClientOptions { Transport = GameTransport.LiteNetLib }, (_, _) => { }, (_, _, reason) => ended = reason);
+        using var seal = new TicketSeal(TestServer.TicketSecret);
+        var ticket = UdpClient.Ticket(standby: true);
+        var place = new ServerPlace(server.Name, "", [new((IPEndPoint)nobody.LocalEndPoint!, null), new((IPEndPoint)balancer.LocalEndPoint!, null)]);
+
+        var now = TimeSpan.Zero;
+        var connection = connections.Connect(place, ConnectReason.Standby, seal.Seal(ticket), ticket.Secret, now);
+        await RunUntilAsync(() => connection.Connected, "the connection");
+        deadFlow = client;
+        connection.Send([(byte)MessageKind.Leave], Delivery.Reliable);
+
+        await RunUntilAsync(() => ended is not null, "the goodbye");
+        Assert.Equal(DenyReason.Left, ended);
+        Assert.NotEqual(deadFlow, client);
+
+        Task RunUntilAsync(Func<bool> condition, string what) => Wait.UntilAsync(
+            () =>
+            {
+                // The client's clock runs fast only while it cannot be answered, so a slow machine causes no time-outs.
+                now += TimeSpan.FromMilliseconds(connection.Way == place.Ways[0] || Equals(client, deadFlow) ? 250 : 10);
+                connections.Receive(now);
+                connections.Update(now);
+                for (EndPoint from = target; balancer.Poll(0, SelectMode.SelectRead);)
+                {
+                    var length = balancer.ReceiveFrom(buffer, ref from);
+                    client = from.Equals(target) ? client : from;
+                    if (!client!.Equals(deadFlow))
+                        balancer.SendTo(buffer.AsSpan(0, length), from.Equals(target) ? client : target);
+                }
+
+                return condition();
+            },
+            what);
+    }
+
+    private static Socket Open()
+    {
+        var socket = new Socket(AddressFamily.InterNetwork, SocketType.Dgram, ProtocolType.Udp);
+        socket.Bind(new IPEndPoint(IPAddress.Loopback, 0));
+        return socket;
+    }
+}
