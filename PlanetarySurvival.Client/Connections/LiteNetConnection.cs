@@ -12,7 +12,7 @@ internal sealed class LiteNetConnection : ServerConnection
 {
     private readonly TicketLayer _ticket;
     private readonly TrafficCount _traffic;
-    private readonly Manager _manager;
+    private readonly RebindingPort _manager;
 
     // Not handled inside LiteNetLib's callback, which would catch and log the game's exceptions.
     private readonly Queue<NetPacketReader> _received = [];
@@ -32,7 +32,7 @@ internal sealed class LiteNetConnection : ServerConnection
         listener.PeerConnectedEvent += _ => _connected = true;
         listener.NetworkReceiveEvent += (_, reader, _, _) => _received.Enqueue(reader);
         listener.PeerDisconnectedEvent += (_, info) => _ended = info.AdditionalData.TryGetByte(out var deny) ? (DenyReason)deny : DenyReason.None;
-        _manager = new Manager(listener, new Layer(this))
+        _manager = new RebindingPort(listener, new Layer(this))
         {
             ChannelsCount = TicketLayer.Channels,
             MtuOverride = TransportLimits.DatagramBytesMax - TicketLayer.Overhead,
@@ -95,7 +95,7 @@ internal sealed class LiteNetConnection : ServerConnection
 
     protected override void OnSilence() => _manager.Rebind();
 
-    private sealed class Manager(INetEventListener listener, PacketLayerBase layer) : NetManager(listener, layer)
+    private sealed class RebindingPort(INetEventListener listener, PacketLayerBase layer) : NetManager(listener, layer)
     {
         /// <summary>Takes a new IPv4 source port. LiteNetLib gives no access to its IPv6 socket; there, the next connection has a new port.</summary>
         public void Rebind()

@@ -2,7 +2,7 @@ using System.Text.Json;
 
 namespace PlanetarySurvival.Storage;
 
-/// <summary>An entry of the boundary cache: a region's overlap zones and what is in them. Positions are x, y and z in metres from the planet's centre.</summary>
+/// <summary>A boundary cache entry: a region's overlap zones and what is in them. Positions are x, y, z in metres from the planet's centre.</summary>
 /// <param name="Region">The region's id.</param>
 /// <param name="Epoch">The epoch of its owner.</param>
 /// <param name="Server">The owner's name.</param>

@@ -53,7 +53,7 @@ internal static class EdgeFigures
     {
         using var services = new ServiceCollection().AddMetrics().BuildServiceProvider();
         var board = new MeshBoard(1);
-        using var servers = new RelayServers(board);
+        using var servers = new RelayServers(board, Options.Create(new EndpointOptions()));
         var map = new Mesh.MeshMap { Revision = 1 };
         map.Servers.Add(new Mesh.ServerEntry
         {
