@@ -46,7 +46,7 @@ internal sealed class CubeMesher(Planet planet)
 
         var (vertices, indices) = (_vertices[..size.Vertices], _indices[..size.Indices]);
         if (cube.Level > 0)
-            (vertices, indices) = WithSkirt(vertices, indices);
+            (vertices, indices) = WithSkirt(vertices, indices, cube);
         return new TerrainMesh(cube.Origin, cube.Level, vertices, indices);
     }
 
@@ -81,7 +81,7 @@ internal sealed class CubeMesher(Planet planet)
     }
 
     // Meshes of different levels do not join. A strip that hangs from the open edges into the rock hides the cracks.
-    private static (MeshVertex[], int[]) WithSkirt(MeshVertex[] vertices, int[] indices)
+    private static (MeshVertex[], int[]) WithSkirt(MeshVertex[] vertices, int[] indices, Cube cube)
     {
         var open = new HashSet<(int From, int To)>();
         for (var i = 0; i < indices.Length; i++)
@@ -101,9 +101,14 @@ internal sealed class CubeMesher(Planet planet)
 
         return ([.. allVertices], [.. allIndices]);
 
-        static MeshVertex Sunk(MeshVertex vertex)
+        // The skirt of a cave's ceiling would stick out of the ground above it.
+        MeshVertex Sunk(MeshVertex vertex)
         {
-            var place = new Vector3(vertex.X, vertex.Y, vertex.Z) - vertex.Normal * SkirtUnits;
+            var up = Vector3.Normalize(cube.Origin.RelativeTo(default) + vertex.Metres * (1 << cube.Level));
+            if (Vector3.Dot(vertex.Normal, up) is not > 0)
+                return vertex;
+
+            var place = new Vector3(vertex.X, vertex.Y, vertex.Z) - (vertex.Normal + up) * (SkirtUnits / 2);
             return vertex with { X = (short)place.X, Y = (short)place.Y, Z = (short)place.Z };
         }
     }

@@ -15,6 +15,9 @@ internal sealed class MeshTree(Planet planet, int detailMetres, int viewMetres)
     private readonly int _rootLevel = Math.Clamp((int)Math.Ceiling(Math.Log2((double)viewMetres / detailMetres)), 0, ChunkMesher.LevelMax);
     private readonly CubeMesher _mesher = new(planet);
     private readonly Dictionary<Cube, TerrainMesh?> _shown = [];
+
+    // Built, and waiting for the rest of their replacement.
+    private readonly Dictionary<Cube, TerrainMesh?> _built = [];
     private readonly HashSet<Cube> _edited = [];
     private readonly Queue<(Cube[] Old, Cube[] New)> _replacements = [];
     private bool _hasMoved;
@@ -26,6 +29,7 @@ internal sealed class MeshTree(Planet planet, int detailMetres, int viewMetres)
     public void Edit(ChunkId chunk, VoxelField source)
     {
         _mesher.CopyEdits(chunk, source);
+        _built.Remove(Cube.Of(chunk));
         if (_shown.ContainsKey(Cube.Of(chunk)))
             _edited.Add(Cube.Of(chunk));
     }
@@ -43,7 +47,7 @@ internal sealed class MeshTree(Planet planet, int detailMetres, int viewMetres)
         }
     }
 
-    /// <summary>Rebuilds all edited chunks, then makes the nearest replacements until the time slice ends.</summary>
+    /// <summary>Rebuilds all edited chunks or, if there are none, works on the nearest replacements until the time slice ends.</summary>
     public MeshChanges Work()
     {
         var (began, changes) = (Stopwatch.GetTimestamp(), new MeshChanges([], []));
@@ -51,18 +55,18 @@ internal sealed class MeshTree(Planet planet, int detailMetres, int viewMetres)
             Plan(Centre!.Value);
         _hasMoved = false;
 
-        if (_edited.Count > 0)
-        {
-            Replace([.. _edited], [.. _edited], changes);
-            _edited.Clear();
-            return changes;
-        }
+        Cube[] edited = [.. _edited];
+        _edited.Clear();
+        foreach (var cube in edited)
+            _built[cube] = _mesher.Build(cube);
+        Replace(edited, edited, changes);
 
-        while (_replacements.TryDequeue(out var replacement))
+        while (edited.Length == 0 && _replacements.TryPeek(out var next) && Stopwatch.GetElapsedTime(began) < Slice)
         {
-            Replace(replacement.Old, replacement.New, changes);
-            if (Stopwatch.GetElapsedTime(began) > Slice)
-                break;
+            if (Array.FindIndex(next.New, cube => !_built.ContainsKey(cube)) is >= 0 and var index)
+                _built[next.New[index]] = _mesher.Build(next.New[index]);
+            else
+                Replace(_replacements.Dequeue().Old, next.New, changes);
         }
 
         return changes;
@@ -74,6 +78,9 @@ internal sealed class MeshTree(Planet planet, int detailMetres, int viewMetres)
         var roots = Cube.Of(ChunkId.At(centre)).Ancestor(_rootLevel).Around(viewMetres / (ChunkId.EdgeMetres << _rootLevel) + 1);
         var wanted = roots.SelectMany(root => Leaves(root, centre)).ToHashSet();
         var (outdated, missing) = (_shown.Keys.Except(wanted).ToLookup(Outermost), wanted.Except(_shown.Keys).ToLookup(Outermost));
+
+        foreach (var cube in _built.Keys.Except(wanted).ToList())
+            _built.Remove(cube);
 
         _replacements.Clear();
         foreach (var cube in outdated.Concat(missing).Select(group => group.Key).Distinct().OrderBy(cube => cube.DistanceMetres(centre)))
@@ -101,7 +108,9 @@ internal sealed class MeshTree(Planet planet, int detailMetres, int viewMetres)
 
         foreach (var cube in missing)
         {
-            if ((_shown[cube] = _mesher.Build(cube)) is { } mesh)
+            _built.Remove(cube, out var mesh);
+            _shown[cube] = mesh;
+            if (mesh is not null)
                 changes.Added.Add(mesh);
         }
     }

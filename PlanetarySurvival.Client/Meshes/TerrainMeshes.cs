@@ -5,8 +5,8 @@ using PlanetarySurvival.World.Voxels;
 namespace PlanetarySurvival.Client;
 
 /// <summary>
-/// Keeps the terrain meshes around a player: full resolution with edits nearby, and coarser levels of detail up to the horizon. Meshes are built on the thread
-/// pool, nearest first, and rebuilt after edits. Call <see cref="Update"/> once per frame on the thread that updates the client, and mirror
+/// Keeps the terrain meshes around a player: full resolution with edits nearby, and coarser levels of detail up to the horizon. Meshes are built on another
+/// thread, nearest first, and rebuilt after edits. Call <see cref="Update"/> once per frame on the thread that updates the client, and mirror
 /// <see cref="Added"/> and <see cref="Removed"/> in the scene.
 /// </summary>
 public sealed class TerrainMeshes : IDisposable
@@ -73,7 +73,9 @@ public sealed class TerrainMeshes : IDisposable
         _edited.Clear();
         if (_tree.Centre is not { } centre || centre.DistanceMetres(_client.Position) > RecentreMetres)
             _tree.MoveTo(_client.Position, field);
-        _job = _tree.HasWork ? Task.Run(_tree.Work) : null;
+
+        // Not on the thread pool: with few cores, meshing would delay the game's I/O.
+        _job = _tree.HasWork ? Task.Factory.StartNew(_tree.Work, default, TaskCreationOptions.LongRunning, TaskScheduler.Default) : null;
 
         if (changes is not null)
             Apply(changes);

@@ -36,8 +36,7 @@ internal sealed class Game : IDisposable
         _changes = new ServerChanges(_client, post);
         _client.Heard += line => post(new { Type = "chat", line.Name, line.Text });
         _client.ActionAnswered += result => post(new { Type = "result", result.Kind, result.Outcome, result.Refusal, Gained = Views.Items(result.Gained) });
-        _terrain.Added += mesh =>
-            post(new MeshMessage(_meshIds[mesh] = ++_lastMeshId, mesh, mesh.Origin.RelativeTo(_client.Origin), _client.Planet!));
+        _terrain.Added += mesh => post(new MeshMessage(_meshIds[mesh] = ++_lastMeshId, mesh, _client));
         _terrain.Removed += mesh =>
         {
             _meshIds.Remove(mesh, out var id);
@@ -54,11 +53,14 @@ internal sealed class Game : IDisposable
         {
             if (closed.IsCancellationRequested)
                 _client.Leave();
-            if (requests.TryTake(out var request, FrameMax))
+
+            // All waiting requests share one update, so that a busy machine skips frames instead of falling behind.
+            var before = _controls;
+            for (var wait = FrameMax; requests.TryTake(out var request, wait); wait = TimeSpan.Zero)
                 Handle(request);
 
             Update();
-            if (request is Controls)
+            if (!ReferenceEquals(_controls, before))
                 _post(Views.Frame(_client, _aim, _terrain.IsComplete));
         }
 

@@ -16,7 +16,7 @@ internal record Request;
 /// <summary>The first message. The distances are those of <see cref="TerrainMeshes"/>.</summary>
 internal sealed record Login(string Name, string Password, int DetailMetres, int ViewMetres) : Request;
 
-/// <summary>The controls, which hold until the next ones; each is answered with a frame. Head, hands and the aim, which points along z, are in body space.</summary>
+/// <summary>The controls, which hold until the next ones and are answered with a frame. Head, hands and the aim (along z) are in body space.</summary>
 internal sealed record Controls(
     sbyte Right, sbyte Forward, PlayerButtons Buttons, Vector3 Heading, Placement Head, Placement LeftHand, Placement RightHand, Placement Aim) : Request;
 

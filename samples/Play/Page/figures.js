@@ -35,7 +35,7 @@ function stretch(limb, from, to) {
 
 export function createHand() {
   const hand = new THREE.Group();
-  part(hand, BALL, DARK, [0.055, 0.06, 0.085]);
+  part(hand, BALL, DARK, [0.045, 0.05, 0.07]);
   return hand;
 }
 

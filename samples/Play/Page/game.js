@@ -12,11 +12,13 @@ import { camera, distances, renderer, rig, scene, shared, standAt } from './stag
 import { addMesh, clearMeshes, removeMesh } from './terrain.js';
 
 const [JUMP, RUN, JETPACK] = [1, 2, 8];
+const LEAN_METRES = 0.5;
 const [Y, Z] = [new THREE.Vector3(0, 1, 0), new THREE.Vector3(0, 0, 1)];
 
 const marker = new THREE.Mesh(new THREE.RingGeometry(0.13, 0.16, 32), new THREE.MeshBasicMaterial({ transparent: true, opacity: 0.7, depthTest: false }));
 scene.add(marker);
 
+const feet = new THREE.Vector3(); // in the room
 let content, frame;
 let [drawnAt, hasPlayed] = [0, false];
 
@@ -68,10 +70,11 @@ renderer.setAnimationLoop(now => {
   renderer.render(scene, camera);
 });
 
-// The body stands under the head and faces where it looks. Moving the rig keeps it so when a person steps aside in the room.
+// The body faces where the head looks. A person in VR can lean away from it; beyond that limit the room slides, because only inputs move the body.
 function sendControls({ right, forward, jump, run, fly, leftHand, rightHand, aim }) {
   const yaw = new THREE.Quaternion().setFromAxisAngle(Y, new THREE.Euler().setFromQuaternion(camera.quaternion, 'YXZ').y);
-  const [feet, back] = [camera.position.clone().setY(0), yaw.clone().invert()];
+  const [underHead, back] = [camera.position.clone().setY(0), yaw.invert()];
+  feet.sub(underHead).clampLength(0, renderer.xr.isPresenting ? LEAN_METRES : 0).add(underHead);
   const inBody = ({ position, quaternion }) => [...position.clone().sub(feet).applyQuaternion(back), ...back.clone().multiply(quaternion)];
   rig.position.copy(feet).applyQuaternion(rig.quaternion).negate();
   send('controls', {
