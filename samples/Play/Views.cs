@@ -12,7 +12,8 @@ internal static class Views
     {
         Type = "content",
         Items = GameContent.Standard.Items.ToDictionary(kind => kind.Item.Number, kind => kind.Name),
-        Recipes = GameContent.Standard.Recipes.Select(recipe => new { recipe.Number, recipe.Name, Takes = Items(recipe.Takes), Needs = recipe.Technology?.Number }),
+        Recipes = GameContent.Standard.Recipes
+            .Select(recipe => new { recipe.Number, recipe.Name, Takes = Items(recipe.Takes), Needs = recipe.Technology?.Number }),
         GameContent.Standard.Technologies,
         Structures = GameContent.Standard.Structures.ToDictionary(kind => kind.Item.Number, kind => new
         {

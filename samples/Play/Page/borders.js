@@ -56,7 +56,7 @@ const walls = new THREE.Mesh(new THREE.BoxGeometry(2, 2, 2), new THREE.ShaderMat
       gl_FragColor = vec4(0);
       for (int i = 0; i < ${REGIONS_MAX}; i++)
         if (all(lessThan(abs(behind - cubes[i].xyz), vec3(cubes[i].w))))
-          gl_FragColor = vec4(owners[i], fade * (.03 + .4 * max(lines.x, max(lines.y, lines.z)) / (1. + length(way) * .03)));
+          gl_FragColor = vec4(owners[i], fade * (.03 + .28 * max(lines.x, max(lines.y, lines.z)) / (1. + length(way) * .03)));
       #include <colorspace_fragment>
     }`,
 }));

@@ -9,7 +9,7 @@ const Y = new THREE.Vector3(0, 1, 0);
 
 const paints = new Map();
 const paint = colour => paints.get(colour) ?? paints.set(colour, new THREE.MeshPhongMaterial({ color: colour, shininess: 50 })).get(colour);
-const [WHITE, DARK] = ['#c9cdd2', '#171c26'];
+const [WHITE, GREY, DARK] = ['#c9cdd2', '#4a5262', '#171c26'];
 
 export const colourOfItem = item => MATERIALS[item]?.getStyle() ?? `hsl(${(item * 67 + 41) % 360}, 55%, 40%)`;
 
@@ -29,13 +29,13 @@ function place(object, placement) {
 function stretch(limb, from, to) {
   const way = to.clone().sub(from);
   limb.position.lerpVectors(from, to, 0.5);
-  limb.scale.y = way.length() + 2 * limb.scale.x;
+  limb.scale.y = way.length();
   limb.quaternion.setFromUnitVectors(Y, way.normalize());
 }
 
 export function createHand() {
   const hand = new THREE.Group();
-  part(hand, BALL, DARK, [0.045, 0.05, 0.07]);
+  part(hand, BALL, GREY, [0.06, 0.065, 0.08]);
   return hand;
 }
 
@@ -46,9 +46,12 @@ class Avatar extends THREE.Group {
     Object.assign(this, { body: new THREE.Group(), head: new THREE.Group(), hands: [createHand(), createHand()], stride: 0, swing: 0 });
     this.add(this.body, this.head, ...this.hands);
     this.torso = part(this, LIMB, suit, [0.2, 1, 0.19]);
-    this.arms = this.hands.map(() => part(this, LIMB, WHITE, [0.06, 1, 0.06]));
+    this.arms = this.hands.map(() => part(this, LIMB, WHITE, [0.055, 1, 0.055]));
+    this.shoulders = this.hands.map(() => part(this, BALL, suit, [0.09, 0.09, 0.09]));
+    this.boots = this.hands.map(() => part(this.body, BALL, GREY, [0.1, 0.1, 0.16]));
     this.legs = this.hands.map(() => part(this, LIMB, WHITE, [0.09, 1, 0.09]));
     this.pack = part(this.body, BOX, WHITE, [0.16, 0.22, 0.08], [0, 0, 0.24]);
+    part(this.pack, BOX, GREY, [0.6, 0.28, 0.3], [0, 0.15, -5.4]); // the chest panel
     part(this.head, BALL, WHITE, [0.17, 0.18, 0.18], [0, 0, 0.04]);
     part(this.head, BALL, DARK, [0.135, 0.1, 0.12], [0, 0, -0.04]);
   }
@@ -64,13 +67,15 @@ class Avatar extends THREE.Group {
     this.swing += ((metres > 0.005 ? 0.35 : 0) - this.swing) * 0.2;
     const at = (x, y, z) => this.body.localToWorld(new THREE.Vector3(x, y, z));
     const eyes = this.body.worldToLocal(this.head.position.clone());
-    stretch(this.torso, at(0, eyes.y * 0.6, 0), at(eyes.x, eyes.y - 0.38, eyes.z + 0.06));
+    stretch(this.torso, at(0, eyes.y * 0.47, 0), at(eyes.x, eyes.y - 0.16, eyes.z + 0.06));
     this.pack.position.set(eyes.x, eyes.y - 0.48, eyes.z / 2 + 0.26);
     [left, right].forEach((hand, i) => {
       const side = 2 * i - 1;
       place(this.hands[i], hand);
-      stretch(this.arms[i], at(eyes.x + 0.23 * side, eyes.y - 0.3, eyes.z + 0.06), this.hands[i].position);
-      stretch(this.legs[i], at(0.1 * side, eyes.y * 0.52, 0), at(0.12 * side, 0.08, side * this.swing * Math.sin(this.stride)));
+      this.shoulders[i].position.copy(at(eyes.x + 0.22 * side, eyes.y - 0.29, eyes.z + 0.06));
+      this.boots[i].position.set(0.12 * side, 0.07, side * this.swing * Math.sin(this.stride) - 0.03);
+      stretch(this.arms[i], this.shoulders[i].position, this.hands[i].position);
+      stretch(this.legs[i], at(0.1 * side, eyes.y * 0.58, 0), at(...this.boots[i].position));
     });
 
     if (name && !this.label) this.add(this.label = createLabel(name));

@@ -5,8 +5,8 @@ using static Microsoft.Playwright.Assertions;
 namespace PlanetarySurvival.Integration.Tests.Browsers;
 
 /// <summary>
-/// Plays the page of <c>samples/Play</c> with keys and the mouse, and reads its scene. Positions are metres from the planet's centre along the axes of three.js.
-/// The player never turns, so forward is -z.
+/// Plays the page of <c>samples/Play</c> with keys and the mouse, and reads its scene. Positions are metres from the planet's centre along the axes of
+/// three.js. The player never turns, so forward is -z.
 /// </summary>
 internal sealed class PlayPage(IPage page)
 {
