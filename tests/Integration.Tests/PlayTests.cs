@@ -48,14 +48,15 @@ public sealed class PlayTests(MeshApplication mesh, Chromium chromium)
         await player.RestAsync();
         var (hole, carried) = (await player.DrawnGroundAsync(place), await player.TextAsync("#slots"));
 
-        var (server, disconnects) = (await player.TextAsync("#server"), (await mesh.MeshAsync()).Disconnects);
+        var replicated = await mesh.UntilAsync(now => now.Regions.All(one => one.Players == 0 || one.Backup is not null), "the region has a replica");
+        var server = await player.TextAsync("#server");
         var killed = mesh.Signal(server, "KILL");
 
-        await Expect(page.Locator("#changes .failover")).ToContainTextAsync($"{server} → game-server-", new() { Timeout = 60_000 });
+        await Expect(page.Locator("#changes .failover").First).ToContainTextAsync($"{server} → game-server-", new() { Timeout = 60_000 });
         await page.Keyboard.DownAsync("f");
         await Wait.UntilAsync(async () => (await player.FeetAsync())[1] > before + 0.5, "the player flies out of the hole");
         await page.Keyboard.UpAsync("f");
-        await mesh.UntilAsync(now => now.Disconnects > disconnects, "the lost session is counted");
+        await mesh.UntilAsync(now => now.Disconnects > replicated.Disconnects, "the lost session is counted");
 
         // The reload starts a new client, which knows only what the new server tells it.
         await page.ReloadAsync();

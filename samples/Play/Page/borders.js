@@ -73,7 +73,7 @@ function cubeOf(id) {
 export function updateBorders(ownRegion) {
   const feet = horizon.position;
   const regions = (mesh.regions ?? [])
-    .map(({ id, owner }) => ({ owner, ...cubeOf(id) }))
+    .map(({ id, owner }) => ({ id, owner, ...cubeOf(id) }))
     .map(region => ({ ...region, way: region.box.clampPoint(feet, new THREE.Vector3()).sub(feet) }))
     .sort((a, b) => a.way.lengthSq() - b.way.lengthSq());
 

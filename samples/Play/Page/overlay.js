@@ -20,7 +20,7 @@ export function showOverlay({ server, roundTrip, world }) {
   const ahead = shared.up.value.clone().cross(right);
   const onMap = way => [way.dot(right) * PIXELS_PER_METRE, -way.dot(ahead) * PIXELS_PER_METRE];
 
-  const next = regions.find(({ owner }) => owner && owner !== server);
+  const next = regions.find(({ id, owner }) => owner && owner !== server && id !== world.region);
   write('border', problem ?? (next ? `${Math.round(next.way.length())} m to ${next.owner}` : 'no other server nearby'));
   $('arrow').hidden = !next;
 
