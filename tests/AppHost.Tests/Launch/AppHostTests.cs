@@ -41,7 +41,8 @@ public sealed partial class AppHostTests
 
         var server = builder.Resources.OfType<ProjectResource>().Single(r => r.Name == "game-server-0");
 
-        Assert.Equal(["game", "query", "gossip", "http", "telemetry", "grpc"], server.Annotations.OfType<EndpointAnnotation>().Select(e => e.Name));
+        Assert.Equal(
+            ["game", "litenetlib", "query", "gossip", "http", "telemetry", "grpc"], server.Annotations.OfType<EndpointAnnotation>().Select(e => e.Name));
         Assert.All(server.Annotations.OfType<EndpointAnnotation>(), e => Assert.Equal(e.Port, e.TargetPort));
         Assert.All(server.Annotations.OfType<EndpointAnnotation>(), e => Assert.False(e.IsProxied));
         Assert.DoesNotContain(builder.Resources, resource => resource.Name is "prometheus" or "alertmanager" or "grafana");

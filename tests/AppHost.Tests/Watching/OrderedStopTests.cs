@@ -16,8 +16,8 @@ public sealed class OrderedStopTests
 
         await mesh.Application.StopAsync();
 
-        var stages = mesh.Lines("stopped").Select(name => name switch { "bots" => 0, ['g', ..] => 1, ['m', ..] => 2, _ => 3 });
-        Assert.Equal([0, 1, 1, 1, 1, 1, 2, 2, 2, 3, 3], stages);
+        var stages = mesh.Lines("stopped").Select(name => name switch { "bots" or "play" => 0, ['g', ..] => 1, ['m', ..] => 2, _ => 3 });
+        Assert.Equal([0, 0, 1, 1, 1, 1, 1, 2, 2, 2, 3, 3], stages);
         Assert.False(ScriptedMesh.Lives(hanging));
         Assert.All(mesh.Lines("stopped"), name => Assert.Single(
             mesh.Lines($"logs/{name}.log"), line => Regex.IsMatch(line, $@"^\d{{4}}-\d\d-\d\dT[\d:.]{{12}}Z {name} has saved$")));
