@@ -71,6 +71,13 @@ public sealed class PlayTests(MeshApplication mesh, Chromium chromium)
             now => now.Players == 0 && now.Servers.Count(other => other is { State: "ready", Regions: > 0 }) == 3, "the player left, and all servers are back");
     }
 
+    [Fact]
+    public void The_dashboard_links_to_the_page()
+    {
+        Assert.True(mesh.App.ResourceNotifications.TryGetCurrentState("play", out var state));
+        Assert.Contains(state.Snapshot.Urls, url => url.DisplayProperties.DisplayName == "Play" && new Uri(url.Url) == Address);
+    }
+
     [Theory]
     [InlineData("Origin", "http://localhost:1")]
     [InlineData("Origin", "null")]
