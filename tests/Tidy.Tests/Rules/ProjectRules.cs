@@ -11,12 +11,14 @@ public static partial class ProjectRules
     /// <summary>The table of the conventions. Whatever lies in tests may use anything and be used by nothing but tests, Bots aside.</summary>
     private static readonly Dictionary<string, string[]> MayUse = new()
     {
-        ["PlanetarySurvival.AppHost"] = [.. Programs, "Bots"],
+        ["PlanetarySurvival.AppHost"] = [.. Programs, "Bots", "Play"],
         ["PlanetarySurvival.ServiceDefaults"] = [],
         ["PlanetarySurvival.Contracts"] = [],
         ["PlanetarySurvival.World"] = ["PlanetarySurvival.Contracts"],
         ["PlanetarySurvival.Client"] = ["PlanetarySurvival.World", "PlanetarySurvival.Contracts"],
         ["Walk"] = ["PlanetarySurvival.Client"],
+        ["Play"] = ["PlanetarySurvival.Client"],
+        ["LiteNet"] = ["PlanetarySurvival.Contracts"],
         ["GodotPlayer"] = ["PlanetarySurvival.Client"],
         ["Native"] = ["PlanetarySurvival.World"],
         ["PlanetarySurvival.Simulation"] = ["PlanetarySurvival.World"],

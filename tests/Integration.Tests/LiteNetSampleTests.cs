@@ -1,0 +1,19 @@
+using PlanetarySurvival.Testing;
+
+namespace PlanetarySurvival.Integration.Tests;
+
+[Collection(SharedMesh.Name)]
+public sealed class LiteNetSampleTests(MeshApplication mesh)
+{
+    [Fact]
+    public async Task The_sample_logs_in_and_runs_over_a_border_to_another_server()
+    {
+        await using var sample = ChildProcess.Start(
+            AppContext.BaseDirectory, ["dotnet", Path.Combine(AppContext.BaseDirectory, "LiteNet.dll"), mesh.Gateway.BaseAddress!.AbsoluteUri]);
+
+        await Wait.UntilAsync(() => sample.HasExited, "the sample ends", TimeSpan.FromMinutes(3));
+
+        Assert.True(sample.ExitCode == 0, sample.Output);
+        Assert.Matches(@"(?s)is in region \S+ on (\S+)\.\s.*crossed the border to region \S+ on (?!\1)game-server.*disconnected: Left", sample.Output);
+    }
+}
