@@ -23,7 +23,7 @@ internal sealed class ServerConnections(GameClientOptions options, MessageReceiv
     // A handshake's cookie is bound to the source port, so a slow handshake needs the port for longer.
     private static readonly TimeSpan SilentHandshakeMax = TimeSpan.FromSeconds(2.5);
 
-    private readonly IDatagramSocket? _socket = options.Transport == GameTransport.Native ? options.OpenSocket() : null;
+    private readonly IDatagramSocket? _socket = options.Transport == GameTransport.LiteNetLib ? null : options.OpenSocket();
     private readonly List<ServerConnection> _open = [];
     private readonly byte[] _received = new byte[TransportLimits.DatagramBytesMax + 1];
     private uint _lastNumber;
