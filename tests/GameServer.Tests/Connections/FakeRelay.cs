@@ -17,8 +17,8 @@ internal sealed class FakeRelay : IDisposable
     public FakeRelay(int server, string secret = TestServer.TicketSecret)
     {
         (_seal, _server) = (new RelaySeal(secret), new IPEndPoint(IPAddress.Loopback, server));
-        new Thread(PassIn) { IsBackground = true }.Start();
-        new Thread(PassOut) { IsBackground = true }.Start();
+        new Thread(() => UntilDisposed(PassIn)) { IsBackground = true }.Start();
+        new Thread(() => UntilDisposed(PassOut)) { IsBackground = true }.Start();
     }
 
     public int Port => ((IPEndPoint)_outside.LocalEndPoint!).Port;
@@ -42,7 +42,7 @@ internal sealed class FakeRelay : IDisposable
     private void PassIn()
     {
         var datagram = new byte[2048];
-        while (Receive(_outside, datagram.AsSpan(RelayLabel.Size), _client) is > 0 and var length)
+        while (_outside.ReceiveFrom(datagram.AsSpan(RelayLabel.Size), SocketFlags.None, _client) is > 0 and var length)
         {
             _seal.Label(NetworkAddress.From(_client), datagram);
             _inside.SendTo(datagram.AsSpan(0, RelayLabel.Size + length), SocketFlags.None, _server);
@@ -52,7 +52,7 @@ internal sealed class FakeRelay : IDisposable
     private void PassOut()
     {
         var (datagram, from) = (new byte[2048], new SocketAddress(AddressFamily.InterNetwork));
-        while (Receive(_inside, datagram, from) is > 0 and var length)
+        while (_inside.ReceiveFrom(datagram, SocketFlags.None, from) is > 0 and var length)
         {
             Interlocked.Increment(ref _answers);
             Assert.True(_seal.TryRead(datagram.AsSpan(0, length), out var client));
@@ -61,16 +61,15 @@ internal sealed class FakeRelay : IDisposable
         }
     }
 
-    // 0 once the test is over.
-    private static int Receive(Socket socket, Span<byte> buffer, SocketAddress from)
+    private static void UntilDisposed(Action pass)
     {
         try
         {
-            return socket.ReceiveFrom(buffer, SocketFlags.None, from);
+            pass();
         }
         catch (Exception exception) when (exception is SocketException or ObjectDisposedException)
         {
-            return 0;
+            // The sockets were closed, during a receive or before a send.
         }
     }
 }

@@ -90,6 +90,10 @@ public class LiteNetTests
         await Wait.UntilAsync(() => connections.Waiting == 2, "the connection and its message");
         var recorded = client.Sent.Where(datagram => datagram[0] != (byte)DatagramKind.Request).ToArray();
 
+        // A datagram is recorded just before it leaves, and no copy may overtake it.
+        client.Peer.Send(Leave, DeliveryMethod.ReliableOrdered);
+        await Wait.UntilAsync(() => connections.Waiting == 3, "a later message");
+
         using var stranger = Open(server.LiteNetLibPort);
         foreach (var datagram in recorded)
         {
@@ -100,7 +104,7 @@ public class LiteNetTests
         }
 
         await Wait.UntilAsync(() => metrics.PacketsDropped(DropReason.Forged) == recorded.Length, "the changed datagrams to be dropped");
-        Assert.Equal((recorded.Length, 2, 0), (metrics.PacketsDropped(DropReason.Repeated), connections.Waiting, stranger.Available));
+        Assert.Equal((recorded.Length, 3, 0), (metrics.PacketsDropped(DropReason.Repeated), connections.Waiting, stranger.Available));
     }
 
     [Fact(Timeout = 60_000)]
@@ -115,9 +119,12 @@ public class LiteNetTests
         var request = await tap.ReceiveFromAsync(buffer, new IPEndPoint(IPAddress.Any, 0), TestContext.Current.CancellationToken);
 
         // The client's datagrams appear to come from the victim. The client learns the keys, but none of the cookies.
-        var (sent, answered) = (victim.Send(buffer.AsSpan(0, request.ReceivedBytes)), 0);
+        var (sent, answered) = (0, 0);
         for (var cookies = 0; cookies < 3;)
         {
+            while (victim.Available == 0)
+                sent += victim.Send(buffer.AsSpan(0, await tap.ReceiveAsync(buffer, TestContext.Current.CancellationToken)));
+
             var length = await victim.ReceiveAsync(buffer, TestContext.Current.CancellationToken);
             answered += length;
             if (buffer[0] == (byte)DatagramKind.Accepted)
@@ -128,8 +135,6 @@ public class LiteNetTests
 
             Assert.Equal(DatagramKind.LiteNetCookie, (DatagramKind)buffer[0]);
             cookies++;
-            while (victim.Available == 0)
-                sent += victim.Send(buffer.AsSpan(0, await tap.ReceiveAsync(buffer, TestContext.Current.CancellationToken)));
         }
 
         Assert.InRange(answered, 1, sent);
