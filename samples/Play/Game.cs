@@ -80,10 +80,10 @@ internal sealed class Game : IDisposable
         {
             if (request is Controls controls)
                 _controls = controls;
-            else if (request is Deed deed)
-                Deeds.Do(_client, deed, _aim);
+            else if (request is ActionRequest action)
+                Actions.Do(_client, action, _aim);
             else if (request is not Chat chat)
-                throw new ArgumentException("After the login, a message's type must be controls, deed or chat.");
+                throw new ArgumentException("After the login, a message's type must be controls, action or chat.");
             else if (!_client.Say(chat.Text))
                 throw new ArgumentException("The message was not sent, because you are not connected.");
         }

@@ -9,7 +9,7 @@ namespace PlanetarySurvival.Play;
 [JsonPolymorphic(TypeDiscriminatorPropertyName = "type")]
 [JsonDerivedType(typeof(Login), "login")]
 [JsonDerivedType(typeof(Controls), "controls")]
-[JsonDerivedType(typeof(Deed), "deed")]
+[JsonDerivedType(typeof(ActionRequest), "action")]
 [JsonDerivedType(typeof(Chat), "chat")]
 internal record Request;
 
@@ -21,6 +21,6 @@ internal sealed record Controls(
     sbyte Right, sbyte Forward, PlayerButtons Buttons, Vector3 Heading, Placement Head, Placement LeftHand, Placement RightHand, Placement Aim) : Request;
 
 /// <summary>An action on what the player aims at. The number is that of its item, structure, recipe or technology, if it needs one.</summary>
-internal sealed record Deed(PlayerActionKind Kind, byte Number = 0) : Request;
+internal sealed record ActionRequest(PlayerActionKind Kind, byte Number = 0) : Request;
 
 internal sealed record Chat(string Text) : Request;

@@ -42,14 +42,14 @@ connect(distances, {
   },
 });
 
-const deed = (kind, number) => send('deed', { kind, number });
+const action = (kind, number) => send('action', { kind, number });
 const commands = {
   select,
   step,
-  dig: () => deed('Dig'),
-  take: () => deed('Take'),
-  use: () => (selected()?.use ? deed(selected().use, selected().number) : addLine('Select a material or a structure. Digging yields materials.')),
-  drop: () => (selected() && selected().use !== 'Build' ? deed('Drop', selected().number) : addLine('Select an item to drop.')),
+  dig: () => action('Dig'),
+  take: () => action('Take'),
+  use: () => (selected()?.use ? action(selected().use, selected().number) : addLine('Select a material or a structure. Digging yields materials.')),
+  drop: () => (selected() && selected().use !== 'Build' ? action('Drop', selected().number) : addLine('Select an item to drop.')),
   chat: () => openChat(text => send('chat', { text })),
   help: () => $('help').querySelector('dl').toggleAttribute('hidden'),
   crafting: () => $('crafting').toggleAttribute('hidden') || document.exitPointerLock(),

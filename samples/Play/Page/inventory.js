@@ -26,7 +26,7 @@ export function showInventory({ inventory, experience, learned }, content) {
   }));
 
   const row = (name, cost, ...more) => element('p', {}, element('span', {}, `${name} `, element('span', { className: 'dim' }, cost)), ...more);
-  const button = (kind, number, isPossible) => element('button', { disabled: !isPossible, onclick: () => send('deed', { kind, number }) }, kind);
+  const button = (kind, number, isPossible) => element('button', { disabled: !isPossible, onclick: () => send('action', { kind, number }) }, kind);
   $('crafting').replaceChildren(
     element('h2', {}, `Technologies (${experience} experience)`),
     ...content.technologies.filter(({ number }) => !learned.includes(number))

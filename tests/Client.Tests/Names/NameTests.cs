@@ -1,6 +1,7 @@
 using PlanetarySurvival.Client.Names;
 using PlanetarySurvival.Client.Tests.Stages;
 using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.Client.Tests.Names;
 
@@ -47,13 +48,15 @@ public sealed class NameTests
         await stage.PlayAsync();
         using var cache = new NameCache(stage.Login);
         var players = Enumerable.Range(100, NameCache.KnownMax + 1).Select(id => new PlayerId((ulong)id)).ToList();
-        var (unknown, now, began) = (players.ToList(), TimeSpan.Zero, TimeProvider.System.GetTimestamp());
-        while (unknown.Count > 0 && TimeProvider.System.GetElapsedTime(began) < TimeSpan.FromSeconds(60))
-        {
-            unknown.RemoveAll(player => cache.Find(player) is not null);
-            cache.Poll(now += TimeSpan.FromSeconds(1));
-            Thread.Sleep(1);
-        }
+        var (unknown, now) = (players.ToList(), TimeSpan.Zero);
+        await Wait.UntilAsync(
+            () =>
+            {
+                unknown.RemoveAll(player => cache.Find(player) is not null);
+                cache.Poll(now += TimeSpan.FromSeconds(1));
+                return unknown.Count == 0;
+            },
+            "every name was known once", TimeSpan.FromSeconds(60));
 
         Assert.Equal(NameCache.KnownMax / NameCache.BatchMax + 1, stage.Gateway.NameRequests);
         Assert.Equal(NameCache.KnownMax, players.Count(player => cache.Find(player) is not null));
