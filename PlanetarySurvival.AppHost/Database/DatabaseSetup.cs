@@ -12,7 +12,7 @@ internal static class DatabaseSetup
 {
     private const int Port = 26257;
     private const string Image = "cockroachdb/cockroach";
-    private const string ImageTag = "v25.2.2";
+    private const string ImageTag = "v25.2.19";
     private const string Volume = "planetary-survival-cockroachdb";
     private const int AdminPort = 8080;
 

@@ -27,7 +27,7 @@ public static partial class ProjectRules
         ["GameServer"] = ["PlanetarySurvival.Simulation", "PlanetarySurvival.Storage", "PlanetarySurvival.Gossip", "PlanetarySurvival.ServiceDefaults"],
         ["MeshCoordinator"] = ["PlanetarySurvival.Contracts", "PlanetarySurvival.Storage", "PlanetarySurvival.Gossip", "PlanetarySurvival.ServiceDefaults"],
         ["Gateway"] = ["PlanetarySurvival.Contracts", "PlanetarySurvival.Storage", "PlanetarySurvival.ServiceDefaults"],
-        ["Ops"] = ["PlanetarySurvival.Simulation", "PlanetarySurvival.Storage", "PlanetarySurvival.ServiceDefaults"],
+        ["Ops"] = ["PlanetarySurvival.Client", "PlanetarySurvival.Simulation", "PlanetarySurvival.Storage", "PlanetarySurvival.ServiceDefaults"],
     };
 
     public static IEnumerable<Problem> References(SourceTree tree)

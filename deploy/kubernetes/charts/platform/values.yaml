@@ -77,6 +77,8 @@ backups:
   places: []
   # The query string with which the CockroachDB nodes authenticate to these locations. `accounts` sets their cloud identity.
   query: "?AUTH=implicit"
+  # Without a cloud identity: a secret in the namespace whose keys become environment variables of whatever writes the backups, such as AWS_ACCESS_KEY_ID.
+  credentials: ""
 
 # Annotations of service accounts by role, such as cockroachdb: { eks.amazonaws.com/role-arn: … }.
 accounts: {}
@@ -99,7 +101,7 @@ monitoring:
 
 images:
   ops: ops:latest
-  cockroachdb: cockroachdb/cockroach:v25.2.2
+  cockroachdb: cockroachdb/cockroach:v25.2.19
   redis: redis:8.2
   haproxy: haproxy:3.2
   prometheus: prom/prometheus:v3.5.0

@@ -187,6 +187,13 @@ spec:
         - { port: 8080, protocol: TCP }
       from:
         - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: ingress } }
+        - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: planetary-survival } }
+          podSelector: { matchLabels: { planetary-survival/role: ops } }
+    - ports:
+        - { port: 7777, protocol: UDP }
+      from:
+        - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: planetary-survival } }
+          podSelector: { matchLabels: { planetary-survival/role: ops } }
     - ports:
         - { port: 8081, protocol: TCP }
       from:
@@ -458,6 +465,48 @@ spec:
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
+  name: ops
+  namespace: planetary-survival
+  labels: { planetary-survival/role: ops }
+spec:
+  podSelector: { matchLabels: { planetary-survival/role: ops } }
+  policyTypes: [Ingress, Egress]
+  ingress: []
+  egress:
+    - ports:
+        - { port: 8080, protocol: TCP }
+      to:
+        - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: planetary-survival } }
+          podSelector: { matchLabels: { planetary-survival/role: gateway } }
+    - ports:
+        - { port: 7777, protocol: UDP }
+      to:
+        - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: planetary-survival } }
+          podSelector: { matchLabels: { planetary-survival/role: gateway } }
+    - ports:
+        - { port: 26257, protocol: TCP }
+      to:
+        - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: planetary-survival } }
+          podSelector: { matchLabels: { planetary-survival/role: cockroachdb } }
+    - ports:
+        - { port: 53, protocol: TCP }
+        - { port: 53, protocol: UDP }
+      to:
+        - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: kube-system } }
+    - ports:
+        - { port: 443, protocol: TCP }
+      to:
+        - ipBlock: { cidr: "0.0.0.0/0" }
+    - ports:
+        - { port: 80, protocol: TCP }
+        - { port: 988, protocol: TCP }
+      to:
+        - ipBlock: { cidr: "169.254.0.0/16" }
+---
+# Source: planetary-survival/charts/platform/templates/cluster/policies.yaml
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
   name: cockroachdb
   namespace: planetary-survival
   labels: { planetary-survival/role: cockroachdb }
@@ -503,29 +552,6 @@ spec:
         - { port: 988, protocol: TCP }
       to:
         - ipBlock: { cidr: "169.254.0.0/16" }
----
-# Source: planetary-survival/charts/platform/templates/cluster/policies.yaml
-apiVersion: networking.k8s.io/v1
-kind: NetworkPolicy
-metadata:
-  name: ops
-  namespace: planetary-survival
-  labels: { planetary-survival/role: ops }
-spec:
-  podSelector: { matchLabels: { planetary-survival/role: ops } }
-  policyTypes: [Ingress, Egress]
-  ingress: []
-  egress:
-    - ports:
-        - { port: 26257, protocol: TCP }
-      to:
-        - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: planetary-survival } }
-          podSelector: { matchLabels: { planetary-survival/role: cockroachdb } }
-    - ports:
-        - { port: 53, protocol: TCP }
-        - { port: 53, protocol: UDP }
-      to:
-        - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: kube-system } }
 ---
 # Source: planetary-survival/charts/platform/templates/front/doors.yaml
 apiVersion: networking.k8s.io/v1
@@ -690,18 +716,18 @@ automountServiceAccountToken: true
 apiVersion: v1
 kind: ServiceAccount
 metadata:
-  name: cockroachdb
+  name: ops
   namespace: planetary-survival
-  labels: { planetary-survival/role: cockroachdb }
+  labels: { planetary-survival/role: ops }
 automountServiceAccountToken: false
 ---
 # Source: planetary-survival/charts/platform/templates/cluster/rights.yaml
 apiVersion: v1
 kind: ServiceAccount
 metadata:
-  name: ops
+  name: cockroachdb
   namespace: planetary-survival
-  labels: { planetary-survival/role: ops }
+  labels: { planetary-survival/role: cockroachdb }
 automountServiceAccountToken: false
 ---
 # Source: planetary-survival/charts/platform/templates/mesh/coordinators.yaml
@@ -3057,7 +3083,7 @@ spec:
       terminationGracePeriodSeconds: 300
       containers:
         - name: cockroachdb
-          image: cockroachdb/cockroach:v25.2.2
+          image: cockroachdb/cockroach:v25.2.19
           resources:
             requests: { cpu: "2", memory: 8Gi }
             limits: { cpu: "4", memory: 16Gi }
@@ -3571,7 +3597,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: cockroachdb-init-d2fdb5e1
+  name: cockroachdb-init-9f29aa3c
   namespace: planetary-survival
   labels: { planetary-survival/role: ops }
 spec:
@@ -3586,7 +3612,7 @@ spec:
       restartPolicy: OnFailure
       containers:
         - name: init
-          image: cockroachdb/cockroach:v25.2.2
+          image: cockroachdb/cockroach:v25.2.19
           resources:
             requests: { cpu: "20m", memory: 64Mi }
             limits: { cpu: "1", memory: 512Mi }

@@ -3,7 +3,8 @@
 flows:
   # Players, browsers and load balancers.
   - { from: [anybody], to: [gateway], tcp: [8443], udp: [7777] }
-  - { from: [ingress], to: [gateway], tcp: [8080] }
+  - { from: [ingress, ops], to: [gateway], tcp: [8080] }
+  - { from: [ops], to: [gateway], udp: [7777] }
   - { from: [anybody], to: [game-server], tcp: [7778], udp: [7778] }
 
   # The mesh.
@@ -23,8 +24,8 @@ flows:
   # The cluster; buckets and the identity for them, the licence's telemetry, Slack and PagerDuty, a store for logs.
   - { from: [game-server, mesh-coordinator, gateway, ops, cockroachdb, redis, prometheus, alertmanager, grafana, fluent-bit, kibana], to: [dns], tcp: [53], udp: [53] }
   - { from: [mesh-coordinator, prometheus, kube-state-metrics, fluent-bit], to: [api-server], tcp: [443, 6443, 8443] }
-  - { from: [cockroachdb, alertmanager, fluent-bit], to: [internet], tcp: [443] }
-  - { from: [cockroachdb], to: [metadata], tcp: [80, 988] }
+  - { from: [cockroachdb, ops, alertmanager, fluent-bit], to: [internet], tcp: [443] }
+  - { from: [cockroachdb, ops], to: [metadata], tcp: [80, 988] }
 
   # Monitoring.
   - { from: [prometheus], to: [game-server, gateway], tcp: [8081] }

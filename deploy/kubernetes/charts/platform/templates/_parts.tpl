@@ -1,12 +1,8 @@
 {{/* The roles that pods of this installation play, with blanks between them. */}}
 {{- define "platform.roles" -}}
-game-server mesh-coordinator gateway redis prometheus alertmanager grafana node-exporter kube-state-metrics fluent-bit
-{{- if .Values.database.replicas }} cockroachdb{{ if or .Values.database.initialise (include "platform.backsUp" .) }} ops{{ end }}{{ end }}
+game-server mesh-coordinator gateway redis prometheus alertmanager grafana node-exporter kube-state-metrics fluent-bit ops
+{{- if .Values.database.replicas }} cockroachdb{{ end }}
 {{- if .Values.monitoring.elasticsearch }} elasticsearch kibana{{ end }}
-{{- end }}
-
-{{- define "platform.backsUp" -}}
-{{ if and .Values.backups.places .Values.database.replicas (not .Values.standby) }}true{{ end }}
 {{- end }}
 
 {{/* Whether Helm has a cluster before it. Without one no secret is drawn: each rendering would give another. */}}

@@ -21,7 +21,7 @@ template:
       - { name: trust, secret: { secretName: root-tls } }
       - { name: tmp, emptyDir: {} }
 {{- end }}
-{{- if include "platform.backsUp" . }}
+{{- if and .Values.backups.places .Values.database.replicas (not .Values.standby) }}
 {{- $all := .Values.backups.places }}{{ $first := list (first $all) }}
 {{- range list
   (list "backup-hourly" "30 * * * *" "backup --incremental --to" $all "daily")
