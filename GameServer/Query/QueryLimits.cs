@@ -12,8 +12,8 @@ internal static class QueryLimits
     /// <summary>Requests of one connection.</summary>
     public const int RequestsPerConnectionMax = 1000;
 
-    /// <summary>Bytes of a question over UDP; the longest has 29.</summary>
-    public const int DatagramBytesMax = 64;
+    /// <summary>Bytes of a question over UDP; the longest has 29, but clients may pad it to 1,200.</summary>
+    public const int DatagramBytesMax = 1400;
 
     /// <summary>Answers over UDP to one network in a second; further questions are not answered.</summary>
     public const int AnswersPerNetworkAndSecondMax = 50;

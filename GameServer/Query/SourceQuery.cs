@@ -33,7 +33,10 @@ internal static class SourceQuery
     private const int PlayersMax = 255;
     private const byte HasPort = 0x80;
 
-    /// <summary>Reads a question. Without a challenge, or with -1 or 0 as old browsers send it, <paramref name="challenge"/> is -1.</summary>
+    /// <summary>
+    /// Reads a question. Without a challenge, or with -1 or 0 as old browsers send it, <paramref name="challenge"/> is -1. Trailing bytes are ignored,
+    /// because some clients pad their requests.
+    /// </summary>
     public static bool TryRead(ReadOnlySpan<byte> datagram, out SourceQuestion question, out uint challenge)
     {
         (question, challenge) = (default, uint.MaxValue);
@@ -55,7 +58,7 @@ internal static class SourceQuery
 
         if (rest.Length >= 4 && BinaryPrimitives.ReadUInt32LittleEndian(rest) is var given and not 0)
             challenge = given;
-        return rest.Length is 0 or 4;
+        return true;
     }
 
     /// <summary>Asks for the question once more, with this number.</summary>

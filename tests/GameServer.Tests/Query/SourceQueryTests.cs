@@ -55,9 +55,22 @@ public class SourceQueryTests
                 datagram[random.Next(datagram.Length)] = (byte)random.Next(256);
             datagram = datagram[..random.Next(datagram.Length + 1)];
 
-            if (SourceQuery.TryRead(datagram, out var question, out _))
-                Assert.True(Enum.IsDefined(question) && datagram.Length is 5 or 9 or 25 or 29, Convert.ToHexString(datagram));
+            var isQuestion = new[] { Info, Players[..5], Rules[..5] }.Any(start => datagram.AsSpan().StartsWith(start));
+            if (SourceQuery.TryRead(datagram, out var question, out _) != isQuestion || (isQuestion && (byte)question != datagram[4]))
+                Assert.Fail(Convert.ToHexString(datagram));
         }
+    }
+
+    [Fact]
+    public async Task A_padded_request_is_answered()
+    {
+        await using var server = await TestServer.StartAsync(ticks: false);
+        using var client = new UdpClient("127.0.0.1", server.QueryPort);
+
+        var challenge = await AskAsync(client, [.. Info, .. new byte[1200 - Info.Length]]);
+        var answer = await AskAsync(client, [.. Info, .. challenge[5..], 0]);
+
+        Assert.Equal("AI", $"{(char)challenge[4]}{(char)answer[4]}");
     }
 
     [Fact]
