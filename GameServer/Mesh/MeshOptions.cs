@@ -33,6 +33,9 @@ public sealed class MeshOptions : IValidatableObject
     /// <summary>What shares power or a network with this server, such as europe-west1-b. Regions are backed up in another zone, if there is one.</summary>
     public string Zone { get; set; } = "";
 
+    /// <summary>The Kubernetes node whose zone label fills <see cref="Zone"/> if that is empty.</summary>
+    public string ZoneFromNode { get; set; } = "";
+
     /// <summary>Regions that this server takes.</summary>
     [Range(1, 1000)]
     public int RegionsPerServerMax { get; set; } = 64;

@@ -34,6 +34,7 @@ internal static class MeshSetup
         builder.Services.AddSingleton<CoordinatorChannels>();
         builder.Services.AddSingleton<MeshLink>();
         builder.Services.AddHostedService(services => services.GetRequiredService<MeshLink>());
+        builder.Services.AddHostedService<NodeZone>();
         builder.Services.AddHostedService<Departure>();
         builder.Services.AddHealthChecks().AddCheck<MeshReadiness>("mesh");
         return builder;
