@@ -48,7 +48,7 @@ internal static class GameServerSetup
     private static IResourceBuilder<ProjectResource> AddGameServer<TProject>(
         this IDistributedApplicationBuilder builder, string name, int i, LocalLaunch launch)
         where TProject : IProjectMetadata, new() => builder.AddProgram<TProject>(name)
-            .WithGamePorts(launch.Publishes ? GamePort : launch.Ports.TakePair(name, "game", "litenetlib", GamePort + PortStep * i, LiteNetLibOffset))
+            .WithGamePorts(launch.Publishes ? GamePort : launch.Ports.TakePair(name, "game", "litenetlib", GamePort + PortStep * i, LiteNetLibOffset), launch)
             .WithTcp(launch.Port(name, "query", QueryPort + PortStep * i, QueryPort), "query", "Endpoints__Query")
             .WithUdp(launch.Port(name, "gossip", GossipPort + PortStep * i, DeployedGossipPort), "gossip", "Endpoints__Gossip")
             .WithHttp(launch.Port(name, "http", HttpPort + PortStep * i, DeployedHttpPort))
@@ -59,8 +59,13 @@ internal static class GameServerSetup
             .WithLink("Status", "/v1/server")
             .WithLink("Metrics", "/metrics", "telemetry");
 
-    private static IResourceBuilder<ProjectResource> WithGamePorts(this IResourceBuilder<ProjectResource> server, int port) =>
-        server.WithUdp(port, "game", "Endpoints__Game").WithUdp(port + LiteNetLibOffset, "litenetlib", env: null).WithLiteNetLibOffset();
+    private static IResourceBuilder<ProjectResource> WithGamePorts(this IResourceBuilder<ProjectResource> server, int port, LocalLaunch launch)
+    {
+        server.WithUdp(port, "game", "Endpoints__Game").WithLiteNetLibOffset();
+
+        // A container app may have six ports, so the manifest omits the seventh. The server listens on it anyway, and relays use the pod's address.
+        return launch.Publishes && !launch.IsForKubernetes ? server : server.WithUdp(port + LiteNetLibOffset, "litenetlib", env: null);
+    }
 
     private static void Shape(KubernetesResource resource)
     {

@@ -31,7 +31,7 @@ internal static class GatewaySetup
             .WithHttps(launch.Port(name, "https", HttpsPort, HttpsPort), "https", "Endpoints__Https")
             .WithUdp(launch.Port(name, "edge", EdgePort, DeployedEdgePort), "edge", "Endpoints__Edge")
             .WithLiteNetLibOffset()
-            .WithExternalHttpEndpoints()
+            .WithEndpoint("http", endpoint => endpoint.IsExternal = true) // azd refuses a second external port
             .WithProbes()
             .OnKubernetes(Shape)
             .WithLink("Live map", "/map")

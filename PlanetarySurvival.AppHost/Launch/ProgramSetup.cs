@@ -89,7 +89,8 @@ internal static class ProgramSetup
     public static ReferenceExpression NumericAddress(this EndpointReference endpoint) =>
         ReferenceExpression.Create($"{endpoint.Property(EndpointProperty.IPV4Host)}:{endpoint.Property(EndpointProperty.Port)}");
 
-    public static ReferenceExpression NumericUrl(this EndpointReference endpoint) => endpoint.Scheme == TlsScheme
+    /// <summary>"https" is written out, because aspirate resolves every scheme of the manifest to "http".</summary>
+    public static ReferenceExpression NumericUrl(this EndpointReference endpoint) => endpoint.Scheme is TlsScheme or "https"
         ? ReferenceExpression.Create($"https://{endpoint.NumericAddress()}")
         : ReferenceExpression.Create($"{endpoint.Property(EndpointProperty.Scheme)}://{endpoint.NumericAddress()}");
 

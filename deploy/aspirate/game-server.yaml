@@ -23,3 +23,10 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: status.podIP
+          volumeMounts:
+            - name: data
+              mountPath: /data
+      # For the journal: the image's user cannot create /data.
+      volumes:
+        - name: data
+          emptyDir: {}

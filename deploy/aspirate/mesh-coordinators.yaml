@@ -9,6 +9,8 @@ spec:
     type: Recreate
   template:
     spec:
+      securityContext:
+        fsGroup: 1000
       containers:
         - name: mesh-coordinator-0
           env:
@@ -41,6 +43,8 @@ spec:
     type: Recreate
   template:
     spec:
+      securityContext:
+        fsGroup: 1000
       containers:
         - name: mesh-coordinator-1
           env:
@@ -73,6 +77,8 @@ spec:
     type: Recreate
   template:
     spec:
+      securityContext:
+        fsGroup: 1000
       containers:
         - name: mesh-coordinator-2
           env:

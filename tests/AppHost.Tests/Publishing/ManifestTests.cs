@@ -22,7 +22,8 @@ public sealed class ManifestTests
 
         try
         {
-            await Published.RunAsync("--operation", "publish", "--publisher", "manifest", "--output-path", fresh);
+            // As azd and aspirate call it.
+            await Published.RunAsync("--publisher", "manifest", "--output-path", fresh);
 
             Assert.Equal(await File.ReadAllTextAsync(Path.Combine(Published.Root, "aspire-manifest.json")), await File.ReadAllTextAsync(fresh));
         }
@@ -54,6 +55,21 @@ public sealed class ManifestTests
             }
         }
     }
+
+    /// <summary>azd refuses two external ports, and a container app has at most five beside its main one.</summary>
+    [Fact]
+    public void Each_resource_fits_a_container_app() => Assert.All(Resources().Where(one => one.Value.TryGetProperty("bindings", out _)), resource =>
+    {
+        var bindings = resource.Value.GetProperty("bindings").EnumerateObject().Select(binding => binding.Value).ToList();
+
+        Assert.Equal(resource.Name == "gateway" ? 1 : 0, bindings.Count(binding => binding.TryGetProperty("external", out _)));
+        Assert.InRange(bindings.DistinctBy(binding => binding.GetProperty("targetPort").GetInt32()).Count(), 1, 6);
+    });
+
+    /// <summary>aspirate resolves every scheme to "http", with which the services refuse to start.</summary>
+    [Fact]
+    public void The_addresses_of_coordinators_have_a_literal_scheme() => Assert.Equal(
+        ["https://"], Regex.Matches(Text(), @"""Mesh__Coordinators__\d"": ""([^{]*)").Select(match => match.Groups[1].Value).Distinct());
 
     [Fact]
     public void Game_servers_are_one_resource_and_voters_are_three()
