@@ -18,6 +18,9 @@ internal sealed class ChartFolder(string deploy, string chart)
         Copy(home, chart, file => file.Split(Path.DirectorySeparatorChar)[0] is "charts" or "values" or ".helmignore");
         File.AppendAllText(Path.Combine(chart, "Chart.yaml"), "dependencies: [{ name: platform, version: \"*\" }]\n");
 
+        // Helm prints only the notes of the top chart.
+        Write(Path.Combine(chart, "templates", "NOTES.txt"), "{{ include \"platform.notes\" . }}\n");
+
         var monitoring = Path.Combine(chart, "charts", "platform", "files", "monitoring");
         if (Directory.Exists(monitoring))
             Directory.Delete(monitoring, recursive: true);
@@ -38,7 +41,9 @@ internal sealed class ChartFolder(string deploy, string chart)
 
     private void Render(string helm, string environment)
     {
-        string[] arguments = ["template", "planet", chart, "--kube-version", "1.35.0", "--values", Path.Combine(chart, "values", $"{environment}.yaml")];
+        // As an upgrade, because an install refuses the placeholders in these values.
+        string[] arguments =
+            ["template", "planet", chart, "--is-upgrade", "--kube-version", "1.35.0", "--values", Path.Combine(chart, "values", $"{environment}.yaml")];
         using var process = Process.Start(new ProcessStartInfo(helm, arguments) { RedirectStandardOutput = true })!;
         var objects = process.StandardOutput.ReadToEnd().ReplaceLineEndings("\n");
         process.WaitForExit();

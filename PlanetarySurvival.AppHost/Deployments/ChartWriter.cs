@@ -62,7 +62,7 @@ internal sealed partial class ChartWriter(string folder, DistributedApplicationE
         var variables = resolved.EnvironmentVariablesWithUnprocessed.ToLookup(one => ClusterSecrets.IsSecret(one.Key, one.Value.Unprocessed));
         var settings = variables[false].ToDictionary(one => one.Key, one => Literal(program, one.Key, one.Value.Processed));
 
-        var objects = new KubernetesResource(program, settings.Keys);
+        var objects = new KubernetesResource(program, settings);
         foreach (var shape in program.Annotations.OfType<KubernetesShape>())
             shape.Apply(objects);
         objects.GiveSecrets(variables[true].Select(one => (one.Key, one.Value.Unprocessed)));

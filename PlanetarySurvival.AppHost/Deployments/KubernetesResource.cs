@@ -8,17 +8,22 @@ namespace PlanetarySurvival.AppHost.Deployments;
 internal sealed class KubernetesResource
 {
     /// <param name="program">Its endpoints and probes are taken from the graph.</param>
-    /// <param name="settings">The names of its environment variables, whose values are in <c>values.yaml</c>.</param>
-    public KubernetesResource(ProjectResource program, IEnumerable<string> settings)
+    /// <param name="settings">Its environment variables, which <c>values.yaml</c> can override.</param>
+    public KubernetesResource(ProjectResource program, Dictionary<string, string> settings)
     {
         Name = program.Name;
         var endpoints = program.Annotations.OfType<EndpointAnnotation>().ToList();
 
-        ConfigMap = new() { Metadata = Metadata("config"), Data = settings.ToDictionary(name => name, name => $"{{{{ .Values.config.{Key}.{name} }}}}") };
+        // The template repeats each default, because "helm upgrade --reuse-values" ignores keys that are new in values.yaml.
+        ConfigMap = new()
+        {
+            Metadata = Metadata("config"),
+            Data = settings.ToDictionary(one => one.Key, one => $"{{{{ dig `{one.Key}` `{one.Value}` .Values.config.{Key} }}}}"),
+        };
         Container = new()
         {
             Name = Name,
-            Image = $"{{{{ .Values.parameters.{Key}.{Key}_image }}}}",
+            Image = $"{{{{ include `platform.image` (list .Values.platform `{Name}` .Values.parameters.{Key}.{Key}_image) }}}}",
             ImagePullPolicy = "IfNotPresent",
             Ports = [.. endpoints.Select(one => new V1ContainerPort { Name = one.Name, Protocol = Protocol(one), ContainerPort = one.TargetPort!.Value })],
             LivenessProbe = Probe(program, ProbeType.Liveness),

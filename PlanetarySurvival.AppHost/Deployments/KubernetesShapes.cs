@@ -124,6 +124,9 @@ internal static class KubernetesShapes
     {
         var (pod, role) = (resource.Pod, new V1LabelSelector { MatchLabels = new Dictionary<string, string> { [RoleLabel] = resource.Name } });
         resource.Template.Metadata.Labels[RoleLabel] = resource.Name;
+
+        // EKS allows traffic to a Service only if its selector has the label by which the network policy selects the pods.
+        resource.Service.Spec.Selector[RoleLabel] = resource.Name;
         (pod.PriorityClassName, pod.TopologySpreadConstraints, pod.Tolerations) = ($"{Platform.Value("namespace")}-core", [], []);
         foreach (var place in new[] { "topology.kubernetes.io/zone", "kubernetes.io/hostname" })
             pod.TopologySpreadConstraints.Add(new() { TopologyKey = place, MaxSkew = 1, WhenUnsatisfiable = "ScheduleAnyway", LabelSelector = role });

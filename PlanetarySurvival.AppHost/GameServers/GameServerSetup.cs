@@ -77,7 +77,9 @@ internal static class GameServerSetup
         resource.Tell("Mesh__AdvertisedHost", "status.podIP");
         resource.Tell("Gossip__Address", "status.podIP");
 
-        // Kubernetes copies it from the node since 1.35; before that it is empty.
+        // Kubernetes copies this label from the node since 1.35. Before that it is empty, and the server reads it from its node.
         resource.Tell("Mesh__Zone", "metadata.labels['topology.kubernetes.io/zone']");
+        resource.Tell("NODE", "spec.nodeName");
+        resource.Set("Mesh__ZoneFromNode", "{{ if include `platform.readsNodes` . }}$(NODE){{ end }}");
     }
 }

@@ -1,4 +1,5 @@
-# Needs cert-manager, External Secrets and KEDA. Set your own domain, images, secret store and buckets in a file applied after this one.
+# Production sizes for a cluster that you set up yourself; eks.yaml and gke.yaml are complete. Needs cert-manager with a ClusterIssuer named letsencrypt,
+# External Secrets, KEDA and an ingress controller. Set your domain, registry, storage, secret store and buckets in a file applied after this one.
 platform:
   secrets: { provider: vault }
   certificates: { provider: cert-manager, publicIssuer: letsencrypt }

@@ -9,7 +9,7 @@ namespace PlanetarySurvival.AppHost.Tests.Publishing;
 /// <summary>The chart in <c>deploy/kubernetes</c>.</summary>
 public sealed partial class ChartTests : IDisposable
 {
-    private static readonly string Chart = Path.Combine(Published.Root, "deploy", "kubernetes");
+    private static readonly string Chart = Published.Chart;
     private static readonly ClusterObjects Production = ClusterObjects.Rendered(Chart, "production");
 
     private readonly string _folder = Directory.CreateTempSubdirectory("chart-").FullName;
@@ -142,6 +142,31 @@ public sealed partial class ChartTests : IDisposable
             (true, false, "ALL"), (own.ReadOnlyRootFilesystem, own.AllowPrivilegeEscalation, own.Capabilities.Drop.Single())));
     });
 
+    /// <summary>Kubernetes pulls the tag "latest" every time by default, so an image that was loaded into the node would go unused.</summary>
+    [Fact]
+    public void Images_on_the_node_are_used() =>
+        Assert.All(Production.Pods.SelectMany(pod => pod.Spec.Containers), container => Assert.Equal("IfNotPresent", container.ImagePullPolicy));
+
+    /// <summary>The network policy controller of EKS allows a Service's address only if the policy's pod selector matches the Service's selector.</summary>
+    [Fact]
+    public void Services_select_pods_by_the_label_that_the_policies_use() =>
+        Assert.All(Production.All.OfType<V1Service>(), service => Assert.Contains("planetary-survival/role", service.Spec.Selector));
+
+    [Fact]
+    public void A_missing_optional_secret_blocks_nothing()
+    {
+        string[] optional = ["database-licence", "pagerduty-key", "slack-url"];
+        var secrets = Production.Custom("ExternalSecret").ToDictionary(
+            secret => (string)secret["spec"]!["target"]!["name"]!, secret => secret["spec"]!["data"]!.AsArray().Select(one => (string)one!["secretKey"]!));
+        var sources = Production.Pod("alertmanager").Spec.Volumes.Single(volume => volume.Name == "secrets").Projected.Sources;
+
+        Assert.All(optional, key => Assert.Equal(key, Assert.Single(secrets, secret => secret.Value.Contains(key)).Key));
+        Assert.All(optional, key => Assert.Single(secrets[key]));
+        Assert.Equal(
+            [("pagerduty-key", "pagerduty-key", true), ("slack-url", "slack-url", true)],
+            sources.Select(source => (source.Secret.Name, source.Secret.Items.Single().Path, source.Secret.Optional is true)).Order());
+    }
+
     [Theory]
     [InlineData("game-server")]
     [InlineData("mesh-coordinator")]
@@ -179,6 +204,10 @@ public sealed partial class ChartTests : IDisposable
     [InlineData]
     [InlineData("development", "elasticsearch")]
     [InlineData("staging")]
+    [InlineData("k3s")]
+    [InlineData("kind")]
+    [InlineData("eks")]
+    [InlineData("gke")]
     [InlineData("production", "region-primary")]
     [InlineData("production", "region-standby")]
     public async Task With_any_values_Helm_finds_no_fault_and_whatever_points_somewhere_finds_it(params string[] values)
@@ -186,7 +215,7 @@ public sealed partial class ChartTests : IDisposable
         string[] chart = [Chart, "--kube-version=1.32.0", .. values.Select(name => $"--values={Path.Combine(Chart, "values", name)}.yaml")];
 
         await Published.ToolAsync("helm", ["lint", "--strict", .. chart]);
-        var objects = new ClusterObjects(await Published.ToolAsync("helm", ["template", .. chart]));
+        var objects = new ClusterObjects(await Published.ToolAsync("helm", ["template", "--is-upgrade", .. chart]));
 
         Assert.Distinct(objects.All.Select(one => (one.Kind, one.Namespace(), one.Name())));
         Assert.All(objects.All.OfType<V1StatefulSet>(), set => Assert.Equal("None", objects.One<V1Service>(set.Spec.ServiceName).Spec.ClusterIP));
@@ -207,9 +236,22 @@ public sealed partial class ChartTests : IDisposable
         SystemPart.Require(SystemPart.Find("helm") is not null, "helm");
 
         var refusal = await Assert.ThrowsAsync<InvalidOperationException>(
-            () => ChildProcess.RunAsync(Chart, ["helm", "template", ".", "--kube-version=1.35.0", $"--set=platform.{value}"]));
+            () => ChildProcess.RunAsync(Chart, ["helm", "template", ".", "--is-upgrade", "--kube-version=1.35.0", $"--set=platform.{value}"]));
 
         Assert.Contains(reason, refusal.Message.Split('\n', 2)[1], StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("http", true)]
+    [InlineData("loki", false)]
+    public async Task Fluent_Bit_reads_from_the_first_line_and_gets_a_format_only_for_outputs_that_have_one(string output, bool hasFormat)
+    {
+        var chart = await ClusterObjects.RenderAsync("kind", $"platform.monitoring.logs.name={output}");
+        var settings = chart.One<V1ConfigMap>("fluent-bit").Data["fluent-bit.yaml"];
+
+        Assert.Contains("read_from_head: true", settings, StringComparison.Ordinal);
+        Assert.Contains($"\"name\":\"{output}\"", settings, StringComparison.Ordinal);
+        Assert.Equal(hasFormat, settings.Contains("json_lines", StringComparison.Ordinal));
     }
 
     [Fact]

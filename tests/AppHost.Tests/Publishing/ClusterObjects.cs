@@ -1,12 +1,16 @@
+using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using k8s;
 using k8s.Models;
+using YamlDotNet.Serialization;
 
 namespace PlanetarySurvival.AppHost.Tests.Publishing;
 
 /// <summary>What a chart becomes, without the kinds that operators bring. Strict: a field that the API does not know is an error.</summary>
 internal sealed partial class ClusterObjects(string yaml)
 {
+    private readonly string _yaml = yaml;
+
     public List<IKubernetesObject<V1ObjectMeta>> All { get; } =
     [
         .. yaml.Split("\n---\n").Where(one => OfKubernetes().IsMatch(one))
@@ -31,6 +35,16 @@ internal sealed partial class ClusterObjects(string yaml)
     /// <summary>As it lies in the repository.</summary>
     public static ClusterObjects Rendered(string chart, string environment) =>
         new(File.ReadAllText(Path.Combine(chart, "rendered", environment, "objects.yaml")));
+
+    /// <summary>The repository's chart as Helm renders it for an install on Kubernetes 1.34, with a file of <c>values</c> and <c>--set</c>.</summary>
+    public static async Task<ClusterObjects> RenderAsync(string values, string set = "", params string[] more) => new(await Published.ToolAsync(
+        "helm", ["template", "planet", Published.Chart, "--kube-version=1.34.0", $"--values={Published.Values(values)}", $"--set={set}", .. more]));
+
+    /// <summary>The objects of an operator's kind. All their scalars are strings.</summary>
+    public IEnumerable<JsonNode> Custom(string kind) =>
+        from one in _yaml.Split("\n---\n")
+        where one.Contains($"\nkind: {kind}\n", StringComparison.Ordinal)
+        select JsonNode.Parse(new SerializerBuilder().JsonCompatible().Build().Serialize(new Deserializer().Deserialize<object>(one)))!;
 
     public T One<T>(string name) where T : IKubernetesObject<V1ObjectMeta> => Assert.Single(All.OfType<T>(), one => one.Metadata.Name == name);
 

@@ -11,6 +11,10 @@ internal static class Published
 {
     public static string Root { get; } = FindRoot();
 
+    public static string Chart { get; } = Path.Combine(Root, "deploy", "kubernetes");
+
+    public static string Values(string name) => Path.Combine(Chart, "values", $"{name}.yaml");
+
     public static async Task<string> RunAsync(params string[] arguments)
     {
         var start = new ProcessStartInfo("dotnet", [BuiltPrograms.AppHost, .. arguments]) { RedirectStandardOutput = true, RedirectStandardError = true };

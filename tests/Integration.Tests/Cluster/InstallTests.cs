@@ -1,4 +1,7 @@
+using System.IO.Compression;
 using System.Net;
+using System.Text;
+using System.Text.Json.Nodes;
 using k8s;
 using k8s.Autorest;
 using k8s.Models;
@@ -37,7 +40,7 @@ public sealed class InstallTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task Secrets_are_drawn_once_and_coordinators_cannot_get_at_them_or_at_the_database()
+    public async Task Secrets_are_drawn_once_services_have_only_their_own_rights_and_the_notes_follow_the_values()
     {
         await _plane.StartAsync();
 
@@ -51,6 +54,37 @@ public sealed class InstallTests : IAsyncDisposable
         await AssertForbiddenAsync(coordinator.CoreV1.ReadNamespacedSecretAsync("mesh-secrets", Namespace));
         await AssertForbiddenAsync(coordinator.AppsV1.ReadNamespacedStatefulSetScaleAsync("cockroachdb", Namespace));
         await AssertForbiddenAsync(coordinator.CoreV1.DeleteNamespacedPodAsync("game-server-0", Namespace));
+        await AssertGameServersReadOnlyTheirZoneAsync();
+        await AssertNotesAsync();
+    }
+
+    private async Task AssertGameServersReadOnlyTheirZoneAsync()
+    {
+        const string Zone = "topology.kubernetes.io/zone";
+        await _plane.Client.CoreV1.CreateNodeAsync(new() { Metadata = new() { Name = "one", Labels = new Dictionary<string, string> { [Zone] = "west-b" } } });
+        using var server = new Kubernetes(KubernetesClientConfiguration.BuildConfigFromConfigFile(await _plane.AccessOfAsync("game-server")));
+
+        Assert.Equal("west-b", (await server.CoreV1.ReadNodeAsync("one")).GetLabel(Zone));
+        await AssertForbiddenAsync(server.CoreV1.ListNodeAsync());
+        await AssertForbiddenAsync(server.CoreV1.ReadNamespacedSecretAsync("mesh-secrets", Namespace));
+    }
+
+    /// <summary>Helm keeps each release in a secret, as base64 of gzipped JSON.</summary>
+    private async Task AssertNotesAsync()
+    {
+        var notes = new List<string>();
+        foreach (var secret in (await _plane.Client.CoreV1.ListNamespacedSecretAsync("default", labelSelector: "owner=helm")).Items)
+        {
+            var packed = Convert.FromBase64String(Encoding.ASCII.GetString(secret.Data["release"]));
+            await using var json = new GZipStream(new MemoryStream(packed), CompressionMode.Decompress);
+            notes.Add((string)JsonNode.Parse(json)!["info"]!["notes"]!);
+        }
+
+        Assert.Contains("Set platform.front.edgeHost", notes[0], StringComparison.Ordinal);
+        Assert.DoesNotContain("Set platform.front.edgeHost", notes[1], StringComparison.Ordinal);
+        Assert.All(
+            ["https://example.org and play on play.example.org", "helm test planet --logs", "{.data.grafana-password}", "No backups are configured"],
+            words => Assert.Contains(words, notes[1], StringComparison.Ordinal));
     }
 
     private static async Task AssertForbiddenAsync(Task request) =>

@@ -7,6 +7,13 @@ monitoringNamespace: monitoring
 # The base domain. The ingress serves DOMAIN, api.DOMAIN, coordinator.DOMAIN and monitoring.DOMAIN.
 domain: planetary-survival.example.com
 
+# Where `./build images TAG REGISTRY` pushed the four images. An image that is set by name (`parameters`, images.ops) takes precedence.
+registry: ""
+tag: latest
+
+# `helm install` fails if a required value is missing or still a placeholder. With true, and in every upgrade, Helm only prints a warning.
+allowPlaceholders: false
+
 # Names of image pull secrets for private registries. They must exist in both namespaces.
 pullSecrets: []
 
@@ -21,6 +28,14 @@ front:
   edgeHost: ""
   edgeAnnotations: {}
   httpsAnnotations: {}
+  # The port of the load balancer gateway-lb, on which the gateway terminates TLS itself.
+  httpsPort: 443
+  # Without load balancers: fixed node ports for the two Services, such as { edge: 30777, https: 30443 }. Forward UDP 7777 and httpsPort to them.
+  nodePorts: {}
+  # False creates no Ingress, so that gateway-lb is the only way to the API.
+  ingress: true
+  # True makes the Ingress answer for any host, such as a bare IP address.
+  anyHost: false
   # Defaults to the cluster's default ingress class.
   ingressClass: ""
   ingressAnnotations: {}
@@ -38,6 +53,8 @@ secrets:
   provider: helm
   # The name of the secret in that store. docs/deploy.md lists its properties.
   key: planetary-survival
+  # Optional properties that the store does not have: database-licence, slack-url, pagerduty-key. They get no ExternalSecret, which would stay unready.
+  omit: []
   stores:
     vault: { server: "https://vault.example.com", path: secret, version: v2, auth: { kubernetes: { mountPath: kubernetes, role: planetary-survival } } }
     aws: { service: SecretsManager, region: us-east-1 }
@@ -48,8 +65,11 @@ certificates:
   provider: helm
   # The cert-manager ClusterIssuer that signs them. If empty, the installation uses its own certificate authority.
   issuer: ""
-  # The ClusterIssuer for the public host names. If empty, create the secret gateway-tls yourself.
+  # An existing ClusterIssuer for the public host names.
   publicIssuer: ""
+  # Without publicIssuer: a cert-manager solver, with which the chart creates a Let's Encrypt issuer. It may contain templates. HTTP-01 works only
+  # through an ingress controller: { http01: { ingress: { ingressClassName: traefik } } }. With neither, create the secret gateway-tls yourself.
+  acmeSolver: {}
 
 # 3 to 10. Three are Raft voters, the rest are non-voting members. Raise it at any time, but never lower it: any member may have become a voter.
 coordinators: 3
@@ -84,8 +104,11 @@ backups:
 accounts: {}
 
 # Address ranges outside the pod network, for the network policies (files/flows.yaml). Make them as narrow as possible.
+# Cilium never matches a node by its address. For api-server, nodes and dns, 0.0.0.0/0 therefore becomes a rule that restricts only the ports.
 networks:
   api-server: [0.0.0.0/0]
+  # Resolvers other than the pods in kube-system. Add the address of the kube-dns Service if NodeLocal DNSCache listens on it.
+  dns: [169.254.0.0/16]
   nodes: [0.0.0.0/0]
   internet: [0.0.0.0/0]
   metadata: [169.254.0.0/16]

@@ -103,6 +103,7 @@ spec:
         - { port: 53, protocol: UDP }
       to:
         - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: kube-system } }
+        - ipBlock: { cidr: "169.254.0.0/16" }
 ---
 # Source: planetary-survival/charts/platform/templates/cluster/policies.yaml
 apiVersion: networking.k8s.io/v1
@@ -162,12 +163,11 @@ spec:
         - { port: 53, protocol: UDP }
       to:
         - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: kube-system } }
+        - ipBlock: { cidr: "169.254.0.0/16" }
     - ports:
         - { port: 443, protocol: TCP }
         - { port: 6443, protocol: TCP }
         - { port: 8443, protocol: TCP }
-      to:
-        - ipBlock: { cidr: "0.0.0.0/0" }
 ---
 # Source: planetary-survival/charts/platform/templates/cluster/policies.yaml
 apiVersion: networking.k8s.io/v1
@@ -229,6 +229,7 @@ spec:
         - { port: 53, protocol: UDP }
       to:
         - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: kube-system } }
+        - ipBlock: { cidr: "169.254.0.0/16" }
     - ports:
         - { port: 9093, protocol: TCP }
       to:
@@ -281,6 +282,7 @@ spec:
         - { port: 53, protocol: UDP }
       to:
         - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: kube-system } }
+        - ipBlock: { cidr: "169.254.0.0/16" }
 ---
 # Source: planetary-survival/charts/platform/templates/cluster/policies.yaml
 apiVersion: networking.k8s.io/v1
@@ -306,12 +308,11 @@ spec:
         - { port: 53, protocol: UDP }
       to:
         - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: kube-system } }
+        - ipBlock: { cidr: "169.254.0.0/16" }
     - ports:
         - { port: 443, protocol: TCP }
         - { port: 6443, protocol: TCP }
         - { port: 8443, protocol: TCP }
-      to:
-        - ipBlock: { cidr: "0.0.0.0/0" }
     - ports:
         - { port: 8081, protocol: TCP }
       to:
@@ -330,8 +331,6 @@ spec:
           podSelector: { matchLabels: { planetary-survival/role: kube-state-metrics } }
     - ports:
         - { port: 9100, protocol: TCP }
-      to:
-        - ipBlock: { cidr: "0.0.0.0/0" }
     - ports:
         - { port: 9093, protocol: TCP }
       to:
@@ -362,6 +361,7 @@ spec:
         - { port: 53, protocol: UDP }
       to:
         - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: kube-system } }
+        - ipBlock: { cidr: "169.254.0.0/16" }
     - ports:
         - { port: 443, protocol: TCP }
       to:
@@ -389,6 +389,7 @@ spec:
         - { port: 53, protocol: UDP }
       to:
         - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: kube-system } }
+        - ipBlock: { cidr: "169.254.0.0/16" }
     - ports:
         - { port: 9090, protocol: TCP }
       to:
@@ -429,8 +430,6 @@ spec:
         - { port: 443, protocol: TCP }
         - { port: 6443, protocol: TCP }
         - { port: 8443, protocol: TCP }
-      to:
-        - ipBlock: { cidr: "0.0.0.0/0" }
 ---
 # Source: planetary-survival/charts/platform/templates/cluster/policies.yaml
 apiVersion: networking.k8s.io/v1
@@ -449,12 +448,11 @@ spec:
         - { port: 53, protocol: UDP }
       to:
         - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: kube-system } }
+        - ipBlock: { cidr: "169.254.0.0/16" }
     - ports:
         - { port: 443, protocol: TCP }
         - { port: 6443, protocol: TCP }
         - { port: 8443, protocol: TCP }
-      to:
-        - ipBlock: { cidr: "0.0.0.0/0" }
     - ports:
         - { port: 443, protocol: TCP }
       to:
@@ -492,6 +490,7 @@ spec:
         - { port: 53, protocol: UDP }
       to:
         - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: kube-system } }
+        - ipBlock: { cidr: "169.254.0.0/16" }
     - ports:
         - { port: 443, protocol: TCP }
       to:
@@ -542,6 +541,7 @@ spec:
         - { port: 53, protocol: UDP }
       to:
         - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: kube-system } }
+        - ipBlock: { cidr: "169.254.0.0/16" }
     - ports:
         - { port: 443, protocol: TCP }
       to:
@@ -1786,6 +1786,7 @@ data:
           path: /var/log/containers/*_planetary-survival_*.log
           multiline.parser: docker, cri
           db: /positions/tail.db
+          read_from_head: true
           mem_buf_limit: 20MB
           skip_long_lines: true
       filters:
@@ -2557,6 +2558,7 @@ spec:
     app.kubernetes.io/name: "planetary-survival"
     app.kubernetes.io/component: "game-server"
     app.kubernetes.io/instance: "planet"
+    planetary-survival/role: "game-server"
   type: "ClusterIP"
 ---
 # Source: planetary-survival/templates/gateway/service.yaml
@@ -2591,6 +2593,7 @@ spec:
     app.kubernetes.io/name: "planetary-survival"
     app.kubernetes.io/component: "gateway"
     app.kubernetes.io/instance: "planet"
+    planetary-survival/role: "gateway"
   type: "ClusterIP"
 ---
 # Source: planetary-survival/templates/mesh-coordinator/mesh-coordinator.yaml
@@ -2613,6 +2616,7 @@ spec:
     app.kubernetes.io/name: "planetary-survival"
     app.kubernetes.io/component: "mesh-coordinator"
     app.kubernetes.io/instance: "planet"
+    planetary-survival/role: "mesh-coordinator"
   type: "ClusterIP"
 ---
 # Source: planetary-survival/templates/mesh-coordinator/service.yaml
@@ -2649,6 +2653,7 @@ spec:
     app.kubernetes.io/name: "planetary-survival"
     app.kubernetes.io/component: "mesh-coordinator"
     app.kubernetes.io/instance: "planet"
+    planetary-survival/role: "mesh-coordinator"
   type: "ClusterIP"
 ---
 # Source: planetary-survival/charts/platform/templates/monitoring/exporters.yaml
@@ -2673,6 +2678,7 @@ spec:
       containers:
         - name: node-exporter
           image: prom/node-exporter:v1.9.1
+          imagePullPolicy: IfNotPresent
           resources:
             requests: { cpu: "20m", memory: 64Mi }
             limits: { cpu: "1", memory: 512Mi }
@@ -2698,7 +2704,7 @@ spec:
   template:
     metadata:
       labels: { planetary-survival/role: fluent-bit }
-      annotations: { planetary-survival/settings: "6cf49c529939245db555c8956f3be9cce6d23e4a38eda8211708da112ed2e870" }
+      annotations: { planetary-survival/settings: "ba7f5a2b04ee1b7b7f1255408c85084d97881a322bce71d41deae9f0b79599fc" }
     spec:
       serviceAccountName: fluent-bit
       enableServiceLinks: false
@@ -2707,6 +2713,7 @@ spec:
       containers:
         - name: fluent-bit
           image: fluent/fluent-bit:4.0.7
+          imagePullPolicy: IfNotPresent
           resources:
             requests: { cpu: "20m", memory: 64Mi }
             limits: { cpu: "1", memory: 512Mi }
@@ -2742,6 +2749,7 @@ spec:
       containers:
         - name: kube-state-metrics
           image: registry.k8s.io/kube-state-metrics/kube-state-metrics:v2.17.0
+          imagePullPolicy: IfNotPresent
           resources:
             requests: { cpu: "20m", memory: 64Mi }
             limits: { cpu: "1", memory: 512Mi }
@@ -3027,6 +3035,7 @@ spec:
       containers:
         - name: alertmanager
           image: prom/alertmanager:v0.28.1
+          imagePullPolicy: IfNotPresent
           resources:
             requests: { cpu: "20m", memory: 64Mi }
             limits: { cpu: "1", memory: 512Mi }
@@ -3040,7 +3049,11 @@ spec:
           volumeMounts: [{ name: data, mountPath: /data }, { name: files, mountPath: /files }, { name: secrets, mountPath: /etc/alertmanager/secrets }]
       volumes:
         - { name: files, configMap: { name: alertmanager } }
-        - { name: secrets, secret: { secretName: monitoring-secrets, items: [{ key: slack-url, path: slack-url }, { key: pagerduty-key, path: pagerduty-key }] } }
+        - name: secrets
+          projected:
+            sources:
+              - secret: { name: monitoring-secrets, optional: true, items: [{ key: slack-url, path: slack-url }] }
+              - secret: { name: monitoring-secrets, optional: true, items: [{ key: pagerduty-key, path: pagerduty-key }] }
 ---
 # Source: planetary-survival/charts/platform/templates/monitoring/grafana.yaml
 apiVersion: apps/v1
@@ -3070,6 +3083,7 @@ spec:
       containers:
         - name: grafana
           image: grafana/grafana:12.1.0
+          imagePullPolicy: IfNotPresent
           resources:
             requests: { cpu: "50m", memory: 128Mi }
             limits: { cpu: "1", memory: 2Gi }
@@ -3132,6 +3146,7 @@ spec:
       containers:
         - name: prometheus
           image: prom/prometheus:v3.5.0
+          imagePullPolicy: IfNotPresent
           resources:
             requests: { cpu: "50m", memory: 256Mi }
             limits: { cpu: "2", memory: 8Gi }
@@ -3183,6 +3198,7 @@ spec:
       containers:
         - name: cockroachdb
           image: cockroachdb/cockroach:v25.2.19
+          imagePullPolicy: IfNotPresent
           resources:
             requests: { cpu: "200m", memory: 1Gi }
             limits: { cpu: "4", memory: 2Gi }
@@ -3250,6 +3266,7 @@ spec:
       containers:
         - name: redis
           image: redis:8.2
+          imagePullPolicy: IfNotPresent
           resources:
             requests: { cpu: "20m", memory: 64Mi }
             limits: { cpu: "1", memory: 4Gi }
@@ -3266,6 +3283,7 @@ spec:
           ports: [{ containerPort: 6379 }]
         - name: sentinel
           image: redis:8.2
+          imagePullPolicy: IfNotPresent
           resources:
             requests: { cpu: "20m", memory: 64Mi }
             limits: { cpu: "1", memory: 512Mi }
@@ -3282,6 +3300,7 @@ spec:
           ports: [{ containerPort: 26379 }]
         - name: haproxy
           image: haproxy:3.2
+          imagePullPolicy: IfNotPresent
           resources:
             requests: { cpu: "20m", memory: 64Mi }
             limits: { cpu: "1", memory: 512Mi }
@@ -3354,6 +3373,12 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: "metadata.labels['topology.kubernetes.io/zone']"
+            - name: "NODE"
+              valueFrom:
+                fieldRef:
+                  fieldPath: "spec.nodeName"
+            - name: "Mesh__ZoneFromNode"
+              value: ""
             - name: "SSL_CERT_FILE"
               value: "/trust/ca.crt"
             - name: "Secrets__Folder"
@@ -3712,6 +3737,7 @@ spec:
       containers:
         - name: init
           image: cockroachdb/cockroach:v25.2.19
+          imagePullPolicy: IfNotPresent
           resources:
             requests: { cpu: "20m", memory: 64Mi }
             limits: { cpu: "1", memory: 512Mi }

@@ -103,6 +103,7 @@ spec:
         - { port: 53, protocol: UDP }
       to:
         - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: kube-system } }
+        - ipBlock: { cidr: "169.254.0.0/16" }
 ---
 # Source: planetary-survival/charts/platform/templates/cluster/policies.yaml
 apiVersion: networking.k8s.io/v1
@@ -162,12 +163,11 @@ spec:
         - { port: 53, protocol: UDP }
       to:
         - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: kube-system } }
+        - ipBlock: { cidr: "169.254.0.0/16" }
     - ports:
         - { port: 443, protocol: TCP }
         - { port: 6443, protocol: TCP }
         - { port: 8443, protocol: TCP }
-      to:
-        - ipBlock: { cidr: "0.0.0.0/0" }
 ---
 # Source: planetary-survival/charts/platform/templates/cluster/policies.yaml
 apiVersion: networking.k8s.io/v1
@@ -229,6 +229,7 @@ spec:
         - { port: 53, protocol: UDP }
       to:
         - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: kube-system } }
+        - ipBlock: { cidr: "169.254.0.0/16" }
     - ports:
         - { port: 9093, protocol: TCP }
       to:
@@ -281,6 +282,7 @@ spec:
         - { port: 53, protocol: UDP }
       to:
         - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: kube-system } }
+        - ipBlock: { cidr: "169.254.0.0/16" }
 ---
 # Source: planetary-survival/charts/platform/templates/cluster/policies.yaml
 apiVersion: networking.k8s.io/v1
@@ -307,12 +309,11 @@ spec:
         - { port: 53, protocol: UDP }
       to:
         - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: kube-system } }
+        - ipBlock: { cidr: "169.254.0.0/16" }
     - ports:
         - { port: 443, protocol: TCP }
         - { port: 6443, protocol: TCP }
         - { port: 8443, protocol: TCP }
-      to:
-        - ipBlock: { cidr: "0.0.0.0/0" }
     - ports:
         - { port: 8081, protocol: TCP }
       to:
@@ -331,8 +332,6 @@ spec:
           podSelector: { matchLabels: { planetary-survival/role: kube-state-metrics } }
     - ports:
         - { port: 9100, protocol: TCP }
-      to:
-        - ipBlock: { cidr: "0.0.0.0/0" }
     - ports:
         - { port: 9093, protocol: TCP }
       to:
@@ -363,6 +362,7 @@ spec:
         - { port: 53, protocol: UDP }
       to:
         - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: kube-system } }
+        - ipBlock: { cidr: "169.254.0.0/16" }
     - ports:
         - { port: 443, protocol: TCP }
       to:
@@ -390,6 +390,7 @@ spec:
         - { port: 53, protocol: UDP }
       to:
         - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: kube-system } }
+        - ipBlock: { cidr: "169.254.0.0/16" }
     - ports:
         - { port: 9090, protocol: TCP }
       to:
@@ -430,8 +431,6 @@ spec:
         - { port: 443, protocol: TCP }
         - { port: 6443, protocol: TCP }
         - { port: 8443, protocol: TCP }
-      to:
-        - ipBlock: { cidr: "0.0.0.0/0" }
 ---
 # Source: planetary-survival/charts/platform/templates/cluster/policies.yaml
 apiVersion: networking.k8s.io/v1
@@ -450,12 +449,11 @@ spec:
         - { port: 53, protocol: UDP }
       to:
         - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: kube-system } }
+        - ipBlock: { cidr: "169.254.0.0/16" }
     - ports:
         - { port: 443, protocol: TCP }
         - { port: 6443, protocol: TCP }
         - { port: 8443, protocol: TCP }
-      to:
-        - ipBlock: { cidr: "0.0.0.0/0" }
     - ports:
         - { port: 443, protocol: TCP }
       to:
@@ -493,6 +491,7 @@ spec:
         - { port: 53, protocol: UDP }
       to:
         - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: kube-system } }
+        - ipBlock: { cidr: "169.254.0.0/16" }
     - ports:
         - { port: 443, protocol: TCP }
       to:
@@ -543,6 +542,7 @@ spec:
         - { port: 53, protocol: UDP }
       to:
         - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: kube-system } }
+        - ipBlock: { cidr: "169.254.0.0/16" }
     - ports:
         - { port: 443, protocol: TCP }
       to:
@@ -553,7 +553,7 @@ spec:
       to:
         - ipBlock: { cidr: "169.254.0.0/16" }
 ---
-# Source: planetary-survival/charts/platform/templates/front/doors.yaml
+# Source: planetary-survival/charts/platform/templates/front/certificate.yaml
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -1741,6 +1741,7 @@ data:
           path: /var/log/containers/*_planetary-survival_*.log
           multiline.parser: docker, cri
           db: /positions/tail.db
+          read_from_head: true
           mem_buf_limit: 20MB
           skip_long_lines: true
       filters:
@@ -2536,6 +2537,7 @@ spec:
     app.kubernetes.io/name: "planetary-survival"
     app.kubernetes.io/component: "game-server"
     app.kubernetes.io/instance: "planet"
+    planetary-survival/role: "game-server"
   type: "ClusterIP"
 ---
 # Source: planetary-survival/templates/gateway/service.yaml
@@ -2570,6 +2572,7 @@ spec:
     app.kubernetes.io/name: "planetary-survival"
     app.kubernetes.io/component: "gateway"
     app.kubernetes.io/instance: "planet"
+    planetary-survival/role: "gateway"
   type: "ClusterIP"
 ---
 # Source: planetary-survival/templates/mesh-coordinator/mesh-coordinator.yaml
@@ -2592,6 +2595,7 @@ spec:
     app.kubernetes.io/name: "planetary-survival"
     app.kubernetes.io/component: "mesh-coordinator"
     app.kubernetes.io/instance: "planet"
+    planetary-survival/role: "mesh-coordinator"
   type: "ClusterIP"
 ---
 # Source: planetary-survival/templates/mesh-coordinator/service.yaml
@@ -2628,6 +2632,7 @@ spec:
     app.kubernetes.io/name: "planetary-survival"
     app.kubernetes.io/component: "mesh-coordinator"
     app.kubernetes.io/instance: "planet"
+    planetary-survival/role: "mesh-coordinator"
   type: "ClusterIP"
 ---
 # Source: planetary-survival/charts/platform/templates/monitoring/exporters.yaml
@@ -2652,6 +2657,7 @@ spec:
       containers:
         - name: node-exporter
           image: prom/node-exporter:v1.9.1
+          imagePullPolicy: IfNotPresent
           resources:
             requests: { cpu: "20m", memory: 64Mi }
             limits: { cpu: "1", memory: 512Mi }
@@ -2677,7 +2683,7 @@ spec:
   template:
     metadata:
       labels: { planetary-survival/role: fluent-bit }
-      annotations: { planetary-survival/settings: "6cf49c529939245db555c8956f3be9cce6d23e4a38eda8211708da112ed2e870" }
+      annotations: { planetary-survival/settings: "ba7f5a2b04ee1b7b7f1255408c85084d97881a322bce71d41deae9f0b79599fc" }
     spec:
       serviceAccountName: fluent-bit
       enableServiceLinks: false
@@ -2686,6 +2692,7 @@ spec:
       containers:
         - name: fluent-bit
           image: fluent/fluent-bit:4.0.7
+          imagePullPolicy: IfNotPresent
           resources:
             requests: { cpu: "20m", memory: 64Mi }
             limits: { cpu: "1", memory: 512Mi }
@@ -2721,6 +2728,7 @@ spec:
       containers:
         - name: kube-state-metrics
           image: registry.k8s.io/kube-state-metrics/kube-state-metrics:v2.17.0
+          imagePullPolicy: IfNotPresent
           resources:
             requests: { cpu: "20m", memory: 64Mi }
             limits: { cpu: "1", memory: 512Mi }
@@ -2960,6 +2968,7 @@ spec:
       containers:
         - name: alertmanager
           image: prom/alertmanager:v0.28.1
+          imagePullPolicy: IfNotPresent
           resources:
             requests: { cpu: "20m", memory: 64Mi }
             limits: { cpu: "1", memory: 512Mi }
@@ -2973,7 +2982,11 @@ spec:
           volumeMounts: [{ name: data, mountPath: /data }, { name: files, mountPath: /files }, { name: secrets, mountPath: /etc/alertmanager/secrets }]
       volumes:
         - { name: files, configMap: { name: alertmanager } }
-        - { name: secrets, secret: { secretName: monitoring-secrets, items: [{ key: slack-url, path: slack-url }, { key: pagerduty-key, path: pagerduty-key }] } }
+        - name: secrets
+          projected:
+            sources:
+              - secret: { name: slack-url, optional: true, items: [{ key: slack-url, path: slack-url }] }
+              - secret: { name: pagerduty-key, optional: true, items: [{ key: pagerduty-key, path: pagerduty-key }] }
 ---
 # Source: planetary-survival/charts/platform/templates/monitoring/grafana.yaml
 apiVersion: apps/v1
@@ -3003,6 +3016,7 @@ spec:
       containers:
         - name: grafana
           image: grafana/grafana:12.1.0
+          imagePullPolicy: IfNotPresent
           resources:
             requests: { cpu: "500m", memory: 1Gi }
             limits: { cpu: "1", memory: 2Gi }
@@ -3065,6 +3079,7 @@ spec:
       containers:
         - name: prometheus
           image: prom/prometheus:v3.5.0
+          imagePullPolicy: IfNotPresent
           resources:
             requests: { cpu: "1", memory: 4Gi }
             limits: { cpu: "2", memory: 8Gi }
@@ -3116,6 +3131,7 @@ spec:
       containers:
         - name: cockroachdb
           image: cockroachdb/cockroach:v25.2.19
+          imagePullPolicy: IfNotPresent
           resources:
             requests: { cpu: "2", memory: 8Gi }
             limits: { cpu: "4", memory: 16Gi }
@@ -3183,6 +3199,7 @@ spec:
       containers:
         - name: redis
           image: redis:8.2
+          imagePullPolicy: IfNotPresent
           resources:
             requests: { cpu: "500m", memory: 2Gi }
             limits: { cpu: "1", memory: 4Gi }
@@ -3199,6 +3216,7 @@ spec:
           ports: [{ containerPort: 6379 }]
         - name: sentinel
           image: redis:8.2
+          imagePullPolicy: IfNotPresent
           resources:
             requests: { cpu: "20m", memory: 64Mi }
             limits: { cpu: "1", memory: 512Mi }
@@ -3215,6 +3233,7 @@ spec:
           ports: [{ containerPort: 26379 }]
         - name: haproxy
           image: haproxy:3.2
+          imagePullPolicy: IfNotPresent
           resources:
             requests: { cpu: "20m", memory: 64Mi }
             limits: { cpu: "1", memory: 512Mi }
@@ -3287,6 +3306,12 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: "metadata.labels['topology.kubernetes.io/zone']"
+            - name: "NODE"
+              valueFrom:
+                fieldRef:
+                  fieldPath: "spec.nodeName"
+            - name: "Mesh__ZoneFromNode"
+              value: ""
             - name: "SSL_CERT_FILE"
               value: "/trust/ca.crt"
             - name: "Secrets__Folder"
@@ -3645,6 +3670,7 @@ spec:
       containers:
         - name: init
           image: cockroachdb/cockroach:v25.2.19
+          imagePullPolicy: IfNotPresent
           resources:
             requests: { cpu: "20m", memory: 64Mi }
             limits: { cpu: "1", memory: 512Mi }
@@ -3716,6 +3742,7 @@ spec:
           containers:
             - name: ops
               image: ops:latest
+              imagePullPolicy: IfNotPresent
               resources:
                 requests: { cpu: "20m", memory: 64Mi }
                 limits: { cpu: "1", memory: 512Mi }
@@ -3763,6 +3790,7 @@ spec:
           containers:
             - name: ops
               image: ops:latest
+              imagePullPolicy: IfNotPresent
               resources:
                 requests: { cpu: "20m", memory: 64Mi }
                 limits: { cpu: "1", memory: 512Mi }
@@ -3810,6 +3838,7 @@ spec:
           containers:
             - name: ops
               image: ops:latest
+              imagePullPolicy: IfNotPresent
               resources:
                 requests: { cpu: "20m", memory: 64Mi }
                 limits: { cpu: "1", memory: 512Mi }
@@ -3857,6 +3886,7 @@ spec:
           containers:
             - name: ops
               image: ops:latest
+              imagePullPolicy: IfNotPresent
               resources:
                 requests: { cpu: "20m", memory: 64Mi }
                 limits: { cpu: "1", memory: 512Mi }
@@ -3972,7 +4002,7 @@ spec:
   privateKey: { rotationPolicy: Never }
   issuerRef: { kind: Issuer, name: self }
 ---
-# Source: planetary-survival/charts/platform/templates/front/doors.yaml
+# Source: planetary-survival/charts/platform/templates/front/certificate.yaml
 apiVersion: cert-manager.io/v1
 kind: Certificate
 metadata:
@@ -3997,6 +4027,20 @@ spec:
 apiVersion: external-secrets.io/v1
 kind: ExternalSecret
 metadata:
+  name: database-licence
+  namespace: planetary-survival
+  labels: { planetary-survival/role: ops }
+spec:
+  refreshInterval: 5m
+  secretStoreRef: { kind: ClusterSecretStore, name: planetary-survival }
+  target: { name: database-licence, creationPolicy: Owner }
+  data:
+    - { secretKey: database-licence, remoteRef: { key: planetary-survival, property: database-licence } }
+---
+# Source: planetary-survival/charts/platform/templates/cluster/secrets.yaml
+apiVersion: external-secrets.io/v1
+kind: ExternalSecret
+metadata:
   name: mesh-secrets
   namespace: planetary-survival
   labels: { planetary-survival/role: ops }
@@ -4011,7 +4055,6 @@ spec:
     - { secretKey: database-password, remoteRef: { key: planetary-survival, property: database-password } }
     - { secretKey: cache-password, remoteRef: { key: planetary-survival, property: cache-password } }
     - { secretKey: backup-key, remoteRef: { key: planetary-survival, property: backup-key } }
-    - { secretKey: database-licence, remoteRef: { key: planetary-survival, property: database-licence } }
 ---
 # Source: planetary-survival/charts/platform/templates/cluster/secrets.yaml
 apiVersion: external-secrets.io/v1
@@ -4026,8 +4069,34 @@ spec:
   target: { name: monitoring-secrets, creationPolicy: Owner }
   data:
     - { secretKey: grafana-password, remoteRef: { key: planetary-survival, property: grafana-password } }
-    - { secretKey: slack-url, remoteRef: { key: planetary-survival, property: slack-url } }
+---
+# Source: planetary-survival/charts/platform/templates/cluster/secrets.yaml
+apiVersion: external-secrets.io/v1
+kind: ExternalSecret
+metadata:
+  name: pagerduty-key
+  namespace: monitoring
+  labels: { planetary-survival/role: grafana }
+spec:
+  refreshInterval: 5m
+  secretStoreRef: { kind: ClusterSecretStore, name: planetary-survival }
+  target: { name: pagerduty-key, creationPolicy: Owner }
+  data:
     - { secretKey: pagerduty-key, remoteRef: { key: planetary-survival, property: pagerduty-key } }
+---
+# Source: planetary-survival/charts/platform/templates/cluster/secrets.yaml
+apiVersion: external-secrets.io/v1
+kind: ExternalSecret
+metadata:
+  name: slack-url
+  namespace: monitoring
+  labels: { planetary-survival/role: grafana }
+spec:
+  refreshInterval: 5m
+  secretStoreRef: { kind: ClusterSecretStore, name: planetary-survival }
+  target: { name: slack-url, creationPolicy: Owner }
+  data:
+    - { secretKey: slack-url, remoteRef: { key: planetary-survival, property: slack-url } }
 ---
 # Source: planetary-survival/charts/platform/templates/cluster/certificates.yaml
 apiVersion: cert-manager.io/v1
@@ -4129,6 +4198,7 @@ spec:
       containers:
         - name: ops
           image: ops:latest
+          imagePullPolicy: IfNotPresent
           resources:
             requests: { cpu: "20m", memory: 64Mi }
             limits: { cpu: "1", memory: 512Mi }

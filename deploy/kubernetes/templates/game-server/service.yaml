@@ -44,4 +44,5 @@ spec:
     app.kubernetes.io/name: "{{ .Chart.Name }}"
     app.kubernetes.io/component: "game-server"
     app.kubernetes.io/instance: "{{ .Release.Name }}"
+    planetary-survival/role: "game-server"
   type: "ClusterIP"

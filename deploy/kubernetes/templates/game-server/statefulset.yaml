@@ -51,6 +51,12 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: "metadata.labels['topology.kubernetes.io/zone']"
+            - name: "NODE"
+              valueFrom:
+                fieldRef:
+                  fieldPath: "spec.nodeName"
+            - name: "Mesh__ZoneFromNode"
+              value: "{{ if include `platform.readsNodes` . }}$(NODE){{ end }}"
             - name: "SSL_CERT_FILE"
               value: "/trust/ca.crt"
             - name: "Secrets__Folder"
@@ -76,7 +82,7 @@ spec:
                 name: "game-server-config"
             - configMapRef:
                 name: "mesh-settings"
-          image: "{{ .Values.parameters.game_server.game_server_image }}"
+          image: "{{ include `platform.image` (list .Values.platform `game-server` .Values.parameters.game_server.game_server_image) }}"
           imagePullPolicy: "IfNotPresent"
           livenessProbe:
             failureThreshold: 3

@@ -79,7 +79,7 @@ spec:
                 name: "gateway-config"
             - configMapRef:
                 name: "mesh-settings"
-          image: "{{ .Values.parameters.gateway.gateway_image }}"
+          image: "{{ include `platform.image` (list .Values.platform `gateway` .Values.parameters.gateway.gateway_image) }}"
           imagePullPolicy: "IfNotPresent"
           lifecycle:
             preStop:

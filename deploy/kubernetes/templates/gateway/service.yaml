@@ -30,4 +30,5 @@ spec:
     app.kubernetes.io/name: "{{ .Chart.Name }}"
     app.kubernetes.io/component: "gateway"
     app.kubernetes.io/instance: "{{ .Release.Name }}"
+    planetary-survival/role: "gateway"
   type: "ClusterIP"

@@ -32,4 +32,5 @@ spec:
     app.kubernetes.io/name: "{{ .Chart.Name }}"
     app.kubernetes.io/component: "mesh-coordinator"
     app.kubernetes.io/instance: "{{ .Release.Name }}"
+    planetary-survival/role: "mesh-coordinator"
   type: "ClusterIP"

@@ -65,7 +65,7 @@ spec:
                 name: "mesh-coordinator-config"
             - configMapRef:
                 name: "mesh-settings"
-          image: "{{ .Values.parameters.mesh_coordinator.mesh_coordinator_image }}"
+          image: "{{ include `platform.image` (list .Values.platform `mesh-coordinator` .Values.parameters.mesh_coordinator.mesh_coordinator_image) }}"
           imagePullPolicy: "IfNotPresent"
           livenessProbe:
             failureThreshold: 3

@@ -24,6 +24,9 @@ flows:
   # The cluster; buckets and the identity for them, the licence's telemetry, Slack and PagerDuty, a store for logs.
   - { from: [game-server, mesh-coordinator, gateway, ops, cockroachdb, redis, prometheus, alertmanager, grafana, fluent-bit, kibana], to: [dns], tcp: [53], udp: [53] }
   - { from: [mesh-coordinator, prometheus, kube-state-metrics, fluent-bit], to: [api-server], tcp: [443, 6443, 8443] }
+  {{- if include "platform.readsNodes" . }}
+  - { from: [game-server], to: [api-server], tcp: [443, 6443, 8443] }
+  {{- end }}
   - { from: [cockroachdb, ops, alertmanager, fluent-bit], to: [internet], tcp: [443] }
   - { from: [cockroachdb, ops], to: [metadata], tcp: [80, 988] }
 

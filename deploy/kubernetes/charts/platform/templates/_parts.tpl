@@ -14,6 +14,19 @@ game-server mesh-coordinator gateway redis prometheus alertmanager grafana node-
 {{ with .Values.domain }}[{{ . }}, api.{{ . }}, coordinator.{{ . }}, monitoring.{{ . }}]{{ end }}
 {{- end }}
 
+{{/* Whether game servers read their zone from their node. From 1.35, Kubernetes copies it to the pod. */}}
+{{- define "platform.readsNodes" -}}
+{{ if semverCompare "<1.35.0-0" .Capabilities.KubeVersion.Version }}true{{ end }}
+{{- end }}
+
+{{/* (list VALUES NAME IMAGE): the image, with the registry and tag of the values if it is still the default NAME:latest. */}}
+{{- define "platform.image" -}}
+{{- $values := first . }}{{ $name := index . 1 }}
+{{- if eq (last .) (print $name ":latest") }}
+{{- with $values.registry }}{{ trimSuffix "/" . }}/{{ end }}{{ $name }}:{{ $values.tag | default "latest" }}
+{{- else }}{{ last . }}{{ end }}
+{{- end }}
+
 {{/* Takes a role. */}}
 {{- define "platform.label" -}}
 { planetary-survival/role: {{ . }} }
@@ -61,7 +74,8 @@ spec:
 {{- define "platform.container" -}}
 {{- $values := (first .).Values }}{{ $name := index . 1 }}{{ $size := get $values.sizes $name | default $values.sizes.others -}}
 - name: {{ $name }}
-  image: {{ get $values.images (last .) }}
+  image: {{ include "platform.image" (list $values (last .) (get $values.images (last .))) }}
+  imagePullPolicy: IfNotPresent
   resources:
     requests: { cpu: {{ quote $size.cpu }}, memory: {{ $size.memory }} }
     limits: { cpu: {{ quote $size.cpuMax }}, memory: {{ $size.memoryMax }} }

@@ -16,19 +16,23 @@
 {{- end }}
 {{- end }}
 
-{{- /* The rules of a role in one direction: (list $ ROLE ITS-END OTHER-END). A rule without peers is for anybody. */}}
+{{- /* The rules of a role in one direction: (list $ ROLE ITS-END FLOWS OTHER-END). A rule without peers is for anybody. */}}
 {{- define "platform.rules" }}
 {{- $other := last . }}
-{{- range $flow := ((first .).Files.Get "files/flows.yaml" | fromYaml).flows }}
-{{- $peers := "" }}
-{{- range get $flow $other }}{{ $peers = print $peers (include "platform.peers" (list (first $) .)) }}{{ end }}
-{{- if and (has (index $ 1) (get $flow (index $ 2))) (or $peers (has "anybody" (get $flow $other))) }}
+{{- range $flow := index . 3 }}
+{{- $peers := "" }}{{ $isOpen := has "anybody" (get $flow $other) }}
+{{- range get $flow $other }}
+{{- $peers = print $peers (include "platform.peers" (list (first $) .)) }}
+{{- /* These may run on a node, and Cilium matches no node by an ipBlock. */}}
+{{- if and (has . (list "api-server" "dns" "nodes")) (has "0.0.0.0/0" (index (first $).Values.networks .)) }}{{ $isOpen = true }}{{ end }}
+{{- end }}
+{{- if and (has (index $ 1) (get $flow (index $ 2))) (or $peers $isOpen) }}
     - ports:
         {{- range $protocol := list "tcp" "udp" }}{{ range index $flow $protocol }}
         - { port: {{ . }}, protocol: {{ upper $protocol }} }
         {{- end }}{{ end }}
-      {{- with $peers }}
-      {{ $other }}:{{ . }}
+      {{- if not $isOpen }}
+      {{ $other }}:{{ $peers }}
       {{- end }}
 {{- end }}
 {{- end }}
@@ -41,11 +45,12 @@ kind: NetworkPolicy
 metadata: { name: deny-by-default, namespace: {{ . }} }
 spec: { podSelector: {}, policyTypes: [Ingress, Egress] }
 {{- end }}
+{{- $flows := (tpl (.Files.Get "files/flows.yaml") . | fromYaml).flows }}
 {{- range $role := include "platform.roles" . | splitList " " }}
 {{ include "platform.object" (list $ $role "networking.k8s.io/v1/NetworkPolicy") }}
 spec:
   podSelector: { matchLabels: {{ include "platform.label" $role }} }
   policyTypes: [Ingress, Egress]
-  ingress:{{ include "platform.rules" (list $ $role "to" "from") | default " []" }}
-  egress:{{ include "platform.rules" (list $ $role "from" "to") | default " []" }}
+  ingress:{{ include "platform.rules" (list $ $role "to" $flows "from") | default " []" }}
+  egress:{{ include "platform.rules" (list $ $role "from" $flows "to") | default " []" }}
 {{- end }}

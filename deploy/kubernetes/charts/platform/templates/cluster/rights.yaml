@@ -17,7 +17,7 @@ fluent-bit:
   {{- with get $.Values.accounts $role }}
   annotations: {{ toJson . }}
   {{- end }}
-automountServiceAccountToken: {{ not (empty $rules) }}
+automountServiceAccountToken: {{ or $rules (and (eq $role "game-server") (include "platform.readsNodes" $)) | empty | not }}
 {{- with $.Values.pullSecrets }}
 imagePullSecrets: [{{ range . }}{ name: {{ . }} }, {{ end }}]
 {{- end }}
@@ -36,4 +36,17 @@ roleRef: { apiGroup: rbac.authorization.k8s.io, kind: Role, name: {{ $role }} }
 subjects: [{ kind: ServiceAccount, name: {{ $role }}, namespace: {{ include "platform.namespace" (list $ $role) }} }]
 {{- end }}
 {{- end }}
+{{- end }}
+{{- if include "platform.readsNodes" . }}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata: { name: {{ .Values.namespace }}-game-server }
+rules: [{ apiGroups: [""], resources: [nodes], verbs: [get] }]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata: { name: {{ .Values.namespace }}-game-server }
+roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: {{ .Values.namespace }}-game-server }
+subjects: [{ kind: ServiceAccount, name: game-server, namespace: {{ .Values.namespace }} }]
 {{- end }}

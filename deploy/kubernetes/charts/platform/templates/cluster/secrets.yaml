@@ -17,15 +17,20 @@ data:
   {{ . }}: {{ get $kept . | quote }}
   {{- end }}
 {{- else }}
-{{ include "platform.object" (list $ $secret.role "external-secrets.io/v1/ExternalSecret" $name) }}
+{{- /* One missing property fails a whole ExternalSecret, so each optional key has its own, named after it. */}}
+{{- $targets := dict $name $secret.drawn }}
+{{- range $secret.given }}{{ if not (has . $.Values.secrets.omit) }}{{ $_ := set $targets . (list .) }}{{ end }}{{ end }}
+{{- range $target, $keys := $targets }}
+{{ include "platform.object" (list $ $secret.role "external-secrets.io/v1/ExternalSecret" $target) }}
 spec:
   refreshInterval: 5m
   secretStoreRef: { kind: ClusterSecretStore, name: {{ $.Values.namespace }} }
-  target: { name: {{ $name }}, creationPolicy: Owner }
+  target: { name: {{ $target }}, creationPolicy: Owner }
   data:
-    {{- range concat $secret.drawn $secret.given }}
+    {{- range $keys }}
     - { secretKey: {{ . }}, remoteRef: { key: {{ $.Values.secrets.key }}, property: {{ . }} } }
     {{- end }}
+{{- end }}
 {{- end }}
 {{- end }}
 {{- if ne $provider "helm" }}

@@ -1,18 +1,20 @@
 {{- /* UDP and TCP apart: not every cloud's load balancer takes both. With Local, the addresses of players stay theirs. */}}
+{{- $nodePorts := .Values.front.nodePorts | default dict }}
 {{ include "platform.object" (list $ "gateway" "v1/Service" "game-server-lb") }}
   annotations: {{ toJson .Values.front.edgeAnnotations }}
 spec:
-  type: LoadBalancer
+  type: {{ empty $nodePorts.edge | ternary "LoadBalancer" "NodePort" }}
   externalTrafficPolicy: Local
   selector: {{ include "platform.label" "gateway" }}
-  ports: [{ name: edge, protocol: UDP, port: 7777 }]
+  ports: [{ name: edge, protocol: UDP, port: 7777{{ with $nodePorts.edge }}, nodePort: {{ . }}{{ end }} }]
 {{ include "platform.object" (list $ "gateway" "v1/Service" "gateway-lb") }}
   annotations: {{ toJson .Values.front.httpsAnnotations }}
 spec:
-  type: LoadBalancer
+  type: {{ empty $nodePorts.https | ternary "LoadBalancer" "NodePort" }}
   externalTrafficPolicy: Local
   selector: {{ include "platform.label" "gateway" }}
-  ports: [{ name: https, port: 443, targetPort: 8443 }]
+  ports: [{ name: https, port: {{ .Values.front.httpsPort | default 443 }}, targetPort: 8443{{ with $nodePorts.https }}, nodePort: {{ . }}{{ end }} }]
+{{- if dig "ingress" true .Values.front }}
 {{ include "platform.object" (list $ "gateway" "networking.k8s.io/v1/Ingress") }}
   annotations: {{ toJson .Values.front.ingressAnnotations }}
 spec:
@@ -23,19 +25,12 @@ spec:
     - secretName: gateway-tls
       hosts: {{ include "platform.hosts" . }}
   rules:
+    {{- $http := "{ paths: [{ path: /, pathType: Prefix, backend: { service: { name: gateway-service, port: { name: http } } } }] }" }}
     {{- range include "platform.hosts" . | fromYamlArray }}
     - host: {{ . }}
-      http: { paths: [{ path: /, pathType: Prefix, backend: { service: { name: gateway-service, port: { name: http } } } }] }
+      http: {{ $http }}
     {{- end }}
-{{- with .Values.certificates.publicIssuer }}
-{{ include "platform.object" (list $ "gateway" "cert-manager.io/v1/Certificate") }}
-spec:
-  secretName: gateway-tls
-  dnsNames: {{ include "platform.hosts" $ }}
-  issuerRef: { kind: ClusterIssuer, name: {{ . }} }
-{{ include "platform.object" (list $ "gateway" "networking.k8s.io/v1/NetworkPolicy" "acme-solver") }}
-spec:
-  podSelector: { matchExpressions: [{ key: acme.cert-manager.io/http01-solver, operator: Exists }] }
-  policyTypes: [Ingress]
-  ingress: [{ ports: [{ port: 8089, protocol: TCP }] }]
+    {{- if .Values.front.anyHost }}
+    - http: {{ $http }}
+    {{- end }}
 {{- end }}

@@ -13,4 +13,10 @@ data: {{- $files | nindent 2 }}
           volumeMounts: [{ name: data, mountPath: /data }, { name: files, mountPath: /files }, { name: secrets, mountPath: /etc/alertmanager/secrets }]
       volumes:
         - { name: files, configMap: { name: alertmanager } }
-        - { name: secrets, secret: { secretName: monitoring-secrets, items: [{ key: slack-url, path: slack-url }, { key: pagerduty-key, path: pagerduty-key }] } }
+        - name: secrets
+          projected:
+            sources:
+              {{- range list "slack-url" "pagerduty-key" }}
+              {{- $secret := eq $.Values.secrets.provider "helm" | ternary "monitoring-secrets" . }}
+              - secret: { name: {{ $secret }}, optional: true, items: [{ key: {{ . }}, path: {{ . }} }] }
+              {{- end }}

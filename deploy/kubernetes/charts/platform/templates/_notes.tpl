@@ -1,0 +1,44 @@
+{{/* The top chart's NOTES.txt. Only an install fails on a problem: an existing release must remain upgradable. */}}
+{{- define "platform.notes" }}
+{{- $values := .Values.platform }}{{ $problems := include "platform.problems" . }}
+{{- if and $problems .Release.IsInstall (not $values.allowPlaceholders) }}{{ fail $problems }}{{ end }}
+{{- $edge := $values.front.edgeHost | default (print "play." $values.domain) }}
+{{- $hasDomain := and $values.domain (not (include "platform.placeholders" (list "" $values.domain))) }}
+{{- $hasIngress := dig "ingress" true $values.front }}
+{{- $port := print ":" ($values.front.httpsPort | default 443) | trimSuffix ":443" }}
+{{- $gateway := $hasDomain | empty | ternary (print $edge $port) (print $values.domain ($hasIngress | ternary "" $port)) -}}
+Wait until the pods are ready, then test the installation with a player:
+
+  kubectl -n {{ $values.namespace }} get pods --watch
+  helm test {{ .Release.Name }} --logs{{ if ne .Release.Namespace "default" }} -n {{ .Release.Namespace }}{{ end }}
+
+Players log in at https://{{ $gateway }} and play on {{ $edge }}, UDP port 7777.
+{{- if $hasDomain }}
+Point {{ $values.domain }} and its api., coordinator. and monitoring. names at {{ $hasIngress | ternary "the ingress" "gateway-lb" }}.
+{{- end }}
+{{ $edge }} must lead to game-server-lb{{ if not $hasDomain }} and gateway-lb{{ end }}. To see the addresses:
+
+  kubectl -n {{ $values.namespace }} get service/game-server-lb service/gateway-lb{{ if $hasIngress }} ingress/gateway{{ end }}
+{{- if not (or $values.certificates.publicIssuer $values.certificates.acmeSolver) }}
+
+Until you create the TLS secret gateway-tls, the certificate is self-signed, and clients refuse it.
+{{- if and $hasIngress $values.front.anyHost }}
+They can log in at http://{{ $edge }}, which sends passwords unencrypted.
+{{- end }}
+To log in from this machine at http://127.0.0.1:8080:
+
+  kubectl -n {{ $values.namespace }} port-forward service/gateway-service 8080
+{{- end }}
+
+Grafana is at https://{{ if $hasDomain }}monitoring.{{ end }}{{ $gateway }}/grafana/, behind an API key. The password of its user admin:
+
+  kubectl -n {{ $values.monitoringNamespace }} get secret monitoring-secrets -o jsonpath='{.data.grafana-password}' | base64 -d
+{{- if not $values.backups.places }}
+
+WARNING: No backups are configured. If the database is lost, so are the world and all accounts. Set platform.backups.places.
+{{- end }}
+{{- with $problems }}
+
+WARNING: Some values are missing.{{ . }}
+{{- end }}
+{{- end }}
