@@ -1,0 +1,36 @@
+{{/* A certificate under the names by which CockroachDB looks for it: (list VOLUME SECRET NAME). It refuses a key that others may read: 288 is 0440. */}}
+{{- define "platform.cockroachTrust" -}}
+- name: {{ first . }}
+  secret:
+    secretName: {{ index . 1 }}
+    defaultMode: 288
+    items: [{ key: ca.crt, path: ca.crt }, { key: tls.crt, path: {{ last . }}.crt }, { key: tls.key, path: {{ last . }}.key }]
+{{- end }}
+
+{{/* Not empty if the database is one node on its own. */}}
+{{- define "platform.cockroachAlone" -}}
+{{ if and (eq (int .Values.database.replicas) 1) (not .Values.database.join) }}true{{ end }}
+{{- end }}
+
+{{/*
+A container that runs the init script: (list $ NAME). Its pod needs the volumes below, and "tmp".
+The nodes do not know their zones. Five nodes lie 2/2/1 in three zones, so only five replicas keep a quorum when a zone is lost.
+*/}}
+{{- define "platform.cockroachInit" -}}
+{{- $chart := first . }}{{ $database := $chart.Values.database -}}
+{{ include "platform.container" (list $chart (last .) "cockroachdb") }}
+  command: {{- list "bash" "-c" (print "PATH=/cockroach:$PATH\n" ($chart.Files.Get "files/cockroachdb-init.sh")) | toYaml | nindent 4 }}
+  env:
+    - { name: COCKROACH_CERTS_DIR, value: /trust }
+    - { name: COCKROACH_HOST, value: cockroachdb-0.cockroachdb-headless }
+    - { name: INITIALISE, value: "{{ $database.initialise }}" }
+    - { name: REPLICATION_FACTOR, value: "{{ if include "platform.cockroachAlone" $chart }}1{{ else if ge (int $database.replicas) 5 }}5{{ else }}3{{ end }}" }
+    - { name: PASSWORD, valueFrom: { secretKeyRef: { name: mesh-secrets, key: database-password } } }
+    - { name: LICENCE, valueFrom: { secretKeyRef: { name: mesh-secrets, key: database-licence, optional: true } } }
+  volumeMounts: [{ name: root, mountPath: /trust }, { name: licence, mountPath: /licence }, { name: tmp, mountPath: /tmp }]
+{{- end }}
+
+{{- define "platform.cockroachInitVolumes" -}}
+- { name: licence, secret: { secretName: database-licence, optional: true } }
+{{ include "platform.cockroachTrust" (list "root" "root-tls" "client.root") }}
+{{- end }}
