@@ -54,15 +54,19 @@ internal static class BackupCommands
                 parsed, await BackupPlace.Parse(parsed.GetRequiredValue(From)).ListAsync(cancellation), OpsJson.Default.IReadOnlyListString,
                 names => new Rows(names.Select(name => new Text(name)))));
 
+        var sameWorld = new Option<bool>("--same-world")
+        {
+            Description = "Refuses to default to the newest backup if the location also holds backups from before that backup's world was created.",
+        };
         yield return Running(
             new Command("restore", "Replaces the database with a backup, and keeps the old database under another name. Stop the mesh first.")
             {
-                Name, From, Key, AccountKeys.KeysFile, LostKeys, Database.Option,
+                Name, From, Key, AccountKeys.KeysFile, LostKeys, Database.Option, sameWorld,
             },
             async (parsed, cancellation) =>
             {
                 var run = Restore(parsed);
-                var made = await run.RestoreAsync(cancellation);
+                var made = await run.RestoreAsync(parsed.GetValue(sameWorld), cancellation);
                 Say($"Restored the backup of {made:u}. The previous database, if there was one, is kept as {run.Former}.");
                 Array.ForEach([.. run.Notices], Say);
                 await NoteAsync(parsed, "restore a backup", $"of {made:u}", cancellation);

@@ -1,3 +1,6 @@
+using System.Globalization;
+using PlanetarySurvival.Storage;
+
 namespace PlanetarySurvival.Ops.Backups;
 
 /// <summary>
@@ -14,6 +17,18 @@ internal sealed class CockroachBackup(Database world, string place, string passp
     /// <summary>Whether the database is CockroachDB.</summary>
     public static async Task<bool> IsForAsync(Database database, CancellationToken cancellation) =>
         ((string)(await database.ReadAsync("SELECT version()", cancellation))!).StartsWith("CockroachDB", StringComparison.Ordinal);
+
+    /// <summary>The names of the full backups in a location, oldest first. Each includes the incremental backups that were added to it.</summary>
+    public static async Task<IReadOnlyList<string>> ListAsync(Database world, string place, CancellationToken cancellation)
+    {
+        await using var source = world.Server.Source();
+        var names = await source.ReadRowsAsync($"SHOW BACKUPS IN {Text(place)}", [], row => row.GetString(0).TrimStart('/'), cancellation);
+        return [.. names.Order(StringComparer.Ordinal)];
+    }
+
+    /// <summary>When the full backup of this name was made; null for other names.</summary>
+    public static DateTimeOffset? TimeOf(string name) =>
+        DateTimeOffset.TryParseExact(name, "yyyy/MM/dd-HHmmss.ff", CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var time) ? time : null;
 
     /// <summary>Makes a backup as of a moment that has passed on all nodes. An incremental one is added to the newest full one, if there is any.</summary>
     public async Task MakeAsync(bool incremental, CancellationToken cancellation) => await world.ExecuteAsync(

@@ -23,21 +23,39 @@ internal sealed class RestoreRun(Database world, string place, string? name, str
     public IReadOnlyList<string> Notices => _notices;
 
     /// <summary>Puts a backup in the place of the world's database and returns when that was made.</summary>
-    public async Task<DateTimeOffset> RestoreAsync(CancellationToken cancellation)
+    /// <param name="sameWorld">Whether to refuse a newest backup that hides those of an earlier world.</param>
+    /// <param name="cancellation">Gives up.</param>
+    public async Task<DateTimeOffset> RestoreAsync(bool sameWorld, CancellationToken cancellation)
     {
-        if (await world.Server.ReadAsync("SELECT count(*) FROM pg_stat_activity WHERE datname = $1", cancellation, world.Name) is > 0L and var connections)
-            throw new CommandException(ExitCode.Refused, $"Stop the mesh first: {connections} connections to the database {world.Name} are open.");
-
+        await OpenSessions.RefuseAsync(world, cancellation);
         var isThere = await IsThereAsync(cancellation);
         var generation = isThere ? await ReadGenerationAsync(cancellation) : 0;
         return await FillAsync(
             async (restored, made) =>
             {
+                if (await FindEarlierWorldAsync(restored, cancellation) is { } warning)
+                    _notices.Add(sameWorld ? throw new CommandException(ExitCode.Refused, $"{warning} Nothing was changed. Name a backup.") : warning);
                 _notices.AddRange(await AccessRules.KeepAsync(isThere ? world : null, restored, made, cancellation));
                 await restored.ExecuteAsync(Fences.Raise(generation), cancellation);
                 await RenameAsync(restored, isThere, cancellation);
             },
             cancellation);
+    }
+
+    /// <summary>Services that start on an empty database create a new world, whose backups then become the newest. Returns a warning in that case.</summary>
+    private async Task<string?> FindEarlierWorldAsync(Database restored, CancellationToken cancellation)
+    {
+        if (name is not null || await restored.ReadAsync("SELECT min(applied_at) FROM schema_migration", cancellation) is not DateTime created)
+            return null;
+
+        var names = await CockroachBackup.IsForAsync(world.Server, cancellation)
+            ? await CockroachBackup.ListAsync(world, place, cancellation)
+            : await BackupPlace.Parse(place).ListAsync(cancellation);
+
+        // Names are rounded down to whole seconds.
+        return names.SkipLast(1).LastOrDefault(one => (BackupPlace.TimeOf(one) ?? CockroachBackup.TimeOf(one)) < created.AddSeconds(-1)) is { } earlier
+            ? $"The newest backup is of a world that was created at {created:u}. The last backup of the world before it is {earlier}."
+            : null;
     }
 
     private async Task<bool> IsThereAsync(CancellationToken cancellation) =>

@@ -55,11 +55,16 @@ public sealed class BackedUpWorld : IAsyncLifetime
         args[0] is "backups" or "fence" ? args : [.. args, "--key-file", KeyFile]);
 
     /// <summary>Restores the newest backup, once the server has noticed that all connections of the test are closed.</summary>
-    internal async Task<OpsRun> RestoreAsync(string database, string place)
+    internal async Task<OpsRun> RestoreAsync(string database, string place, params string[] more)
+    {
+        await UntilUnusedAsync(database);
+        return await OpsAsync(["restore", "--database", database, "--from", place, .. more]);
+    }
+
+    public async Task UntilUnusedAsync(string database)
     {
         var sql = $"SELECT count(*) FROM pg_stat_activity WHERE datname = '{new NpgsqlConnectionStringBuilder(database).Database}'";
         await Wait.UntilAsync(async () => await ScalarAsync<long>(_server!.ConnectionString, sql) == 0, "all connections are closed");
-        return await OpsAsync("restore", "--database", database, "--from", place);
     }
 
     public static async Task ExecuteAsync(string database, string sql)

@@ -33,11 +33,11 @@ public sealed class BackupCommandsTests(BackedUpWorld world) : IClassFixture<Bac
     }
 
     [Theory]
-    [InlineData("backup-hourly")]
-    [InlineData("backup-weekly")]
-    [InlineData("backup-before-deployment")]
-    [InlineData("backup-daily", "restore-drill")]
-    public async Task The_jobs_of_the_chart_work_with_folders_for_their_buckets(params string[] jobs)
+    [InlineData(2, "backup-hourly")]
+    [InlineData(2, "backup-weekly")]
+    [InlineData(1, "backup-before-deployment")]
+    [InlineData(2, "backup-daily", "restore-drill", "restore")]
+    public async Task The_jobs_of_the_chart_work_with_folders_for_their_buckets(int copies, params string[] jobs)
     {
         var chart = new ClusterObjects(File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "objects.yaml")));
         var (database, buckets) = (await world.CreateAsync(), world.NewPlace());
@@ -46,12 +46,13 @@ public sealed class BackupCommandsTests(BackedUpWorld world) : IClassFixture<Bac
             var arguments = chart.Pod(job).Spec.Containers[0].Args.Where(word => word != "--key-file=/key/backup-key")
                 .Select(word => word.Replace("s3:/", buckets, StringComparison.Ordinal).Split('?')[0]);
 
+            await world.UntilUnusedAsync(database);
             var run = await world.OpsAsync([.. arguments, "--database", database]);
 
             Assert.Equal((0, ""), (run.Code, run.Errors));
         }
 
-        Assert.Equal(2, Directory.GetFiles(buckets, "*.sql.gpg", SearchOption.AllDirectories).Length);
+        Assert.Equal(copies, Directory.GetFiles(buckets, "*.sql.gpg", SearchOption.AllDirectories).Length);
     }
 
     [Fact]
@@ -112,6 +113,26 @@ public sealed class BackupCommandsTests(BackedUpWorld world) : IClassFixture<Bac
 
         Assert.Equal(3, refused.Code);
         Assert.Contains("Stop the mesh first", refused.Errors);
+    }
+
+    [Fact]
+    public async Task The_backup_of_a_new_world_does_not_hide_those_of_the_lost_one()
+    {
+        const string Earlier = "20200101T020000Z.sql.gpg";
+        var (lost, database, place) = (await world.CreateAsync(), await world.CreateAsync(), world.NewPlace());
+        await BackedUpWorld.ExecuteAsync(lost, "INSERT INTO players (player, epoch, session, x, inventory, updated_at) VALUES (1, 1, 1, 0, '', now())");
+        await world.OpsAsync("backup", "--database", lost, "--to", place);
+        File.Move(Directory.GetFiles(place).Single(), Path.Combine(place, Earlier));
+        await world.OpsAsync("backup", "--database", database, "--to", place);
+
+        var refused = await world.RestoreAsync(database, place, "--same-world");
+        var warned = await world.RestoreAsync(database, place);
+        var named = await world.RestoreAsync(database, place, "--same-world", Earlier);
+
+        Assert.Equal((3, 0, 0), (refused.Code, warned.Code, named.Code));
+        Assert.Contains(Earlier, refused.Errors);
+        Assert.Contains(Earlier, warned.Output);
+        Assert.Equal(1, await BackedUpWorld.ScalarAsync<long>(database, "SELECT count(*) FROM players"));
     }
 
     [Fact]
