@@ -22,8 +22,12 @@ internal sealed class ControlPlane : IAsyncDisposable
     /// <summary>As somebody who may do everything.</summary>
     public Kubernetes Client { get; private set; } = null!;
 
+    /// <summary>The administrator's kubeconfig.</summary>
+    public string AdminAccess => Path.Combine(_folder, "admin");
+
     /// <summary>Skips the test where the programs are missing.</summary>
-    public async Task StartAsync()
+    /// <param name="controllers">Further controllers to run.</param>
+    public async Task StartAsync(params string[] controllers)
     {
         SystemPart.Require(Programs.All(program => SystemPart.Find(program) is not null), $"One of {string.Join(", ", Programs)}");
         var (token, etcd) = (Guid.NewGuid().ToString(), $"http://127.0.0.1:{FreePorts.Next()}");
@@ -40,7 +44,7 @@ internal sealed class ControlPlane : IAsyncDisposable
         await Wait.UntilAsync(IsReadyAsync, "the API server is ready", TimeSpan.FromMinutes(2));
         Start(
             "kube-controller-manager", "--kubeconfig=admin", "--leader-elect=false", "--secure-port=0",
-            "--controllers=statefulset,disruption,horizontalpodautoscaling");
+            $"--controllers={string.Join(',', ["statefulset", "disruption", "horizontalpodautoscaling", .. controllers])}");
     }
 
     /// <summary>Runs kubectl or helm against it; throws if that fails.</summary>

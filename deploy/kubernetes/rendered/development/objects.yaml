@@ -3208,13 +3208,10 @@ spec:
             readOnlyRootFilesystem: true
           command:
             - /cockroach/cockroach
-            - start
+            - start-single-node
             - --certs-dir=/trust
             - --store=/data
             - --advertise-addr=$(POD).cockroachdb-headless.planetary-survival.svc.cluster.local
-            - --join=cockroachdb-0.cockroachdb-headless.planetary-survival.svc.cluster.local
-            - --join=cockroachdb-1.cockroachdb-headless.planetary-survival.svc.cluster.local
-            - --join=cockroachdb-2.cockroachdb-headless.planetary-survival.svc.cluster.local
             - --locality=region=primary
             - --cache=25%
             - --max-sql-memory=25%
@@ -3721,7 +3718,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: cockroachdb-init-9f29aa3c
+  name: cockroachdb-init-f34c1ba8
   namespace: planetary-survival
   labels: { planetary-survival/role: ops }
 spec:
@@ -3749,34 +3746,56 @@ spec:
             - bash
             - -c
             - |
-              # Makes one database of the nodes, and gives the mesh its part of it. Does no harm a second time.
-              set -eu
+              PATH=/cockroach:$PATH
+              # Initialises the cluster, creates the mesh's user and database, and sets the licence and the replication factor. It is idempotent.
+              set -euo pipefail
               : "${PASSWORD:?The secret database-password is empty.}"
-              export COCKROACH_CERTS_DIR=/trust COCKROACH_HOST=cockroachdb-0.cockroachdb-headless
-              until said=$(/cockroach/cockroach init 2>&1) || [[ $said == *"already been initialized"* ]]; do
+              sql() { cockroach sql "$@"; }
+              rows() { sql --format=tsv --execute="$1" | tail -n +2; }
+              literal() { local quote="'"; printf "'%s'" "${1//$quote/$quote$quote}"; }
+            
+              until [ "$INITIALISE" != true ] || said=$(cockroach init 2>&1) || [[ $said == *"already been initialized"* ]]; do
                 echo "$said"
                 sleep 5
               done
             
-              /cockroach/cockroach sql <<END
+              # First, because a cluster without a licence may be throttled already.
+              [ ! -s /licence/database-licence ] || LICENCE=$(< /licence/database-licence)
+              [ -z "${LICENCE:-}" ] || sql <<< "SET CLUSTER SETTING enterprise.license = $(literal "$LICENCE");"
+            
+              sql <<END
               CREATE USER IF NOT EXISTS mesh;
-              ALTER USER mesh WITH PASSWORD '$PASSWORD';
+              ALTER USER mesh WITH PASSWORD $(literal "$PASSWORD");
               CREATE DATABASE IF NOT EXISTS world;
               ALTER DATABASE world OWNER TO mesh;
+              GRANT ALL ON SCHEMA world.public TO mesh;
               END
             
               # A restore makes root the owner of all tables.
-              /cockroach/cockroach sql --database=world --format=tsv \
-                --execute="SELECT 'ALTER TABLE ' || quote_ident(table_name) || ' OWNER TO mesh;' FROM [SHOW TABLES]" | tail -n +2 | /cockroach/cockroach sql --database=world
+              rows "SELECT table_name FROM [SHOW TABLES FROM world]" | while read -r table; do echo "ALTER TABLE world.public.\"$table\" OWNER TO mesh;"; done | sql
             
-              [ -z "${LICENCE:-}" ] || echo "SET CLUSTER SETTING enterprise.license = '$LICENCE';" | /cockroach/cockroach sql
+              # start-single-node sets every replication factor to 1; with more nodes, the system ranges get their default of 5 back. No factor is ever lowered.
+              if [ "$REPLICATION_FACTOR" -gt 1 ]; then
+                rows "SELECT target, regexp_extract(raw_config_sql, 'num_replicas = ([0-9]+)') FROM [SHOW ALL ZONE CONFIGURATIONS]" | while IFS=$'\t' read -r zone factor; do
+                  if [ "$zone" = "RANGE default" ]; then
+                    [ "$factor" -ge "$REPLICATION_FACTOR" ] || echo "ALTER $zone CONFIGURE ZONE USING num_replicas = $REPLICATION_FACTOR;"
+                  elif [[ $factor == 1 && $zone =~ ^(RANGE\ |DATABASE\ system$|TABLE\ system\.) ]]; then
+                    echo "ALTER $zone CONFIGURE ZONE USING num_replicas = 5;"
+                  fi
+                done | sql
+              fi
           env:
+            - { name: COCKROACH_CERTS_DIR, value: /trust }
+            - { name: COCKROACH_HOST, value: cockroachdb-0.cockroachdb-headless }
+            - { name: INITIALISE, value: "true" }
+            - { name: REPLICATION_FACTOR, value: "1" }
             - { name: PASSWORD, valueFrom: { secretKeyRef: { name: mesh-secrets, key: database-password } } }
-            - { name: LICENCE, valueFrom: { secretKeyRef: { name: mesh-secrets, key: database-licence } } }
-          volumeMounts: [{ name: trust, mountPath: /trust }, { name: tmp, mountPath: /tmp }]
+            - { name: LICENCE, valueFrom: { secretKeyRef: { name: mesh-secrets, key: database-licence, optional: true } } }
+          volumeMounts: [{ name: root, mountPath: /trust }, { name: licence, mountPath: /licence }, { name: tmp, mountPath: /tmp }]
       volumes:
         - { name: tmp, emptyDir: {} }
-        - name: trust
+        - { name: licence, secret: { secretName: database-licence, optional: true } }
+        - name: root
           secret:
             secretName: root-tls
             defaultMode: 288

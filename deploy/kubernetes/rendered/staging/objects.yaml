@@ -3110,12 +3110,12 @@ spec:
           command:
             - /cockroach/cockroach
             - start
-            - --certs-dir=/trust
-            - --store=/data
-            - --advertise-addr=$(POD).cockroachdb-headless.planetary-survival.svc.cluster.local
             - --join=cockroachdb-0.cockroachdb-headless.planetary-survival.svc.cluster.local
             - --join=cockroachdb-1.cockroachdb-headless.planetary-survival.svc.cluster.local
             - --join=cockroachdb-2.cockroachdb-headless.planetary-survival.svc.cluster.local
+            - --certs-dir=/trust
+            - --store=/data
+            - --advertise-addr=$(POD).cockroachdb-headless.planetary-survival.svc.cluster.local
             - --locality=region=primary
             - --cache=25%
             - --max-sql-memory=25%
@@ -3622,7 +3622,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: cockroachdb-init-9f29aa3c
+  name: cockroachdb-init-3d0f6ae5
   namespace: planetary-survival
   labels: { planetary-survival/role: ops }
 spec:
@@ -3650,34 +3650,56 @@ spec:
             - bash
             - -c
             - |
-              # Makes one database of the nodes, and gives the mesh its part of it. Does no harm a second time.
-              set -eu
+              PATH=/cockroach:$PATH
+              # Initialises the cluster, creates the mesh's user and database, and sets the licence and the replication factor. It is idempotent.
+              set -euo pipefail
               : "${PASSWORD:?The secret database-password is empty.}"
-              export COCKROACH_CERTS_DIR=/trust COCKROACH_HOST=cockroachdb-0.cockroachdb-headless
-              until said=$(/cockroach/cockroach init 2>&1) || [[ $said == *"already been initialized"* ]]; do
+              sql() { cockroach sql "$@"; }
+              rows() { sql --format=tsv --execute="$1" | tail -n +2; }
+              literal() { local quote="'"; printf "'%s'" "${1//$quote/$quote$quote}"; }
+            
+              until [ "$INITIALISE" != true ] || said=$(cockroach init 2>&1) || [[ $said == *"already been initialized"* ]]; do
                 echo "$said"
                 sleep 5
               done
             
-              /cockroach/cockroach sql <<END
+              # First, because a cluster without a licence may be throttled already.
+              [ ! -s /licence/database-licence ] || LICENCE=$(< /licence/database-licence)
+              [ -z "${LICENCE:-}" ] || sql <<< "SET CLUSTER SETTING enterprise.license = $(literal "$LICENCE");"
+            
+              sql <<END
               CREATE USER IF NOT EXISTS mesh;
-              ALTER USER mesh WITH PASSWORD '$PASSWORD';
+              ALTER USER mesh WITH PASSWORD $(literal "$PASSWORD");
               CREATE DATABASE IF NOT EXISTS world;
               ALTER DATABASE world OWNER TO mesh;
+              GRANT ALL ON SCHEMA world.public TO mesh;
               END
             
               # A restore makes root the owner of all tables.
-              /cockroach/cockroach sql --database=world --format=tsv \
-                --execute="SELECT 'ALTER TABLE ' || quote_ident(table_name) || ' OWNER TO mesh;' FROM [SHOW TABLES]" | tail -n +2 | /cockroach/cockroach sql --database=world
+              rows "SELECT table_name FROM [SHOW TABLES FROM world]" | while read -r table; do echo "ALTER TABLE world.public.\"$table\" OWNER TO mesh;"; done | sql
             
-              [ -z "${LICENCE:-}" ] || echo "SET CLUSTER SETTING enterprise.license = '$LICENCE';" | /cockroach/cockroach sql
+              # start-single-node sets every replication factor to 1; with more nodes, the system ranges get their default of 5 back. No factor is ever lowered.
+              if [ "$REPLICATION_FACTOR" -gt 1 ]; then
+                rows "SELECT target, regexp_extract(raw_config_sql, 'num_replicas = ([0-9]+)') FROM [SHOW ALL ZONE CONFIGURATIONS]" | while IFS=$'\t' read -r zone factor; do
+                  if [ "$zone" = "RANGE default" ]; then
+                    [ "$factor" -ge "$REPLICATION_FACTOR" ] || echo "ALTER $zone CONFIGURE ZONE USING num_replicas = $REPLICATION_FACTOR;"
+                  elif [[ $factor == 1 && $zone =~ ^(RANGE\ |DATABASE\ system$|TABLE\ system\.) ]]; then
+                    echo "ALTER $zone CONFIGURE ZONE USING num_replicas = 5;"
+                  fi
+                done | sql
+              fi
           env:
+            - { name: COCKROACH_CERTS_DIR, value: /trust }
+            - { name: COCKROACH_HOST, value: cockroachdb-0.cockroachdb-headless }
+            - { name: INITIALISE, value: "true" }
+            - { name: REPLICATION_FACTOR, value: "3" }
             - { name: PASSWORD, valueFrom: { secretKeyRef: { name: mesh-secrets, key: database-password } } }
-            - { name: LICENCE, valueFrom: { secretKeyRef: { name: mesh-secrets, key: database-licence } } }
-          volumeMounts: [{ name: trust, mountPath: /trust }, { name: tmp, mountPath: /tmp }]
+            - { name: LICENCE, valueFrom: { secretKeyRef: { name: mesh-secrets, key: database-licence, optional: true } } }
+          volumeMounts: [{ name: root, mountPath: /trust }, { name: licence, mountPath: /licence }, { name: tmp, mountPath: /tmp }]
       volumes:
         - { name: tmp, emptyDir: {} }
-        - name: trust
+        - { name: licence, secret: { secretName: database-licence, optional: true } }
+        - name: root
           secret:
             secretName: root-tls
             defaultMode: 288
@@ -3723,11 +3745,12 @@ spec:
                 - --incremental
                 - --key-file=/key/backup-key
                 - "--to=s3://YOUR-BUCKET/staging/daily?AUTH=implicit"
-              env: [{ name: ConnectionStrings__world, value: "Host=cockroachdb-public;Port=26257;Database=world;Username=mesh;SSL Mode=VerifyFull;Root Certificate=/trust/ca.crt;SSL Certificate=/trust/tls.crt;SSL Key=/trust/tls.key;Username=root;GSS Encryption Mode=Disable" }]
+              env:
+                - { name: ConnectionStrings__world, value: "Host=cockroachdb-public;Port=26257;Database=world;Username=mesh;SSL Mode=VerifyFull;Root Certificate=/trust/ca.crt;SSL Certificate=/trust/tls.crt;SSL Key=/trust/tls.key;Username=root;GSS Encryption Mode=Disable" }
               volumeMounts: [{ name: key, mountPath: /key }, { name: trust, mountPath: /trust }, { name: tmp, mountPath: /tmp }]
           volumes:
             - { name: key, secret: { secretName: mesh-secrets, items: [{ key: backup-key, path: backup-key }] } }
-            - { name: trust, secret: { secretName: root-tls } }
+            - { name: trust, secret: { secretName: root-tls, defaultMode: 288 } }
             - { name: tmp, emptyDir: {} }
 ---
 # Source: planetary-survival/charts/platform/templates/stores/backups.yaml
@@ -3770,11 +3793,12 @@ spec:
                 - --keep-days=30
                 - --key-file=/key/backup-key
                 - "--to=s3://YOUR-BUCKET/staging/daily?AUTH=implicit"
-              env: [{ name: ConnectionStrings__world, value: "Host=cockroachdb-public;Port=26257;Database=world;Username=mesh;SSL Mode=VerifyFull;Root Certificate=/trust/ca.crt;SSL Certificate=/trust/tls.crt;SSL Key=/trust/tls.key;Username=root;GSS Encryption Mode=Disable" }]
+              env:
+                - { name: ConnectionStrings__world, value: "Host=cockroachdb-public;Port=26257;Database=world;Username=mesh;SSL Mode=VerifyFull;Root Certificate=/trust/ca.crt;SSL Certificate=/trust/tls.crt;SSL Key=/trust/tls.key;Username=root;GSS Encryption Mode=Disable" }
               volumeMounts: [{ name: key, mountPath: /key }, { name: trust, mountPath: /trust }, { name: tmp, mountPath: /tmp }]
           volumes:
             - { name: key, secret: { secretName: mesh-secrets, items: [{ key: backup-key, path: backup-key }] } }
-            - { name: trust, secret: { secretName: root-tls } }
+            - { name: trust, secret: { secretName: root-tls, defaultMode: 288 } }
             - { name: tmp, emptyDir: {} }
 ---
 # Source: planetary-survival/charts/platform/templates/stores/backups.yaml
@@ -3817,11 +3841,12 @@ spec:
                 - --keep-days=90
                 - --key-file=/key/backup-key
                 - "--to=s3://YOUR-BUCKET/staging/weekly?AUTH=implicit"
-              env: [{ name: ConnectionStrings__world, value: "Host=cockroachdb-public;Port=26257;Database=world;Username=mesh;SSL Mode=VerifyFull;Root Certificate=/trust/ca.crt;SSL Certificate=/trust/tls.crt;SSL Key=/trust/tls.key;Username=root;GSS Encryption Mode=Disable" }]
+              env:
+                - { name: ConnectionStrings__world, value: "Host=cockroachdb-public;Port=26257;Database=world;Username=mesh;SSL Mode=VerifyFull;Root Certificate=/trust/ca.crt;SSL Certificate=/trust/tls.crt;SSL Key=/trust/tls.key;Username=root;GSS Encryption Mode=Disable" }
               volumeMounts: [{ name: key, mountPath: /key }, { name: trust, mountPath: /trust }, { name: tmp, mountPath: /tmp }]
           volumes:
             - { name: key, secret: { secretName: mesh-secrets, items: [{ key: backup-key, path: backup-key }] } }
-            - { name: trust, secret: { secretName: root-tls } }
+            - { name: trust, secret: { secretName: root-tls, defaultMode: 288 } }
             - { name: tmp, emptyDir: {} }
 ---
 # Source: planetary-survival/charts/platform/templates/stores/backups.yaml
@@ -3863,12 +3888,187 @@ spec:
                 - verify
                 - --key-file=/key/backup-key
                 - "--from=s3://YOUR-BUCKET/staging/daily?AUTH=implicit"
-              env: [{ name: ConnectionStrings__world, value: "Host=cockroachdb-public;Port=26257;Database=world;Username=mesh;SSL Mode=VerifyFull;Root Certificate=/trust/ca.crt;SSL Certificate=/trust/tls.crt;SSL Key=/trust/tls.key;Username=root;GSS Encryption Mode=Disable" }]
+              env:
+                - { name: ConnectionStrings__world, value: "Host=cockroachdb-public;Port=26257;Database=world;Username=mesh;SSL Mode=VerifyFull;Root Certificate=/trust/ca.crt;SSL Certificate=/trust/tls.crt;SSL Key=/trust/tls.key;Username=root;GSS Encryption Mode=Disable" }
               volumeMounts: [{ name: key, mountPath: /key }, { name: trust, mountPath: /trust }, { name: tmp, mountPath: /tmp }]
           volumes:
             - { name: key, secret: { secretName: mesh-secrets, items: [{ key: backup-key, path: backup-key }] } }
-            - { name: trust, secret: { secretName: root-tls } }
+            - { name: trust, secret: { secretName: root-tls, defaultMode: 288 } }
             - { name: tmp, emptyDir: {} }
+---
+# Source: planetary-survival/charts/platform/templates/stores/restore.yaml
+apiVersion: batch/v1
+kind: CronJob
+metadata:
+  name: restore
+  namespace: planetary-survival
+  labels: { planetary-survival/role: ops }
+  annotations:
+    planetary-survival/places: "s3://YOUR-BUCKET/staging"
+    planetary-survival/query: "?AUTH=implicit"
+    planetary-survival/scaling: keda
+spec:
+  suspend: true
+  schedule: "0 0 31 2 *"
+  jobTemplate:
+    spec:
+      backoffLimit: 0
+      template:
+        metadata:
+          labels: { planetary-survival/role: ops }
+        spec:
+          serviceAccountName: ops
+          enableServiceLinks: false
+          securityContext: { runAsNonRoot: true, runAsUser: 1000, runAsGroup: 1000, fsGroup: 1000, fsGroupChangePolicy: OnRootMismatch, seccompProfile: { type: RuntimeDefault } }
+          restartPolicy: Never
+          initContainers:
+            - name: init
+              image: cockroachdb/cockroach:v25.2.19
+              resources:
+                requests: { cpu: "20m", memory: 64Mi }
+                limits: { cpu: "1", memory: 512Mi }
+              securityContext:
+                allowPrivilegeEscalation: false
+                capabilities: { drop: [ALL] }
+                readOnlyRootFilesystem: true
+              command:
+                - bash
+                - -c
+                - |
+                  PATH=/cockroach:$PATH
+                  # Initialises the cluster, creates the mesh's user and database, and sets the licence and the replication factor. It is idempotent.
+                  set -euo pipefail
+                  : "${PASSWORD:?The secret database-password is empty.}"
+                  sql() { cockroach sql "$@"; }
+                  rows() { sql --format=tsv --execute="$1" | tail -n +2; }
+                  literal() { local quote="'"; printf "'%s'" "${1//$quote/$quote$quote}"; }
+                
+                  until [ "$INITIALISE" != true ] || said=$(cockroach init 2>&1) || [[ $said == *"already been initialized"* ]]; do
+                    echo "$said"
+                    sleep 5
+                  done
+                
+                  # First, because a cluster without a licence may be throttled already.
+                  [ ! -s /licence/database-licence ] || LICENCE=$(< /licence/database-licence)
+                  [ -z "${LICENCE:-}" ] || sql <<< "SET CLUSTER SETTING enterprise.license = $(literal "$LICENCE");"
+                
+                  sql <<END
+                  CREATE USER IF NOT EXISTS mesh;
+                  ALTER USER mesh WITH PASSWORD $(literal "$PASSWORD");
+                  CREATE DATABASE IF NOT EXISTS world;
+                  ALTER DATABASE world OWNER TO mesh;
+                  GRANT ALL ON SCHEMA world.public TO mesh;
+                  END
+                
+                  # A restore makes root the owner of all tables.
+                  rows "SELECT table_name FROM [SHOW TABLES FROM world]" | while read -r table; do echo "ALTER TABLE world.public.\"$table\" OWNER TO mesh;"; done | sql
+                
+                  # start-single-node sets every replication factor to 1; with more nodes, the system ranges get their default of 5 back. No factor is ever lowered.
+                  if [ "$REPLICATION_FACTOR" -gt 1 ]; then
+                    rows "SELECT target, regexp_extract(raw_config_sql, 'num_replicas = ([0-9]+)') FROM [SHOW ALL ZONE CONFIGURATIONS]" | while IFS=$'\t' read -r zone factor; do
+                      if [ "$zone" = "RANGE default" ]; then
+                        [ "$factor" -ge "$REPLICATION_FACTOR" ] || echo "ALTER $zone CONFIGURE ZONE USING num_replicas = $REPLICATION_FACTOR;"
+                      elif [[ $factor == 1 && $zone =~ ^(RANGE\ |DATABASE\ system$|TABLE\ system\.) ]]; then
+                        echo "ALTER $zone CONFIGURE ZONE USING num_replicas = 5;"
+                      fi
+                    done | sql
+                  fi
+              env:
+                - { name: COCKROACH_CERTS_DIR, value: /trust }
+                - { name: COCKROACH_HOST, value: cockroachdb-0.cockroachdb-headless }
+                - { name: INITIALISE, value: "true" }
+                - { name: REPLICATION_FACTOR, value: "3" }
+                - { name: PASSWORD, valueFrom: { secretKeyRef: { name: mesh-secrets, key: database-password } } }
+                - { name: LICENCE, valueFrom: { secretKeyRef: { name: mesh-secrets, key: database-licence, optional: true } } }
+              volumeMounts: [{ name: root, mountPath: /trust }, { name: licence, mountPath: /licence }, { name: tmp, mountPath: /tmp }]
+            - name: ops
+              image: ops:latest
+              resources:
+                requests: { cpu: "20m", memory: 64Mi }
+                limits: { cpu: "1", memory: 512Mi }
+              securityContext:
+                allowPrivilegeEscalation: false
+                capabilities: { drop: [ALL] }
+                readOnlyRootFilesystem: true
+              args:
+                - restore
+                - --same-world
+                - --key-file=/key/backup-key
+                - "--from=s3://YOUR-BUCKET/staging/daily?AUTH=implicit"
+              env:
+                - { name: ConnectionStrings__world, value: "Host=cockroachdb-public;Port=26257;Database=world;Username=mesh;SSL Mode=VerifyFull;Root Certificate=/trust/ca.crt;SSL Certificate=/trust/tls.crt;SSL Key=/trust/tls.key;Username=root;GSS Encryption Mode=Disable" }
+                - { name: Accounts__Keys, valueFrom: { secretKeyRef: { name: mesh-secrets, key: account-keys } } }
+              volumeMounts: [{ name: key, mountPath: /key }, { name: trust, mountPath: /trust }, { name: tmp, mountPath: /tmp }]
+          containers:
+            - name: owner
+              image: cockroachdb/cockroach:v25.2.19
+              resources:
+                requests: { cpu: "20m", memory: 64Mi }
+                limits: { cpu: "1", memory: 512Mi }
+              securityContext:
+                allowPrivilegeEscalation: false
+                capabilities: { drop: [ALL] }
+                readOnlyRootFilesystem: true
+              command:
+                - bash
+                - -c
+                - |
+                  PATH=/cockroach:$PATH
+                  # Initialises the cluster, creates the mesh's user and database, and sets the licence and the replication factor. It is idempotent.
+                  set -euo pipefail
+                  : "${PASSWORD:?The secret database-password is empty.}"
+                  sql() { cockroach sql "$@"; }
+                  rows() { sql --format=tsv --execute="$1" | tail -n +2; }
+                  literal() { local quote="'"; printf "'%s'" "${1//$quote/$quote$quote}"; }
+                
+                  until [ "$INITIALISE" != true ] || said=$(cockroach init 2>&1) || [[ $said == *"already been initialized"* ]]; do
+                    echo "$said"
+                    sleep 5
+                  done
+                
+                  # First, because a cluster without a licence may be throttled already.
+                  [ ! -s /licence/database-licence ] || LICENCE=$(< /licence/database-licence)
+                  [ -z "${LICENCE:-}" ] || sql <<< "SET CLUSTER SETTING enterprise.license = $(literal "$LICENCE");"
+                
+                  sql <<END
+                  CREATE USER IF NOT EXISTS mesh;
+                  ALTER USER mesh WITH PASSWORD $(literal "$PASSWORD");
+                  CREATE DATABASE IF NOT EXISTS world;
+                  ALTER DATABASE world OWNER TO mesh;
+                  GRANT ALL ON SCHEMA world.public TO mesh;
+                  END
+                
+                  # A restore makes root the owner of all tables.
+                  rows "SELECT table_name FROM [SHOW TABLES FROM world]" | while read -r table; do echo "ALTER TABLE world.public.\"$table\" OWNER TO mesh;"; done | sql
+                
+                  # start-single-node sets every replication factor to 1; with more nodes, the system ranges get their default of 5 back. No factor is ever lowered.
+                  if [ "$REPLICATION_FACTOR" -gt 1 ]; then
+                    rows "SELECT target, regexp_extract(raw_config_sql, 'num_replicas = ([0-9]+)') FROM [SHOW ALL ZONE CONFIGURATIONS]" | while IFS=$'\t' read -r zone factor; do
+                      if [ "$zone" = "RANGE default" ]; then
+                        [ "$factor" -ge "$REPLICATION_FACTOR" ] || echo "ALTER $zone CONFIGURE ZONE USING num_replicas = $REPLICATION_FACTOR;"
+                      elif [[ $factor == 1 && $zone =~ ^(RANGE\ |DATABASE\ system$|TABLE\ system\.) ]]; then
+                        echo "ALTER $zone CONFIGURE ZONE USING num_replicas = 5;"
+                      fi
+                    done | sql
+                  fi
+              env:
+                - { name: COCKROACH_CERTS_DIR, value: /trust }
+                - { name: COCKROACH_HOST, value: cockroachdb-0.cockroachdb-headless }
+                - { name: INITIALISE, value: "true" }
+                - { name: REPLICATION_FACTOR, value: "3" }
+                - { name: PASSWORD, valueFrom: { secretKeyRef: { name: mesh-secrets, key: database-password } } }
+                - { name: LICENCE, valueFrom: { secretKeyRef: { name: mesh-secrets, key: database-licence, optional: true } } }
+              volumeMounts: [{ name: root, mountPath: /trust }, { name: licence, mountPath: /licence }, { name: tmp, mountPath: /tmp }]
+          volumes:
+            - { name: key, secret: { secretName: mesh-secrets, items: [{ key: backup-key, path: backup-key }] } }
+            - { name: trust, secret: { secretName: root-tls, defaultMode: 288 } }
+            - { name: tmp, emptyDir: {} }
+            - { name: licence, secret: { secretName: database-licence, optional: true } }
+            - name: root
+              secret:
+                secretName: root-tls
+                defaultMode: 288
+                items: [{ key: ca.crt, path: ca.crt }, { key: tls.crt, path: client.root.crt }, { key: tls.key, path: client.root.key }]
 ---
 # Source: planetary-survival/charts/platform/templates/front/doors.yaml
 apiVersion: networking.k8s.io/v1
@@ -4176,9 +4376,10 @@ spec:
             - --keep-days=7
             - --key-file=/key/backup-key
             - "--to=s3://YOUR-BUCKET/staging/deployments?AUTH=implicit"
-          env: [{ name: ConnectionStrings__world, value: "Host=cockroachdb-public;Port=26257;Database=world;Username=mesh;SSL Mode=VerifyFull;Root Certificate=/trust/ca.crt;SSL Certificate=/trust/tls.crt;SSL Key=/trust/tls.key;Username=root;GSS Encryption Mode=Disable" }]
+          env:
+            - { name: ConnectionStrings__world, value: "Host=cockroachdb-public;Port=26257;Database=world;Username=mesh;SSL Mode=VerifyFull;Root Certificate=/trust/ca.crt;SSL Certificate=/trust/tls.crt;SSL Key=/trust/tls.key;Username=root;GSS Encryption Mode=Disable" }
           volumeMounts: [{ name: key, mountPath: /key }, { name: trust, mountPath: /trust }, { name: tmp, mountPath: /tmp }]
       volumes:
         - { name: key, secret: { secretName: mesh-secrets, items: [{ key: backup-key, path: backup-key }] } }
-        - { name: trust, secret: { secretName: root-tls } }
+        - { name: trust, secret: { secretName: root-tls, defaultMode: 288 } }
         - { name: tmp, emptyDir: {} }

@@ -1,27 +1,14 @@
-{{- /* A job that runs ops as the database's root: (list $ ARGUMENTS PLACES FOLDER). The arguments end with the option that names a place. */}}
+{{- /* A job that runs ops. It takes what "platform.ops" takes. */}}
 {{- define "platform.opsJob" -}}
-{{- $chart := first . }}{{ $words := index . 1 | splitList " " -}}
 backoffLimit: 2
 activeDeadlineSeconds: 10800
 template:
-  {{- include "platform.pod" (list $chart "ops") | nindent 2 }}
+  {{- include "platform.pod" (list (first .) "ops") | nindent 2 }}
     restartPolicy: Never
-    containers:
-      {{- include "platform.container" (list $chart "ops") | nindent 6 }}
-        args:
-          {{- initial $words | toYaml | nindent 10 }}
-          - --key-file=/key/backup-key
-          {{- range index . 2 }}
-          - {{ printf "%s=%s/%s%s" (last $words) . (last $) $chart.Values.backups.query | quote }}
-          {{- end }}
-        env: [{ name: ConnectionStrings__world, value: {{ print $chart.Values.database.connection ";Username=root;GSS Encryption Mode=Disable" | quote }} }]
-        volumeMounts: [{ name: key, mountPath: /key }, { name: trust, mountPath: /trust }, { name: tmp, mountPath: /tmp }]
-    volumes:
-      - { name: key, secret: { secretName: mesh-secrets, items: [{ key: backup-key, path: backup-key }] } }
-      - { name: trust, secret: { secretName: root-tls } }
-      - { name: tmp, emptyDir: {} }
+    containers: {{- include "platform.ops" . | nindent 6 }}
+    volumes: {{- include "platform.opsVolumes" (first .) | nindent 6 }}
 {{- end }}
-{{- if and .Values.backups.places .Values.database.replicas (not .Values.standby) }}
+{{- if and .Values.backups.places (not .Values.standby) }}
 {{- $all := .Values.backups.places }}{{ $first := list (first $all) }}
 {{- range list
   (list "backup-hourly" "30 * * * *" "backup --incremental --to" $all "daily")
@@ -37,7 +24,13 @@ spec:
   jobTemplate:
     spec: {{- include "platform.opsJob" (prepend (slice . 2) $) | nindent 6 }}
 {{- end }}
+{{- /*
+The hook writes to the first place only, because Helm's timeout runs meanwhile. It runs before the upgrade creates anything, and with an external database
+dd1dfa4 has neither the service account nor the network policy that it needs.
+*/}}
+{{- if or .Values.database.replicas (not (include "platform.installs" .)) (lookup "v1" "ServiceAccount" .Values.namespace "ops") }}
 {{ include "platform.object" (list $ "ops" "batch/v1/Job" "backup-before-deployment") }}
   annotations: { helm.sh/hook: pre-upgrade }
-spec: {{- include "platform.opsJob" (list $ "backup --keep-days=7 --to" $all "deployments") | nindent 2 }}
+spec: {{- include "platform.opsJob" (list $ "backup --keep-days=7 --to" $first "deployments") | nindent 2 }}
+{{- end }}
 {{- end }}
