@@ -3718,7 +3718,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: cockroachdb-init-f34c1ba8
+  name: cockroachdb-init-566be497
   namespace: planetary-survival
   labels: { planetary-survival/role: ops }
 spec:

@@ -3654,7 +3654,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: cockroachdb-init-ec467852
+  name: cockroachdb-init-3b6fdf18
   namespace: planetary-survival
   labels: { planetary-survival/role: ops }
 spec:
@@ -3959,6 +3959,7 @@ spec:
           initContainers:
             - name: init
               image: cockroachdb/cockroach:v25.2.19
+              imagePullPolicy: IfNotPresent
               resources:
                 requests: { cpu: "20m", memory: 64Mi }
                 limits: { cpu: "1", memory: 512Mi }
@@ -4018,6 +4019,7 @@ spec:
               volumeMounts: [{ name: root, mountPath: /trust }, { name: licence, mountPath: /licence }, { name: tmp, mountPath: /tmp }]
             - name: ops
               image: ops:latest
+              imagePullPolicy: IfNotPresent
               resources:
                 requests: { cpu: "20m", memory: 64Mi }
                 limits: { cpu: "1", memory: 512Mi }
@@ -4037,6 +4039,7 @@ spec:
           containers:
             - name: owner
               image: cockroachdb/cockroach:v25.2.19
+              imagePullPolicy: IfNotPresent
               resources:
                 requests: { cpu: "20m", memory: 64Mi }
                 limits: { cpu: "1", memory: 512Mi }

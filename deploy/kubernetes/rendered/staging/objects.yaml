@@ -3622,7 +3622,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: cockroachdb-init-3d0f6ae5
+  name: cockroachdb-init-a6d4f6a5
   namespace: planetary-survival
   labels: { planetary-survival/role: ops }
 spec:
@@ -3924,6 +3924,7 @@ spec:
           initContainers:
             - name: init
               image: cockroachdb/cockroach:v25.2.19
+              imagePullPolicy: IfNotPresent
               resources:
                 requests: { cpu: "20m", memory: 64Mi }
                 limits: { cpu: "1", memory: 512Mi }
@@ -3983,6 +3984,7 @@ spec:
               volumeMounts: [{ name: root, mountPath: /trust }, { name: licence, mountPath: /licence }, { name: tmp, mountPath: /tmp }]
             - name: ops
               image: ops:latest
+              imagePullPolicy: IfNotPresent
               resources:
                 requests: { cpu: "20m", memory: 64Mi }
                 limits: { cpu: "1", memory: 512Mi }
@@ -4002,6 +4004,7 @@ spec:
           containers:
             - name: owner
               image: cockroachdb/cockroach:v25.2.19
+              imagePullPolicy: IfNotPresent
               resources:
                 requests: { cpu: "20m", memory: 64Mi }
                 limits: { cpu: "1", memory: 512Mi }
