@@ -1,4 +1,5 @@
 using PlanetarySurvival.Ops.Backups;
+using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.Ops.Tests.Backups;
 
@@ -44,6 +45,26 @@ public sealed class PlaceTests : IAsyncLifetime
         Assert.Equal(2, await place.DeleteOldAsync(times[4].AddYears(1), default));
         Assert.Equal(names[4..], await place.ListAsync(default));
         await place.ReadAsync("README", Path.Combine(_folder, "readme"), default);
+    }
+
+    /// <summary>In a process of its own, because the SDK caches credentials.</summary>
+    [Theory]
+    [InlineData("pod", 0, "role")]
+    [InlineData("stranger", 2, null)]
+    public async Task A_web_identity_is_exchanged_for_a_role_also_while_the_database_is_down(string identity, int code, string? token)
+    {
+        await using var ops = ChildProcess.Start(
+            AppContext.BaseDirectory,
+            [
+                "env", "-u", "AWS_ACCESS_KEY_ID", "-u", "AWS_SECRET_ACCESS_KEY", $"HOME={_folder}", "AWS_EC2_METADATA_DISABLED=true",
+                $"AWS_WEB_IDENTITY_TOKEN_FILE={Local(identity)}", "AWS_ROLE_ARN=arn:aws:iam::123456789012:role/backups",
+                "dotnet", typeof(BackupPlace).Assembly.Location, "backups", "--from", "s3://backups",
+                "--database", $"Host=127.0.0.1:{FreePorts.Next()};Database=w",
+            ]);
+        await ops.WaitForExitAsync(TimeSpan.FromMinutes(1));
+
+        Assert.True(ops.ExitCode == code, ops.Output);
+        Assert.Equal(token, _server.SessionToken);
     }
 
     [Theory]

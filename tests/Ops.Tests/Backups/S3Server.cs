@@ -6,7 +6,7 @@ using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.Ops.Tests.Backups;
 
-/// <summary>As much of S3 as small backups need, over HTTP, in memory.</summary>
+/// <summary>As much of S3 as small backups need, and STS's AssumeRoleWithWebIdentity, over HTTP, in memory.</summary>
 internal sealed class S3Server : IAsyncDisposable
 {
     private const int KeysPerPage = 2;
@@ -25,6 +25,9 @@ internal sealed class S3Server : IAsyncDisposable
     }
 
     public string Address { get; }
+
+    /// <summary>The session token of the last request.</summary>
+    public string? SessionToken { get; private set; }
 
     public async ValueTask DisposeAsync()
     {
@@ -64,8 +67,16 @@ internal sealed class S3Server : IAsyncDisposable
     private byte[]? Answer(HttpListenerRequest request, byte[] body)
     {
         var path = Uri.UnescapeDataString(request.Url!.AbsolutePath);
+        SessionToken = request.Headers["X-Amz-Security-Token"];
         switch (request.HttpMethod)
         {
+            case "POST" when body.AsSpan().IndexOf("WebIdentityToken=pod"u8) >= 0:
+                return """
+                    <AssumeRoleWithWebIdentityResponse><AssumeRoleWithWebIdentityResult><Credentials>
+                      <AccessKeyId>id</AccessKeyId><SecretAccessKey>key</SecretAccessKey><SessionToken>role</SessionToken>
+                      <Expiration>2100-01-01T00:00:00Z</Expiration>
+                    </Credentials></AssumeRoleWithWebIdentityResult></AssumeRoleWithWebIdentityResponse>
+                    """u8.ToArray();
             case "PUT":
                 _files[path] = WithoutSignatures(body);
                 return [];
