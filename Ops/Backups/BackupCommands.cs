@@ -27,7 +27,7 @@ internal static class BackupCommands
 
     private static readonly Argument<string?> Name = new("name")
     {
-        Description = "The backup's name, such as 20261222T020000Z.sql.gpg. Defaults to the newest backup.",
+        Description = "The backup's name, as 'ops backups' lists it. Defaults to the newest backup.",
         Arity = ArgumentArity.ZeroOrOne,
     };
 
@@ -49,9 +49,13 @@ internal static class BackupCommands
                     Database.Of(parsed), ReadKey(parsed), time, Say, what => NoteAsync(parsed, "delete backups", what, cancellation))
                 .MakeAsync(parsed.GetRequiredValue(to), parsed.GetValue(keepDays), parsed.GetValue(incremental), cancellation));
 
-        yield return Running(new Command("backups", "Lists the backups in a location, oldest first.") { From, Showing.Json }, async (parsed, cancellation) =>
-            output.Show(
-                parsed, await BackupPlace.Parse(parsed.GetRequiredValue(From)).ListAsync(cancellation), OpsJson.Default.IReadOnlyListString,
+        yield return Running(
+            new Command("backups", "Lists the backups in a location, oldest first. CockroachDB's backups need the database.")
+            {
+                From, Showing.Json, Database.Option,
+            },
+            async (parsed, cancellation) => output.Show(
+                parsed, await ListAsync(parsed, errors, cancellation), OpsJson.Default.IReadOnlyListString,
                 names => new Rows(names.Select(name => new Text(name)))));
 
         var sameWorld = new Option<bool>("--same-world")
@@ -111,6 +115,24 @@ internal static class BackupCommands
             Audit.TryNoteAsync(Database.Of(parsed), did, detail, errors, cancellation);
 
         void Say(string what) => output.Say(what);
+    }
+
+    /// <summary>Only CockroachDB can list its own backups. Those of PostgreSQL must be listed also while the database is down.</summary>
+    private static async Task<IReadOnlyList<string>> ListAsync(ParseResult parsed, IAnsiConsole errors, CancellationToken cancellation)
+    {
+        var place = parsed.GetRequiredValue(From);
+        Database? cockroach = null;
+        try
+        {
+            if (place.Contains("://", StringComparison.Ordinal) && Database.Find(parsed) is { } world)
+                cockroach = await CockroachBackup.IsForAsync(world.Server, cancellation) ? world : null;
+        }
+        catch (CommandException problem)
+        {
+            errors.Say($"Warning: only PostgreSQL backups are listed. {problem.Message}");
+        }
+
+        return await (cockroach is null ? BackupPlace.Parse(place).ListAsync(cancellation) : CockroachBackup.ListAsync(cockroach, place, cancellation));
     }
 
     private static string ReadKey(ParseResult parsed) => File.ReadAllText(parsed.GetRequiredValue(Key)).Trim() is { Length: >= KeyLengthMin } key

@@ -14,7 +14,7 @@ internal sealed class BackupRun(Database world, string passphrase, TimeProvider 
         var now = time.GetUtcNow();
         if (await CockroachBackup.IsForAsync(world, cancellation))
         {
-            await ForEachAsync(places, place => new CockroachBackup(world, place, passphrase).MakeAsync(incremental, cancellation));
+            await ForEachAsync(places, place => new CockroachBackup(world, place, passphrase).MakeAsync(incremental, say, cancellation));
             return;
         }
 

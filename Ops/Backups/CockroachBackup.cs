@@ -1,12 +1,10 @@
 using System.Globalization;
+using Npgsql;
 using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.Ops.Backups;
 
-/// <summary>
-/// CockroachDB's own backups: its nodes write to a bucket and read from it, with rights of their own, and compare checksums. This follows its manual and was
-/// never run.
-/// </summary>
+/// <summary>CockroachDB's own backups: its nodes write to a bucket and read from it, with their own credentials.</summary>
 /// <param name="world">What is backed up.</param>
 /// <param name="place">The bucket as CockroachDB writes it, such as <c>s3://BUCKET/PREFIX?AUTH=implicit</c>.</param>
 /// <param name="passphrase">Encrypts it.</param>
@@ -30,27 +28,54 @@ internal sealed class CockroachBackup(Database world, string place, string passp
     public static DateTimeOffset? TimeOf(string name) =>
         DateTimeOffset.TryParseExact(name, "yyyy/MM/dd-HHmmss.ff", CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var time) ? time : null;
 
-    /// <summary>Makes a backup as of a moment that has passed on all nodes. An incremental one is added to the newest full one, if there is any.</summary>
-    public async Task MakeAsync(bool incremental, CancellationToken cancellation) => await world.ExecuteAsync(
-        MakeSql(incremental && await world.ReadAsync($"SHOW BACKUPS IN {Text(place)}", cancellation) is not null), cancellation);
+    /// <summary>The clause that reads the past.</summary>
+    public static string AsOf(DateTimeOffset time) =>
+        string.Create(CultureInfo.InvariantCulture, $"AS OF SYSTEM TIME '{time.UtcDateTime:yyyy-MM-dd HH:mm:ss.ffffff}'");
 
-    /// <summary>Makes a database of a backup and returns when that was made.</summary>
+    /// <summary>Makes a backup. An incremental one is added to the newest full one; if there is none, or that fails, a full one is made.</summary>
+    public async Task MakeAsync(bool incremental, Action<string> say, CancellationToken cancellation)
+    {
+        try
+        {
+            if (incremental && await ListAsync(world, place, cancellation) is [_, ..])
+            {
+                await MakeAsync(incremental: true, cancellation);
+                return;
+            }
+        }
+        catch (PostgresException problem)
+        {
+            // After a gap longer than the GC TTL, and after a restore, only a full backup can succeed. Neither has an error code of its own.
+            say($"The incremental backup failed, so a full one follows: {BackupPlace.Shown(problem.MessageText)}");
+        }
+
+        await MakeAsync(incremental: false, cancellation);
+    }
+
+    /// <summary>Makes a database of a backup and returns the moment that it shows.</summary>
     /// <param name="name">The backup, as <c>SHOW BACKUPS</c> has it; null for the newest.</param>
     /// <param name="restored">The new database.</param>
     /// <param name="cancellation">Gives up.</param>
     public async Task<DateTimeOffset> RestoreAsync(string? name, Database restored, CancellationToken cancellation)
     {
+        // Read first: another incremental backup may be added while the restore runs.
+        var made = (DateTime)(await world.Server.ReadAsync($"SELECT max(end_time) FROM [SHOW BACKUP FROM {From(name)} WITH {Encryption}]", cancellation))!;
         await world.Server.ExecuteAsync(RestoreSql(name, restored.Name), cancellation);
-        return new DateTimeOffset((DateTime)(await world.Server.ReadAsync(TimeSql(name), cancellation))!, TimeSpan.Zero);
+        return new DateTimeOffset(made, TimeSpan.Zero);
     }
 
-    internal string MakeSql(bool incremental = false) =>
-        $"BACKUP DATABASE \"{world.Name}\" INTO {(incremental ? From(name: null) : Text(place))} AS OF SYSTEM TIME '-10s' WITH {Encryption}";
+    internal string MakeSql(DateTimeOffset asOf, bool incremental = false) =>
+        $"BACKUP DATABASE \"{world.Name}\" INTO {(incremental ? From(name: null) : Text(place))} {AsOf(asOf)} WITH {Encryption}";
 
     internal string RestoreSql(string? name, string newName) =>
         $"RESTORE DATABASE \"{world.Name}\" FROM {From(name)} WITH {Encryption}, new_db_name = {Text(newName)}";
 
-    private string TimeSql(string? name) => $"SELECT max(end_time) FROM [SHOW BACKUP FROM {From(name)} WITH {Encryption}]";
+    /// <summary>The moment has passed on all nodes. Unlike '-10s' it is in whole microseconds, so <see cref="CockroachCheck"/> can read exactly it.</summary>
+    private async Task MakeAsync(bool incremental, CancellationToken cancellation)
+    {
+        var now = (DateTime)(await world.ReadAsync("SELECT now()", cancellation))!;
+        await world.ExecuteAsync(MakeSql(now.AddSeconds(-10), incremental), cancellation);
+    }
 
     private string From(string? name) => $"{(name is null ? "LATEST" : Text(name))} IN {Text(place)}";
 

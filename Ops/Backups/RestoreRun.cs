@@ -29,7 +29,7 @@ internal sealed class RestoreRun(Database world, string place, string? name, str
     {
         await OpenSessions.RefuseAsync(world, cancellation);
         var isThere = await IsThereAsync(cancellation);
-        var generation = isThere ? await ReadGenerationAsync(cancellation) : 0;
+        var generation = isThere ? (long?)await TryReadAsync(world, Fences.GenerationSql, cancellation) ?? 0 : 0;
         return await FillAsync(
             async (restored, made) =>
             {
@@ -45,7 +45,7 @@ internal sealed class RestoreRun(Database world, string place, string? name, str
     /// <summary>Services that start on an empty database create a new world, whose backups then become the newest. Returns a warning in that case.</summary>
     private async Task<string?> FindEarlierWorldAsync(Database restored, CancellationToken cancellation)
     {
-        if (name is not null || await restored.ReadAsync("SELECT min(applied_at) FROM schema_migration", cancellation) is not DateTime created)
+        if (name is not null || await TryReadAsync(restored, "SELECT min(applied_at) FROM schema_migration", cancellation) is not DateTime created)
             return null;
 
         var names = await CockroachBackup.IsForAsync(world.Server, cancellation)
@@ -81,21 +81,27 @@ internal sealed class RestoreRun(Database world, string place, string? name, str
         }
     }
 
-    private async Task<long> ReadGenerationAsync(CancellationToken cancellation)
+    private static async Task<object?> TryReadAsync(Database database, string sql, CancellationToken cancellation)
     {
         try
         {
-            return (long)(await world.ReadAsync(Fences.GenerationSql, cancellation))!;
+            return await database.ReadAsync(sql, cancellation);
         }
         catch (PostgresException problem) when (problem.SqlState == PostgresErrorCodes.UndefinedTable)
         {
             // A new server has an empty database.
-            return 0;
+            return null;
         }
     }
 
     /// <summary>Throws if a backup cannot be restored as it was. Returns when it was made.</summary>
-    public Task<DateTimeOffset> VerifyAsync(CancellationToken cancellation) => FillAsync((_, _) => Task.CompletedTask, cancellation);
+    /// <remarks>A PostgreSQL backup compares its content itself, in every restore.</remarks>
+    public async Task<DateTimeOffset> VerifyAsync(CancellationToken cancellation)
+    {
+        var isCockroach = await CockroachBackup.IsForAsync(world.Server, cancellation);
+        return await FillAsync(
+            (restored, made) => isCockroach ? CockroachCheck.RunAsync(world, restored, made, cancellation) : Task.CompletedTask, cancellation);
+    }
 
     /// <summary>Makes a database of the backup, and drops it unless it has another name by then.</summary>
     private async Task<DateTimeOffset> FillAsync(Func<Database, DateTimeOffset, Task> use, CancellationToken cancellation)

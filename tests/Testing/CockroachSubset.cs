@@ -82,6 +82,10 @@ public static partial class CockroachSubset
             {
                 yield return Refusal(token);
             }
+            else if (token == "pg_stat_activity")
+            {
+                yield return $"{token} is always empty there; use SHOW CLUSTER SESSIONS";
+            }
             else if (token is "ctid" or "xmin" or "xmax" or "identity" or "family"
                 || (token == "index" && before is not ("create" or "unique" or "drop")) || (token == "nothing" && before != "do"))
             {

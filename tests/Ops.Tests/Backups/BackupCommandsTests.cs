@@ -1,5 +1,6 @@
+using k8s;
+using k8s.Models;
 using Npgsql;
-using PlanetarySurvival.AppHost.Tests.Publishing;
 using PlanetarySurvival.Ops.Backups;
 
 namespace PlanetarySurvival.Ops.Tests.Backups;
@@ -39,11 +40,14 @@ public sealed class BackupCommandsTests(BackedUpWorld world) : IClassFixture<Bac
     [InlineData(2, "backup-daily", "restore-drill", "restore")]
     public async Task The_jobs_of_the_chart_work_with_folders_for_their_buckets(int copies, params string[] jobs)
     {
-        var chart = new ClusterObjects(File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "objects.yaml")));
+        var chart = File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "objects.yaml")).Split("\n---\n")
+            .Where(one => one.Contains("apiVersion: batch/v1", StringComparison.Ordinal)).SelectMany(one => KubernetesYaml.LoadAllFromString(one))
+            .ToDictionary(one => ((IMetadata<V1ObjectMeta>)one).Name(), one => ((one as V1Job)?.Spec ?? ((V1CronJob)one).Spec.JobTemplate.Spec).Template.Spec);
         var (database, buckets) = (await world.CreateAsync(), world.NewPlace());
         foreach (var job in jobs)
         {
-            var arguments = chart.Pod(job).Spec.Containers[0].Args.Where(word => word != "--key-file=/key/backup-key")
+            var arguments = chart[job].Containers.Concat(chart[job].InitContainers ?? []).Single(container => container.Name == "ops").Args
+                .Where(word => word != "--key-file=/key/backup-key")
                 .Select(word => word.Replace("s3:/", buckets, StringComparison.Ordinal).Split('?')[0]);
 
             await world.UntilUnusedAsync(database);
@@ -119,10 +123,11 @@ public sealed class BackupCommandsTests(BackedUpWorld world) : IClassFixture<Bac
     public async Task The_backup_of_a_new_world_does_not_hide_those_of_the_lost_one()
     {
         const string Earlier = "20200101T020000Z.sql.gpg";
-        var (lost, database, place) = (await world.CreateAsync(), await world.CreateAsync(), world.NewPlace());
-        await BackedUpWorld.ExecuteAsync(lost, "INSERT INTO players (player, epoch, session, x, inventory, updated_at) VALUES (1, 1, 1, 0, '', now())");
-        await world.OpsAsync("backup", "--database", lost, "--to", place);
+        var (database, place) = (await world.CreateAsync(), world.NewPlace());
+        await BackedUpWorld.ExecuteAsync(database, "INSERT INTO players (player, epoch, session, x, inventory, updated_at) VALUES (1, 1, 1, 0, '', now())");
+        await world.OpsAsync("backup", "--database", database, "--to", place);
         File.Move(Directory.GetFiles(place).Single(), Path.Combine(place, Earlier));
+        await BackedUpWorld.ExecuteAsync(database, "DELETE FROM players");
         await world.OpsAsync("backup", "--database", database, "--to", place);
 
         var refused = await world.RestoreAsync(database, place, "--same-world");

@@ -3,7 +3,7 @@ using PlanetarySurvival.Ops.Backups;
 
 namespace PlanetarySurvival.Ops.Tests.Backups;
 
-/// <summary>The text of what CockroachDB would be told; there is none here to tell it.</summary>
+/// <summary>The text of the statements that the CockroachDB of the tests is too old to run.</summary>
 public sealed class CockroachBackupTests
 {
     private readonly CockroachBackup _backup = new(
@@ -11,11 +11,12 @@ public sealed class CockroachBackupTests
 
     [Fact]
     public void A_backup_is_as_of_a_moment_and_encrypted() => Assert.Equal(
-        "BACKUP DATABASE \"world\" INTO 's3://b/p?AUTH=implicit' AS OF SYSTEM TIME '-10s' WITH encryption_passphrase = 'it''s'", _backup.MakeSql());
+        "BACKUP DATABASE \"world\" INTO 's3://b/p?AUTH=implicit' AS OF SYSTEM TIME '1970-01-01 00:00:00.000007' WITH encryption_passphrase = 'it''s'",
+        _backup.MakeSql(DateTimeOffset.UnixEpoch.AddMicroseconds(7)));
 
     [Fact]
     public void An_incremental_one_is_added_to_the_newest() =>
-        Assert.Contains(" INTO LATEST IN 's3://b/p?AUTH=implicit' AS OF", _backup.MakeSql(incremental: true), StringComparison.Ordinal);
+        Assert.Contains(" INTO LATEST IN 's3://b/p?AUTH=implicit' AS OF", _backup.MakeSql(default, incremental: true), StringComparison.Ordinal);
 
     [Theory]
     [InlineData(null, "LATEST")]

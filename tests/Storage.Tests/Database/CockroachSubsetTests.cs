@@ -20,6 +20,7 @@ public sealed class CockroachSubsetTests
     [InlineData("ALTER TABLE players ADD COLUMN IF NOT EXISTS span INT8RANGE", "int8range is on no list")]
     [InlineData("SELECT x::xml FROM players", "xml is on no list")]
     [InlineData("SELECT ctid FROM players", "ctid is no name")]
+    [InlineData("SELECT count(*) FROM pg_catalog.pg_stat_activity", "always empty")]
     [InlineData("SELECT index FROM players", "index is no name")]
     [InlineData("SELECT x / 2 FROM players", "fractions")]
     [InlineData("SELECT x | y & z FROM players", "binds")]
