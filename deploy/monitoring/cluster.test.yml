@@ -32,3 +32,17 @@ tests:
       - alertname: PodsMissing
         eval_time: 10m
         exp_alerts: [{ exp_labels: { severity: warning, statefulset: redis }, exp_annotations: { summary: StatefulSet redis is short of ready pods by 1. } }]
+
+  - name: A single node needs no licence, but a second one does until a licence is set
+    interval: 1m
+    input_series:
+      - { series: 'seconds_until_enterprise_license_expiry{instance="cockroachdb-0"}', values: '0x200 30000000x20' }
+      - { series: 'seconds_until_enterprise_license_expiry{instance="cockroachdb-1"}', values: '_x100 0x100 30000000x20' }
+    alert_rule_test:
+      - { alertname: DatabaseLicenceEnding, eval_time: 99m }
+      - alertname: DatabaseLicenceEnding
+        eval_time: 170m
+        exp_alerts:
+          - exp_labels: { severity: warning }
+            exp_annotations: { summary: "CockroachDB's licence is missing, has expired or expires within three weeks: the database will be throttled." }
+      - { alertname: DatabaseLicenceEnding, eval_time: 210m }

@@ -21,3 +21,11 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "StatefulSet {{ $labels.statefulset }} is short of ready pods by {{ $value }}."
+
+      # The metric is 0 without a licence and negative after its end. A single node is never throttled.
+      - alert: DatabaseLicenceEnding
+        expr: min(seconds_until_enterprise_license_expiry) < 21 * 86400 and count(seconds_until_enterprise_license_expiry) > 1
+        for: 1h
+        labels: { severity: warning }
+        annotations:
+          summary: "CockroachDB's licence is missing, has expired or expires within three weeks: the database will be throttled."
