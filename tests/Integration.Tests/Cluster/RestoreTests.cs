@@ -23,9 +23,6 @@ public sealed class RestoreTests : IAsyncDisposable
     {
         await InstallAsync("platform.database.replicas=0");
 
-        Assert.Contains("no backup named other", await RunAsync(1, "Succeeded", "--yes", "other"));
-        Assert.Equal((4, 2, 3), await ReplicasAsync());
-
         Assert.Contains("The mesh is stopped", await RunAsync(1, "Failed", "--yes"));
         Assert.Equal((0, 0, 0), await ReplicasAsync());
 
@@ -42,6 +39,9 @@ public sealed class RestoreTests : IAsyncDisposable
         await InstallAsync("platform.scaling.provider=keda");
         await _plane.RunAsync("kubectl", "annotate", "-n", Namespace, "scaledobject/gateway", $"{Paused}=2");
 
+        Assert.Contains("no backup named other", await RunAsync(1, "Succeeded", "--yes", "other"));
+        Assert.Equal((4, 2, 3), await ReplicasAsync());
+
         await using (var script = Start("--yes"))
         {
             await PlayKubeletAsync("Running", () => _restores.Count > 0 || script.HasExited);
@@ -54,6 +54,19 @@ public sealed class RestoreTests : IAsyncDisposable
         Assert.Equal((4, 2, 3), await ReplicasAsync());
         Assert.Equal([null, "2", null], await PausesAsync());
         Assert.Equal("restore", _restores[^1].Spec.InitContainers[1].Args[0]);
+    }
+
+    /// <summary>The hook's pod could never be created, so Helm would time out.</summary>
+    [Fact]
+    public async Task An_upgrade_from_a_release_without_the_ops_account_skips_the_backup_hook()
+    {
+        Assert.SkipUnless(Soak.IsOn, "Part of ./build soak.");
+        await InstallAsync("platform.database.replicas=0");
+        await _plane.RunAsync("kubectl", "delete", "-n", Namespace, "serviceaccount/ops");
+
+        await _plane.RunAsync("helm", "upgrade", "planet", Chart, "--reuse-values", "--timeout=30s");
+
+        Assert.Empty((await _plane.Client.BatchV1.ListNamespacedJobAsync(Namespace)).Items);
     }
 
     public async ValueTask DisposeAsync()

@@ -1970,6 +1970,14 @@ data:
             labels: { severity: warning }
             annotations:
               summary: "StatefulSet {{ $labels.statefulset }} is short of ready pods by {{ $value }}."
+  
+          # The metric is 0 without a licence and negative after its end. A single node is never throttled.
+          - alert: DatabaseLicenceEnding
+            expr: min(seconds_until_enterprise_license_expiry) < 21 * 86400 and count(seconds_until_enterprise_license_expiry) > 1
+            for: 1h
+            labels: { severity: warning }
+            annotations:
+              summary: "CockroachDB's licence is missing, has expired or expires within three weeks: the database will be throttled."
 ---
 # Source: planetary-survival/charts/platform/templates/stores/redis.yaml
 apiVersion: v1
@@ -3039,7 +3047,7 @@ spec:
   template:
     metadata:
       labels: { planetary-survival/role: prometheus }
-      annotations: { planetary-survival/settings: "0c434a8a8cf1766c77a3f2ada6b2e4809b3beb46b0d0dcf8ed0942d9806c83f5" }
+      annotations: { planetary-survival/settings: "d2b0bbcb6f1d5611abffb6402e086b267e8faaf6c89d27fdc6befea64f9190ca" }
     spec:
       serviceAccountName: prometheus
       enableServiceLinks: false

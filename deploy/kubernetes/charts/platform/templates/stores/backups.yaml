@@ -28,7 +28,7 @@ spec:
 The hook writes to the first place only, because Helm's timeout runs meanwhile. It runs before the upgrade creates anything, and with an external database
 dd1dfa4 has neither the service account nor the network policy that it needs.
 */}}
-{{- if or .Values.database.replicas (not (include "platform.installs" .)) (lookup "v1" "ServiceAccount" .Values.namespace "ops") }}
+{{- if or (not (include "platform.installs" .)) (lookup "v1" "ServiceAccount" .Values.namespace "ops") }}
 {{ include "platform.object" (list $ "ops" "batch/v1/Job" "backup-before-deployment") }}
   annotations: { helm.sh/hook: pre-upgrade }
 spec: {{- include "platform.opsJob" (list $ "backup --keep-days=7 --to" $first "deployments") | nindent 2 }}

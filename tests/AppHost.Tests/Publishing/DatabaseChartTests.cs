@@ -1,0 +1,112 @@
+using System.Text.RegularExpressions;
+using k8s.Models;
+using PlanetarySurvival.Testing;
+
+namespace PlanetarySurvival.AppHost.Tests.Publishing;
+
+/// <summary>The chart's database, backup jobs and restore job.</summary>
+public sealed partial class DatabaseChartTests : IDisposable
+{
+    private static readonly ClusterObjects Production = ClusterObjects.Rendered(Published.Chart, "production");
+    private static readonly ClusterObjects Development = ClusterObjects.Rendered(Published.Chart, "development");
+
+    private readonly string _folder = Directory.CreateTempSubdirectory("database-chart-").FullName;
+
+    public void Dispose() => Directory.Delete(_folder, recursive: true);
+
+    /// <summary>Earlier patches have advisories for incomplete backups, lost data and privilege escalation.</summary>
+    [Theory]
+    [InlineData("deploy/kubernetes/charts/platform/values.yaml")]
+    [InlineData("PlanetarySurvival.AppHost/Database/DatabaseSetup.cs")]
+    [InlineData("aspire-manifest.json")]
+    public void CockroachDB_is_the_same_everywhere_and_at_least_25_2_19(string file)
+    {
+        var pinned = Assert.Single(Release().Matches(File.ReadAllText(Path.Combine(Published.Root, file))));
+
+        Assert.True(Version.Parse(pinned.Groups[1].Value) >= new Version(25, 2, 19), pinned.Value);
+        Assert.EndsWith($":{pinned.Value}", Production.Pod("cockroachdb").Spec.Containers[0].Image, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void One_node_starts_in_the_mode_that_is_not_throttled()
+    {
+        var alone = Development.Pod("cockroachdb").Spec.Containers[0].Command;
+
+        Assert.Equal("start-single-node", alone[1]);
+        Assert.DoesNotContain(alone, word => word.StartsWith("--join", StringComparison.Ordinal));
+        Assert.Equal("start", Production.Pod("cockroachdb").Spec.Containers[0].Command[1]);
+    }
+
+    [Fact]
+    public async Task Five_nodes_get_five_replicas_also_if_they_began_as_one()
+    {
+        Assert.Equal(
+            ["ALTER RANGE default CONFIGURE ZONE USING num_replicas = 5;", "ALTER DATABASE system CONFIGURE ZONE USING num_replicas = 5;"],
+            (await InitialiseAsync(Production)).Where(sql => sql.Contains("ZONE", StringComparison.Ordinal)));
+        Assert.DoesNotContain(await InitialiseAsync(Development), sql => sql.Contains("ZONE", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task The_init_script_quotes_the_password_and_gives_the_tables_to_the_mesh()
+    {
+        var statements = await InitialiseAsync(Development);
+
+        Assert.Contains("ALTER USER mesh WITH PASSWORD 'it''s $HOME & \\';", statements);
+        Assert.Contains("ALTER TABLE world.public.\"players\" OWNER TO mesh;", statements);
+    }
+
+    [Fact]
+    public async Task A_standby_cluster_has_the_restore_job_alone_and_never_initialises_the_database()
+    {
+        var chart = await ClusterObjects.RenderAsync("production", "", "--is-upgrade", $"--values={Published.Values("region-standby")}");
+        var (job, pod) = (Assert.Single(chart.All.OfType<V1CronJob>()), chart.Pod("restore").Spec);
+
+        Assert.True(job.Spec.Suspend);
+        Assert.Equal(["init", "ops", "owner"], pod.InitContainers.Concat(pod.Containers).Select(container => container.Name));
+        Assert.Contains(pod.InitContainers[0].Env, variable => variable is { Name: "INITIALISE", Value: "false" });
+        Assert.Contains(pod.InitContainers[0].Env, variable => variable.ValueFrom?.SecretKeyRef is { Key: "database-licence", Optional: true });
+        Assert.Contains(pod.Volumes, volume => volume.Secret is { SecretName: "database-licence", Optional: true });
+    }
+
+    [Theory]
+    [InlineData(0, ";Password=$(DATABASE_PASSWORD)")]
+    [InlineData(3, ";Username=root")]
+    public async Task Whatever_writes_backups_gets_the_credentials_and_the_login_of_its_database(int replicas, string login)
+    {
+        var chart = await ClusterObjects.RenderAsync(
+            "production", $"platform.database.replicas={replicas},platform.backups.credentials=bucket", "--is-upgrade");
+        var containers = chart.Pods.SelectMany(pod => pod.Spec.Containers.Concat(pod.Spec.InitContainers ?? [])).ToLookup(container => container.Name);
+
+        Assert.Equal(6, containers["ops"].Count());
+        Assert.All(containers["ops"], ops => Assert.Contains(login, ops.Env.Single(one => one.Name == "ConnectionStrings__world").Value));
+        Assert.All(containers["ops"].Concat(containers["cockroachdb"]), writer => Assert.Equal("bucket", Assert.Single(writer.EnvFrom).SecretRef.Name));
+    }
+
+    /// <summary>Runs the init job's command with a stand-in for cockroach, and returns the statements that it was given.</summary>
+    private async Task<string[]> InitialiseAsync(ClusterObjects chart)
+    {
+        var init = chart.Pods.Single(pod => pod.Name.StartsWith("cockroachdb-init-", StringComparison.Ordinal)).Spec.Containers[0];
+        const string StandIn = """
+            : > sent
+            cockroach() {
+              case $* in
+                init) echo "ERROR: cluster has already been initialized"; return 1 ;;
+                *"SHOW TABLES"*) printf 'table_name\nplayers\n' ;;
+                *"ZONE CONFIGURATIONS"*) printf 'target\tfactor\nRANGE default\t1\nDATABASE system\t1\nRANGE meta\t7\nDATABASE scratch\t1\n' ;;
+                sql) cat >> sent ;;
+              esac
+            }
+
+            """;
+        await ChildProcess.RunAsync(
+            _folder,
+            [
+                "env", .. init.Env.Where(one => one.Value is not null).Select(one => $"{one.Name}={one.Value}"), "PASSWORD=it's $HOME & \\",
+                .. init.Command.SkipLast(1), StandIn + init.Command[^1],
+            ]);
+        return await File.ReadAllLinesAsync(Path.Combine(_folder, "sent"));
+    }
+
+    [GeneratedRegex(@"\bv(2[0-9]\.[0-9]+\.[0-9]+)\b")]
+    private static partial Regex Release();
+}
