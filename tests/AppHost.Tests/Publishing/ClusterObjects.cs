@@ -36,10 +36,6 @@ internal sealed partial class ClusterObjects(string yaml)
     public static ClusterObjects Rendered(string chart, string environment) =>
         new(File.ReadAllText(Path.Combine(chart, "rendered", environment, "objects.yaml")));
 
-    /// <summary>The repository's chart as Helm renders it for an install on Kubernetes 1.34, with a file of <c>values</c> and <c>--set</c>.</summary>
-    public static async Task<ClusterObjects> RenderAsync(string values, string set = "", params string[] more) => new(await Published.ToolAsync(
-        "helm", ["template", "planet", Published.Chart, "--kube-version=1.34.0", $"--values={Published.Values(values)}", $"--set={set}", .. more]));
-
     /// <summary>The objects of an operator's kind. All their scalars are strings.</summary>
     public IEnumerable<JsonNode> Custom(string kind) =>
         from one in _yaml.Split("\n---\n")
