@@ -5,6 +5,8 @@ platform:
   tag: YOUR-TAG
   backups:
     places: ["s3://YOUR-BUCKET/planet", "s3://YOUR-BUCKET-IN-ANOTHER-REGION/planet"]
+  accounts:
+    cockroachdb: { eks.amazonaws.com/role-arn: YOUR-ROLE-ARN }
   secrets:
     provider: aws
     stores: { aws: { region: YOUR-REGION } }

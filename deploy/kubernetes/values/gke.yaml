@@ -5,6 +5,8 @@ platform:
   tag: YOUR-TAG
   backups:
     places: ["gs://YOUR-BUCKET/planet", "gs://YOUR-BUCKET-IN-ANOTHER-REGION/planet"]
+  accounts:
+    cockroachdb: { iam.gke.io/gcp-service-account: YOUR-SERVICE-ACCOUNT }
   secrets:
     provider: gcpsm
     stores: { gcpsm: { projectID: YOUR-PROJECT } }

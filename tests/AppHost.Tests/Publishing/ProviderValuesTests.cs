@@ -46,7 +46,8 @@ public sealed class ProviderValuesTests
     [Fact]
     public async Task On_EKS_both_load_balancers_are_public_and_drop_a_gateway_before_it_stops()
     {
-        var chart = await ClusterObjects.RenderAsync("eks", $"{Cloud},platform.secrets.stores.aws.region=eu-west-1");
+        var chart = await ClusterObjects.RenderAsync(
+            "eks", $@"{Cloud},platform.secrets.stores.aws.region=eu-west-1,platform.accounts.cockroachdb.eks\.amazonaws\.com/role-arn=arn");
 
         Assert.All(["game-server-lb", "gateway-lb"], name =>
         {
@@ -69,7 +70,9 @@ public sealed class ProviderValuesTests
     [Fact]
     public async Task On_GKE_nothing_is_left_of_AWS_and_the_nodes_can_be_reached_under_Cilium()
     {
-        var chart = await ClusterObjects.RenderAsync("gke", $"{Cloud},platform.secrets.stores.gcpsm.projectID=mine,platform.secrets.omit={{slack-url}}");
+        var chart = await ClusterObjects.RenderAsync(
+            "gke", $@"{Cloud},platform.secrets.stores.gcpsm.projectID=mine,platform.accounts.cockroachdb.iam\.gke\.io/gcp-service-account=writer",
+            "--set=platform.secrets.omit={slack-url}");
 
         Assert.Empty(chart.All.OfType<V1StorageClass>());
         Assert.Empty(chart.All.OfType<V1Ingress>());

@@ -12,8 +12,11 @@ public sealed class RequiredValuesTests
     [InlineData("elasticsearch", "", "front.edgeHost")]
     [InlineData("kind", "platform.front.edgeHost=,platform.domain=", "front.edgeHost")]
     [InlineData("kind", "platform.database.replicas=0,platform.registry=registry.example.com", "database.connection registry")]
-    [InlineData("eks", "", "backups.places[0] backups.places[1] domain registry secrets.stores.aws.region tag")]
-    [InlineData("gke", "platform.domain=,platform.backups.places={gs://a}", "domain registry secrets.stores.gcpsm.projectID tag")]
+    [InlineData(
+        "eks", "", "accounts.cockroachdb.eks.amazonaws.com/role-arn backups.places[0] backups.places[1] domain registry secrets.stores.aws.region tag")]
+    [InlineData(
+        "gke", "platform.domain=,platform.backups.places={gs://a}",
+        "accounts.cockroachdb.iam.gke.io/gcp-service-account domain registry secrets.stores.gcpsm.projectID tag")]
     [InlineData("staging", "platform.front.edgeHost=192.0.2.1", "backups.places[0] domain secrets.stores.vault.server")]
     public async Task An_install_names_each_value_that_is_missing_or_a_placeholder(string values, string set, string missing)
     {

@@ -46,7 +46,7 @@ public sealed class InstallTests : IAsyncDisposable
 
         await _plane.DeployAsync();
         var drawn = await SecretsAsync();
-        await _plane.DeployAsync("--set", "platform.domain=example.org");
+        await _plane.DeployAsync("--set", "platform.domain=example.org,platform.images.cockroachdb=cockroachdb/cockroach:v25.2.2");
 
         Assert.Equal(drawn, await SecretsAsync());
         Assert.Equal(["mesh-secrets/database-licence"], drawn.Where(secret => secret.Value.Length < 64).Select(secret => secret.Key));
@@ -81,6 +81,7 @@ public sealed class InstallTests : IAsyncDisposable
         }
 
         Assert.Contains("Set platform.front.edgeHost", notes[0], StringComparison.Ordinal);
+        Assert.Equal([false, true], notes.Select(one => one.Contains("--reset-then-reuse-values", StringComparison.Ordinal)));
         Assert.DoesNotContain("Set platform.front.edgeHost", notes[1], StringComparison.Ordinal);
         Assert.All(
             ["https://example.org and play on play.example.org", "helm test planet --logs", "{.data.grafana-password}", "No backups are configured"],

@@ -37,6 +37,10 @@ Grafana is at https://{{ if $hasDomain }}monitoring.{{ end }}{{ $gateway }}/graf
 
 WARNING: No backups are configured. If the database is lost, so are the world and all accounts. Set platform.backups.places.
 {{- end }}
+{{- if and $values.database.replicas (hasSuffix ":v25.2.2" $values.images.cockroachdb) }}
+
+WARNING: CockroachDB 25.2.2 can lose data and write incomplete backups. --reuse-values keeps that old default; use --reset-then-reuse-values.
+{{- end }}
 {{- with $problems }}
 
 WARNING: Some values are missing.{{ . }}
