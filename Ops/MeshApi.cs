@@ -20,7 +20,8 @@ internal sealed class MeshApi : IDisposable
 
     private static readonly TimeSpan AnswerTimeMax = TimeSpan.FromSeconds(10);
 
-    private static readonly Option<Uri?> Gateway = new("--gateway")
+    /// <summary>What <see cref="AddressOfGateway"/> reads.</summary>
+    public static readonly Option<Uri?> Gateway = new("--gateway")
     {
         Description = $"The gateway's address. Defaults to that of the local run, then to {DefaultGateway}.",
         CustomParser = result => Arguments.Address(result, DefaultGateway),
@@ -68,6 +69,9 @@ internal sealed class MeshApi : IDisposable
     /// <summary>What <see cref="OfCoordinators"/> reads.</summary>
     public static Option[] CoordinatorOptions { get; } = [Gateway, Token, Coordinator, Secret];
 
+    /// <summary>The gateway that the command line names, or else that of the local run.</summary>
+    public static Uri AddressOfGateway(ParseResult parsed) => parsed.GetValue(Gateway) ?? LocalRun.Find(parsed)?.Gateway ?? new Uri(DefaultGateway);
+
     /// <summary>What the gateway says itself, under <c>/v1/</c>.</summary>
     public static MeshApi OfGateway(ParseResult parsed) => AtGateway(parsed, "/v1/");
 
@@ -111,7 +115,7 @@ internal sealed class MeshApi : IDisposable
     private static MeshApi AtGateway(ParseResult parsed, string path)
     {
         var local = LocalRun.Find(parsed);
-        var address = parsed.GetValue(Gateway) ?? local?.Gateway ?? new Uri(DefaultGateway);
+        var address = AddressOfGateway(parsed);
         var localKey = local is not null && address.IsLoopback && address.Port == local.Gateway.Port ? ApiKey.OfLocalRun(local.MeshSecret).Text : null;
         return new MeshApi(
             "gateway", new Uri(address, path), $"credentials: pass an API key with --token or in {TokenVariable}",

@@ -10,6 +10,7 @@ using PlanetarySurvival.Ops.Coordinators;
 using PlanetarySurvival.Ops.Mesh;
 using PlanetarySurvival.Ops.Operators;
 using PlanetarySurvival.Ops.Players;
+using PlanetarySurvival.Ops.Smoke;
 using PlanetarySurvival.Ops.Top;
 using PlanetarySurvival.Ops.Traces;
 using Spectre.Console;
@@ -27,6 +28,7 @@ internal static partial class OpsCommand
             TopCommand.Create(output, errors),
             MeshCommand.Create(output, errors),
             .. CoordinatorCommands.Create(output, errors),
+            SmokeCommand.Create(output, errors),
             SayCommand.Create(output, errors),
             .. ModerationCommands.Create(output, errors, TimeProvider.System),
             .. PlayerCommands.Create(output, errors),

@@ -4,6 +4,7 @@ using PlanetarySurvival.Ops.Capacity;
 using PlanetarySurvival.Ops.Coordinators;
 using PlanetarySurvival.Ops.Mesh;
 using PlanetarySurvival.Ops.Players;
+using PlanetarySurvival.Ops.Smoke;
 using PlanetarySurvival.Ops.Top;
 using PlanetarySurvival.Ops.Traces;
 using PlanetarySurvival.Storage;
@@ -24,6 +25,7 @@ namespace PlanetarySurvival.Ops;
 [JsonSerializable(typeof(Problem))]
 [JsonSerializable(typeof(LocalRun))]
 [JsonSerializable(typeof(ModerationOrder))]
+[JsonSerializable(typeof(SmokeAccount))]
 [JsonSerializable(typeof(KickedReply))]
 [JsonSerializable(typeof(BansReply))]
 [JsonSerializable(typeof(PasswordReply))]

@@ -3830,3 +3830,38 @@ spec:
       http: { paths: [{ path: /, pathType: Prefix, backend: { service: { name: gateway-service, port: { name: http } } } }] }
     - host: monitoring.planetary-survival.example.com
       http: { paths: [{ path: /, pathType: Prefix, backend: { service: { name: gateway-service, port: { name: http } } } }] }
+---
+# Source: planetary-survival/charts/platform/templates/tests/smoke.yaml
+apiVersion: v1
+kind: Pod
+metadata:
+  name: smoke-test
+  namespace: planetary-survival
+  labels: { planetary-survival/role: ops }
+  annotations: { helm.sh/hook: test }
+spec:
+  enableServiceLinks: false
+  securityContext:
+    fsGroup: 1000
+    fsGroupChangePolicy: OnRootMismatch
+    runAsGroup: 1000
+    runAsNonRoot: true
+    runAsUser: 1000
+    seccompProfile:
+      type: RuntimeDefault
+  serviceAccountName: ops
+  restartPolicy: Never
+  containers:
+    - name: ops
+      image: ops:latest
+      imagePullPolicy: IfNotPresent
+      resources:
+        requests: { cpu: "20m", memory: 64Mi }
+        limits: { cpu: "1", memory: 512Mi }
+      securityContext:
+        allowPrivilegeEscalation: false
+        capabilities: { drop: [ALL] }
+        readOnlyRootFilesystem: true
+      args: [smoke, --gateway=http://gateway-service:8080, --relay-host=game-server-lb]
+      volumeMounts: [{ name: tmp, mountPath: /tmp }]
+  volumes: [{ name: tmp, emptyDir: {} }]

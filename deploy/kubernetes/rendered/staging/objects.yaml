@@ -4352,6 +4352,41 @@ spec:
   triggers:
     - { type: cpu, metricType: Utilization, metadata: { value: "70" } }
 ---
+# Source: planetary-survival/charts/platform/templates/tests/smoke.yaml
+apiVersion: v1
+kind: Pod
+metadata:
+  name: smoke-test
+  namespace: planetary-survival
+  labels: { planetary-survival/role: ops }
+  annotations: { helm.sh/hook: test }
+spec:
+  enableServiceLinks: false
+  securityContext:
+    fsGroup: 1000
+    fsGroupChangePolicy: OnRootMismatch
+    runAsGroup: 1000
+    runAsNonRoot: true
+    runAsUser: 1000
+    seccompProfile:
+      type: RuntimeDefault
+  serviceAccountName: ops
+  restartPolicy: Never
+  containers:
+    - name: ops
+      image: ops:latest
+      imagePullPolicy: IfNotPresent
+      resources:
+        requests: { cpu: "20m", memory: 64Mi }
+        limits: { cpu: "1", memory: 512Mi }
+      securityContext:
+        allowPrivilegeEscalation: false
+        capabilities: { drop: [ALL] }
+        readOnlyRootFilesystem: true
+      args: [smoke, --gateway=http://gateway-service:8080, --relay-host=game-server-lb]
+      volumeMounts: [{ name: tmp, mountPath: /tmp }]
+  volumes: [{ name: tmp, emptyDir: {} }]
+---
 # Source: planetary-survival/charts/platform/templates/stores/backups.yaml
 apiVersion: batch/v1
 kind: Job

@@ -10,7 +10,8 @@
 Wait until the pods are ready, then test the installation with a player:
 
   kubectl -n {{ $values.namespace }} get pods --watch
-  helm test {{ .Release.Name }} --logs{{ if ne .Release.Namespace "default" }} -n {{ .Release.Namespace }}{{ end }}
+  helm test {{ .Release.Name }}{{ if ne .Release.Namespace "default" }} -n {{ .Release.Namespace }}{{ end }}
+  kubectl -n {{ $values.namespace }} logs smoke-test
 
 Players log in at https://{{ $gateway }} and play on {{ $edge }}, UDP port 7777.
 {{- if $hasDomain }}

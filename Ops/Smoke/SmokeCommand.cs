@@ -1,0 +1,83 @@
+using System.CommandLine;
+using System.Net;
+using System.Net.Http.Json;
+using System.Security.Cryptography;
+using PlanetarySurvival.Client;
+using Spectre.Console;
+
+namespace PlanetarySurvival.Ops.Smoke;
+
+/// <summary><c>ops smoke</c>: checks an installation as a player does. <c>helm test</c> runs it.</summary>
+internal static class SmokeCommand
+{
+    // The gateway deletes an account only a minute after its last ticket, and limits the attempts.
+    private static readonly TimeSpan DeleteEvery = TimeSpan.FromSeconds(16);
+    private const int DeleteTriesMax = 10;
+
+    public static Command Create(IAnsiConsole output, IAnsiConsole errors)
+    {
+        var relay = new Option<string?>("--relay-host")
+        {
+            Description = "Reaches the UDP relay at this host instead of the one that tickets name, for example from inside a cluster.",
+        };
+        relay.Validators.Add(result =>
+        {
+            if (Uri.CheckHostName(result.GetValueOrDefault<string?>()) == UriHostNameType.Unknown)
+                result.AddError("--relay-host must be a host name or an IP address, without a port.");
+        });
+        var command = new Command("smoke", "Logs a temporary player in, walks it over a region border through the relay, and deletes its account.")
+        {
+            MeshApi.Gateway, relay,
+        };
+        return command.Running(errors, async (parsed, cancellation) =>
+        {
+            var handler = new SmokeHandler(parsed.GetValue(relay));
+            using var gateway = new GatewayClient(MeshApi.AddressOfGateway(parsed), handler);
+            var (name, password) = ($"smoke-{RandomNumberGenerator.GetHexString(8, lowercase: true)}", RandomNumberGenerator.GetHexString(32));
+            var login = new PlayerLogin(gateway, name, password);
+            try
+            {
+                await gateway.CreateAccountAsync(name, password, cancellation);
+                await login.LogInAsync(cancellation);
+            }
+            catch (GatewayException problem)
+            {
+                throw new CommandException(problem.Failure == GatewayFailure.Unreachable ? ExitCode.Unreachable : ExitCode.Refused, problem.Message, problem);
+            }
+
+            output.Say($"Logged in at {gateway.Address} as {name}.");
+            var failure = await BorderWalk.RunAsync(login, output.Say, cancellation);
+            if (failure is not null)
+                errors.Say(failure);
+
+            output.Say("Deleting the account, which takes about a minute.");
+            await DeleteAsync(handler, gateway.Address, new(name, password), cancellation);
+            output.Say(failure is null ? "The smoke test passed." : throw new CommandException(ExitCode.Refused, "The smoke test failed."));
+        });
+    }
+
+    private static async Task DeleteAsync(SmokeHandler handler, Uri gateway, SmokeAccount account, CancellationToken cancellation)
+    {
+        using var http = new HttpClient(handler, disposeHandler: false) { BaseAddress = new Uri(gateway.AbsoluteUri.TrimEnd('/') + "/") };
+        for (var tries = 1; ; tries++)
+        {
+            using var request = new HttpRequestMessage(HttpMethod.Delete, "v1/account") { Content = JsonContent.Create(account, OpsJson.Default.SmokeAccount) };
+            request.Headers.Authorization = handler.Authorization;
+            using var answer = await http.SendAsync(request, cancellation);
+            if (answer.IsSuccessStatusCode)
+                return;
+
+            var mayPass = answer.StatusCode is HttpStatusCode.Conflict or HttpStatusCode.TooManyRequests or HttpStatusCode.ServiceUnavailable;
+            if (!mayPass || tries == DeleteTriesMax)
+            {
+                throw new CommandException(
+                    ExitCode.Refused, $"The gateway answered {(int)answer.StatusCode} and kept the account. Run 'ops player delete {account.Name}'.");
+            }
+
+            await Task.Delay(DeleteEvery, cancellation);
+        }
+    }
+}
+
+/// <summary>The body of the request that deletes an account.</summary>
+internal sealed record SmokeAccount(string Name, string Password);
