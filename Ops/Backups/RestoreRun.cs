@@ -45,7 +45,7 @@ internal sealed class RestoreRun(Database world, string place, string? name, str
     /// <summary>Services that start on an empty database create a new world, whose backups then become the newest. Returns a warning in that case.</summary>
     private async Task<string?> FindEarlierWorldAsync(Database restored, CancellationToken cancellation)
     {
-        if (name is not null || await TryReadAsync(restored, "SELECT min(applied_at) FROM schema_migration", cancellation) is not DateTime created)
+        if (name is not null || await TryReadAsync(restored, WorldSettingsSql.CreatedAt, cancellation) is not DateTime created)
             return null;
 
         var names = await CockroachBackup.IsForAsync(world.Server, cancellation)

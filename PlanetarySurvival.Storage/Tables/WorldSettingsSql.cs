@@ -5,6 +5,7 @@ public static class WorldSettingsSql
 {
     public const string Read = "SELECT seed, radius_metres, generator_version, format_version FROM world_settings";
     public const string TableExists = "SELECT 1 FROM schema_migration WHERE program = 'GameServer' AND number = 9";
+    public const string CreatedAt = "SELECT min(applied_at) FROM schema_migration";
     public const string Radius = "SELECT radius_metres FROM world_settings";
     public const string Content = "SELECT kind, number, name FROM world_content ORDER BY kind, number";
 
