@@ -32,9 +32,9 @@ public sealed class RestoreTests : IAsyncDisposable
     }
 
     [Fact]
+    [Trait("Run", "Soak")]
     public async Task KEDA_is_paused_and_an_interrupted_restore_of_CockroachDB_can_be_run_again()
     {
-        Assert.SkipUnless(Soak.IsOn, "Part of ./build soak.");
         _hasKeda = true;
         await InstallAsync("platform.scaling.provider=keda");
         await _plane.RunAsync("kubectl", "annotate", "-n", Namespace, "scaledobject/gateway", $"{Paused}=2");
@@ -58,9 +58,9 @@ public sealed class RestoreTests : IAsyncDisposable
 
     /// <summary>The hook's pod could never be created, so Helm would time out.</summary>
     [Fact]
+    [Trait("Run", "Soak")]
     public async Task An_upgrade_from_a_release_without_the_ops_account_skips_the_backup_hook()
     {
-        Assert.SkipUnless(Soak.IsOn, "Part of ./build soak.");
         await InstallAsync("platform.database.replicas=0");
         await _plane.RunAsync("kubectl", "delete", "-n", Namespace, "serviceaccount/ops");
 

@@ -109,9 +109,9 @@ public sealed partial class CockroachCommandsTests(CockroachCommandsTests.Cluste
     }
 
     [Fact]
+    [Trait("Run", "Soak")]
     public async Task The_real_schema_is_verified_and_restored_with_raised_fences()
     {
-        Assert.SkipUnless(Soak.IsOn, "Part of ./build soak.");
         await MigrateAsync(_world);
         await OpsAsync("backup", "--to", Place);
         _fillRestored = async restored =>
