@@ -4,7 +4,8 @@ using PlanetarySurvival.GameServer.Runtime;
 namespace PlanetarySurvival.GameServer.Mesh;
 
 /// <summary>
-/// Ready is who is registered and warm, and acts for a region or is not asked to: a cluster would never finish an update if spare servers were not ready.
+/// A server is ready when it is warm, registered and authoritative for a region. It is also ready without regions, or with only closed ones, which may need
+/// an operator: a start or a rolling update would otherwise wait for ever.
 /// </summary>
 internal sealed class MeshReadiness(ServerIdentity identity, MeshLink mesh, MeshInbox inbox, TickLoop ticks, Simulation.Simulation simulation) : IHealthCheck
 {
@@ -22,6 +23,8 @@ internal sealed class MeshReadiness(ServerIdentity identity, MeshLink mesh, Mesh
             return "This server has not registered with a coordinator yet.";
 
         var isSpare = inbox.Map.Regions is { IsEmpty: false } regions && regions.All(region => region.Owner != identity.Name);
-        return isSpare || simulation.Status.Regions.Any(region => region.Acting) ? null : "This server is not authoritative for any region.";
+        var owned = simulation.Status.Regions;
+        var areAllClosed = owned.Count > 0 && owned.All(region => region.Closure is not null);
+        return isSpare || areAllClosed || owned.Any(region => region.Acting) ? null : "This server is not authoritative for any region.";
     }
 }

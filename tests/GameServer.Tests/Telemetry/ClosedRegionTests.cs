@@ -2,6 +2,7 @@ using System.Diagnostics.Metrics;
 using System.Net.Http.Json;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Logging;
+using PlanetarySurvival.GameServer.Runtime;
 using PlanetarySurvival.GameServer.Telemetry;
 using PlanetarySurvival.GameServer.Tests.Mesh;
 using PlanetarySurvival.GameServer.Tests.Storage;
@@ -35,6 +36,11 @@ public sealed class ClosedRegionTests(WorldDatabase world) : IClassFixture<World
         Assert.Equal(new ClosureReport(closed.Reason, closed.Detail), (await http.GetFromJsonAsync<ServerReport>("/v1/server"))!.Regions.Single().Closed);
         Assert.Equal((HealthStatus.Degraded, $"Region {region} stays closed: {closed.Detail}"), await HealthAsync());
         Assert.Equal(["journal_unavailable 1", "journal_damaged 0", "unreadable_data 0"], Gauge(server));
+
+        // This is the server's only region. The AppHost and Kubernetes must not wait for what only an operator can resolve.
+        await server.Get<TickLoop>().Warm;
+        using var ready = await http.GetAsync("/ready");
+        Assert.True(ready.IsSuccessStatusCode, await ready.Content.ReadAsStringAsync());
 
         await world.ExecuteAsync("DELETE FROM region_journals");
 
