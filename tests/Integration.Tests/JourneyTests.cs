@@ -366,7 +366,9 @@ public class JourneyTests(MeshApplication mesh, Chromium chromium)
             await Wait.UntilAsync(async () => await saved.ExecuteScalarAsync() is 1L, "the database has what was gathered");
 
             programs.ForEach(program => mesh.Signal(program, "KILL"));
-            await mesh.RestartAsync(lostDisks: programs);
+
+            // The worst order: one server gets every region and can open none.
+            await mesh.RestartAsync(lostDisks: programs, firstServer: "game-server-2");
         }
 
         var waiting = await mesh.UntilAsync(
@@ -382,6 +384,7 @@ public class JourneyTests(MeshApplication mesh, Chromium chromium)
         }
 
         await mesh.UntilAsync(now => now.Regions.All(region => region.Open), "all regions are open");
+        await mesh.UntilAsync(now => now.Servers.Count(server => server is { State: "ready", Regions: > 0 }) == 3, "three ready servers with regions");
         await using var again = await Walker.EnterAsync(mesh, "emigrant");
         Assert.Equal(walker.Client.Inventory, again.Read(client => client.Inventory));
     }

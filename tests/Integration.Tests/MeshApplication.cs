@@ -15,6 +15,8 @@ public sealed class MeshApplication : IAsyncLifetime
 {
     private static readonly TimeSpan StartMax = TimeSpan.FromMinutes(3);
 
+    private string? _firstServer;
+
     /// <summary>Where its world and its logs are.</summary>
     public string Folder { get; } = Path.Combine(Path.GetTempPath(), $"planetary-{Guid.NewGuid():n}");
 
@@ -77,6 +79,8 @@ public sealed class MeshApplication : IAsyncLifetime
             builder.CreateResourceBuilder(builder.Resources.OfType<ProjectResource>().Single(one => one.Name == program)).WithEnvironment(name, value);
         foreach (var postgres in builder.Resources.OfType<ExecutableResource>().Where(one => one.Name == "postgres"))
             builder.CreateResourceBuilder(postgres).WithArgs([.. StatementLog.Arguments, "-c", "logging_collector=on", "-c", "log_filename=statements"]);
+        if (_firstServer is { } first)
+            StartOthersAfter(builder, first);
         App = await builder.BuildAsync(limit.Token);
         await App.StartAsync(limit.Token);
         await App.ResourceNotifications.WaitForResourceAsync("gateway", KnownResourceStates.Running, limit.Token);
@@ -87,21 +91,28 @@ public sealed class MeshApplication : IAsyncLifetime
         try
         {
             await App.ResourceNotifications.WaitForResourceHealthyAsync("gateway", limit.Token);
-            await UntilAsync(mesh => mesh.Leader is not null && mesh.Servers.Count(server => server is { State: "ready", Regions: > 0 }) == Servers,
-                $"{Servers} ready servers with regions");
+
+            // The first server keeps all regions for as long as they are closed.
+            var regionsMin = _firstServer is null ? 1 : 0;
+            await UntilAsync(
+                mesh => mesh.Leader is not null && mesh.Servers.Count(server => server.State == "ready" && server.Regions >= regionsMin) == Servers,
+                $"{Servers} ready servers, each with at least {regionsMin} regions");
         }
         catch (Exception problem) when (problem is TimeoutException or OperationCanceledException)
         {
             var complaints = Directory.GetFiles(Path.Combine(Folder, "logs")).SelectMany(file => File.ReadLines(file)
                 .Where(line => !line.Contains(" info: ", StringComparison.Ordinal) && !line.Contains("Z    at ", StringComparison.Ordinal)).TakeLast(8)
                 .Select(line => $"{Path.GetFileName(file)}: {line}"));
-            throw new TimeoutException($"The mesh did not start. Its last complaints:\n{string.Join('\n', complaints)}", problem);
+            throw new TimeoutException($"The mesh did not start. {problem.Message} Its last complaints:\n{string.Join('\n', complaints)}", problem);
         }
     }
 
     /// <summary>Stops everything in order and starts it again with the same world, but for what these programs had on their disks.</summary>
-    public async Task RestartAsync(IReadOnlyList<string>? lostDisks = null)
+    /// <param name="lostDisks">The programs that start with an empty disk.</param>
+    /// <param name="firstServer">A game server that must be ready before the others start.</param>
+    public async Task RestartAsync(IReadOnlyList<string>? lostDisks = null, string? firstServer = null)
     {
+        _firstServer = firstServer;
         await StopAsync();
         foreach (var program in lostDisks ?? [])
             Directory.Delete(Path.Combine(Folder, "world", program), recursive: true);
@@ -169,6 +180,17 @@ public sealed class MeshApplication : IAsyncLifetime
 
     /// <summary>Halts a resource with all its processes where it is, or lets it go on.</summary>
     public void Hang(string resource, bool hangs) => ChildProcess.Hang(ProcessOf(resource), hangs);
+
+    /// <summary>Unlike <c>WaitFor</c>, this delays only the first start of a server, not its restarts.</summary>
+    private static void StartOthersAfter(IDistributedApplicationTestingBuilder builder, string first)
+    {
+        Task? ready = null;
+        foreach (var server in builder.Resources.Where(one => one.Name.StartsWith("game-server-", StringComparison.Ordinal) && one.Name != first))
+        {
+            builder.Eventing.Subscribe<BeforeResourceStartedEvent>(server, (start, cancellation) =>
+                ready ??= start.Services.GetRequiredService<ResourceNotificationService>().WaitForResourceHealthyAsync(first, cancellation));
+        }
+    }
 
     /// <summary>Nothing that the programs wrote has a secret or a password in it.</summary>
     private void AssertKeptSecrets()
