@@ -55,6 +55,17 @@ public sealed partial class DatabaseChartTests : IDisposable
         Assert.Contains("ALTER TABLE world.public.\"players\" OWNER TO mesh;", statements);
     }
 
+    /// <summary>The job also runs to list the backups, while the mesh is up.</summary>
+    [Fact]
+    public async Task The_restore_job_creates_no_empty_world_but_hands_over_a_restored_one()
+    {
+        var pod = Production.Pod("restore").Spec;
+
+        foreach (var container in (V1Container[])[pod.InitContainers[0], pod.Containers[0]])
+            Assert.DoesNotContain(await RunAsync(container), sql => sql.StartsWith("CREATE", StringComparison.Ordinal));
+        Assert.Contains("ALTER TABLE world.public.\"players\" OWNER TO mesh;", await RunAsync(pod.Containers[0], database: "world"));
+    }
+
     [Fact]
     public async Task A_standby_cluster_has_the_restore_job_alone_and_never_initialises_the_database()
     {
@@ -82,15 +93,18 @@ public sealed partial class DatabaseChartTests : IDisposable
         Assert.All(containers["ops"].Concat(containers["cockroachdb"]), writer => Assert.Equal("bucket", Assert.Single(writer.EnvFrom).SecretRef.Name));
     }
 
-    /// <summary>Runs the init job's command with a stand-in for cockroach, and returns the statements that it was given.</summary>
-    private async Task<string[]> InitialiseAsync(ClusterObjects chart)
+    private Task<string[]> InitialiseAsync(ClusterObjects chart) =>
+        RunAsync(chart.Pods.Single(pod => pod.Name.StartsWith("cockroachdb-init-", StringComparison.Ordinal)).Spec.Containers[0]);
+
+    /// <summary>Runs the init script with a stand-in for cockroach, and returns the statements that it was given.</summary>
+    private async Task<string[]> RunAsync(V1Container init, string database = "")
     {
-        var init = chart.Pods.Single(pod => pod.Name.StartsWith("cockroachdb-init-", StringComparison.Ordinal)).Spec.Containers[0];
         const string StandIn = """
             : > sent
             cockroach() {
               case $* in
                 init) echo "ERROR: cluster has already been initialized"; return 1 ;;
+                *pg_database*) printf 'datname\n%s' "$DATABASE" ;;
                 *"SHOW TABLES"*) printf 'table_name\nplayers\n' ;;
                 *"ZONE CONFIGURATIONS"*) printf 'target\tfactor\nRANGE default\t1\nDATABASE system\t1\nRANGE meta\t7\nDATABASE scratch\t1\n' ;;
                 sql) cat >> sent ;;
@@ -102,7 +116,7 @@ public sealed partial class DatabaseChartTests : IDisposable
             _folder,
             [
                 "env", .. init.Env.Where(one => one.Value is not null).Select(one => $"{one.Name}={one.Value}"), "PASSWORD=it's $HOME & \\",
-                .. init.Command.SkipLast(1), StandIn + init.Command[^1],
+                $"DATABASE={database}", .. init.Command.SkipLast(1), StandIn + init.Command[^1],
             ]);
         return await File.ReadAllLinesAsync(Path.Combine(_folder, "sent"));
     }

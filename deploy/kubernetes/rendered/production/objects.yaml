@@ -3662,7 +3662,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: cockroachdb-init-3b6fdf18
+  name: cockroachdb-init-169c9b61
   namespace: planetary-survival
   labels: { planetary-survival/role: ops }
 spec:
@@ -3691,7 +3691,7 @@ spec:
             - -c
             - |
               PATH=/cockroach:$PATH
-              # Initialises the cluster, creates the mesh's user and database, and sets the licence and the replication factor. It is idempotent.
+              # Initialises the cluster, sets the licence and the replication factor, and creates the mesh's user and database. It is idempotent.
               set -euo pipefail
               : "${PASSWORD:?The secret database-password is empty.}"
               sql() { cockroach sql "$@"; }
@@ -3707,17 +3707,6 @@ spec:
               [ ! -s /licence/database-licence ] || LICENCE=$(< /licence/database-licence)
               [ -z "${LICENCE:-}" ] || sql <<< "SET CLUSTER SETTING enterprise.license = $(literal "$LICENCE");"
             
-              sql <<END
-              CREATE USER IF NOT EXISTS mesh;
-              ALTER USER mesh WITH PASSWORD $(literal "$PASSWORD");
-              CREATE DATABASE IF NOT EXISTS world;
-              ALTER DATABASE world OWNER TO mesh;
-              GRANT ALL ON SCHEMA world.public TO mesh;
-              END
-            
-              # A restore makes root the owner of all tables.
-              rows "SELECT table_name FROM [SHOW TABLES FROM world]" | while read -r table; do echo "ALTER TABLE world.public.\"$table\" OWNER TO mesh;"; done | sql
-            
               # start-single-node sets every replication factor to 1; with more nodes, the system ranges get their default of 5 back. No factor is ever lowered.
               if [ "$REPLICATION_FACTOR" -gt 1 ]; then
                 rows "SELECT target, regexp_extract(raw_config_sql, 'num_replicas = ([0-9]+)') FROM [SHOW ALL ZONE CONFIGURATIONS]" | while IFS=$'\t' read -r zone factor; do
@@ -3728,10 +3717,28 @@ spec:
                   fi
                 done | sql
               fi
+            
+              # The jobs of deploy/restore leave it to the restore to create the database: in an empty one, services that still run would begin a new world.
+              if [ "$CREATE_WORLD" != true ]; then
+                found=$(rows "SELECT datname FROM pg_database WHERE datname = 'world'")
+                [ -n "$found" ] || exit 0
+              fi
+            
+              sql <<END
+              CREATE USER IF NOT EXISTS mesh;
+              ALTER USER mesh WITH PASSWORD $(literal "$PASSWORD");
+              CREATE DATABASE IF NOT EXISTS world;
+              ALTER DATABASE world OWNER TO mesh;
+              GRANT ALL ON SCHEMA world.public TO mesh;
+              END
+            
+              # A restore makes root the owner of all tables.
+              rows "SELECT table_name FROM [SHOW TABLES FROM world]" | while read -r table; do echo "ALTER TABLE world.public.\"$table\" OWNER TO mesh;"; done | sql
           env:
             - { name: COCKROACH_CERTS_DIR, value: /trust }
             - { name: COCKROACH_HOST, value: cockroachdb-0.cockroachdb-headless }
             - { name: INITIALISE, value: "true" }
+            - { name: CREATE_WORLD, value: "true" }
             - { name: REPLICATION_FACTOR, value: "5" }
             - { name: PASSWORD, valueFrom: { secretKeyRef: { name: mesh-secrets, key: database-password } } }
             - { name: LICENCE, valueFrom: { secretKeyRef: { name: mesh-secrets, key: database-licence, optional: true } } }
@@ -3980,7 +3987,7 @@ spec:
                 - -c
                 - |
                   PATH=/cockroach:$PATH
-                  # Initialises the cluster, creates the mesh's user and database, and sets the licence and the replication factor. It is idempotent.
+                  # Initialises the cluster, sets the licence and the replication factor, and creates the mesh's user and database. It is idempotent.
                   set -euo pipefail
                   : "${PASSWORD:?The secret database-password is empty.}"
                   sql() { cockroach sql "$@"; }
@@ -3996,17 +4003,6 @@ spec:
                   [ ! -s /licence/database-licence ] || LICENCE=$(< /licence/database-licence)
                   [ -z "${LICENCE:-}" ] || sql <<< "SET CLUSTER SETTING enterprise.license = $(literal "$LICENCE");"
                 
-                  sql <<END
-                  CREATE USER IF NOT EXISTS mesh;
-                  ALTER USER mesh WITH PASSWORD $(literal "$PASSWORD");
-                  CREATE DATABASE IF NOT EXISTS world;
-                  ALTER DATABASE world OWNER TO mesh;
-                  GRANT ALL ON SCHEMA world.public TO mesh;
-                  END
-                
-                  # A restore makes root the owner of all tables.
-                  rows "SELECT table_name FROM [SHOW TABLES FROM world]" | while read -r table; do echo "ALTER TABLE world.public.\"$table\" OWNER TO mesh;"; done | sql
-                
                   # start-single-node sets every replication factor to 1; with more nodes, the system ranges get their default of 5 back. No factor is ever lowered.
                   if [ "$REPLICATION_FACTOR" -gt 1 ]; then
                     rows "SELECT target, regexp_extract(raw_config_sql, 'num_replicas = ([0-9]+)') FROM [SHOW ALL ZONE CONFIGURATIONS]" | while IFS=$'\t' read -r zone factor; do
@@ -4017,10 +4013,28 @@ spec:
                       fi
                     done | sql
                   fi
+                
+                  # The jobs of deploy/restore leave it to the restore to create the database: in an empty one, services that still run would begin a new world.
+                  if [ "$CREATE_WORLD" != true ]; then
+                    found=$(rows "SELECT datname FROM pg_database WHERE datname = 'world'")
+                    [ -n "$found" ] || exit 0
+                  fi
+                
+                  sql <<END
+                  CREATE USER IF NOT EXISTS mesh;
+                  ALTER USER mesh WITH PASSWORD $(literal "$PASSWORD");
+                  CREATE DATABASE IF NOT EXISTS world;
+                  ALTER DATABASE world OWNER TO mesh;
+                  GRANT ALL ON SCHEMA world.public TO mesh;
+                  END
+                
+                  # A restore makes root the owner of all tables.
+                  rows "SELECT table_name FROM [SHOW TABLES FROM world]" | while read -r table; do echo "ALTER TABLE world.public.\"$table\" OWNER TO mesh;"; done | sql
               env:
                 - { name: COCKROACH_CERTS_DIR, value: /trust }
                 - { name: COCKROACH_HOST, value: cockroachdb-0.cockroachdb-headless }
                 - { name: INITIALISE, value: "true" }
+                - { name: CREATE_WORLD, value: "false" }
                 - { name: REPLICATION_FACTOR, value: "5" }
                 - { name: PASSWORD, valueFrom: { secretKeyRef: { name: mesh-secrets, key: database-password } } }
                 - { name: LICENCE, valueFrom: { secretKeyRef: { name: mesh-secrets, key: database-licence, optional: true } } }
@@ -4060,7 +4074,7 @@ spec:
                 - -c
                 - |
                   PATH=/cockroach:$PATH
-                  # Initialises the cluster, creates the mesh's user and database, and sets the licence and the replication factor. It is idempotent.
+                  # Initialises the cluster, sets the licence and the replication factor, and creates the mesh's user and database. It is idempotent.
                   set -euo pipefail
                   : "${PASSWORD:?The secret database-password is empty.}"
                   sql() { cockroach sql "$@"; }
@@ -4076,17 +4090,6 @@ spec:
                   [ ! -s /licence/database-licence ] || LICENCE=$(< /licence/database-licence)
                   [ -z "${LICENCE:-}" ] || sql <<< "SET CLUSTER SETTING enterprise.license = $(literal "$LICENCE");"
                 
-                  sql <<END
-                  CREATE USER IF NOT EXISTS mesh;
-                  ALTER USER mesh WITH PASSWORD $(literal "$PASSWORD");
-                  CREATE DATABASE IF NOT EXISTS world;
-                  ALTER DATABASE world OWNER TO mesh;
-                  GRANT ALL ON SCHEMA world.public TO mesh;
-                  END
-                
-                  # A restore makes root the owner of all tables.
-                  rows "SELECT table_name FROM [SHOW TABLES FROM world]" | while read -r table; do echo "ALTER TABLE world.public.\"$table\" OWNER TO mesh;"; done | sql
-                
                   # start-single-node sets every replication factor to 1; with more nodes, the system ranges get their default of 5 back. No factor is ever lowered.
                   if [ "$REPLICATION_FACTOR" -gt 1 ]; then
                     rows "SELECT target, regexp_extract(raw_config_sql, 'num_replicas = ([0-9]+)') FROM [SHOW ALL ZONE CONFIGURATIONS]" | while IFS=$'\t' read -r zone factor; do
@@ -4097,10 +4100,28 @@ spec:
                       fi
                     done | sql
                   fi
+                
+                  # The jobs of deploy/restore leave it to the restore to create the database: in an empty one, services that still run would begin a new world.
+                  if [ "$CREATE_WORLD" != true ]; then
+                    found=$(rows "SELECT datname FROM pg_database WHERE datname = 'world'")
+                    [ -n "$found" ] || exit 0
+                  fi
+                
+                  sql <<END
+                  CREATE USER IF NOT EXISTS mesh;
+                  ALTER USER mesh WITH PASSWORD $(literal "$PASSWORD");
+                  CREATE DATABASE IF NOT EXISTS world;
+                  ALTER DATABASE world OWNER TO mesh;
+                  GRANT ALL ON SCHEMA world.public TO mesh;
+                  END
+                
+                  # A restore makes root the owner of all tables.
+                  rows "SELECT table_name FROM [SHOW TABLES FROM world]" | while read -r table; do echo "ALTER TABLE world.public.\"$table\" OWNER TO mesh;"; done | sql
               env:
                 - { name: COCKROACH_CERTS_DIR, value: /trust }
                 - { name: COCKROACH_HOST, value: cockroachdb-0.cockroachdb-headless }
                 - { name: INITIALISE, value: "true" }
+                - { name: CREATE_WORLD, value: "false" }
                 - { name: REPLICATION_FACTOR, value: "5" }
                 - { name: PASSWORD, valueFrom: { secretKeyRef: { name: mesh-secrets, key: database-password } } }
                 - { name: LICENCE, valueFrom: { secretKeyRef: { name: mesh-secrets, key: database-licence, optional: true } } }

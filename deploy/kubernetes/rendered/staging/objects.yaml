@@ -3630,7 +3630,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: cockroachdb-init-a6d4f6a5
+  name: cockroachdb-init-063daac9
   namespace: planetary-survival
   labels: { planetary-survival/role: ops }
 spec:
@@ -3659,7 +3659,7 @@ spec:
             - -c
             - |
               PATH=/cockroach:$PATH
-              # Initialises the cluster, creates the mesh's user and database, and sets the licence and the replication factor. It is idempotent.
+              # Initialises the cluster, sets the licence and the replication factor, and creates the mesh's user and database. It is idempotent.
               set -euo pipefail
               : "${PASSWORD:?The secret database-password is empty.}"
               sql() { cockroach sql "$@"; }
@@ -3675,17 +3675,6 @@ spec:
               [ ! -s /licence/database-licence ] || LICENCE=$(< /licence/database-licence)
               [ -z "${LICENCE:-}" ] || sql <<< "SET CLUSTER SETTING enterprise.license = $(literal "$LICENCE");"
             
-              sql <<END
-              CREATE USER IF NOT EXISTS mesh;
-              ALTER USER mesh WITH PASSWORD $(literal "$PASSWORD");
-              CREATE DATABASE IF NOT EXISTS world;
-              ALTER DATABASE world OWNER TO mesh;
-              GRANT ALL ON SCHEMA world.public TO mesh;
-              END
-            
-              # A restore makes root the owner of all tables.
-              rows "SELECT table_name FROM [SHOW TABLES FROM world]" | while read -r table; do echo "ALTER TABLE world.public.\"$table\" OWNER TO mesh;"; done | sql
-            
               # start-single-node sets every replication factor to 1; with more nodes, the system ranges get their default of 5 back. No factor is ever lowered.
               if [ "$REPLICATION_FACTOR" -gt 1 ]; then
                 rows "SELECT target, regexp_extract(raw_config_sql, 'num_replicas = ([0-9]+)') FROM [SHOW ALL ZONE CONFIGURATIONS]" | while IFS=$'\t' read -r zone factor; do
@@ -3696,10 +3685,28 @@ spec:
                   fi
                 done | sql
               fi
+            
+              # The jobs of deploy/restore leave it to the restore to create the database: in an empty one, services that still run would begin a new world.
+              if [ "$CREATE_WORLD" != true ]; then
+                found=$(rows "SELECT datname FROM pg_database WHERE datname = 'world'")
+                [ -n "$found" ] || exit 0
+              fi
+            
+              sql <<END
+              CREATE USER IF NOT EXISTS mesh;
+              ALTER USER mesh WITH PASSWORD $(literal "$PASSWORD");
+              CREATE DATABASE IF NOT EXISTS world;
+              ALTER DATABASE world OWNER TO mesh;
+              GRANT ALL ON SCHEMA world.public TO mesh;
+              END
+            
+              # A restore makes root the owner of all tables.
+              rows "SELECT table_name FROM [SHOW TABLES FROM world]" | while read -r table; do echo "ALTER TABLE world.public.\"$table\" OWNER TO mesh;"; done | sql
           env:
             - { name: COCKROACH_CERTS_DIR, value: /trust }
             - { name: COCKROACH_HOST, value: cockroachdb-0.cockroachdb-headless }
             - { name: INITIALISE, value: "true" }
+            - { name: CREATE_WORLD, value: "true" }
             - { name: REPLICATION_FACTOR, value: "3" }
             - { name: PASSWORD, valueFrom: { secretKeyRef: { name: mesh-secrets, key: database-password } } }
             - { name: LICENCE, valueFrom: { secretKeyRef: { name: mesh-secrets, key: database-licence, optional: true } } }
@@ -3945,7 +3952,7 @@ spec:
                 - -c
                 - |
                   PATH=/cockroach:$PATH
-                  # Initialises the cluster, creates the mesh's user and database, and sets the licence and the replication factor. It is idempotent.
+                  # Initialises the cluster, sets the licence and the replication factor, and creates the mesh's user and database. It is idempotent.
                   set -euo pipefail
                   : "${PASSWORD:?The secret database-password is empty.}"
                   sql() { cockroach sql "$@"; }
@@ -3961,17 +3968,6 @@ spec:
                   [ ! -s /licence/database-licence ] || LICENCE=$(< /licence/database-licence)
                   [ -z "${LICENCE:-}" ] || sql <<< "SET CLUSTER SETTING enterprise.license = $(literal "$LICENCE");"
                 
-                  sql <<END
-                  CREATE USER IF NOT EXISTS mesh;
-                  ALTER USER mesh WITH PASSWORD $(literal "$PASSWORD");
-                  CREATE DATABASE IF NOT EXISTS world;
-                  ALTER DATABASE world OWNER TO mesh;
-                  GRANT ALL ON SCHEMA world.public TO mesh;
-                  END
-                
-                  # A restore makes root the owner of all tables.
-                  rows "SELECT table_name FROM [SHOW TABLES FROM world]" | while read -r table; do echo "ALTER TABLE world.public.\"$table\" OWNER TO mesh;"; done | sql
-                
                   # start-single-node sets every replication factor to 1; with more nodes, the system ranges get their default of 5 back. No factor is ever lowered.
                   if [ "$REPLICATION_FACTOR" -gt 1 ]; then
                     rows "SELECT target, regexp_extract(raw_config_sql, 'num_replicas = ([0-9]+)') FROM [SHOW ALL ZONE CONFIGURATIONS]" | while IFS=$'\t' read -r zone factor; do
@@ -3982,10 +3978,28 @@ spec:
                       fi
                     done | sql
                   fi
+                
+                  # The jobs of deploy/restore leave it to the restore to create the database: in an empty one, services that still run would begin a new world.
+                  if [ "$CREATE_WORLD" != true ]; then
+                    found=$(rows "SELECT datname FROM pg_database WHERE datname = 'world'")
+                    [ -n "$found" ] || exit 0
+                  fi
+                
+                  sql <<END
+                  CREATE USER IF NOT EXISTS mesh;
+                  ALTER USER mesh WITH PASSWORD $(literal "$PASSWORD");
+                  CREATE DATABASE IF NOT EXISTS world;
+                  ALTER DATABASE world OWNER TO mesh;
+                  GRANT ALL ON SCHEMA world.public TO mesh;
+                  END
+                
+                  # A restore makes root the owner of all tables.
+                  rows "SELECT table_name FROM [SHOW TABLES FROM world]" | while read -r table; do echo "ALTER TABLE world.public.\"$table\" OWNER TO mesh;"; done | sql
               env:
                 - { name: COCKROACH_CERTS_DIR, value: /trust }
                 - { name: COCKROACH_HOST, value: cockroachdb-0.cockroachdb-headless }
                 - { name: INITIALISE, value: "true" }
+                - { name: CREATE_WORLD, value: "false" }
                 - { name: REPLICATION_FACTOR, value: "3" }
                 - { name: PASSWORD, valueFrom: { secretKeyRef: { name: mesh-secrets, key: database-password } } }
                 - { name: LICENCE, valueFrom: { secretKeyRef: { name: mesh-secrets, key: database-licence, optional: true } } }
@@ -4025,7 +4039,7 @@ spec:
                 - -c
                 - |
                   PATH=/cockroach:$PATH
-                  # Initialises the cluster, creates the mesh's user and database, and sets the licence and the replication factor. It is idempotent.
+                  # Initialises the cluster, sets the licence and the replication factor, and creates the mesh's user and database. It is idempotent.
                   set -euo pipefail
                   : "${PASSWORD:?The secret database-password is empty.}"
                   sql() { cockroach sql "$@"; }
@@ -4041,17 +4055,6 @@ spec:
                   [ ! -s /licence/database-licence ] || LICENCE=$(< /licence/database-licence)
                   [ -z "${LICENCE:-}" ] || sql <<< "SET CLUSTER SETTING enterprise.license = $(literal "$LICENCE");"
                 
-                  sql <<END
-                  CREATE USER IF NOT EXISTS mesh;
-                  ALTER USER mesh WITH PASSWORD $(literal "$PASSWORD");
-                  CREATE DATABASE IF NOT EXISTS world;
-                  ALTER DATABASE world OWNER TO mesh;
-                  GRANT ALL ON SCHEMA world.public TO mesh;
-                  END
-                
-                  # A restore makes root the owner of all tables.
-                  rows "SELECT table_name FROM [SHOW TABLES FROM world]" | while read -r table; do echo "ALTER TABLE world.public.\"$table\" OWNER TO mesh;"; done | sql
-                
                   # start-single-node sets every replication factor to 1; with more nodes, the system ranges get their default of 5 back. No factor is ever lowered.
                   if [ "$REPLICATION_FACTOR" -gt 1 ]; then
                     rows "SELECT target, regexp_extract(raw_config_sql, 'num_replicas = ([0-9]+)') FROM [SHOW ALL ZONE CONFIGURATIONS]" | while IFS=$'\t' read -r zone factor; do
@@ -4062,10 +4065,28 @@ spec:
                       fi
                     done | sql
                   fi
+                
+                  # The jobs of deploy/restore leave it to the restore to create the database: in an empty one, services that still run would begin a new world.
+                  if [ "$CREATE_WORLD" != true ]; then
+                    found=$(rows "SELECT datname FROM pg_database WHERE datname = 'world'")
+                    [ -n "$found" ] || exit 0
+                  fi
+                
+                  sql <<END
+                  CREATE USER IF NOT EXISTS mesh;
+                  ALTER USER mesh WITH PASSWORD $(literal "$PASSWORD");
+                  CREATE DATABASE IF NOT EXISTS world;
+                  ALTER DATABASE world OWNER TO mesh;
+                  GRANT ALL ON SCHEMA world.public TO mesh;
+                  END
+                
+                  # A restore makes root the owner of all tables.
+                  rows "SELECT table_name FROM [SHOW TABLES FROM world]" | while read -r table; do echo "ALTER TABLE world.public.\"$table\" OWNER TO mesh;"; done | sql
               env:
                 - { name: COCKROACH_CERTS_DIR, value: /trust }
                 - { name: COCKROACH_HOST, value: cockroachdb-0.cockroachdb-headless }
                 - { name: INITIALISE, value: "true" }
+                - { name: CREATE_WORLD, value: "false" }
                 - { name: REPLICATION_FACTOR, value: "3" }
                 - { name: PASSWORD, valueFrom: { secretKeyRef: { name: mesh-secrets, key: database-password } } }
                 - { name: LICENCE, valueFrom: { secretKeyRef: { name: mesh-secrets, key: database-licence, optional: true } } }

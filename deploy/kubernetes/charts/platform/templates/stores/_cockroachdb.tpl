@@ -13,17 +13,18 @@
 {{- end }}
 
 {{/*
-A container that runs the init script: (list $ NAME). Its pod needs the volumes below, and "tmp".
+A container that runs the init script: (list $ NAME CREATE-WORLD). Its pod needs the volumes below, and "tmp".
 The nodes do not know their zones. Five nodes lie 2/2/1 in three zones, so only five replicas keep a quorum when a zone is lost.
 */}}
 {{- define "platform.cockroachInit" -}}
 {{- $chart := first . }}{{ $database := $chart.Values.database -}}
-{{ include "platform.container" (list $chart (last .) "cockroachdb") }}
+{{ include "platform.container" (list $chart (index . 1) "cockroachdb") }}
   command: {{- list "bash" "-c" (print "PATH=/cockroach:$PATH\n" ($chart.Files.Get "files/cockroachdb-init.sh")) | toYaml | nindent 4 }}
   env:
     - { name: COCKROACH_CERTS_DIR, value: /trust }
     - { name: COCKROACH_HOST, value: cockroachdb-0.cockroachdb-headless }
     - { name: INITIALISE, value: "{{ $database.initialise }}" }
+    - { name: CREATE_WORLD, value: "{{ last . }}" }
     - { name: REPLICATION_FACTOR, value: "{{ if include "platform.cockroachAlone" $chart }}1{{ else if ge (int $database.replicas) 5 }}5{{ else }}3{{ end }}" }
     - { name: PASSWORD, valueFrom: { secretKeyRef: { name: mesh-secrets, key: database-password } } }
     - { name: LICENCE, valueFrom: { secretKeyRef: { name: mesh-secrets, key: database-licence, optional: true } } }

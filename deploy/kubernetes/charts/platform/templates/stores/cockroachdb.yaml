@@ -44,7 +44,7 @@ spec:
         {{- include "platform.cockroachTrust" (list "trust" "cockroachdb-tls" "node") | nindent 8 }}
 {{- if .Values.database.initialise }}
 {{- /* No hook: Helm would run that when the nodes are ready, and they are not before it has run. A job cannot be changed, so each has another name. */}}
-{{- $pod := include "platform.pod" (list $ "ops") }}{{ $container := include "platform.cockroachInit" (list $ "init") }}
+{{- $pod := include "platform.pod" (list $ "ops") }}{{ $container := include "platform.cockroachInit" (list $ "init" true) }}
 {{- $mark := list $pod $container .Release.Revision | toJson | sha256sum | trunc 8 }}
 {{ include "platform.object" (list $ "ops" "batch/v1/Job" (print "cockroachdb-init-" $mark)) }}
 spec:

@@ -18,9 +18,9 @@ spec:
           {{- if $.Values.database.replicas }}
           {{- /* The init script runs twice: before, because the volumes may be new, and afterwards, to give the restored tables to the mesh's user. */}}
           initContainers:
-            {{- include "platform.cockroachInit" (list $ "init") | nindent 12 }}
+            {{- include "platform.cockroachInit" (list $ "init" false) | nindent 12 }}
             {{- $ops | nindent 12 }}
-          containers: {{- include "platform.cockroachInit" (list $ "owner") | nindent 12 }}
+          containers: {{- include "platform.cockroachInit" (list $ "owner" false) | nindent 12 }}
           {{- else }}
           containers: {{- $ops | nindent 12 }}
           {{- end }}
