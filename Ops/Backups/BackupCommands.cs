@@ -27,7 +27,7 @@ internal static class BackupCommands
 
     private static readonly Argument<string?> Name = new("name")
     {
-        Description = "The backup's name, as 'ops backups' lists it. Defaults to the newest backup.",
+        Description = "The backup's name, as 'ops backups' lists it. Defaults to the newest. On CockroachDB, NAME@2026-12-22T13:45 omits later increments.",
         Arity = ArgumentArity.ZeroOrOne,
     };
 

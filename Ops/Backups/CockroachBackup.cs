@@ -53,22 +53,41 @@ internal sealed class CockroachBackup(Database world, string place, string passp
     }
 
     /// <summary>Makes a database of a backup and returns the moment that it shows.</summary>
-    /// <param name="name">The backup, as <c>SHOW BACKUPS</c> has it; null for the newest.</param>
+    /// <param name="name">The backup, as <c>SHOW BACKUPS</c> has it, and optionally <c>@TIME</c> to leave out later increments; null for the newest.</param>
     /// <param name="restored">The new database.</param>
     /// <param name="cancellation">Gives up.</param>
     public async Task<DateTimeOffset> RestoreAsync(string? name, Database restored, CancellationToken cancellation)
     {
+        var (full, until) = Split(name);
+
         // Read first: another incremental backup may be added while the restore runs.
-        var made = (DateTime)(await world.Server.ReadAsync($"SELECT max(end_time) FROM [SHOW BACKUP FROM {From(name)} WITH {Encryption}]", cancellation))!;
-        await world.Server.ExecuteAsync(RestoreSql(name, restored.Name), cancellation);
-        return new DateTimeOffset(made, TimeSpan.Zero);
+        if (await world.Server.ReadAsync(EndSql(full, until), cancellation) is not DateTime end)
+            throw new CommandException(ExitCode.Refused, $"The backup {full} was made after {until:u}. Name an earlier one.");
+
+        // Without revision history, RESTORE accepts only the exact end of a backup. That of a schedule may have nanoseconds, which a client does not see.
+        var made = new DateTimeOffset(end, TimeSpan.Zero);
+        await world.Server.ExecuteAsync(RestoreSql(full, restored.Name, until is null ? null : made), cancellation);
+        return made;
     }
+
+    internal static (string? Full, DateTimeOffset? Until) Split(string? name)
+    {
+        if (name?.Split('@', 2) is not [var full, var time])
+            return (name, null);
+
+        return DateTimeOffset.TryParseExact(time, "yyyy-MM-dd'T'HH:mm", CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var until)
+            ? (full, until)
+            : throw new CommandException(ExitCode.Usage, $"'{time}' is not a time in UTC such as 2026-12-22T13:45.");
+    }
+
+    internal string EndSql(string? name, DateTimeOffset? until) =>
+        $"SELECT max(end_time) FROM [SHOW BACKUP FROM {From(name)} WITH {Encryption}]{(until is { } time ? $" WHERE end_time <= '{time:u}'" : "")}";
 
     internal string MakeSql(DateTimeOffset asOf, bool incremental = false) =>
         $"BACKUP DATABASE \"{world.Name}\" INTO {(incremental ? From(name: null) : Text(place))} {AsOf(asOf)} WITH {Encryption}";
 
-    internal string RestoreSql(string? name, string newName) =>
-        $"RESTORE DATABASE \"{world.Name}\" FROM {From(name)} WITH {Encryption}, new_db_name = {Text(newName)}";
+    internal string RestoreSql(string? name, string newName, DateTimeOffset? asOf = null) =>
+        $"RESTORE DATABASE \"{world.Name}\" FROM {From(name)} {(asOf is { } time ? $"{AsOf(time)} " : "")}WITH {Encryption}, new_db_name = {Text(newName)}";
 
     /// <summary>The moment has passed on all nodes. Unlike '-10s' it is in whole microseconds, so <see cref="CockroachCheck"/> can read exactly it.</summary>
     private async Task MakeAsync(bool incremental, CancellationToken cancellation)

@@ -24,4 +24,16 @@ public sealed class CockroachBackupTests
     public void A_restore_makes_a_database_of_another_name(string? name, string chosen) => Assert.Equal(
         $"RESTORE DATABASE \"world\" FROM {chosen} IN 's3://b/p?AUTH=implicit' WITH encryption_passphrase = 'it''s', new_db_name = 'drill'",
         _backup.RestoreSql(name, "drill"));
+
+    [Fact]
+    public void A_time_after_the_name_leaves_out_later_increments()
+    {
+        var (full, until) = CockroachBackup.Split("2026/12/22-020000.00@2026-12-22T13:45");
+
+        Assert.EndsWith("'it''s'] WHERE end_time <= '2026-12-22 13:45:00Z'", _backup.EndSql(full, until), StringComparison.Ordinal);
+        Assert.Contains(
+            "FROM '2026/12/22-020000.00' IN 's3://b/p?AUTH=implicit' AS OF SYSTEM TIME '2026-12-22 13:45:00.000000' WITH ",
+            _backup.RestoreSql(full, "drill", until), StringComparison.Ordinal);
+        Assert.Throws<CommandException>(() => CockroachBackup.Split("2026/12/22-020000.00@noon"));
+    }
 }
