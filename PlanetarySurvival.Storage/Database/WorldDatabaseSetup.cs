@@ -46,6 +46,9 @@ public static class WorldDatabaseSetup
         if (hasSeveralHosts)
             settings.TargetSessionAttributes ??= "primary";
 
+        // The schema has only built-in types. Loading the others joins large catalog tables, and would have to finish within the connection's timeout.
+        builder.ConfigureTypeLoading(types => types.EnableTypeLoading(false));
+
         // Only queries that belong to a trace get a span: what loops in the background asks many times a second, and would drown the rest.
         builder.ConfigureTracing(tracing => tracing
             .ConfigureCommandFilter(_ => Activity.Current is not null)

@@ -78,6 +78,24 @@ public sealed class WorldDatabaseTests : IAsyncLifetime
         _first.Hang(false);
     }
 
+    [Fact]
+    public async Task Connecting_does_not_load_the_types_of_the_server()
+    {
+        await using var ordinary = NpgsqlDataSource.Create($"{_first!.ConnectionString};Application Name=PostgreSQL only");
+        await using var create = ordinary.CreateCommand("CREATE TABLE rare (name REGPROC)");
+        await create.ExecuteNonQueryAsync();
+
+        Assert.Equal("regproc", await RareTypeAsync(ordinary));
+        Assert.NotEqual("regproc", await RareTypeAsync(_program!.Services.GetRequiredService<NpgsqlDataSource>()));
+
+        static async Task<string> RareTypeAsync(NpgsqlDataSource source)
+        {
+            await using var command = source.CreateCommand("SELECT name FROM rare");
+            await using var reader = await command.ExecuteReaderAsync();
+            return reader.GetDataTypeName(0);
+        }
+    }
+
     private static async Task<PostgresServer> StartAsync(string name)
     {
         var server = await PostgresServer.StartAsync();
