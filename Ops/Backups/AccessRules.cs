@@ -6,6 +6,7 @@ namespace PlanetarySurvival.Ops.Backups;
 /// <summary>A database's API keys, bans and audit log. A restore keeps the present ones, so that it neither revives a revoked key nor lifts a ban.</summary>
 internal sealed record AccessRules(List<object[]> Keys, List<object[]> Bans, List<object[]> Entries)
 {
+    private const string CreatedSql = "SELECT min(applied_at) FROM schema_migration";
     private const int KeyId = 0;
     private const int KeyName = 1;
     private const int BanName = 0;
@@ -19,9 +20,9 @@ internal sealed record AccessRules(List<object[]> Keys, List<object[]> Bans, Lis
         if (await ReadAsync(restored, DateTimeOffset.MaxValue, cancellation) is not { } old)
             return [];
 
-        // Services that were started on a new database have left only empty tables, which say nothing about the backup's keys.
+        // Services that were started on a new database have begun another world, whose lack of keys says nothing about the backup's keys.
         var now = await ReadAsync(present, backedUp, cancellation);
-        if (now is null || (now is { Keys: [], Entries: [] } && await present!.ReadAsync(AccountsSql.Any, cancellation) is null))
+        if (now is null || (now.Keys is [] && await IsNewAsync(present!, now, restored, cancellation)))
         {
             return
             [
@@ -40,6 +41,10 @@ internal sealed record AccessRules(List<object[]> Keys, List<object[]> Bans, Lis
                 .Select(ban => $"Banned again, as in the backup: {ban[BanName]}. 'ops unban' lifts that."),
         ];
     }
+
+    private static async Task<bool> IsNewAsync(Database present, AccessRules rules, Database restored, CancellationToken cancellation) =>
+        (rules.Entries is [] && await present.ReadAsync(AccountsSql.Any, cancellation) is null) ||
+        !Equals(await present.ReadAsync(CreatedSql, cancellation), await restored.ReadAsync(CreatedSql, cancellation));
 
     private static async Task<AccessRules?> ReadAsync(Database? database, DateTimeOffset since, CancellationToken cancellation)
     {

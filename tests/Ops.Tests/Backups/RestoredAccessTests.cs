@@ -55,6 +55,19 @@ public sealed class RestoredAccessTests(BackedUpWorld world) : IClassFixture<Bac
     }
 
     [Fact]
+    public async Task Players_who_registered_in_a_new_installation_do_not_cost_the_backup_its_keys()
+    {
+        var (lost, present, place) = (await CreateAsync(Keys), await CreateAsync(Keys), world.NewPlace());
+        await using var source = NpgsqlDataSource.Create(lost);
+        await KeyAsync(source, "Eve");
+        await world.OpsAsync("backup", "--database", lost, "--to", place);
+
+        await world.RestoreAsync(present, place);
+
+        Assert.Equal("Eve", await BackedUpWorld.ScalarAsync<string>(present, "SELECT name FROM api_keys"));
+    }
+
+    [Fact]
     public async Task A_backup_that_needs_other_account_keys_is_refused_beforehand()
     {
         var (backedUp, present, place) = (await CreateAsync(Keys), await CreateAsync(OtherKeys), world.NewPlace());
