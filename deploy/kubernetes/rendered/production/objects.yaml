@@ -825,7 +825,7 @@ data:
       "title": "Capacity and cost",
       "description": "Resource usage and cost per player, and the remaining headroom.",
       "tags": ["planetary-survival"],
-      "schemaVersion": 42,
+      "schemaVersion": 41,
       "editable": false,
       "graphTooltip": 1,
       "refresh": "10s",
@@ -925,7 +925,7 @@ data:
       "title": "Cluster",
       "description": "Overall health of the mesh. Start here.",
       "tags": ["planetary-survival"],
-      "schemaVersion": 42,
+      "schemaVersion": 41,
       "editable": false,
       "graphTooltip": 1,
       "refresh": "10s",
@@ -990,7 +990,7 @@ data:
           "fieldConfig": { "defaults": { "unit": "none" }, "overrides": [] },
           "options": { "textMode": "name" },
           "targets": [
-            { "refId": "A", "expr": "coordinator_is_leader == 1", "legendFormat": "{{instance}}" }
+            { "refId": "A", "expr": "coordinator_is_leader == 1", "legendFormat": "{{instance}}", "instant": true }
           ]
         },
         {
@@ -1055,7 +1055,7 @@ data:
       "title": "Database and Redis",
       "description": "Database transactions, journal latency and the Redis cache.",
       "tags": ["planetary-survival"],
-      "schemaVersion": 42,
+      "schemaVersion": 41,
       "editable": false,
       "graphTooltip": 1,
       "refresh": "10s",
@@ -1181,7 +1181,7 @@ data:
       "title": "Mesh",
       "description": "Raft leadership, membership and changes to the region map.",
       "tags": ["planetary-survival"],
-      "schemaVersion": 42,
+      "schemaVersion": 41,
       "editable": false,
       "graphTooltip": 1,
       "refresh": "10s",
@@ -1288,7 +1288,7 @@ data:
       "title": "Network",
       "description": "Traffic between players and servers, and between services.",
       "tags": ["planetary-survival"],
-      "schemaVersion": 42,
+      "schemaVersion": 41,
       "editable": false,
       "graphTooltip": 1,
       "refresh": "10s",
@@ -1429,7 +1429,7 @@ data:
       "title": "Players",
       "description": "Player distribution, connections and rejected input.",
       "tags": ["planetary-survival"],
-      "schemaVersion": 42,
+      "schemaVersion": 41,
       "editable": false,
       "graphTooltip": 1,
       "refresh": "10s",
@@ -1505,7 +1505,7 @@ data:
       "title": "Game servers",
       "description": "Tick rate and resource usage of each game server.",
       "tags": ["planetary-survival"],
-      "schemaVersion": 42,
+      "schemaVersion": 41,
       "editable": false,
       "graphTooltip": 1,
       "refresh": "10s",
@@ -1607,7 +1607,7 @@ data:
       "title": "Transfers",
       "description": "Player transfers across region boundaries.",
       "tags": ["planetary-survival"],
-      "schemaVersion": 42,
+      "schemaVersion": 41,
       "editable": false,
       "graphTooltip": 1,
       "refresh": "10s",
@@ -3017,6 +3017,7 @@ spec:
   template:
     metadata:
       labels: { planetary-survival/role: grafana }
+      annotations: { planetary-survival/settings: "f64fa93c0fc499cb2f482b5abfe65e9eb675dff71ccedbf6ca52404f97c3bc64" }
     spec:
       serviceAccountName: grafana
       enableServiceLinks: false

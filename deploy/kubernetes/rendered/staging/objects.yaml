@@ -817,7 +817,7 @@ data:
       "title": "Capacity and cost",
       "description": "Resource usage and cost per player, and the remaining headroom.",
       "tags": ["planetary-survival"],
-      "schemaVersion": 42,
+      "schemaVersion": 41,
       "editable": false,
       "graphTooltip": 1,
       "refresh": "10s",
@@ -917,7 +917,7 @@ data:
       "title": "Cluster",
       "description": "Overall health of the mesh. Start here.",
       "tags": ["planetary-survival"],
-      "schemaVersion": 42,
+      "schemaVersion": 41,
       "editable": false,
       "graphTooltip": 1,
       "refresh": "10s",
@@ -982,7 +982,7 @@ data:
           "fieldConfig": { "defaults": { "unit": "none" }, "overrides": [] },
           "options": { "textMode": "name" },
           "targets": [
-            { "refId": "A", "expr": "coordinator_is_leader == 1", "legendFormat": "{{instance}}" }
+            { "refId": "A", "expr": "coordinator_is_leader == 1", "legendFormat": "{{instance}}", "instant": true }
           ]
         },
         {
@@ -1047,7 +1047,7 @@ data:
       "title": "Database and Redis",
       "description": "Database transactions, journal latency and the Redis cache.",
       "tags": ["planetary-survival"],
-      "schemaVersion": 42,
+      "schemaVersion": 41,
       "editable": false,
       "graphTooltip": 1,
       "refresh": "10s",
@@ -1173,7 +1173,7 @@ data:
       "title": "Mesh",
       "description": "Raft leadership, membership and changes to the region map.",
       "tags": ["planetary-survival"],
-      "schemaVersion": 42,
+      "schemaVersion": 41,
       "editable": false,
       "graphTooltip": 1,
       "refresh": "10s",
@@ -1280,7 +1280,7 @@ data:
       "title": "Network",
       "description": "Traffic between players and servers, and between services.",
       "tags": ["planetary-survival"],
-      "schemaVersion": 42,
+      "schemaVersion": 41,
       "editable": false,
       "graphTooltip": 1,
       "refresh": "10s",
@@ -1421,7 +1421,7 @@ data:
       "title": "Players",
       "description": "Player distribution, connections and rejected input.",
       "tags": ["planetary-survival"],
-      "schemaVersion": 42,
+      "schemaVersion": 41,
       "editable": false,
       "graphTooltip": 1,
       "refresh": "10s",
@@ -1497,7 +1497,7 @@ data:
       "title": "Game servers",
       "description": "Tick rate and resource usage of each game server.",
       "tags": ["planetary-survival"],
-      "schemaVersion": 42,
+      "schemaVersion": 41,
       "editable": false,
       "graphTooltip": 1,
       "refresh": "10s",
@@ -1599,7 +1599,7 @@ data:
       "title": "Transfers",
       "description": "Player transfers across region boundaries.",
       "tags": ["planetary-survival"],
-      "schemaVersion": 42,
+      "schemaVersion": 41,
       "editable": false,
       "graphTooltip": 1,
       "refresh": "10s",
@@ -2985,6 +2985,7 @@ spec:
   template:
     metadata:
       labels: { planetary-survival/role: grafana }
+      annotations: { planetary-survival/settings: "f64fa93c0fc499cb2f482b5abfe65e9eb675dff71ccedbf6ca52404f97c3bc64" }
     spec:
       serviceAccountName: grafana
       enableServiceLinks: false

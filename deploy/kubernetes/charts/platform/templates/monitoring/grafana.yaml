@@ -6,7 +6,7 @@ data: {{- ($.Files.Glob (printf "files/monitoring/grafana/%s/*" $folder)).AsConf
 {{ include "platform.service" (list $ "grafana" 3000) }}
 {{ include "platform.statefulSet" (list $ "grafana" 1) }}
   template:
-    {{- include "platform.pod" (list $ "grafana") | nindent 4 }}
+    {{- include "platform.pod" (list $ "grafana" (.Files.Glob "files/monitoring/grafana/provisioning/*/*").AsConfig) | nindent 4 }}
       containers:
         {{- include "platform.container" (list $ "grafana") | nindent 8 }}
           env:

@@ -1,0 +1,28 @@
+using System.Text.Json.Nodes;
+using k8s.Models;
+
+namespace PlanetarySurvival.AppHost.Tests.Publishing;
+
+/// <summary>The chart's Grafana, which no test can run.</summary>
+public sealed class GrafanaTests
+{
+    private static readonly ClusterObjects Chart = ClusterObjects.Rendered(Published.Chart, "development");
+    private static readonly JsonNode[] Dashboards = [.. Chart.One<V1ConfigMap>("grafana-dashboards").Data.Values.Select(json => JsonNode.Parse(json)!)];
+
+    [Fact]
+    public void Dashboards_have_a_schema_that_Grafana_12_1_knows() => Assert.All(Dashboards, one => Assert.Equal(41, (int)one["schemaVersion"]!));
+
+    /// <summary>A range query would name every coordinator that led at some time in the range.</summary>
+    [Fact]
+    public void The_leader_panel_shows_only_the_present_leader()
+    {
+        var panel = Dashboards.SelectMany(one => one["panels"]!.AsArray()).Single(one => (string?)one!["options"]?["textMode"] == "name")!;
+
+        Assert.True((bool?)panel["targets"]![0]!["instant"]);
+    }
+
+    /// <summary>Grafana reads its provisioning files only at start.</summary>
+    [Fact]
+    public void Grafana_restarts_when_its_provisioning_changes() =>
+        Assert.Contains("planetary-survival/settings", Chart.One<V1StatefulSet>("grafana").Spec.Template.Metadata.Annotations.Keys);
+}
