@@ -78,10 +78,12 @@ public sealed class MeshLinkTests(WorldDatabase world) : IClassFixture<WorldData
     {
         var a = await OneHandCoordinator.StartAsync();
         await using var b = await OneHandCoordinator.StartAsync();
+        (b.Leads, b.LeaderAddress) = (false, a.Address);
         await using var server = await StartAsync(a.Address, b.Address);
         await Wait.UntilAsync(() => server.Get<Simulation.Simulation>().Status.Regions.Any(region => region.Acting), "permission");
 
         await a.DisposeAsync();
+        b.Leads = true;
 
         await Wait.UntilAsync(() => b.Registrations == 1 && b.HeartbeatCount > 5, "heartbeats at b");
         Assert.True(server.Get<Simulation.Simulation>().Status.Regions.Single().Acting);
