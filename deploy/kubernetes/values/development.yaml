@@ -1,6 +1,5 @@
 # Any small cluster: the complete system on four cores and 8 GiB. Players need platform.front.edgeHost. For k3s and kind, use their own files.
 platform:
-  allowPlaceholders: true
   # The provisioner of kind and k3s. For minikube: { class: standard, provisioner: "" }
   storage: { provisioner: rancher.io/local-path }
   scaling:

@@ -9,6 +9,7 @@ public sealed class RequiredValuesTests
 {
     [Theory]
     [InlineData("k3s", "", "front.edgeHost")]
+    [InlineData("development", "", "front.edgeHost")]
     [InlineData("elasticsearch", "", "front.edgeHost")]
     [InlineData("kind", "platform.front.edgeHost=,platform.domain=", "front.edgeHost")]
     [InlineData("kind", "platform.database.replicas=0,platform.registry=registry.example.com", "database.connection registry")]
@@ -26,6 +27,14 @@ public sealed class RequiredValuesTests
             Published.Chart, ["helm", "template", ".", "--kube-version=1.35.0", $"--values={Published.Values(values)}", $"--set={set}"]));
 
         Assert.Equal(missing.Split(' '), Regex.Matches(refusal.Message, @"Set platform\.([^: ]+)").Select(match => match.Groups[1].Value).Order());
+    }
+
+    [Fact]
+    public async Task An_install_accepts_placeholders_when_they_are_allowed()
+    {
+        var chart = await ClusterObjects.RenderAsync("development", "platform.allowPlaceholders=true");
+
+        Assert.Equal("play.planetary-survival.example.com", chart.Pod("gateway").Spec.Containers[0].Env.Single(one => one.Name == "Edge__Host").Value);
     }
 
     /// <summary>Null removes a key, as <c>--reuse-values</c> does with those that an earlier release did not have.</summary>

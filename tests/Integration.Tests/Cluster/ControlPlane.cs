@@ -51,8 +51,11 @@ internal sealed class ControlPlane : IAsyncDisposable
     public Task RunAsync(params string[] command) => ChildProcess.RunAsync(_folder, [.. command, "--kubeconfig=admin"]);
 
     /// <summary>Installs the chart for development, or upgrades it, with these further arguments.</summary>
-    public Task DeployAsync(params string[] more) =>
-        RunAsync(["helm", "upgrade", "--install", "planet", Chart, "--values", Path.Combine(Chart, "values", "development.yaml"), .. more]);
+    public Task DeployAsync(params string[] more) => RunAsync(
+    [
+        "helm", "upgrade", "--install", "planet", Chart, "--values", Path.Combine(Chart, "values", "development.yaml"),
+        "--set", "platform.front.edgeHost=127.0.0.1", .. more,
+    ]);
 
     /// <summary>A kubeconfig with the rights that the chart gives a role.</summary>
     public async Task<string> AccessOfAsync(string role) => WriteAccess(role, (await Client.CoreV1.CreateNamespacedServiceAccountTokenAsync(

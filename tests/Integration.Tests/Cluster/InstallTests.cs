@@ -46,7 +46,8 @@ public sealed class InstallTests : IAsyncDisposable
 
         await _plane.DeployAsync();
         var drawn = await SecretsAsync();
-        await _plane.DeployAsync("--set", "platform.domain=example.org,platform.images.cockroachdb=cockroachdb/cockroach:v25.2.2");
+        await _plane.DeployAsync("--set", "platform.front.edgeHost=,platform.domain=example.org,platform.images.cockroachdb=cockroachdb/cockroach:v25.2.2");
+        await _plane.DeployAsync("--set", "platform.front.edgeHost=");
 
         Assert.Equal(drawn, await SecretsAsync());
         Assert.Equal(["mesh-secrets/database-licence"], drawn.Where(secret => secret.Value.Length < 64).Select(secret => secret.Key));
@@ -80,11 +81,11 @@ public sealed class InstallTests : IAsyncDisposable
             notes.Add((string)JsonNode.Parse(json)!["info"]!["notes"]!);
         }
 
-        Assert.Contains("Set platform.front.edgeHost", notes[0], StringComparison.Ordinal);
-        Assert.Equal([false, true], notes.Select(one => one.Contains("--reset-then-reuse-values", StringComparison.Ordinal)));
-        Assert.DoesNotContain("Set platform.front.edgeHost", notes[1], StringComparison.Ordinal);
+        Assert.Contains("play on 127.0.0.1,", notes[0], StringComparison.Ordinal);
+        Assert.Equal([false, true, false], notes.Select(one => one.Contains("--reset-then-reuse-values", StringComparison.Ordinal)));
+        Assert.Equal([false, false, true], notes.Select(one => one.Contains("Set platform.front.edgeHost", StringComparison.Ordinal)));
         Assert.All(
-            ["https://example.org and play on play.example.org", "helm test planet --logs", "{.data.grafana-password}", "No backups are configured"],
+            ["https://example.org and play on play.example.org", "helm test planet", "{.data.grafana-password}", "No backups are configured"],
             words => Assert.Contains(words, notes[1], StringComparison.Ordinal));
     }
 
