@@ -6,7 +6,6 @@ namespace PlanetarySurvival.Ops.Backups;
 /// <summary>A database's API keys, bans and audit log. A restore keeps the present ones, so that it neither revives a revoked key nor lifts a ban.</summary>
 internal sealed record AccessRules(List<object[]> Keys, List<object[]> Bans, List<object[]> Entries)
 {
-    private const string CreatedSql = "SELECT min(applied_at) FROM schema_migration";
     private const int KeyId = 0;
     private const int KeyName = 1;
     private const int BanName = 0;
@@ -44,7 +43,7 @@ internal sealed record AccessRules(List<object[]> Keys, List<object[]> Bans, Lis
 
     private static async Task<bool> IsNewAsync(Database present, AccessRules rules, Database restored, CancellationToken cancellation) =>
         (rules.Entries is [] && await present.ReadAsync(AccountsSql.Any, cancellation) is null) ||
-        !Equals(await present.ReadAsync(CreatedSql, cancellation), await restored.ReadAsync(CreatedSql, cancellation));
+        !Equals(await present.ReadAsync(WorldSettingsSql.CreatedAt, cancellation), await restored.ReadAsync(WorldSettingsSql.CreatedAt, cancellation));
 
     private static async Task<AccessRules?> ReadAsync(Database? database, DateTimeOffset since, CancellationToken cancellation)
     {
