@@ -11,6 +11,9 @@ public class BodyPropertyTests
     private static readonly VoxelField Air = BodyGround.Empty();
     private static readonly VoxelField Plain = BodyGround.Flat();
 
+    // A light ball that is squeezed out of a heap would roll off the edge of the plain.
+    private static readonly VoxelField Yard = BodyGround.Of((x, y, z) => Math.Max(BodyGround.FlatDepth(x, y, z), Math.Sqrt(x * x + z * z) - 40));
+
     private static readonly Gen<Vector3> Direction =
         Gen.Select(Gen.Float[-1, 1], Gen.Float[-1, 1], Gen.Float[-1, 1]).Where(v => v.Item1 * v.Item1 + v.Item2 * v.Item2 + v.Item3 * v.Item3 > 0.1f)
             .Select(v => Vector3.Normalize(new Vector3(v.Item1, v.Item2, v.Item3)));
@@ -120,7 +123,7 @@ public class BodyPropertyTests
                 var world = new BodyWorld(BodyGround.Region);
                 var records = BodyGround.Rain(60, seed, 1.2, 3001, 3008).Where(r => r.Shape.Kind == BodyShapeKind.Sphere).ToArray();
                 world.Add(records);
-                world.Step(Plain, 900);
+                world.Step(Yard, 900);
                 for (var a = 0; a < world.Count; a++)
                 {
                     var (px, py, pz) = (world[a].X, world[a].Y, world[a].Z);
