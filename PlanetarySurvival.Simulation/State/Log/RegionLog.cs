@@ -272,10 +272,12 @@ internal sealed class RegionLog
     /// <returns>Bytes of entries that were handed out.</returns>
     public int Flush(OwnedRegion region, GroundLedger ground, OutputBuffer output, uint tick, int room = CopyBytesPerTick)
     {
-        if (Acknowledged >= Number || _pendingCount > 0 || _toCopy is not null)
-            _waitingSinceTick = tick;
-        else if (tick - _waitingSinceTick > AnswerTicksMax)
+        if (Acknowledged < Number && _pendingCount == 0 && _toCopy is null && tick - _waitingSinceTick > AnswerTicksMax)
             SendAll();
+
+        // A copy gets its own second: it raises the number, so one in every tick could never be acknowledged.
+        if (Acknowledged >= Number || _pendingCount > 0 || _toCopy is not null || _sendAll)
+            _waitingSinceTick = tick;
 
         if (_isWriting || Journaled >= Number)
             (_writtenTick, _isWriting) = (tick, false);

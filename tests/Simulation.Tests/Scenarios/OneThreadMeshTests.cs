@@ -46,6 +46,24 @@ public class OneThreadMeshTests
     }
 
     [Fact]
+    public void Idle_regions_are_copied_once_a_second_until_a_distant_replica_answers()
+    {
+        var mesh = new OneThreadMesh(servers: 2, seed: 4) { LinkTicksMax = 8 };
+        var copies = 0;
+        mesh.Carries = (_, _, frame) =>
+        {
+            copies += frame is [(byte)PeerFrameKind.Replica, 1, ..] ? 1 : 0;
+            return mesh.Tick > 150;
+        };
+
+        mesh.Run(90 * 5);
+
+        var regions = mesh.Servers.Values.SelectMany(node => node.Simulation.World.Regions).ToList();
+        Assert.InRange(copies, 2 * regions.Count, 3 * regions.Count);
+        Assert.All(regions, region => Assert.True(region.Log.IsCaughtUp && region.Log.Acknowledged == region.Log.Number));
+    }
+
+    [Fact]
     public void After_the_death_of_a_server_its_players_go_on_at_the_backup()
     {
         var mesh = new OneThreadMesh(servers: 3, seed: 3);
