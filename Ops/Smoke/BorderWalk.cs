@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Numerics;
 using PlanetarySurvival.Client;
 using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Space;
 
 namespace PlanetarySurvival.Ops.Smoke;
 
@@ -10,9 +11,6 @@ internal sealed class BorderWalk(GameClient client, CancellationToken cancellati
 {
     private static readonly TimeSpan StageMax = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan Frame = TimeSpan.FromSeconds(1.0 / 90);
-
-    // Ten seconds in one direction, then in the other, in case a structure or a pit is in the way.
-    private const int InputsPerDirection = 900;
 
     /// <summary>Returns what went wrong, or null.</summary>
     public static async Task<string?> RunAsync(PlayerLogin login, Action<string> say, CancellationToken cancellation)
@@ -25,7 +23,7 @@ internal sealed class BorderWalk(GameClient client, CancellationToken cancellati
 
         var first = client.Region;
         say($"Entered region {first} on {client.Server}.");
-        var failure = await walk.UntilAsync("reach another region", () => client.Region != first, walk.RunToBorder) ??
+        var failure = await walk.CrossAsync(first) ??
             await walk.UntilAsync("have its inputs confirmed as durable", () => client.Statistics.InputsSafe == client.Statistics.InputsMade, client.Poll);
         if (failure is null)
             say($"Crossed the border into region {client.Region} on {client.Server}.");
@@ -37,21 +35,47 @@ internal sealed class BorderWalk(GameClient client, CancellationToken cancellati
         return failure ?? notLeft;
     }
 
-    // New players appear around the pole, where regions meet at x = 0 and at z = 0.
-    private void RunToBorder()
+    /// <summary>The directions along the ground that lead to the faces of a region, nearest first, with their distances in metres.</summary>
+    internal static IEnumerable<(Vector3 Direction, float Metres)> WaysOut(RegionId region, WorldPosition place)
     {
-        var isAlongX = client.Statistics.InputsMade / InputsPerDirection % 2 == 0;
-        var (axis, place) = isAlongX ? (Vector3.UnitX, client.Position.X) : (Vector3.UnitZ, client.Position.Z);
-        var (yaw, pitch) = client.Heading(place < 0 ? axis : -axis);
-        client.Update(new PlayerInput(Right: 0, Forward: 127, yaw, pitch, PlayerButtons.Run));
+        var up = Vector3.Normalize(place.RelativeTo(default));
+        var fromCentre = place.RelativeTo(region.Centre);
+        return from axis in (Vector3[])[Vector3.UnitX, -Vector3.UnitX, Vector3.UnitY, -Vector3.UnitY, Vector3.UnitZ, -Vector3.UnitZ]
+               let level = axis - up * Vector3.Dot(axis, up)
+               where level.Length() > 0.5f
+               let metres = (region.EdgeMetres / 2f - Vector3.Dot(fromCentre, axis)) / level.Length()
+               orderby metres
+               select (level, metres);
     }
 
-    private async Task<string?> UntilAsync(string goal, Func<bool> isReached, Action frame)
+    // The direction does not change at the border, because a player is transferred only some metres beyond it.
+    private async Task<string?> CrossAsync(RegionId region)
+    {
+        string? failure = null;
+        foreach (var (direction, metres) in WaysOut(region, client.Position).Take(2).ToList())
+        {
+            failure = await UntilAsync("reach another region", () => client.Region != region, () => Run(direction), TimeSpan.FromSeconds(30 + metres / 3));
+            if (failure is null)
+                break;
+        }
+
+        return failure;
+    }
+
+    // A burst of the jetpack every few seconds clears pits and walls.
+    private void Run(Vector3 direction)
+    {
+        var (yaw, pitch) = client.Heading(direction);
+        var isFlying = client.Statistics.InputsMade % 450 >= 360;
+        client.Update(new PlayerInput(Right: 0, Forward: 127, yaw, pitch, PlayerButtons.Run | (isFlying ? PlayerButtons.Jetpack : 0)));
+    }
+
+    private async Task<string?> UntilAsync(string goal, Func<bool> isReached, Action frame, TimeSpan? limit = null)
     {
         var clock = Stopwatch.StartNew();
         while (!isReached())
         {
-            if (client.State == ClientState.Failed || clock.Elapsed > StageMax)
+            if (client.State == ClientState.Failed || clock.Elapsed > (limit ?? StageMax))
                 return $"The player did not {goal}. Its state is {client.State}. {client.Problem.Text}".TrimEnd();
 
             frame();

@@ -1,4 +1,6 @@
+using System.Numerics;
 using System.Text.Json.Nodes;
+using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Ops.Smoke;
 
 namespace PlanetarySurvival.Ops.Tests;
@@ -44,6 +46,20 @@ public sealed class SmokeCommandTests
         var ticket = JsonNode.Parse(await http.GetStringAsync(new Uri($"{gateway.Address}/v1/tickets?relay=true"), TestContext.Current.CancellationToken))!;
 
         Assert.Equal(("10.0.0.1", expected), ((string?)ticket["host"], (string?)ticket["relay"]!["host"]));
+    }
+
+    [Theory]
+    [InlineData(20, 7990, -5, 0, 0, 1, 5)]
+    [InlineData(-3, -8010, 25, 1, 0, 0, 3)]
+    [InlineData(8005, 1900, 1000, 0, 1, 0, 103)]
+    public void The_player_heads_for_the_nearest_border_along_the_ground(int x, int y, int z, int towardsX, int towardsY, int towardsZ, int metres)
+    {
+        var place = WorldPosition.FromMetres(x, y, z);
+
+        var way = BorderWalk.WaysOut(RegionId.At(place), place).First();
+
+        Assert.InRange(Vector3.Dot(way.Direction, new(towardsX, towardsY, towardsZ)), 0.9, 1);
+        Assert.Equal(metres, way.Metres, 0.5);
     }
 
     [Theory]
