@@ -34,6 +34,9 @@ public sealed class InstallTests : IAsyncDisposable
         var environments = Directory.GetDirectories(Path.Combine(Chart, "rendered"));
         await _plane.RunAsync("kubectl", "apply", "-f", environments[0], "--selector=pod-security.kubernetes.io/enforce");
 
+        // A pod is admitted only if its service account exists.
+        await _plane.RunAsync("kubectl", "create", "serviceaccount", "ops", "--namespace", Namespace, "--save-config");
+
         Assert.Equal(3, environments.Length);
         foreach (var environment in environments)
             await _plane.RunAsync("kubectl", "apply", "-f", environment, "--dry-run=server", "--validate=strict", "--warnings-as-errors");
