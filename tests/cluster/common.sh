@@ -22,7 +22,7 @@ await() {
   local deadline=$((SECONDS + $1)) said
   until said=$("${@:3}" 2>&1); do
     [ $SECONDS -lt $deadline ] || fail "Waited $1 s in vain until $2. $said"
-    sleep 1
+    sleep 2
   done
 }
 
