@@ -6,7 +6,8 @@ players=6
 # BUILD PREFIX
 start_players() {
   report=${log%.log}-$2.json
-  SSL_CERT_FILE=$work/pki/ca.crt dotnet "$cache/bots-$1/Bots.dll" --gateway "https://$balancer" --count $players --relay 100 --prefix "$2" \
+  # Real players have machines of their own. Without priority, the bots stall for seconds while the nodes are busy.
+  SSL_CERT_FILE=$work/pki/ca.crt nice -n -10 dotnet "$cache/bots-$1/Bots.dll" --gateway "https://$balancer" --count $players --relay 100 --prefix "$2" \
     --report "$report" > "${report%.json}.log" 2>&1 &
   crowd=$!
   await 180 "all bots are playing" are_playing "$2"
