@@ -10,13 +10,16 @@ start_players() {
   SSL_CERT_FILE=$work/pki/ca.crt nice -n -10 dotnet "$cache/bots-$1/Bots.dll" --gateway "https://$balancer" --count $players --relay 100 --prefix "$2" \
     --report "$report" > "${report%.json}.log" 2>&1 &
   crowd=$!
-  await 180 "all bots are playing" are_playing "$2"
-  sleep 5
+
+  # The released bots stall for seconds when they first enter the world, which can cost a session before the step has begun.
+  await 180 "all bots are playing" are_playing
+  lost_before=$(status | tail -n 1 | cut -d ' ' -f 2)
 }
 
-are_playing() {
-  [ "$(sql world "SELECT count(*) FROM accounts JOIN players USING (player) WHERE name LIKE '$1-%' AND online_incarnation IS NOT NULL")" = $players ]
-}
+# The bots' status lines, one every ten seconds, as "PLAYING SESSIONS-LOST".
+status() { sed -nE 's|.* ([0-9]+)/[0-9]+ players .* ([0-9]+) disconnects .*|\1 \2|p' "${report%.json}.log"; }
+
+are_playing() { status | tail -n 2 | uniq -d | grep "^$players "; }
 
 stop_players() {
   kill -TERM $crowd
@@ -25,7 +28,8 @@ stop_players() {
 
 # Checks the report: JQ-CONDITION.
 judge() {
-  result "$(jq -r '"\(.disconnects) sessions lost; \(.inputs.safe) inputs acknowledged, \(.inputs.safeBroken) of them lost; " +
+  result "$(jq -r --argjson before "$lost_before" '"\(.disconnects - $before) sessions lost; " +
+    "\(.inputs.safe) inputs acknowledged, \(.inputs.safeBroken) of them lost; " +
     "\(.items.lost + .structures.lost) items lost, \(.items.doubled + .structures.doubled) doubled; \(.transfers) transfers; " +
     "longest pause \([0, .pauses[].milliseconds] | max | round) ms"' "$report")"
   jq -e "$1"' and .players == .bots and .inputs.safe > 0 and .items.checks > 0
@@ -44,7 +48,7 @@ play_through() {
 # Nobody may lose a session, or any input: BUILD COMMAND...
 planned() {
   play_through "$@"
-  judge '.disconnects == 0 and .failures == 0 and .inputs.lost == 0'
+  judge ".disconnects == $lost_before and .failures == 0 and .inputs.lost == 0"
 }
 
 # Sessions may be lost, but nothing that was acknowledged: COMMAND...

@@ -82,7 +82,8 @@ END
   background api-server kube-apiserver --etcd-servers=http://127.0.0.1:2379 --advertise-address="$outside" --service-cluster-ip-range=10.96.0.0/16 \
     --authorization-mode=RBAC --client-ca-file="$pki/ca.crt" --tls-cert-file="$pki/api.crt" --tls-private-key-file="$pki/api.key" \
     --service-account-issuer=https://kubernetes.default.svc --service-account-key-file="$pki/api.crt" --service-account-signing-key-file="$pki/api.key" \
-    --kubelet-client-certificate="$pki/admin.crt" --kubelet-client-key="$pki/admin.key" --kubelet-preferred-address-types=InternalIP --feature-gates=WatchList=false
+    --kubelet-client-certificate="$pki/admin.crt" --kubelet-client-key="$pki/admin.key" --kubelet-preferred-address-types=InternalIP \
+    --feature-gates=WatchList=false
   await 120 "the API server is ready" kubectl get --raw /readyz
   background controllers kube-controller-manager --kubeconfig="$KUBECONFIG" --leader-elect=false --root-ca-file="$pki/ca.crt" \
     --service-account-private-key-file="$pki/api.key" --flex-volume-plugin-dir="$work/plugins"
