@@ -25,17 +25,23 @@ public sealed class LeaderboardTests(GatewayFixture fixture)
         await AssertShowsAsync(gateway, "Ada 300, Bob 200, Cleo 100");
 
         // More than anybody, without an account: nobody to show.
-        await redis.GetDatabase().SortedSetAddAsync(CacheKeys.Leaderboard, [new(Player(3), 400), new(Player(77), 500), new("nonsense", 600)]);
-        await AssertShowsAsync(gateway, "Cleo 400, Ada 300, Bob 200");
+        // It is told repeatedly: after one slow answer from Redis, the gateway refills the set from the database, which does not have these scores.
+        await AssertShowsAsync(gateway, "Cleo 400, Ada 300, Bob 200", tell: () =>
+            redis.GetDatabase().SortedSetAddAsync(CacheKeys.Leaderboard, [new(Player(3), 400), new(Player(77), 500), new("nonsense", 600)]));
 
         // Lost, and begun anew by a game server that knows one player.
         await ExecuteAsync(database, "UPDATE players SET experience = 401 WHERE player = 3");
         await redis.GetDatabase().KeyDeleteAsync(CacheKeys.Leaderboard);
         await redis.GetDatabase().SortedSetAddAsync(CacheKeys.Leaderboard, Player(2), 201);
         await ExecuteAsync(database, "UPDATE players SET experience = 201 WHERE player = 2");
-        await AssertShowsAsync(gateway, "Cleo 401, Ada 300, Bob 201");
+        await Wait.UntilAsync(
+            async () =>
+            {
+                await AssertShowsAsync(gateway, "Cleo 401, Ada 300, Bob 201");
+                return await redis.GetDatabase().SortedSetRangeByRankAsync(CacheKeys.Leaderboard, -1) is [var top] && top == CacheKeys.LeaderboardFilled;
+            },
+            "the set is filled again");
 
-        Assert.Equal(CacheKeys.LeaderboardFilled, (await redis.GetDatabase().SortedSetRangeByRankAsync(CacheKeys.Leaderboard, -1))[0]);
         Assert.NotNull(await redis.GetDatabase().KeyTimeToLiveAsync(CacheKeys.Leaderboard));
     }
 
@@ -86,7 +92,7 @@ public sealed class LeaderboardTests(GatewayFixture fixture)
 
     private static string Player(ulong number) => new PlayerId(number).ToString();
 
-    private static async Task AssertShowsAsync(GatewayUnderTest gateway, string expected, string query = "")
+    private static async Task AssertShowsAsync(GatewayUnderTest gateway, string expected, string query = "", Func<Task>? tell = null)
     {
         var shown = "";
         try
@@ -100,6 +106,7 @@ public sealed class LeaderboardTests(GatewayFixture fixture)
 
         async Task<string> ShownAsync()
         {
+            await (tell?.Invoke() ?? Task.CompletedTask);
             var reply = await gateway.Client.GetFromJsonAsync<JsonElement>($"/v1/leaderboard{query}");
             return string.Join(", ", reply.GetProperty("players").EnumerateArray()
                 .Select(player => $"{player.GetProperty("name").GetString()} {player.GetProperty("experience").GetInt64()}"));
