@@ -22,8 +22,8 @@ status() { sed -nE 's|.* ([0-9]+)/[0-9]+ players .* ([0-9]+) disconnects .*|\1 \
 are_playing() { status | tail -n 2 | uniq -d | grep "^$players "; }
 
 stop_players() {
-  kill -TERM $crowd
-  wait $crowd
+  kill -TERM "$crowd"
+  wait "$crowd"
 }
 
 # Checks the report: JQ-CONDITION.

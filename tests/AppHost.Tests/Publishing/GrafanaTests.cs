@@ -9,9 +9,6 @@ public sealed class GrafanaTests
     private static readonly ClusterObjects Chart = ClusterObjects.Rendered(Published.Chart, "development");
     private static readonly JsonNode[] Dashboards = [.. Chart.One<V1ConfigMap>("grafana-dashboards").Data.Values.Select(json => JsonNode.Parse(json)!)];
 
-    [Fact]
-    public void Dashboards_have_a_schema_that_Grafana_12_1_knows() => Assert.All(Dashboards, one => Assert.Equal(41, (int)one["schemaVersion"]!));
-
     /// <summary>A range query would name every coordinator that led at some time in the range.</summary>
     [Fact]
     public void The_leader_panel_shows_only_the_present_leader()

@@ -7,8 +7,8 @@ public sealed partial class DashboardTests
 {
     private const int Columns = 24;
 
-    // Grafana's newest for dashboards in this format.
-    private const int SchemaVersion = 42;
+    // The newest that the chart's Grafana 12.1 knows.
+    private const int SchemaVersion = 41;
 
     // Prometheus makes it, for each program that it asks.
     private const string Answers = "up";
