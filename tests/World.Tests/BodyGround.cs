@@ -18,15 +18,15 @@ internal static class BodyGround
     /// <summary>Metres of rock over a place.</summary>
     public delegate double Depth(double x, double y, double z);
 
-    /// <summary>A field of 100 m x 75 m x 100 m; every test gets its own, since some change it.</summary>
-    public static VoxelField Of(Depth depth)
+    /// <summary>A field of 100 m x 75 m x 100 m by default; every test gets its own, since some change it.</summary>
+    public static VoxelField Of(Depth depth, int chunksToEdge = 2)
     {
         var field = new VoxelField(Small);
-        for (var x = -2; x < 2; x++)
+        for (var x = -chunksToEdge; x < chunksToEdge; x++)
         {
             for (var y = 119; y < 122; y++)
             {
-                for (var z = -2; z < 2; z++)
+                for (var z = -chunksToEdge; z < chunksToEdge; z++)
                     field.Install(Chunk(new ChunkId(x, y, z), depth));
             }
         }

@@ -11,6 +11,9 @@ public class BodyPropertyTests
     private static readonly VoxelField Air = BodyGround.Empty();
     private static readonly VoxelField Plain = BodyGround.Flat();
 
+    // A light ball that is squeezed out of a heap can roll more than 50 m.
+    private static readonly VoxelField WidePlain = BodyGround.Of(BodyGround.FlatDepth, chunksToEdge: 6);
+
     private static readonly Gen<Vector3> Direction =
         Gen.Select(Gen.Float[-1, 1], Gen.Float[-1, 1], Gen.Float[-1, 1]).Where(v => v.Item1 * v.Item1 + v.Item2 * v.Item2 + v.Item3 * v.Item3 > 0.1f)
             .Select(v => Vector3.Normalize(new Vector3(v.Item1, v.Item2, v.Item3)));
@@ -120,14 +123,12 @@ public class BodyPropertyTests
                 var world = new BodyWorld(BodyGround.Region);
                 var records = BodyGround.Rain(60, seed, 1.2, 3001, 3008).Where(r => r.Shape.Kind == BodyShapeKind.Sphere).ToArray();
                 world.Add(records);
-                world.Step(Plain, 900);
+                world.Step(WidePlain, 900);
                 for (var a = 0; a < world.Count; a++)
                 {
                     var (px, py, pz) = (world[a].X, world[a].Y, world[a].Z);
                     var height = Math.Sqrt(px * px + py * py + pz * pz) - BodyGround.SurfaceMetres - world[a].Shape.HalfX;
-
-                    // A light ball that is squeezed out of the heap can roll off the plain, which ends at 50 m.
-                    Assert.True(height > -0.03 || Math.Max(Math.Abs(px), Math.Abs(pz)) > 48, $"Body {a} lies {-height} m deep.");
+                    Assert.True(height > -0.03, $"Body {a} lies {-height} m deep.");
                     for (var b = 0; b < a; b++)
                     {
                         var (x, y, z) = (world[a].X - world[b].X, world[a].Y - world[b].Y, world[a].Z - world[b].Z);
