@@ -20,4 +20,11 @@ internal sealed class EdgeOptions
     /// </summary>
     [Range(1, 100_000_000)]
     public int AddressDatagramsPerSecond { get; set; } = 10_000;
+
+    /// <summary>
+    /// After SIGTERM, the relay keeps forwarding for up to this time while players use it. kube-proxy moves a UDP flow to another pod only after this one
+    /// has failed its readiness probe.
+    /// </summary>
+    [Range(typeof(TimeSpan), "00:00:00", "00:10:00")]
+    public TimeSpan LingerMax { get; init; }
 }

@@ -21,12 +21,16 @@ internal sealed partial class Relay : IHostedService, IDisposable
     private const int Offset = RelayLabel.Size - RelayRoute.Size;
     private const int BudgetPlaces = 1 << 16;
 
+    // A relay that has forwarded nothing for this long has no players.
+    private static readonly TimeSpan Idle = TimeSpan.FromSeconds(2);
+
     private readonly EndpointOptions _endpoints;
     private readonly RelayServers _servers;
     private readonly RelayMetrics _metrics;
     private readonly TimeProvider _time;
     private readonly ILogger<Relay> _logger;
     private readonly int _perAddress;
+    private readonly TimeSpan _lingerMax;
     private readonly RelaySeal _seal;
     private readonly TrafficBudget _budget = new((ulong)Random.Shared.NextInt64(), BudgetPlaces);
     private readonly DatagramPort _outside;
@@ -39,7 +43,7 @@ internal sealed partial class Relay : IHostedService, IDisposable
         TimeProvider time, ILogger<Relay> logger)
     {
         (_endpoints, _servers, _metrics, _time, _logger) = (endpoints.Value, servers, metrics, time, logger);
-        (_perAddress, _seal) = (edge.Value.AddressDatagramsPerSecond, new RelaySeal(tickets.Value.Secret));
+        (_perAddress, _lingerMax, _seal) = (edge.Value.AddressDatagramsPerSecond, edge.Value.LingerMax, new RelaySeal(tickets.Value.Secret));
         _outside = new DatagramPort(_endpoints.Host, _ => metrics.Count(RelayFate.SocketError));
         _inside = new DatagramPort(_endpoints.Host, _ => metrics.Count(RelayFate.SocketError));
         _toServers = new Thread(PassToServers) { Name = "To servers", IsBackground = true };
@@ -60,11 +64,17 @@ internal sealed partial class Relay : IHostedService, IDisposable
         return Task.CompletedTask;
     }
 
-    /// <inheritdoc/>
-    public Task StopAsync(CancellationToken cancellationToken)
+    /// <summary>Waits until the players have moved to other relays. The HTTP server has already stopped, so readiness probes fail meanwhile.</summary>
+    public async Task StopAsync(CancellationToken cancellationToken)
     {
+        var (began, forwarded) = (_time.GetTimestamp(), 0L);
+        while (forwarded != _metrics[RelayFate.ToServer] && _time.GetElapsedTime(began) < _lingerMax && !cancellationToken.IsCancellationRequested)
+        {
+            forwarded = _metrics[RelayFate.ToServer];
+            await Task.Delay(Idle, _time, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+
         Dispose();
-        return Task.CompletedTask;
     }
 
     /// <inheritdoc/>

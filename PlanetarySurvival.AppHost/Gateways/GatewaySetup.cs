@@ -22,6 +22,10 @@ internal static class GatewaySetup
     // A relay goes on for so long after it was taken off the list, until load balancers have noticed.
     private const int FarewellSeconds = 20;
 
+    // After SIGTERM, three readiness probes ten seconds apart must fail before kube-proxy moves the remaining UDP flows to another pod.
+    private const int LingerSeconds = 40;
+    private const int ShutdownSeconds = 10;
+
     /// <summary>Adds the front door.</summary>
     public static IResourceBuilder<ProjectResource> AddGateway<TProject>(this IDistributedApplicationBuilder builder, string name, LocalLaunch launch)
         where TProject : IProjectMetadata, new()
@@ -61,10 +65,12 @@ internal static class GatewaySetup
         resource.Set("Gateway__Domain", Platform.Value("domain"));
         resource.Set("Edge__Always", "true");
         resource.Set("Edge__Host", "{{ .Values.platform.front.edgeHost | default (print `play.` .Values.platform.domain) }}");
+        resource.Set("Edge__LingerMax", $"{TimeSpan.FromSeconds(LingerSeconds)}");
         foreach (var (program, port) in new[] { ("Grafana", 3000), ("Prometheus", 9090), ("AlertManager", 9093) })
             resource.Set($"Monitoring__{program}", $"http://{program.ToLowerInvariant()}.{Platform.Value("monitoringNamespace")}:{port}");
 
         ((V1Deployment)resource.Workload).Spec.Strategy.RollingUpdate.MaxUnavailable = 0;
         resource.Container.Lifecycle = new() { PreStop = new() { Sleep = new() { Seconds = FarewellSeconds } } };
+        resource.Pod.TerminationGracePeriodSeconds = FarewellSeconds + LingerSeconds + ShutdownSeconds;
     }
 }

@@ -44,6 +44,17 @@ public sealed class ProviderValuesTests
     }
 
     [Fact]
+    public void A_terminating_gateway_relays_until_its_readiness_probe_has_failed()
+    {
+        var pod = ClusterObjects.Rendered(Published.Chart, "production").Pod("gateway").Spec;
+        var gateway = pod.Containers[0];
+        var linger = TimeSpan.Parse(gateway.Env.Single(one => one.Name == "Edge__LingerMax").Value, CultureInfo.InvariantCulture).TotalSeconds;
+
+        Assert.True(linger > gateway.ReadinessProbe.PeriodSeconds * gateway.ReadinessProbe.FailureThreshold);
+        Assert.True(pod.TerminationGracePeriodSeconds > gateway.Lifecycle.PreStop.Sleep.Seconds + linger);
+    }
+
+    [Fact]
     public async Task On_EKS_both_load_balancers_are_public_and_drop_a_gateway_before_it_stops()
     {
         var chart = await ClusterObjects.RenderAsync(

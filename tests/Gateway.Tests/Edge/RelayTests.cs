@@ -39,6 +39,30 @@ public class RelayTests
         Assert.Equal([6], first.Receive(first.Player).Datagram);
     }
 
+    [Theory]
+    [InlineData(0, false, 0)]
+    [InlineData(40, false, 2)]
+    [InlineData(40, true, 40)]
+    public async Task A_stopping_relay_forwards_until_its_players_have_left_or_its_time_is_up(int lingerSeconds, bool playerStays, int stopsAfterSeconds)
+    {
+        using var relay = new RelayUnderTest(lingerMax: TimeSpan.FromSeconds(lingerSeconds));
+        relay.Send(relay.Routed([0]));
+
+        var stop = relay.StopAsync();
+        for (var second = 0; second < stopsAfterSeconds; second++)
+        {
+            Assert.False(stop.IsCompleted);
+            if (playerStays)
+                relay.Send(relay.Routed([1]));
+
+            // Without a synchronization context, the relay reacts before Advance returns.
+            await Task.Run(() => relay.Clock.Advance(TimeSpan.FromSeconds(1)), TestContext.Current.CancellationToken);
+        }
+
+        await stop.WaitAsync(TimeSpan.FromSeconds(10), TestContext.Current.CancellationToken);
+        Assert.Equal(playerStays ? 1 + stopsAfterSeconds : 1, relay.Metrics[RelayFate.ToServer]);
+    }
+
     [Fact]
     public void Garbage_of_every_length_and_forged_passes_go_nowhere()
     {

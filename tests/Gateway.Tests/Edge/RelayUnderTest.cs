@@ -26,12 +26,12 @@ internal sealed class RelayUnderTest : IDisposable
     private readonly byte[] _buffer = new byte[2048];
     private long _sent;
 
-    public RelayUnderTest(string host = "127.0.0.1", int perAddress = 100_000)
+    public RelayUnderTest(string host = "127.0.0.1", int perAddress = 100_000, TimeSpan lingerMax = default)
     {
         var board = new MeshBoard(1);
         _servers = new RelayServers(board, Options.Create(new EndpointOptions()));
         _relay = new Relay(
-            Options.Create(new EdgeOptions { AddressDatagramsPerSecond = perAddress }),
+            Options.Create(new EdgeOptions { AddressDatagramsPerSecond = perAddress, LingerMax = lingerMax }),
             Options.Create(new EndpointOptions { Host = host, Edge = _address.Port }),
             Options.Create(new TicketOptions { Secret = GatewayUnderTest.TicketSecret }), _servers,
             Metrics = new RelayMetrics(_services.GetRequiredService<IMeterFactory>()), Clock, NullLogger<Relay>.Instance);
@@ -80,6 +80,8 @@ internal sealed class RelayUnderTest : IDisposable
         var length = socket.ReceiveFrom(_buffer, ref from);
         return (_buffer[..length], from);
     }
+
+    public Task StopAsync() => _relay.StopAsync(default);
 
     public void Dispose()
     {

@@ -2766,6 +2766,8 @@ spec:
               value: "true"
             - name: "Edge__Host"
               value: "play.staging.planetary-survival.example.com"
+            - name: "Edge__LingerMax"
+              value: "00:00:40"
             - name: "Monitoring__Grafana"
               value: "http://grafana.monitoring:3000"
             - name: "Monitoring__Prometheus"
@@ -2871,6 +2873,7 @@ spec:
         seccompProfile:
           type: "RuntimeDefault"
       serviceAccountName: "gateway"
+      terminationGracePeriodSeconds: 70
       tolerations:
         - effect: "NoExecute"
           key: "node.kubernetes.io/not-ready"

@@ -48,6 +48,8 @@ spec:
               value: "true"
             - name: "Edge__Host"
               value: "{{ .Values.platform.front.edgeHost | default (print `play.` .Values.platform.domain) }}"
+            - name: "Edge__LingerMax"
+              value: "00:00:40"
             - name: "Monitoring__Grafana"
               value: "http://grafana.{{ index .Values.platform `monitoringNamespace` }}:3000"
             - name: "Monitoring__Prometheus"
@@ -153,6 +155,7 @@ spec:
         seccompProfile:
           type: "RuntimeDefault"
       serviceAccountName: "gateway"
+      terminationGracePeriodSeconds: 70
       tolerations:
         - effect: "NoExecute"
           key: "node.kubernetes.io/not-ready"
