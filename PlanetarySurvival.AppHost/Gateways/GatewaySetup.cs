@@ -23,7 +23,8 @@ internal static class GatewaySetup
     private const int FarewellSeconds = 20;
 
     // After SIGTERM, three readiness probes ten seconds apart must fail before kube-proxy moves the remaining UDP flows to another pod.
-    private const int LingerSeconds = 40;
+    // That takes about 30 s, but more than 40 s on a busy node. The gateway exits as soon as the flows have moved.
+    private const int LingerSeconds = 120;
     private const int ShutdownSeconds = 10;
 
     /// <summary>Adds the front door.</summary>

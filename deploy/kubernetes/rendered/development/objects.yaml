@@ -2820,7 +2820,7 @@ spec:
             - name: "Edge__Host"
               value: "play.planetary-survival.example.com"
             - name: "Edge__LingerMax"
-              value: "00:00:40"
+              value: "00:02:00"
             - name: "Monitoring__Grafana"
               value: "http://grafana.monitoring:3000"
             - name: "Monitoring__Prometheus"
@@ -2926,7 +2926,7 @@ spec:
         seccompProfile:
           type: "RuntimeDefault"
       serviceAccountName: "gateway"
-      terminationGracePeriodSeconds: 70
+      terminationGracePeriodSeconds: 150
       tolerations:
         - effect: "NoExecute"
           key: "node.kubernetes.io/not-ready"

@@ -49,7 +49,7 @@ spec:
             - name: "Edge__Host"
               value: "{{ .Values.platform.front.edgeHost | default (print `play.` .Values.platform.domain) }}"
             - name: "Edge__LingerMax"
-              value: "00:00:40"
+              value: "00:02:00"
             - name: "Monitoring__Grafana"
               value: "http://grafana.{{ index .Values.platform `monitoringNamespace` }}:3000"
             - name: "Monitoring__Prometheus"
@@ -155,7 +155,7 @@ spec:
         seccompProfile:
           type: "RuntimeDefault"
       serviceAccountName: "gateway"
-      terminationGracePeriodSeconds: 70
+      terminationGracePeriodSeconds: 150
       tolerations:
         - effect: "NoExecute"
           key: "node.kubernetes.io/not-ready"
