@@ -21,8 +21,7 @@ internal sealed partial class Relay : IHostedService, IDisposable
     private const int Offset = RelayLabel.Size - RelayRoute.Size;
     private const int BudgetPlaces = 1 << 16;
 
-    // A relay that has forwarded nothing for this long has no players.
-    private static readonly TimeSpan Idle = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan LingerIdleTimeout = TimeSpan.FromSeconds(2);
 
     private readonly EndpointOptions _endpoints;
     private readonly RelayServers _servers;
@@ -67,11 +66,11 @@ internal sealed partial class Relay : IHostedService, IDisposable
     /// <summary>Waits until the players have moved to other relays. The HTTP server has already stopped, so readiness probes fail meanwhile.</summary>
     public async Task StopAsync(CancellationToken cancellationToken)
     {
-        var (began, forwarded) = (_time.GetTimestamp(), 0L);
-        while (forwarded != _metrics[RelayFate.ToServer] && _time.GetElapsedTime(began) < _lingerMax && !cancellationToken.IsCancellationRequested)
+        if (_lingerMax > TimeSpan.Zero)
         {
-            forwarded = _metrics[RelayFate.ToServer];
-            await Task.Delay(Idle, _time, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            Log.Lingering(_logger, _lingerMax.TotalSeconds);
+            if (!await BecomesIdleAsync(cancellationToken))
+                Log.StoppedInUse(_logger);
         }
 
         Dispose();
@@ -86,6 +85,21 @@ internal sealed partial class Relay : IHostedService, IDisposable
             _toServers.Join();
         if (_toPlayers.IsAlive)
             _toPlayers.Join();
+    }
+
+    private async Task<bool> BecomesIdleAsync(CancellationToken cancellationToken)
+    {
+        var (began, forwarded) = (_time.GetTimestamp(), 0L);
+        while (forwarded != _metrics[RelayFate.ToServer])
+        {
+            if (_time.GetElapsedTime(began) >= _lingerMax || cancellationToken.IsCancellationRequested)
+                return false;
+
+            forwarded = _metrics[RelayFate.ToServer];
+            await Task.Delay(LingerIdleTimeout, _time, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+
+        return true;
     }
 
     private void PassToServers()
@@ -154,5 +168,11 @@ internal sealed partial class Relay : IHostedService, IDisposable
     {
         [LoggerMessage(4040, LogLevel.Information, "The UDP relay is listening on {Host}, port {Port}.")]
         public static partial void Listening(ILogger logger, string host, int port);
+
+        [LoggerMessage(4041, LogLevel.Information, "The UDP relay keeps forwarding until its players have moved to other gateways, for up to {Seconds} s.")]
+        public static partial void Lingering(ILogger logger, double seconds);
+
+        [LoggerMessage(4042, LogLevel.Warning, "The UDP relay is stopping while players still use it, because Edge:LingerMax has passed. They will pause.")]
+        public static partial void StoppedInUse(ILogger logger);
     }
 }

@@ -19,11 +19,11 @@ internal static class GatewaySetup
     private const string CertificateSecret = "gateway-tls";
     private const string CertificateFolder = "/certificate";
 
-    // A relay goes on for so long after it was taken off the list, until load balancers have noticed.
-    private const int FarewellSeconds = 20;
+    // Between a pod's deletion and its SIGTERM, load balancers must notice if the node has no other gateway.
+    private const int PreStopSeconds = 20;
 
     // After SIGTERM, three readiness probes ten seconds apart must fail before kube-proxy moves the remaining UDP flows to another pod.
-    // That takes about 30 s, but more than 40 s on a busy node. The gateway exits as soon as the flows have moved.
+    // That takes about 30 s, and longer on a busy node. The gateway exits as soon as the flows have moved.
     private const int LingerSeconds = 120;
     private const int ShutdownSeconds = 10;
 
@@ -71,7 +71,7 @@ internal static class GatewaySetup
             resource.Set($"Monitoring__{program}", $"http://{program.ToLowerInvariant()}.{Platform.Value("monitoringNamespace")}:{port}");
 
         ((V1Deployment)resource.Workload).Spec.Strategy.RollingUpdate.MaxUnavailable = 0;
-        resource.Container.Lifecycle = new() { PreStop = new() { Sleep = new() { Seconds = FarewellSeconds } } };
-        resource.Pod.TerminationGracePeriodSeconds = FarewellSeconds + LingerSeconds + ShutdownSeconds;
+        resource.Container.Lifecycle = new() { PreStop = new() { Sleep = new() { Seconds = PreStopSeconds } } };
+        resource.Pod.TerminationGracePeriodSeconds = PreStopSeconds + LingerSeconds + ShutdownSeconds;
     }
 }

@@ -1,4 +1,5 @@
 using System.Net;
+using Microsoft.Extensions.Logging;
 using PlanetarySurvival.Contracts.Transport;
 using PlanetarySurvival.Gateway.Edge;
 
@@ -61,6 +62,7 @@ public class RelayTests
 
         await stop.WaitAsync(TimeSpan.FromSeconds(10), TestContext.Current.CancellationToken);
         Assert.Equal(playerStays ? 1 + stopsAfterSeconds : 1, relay.Metrics[RelayFate.ToServer]);
+        Assert.Equal(playerStays, relay.Logs.Of(nameof(Relay)).Any(line => line.Level == LogLevel.Warning));
     }
 
     [Fact]

@@ -2,7 +2,7 @@ using System.Diagnostics.Metrics;
 using System.Net;
 using System.Net.Sockets;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Logging.Abstractions;
+using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 using Microsoft.Extensions.Time.Testing;
 using PlanetarySurvival.Contracts.Mesh;
@@ -34,7 +34,7 @@ internal sealed class RelayUnderTest : IDisposable
             Options.Create(new EdgeOptions { AddressDatagramsPerSecond = perAddress, LingerMax = lingerMax }),
             Options.Create(new EndpointOptions { Host = host, Edge = _address.Port }),
             Options.Create(new TicketOptions { Secret = GatewayUnderTest.TicketSecret }), _servers,
-            Metrics = new RelayMetrics(_services.GetRequiredService<IMeterFactory>()), Clock, NullLogger<Relay>.Instance);
+            Metrics = new RelayMetrics(_services.GetRequiredService<IMeterFactory>()), Clock, new LoggerFactory([Logs]).CreateLogger<Relay>());
         board.Post(0, new CoordinatorView(new Leadership(), Map(), null));
         _relay.StartAsync(default);
     }
@@ -42,6 +42,8 @@ internal sealed class RelayUnderTest : IDisposable
     public static RelaySeal Seal { get; } = new(GatewayUnderTest.TicketSecret);
 
     public FakeTimeProvider Clock { get; } = new(DateTimeOffset.UtcNow);
+
+    public CapturedLogs Logs { get; } = new();
 
     public RelayMetrics Metrics { get; }
 
