@@ -30,7 +30,7 @@ internal static class StorageLimits
     /// <summary>What each row adds to the time-out of a save.</summary>
     public static readonly TimeSpan SaveTimePerRow = TimeSpan.FromMilliseconds(10);
 
-    /// <summary>Added to the time-out of a region's load, whose size is unknown. A database that sends nothing for 2 s still fails it.</summary>
+    /// <summary>Added to the time-out of a region's load, whose size is unknown. The command timeout still applies to each read.</summary>
     public static readonly TimeSpan RegionLoadExtraTime = TimeSpan.FromMinutes(5);
 
     /// <summary>Ended transfers are deleted after this.</summary>

@@ -8,10 +8,8 @@ namespace PlanetarySurvival.Storage;
 /// <summary>Runs SERIALIZABLE transactions, again from the beginning when another one stopped them: both databases ask for that.</summary>
 public static class SerializableTransactions
 {
-    /// <summary>Attempts at one transaction.</summary>
-    public const int AttemptsMax = 8;
-
     /// <summary>All attempts together take no longer, unless the caller allows more.</summary>
+    /// <remarks>Their number is not limited: of n transactions that all conflict, the last can need n attempts.</remarks>
     public static readonly TimeSpan Timeout = TimeSpan.FromSeconds(5);
 
     // The last is that of two inserts of one key, each of which saw no row.
@@ -19,19 +17,20 @@ public static class SerializableTransactions
         [PostgresErrorCodes.SerializationFailure, PostgresErrorCodes.DeadlockDetected, PostgresErrorCodes.UniqueViolation];
 
     /// <summary>
-    /// Runs the work and commits. The work may run several times. Throws <see cref="NpgsqlException"/>: what the database says, or that it was given up since
-    /// others stopped it too often, or since the database did not answer in time. Metrics name the transaction after the method that calls this.
+    /// Runs the work and commits. The work may run several times. Throws <see cref="NpgsqlException"/> if the database rejects it or the time
+    /// runs out. Metrics name the transaction after the method that calls this.
     /// </summary>
     public static async Task<T> RunSerializableAsync<T>(
         this NpgsqlDataSource database, Func<NpgsqlConnection, CancellationToken, Task<T>> work, CancellationToken cancellation,
         TimeSpan extraTime = default, [CallerFilePath] string file = "", [CallerMemberName] string method = "")
     {
-        var (began, attempt, isCommitted) = (Stopwatch.GetTimestamp(), 1, false);
+        var (began, conflicts, isCommitted) = (Stopwatch.GetTimestamp(), 0, false);
+        PostgresException? lastConflict = null;
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         timeout.CancelAfter(Timeout + extraTime);
         try
         {
-            for (; ; attempt++)
+            while (true)
             {
                 try
                 {
@@ -41,21 +40,24 @@ public static class SerializableTransactions
                 }
                 catch (PostgresException exception) when (TryAgain.Contains(exception.SqlState))
                 {
-                    if (attempt == AttemptsMax)
-                        throw new NpgsqlException($"The transaction was abandoned after {attempt} conflicts with other transactions.", exception);
+                    conflicts++;
+                    lastConflict = exception;
 
                     // Random, so that those who met once do not meet again.
-                    await Task.Delay(Random.Shared.Next(1, 10 << Math.Min(attempt, 5)), timeout.Token);
+                    await Task.Delay(Random.Shared.Next(1, 10 << Math.Min(conflicts, 5)), timeout.Token);
                 }
             }
         }
         catch (OperationCanceledException exception) when (!cancellation.IsCancellationRequested)
         {
-            throw new NpgsqlException($"The database did not respond within {(Timeout + extraTime).TotalSeconds:0} s.", exception);
+            var seconds = (Timeout + extraTime).TotalSeconds;
+            throw lastConflict is null
+                ? new NpgsqlException($"The database did not respond within {seconds:0} s.", exception)
+                : new NpgsqlException($"The transaction did not commit within {seconds:0} s; conflicts with other transactions: {conflicts}.", lastConflict);
         }
         finally
         {
-            TransactionMetrics.Ended(file, method, Stopwatch.GetElapsedTime(began), retries: attempt - 1, isCommitted);
+            TransactionMetrics.Ended(file, method, Stopwatch.GetElapsedTime(began), retries: conflicts, isCommitted);
         }
     }
 

@@ -39,8 +39,8 @@ public static class WorldDatabaseSetup
         var settings = builder.ConnectionStringBuilder;
         var hasSeveralHosts = settings.Host?.Contains(',', StringComparison.Ordinal) is true;
 
-        // With no other host to turn to, giving up a slow connection early only means starting it again.
-        settings.ConnectionString = Defaults + (hasSeveralHosts ? "" : "Timeout=5;") + settings.ConnectionString;
+        // With no other host to turn to, giving up early on a slow connection, or on a statement that waits for a lock, only means starting it again.
+        settings.ConnectionString = Defaults + (hasSeveralHosts ? "" : "Timeout=5;Command Timeout=5;") + settings.ConnectionString;
 
         // Of several hosts of PostgreSQL one takes writes. All of CockroachDB do, and say so.
         if (hasSeveralHosts)

@@ -64,7 +64,8 @@ public sealed class CrowdTests(Chromium chromium, ITestOutputHelper output) : IA
 
     private async Task SeeNoErrorsAsync()
     {
-        Assert.Empty(await _dashboard.ErrorsAsync());
+        var errors = await _dashboard.ErrorsAsync();
+        Assert.True(errors.Count == 0, string.Join('\n', errors));
         Assert.All(Directory.GetFiles(Path.Combine(_mesh.Folder, "logs")), log => Assert.DoesNotContain("   at ", File.ReadAllText(log)));
     }
 

@@ -15,27 +15,46 @@ public sealed class SerializableTransactionsTests
         Assert.Equal(6L, await database.RunSerializableAsync(ReadAsync, default));
     }
 
+    /// <summary>The first logins of a crowd all conflict on one index page, and each round may have only one winner.</summary>
+    [Fact]
+    public async Task A_transaction_commits_after_losing_to_twelve_others_in_a_row()
+    {
+        await using var server = await PostgresServer.StartAsync();
+        await using var database = await CounterAsync(server);
+
+        var count = await database.RunSerializableAsync(
+            async (connection, cancellation) =>
+            {
+                if (await ReadAsync(connection, cancellation) < 12)
+                    await database.RunSerializableAsync(CountAsync, cancellation);
+                return await CountAsync(connection, cancellation);
+            },
+            default, extraTime: TimeSpan.FromMinutes(1));
+
+        Assert.Equal(13, count);
+    }
+
     [Fact]
     public async Task A_transaction_that_is_stopped_each_time_is_given_up_and_says_so()
     {
         await using var server = await PostgresServer.StartAsync();
         await using var database = await CounterAsync(server);
-        var attempts = 0;
+        var others = 0;
 
         var exception = await Assert.ThrowsAsync<NpgsqlException>(() => database.RunSerializableAsync(
             async (connection, cancellation) =>
             {
-                attempts++;
                 await ReadAsync(connection, cancellation);
-                await database.RunSerializableAsync(CountAsync, cancellation);
+                await database.RunSerializableAsync(CountAsync, CancellationToken.None);
+                others++;
                 return await CountAsync(connection, cancellation);
             },
             default));
 
-        Assert.Equal(SerializableTransactions.AttemptsMax, attempts);
-        Assert.Contains($"abandoned after {attempts} conflicts", exception.Message, StringComparison.Ordinal);
+        // The deadline can fall between the last competing commit and the conflict that it causes.
+        Assert.Matches($"did not commit within 5 s; conflicts with other transactions: ({others}|{others - 1})[.]$", exception.Message);
         Assert.Equal(PostgresErrorCodes.SerializationFailure, Assert.IsType<PostgresException>(exception.InnerException).SqlState);
-        Assert.Equal(attempts, await database.RunSerializableAsync(ReadAsync, default));
+        Assert.Equal(others, await database.RunSerializableAsync(ReadAsync, default));
     }
 
     private static async Task<NpgsqlDataSource> CounterAsync(PostgresServer server)

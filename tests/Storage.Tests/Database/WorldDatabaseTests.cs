@@ -16,13 +16,7 @@ public sealed class WorldDatabaseTests : IAsyncLifetime
     {
         _first = await StartAsync("first");
         _second = await StartAsync("second");
-        var builder = Host.CreateEmptyApplicationBuilder(settings: null);
-        builder.Configuration.AddInMemoryCollection(new Dictionary<string, string?>
-        {
-            ["ConnectionStrings:world"] = $"Host=127.0.0.1:{_first.Port},127.0.0.1:{_second.Port};Username=postgres;Database=postgres",
-        });
-        builder.AddWorldDatabase();
-        _program = builder.Build();
+        _program = Build($"Host=127.0.0.1:{_first.Port},127.0.0.1:{_second.Port};Username=postgres;Database=postgres");
         await _program.StartAsync();
     }
 
@@ -94,6 +88,32 @@ public sealed class WorldDatabaseTests : IAsyncLifetime
             await using var reader = await command.ExecuteReaderAsync();
             return reader.GetDataTypeName(0);
         }
+    }
+
+    [Fact]
+    public void Only_a_program_with_another_host_gives_up_a_statement_before_its_transaction_times_out()
+    {
+        using var single = Build(_first!.ConnectionString);
+        using var configured = Build($"{_first.ConnectionString};CommandTimeout=1");
+
+        Assert.Equal(SerializableTransactions.Timeout.TotalSeconds, StatementSeconds(single));
+        Assert.Equal(2, StatementSeconds(_program!));
+        Assert.Equal(1, StatementSeconds(configured));
+
+        static int StatementSeconds(IHost program)
+        {
+            using var connection = program.Services.GetRequiredService<NpgsqlDataSource>().CreateConnection();
+            using var command = connection.Command("SELECT 1");
+            return command.CommandTimeout;
+        }
+    }
+
+    private static IHost Build(string connectionString)
+    {
+        var builder = Host.CreateEmptyApplicationBuilder(settings: null);
+        builder.Configuration.AddInMemoryCollection(new Dictionary<string, string?> { ["ConnectionStrings:world"] = connectionString });
+        builder.AddWorldDatabase();
+        return builder.Build();
     }
 
     private static async Task<PostgresServer> StartAsync(string name)
