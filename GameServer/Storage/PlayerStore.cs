@@ -29,8 +29,7 @@ internal sealed partial class PlayerStore(
     private readonly AsyncSignal _saveAdded = new();
     // Bounded by the queues of requests.
     private readonly BoundedQueue<object> _results = new(int.MaxValue);
-    private long _lastWarning;
-    private long _failures;
+    private readonly DatabaseFailures _failures = new(TimeProvider.System, logger);
 
     /// <summary>Whether the last operation found the database; null before the first.</summary>
     public bool? Works { get; private set; }
@@ -194,6 +193,7 @@ internal sealed partial class PlayerStore(
     // Null if the database did not answer.
     private async Task<T?> TryAsync<T>(Func<CancellationToken, Task<T>> ask, CancellationToken cancellation) where T : class
     {
+        var followsFailure = _failures.HasRecent;
         try
         {
             var answer = await ask(cancellation);
@@ -203,7 +203,7 @@ internal sealed partial class PlayerStore(
         catch (Exception exception) when (exception is NpgsqlException or TimeoutException or IOException)
         {
             Works = false;
-            Warn(exception);
+            _failures.Add(exception, followsFailure);
             return null;
         }
         catch (InvalidDataException exception)
@@ -217,18 +217,6 @@ internal sealed partial class PlayerStore(
         }
     }
 
-    // The database may be away for hours: one line now and then.
-    private void Warn(Exception exception)
-    {
-        var failures = Interlocked.Increment(ref _failures);
-        var last = Volatile.Read(ref _lastWarning);
-        if (last != 0 && TimeProvider.System.GetElapsedTime(last) < StorageLimits.BetweenWarnings)
-            return;
-
-        if (Interlocked.CompareExchange(ref _lastWarning, TimeProvider.System.GetTimestamp(), last) == last)
-            Log.DatabaseFailed(logger, failures, exception.Message);
-    }
-
     private static PlayerLoad Failed(LoadPlayer request) =>
         new(request.Connection, request.Player, request.Session, LoadOutcome.Failed, 0, default, null, default);
 
@@ -239,9 +227,6 @@ internal sealed partial class PlayerStore(
 
     private static partial class Log
     {
-        [LoggerMessage(2260, LogLevel.Error, "A database request failed (failure {Count} since the start): {Problem}")]
-        public static partial void DatabaseFailed(ILogger logger, long count, string problem);
-
         [LoggerMessage(2261, LogLevel.Error, "Refused to load an unreadable database row, and left the row unchanged: {Problem}")]
         public static partial void Unreadable(ILogger logger, string problem);
     }

@@ -41,4 +41,7 @@ internal static class StorageLimits
 
     /// <summary>Between two log lines about a database that does not answer.</summary>
     public static readonly TimeSpan BetweenWarnings = TimeSpan.FromSeconds(10);
+
+    /// <summary>The timeout of a request that began this soon after a failure is an error, not a warning.</summary>
+    public static readonly TimeSpan FailureRecentFor = TimeSpan.FromSeconds(30);
 }

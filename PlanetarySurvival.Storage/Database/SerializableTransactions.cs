@@ -25,7 +25,7 @@ public static class SerializableTransactions
         TimeSpan extraTime = default, [CallerFilePath] string file = "", [CallerMemberName] string method = "")
     {
         var (began, conflicts, isCommitted) = (Stopwatch.GetTimestamp(), 0, false);
-        PostgresException? lastConflict = null;
+        Exception? lastConflict = null;
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         timeout.CancelAfter(Timeout + extraTime);
         try
@@ -51,9 +51,12 @@ public static class SerializableTransactions
         catch (OperationCanceledException exception) when (!cancellation.IsCancellationRequested)
         {
             var seconds = (Timeout + extraTime).TotalSeconds;
-            throw lastConflict is null
-                ? new NpgsqlException($"The database did not respond within {seconds:0} s.", exception)
-                : new NpgsqlException($"The transaction did not commit within {seconds:0} s; conflicts with other transactions: {conflicts}.", lastConflict);
+            var problem = lastConflict is null
+                ? $"The database did not respond within {seconds:0} s."
+                : $"The transaction did not commit within {seconds:0} s; conflicts with other transactions: {conflicts}.";
+
+            // Npgsql's own timeouts have the same shape.
+            throw new NpgsqlException(problem, new TimeoutException(problem, lastConflict ?? exception));
         }
         finally
         {

@@ -1,3 +1,5 @@
+using System.Data;
+using Microsoft.Extensions.Logging;
 using PlanetarySurvival.Contracts.Cache;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
@@ -58,6 +60,33 @@ public sealed class PlayerStoreTests(WorldDatabase world) : IClassFixture<WorldD
         store.Request(new LoadRegion(region, 1));
 
         await Wait.UntilAsync(async () => (await http.GetStringAsync("/metrics")).Contains("\nfence_refusals_total{} 2"), "two refusals");
+    }
+
+    [Fact]
+    public async Task A_save_that_times_out_is_a_warning_and_an_error_if_its_retry_does_too()
+    {
+        await using var other = await world.Source.OpenConnectionAsync();
+        await using var server = await TestServer.StartAsync(ticks: false, database: world.ConnectionString);
+        var (store, region) = (server.Get<PlayerStore>(), new RegionId(0, 6, 3, 0));
+        await Wait.UntilAsync(() => server.Get<MigrationGate>().IsOpen, "the tables");
+        await using var transaction = await other.BeginTransactionAsync(IsolationLevel.Serializable);
+        await using var lockFence = other.Command(FencesSql.Raise, (long)region.Packed, 1L, Guid.Empty);
+        await lockFence.ExecuteNonQueryAsync();
+
+        await SaveAsync();
+        await SaveAsync();
+        await transaction.RollbackAsync();
+        await SaveAsync();
+
+        Assert.Equal([LogLevel.Warning, LogLevel.Error], server.Logs.Of(nameof(PlayerStore)).Select(line => line.Level));
+        Assert.Equal(1, await world.ScalarAsync<long>($"SELECT number FROM region_journals WHERE region = {(long)region.Packed}"));
+
+        Task SaveAsync()
+        {
+            var before = store.Answers;
+            store.Request(new SaveRegion(region, 1, 1, []));
+            return Wait.UntilAsync(() => store.Answers > before, "an answer");
+        }
     }
 
     [Theory]

@@ -53,7 +53,8 @@ public sealed class SerializableTransactionsTests
 
         // The deadline can fall between the last competing commit and the conflict that it causes.
         Assert.Matches($"did not commit within 5 s; conflicts with other transactions: ({others}|{others - 1})[.]$", exception.Message);
-        Assert.Equal(PostgresErrorCodes.SerializationFailure, Assert.IsType<PostgresException>(exception.InnerException).SqlState);
+        var timeout = Assert.IsType<TimeoutException>(exception.InnerException);
+        Assert.Equal(PostgresErrorCodes.SerializationFailure, Assert.IsType<PostgresException>(timeout.InnerException).SqlState);
         Assert.Equal(others, await database.RunSerializableAsync(ReadAsync, default));
     }
 
