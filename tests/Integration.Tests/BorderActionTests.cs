@@ -20,8 +20,9 @@ public class BorderActionTests(MeshApplication mesh)
         await using var digger = await Walker.EnterAsync(mesh, "border-digger");
         await using var friend = await Walker.EnterAsync(mesh, "border-friend");
 
-        // Each comes from far enough on its side to belong to that side's region.
-        await Task.WhenAll(WalkAsync(digger, 4, 0.8f), WalkAsync(friend, -4, -1.2f));
+        // The ground here is within the transfer hysteresis of a horizontal border, so a player who spawned uphill still belongs to the region above.
+        // Crossing x = 0 puts each into the region that it stands in.
+        await Task.WhenAll(WalkAsync(digger, -4, 4, 0.8f), WalkAsync(friend, 4, -4, -1.2f));
         var home = digger.Read(client => client.Region);
         Assert.NotEqual(home, friend.Read(client => client.Region));
 
@@ -58,11 +59,12 @@ public class BorderActionTests(MeshApplication mesh)
                 var metres = Way(client).Length();
                 return new PlayerInput(0, (sbyte)Math.Min(127, metres * 100), client.Heading(Way(client)).Yaw, 0, metres > 3 ? PlayerButtons.Run : 0);
             };
-            await walker.UntilAsync(client => Way(client).Length() < 0.15f && client.Region.Contains(client.Position), $"is at x = {x}");
+            await walker.UntilAsync(client => Way(client).Length() < 0.15f && (client.Region.X < 0) == (x < 0), $"is at x = {x}");
 
             Vector3 Way(GameClient client) => new(x - client.Feet.X, 0, Z - client.Feet.Z);
         }
 
         walker.Behaviour = _ => default;
+        Assert.True(walker.Read(client => client.Region.Contains(client.Position)));
     }
 }
