@@ -149,14 +149,10 @@ public sealed partial class BodyWorld
         }
     }
 
-    /// <summary>Joins what touches into islands, and puts those to sleep whose bodies have all been at rest for long enough.</summary>
-    private void Settle()
+    private void JoinIslands()
     {
         for (var i = 0; i < _awakeCount; i++)
-        {
             _parents[i] = i;
-            _restTicksOfRoot[i] = int.MaxValue;
-        }
 
         for (var i = 0; i < _pairCount; i++)
         {
@@ -164,7 +160,12 @@ public sealed partial class BodyWorld
             if (Touches(pair))
                 Join(pair.A, pair.B);
         }
+    }
 
+    /// <summary>Puts the islands to sleep whose bodies have all been at rest for long enough.</summary>
+    private void Settle()
+    {
+        _restTicksOfRoot.AsSpan(0, _awakeCount).Fill(int.MaxValue);
         for (var i = 0; i < _awakeCount; i++)
         {
             var row = _awake[i];

@@ -88,6 +88,8 @@ public sealed partial class BodyWorld
         FindGround(field, structures, _groundsBefore.AsSpan(0, groundsBefore));
         ContactSolver.Solve(
             _solved.AsSpan(0, _awakeCount), _pairs.AsSpan(0, _pairCount), _pairPoints, _grounds.AsSpan(0, _groundCount), _groundPoints);
+        JoinIslands();
+        LimitEnergy();
         StopBeforeWalls(field, structures);
         Move();
         Settle();

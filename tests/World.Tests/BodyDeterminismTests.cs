@@ -7,7 +7,7 @@ namespace PlanetarySurvival.World.Tests;
 public class BodyDeterminismTests
 {
     // Changes only when the physics is meant to change.
-    private const ulong Golden = 3909579756225547010;
+    private const ulong Golden = 5486851930323416955;
 
     [Fact]
     public void A_seeded_scene_has_the_golden_hash() => Assert.Equal(Golden, Scene(150, 1200, reversed: false));

@@ -64,14 +64,18 @@ public class BodyPropertyTests
         iter: 150);
 
     [Fact]
-    public void Collisions_in_free_space_give_no_energy() => Swarm.Sample(
-        bodies =>
-        {
-            var world = new BodyWorld(BodyGround.Region);
-            world.Add(bodies);
-            AssertNoGain(world);
-        },
-        iter: 150);
+    public void Collisions_in_free_space_give_no_energy() => Swarm.Sample(AssertNoGain, iter: 150);
+
+    // About one swarm in 50,000 squeezes a body as hard as these do.
+    [Theory]
+    [InlineData("aqU0c83h2Ll1")]
+    [InlineData("9qJzOCUpQES1")]
+    [InlineData("dN3hcXth0h91")]
+    [InlineData("cCli3NygW9-1")]
+    [InlineData("2qo8hedZNUO1")]
+    [InlineData("edZ5RzIY4CC1")]
+    [InlineData("9QMXbGfEde41")]
+    public void A_light_body_squeezed_between_heavy_ones_gives_no_energy(string seed) => Swarm.Sample(AssertNoGain, seed: seed, iter: 1);
 
     [Fact]
     public void A_ball_bounces_to_the_square_of_its_restitution() =>
@@ -211,14 +215,11 @@ public class BodyPropertyTests
             new Vector3((float)(a.X - b.X), (float)(a.Y - b.Y), (float)(a.Z - b.Z)).Length();
     }
 
-    /// <summary>
-    /// Never more energy than at the start, but for the rounding of floats and the tide. From tick to tick a hundredth of the first energy may come
-    /// back: bodies pressed into each other by a hit that does not bounce have next to none left, and are pushed out at up to 3 m/s, of which one
-    /// turn over the contacts does not take all back where a light body is between heavy ones. Of slow
-    /// bodies it is a hundredth of a joule a kilogram.
-    /// </summary>
-    private static void AssertNoGain(BodyWorld world)
+    /// <summary>Never more energy than at the start or in the tick before, except for rounding and the tide.</summary>
+    private static void AssertNoGain(BodyRecord[] bodies)
     {
+        var world = new BodyWorld(BodyGround.Region, 32);
+        world.Add(bodies);
         var mass = 0.0;
         for (var row = 0; row < world.Count; row++)
             mass += world[row].MassKilograms;
@@ -228,7 +229,7 @@ public class BodyPropertyTests
         for (var tick = 0; tick < 60; tick++)
         {
             most += tide;
-            var mostNow = before + tide + 0.01 * Math.Max(start, mass);
+            var mostNow = before + tide + 0.0001 * Math.Max(start, mass);
             world.Step(Air, 1);
             (before, tide) = EnergyInFall(world);
             Assert.True(before <= most, $"tick {tick}: {before} J are more than the {start} J at the start.");
