@@ -25,7 +25,14 @@ internal sealed class ClientInbox(ServerMetrics metrics)
     /// <summary>The way to a client was measured.</summary>
     public void Measure(ClientConnection connection, in ClientPath path) => _paths.TryEnqueue((connection.Id, path));
 
-    /// <summary>Takes a message, or counts why not.</summary>
+    /// <summary>
+    /// Why the client's next datagram must be dropped; null if there is room. Ask before decrypting it: the datagram then stays unacknowledged, and the
+    /// client sends its reliable messages again.
+    /// </summary>
+    public DropReason? Refusal(ClientConnection connection) =>
+        connection.IsTooFast ? DropReason.ClientTooFast : Count >= ConnectionLimits.MessagesQueuedMax ? DropReason.QueueFull : null;
+
+    /// <summary>Queues a message even past the limits of <see cref="Refusal"/>, because the transport acknowledges it.</summary>
     public void Add(ClientConnection connection, ReadOnlySpan<byte> message)
     {
         if (message[0] is 0 or >= (byte)MessageKind.Snapshot)
@@ -37,12 +44,7 @@ internal sealed class ClientInbox(ServerMetrics metrics)
         var buffer = _buffers.Rent(message.Length);
         message.CopyTo(buffer);
         Interlocked.Increment(ref connection.Queued);
-        if (_events.TryEnqueue(new Event(connection, buffer, message.Length)))
-            return;
-
-        Interlocked.Decrement(ref connection.Queued);
-        _buffers.Return(buffer);
-        metrics.PacketDropped(DropReason.QueueFull);
+        _events.EnqueueAlways(new Event(connection, buffer, message.Length));
     }
 
     /// <summary>Gives the simulation what arrived since the last tick. Called by the tick thread.</summary>

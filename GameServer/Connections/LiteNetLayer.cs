@@ -13,7 +13,8 @@ namespace PlanetarySurvival.GameServer.Connections;
 /// decrypts, validates addresses and handles relay headers. LiteNetLib parses only what a ticket's holder has sent.
 /// </summary>
 internal sealed class LiteNetLayer(
-    ConcurrentDictionary<int, ClientConnection> connections, ClientAdmission admission, RelaySeal relays, int portOffset, ServerMetrics metrics)
+    ConcurrentDictionary<int, ClientConnection> connections, ClientAdmission admission, ClientInbox inbox, RelaySeal relays, int portOffset,
+    ServerMetrics metrics)
     : PacketLayerBase(RelayLabel.Size + PacketCipher.Overhead)
 {
     private const long ChallengeMicros = 20_000;
@@ -94,9 +95,8 @@ internal sealed class LiteNetLayer(
         if (connections.GetValueOrDefault((int)id) is not LiteNetConnection connection)
             return DropReason.Unconnected;
 
-        // Not decrypted, so not acknowledged either: reliable messages come again.
-        if (connection.IsTooFast)
-            return DropReason.ClientTooFast;
+        if (inbox.Refusal(connection) is { } refusal)
+            return refusal;
         if (connection.Open(datagram, out var opened, out var cookie) is { } reason)
             return reason;
 

@@ -41,7 +41,7 @@ internal sealed partial class LiteNetTransport : IClientTransport, INetLogger
         listener.NetworkErrorEvent += (_, _) => metrics.PacketDropped(DropReason.SocketError);
 
         const int Mtu = TransportLimits.DatagramBytesMax - PacketCipher.Overhead;
-        var layer = new LiteNetLayer(connections, admission, relays, portOffset, metrics);
+        var layer = new LiteNetLayer(connections, admission, inbox, relays, portOffset, metrics);
         layer.Manager = _manager = new NetManager(listener, layer)
         {
             ChannelsCount = TicketLayer.Channels,

@@ -73,8 +73,7 @@ internal sealed partial class NativeTransport(
         if (connections.GetValueOrDefault((int)id) is not NativeConnection connection)
             return DropReason.Unconnected;
 
-        // Not opened, so not acknowledged either: what must arrive comes again.
-        return connection.IsTooFast ? DropReason.ClientTooFast : Take(connection, datagram, from);
+        return inbox.Refusal(connection) ?? Take(connection, datagram, from);
     }
 
     private DropReason? Take(NativeConnection connection, ReadOnlySpan<byte> datagram, in NetworkAddress from)
