@@ -191,8 +191,8 @@ internal sealed partial class RaftLog : BackgroundService, IMeshLog, IAsyncDispo
                 continue;
             }
 
-            _leading = new LeadingTerm(term, ended);
             Log.Leads(_logger, term, Applied.Revision);
+            _leading = new LeadingTerm(term, ended);
             Changed?.Invoke();
 
             var over = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);

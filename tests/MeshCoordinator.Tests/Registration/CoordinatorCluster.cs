@@ -31,12 +31,15 @@ internal sealed class CoordinatorCluster : IAsyncDisposable
     }
 
     /// <summary>The last lines that the processes wrote.</summary>
-    public string Output
+    public string Output => string.Join('\n', Lines.TakeLast(200));
+
+    /// <summary>All lines that the processes wrote, each after its process's index.</summary>
+    public string[] Lines
     {
         get
         {
             lock (_lines)
-                return string.Join('\n', _lines);
+                return [.. _lines];
         }
     }
 
@@ -156,6 +159,7 @@ internal sealed class CoordinatorCluster : IAsyncDisposable
             ["Raft__Self"] = $"127.0.0.1:{_raft[index]}",
             ["Raft__DataFolder"] = LogFolder(index),
             ["ConnectionStrings__world"] = _database,
+            ["Logging__Console__FormatterName"] = "simple",
         };
         for (var i = 0; i < Size; i++)
         {
@@ -172,11 +176,7 @@ internal sealed class CoordinatorCluster : IAsyncDisposable
             return;
 
         lock (_lines)
-        {
             _lines.Enqueue($"{index}: {line}");
-            if (_lines.Count > 200)
-                _lines.Dequeue();
-        }
     }
 
     private static int[] Ports() => [.. Enumerable.Range(0, Size).Select(_ => FreePorts.Next())];

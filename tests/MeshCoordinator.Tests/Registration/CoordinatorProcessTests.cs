@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Globalization;
 using Google.Protobuf;
 using Npgsql;
 using PlanetarySurvival.Testing;
@@ -128,25 +129,33 @@ public sealed class CoordinatorProcessTests(ITestOutputHelper output)
         var servers = await StartServersAsync(cluster);
         await SettledAsync(cluster, servers);
 
+        // Only these rows tell the next generation that a region had an owner.
+        await Wait.UntilAsync(async () => (await ReadFencesAsync(database)).Count == 8, "every region has a fencing token");
         for (var i = 0; i < 3; i++)
             await cluster.KillAsync(i);
         cluster.LoseLog(0);
         cluster.LoseLog(2);
-        var since = Stopwatch.StartNew();
+        var oldLines = cluster.Lines.Length;
         for (var i = 0; i < 3; i++)
             cluster.Start(i);
-        var leader = await cluster.LeaderAsync();
-        output.WriteLine($"From the start to the first leader: {since.ElapsedMilliseconds} ms");
-        since.Restart();
+        await cluster.LeaderAsync();
 
-        await UntilMapAsync(cluster, leader, map => map.Regions.Any(r => r.Open), "a region is open");
-        output.WriteLine($"From the first leader to the first region: {since.ElapsedMilliseconds} ms");
-        Assert.True(since.Elapsed > TimeSpan.FromSeconds(2.7), "Nobody may act at an old epoch any more.");
+        // The times are the leader's own: on a busy machine, this test learns of the election seconds late.
+        await Wait.UntilAsync(() => cluster.Lines.Skip(oldLines).Any(IsOpening), "a region is open", TimeSpan.FromSeconds(40));
+        var lines = cluster.Lines[oldLines..];
+        var opened = lines.First(IsOpening);
+        var elected = lines.TakeWhile(line => line != opened)
+            .Last(line => line[0] == opened[0] && line.Contains("Became the Raft leader", StringComparison.Ordinal));
+        Assert.True(TimeOf(opened) - TimeOf(elected) > TimeSpan.FromSeconds(3), $"A lease of an old epoch may still be valid:\n{elected}\n{opened}");
 
         var after = await SettledAsync(cluster, servers);
         Assert.True(after.Revision > 1UL << 40);
         Assert.All(after.Regions, region => Assert.Equal(1UL, region.Epoch >> 40));
         await StopAsync(servers);
+
+        static bool IsOpening(string line) => line.Contains("Opened region", StringComparison.Ordinal);
+
+        static TimeOnly TimeOf(string line) => TimeOnly.Parse(line.Split(' ')[1], CultureInfo.InvariantCulture);
     }
 
     [Fact]
