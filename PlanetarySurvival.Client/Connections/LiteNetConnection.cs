@@ -10,6 +10,9 @@ namespace PlanetarySurvival.Client.Connections;
 /// <summary>A connection on the LiteNetLib transport: a <see cref="NetManager"/> in manual mode, which has a socket of its own and no thread.</summary>
 internal sealed class LiteNetConnection : ServerConnection
 {
+    // The server accepts a new address with the second packet from it. At the keep-alive rate, an idle connection could try the next way before that.
+    private const int SilentPingMilliseconds = 100;
+
     private readonly TicketLayer _ticket;
     private readonly TrafficCount _traffic;
     private readonly RebindingPort _manager;
@@ -37,7 +40,6 @@ internal sealed class LiteNetConnection : ServerConnection
             ChannelsCount = TicketLayer.Channels,
             MtuOverride = TransportLimits.DatagramBytesMax - TicketLayer.Overhead,
             IPv6Enabled = place.Ways.Any(way => way.AddressFamily == AddressFamily.InterNetworkV6),
-            PingInterval = TransportLimits.KeepAliveMicros / 1000,
 
             // The first attempts carry the ticket, so this delay is part of every connect. The SDK has time-outs of its own.
             ReconnectDelay = 50,
@@ -89,6 +91,7 @@ internal sealed class LiteNetConnection : ServerConnection
 
     protected override void SendDue(TimeSpan now)
     {
+        _manager.PingInterval = now - _signOfLifeAt > SilentWayMax ? SilentPingMilliseconds : TransportLimits.KeepAliveMicros / 1000;
         _manager.ManualUpdate((float)(now - _updatedAt).TotalMilliseconds);
         _updatedAt = now;
     }

@@ -55,6 +55,60 @@ public class LiteNetSdkTests
             what);
     }
 
+    [Fact]
+    public async Task An_idle_connection_moves_to_the_next_relay_at_the_first_attempt_despite_packet_loss()
+    {
+        await using var server = await TestServer.StartAsync(ticks: false);
+        using var first = Open();
+        using var second = Open();
+        var (target, buffer) = (new IPEndPoint(IPAddress.Loopback, server.LiteNetLibPort), new byte[2048]);
+        using var connections = new ServerConnections(new GameClientOptions { Transport = GameTransport.LiteNetLib }, (_, _) => { }, (_, _, _) => { });
+        using var seal = new TicketSeal(TestServer.TicketSecret);
+        var ticket = UdpClient.Ticket(standby: true);
+        var place = new ServerPlace(server.Name, "", [new((IPEndPoint)first.LocalEndPoint!, null), new((IPEndPoint)second.LocalEndPoint!, null)]);
+        var (now, client) = (TimeSpan.Zero, (EndPoint?)null);
+        var connection = connections.Connect(place, ConnectReason.Standby, seal.Seal(ticket), ticket.Secret, now);
+        await RelayUntilAsync(first, losses: 0, () => connection.Connected);
+
+        while (connection.Way == place.Ways[0])
+            Step(50);
+        var movedAt = now;
+        await RelayUntilAsync(second, losses: 2, () => connection.SignOfLifeAt > movedAt || connection.Way == place.Ways[0]);
+
+        Assert.Same(place.Ways[1], connection.Way);
+
+        void Step(int milliseconds)
+        {
+            now += TimeSpan.FromMilliseconds(milliseconds);
+            connections.Receive(now);
+            connections.Update(now);
+        }
+
+        Task RelayUntilAsync(Socket relay, int losses, Func<bool> condition)
+        {
+            var awaitsServer = false;
+            return Wait.UntilAsync(
+                () =>
+                {
+                    for (EndPoint from = target; relay.Poll(0, SelectMode.SelectRead);)
+                    {
+                        var length = relay.ReceiveFrom(buffer, ref from);
+                        if (losses-- > 0)
+                            continue;
+
+                        awaitsServer = !from.Equals(target);
+                        client = awaitsServer ? from : client;
+                        relay.SendTo(buffer.AsSpan(0, length), awaitsServer ? target : client!);
+                    }
+
+                    // The client's clock almost stops until the server answers, so a slow machine causes no time-outs.
+                    Step(awaitsServer ? 1 : 25);
+                    return condition();
+                },
+                "an answer through the relay");
+        }
+    }
+
     private static Socket Open()
     {
         var socket = new Socket(AddressFamily.InterNetwork, SocketType.Dgram, ProtocolType.Udp);
