@@ -29,10 +29,10 @@ internal sealed class ClientInbox(ServerMetrics metrics)
     /// Why the client's next datagram must be dropped; null if there is room. Ask before decrypting it: the datagram then stays unacknowledged, and the
     /// client sends its reliable messages again.
     /// </summary>
-    public DropReason? Refusal(ClientConnection connection) =>
-        connection.IsTooFast ? DropReason.ClientTooFast : Count >= ConnectionLimits.MessagesQueuedMax ? DropReason.QueueFull : null;
+    public DropReason? ReasonToDrop(ClientConnection connection) =>
+        connection.IsTooFast ? DropReason.ClientTooFast : _events.IsFull ? DropReason.QueueFull : null;
 
-    /// <summary>Queues a message even past the limits of <see cref="Refusal"/>, because the transport acknowledges it.</summary>
+    /// <summary>Queues a message even past the limits of <see cref="ReasonToDrop"/>, because the transport acknowledges it.</summary>
     public void Add(ClientConnection connection, ReadOnlySpan<byte> message)
     {
         if (message[0] is 0 or >= (byte)MessageKind.Snapshot)

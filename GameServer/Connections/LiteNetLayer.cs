@@ -95,7 +95,7 @@ internal sealed class LiteNetLayer(
         if (connections.GetValueOrDefault((int)id) is not LiteNetConnection connection)
             return DropReason.Unconnected;
 
-        if (inbox.Refusal(connection) is { } refusal)
+        if (inbox.ReasonToDrop(connection) is { } refusal)
             return refusal;
         if (connection.Open(datagram, out var opened, out var cookie) is { } reason)
             return reason;

@@ -73,7 +73,7 @@ internal sealed partial class NativeTransport(
         if (connections.GetValueOrDefault((int)id) is not NativeConnection connection)
             return DropReason.Unconnected;
 
-        return inbox.Refusal(connection) ?? Take(connection, datagram, from);
+        return inbox.ReasonToDrop(connection) ?? Take(connection, datagram, from);
     }
 
     private DropReason? Take(NativeConnection connection, ReadOnlySpan<byte> datagram, in NetworkAddress from)

@@ -15,6 +15,8 @@ internal sealed class BoundedQueue<T>(int limit)
     /// <summary>Items now.</summary>
     public int Count => Volatile.Read(ref _count);
 
+    public bool IsFull => Count >= limit;
+
     /// <summary>False if the queue is full; the caller counts the loss.</summary>
     public bool TryEnqueue(T item)
     {

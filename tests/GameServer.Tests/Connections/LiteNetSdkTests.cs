@@ -70,7 +70,7 @@ public class LiteNetSdkTests
         var connection = connections.Connect(place, ConnectReason.Standby, seal.Seal(ticket), ticket.Secret, now);
         await RelayUntilAsync(first, losses: 0, () => connection.Connected);
 
-        while (connection.Way == place.Ways[0])
+        while (connection.Way == place.Ways[0] && connections.Open.Count > 0)
             Step(50);
         var movedAt = now;
         await RelayUntilAsync(second, losses: 2, () => connection.SignOfLifeAt > movedAt || connection.Way == place.Ways[0]);
