@@ -121,6 +121,9 @@ public sealed partial class GameClient : IDisposable
     /// <summary>Connections to servers that may take the player over.</summary>
     internal int StandbyCount => _session.StandbyCount;
 
+    /// <summary>The ticket request in progress, if any. Tests wait for it before they advance a simulated clock.</summary>
+    internal Task? PendingTicket => _session.PendingTicket;
+
     /// <summary>The quality of the connection to the server, updated once a second.</summary>
     public NetworkQuality Network => _meter.Quality;
 

@@ -52,6 +52,8 @@ internal sealed class Session : IDisposable
 
     public ServerConnections Connections => _connections;
 
+    public Task? PendingTicket => _search.Request;
+
     /// <summary>Whether a server acts for the player now, so that inputs can be made.</summary>
     public bool Acts => State is ClientState.Playing or ClientState.Waiting && Primary is { ServerWaits: false };
 
@@ -88,7 +90,7 @@ internal sealed class Session : IDisposable
         if (_candidate is { } candidate && _now - candidate.OpenedAt > _options.WelcomeMax)
         {
             GiveUp(candidate);
-            _search.Retry(new ClientProblem(ProblemReason.ServerSilent, $"{candidate.Server} did not admit the player in time."), _now);
+            _search.Retry(NotAdmitted(candidate), _now);
         }
 
         switch (State)
@@ -265,7 +267,7 @@ internal sealed class Session : IDisposable
         }
         else if (_search.Hopeless || _search.TimeIsUp(_now))
         {
-            Fail(_search.Problem.Reason != ProblemReason.None ? _search.Problem : Problem);
+            Fail(WhySearchFailed());
         }
         else if (_candidate is null && _search.Poll(_now) is { } found)
         {
@@ -276,6 +278,22 @@ internal sealed class Session : IDisposable
             Problem = _search.Problem;
         }
     }
+
+    private ClientProblem WhySearchFailed()
+    {
+        if (_search.Problem.Reason != ProblemReason.None)
+            return _search.Problem;
+        if (Problem.Reason != ProblemReason.None)
+            return Problem;
+
+        // The time limit ended the first attempt.
+        return _candidate is { } candidate
+            ? NotAdmitted(candidate)
+            : new ClientProblem(ProblemReason.GatewayUnreachable, "The ticket request to the gateway did not complete in time.");
+    }
+
+    private static ClientProblem NotAdmitted(ServerConnection candidate) =>
+        new(ProblemReason.ServerSilent, $"{candidate.Server} did not admit the player in time.");
 
     private void Enter(GameTicket ticket, ServerPlace place, RelayEntrance? relay)
     {

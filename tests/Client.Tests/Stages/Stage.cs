@@ -1,4 +1,5 @@
 using Microsoft.Extensions.Time.Testing;
+using PlanetarySurvival.Client.Sessions;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Testing;
@@ -24,6 +25,8 @@ internal sealed class Stage : IDisposable
 
     public Stage(GameClientOptions? options = null)
     {
+        // On a busy machine, the first ticket could expire during the warm-up.
+        WarmUp.Done.Wait();
         Gateway = new TestGateway(Player);
         _gatewayClient = new GatewayClient(Gateway.Address);
         Login = new PlayerLogin(_gatewayClient, "ada", "a long password");
@@ -82,10 +85,6 @@ internal sealed class Stage : IDisposable
                 TimeProvider.System.GetElapsedTime(until) < WallTimeMax,
                     $"Waited in vain; the client is {Client.State}: {Client.Problem} ({Client.Statistics})");
             Tick(stepping);
-
-            // The gateway answers in real time.
-            if (Client.State is ClientState.Connecting or ClientState.Reconnecting)
-                Thread.Sleep(1);
         }
     }
 
@@ -116,7 +115,7 @@ internal sealed class Stage : IDisposable
     /// <summary>Lets the time of a frame pass, in which the servers tick as often as is due. The test then calls the client.</summary>
     public void Pass(double seconds)
     {
-        Clock.Advance(TimeSpan.FromSeconds(seconds));
+        AdvanceClock(seconds);
         for (_ticksDue += seconds * ProtocolLimits.TickRate; _ticksDue >= 1; _ticksDue--)
         {
             foreach (var server in _servers)
@@ -124,12 +123,20 @@ internal sealed class Stage : IDisposable
         }
     }
 
+    // The gateway responds in real time. If the clock ran meanwhile, the machine's speed would decide whether the client times out.
+    private void AdvanceClock(double seconds)
+    {
+        if (Client.PendingTicket is { } request)
+            Assert.True(Task.WaitAny([request], WallTimeMax) == 0, "The ticket request did not complete.");
+        Clock.Advance(TimeSpan.FromSeconds(seconds));
+    }
+
     private void Tick(bool stepping) => Tick(
         stepping ? _next ??= new PlayerInput((sbyte)_random.Next(-127, 128), 127, (ushort)_random.Next(65536), 0, (PlayerButtons)_random.Next(8)) : null);
 
     private void Tick(PlayerInput? wanted)
     {
-        Clock.Advance(TimeSpan.FromSeconds(1.0 / ProtocolLimits.TickRate));
+        AdvanceClock(1.0 / ProtocolLimits.TickRate);
         Relay?.Tick();
         foreach (var server in _servers)
             server.Tick();
