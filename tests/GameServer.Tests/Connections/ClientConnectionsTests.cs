@@ -32,7 +32,10 @@ public class ClientConnectionsTests
 
         client.SendDatagram(request);
         client.SendDatagram(request);
-        Assert.Null(await client.OutcomeAsync());
+
+        // The server reads datagrams in order, so a handshake that starts now ends after both refusals.
+        using var later = UdpClient.Standby(server.GamePort, player: 78);
+        Assert.Null(await later.OutcomeAsync());
 
         Assert.Equal(
             [new CapturedLine(LogLevel.Warning, "Refused a client with protocol version 99; this server accepts 5.")],
