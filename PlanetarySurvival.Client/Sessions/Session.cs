@@ -52,7 +52,7 @@ internal sealed class Session : IDisposable
 
     public ServerConnections Connections => _connections;
 
-    public Task? PendingTicket => _search.Request;
+    public Task? PendingTicket => _search.PendingTicket;
 
     /// <summary>Whether a server acts for the player now, so that inputs can be made.</summary>
     public bool Acts => State is ClientState.Playing or ClientState.Waiting && Primary is { ServerWaits: false };

@@ -20,8 +20,7 @@ internal sealed class TicketSearch(PlayerLogin login, GameClientOptions options)
 
     public bool Active { get; private set; }
 
-    /// <summary>The request whose result <see cref="Poll"/> has not taken yet, if any.</summary>
-    public Task? Request => _request;
+    public Task? PendingTicket => _request;
 
     /// <summary>Why the last try failed; empty before the first.</summary>
     public ClientProblem Problem { get; private set; } = ClientProblem.None;

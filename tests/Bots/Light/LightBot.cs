@@ -66,6 +66,8 @@ public sealed class LightBot : IDisposable
 
     public long Disconnects => _statistics.SessionsLost;
 
+    public Task? PendingTicket => _session.PendingTicket;
+
     /// <summary>Runs one tick. Returns a message if the client lost its connection or gave up in it. After giving up it connects again.</summary>
     public string? Step(TimeSpan now)
     {

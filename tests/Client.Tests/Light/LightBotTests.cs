@@ -15,7 +15,7 @@ public sealed class LightBotTests
         var (first, second) = (stage.Server("game-server-0"), stage.Server("game-server-1"));
         stage.Gateway.Target = first;
         await stage.GatewayClient.CreateAccountAsync("ada", "a long password", TestContext.Current.CancellationToken);
-        using var bot = new LightBot(stage.Login, new GameClientOptions { SearchMax = TimeSpan.MaxValue }, new Orbit(0, 1), seed: 1);
+        using var bot = new LightBot(stage.Login, new GameClientOptions(), new Orbit(0, 1), seed: 1);
         var start = stage.Clock.GetTimestamp();
         RunUntil(() => bot.InputsApplied > ProtocolLimits.TickRate);
         Assert.NotEqual(0u, first.SnapshotTickSeen);
@@ -38,10 +38,7 @@ public sealed class LightBotTests
             () =>
             {
                 Assert.Null(bot.Step(stage.Clock.GetElapsedTime(start)));
-
-                // The gateway responds in real time, so the bot has no limit in simulated time.
-                if (!bot.InGame)
-                    Thread.Sleep(5);
+                Stage.WaitForTicket(bot.PendingTicket);
                 return condition();
             },
             stepping: false);

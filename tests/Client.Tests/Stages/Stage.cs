@@ -124,10 +124,12 @@ internal sealed class Stage : IDisposable
     }
 
     // The gateway responds in real time. If the clock ran meanwhile, the machine's speed would decide whether the client times out.
+    public static void WaitForTicket(Task? request) =>
+        Assert.True(request is null || Task.WaitAny([request], WallTimeMax) == 0, "The ticket request did not complete.");
+
     private void AdvanceClock(double seconds)
     {
-        if (Client.PendingTicket is { } request)
-            Assert.True(Task.WaitAny([request], WallTimeMax) == 0, "The ticket request did not complete.");
+        WaitForTicket(Client.PendingTicket);
         Clock.Advance(TimeSpan.FromSeconds(seconds));
     }
 

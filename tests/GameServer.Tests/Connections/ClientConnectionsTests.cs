@@ -32,6 +32,7 @@ public class ClientConnectionsTests
 
         client.SendDatagram(request);
         client.SendDatagram(request);
+        Assert.Null(await client.OutcomeAsync());
 
         // The server reads datagrams in order, so a handshake that starts now ends after both refusals.
         using var later = UdpClient.Standby(server.GamePort, player: 78);
