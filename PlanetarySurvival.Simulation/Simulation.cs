@@ -101,6 +101,7 @@ public sealed class Simulation
     {
         _world.Tick++;
         _world.Now = nowMicroseconds;
+        _world.Date = time;
         _world.StopPhase = _stopPhase;
         _world.Time = time.ToUnixTimeMilliseconds() * Base.TicksPerSecond / 1000;
         _loading.Step();
@@ -128,7 +129,7 @@ public sealed class Simulation
         _lumps.Step();
         _feeds.Step();
         _sessions.Step();
-        _snapshots.Step();
+        _snapshots.Step(_sessions.HasClients);
         _ground.Step();
         _terrain.Step();
         _board.Step();

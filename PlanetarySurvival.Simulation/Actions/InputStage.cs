@@ -14,12 +14,15 @@ internal static class InputStage
     /// <summary>How far a player gets beyond its region while no neighbour takes it over: the wall, in metres beyond the hysteresis.</summary>
     private const float WallMetres = 4;
 
+    /// <summary>Packets that acknowledge a snapshot older than half a second have waited in a queue, where more inputs are waiting behind them.</summary>
+    private const uint RoundTripTicksMax = 45;
+
     public static void Step(OwnedRegion region, ServerWorld world, ActionStage actions)
     {
         foreach (var player in region.Players)
         {
             player.Time.Pass(world.Now);
-            player.Conduct.Pass();
+            player.Conduct.Pass(world.Now);
             if (!player.IsFrozen && !region.Paging.PagedOut.IsNear(player.Place))
                 Step(player, region, world, actions);
         }
@@ -31,9 +34,11 @@ internal static class InputStage
             world.Refuse(player, refusal);
 
         var without = player.Inputs.TicksWithout;
+        player.Inputs.Serve(world.Now);
         var due = player.Inputs.Due();
         world.TicksWithoutInput += player.Inputs.TicksWithout - without;
-        if (!player.Time.TrySpend(due, player.Inputs.Waiting))
+        var isCaughtUp = player.Inputs.Waiting == 1 && world.Tick - player.Client?.Seen.Tick <= RoundTripTicksMax;
+        if (!player.Time.TrySpend(due, isCaughtUp))
             world.Refuse(player, Refusal.InputTooSoon);
         for (; due > 0; due--)
             Apply(player, player.Inputs.Take(), region, world, actions);

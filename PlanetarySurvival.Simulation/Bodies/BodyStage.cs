@@ -18,8 +18,12 @@ internal sealed class BodyStage(ServerWorld world)
             if (!region.IsAuthoritative || region.Bodies.Count == 0 || region.Bodies.IsAwakeNear(region.Paging.PagedOut))
                 continue;
 
-            region.Bodies.Step(world.Field, world.Structures, _players.AsSpan(0, Players(region)));
-            if (world.Tick % TicksPerState == 0)
+            var players = _players.AsSpan(0, Players(region));
+            if (players.IsEmpty && region.Bodies.IsAtRest)
+                continue;
+
+            region.Bodies.Step(world.Field, world.Structures, players);
+            if (world.Tick % TicksPerState == 0 && !region.Bodies.IsAtRest)
                 region.Bodies.LogMotion();
         }
     }

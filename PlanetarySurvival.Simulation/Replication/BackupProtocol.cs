@@ -26,6 +26,9 @@ internal sealed class BackupProtocol(ServerWorld world)
     // The epochs whose checkpoints name this process as their heir.
     private readonly Dictionary<RegionId, ulong> _heirOf = [];
 
+    // Acknowledgements of routine frames. They wait up to two ticks for this server's own states and ghosts, and share their message.
+    private readonly Dictionary<RegionId, (string Peer, ulong Epoch, ulong Number)> _delayed = [];
+
     /// <summary>
     /// A region that this server is the backup of is about to lose its owner: it was sealed for its move, or no link leads to its owner any more.
     /// </summary>
@@ -110,6 +113,12 @@ internal sealed class BackupProtocol(ServerWorld world)
     /// <summary>A link came up: what was under way on the former one is lost.</summary>
     public void PeerUp(string peer)
     {
+        foreach (var (region, answer) in _delayed)
+        {
+            if (answer.Peer == peer)
+                _delayed.Remove(region);
+        }
+
         foreach (var region in world.Regions)
         {
             FollowMap(region);
@@ -179,6 +188,11 @@ internal sealed class BackupProtocol(ServerWorld world)
         }
 
         _backlog.Clear();
+        if (world.Tick % TicksPerState != 0)
+            return;
+
+        foreach (var (region, (peer, epoch, number)) in _delayed)
+            Answer(peer, region, epoch, number, lost: false);
     }
 
     /// <summary>Before a tick: how much a link has queued.</summary>
@@ -232,7 +246,9 @@ internal sealed class BackupProtocol(ServerWorld world)
 
             // A server that is closing accepts no new migration: it may exit before the region arrives.
             replica.IsSealAccepted = replica.Sealed && (replica.IsSealAccepted || world.StopPhase != StopPhase.Closing);
-            if (replica.IsSealAccepted || !IsMigrating(replica))
+            if (replica.WasRoutine)
+                _delayed[region] = (peer, epoch, number);
+            else if (replica.IsSealAccepted || !IsMigrating(replica))
                 Answer(peer, region, epoch, number, lost: false);
         }
         else
@@ -296,6 +312,7 @@ internal sealed class BackupProtocol(ServerWorld world)
 
     private void Answer(string peer, RegionId region, ulong epoch, ulong number, bool lost)
     {
+        _delayed.Remove(region);
         var writer = new WireWriter(world.Output.Reserve(AnswerSize));
         writer.Byte((byte)PeerFrameKind.ReplicaAnswer);
         writer.UInt64(region.Packed);

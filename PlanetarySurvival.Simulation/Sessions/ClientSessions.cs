@@ -33,6 +33,8 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
     private readonly Dictionary<PlayerId, (ulong Session, uint UntilTick)> _goodbyes = [];
     private long _ticksByClock;
 
+    public bool HasClients => _clients.Count > 0;
+
     /// <summary>Whether the player's client proves to see what this server sends.</summary>
     public bool IsPlaying(Player player) =>
         player.Client is { Seen.Tick: > 0 } client && world.Tick - client.Seen.Tick < SeenTicksMax;

@@ -11,9 +11,12 @@ internal sealed class SnapshotStage(ServerWorld world, GhostExchange ghosts, Lum
 {
     private readonly Scene _scene = new();
 
-    public void Step()
+    public void Step(bool hasClients)
     {
-        Collect();
+        _scene.Begin(world.Tick);
+        if (hasClients)
+            Collect();
+        _scene.End();
         foreach (var region in world.Regions)
         {
             if (!region.IsAuthoritative)
@@ -29,7 +32,6 @@ internal sealed class SnapshotStage(ServerWorld world, GhostExchange ghosts, Lum
 
     private void Collect()
     {
-        _scene.Begin(world.Tick);
         foreach (var region in world.Regions)
         {
             if (!region.IsAuthoritative)
@@ -53,8 +55,6 @@ internal sealed class SnapshotStage(ServerWorld world, GhostExchange ghosts, Lum
             if (!world.Players.ContainsKey(ghost.Id))
                 _scene.Show(EntityTraits.Avatar(ghost.Id), ghost.Frame);
         }
-
-        _scene.End();
     }
 
     /// <summary>A lump that changes its region is in both for a moment: it is shown where it moves.</summary>

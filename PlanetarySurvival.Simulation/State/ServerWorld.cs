@@ -44,6 +44,9 @@ internal sealed class ServerWorld(string server, Guid incarnation, VoxelField fi
     /// <summary>Clock microseconds at the beginning of the tick.</summary>
     public long Now { get; set; }
 
+    /// <summary>The time of day at the beginning of the tick.</summary>
+    public DateTimeOffset Date { get; set; }
+
     /// <summary>The time of day at the beginning of the tick, in ticks of a <see cref="Base"/> since 1970: machines work by it, on whichever server.</summary>
     public long Time { get; set; }
 

@@ -13,7 +13,7 @@ namespace PlanetarySurvival.Simulation.Transfers;
 /// A transfer is addressed to a cell, the smallest possible region. The region around that cell decides, so a query finds the decision across splits and
 /// merges. Each frame is a kind and a TransferId (20 bytes), followed by:
 /// <code>
-/// commit    target cell (8), unused µs of the player's TimeBudget (4), PlayerRecord with the source's epoch and the body relative to the target region
+/// commit    target cell (8), the player's packed TimeBudget (4), PlayerRecord with the source's epoch and the body relative to the target region
 /// lump      target cell (8), Lump, LumpOrder (37): the commit of an item drop
 /// answer    arrived (1), Traveller (16)
 /// close     lowest open id of the source region (20)

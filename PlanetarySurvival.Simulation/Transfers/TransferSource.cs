@@ -220,8 +220,8 @@ internal sealed class TransferSource(ServerWorld world, Errands errands, Transfe
         // The client keeps sending inputs while the player is frozen, and needs that time to catch up at the target.
         if (!transfer.Traveller.IsLump)
         {
-            var left = world.Players.GetValueOrDefault(transfer.Traveller.Player)?.Time.Microseconds ?? 0;
-            BinaryPrimitives.WriteInt32LittleEndian(frame[CommitTimeOffset..], left);
+            var left = world.Players.GetValueOrDefault(transfer.Traveller.Player)?.Time ?? default;
+            BinaryPrimitives.WriteUInt32LittleEndian(frame[CommitTimeOffset..], left.Pack(world.Date));
         }
 
         channel.Send(region, owner, transfer.Commit.Length);

@@ -30,7 +30,7 @@ internal sealed class TransferTarget(ServerWorld world, Errands errands, Transfe
     public void OnPlayerCommit(string from, TransferId id, ref WireReader reader)
     {
         var packed = reader.UInt64();
-        var microseconds = (int)Math.Min(reader.UInt32(), int.MaxValue);
+        var time = TimeBudget.Unpack(reader.UInt32(), world.Now, world.Date);
         var record = PlayerRecord.Read(ref reader);
 
         if (!reader.Complete || Undecided(from, id, packed) is not { } region || !record.Region.Overlaps(region.Id))
@@ -40,7 +40,7 @@ internal sealed class TransferTarget(ServerWorld world, Errands errands, Transfe
         if (!room || world.Players.GetValueOrDefault(record.Id) is { } present && present.Epoch > record.Epoch)
             Decide(region, id, arrived: false, Traveller.Of(record.Id, record.Epoch));
         else
-            Arrive(region, id, record.In(region.Id), microseconds, from);
+            Arrive(region, id, record.In(region.Id), time, from);
     }
 
     public void OnDropCommit(string from, TransferId id, ref WireReader reader)
@@ -76,7 +76,7 @@ internal sealed class TransferTarget(ServerWorld world, Errands errands, Transfe
         return null;
     }
 
-    private void Arrive(OwnedRegion region, TransferId id, in PlayerRecord record, int microseconds, string from)
+    private void Arrive(OwnedRegion region, TransferId id, in PlayerRecord record, TimeBudget time, string from)
     {
         var client = default(Client);
         if (world.Players.TryGetValue(record.Id, out var former))
@@ -89,7 +89,7 @@ internal sealed class TransferTarget(ServerWorld world, Errands errands, Transfe
 
         Decide(region, id, arrived: true, Traveller.Of(record.Id, record.Epoch));
         var player = Player.From(record with { Epoch = record.Epoch + 1 }, region, world);
-        (player.Time, player.ArrivalUnconfirmed) = (new TimeBudget(world.Now, microseconds), from != world.Server);
+        (player.Time, player.ArrivalUnconfirmed) = (time, from != world.Server);
         world.Admit(player);
         if (client is not null)
             (client.Player, player.Client) = (player, client);

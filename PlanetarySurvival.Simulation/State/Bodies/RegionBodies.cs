@@ -39,6 +39,9 @@ internal sealed class RegionBodies(RegionId region, RegionLog log, UnsavedParts 
     /// <summary>How many of them move, or may: they come first, ascending by id.</summary>
     public int FreeCount => _world?.Count ?? 0;
 
+    /// <summary>Whether all bodies sleep, and the log has their final places.</summary>
+    public bool IsAtRest => _moving.Count == 0 && _world is not { AwakeCount: > 0 };
+
     /// <summary>Grows whenever a structure came or went.</summary>
     public uint StructuresChanged { get; private set; }
 

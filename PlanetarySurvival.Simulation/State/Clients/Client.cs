@@ -7,8 +7,8 @@ namespace PlanetarySurvival.Simulation.State;
 /// <summary>A client as the simulation knows it: one connection, shown a ticket, steering a player or standing by for one.</summary>
 internal sealed class Client(int connection, PlayerId id, ulong session, string name, bool standby, ConnectReason reason)
 {
-    /// <summary>Packets of inputs that may come at once, after they were held up on the way.</summary>
-    public const int PacketsMax = 512;
+    /// <summary>Packets of inputs that may come at once, after they were held up: four a tick, for as long as a silent connection lasts.</summary>
+    public const int PacketsMax = 2048;
 
     public int Connection { get; } = connection;
 

@@ -96,7 +96,9 @@ internal sealed class ClientView(int bytesPerSecondMax)
 
             var entity = scene[seen.Row];
             seen.IsFar = !viewer.Sees(entity.Now.Place, Urgency.ForgetSteps);
-            seen.Ticks = (byte)Math.Clamp(MathF.Round(Urgency.Ticks(viewer, entity) * _stretch), 1, TicksMax);
+            // Spare bandwidth goes to what moves. Repeating what rests would only cost CPU time on both sides.
+            var stretch = entity.IsAtRest ? Math.Max(_stretch, 1) : _stretch;
+            seen.Ticks = (byte)Math.Clamp(MathF.Round(Urgency.Ticks(viewer, entity) * stretch), 1, TicksMax);
             wanted += (float)seen.Bits / seen.Ticks;
         }
 

@@ -49,6 +49,9 @@ internal sealed class Replica(RegionId region, ulong epoch, Planet planet)
     /// <summary>The owner wrote its last entry: it hands over on purpose and its clients lose nothing.</summary>
     public bool Sealed { get; private set; }
 
+    /// <summary>Whether the last frame held only states of players and bodies, and no step of a transfer, checkpoint or migration.</summary>
+    public bool WasRoutine { get; private set; }
+
     /// <summary>This server acknowledged the seal before it began to close, so it stays until the migration is over.</summary>
     public bool IsSealAccepted { get; set; }
 
@@ -201,6 +204,7 @@ internal sealed class Replica(RegionId region, ulong epoch, Planet planet)
     public bool TryApply(ulong number, uint count, ref WireReader reader)
     {
         Sealed = false;
+        WasRoutine = true;
         for (var i = 0u; i < count; i++)
         {
             if (!TryApplyOne(number - count + i + 1, ref reader))
@@ -213,7 +217,9 @@ internal sealed class Replica(RegionId region, ulong epoch, Planet planet)
 
     private bool TryApplyOne(ulong number, ref WireReader reader)
     {
-        switch ((LogEntryKind)reader.Byte())
+        var kind = (LogEntryKind)reader.Byte();
+        WasRoutine &= kind is LogEntryKind.Player or LogEntryKind.Lump;
+        switch (kind)
         {
             case LogEntryKind.Player:
                 var record = PlayerRecord.Read(ref reader);

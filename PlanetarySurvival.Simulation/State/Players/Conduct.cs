@@ -3,8 +3,8 @@ using PlanetarySurvival.Contracts.Protocol;
 namespace PlanetarySurvival.Simulation.State;
 
 /// <summary>
-/// What a player's client was refused, and whether it is too much. What happens now and then runs off, tick by tick; a client that goes on has to go, and
-/// stays out until enough has run off.
+/// Counts a client's violations and keeps a score that decays with time (a leaky bucket). Above the limit the client is disconnected, and refused until
+/// the score has fallen below it.
 /// </summary>
 internal struct Conduct
 {
@@ -17,6 +17,7 @@ internal struct Conduct
     private const int PacketTicks = BorneTicks / (5 * ProtocolLimits.TickRate);
 
     private int _burdenTicks;
+    private long _clockTick;
     private RefusalCounts _counts;
 
     /// <summary>How often each was refused.</summary>
@@ -43,6 +44,11 @@ internal struct Conduct
         };
     }
 
-    /// <summary>A tick has passed.</summary>
-    public void Pass() => _burdenTicks = Math.Max(_burdenTicks - 1, 0);
+    /// <summary>Decays the score by the clock, so that ticks which the server skips count too.</summary>
+    public void Pass(long nowMicroseconds)
+    {
+        var tick = nowMicroseconds * ProtocolLimits.TickRate / 1_000_000;
+        _burdenTicks -= (int)Math.Clamp(tick - _clockTick, 0, _burdenTicks);
+        _clockTick = tick;
+    }
 }

@@ -27,6 +27,12 @@ internal sealed class InputQueue
     /// <summary>A client that made no inputs for longer than this was not late: it stood by, slept or was cut off.</summary>
     private const int LateTicksMax = 45;
 
+    /// <summary>The deepest buffer that jitter can justify. Anything beyond it is a backlog, and is drained at full speed.</summary>
+    private const int DepthMax = 16;
+
+    /// <summary>The tick loop makes up for this many missed ticks by itself, and skips longer gaps.</summary>
+    private const int TicksCaughtUpMax = 3;
+
     private readonly PlayerInput[] _ring = new PlayerInput[WaitingMax];
 
     // Bit i: the input after the next i ones is here.
@@ -37,6 +43,10 @@ internal sealed class InputQueue
     private int _leftOver = WaitingMax;
     private int _leftOverTicks;
     private int _taken;
+
+    // Inputs that piled up because the server took none. They say nothing about the path's jitter.
+    private int _owed;
+    private long _servedAt;
 
     /// <summary>Sequence of the last input taken out.</summary>
     public uint Applied { get; private set; }
@@ -54,6 +64,16 @@ internal sealed class InputQueue
         _present = 0;
         _emptyTicks = LateTicksMax;
         (_leftOver, _leftOverTicks, _taken) = (WaitingMax, 0, 0);
+        _owed = DepthMax;
+    }
+
+    /// <summary>Notes the clock of a tick that serves this queue. The inputs of ticks that were skipped, or spent frozen, are due at once.</summary>
+    public void Serve(long nowMicroseconds)
+    {
+        var missed = (nowMicroseconds - _servedAt) * ProtocolLimits.TickRate / 1_000_000 - 1;
+        if (missed > TicksCaughtUpMax)
+            _owed = (int)Math.Min(_owed + missed, DepthMax);
+        _servedAt = nowMicroseconds;
     }
 
     /// <summary>Adds what is new.</summary>
@@ -84,7 +104,13 @@ internal sealed class InputQueue
         if (_emptyTicks < LateTicksMax)
             TicksWithout += (uint)_emptyTicks;
         _emptyTicks = 0;
-        return 1 + Needless(waiting - 1);
+        var needless = Needless(waiting - 1);
+        if (waiting > DepthMax)
+            return TakenPerTickMax;
+
+        var extra = Math.Min(Math.Max(needless, _owed), Math.Min(waiting, TakenPerTickMax) - 1);
+        _owed = Math.Max(_owed - Math.Max(extra, 1), 0);
+        return 1 + extra;
     }
 
     /// <summary>Takes the next input, which must be there.</summary>

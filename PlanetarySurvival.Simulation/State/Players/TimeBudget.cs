@@ -14,13 +14,16 @@ internal struct TimeBudget
     /// <summary>What a player has who is not catching up: half a second, for paths that suddenly become shorter.</summary>
     private const int CalmMicroseconds = 500_000;
 
-    /// <summary>All inputs that a client may hold back.</summary>
-    private const int MicrosecondsMax = ProtocolLimits.InputsOutstandingMax * 1_000_000 / ProtocolLimits.TickRate;
+    /// <summary>All inputs that a client may hold back, on top of that.</summary>
+    private const int MicrosecondsMax = CalmMicroseconds + ProtocolLimits.InputsOutstandingMax * 1_000_000 / ProtocolLimits.TickRate;
+
+    private const uint Stamped = 1u << 31;
+    private const int StampBits = 18;
+    private const int StampMilliseconds = 10;
 
     private long _clock;
 
-    /// <summary>The budget of somebody who was here before, or comes from another region with what was left there.</summary>
-    public TimeBudget(long now, int microseconds) => (_clock, Microseconds) = (now, Math.Clamp(microseconds, 0, MicrosecondsMax));
+    private TimeBudget(long now, long microseconds) => (_clock, Microseconds) = (now, (int)Math.Min(microseconds, MicrosecondsMax));
 
     /// <summary>What is left.</summary>
     public int Microseconds { get; private set; }
@@ -30,6 +33,24 @@ internal struct TimeBudget
 
     /// <summary>For who may have been cut off for as long as anyone can be.</summary>
     public static TimeBudget Full(long now) => new(now, MicrosecondsMax);
+
+    /// <summary>The budget from <see cref="Pack"/>, plus the time in transit. That time is unknown without a stamp, so the budget is full then.</summary>
+    public static TimeBudget Unpack(uint packed, long now, DateTimeOffset date)
+    {
+        if (packed < Stamped)
+            return Full(now);
+
+        // Sign-extended: the sender's clock may be ahead of ours.
+        var transit = (int)((Stamp(date) - packed) << (32 - StampBits)) >> (32 - StampBits);
+        return new TimeBudget(now, 1000L * (((packed - Stamped) >> StampBits) + Math.Max(transit, 0) * StampMilliseconds));
+    }
+
+    /// <summary>The budget for a transfer's commit.</summary>
+    /// <remarks>
+    /// From the top: a set bit, the milliseconds left (13 bits), and the time of day in hundredths of a second (18 bits). Earlier releases send
+    /// microseconds here, and read a stamped value as a full budget.
+    /// </remarks>
+    public readonly uint Pack(DateTimeOffset date) => Stamped | ((uint)(Microseconds + 999) / 1000 << StampBits) | Stamp(date);
 
     /// <summary>Time has passed.</summary>
     public void Pass(long now)
@@ -43,15 +64,16 @@ internal struct TimeBudget
     /// the server does not see; again and again, for whoever makes inputs faster than time passes.
     /// </summary>
     /// <param name="inputs">That are taken, at most <see cref="InputQueue.TakenPerTickMax"/>.</param>
-    /// <param name="waiting">That are there, these included.</param>
-    public bool TrySpend(int inputs, int waiting)
+    /// <param name="isCaughtUp">Whether no more inputs wait, here or on the way. Only then do savings dissolve.</param>
+    public bool TrySpend(int inputs, bool isCaughtUp)
     {
         var isEnough = Microseconds >= inputs * InputMicroseconds;
         Microseconds += (isEnough ? 0 : CalmMicroseconds) - inputs * InputMicroseconds;
 
-        // Nothing is left to be caught up.
-        if (waiting == 1 && Microseconds > CalmMicroseconds)
+        if (isCaughtUp && Microseconds > CalmMicroseconds)
             Microseconds -= Math.Min(InputMicroseconds / 4, Microseconds - CalmMicroseconds);
         return isEnough;
     }
+
+    private static uint Stamp(DateTimeOffset date) => (uint)(date.ToUnixTimeMilliseconds() / StampMilliseconds) % (1 << StampBits);
 }

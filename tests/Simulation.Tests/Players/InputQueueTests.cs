@@ -51,6 +51,20 @@ public class InputQueueTests
         Assert.True(queue.TicksWithout is >= 29 and <= 32, $"{queue.TicksWithout} ticks without an input");
     }
 
+    [Theory]
+    [InlineData(60)]
+    [InlineData(45)]
+    [InlineData(30)]
+    public void A_server_with_few_ticks_keeps_up_with_the_inputs(int ticksPerSecond) =>
+        Assert.InRange(LagAfter(Minute, runs: tick => tick * ticksPerSecond % 90 < ticksPerSecond), 0, 16);
+
+    [Theory]
+    [InlineData(5)]
+    [InlineData(30)]
+    [InlineData(300)]
+    public void The_backlog_of_a_stalled_server_is_drained_at_four_inputs_a_tick(int stall) =>
+        Assert.InRange(LagAfter(500 + stall + stall / 3 + 2, runs: tick => tick <= 500 || tick > 500 + stall), 0, 1);
+
     /// <summary>Anything may happen to packets: each input comes out once, in order, and none is missing.</summary>
     [Fact]
     public void Inputs_come_out_once_and_in_order_whatever_the_path_does()
@@ -89,6 +103,24 @@ public class InputQueueTests
 
             Assert.True(ours.Stalls <= before.Stalls, $"{name}: {ours.Stalls} against {before.Stalls}");
         }
+    }
+
+    private static long LagAfter(int ticks, Func<uint, bool> runs)
+    {
+        var queue = new InputQueue();
+        var path = new UnevenPath(1) { DelayTicks = 0.1 };
+        for (uint tick = 1; tick <= ticks; tick++)
+        {
+            path.RunTo(tick, queue.Applied, packet => queue.Add(packet));
+            if (!runs(tick))
+                continue;
+
+            queue.Serve(tick * 11_112L);
+            for (var due = queue.Due(); due > 0; due--)
+                queue.Take();
+        }
+
+        return path.Made - queue.Applied;
     }
 
     private static Course Run(UnevenPath path, int ticks, string at = "", Func<InputQueue, int>? due = null)

@@ -85,10 +85,38 @@ public class TimeBudgetTests
         for (var tick = 1; tick <= 30 * SecondTicks; tick++)
         {
             time.Pass(tick * 11_111L);
-            Assert.True(time.TrySpend(1, 1));
+            Assert.True(time.TrySpend(1, isCaughtUp: true));
         }
 
         Assert.True(time.Microseconds <= 500_000);
+    }
+
+    [Theory]
+    [InlineData(0, 500)]
+    [InlineData(2600, 3100)]
+    [InlineData(-2600, 500)]
+    public void A_transferred_budget_gains_its_transit_time_and_loses_nothing_to_a_clock_that_is_behind(int transit, int milliseconds)
+    {
+        // Each second of an hour, in which the stamp wraps around.
+        for (var sent = DateTimeOffset.UnixEpoch.AddYears(56); sent.Hour == 0; sent = sent.AddSeconds(1))
+            Assert.Equal(1000 * milliseconds, TimeBudget.Unpack(TimeBudget.Calm(0).Pack(sent), 0, sent.AddMilliseconds(transit)).Microseconds);
+    }
+
+    [Fact]
+    public void A_budget_without_a_stamp_arrives_full() =>
+        Assert.Equal(TimeBudget.Full(0), TimeBudget.Unpack(500_000, 0, DateTimeOffset.UnixEpoch));
+
+    [Fact]
+    public void Violations_decay_with_the_clock_however_few_ticks_run()
+    {
+        var conduct = new Conduct();
+        for (var minute = 1; minute <= 10; minute++)
+        {
+            conduct.Note(Refusal.InputTooSoon);
+            conduct.Pass(minute * 60_000_000L);
+        }
+
+        Assert.False(conduct.IsUnbearable);
     }
 
     /// <summary>A player as the input stage treats it.</summary>
@@ -113,9 +141,9 @@ public class TimeBudgetTests
             Tick++;
             path.RunTo(Tick, _inputs.Applied, packet => _inputs.Add(packet));
             _time.Pass(Tick * 1_000_000L / 90);
-            _conduct.Pass();
+            _conduct.Pass(Tick * 1_000_000L / 90);
             var due = _inputs.Due();
-            if (!_time.TrySpend(due, _inputs.Waiting))
+            if (!_time.TrySpend(due, _inputs.Waiting == 1))
                 _conduct.Note(Refusal.InputTooSoon);
             for (; due > 0; due--)
                 _inputs.Take();
