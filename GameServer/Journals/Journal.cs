@@ -17,7 +17,7 @@ internal sealed partial class Journal(
 {
     private readonly BoundedQueue<(byte[] Frame, int Length)> _queue = new(JournalLimits.RecordsQueuedMax);
     private readonly BufferPool _buffers = new();
-    private readonly AsyncSignal _added = new();
+    private readonly AutoResetEvent _added = new(false);
     private readonly List<(byte[] Frame, int Length)> _taken = new(JournalLimits.RecordsAtOnceMax);
     private readonly List<ReadOnlyMemory<byte>> _parts = new(JournalLimits.RecordsAtOnceMax);
     private readonly Dictionary<(RegionId Region, ulong Epoch), ulong> _numbers = [];
@@ -91,22 +91,24 @@ internal sealed partial class Journal(
         }
     }
 
-    /// <inheritdoc/>
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
-    {
-        if (!files.IsOn)
-            return;
+    /// <summary>Writes on a thread of its own: a flush blocks, and must neither hold up the thread pool nor wait for it.</summary>
+    protected override Task ExecuteAsync(CancellationToken stoppingToken) => files.IsOn
+        ? Task.Factory.StartNew(() => Run(stoppingToken), CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default)
+        : Task.CompletedTask;
 
-        await using var wakeAtEnd = stoppingToken.Register(_added.Set);
+    private void Run(CancellationToken stoppingToken)
+    {
+        Thread.CurrentThread.Name = "Journal";
+        using var wakeAtEnd = stoppingToken.Register(() => _added.Set());
         while (!stoppingToken.IsCancellationRequested)
         {
             if (_handle is null && !Try(Begin))
             {
-                await Task.Delay(JournalLimits.RetryAfter, time, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+                Task.WaitAny([Task.Delay(JournalLimits.RetryAfter, time, stoppingToken)], CancellationToken.None);
                 continue;
             }
 
-            await _added.WaitAsync();
+            _added.WaitOne();
             Try(WriteAll);
         }
 

@@ -13,6 +13,9 @@ namespace PlanetarySurvival.MeshCoordinator.Leadership;
 [LogCategory("PlanetarySurvival.MeshCoordinator.Leases.FenceLoop")]
 internal sealed partial class FenceLoop(IMeshLog log, LeaderDesk desk, FenceStore store, ILogger<FenceLoop> logger) : BackgroundService
 {
+    /// <summary>An answer shows for this long that the database works. It is well below the silence after which an owner is replaced.</summary>
+    public static readonly TimeSpan AnswerFreshFor = TimeSpan.FromSeconds(1);
+
     private const int FencesPerRoundMax = 256;
     private static readonly TimeSpan Idle = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan PauseAfterFailure = TimeSpan.FromMilliseconds(250);
@@ -45,8 +48,7 @@ internal sealed partial class FenceLoop(IMeshLog log, LeaderDesk desk, FenceStor
 
     private async Task<bool> TryRaiseAsync(CancellationToken cancellation)
     {
-        var regions = AskedFor();
-        if (regions.Count == 0)
+        if (AskedFor() is not { } regions)
             return true;
 
         if (await TryWriteAsync(regions, cancellation) is not { } rows)
@@ -64,10 +66,14 @@ internal sealed partial class FenceLoop(IMeshLog log, LeaderDesk desk, FenceStor
         return true;
     }
 
-    /// <summary>The regions whose rows are to be raised next; they count as asked for.</summary>
-    public List<RegionRecord> AskedFor()
+    /// <summary>
+    /// The regions whose rows are to be raised next; they count as asked for. Empty if the database only has to be probed: before a silent owner is
+    /// replaced, and after a failure. Null if there is nothing to do.
+    /// </summary>
+    public List<RegionRecord>? AskedFor()
     {
         var regions = new List<RegionRecord>();
+        var isProbeDue = false;
         desk.TryLead((state, memory, now) =>
         {
             var unfenced = state.Regions.Values.Where(r => !memory.Leases.IsFenced(r)).OrderBy(r => r.Open).Take(FencesPerRoundMax);
@@ -76,8 +82,12 @@ internal sealed partial class FenceLoop(IMeshLog log, LeaderDesk desk, FenceStor
                 memory.Leases.AskFence(region.Id, region.Epoch, now);
                 regions.Add(region);
             }
+
+            var isFresh = now - memory.DatabaseAnsweredAt < AnswerFreshFor / 2;
+            isProbeDue = !memory.Reports.FencesWritable ||
+                (!isFresh && state.Regions.Values.Any(region => !region.OwnerGone && state.Find(region.Owner.Incarnation) is not { IsLive: true }));
         });
-        return regions;
+        return regions.Count > 0 || isProbeDue ? regions : null;
     }
 
     /// <summary>Takes in the rows as they stand after they were raised, and returns what the log must know.</summary>
@@ -87,6 +97,7 @@ internal sealed partial class FenceLoop(IMeshLog log, LeaderDesk desk, FenceStor
         desk.TryLead((state, memory, now) =>
         {
             memory.Reports.FencesWritable = true;
+            memory.DatabaseAnsweredAt = now;
             foreach (var region in regions)
             {
                 if (!rows.TryGetValue(region.Id, out var row))

@@ -12,4 +12,7 @@ internal sealed class LeaderMemory(LeadingTerm term, TimeSpan electedAt, int pla
     public MeshReports Reports { get; } = new(electedAt, playersPerRegionMax);
 
     public LeaseBook Leases { get; } = new(electedAt);
+
+    /// <summary>When the database last confirmed a transaction of the <see cref="FenceLoop"/>; null before the first.</summary>
+    public TimeSpan? DatabaseAnsweredAt { get; set; }
 }

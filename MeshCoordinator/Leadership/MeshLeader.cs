@@ -34,7 +34,7 @@ internal sealed partial class MeshLeader(
         {
             while (true)
             {
-                await _pulse.WaitAsync(BetweenRounds, stoppingToken);
+                await _pulse.WaitAsync(log.Leading is null ? Timeout.InfiniteTimeSpan : BetweenRounds, stoppingToken);
                 var began = desk.Now;
                 var commands = Round();
                 var took = desk.Now - began;
@@ -67,6 +67,7 @@ internal sealed partial class MeshLeader(
                 memory.Reports.SleptUntil(now);
             _lastRound = now;
             memory.Reports.Gossip = gossip.Members;
+            memory.Reports.IsDatabaseInDoubt = !(now - memory.DatabaseAnsweredAt <= FenceLoop.AnswerFreshFor);
 
             foreach (var (_, region) in state.Regions)
             {

@@ -94,7 +94,7 @@ internal sealed partial class MeshPlan(MeshState state, MeshReports reports, Pla
             }
 
             // Without release or proof of death the region cannot open before its fence stands, and the silent owner may still be acting.
-            if (!region.OwnerGone && !reports.FencesWritable)
+            if (!region.OwnerGone && (!reports.FencesWritable || reports.IsDatabaseInDoubt))
                 continue;
 
             if (!IsBackupAwaited(region) && Successor(region) is { } successor && (region.OwnerGone || !IsAboutToExit(successor)))

@@ -38,6 +38,9 @@ internal sealed class MeshReports(TimeSpan electedAt, int playersPerRegionMax = 
     /// <summary>Whether the last attempt to raise a fence reached the database.</summary>
     public bool FencesWritable { get; set; } = true;
 
+    /// <summary>Whether that attempt is too old to tell: a hung database fails nothing until a request times out.</summary>
+    public bool IsDatabaseInDoubt { get; set; }
+
     /// <summary>What the programs of the mesh say of each other, by incarnation: a hint beside the heartbeats.</summary>
     public IReadOnlyDictionary<Guid, GossipOpinion> Gossip { get; set; } = new Dictionary<Guid, GossipOpinion>();
 

@@ -14,7 +14,7 @@ internal sealed class FenceStore(NpgsqlDataSource database)
     /// <summary>
     /// Raises the rows of these regions to their epochs and owners where all that shares their space is lower, and returns the rows as they were and as they
     /// stand then. Regions that had the space when it was divided otherwise are closed by that (rule L6). Throws what <see cref="IsUnreachable"/> knows if the
-    /// database cannot do it now.
+    /// database cannot do it now. Without regions, it only proves that the database takes writes.
     /// </summary>
     public Task<IReadOnlyDictionary<RegionId, FenceRow>> RaiseAsync(IReadOnlyList<RegionRecord> regions, CancellationToken cancellation) =>
         database.RunSerializableAsync((connection, token) => RaiseAsync(connection, regions, token), cancellation);
@@ -49,6 +49,8 @@ internal sealed class FenceStore(NpgsqlDataSource database)
             raised.Add(region.Id, new FenceRow(new FormerOwner(region.Epoch, region.Owner.Incarnation), highest));
         }
 
+        if (regions.Count == 0)
+            batch.BatchCommands.Add(Commands.ForBatch(FencesSql.Probe));
         if (batch.BatchCommands.Count > 0)
             await batch.ExecuteNonQueryAsync(cancellation);
         return raised;

@@ -60,6 +60,11 @@ internal sealed class RegionAssignment(ServerWorld world, BackupProtocol replica
     {
         region.Lease.End();
         var next = world.Map.Region(region.Id);
+
+        // This server was replaced while it was silent. Without a release, its successor would wait for the database and for the lease to expire (rule L4).
+        if (next is { Open: false } && next.Epoch > region.Epoch)
+            world.Output.Requests.Add(new ReleaseRegion(region.Id, region.Epoch));
+
         if (next is null ? region.Lifecycle.IsLogClosed && world.Map.Epochs.Of(region.Id) > region.Epoch : IsStateNeeded(region, next))
         {
             // A region that was still loading from the database can be loaded from there again.

@@ -17,6 +17,9 @@ public static class WorldDatabaseSetup
     /// </summary>
     private const string Defaults = "Timeout=2;Command Timeout=2;Cancellation Timeout=500;Host Recheck Seconds=300;GSS Encryption Mode=Disable;";
 
+    /// <summary>Pool threads that may wait for the disk meanwhile, such as those of the Raft log.</summary>
+    private const int DiskThreads = 16;
+
     /// <summary>Registers a <see cref="NpgsqlDataSource"/> for <c>ConnectionStrings:world</c>.</summary>
     public static void AddWorldDatabase(this IHostApplicationBuilder builder, Action<NpgsqlSettings>? configureSettings = null)
     {
@@ -42,6 +45,8 @@ public static class WorldDatabaseSetup
         // With no other host to turn to, giving up early on a slow connection, or on a statement that waits for a lock, only means starting it again.
         settings.ConnectionString = Defaults + (hasSeveralHosts ? "" : "Timeout=5;Command Timeout=5;") + settings.ConnectionString;
 
+        ReserveThreads(settings.MaxPoolSize * (settings.Host ?? "").Split(',').Length);
+
         // Of several hosts of PostgreSQL one takes writes. All of CockroachDB do, and say so.
         if (hasSeveralHosts)
             settings.TargetSessionAttributes ??= "primary";
@@ -53,5 +58,17 @@ public static class WorldDatabaseSetup
         builder.ConfigureTracing(tracing => tracing
             .ConfigureCommandFilter(_ => Activity.Current is not null)
             .ConfigureBatchFilter(_ => Activity.Current is not null));
+    }
+
+    /// <summary>
+    /// Npgsql cancels a command synchronously over a new connection (its issue 3277). With a hung database that blocks up to two pool threads for each
+    /// connection: the one that cancels, and the reader that waits for its lock. Above its minimum the pool adds only about two threads a second, which
+    /// would delay heartbeats and links. Threads are created only when they are needed.
+    /// </summary>
+    private static void ReserveThreads(int connections)
+    {
+        ThreadPool.GetMinThreads(out var workers, out var ports);
+        ThreadPool.GetMaxThreads(out var workersMax, out _);
+        ThreadPool.SetMinThreads(Math.Clamp(2 * connections + DiskThreads + Environment.ProcessorCount, workers, workersMax), ports);
     }
 }

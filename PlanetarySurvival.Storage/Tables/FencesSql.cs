@@ -8,6 +8,9 @@ public static class FencesSql
     public const string IsHeld = "SELECT 1 FROM region_fences WHERE region = $1 AND epoch = $2 AND incarnation = $3";
     public const string Read = "SELECT region, epoch, incarnation FROM region_fences WHERE region = ANY($1)";
 
+    /// <summary>A write that changes nothing.</summary>
+    public const string Probe = "UPDATE mesh_generation SET generation = generation WHERE id = 1";
+
     public const string Raise =
         """
         INSERT INTO region_fences (region, epoch, incarnation, updated_at) VALUES ($1, $2, $3, now())

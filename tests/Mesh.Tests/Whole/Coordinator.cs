@@ -161,7 +161,7 @@ internal sealed class Coordinator : Process
     private void Fence()
     {
         _fenceSoon = false;
-        if (_fencing || _fences.AskedFor() is not { Count: > 0 } regions)
+        if (_fencing || _fences.AskedFor() is not { } regions)
             return;
 
         _fencing = true;
