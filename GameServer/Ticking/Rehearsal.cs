@@ -3,150 +3,188 @@ using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Contracts.Tickets;
 using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Status;
 using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.World;
 
 namespace PlanetarySurvival.GameServer.Ticking;
 
 /// <summary>
-/// Two throw-away simulations play a few seconds against each other, so that the code of a tick is compiled before the first real one: a
-/// compilation in the midst of a tick costs tens of milliseconds. Nothing of it leaves.
+/// The tick's JIT warm-up. Two throw-away simulations play for a few simulated seconds: players join, are transferred, walk and dig, and their regions
+/// migrate. Nothing of it leaves the process.
 /// </summary>
 internal sealed class Rehearsal
 {
+    public const int Walkers = 8;
+
+    private const int JoinTick = 20;
+    private const int MigrationTick = 240;
     private const int Ticks = 360;
-    private const int TicksPerLease = 9;
-    private const int Walkers = 8;
     private const long MicrosecondsPerTick = 11_111;
 
     private readonly Planet _planet;
-    private readonly Stage[] _stages;
-    private readonly Dictionary<int, uint> _seen = [];
+    private readonly Simulation.Simulation[] _servers;
+    private readonly List<RegionView> _regions;
+    private ulong _revision;
 
     private Rehearsal(Planet planet)
     {
         _planet = planet;
-        _stages = [new Stage("rehearsal-a", planet), new Stage("rehearsal-b", planet)];
+        _servers = [Server("rehearsal-a"), Server("rehearsal-b")];
+
+        // The spawn places surround the pole, where four regions meet.
+        var spawns = Enumerable.Range(1, Walkers).Select(walker => RegionId.At(planet.SpawnPlace(new PlayerId((ulong)walker))));
+        _regions = [.. spawns.Distinct().Select((region, i) => Assign(region, epoch: 1, _servers[i % 2]))];
+
+        Simulation.Simulation Server(string name) =>
+            new(name, Guid.NewGuid(), planet, new SimulationOptions(), new TerrainOptions { RadiusMetres = 2, ChunksMax = 64 });
     }
 
-    /// <summary>Plays.</summary>
-    public static void Run(Planet planet) => new Rehearsal(planet).Play();
+    public IEnumerable<SimulationStatus> Statuses => _servers.Select(server => server.Status);
+
+    public int Snapshots { get; private set; }
+
+    public int PlayersPromoted { get; private set; }
+
+    public static Rehearsal Run(Planet planet)
+    {
+        var rehearsal = new Rehearsal(planet);
+        rehearsal.Play();
+        return rehearsal;
+    }
 
     private void Play()
     {
-        var map = Map();
-        foreach (var (stage, other) in Pairs())
+        foreach (var server in _servers)
         {
-            stage.Simulation.JournalBegun();
-            stage.Simulation.PeerUp(other.Name, other.Incarnation);
-            stage.Simulation.MapChanged(map);
+            server.JournalBegun();
+            server.PeerUp(Other(server).World.Server, Other(server).World.Incarnation);
         }
 
-        for (var walker = 1; walker <= Walkers; walker++)
-        {
-            foreach (var stage in _stages)
-                stage.Simulation.ClientConnected(walker, Ticket(stage, walker), ConnectReason.Join);
-        }
-
+        PublishMap();
         for (uint tick = 1; tick <= Ticks; tick++)
-            Step(tick);
+        {
+            if (tick == JoinTick)
+                Join();
+            if (tick == MigrationTick)
+                Migrate();
+            foreach (var server in _servers)
+                Step(server, tick);
+        }
     }
 
-    private void Step(uint tick)
+    private void Join()
     {
-        Span<byte> packet = stackalloc byte[InputPacket.SizeMax];
-        foreach (var (stage, other) in Pairs())
+        foreach (var server in _servers)
         {
-            if (tick % TicksPerLease == 1)
-                Grant(stage, tick * MicrosecondsPerTick);
-
             for (var walker = 1; walker <= Walkers; walker++)
             {
-                var input = new PlayerInput(0, 127, (ushort)(walker * 8192), 0, PlayerButtons.Run | PlayerButtons.Gather);
-                var length = new InputPacket(new SnapshotsSeen(_seen.GetValueOrDefault(walker), 0), QuantisedPose.Standing, tick, [input]).Write(packet);
-                stage.Simulation.ClientMessage(walker, packet[..length]);
+                var ticket = new Ticket(
+                    new PlayerId((ulong)walker), 1, DateTimeOffset.MaxValue, Guid.NewGuid(), default, Standby: server != _servers[0],
+                    server.World.Server, $"walker {walker}");
+                server.ClientConnected(walker, ticket, ConnectReason.Join);
             }
-
-            stage.Simulation.Step(tick * MicrosecondsPerTick, DateTimeOffset.UnixEpoch);
-            HandOver(stage, other);
         }
     }
 
-    private void HandOver(Stage from, Stage to)
+    private void Migrate()
     {
-        var output = from.Simulation.Output;
+        for (var i = 0; i < _regions.Count; i++)
+            _regions[i] = _regions[i] with { Moving = true };
+        PublishMap();
+    }
+
+    private void Step(Simulation.Simulation server, uint tick)
+    {
+        var now = tick * MicrosecondsPerTick;
+        foreach (var region in server.Status.Regions)
+            server.LeaseAnswered(new LeaseGrant(region.Region, region.Epoch, LeaseAnswer.Granted, now));
+
+        Span<byte> packet = stackalloc byte[Math.Max(InputPacket.SizeMax, GroundHeld.SizeMax)];
+        foreach (var player in server.World.Players.Values)
+        {
+            var walker = (int)player.Id.Value;
+            var sequence = player.Inputs.Applied + 1;
+            var input = new PlayerInput(0, 127, (ushort)(walker * 8192), 0, PlayerButtons.Gather, ActionOf(player, sequence));
+            var length = new InputPacket(new SnapshotsSeen(tick - 1, 0), QuantisedPose.Standing, sequence, [input]).Write(packet);
+            server.ClientMessage(walker, packet[..length]);
+            if (player.Client is { ToldGround: false })
+                server.ClientMessage(walker, packet[..GroundHeld.Write(packet, [])]);
+        }
+
+        server.Step(now, DateTimeOffset.UnixEpoch);
+        Deliver(server);
+    }
+
+    private static PlayerAction ActionOf(Player player, uint sequence) => (sequence % 100) switch
+    {
+        40 => new PlayerAction(PlayerActionKind.Dig, Hand.Right, default, 16, 700, -600, 0, 0),
+        60 => new PlayerAction(PlayerActionKind.Drop, Hand.Left, MostCarried(player), 1, 700, 1200, 0, 0),
+        80 => new PlayerAction(PlayerActionKind.Fill, Hand.Left, MostCarried(player), 12, 1400, 300, 0, 0),
+        _ => default,
+    };
+
+    private static Material MostCarried(Player player) => (Material)Enumerable.Range(0, Inventory.MaterialCount).MaxBy(i => player.Inventory[i]);
+
+    private void Deliver(Simulation.Simulation server)
+    {
+        var output = server.Output;
         foreach (var entry in output.Entries)
         {
             var bytes = output.Bytes(entry);
             if (entry.Connection == OutputEntry.Journal && JournalRecord.TryRead(bytes, out var record))
-                from.Simulation.JournalWritten(record.Region, record.Epoch, record.Number);
+                server.JournalWritten(record.Region, record.Epoch, record.Number);
             else if (entry.Peer is not null)
-                to.Simulation.PeerMessage(from.Name, from.Incarnation, bytes);
-            else if (bytes is [(byte)MessageKind.Snapshot, _, _, _, _, ..])
-                _seen[entry.Connection] = BitConverter.ToUInt32(bytes[1..]);
+                Other(server).PeerMessage(server.World.Server, server.World.Incarnation, bytes);
+            else if (bytes is [(byte)MessageKind.Snapshot, ..])
+                Snapshots++;
         }
 
-        foreach (var request in output.Requests.ToArray())
-        {
-            if (request is LoadPlayer load)
-            {
-                from.Simulation.PlayerLoaded(new PlayerLoad(
-                    load.Connection, load.Player, load.Session, LoadOutcome.Claimed, 1, load.Home, _planet.SpawnPlace(load.Player), default));
-            }
-            else if (request is LoadRegion region)
-            {
-                from.Simulation.RegionLoaded(new RegionLoad(region.Region, region.Epoch, SaveOutcome.Committed, IsNew: true, [], []));
-            }
-            else if (request is SaveRegion save)
-            {
-                from.Simulation.RegionSaved(new SaveResult(save.Region, save.Epoch, save.Number, SaveOutcome.Committed, []));
-            }
-            else if (request is GenerateChunk { Blank: var chunk })
-            {
-                chunk.Generate(_planet);
-                from.Simulation.ChunkGenerated(chunk);
-            }
-        }
-
+        var requests = output.Requests.ToArray();
         output.Clear();
+        foreach (var request in requests)
+            Answer(server, request);
     }
 
-    private static void Grant(Stage stage, long now)
+    private void Answer(Simulation.Simulation server, SimulationRequest request)
     {
-        foreach (var region in stage.Simulation.Status.Regions)
-            stage.Simulation.LeaseAnswered(new LeaseGrant(region.Region, region.Epoch, LeaseAnswer.Granted, now));
-    }
-
-    // The regions around the pole, in turns.
-    private MeshView Map()
-    {
-        var pole = WorldPosition.FromMetres(0, _planet.RadiusMetres, 0);
-        var centre = RegionId.At(pole);
-        var regions = new List<RegionView>();
-        foreach (var (x, y, z) in from x in new[] { -1, 0 } from y in new[] { -1, 0 } from z in new[] { -1, 0 } select (x, y, z))
+        switch (request)
         {
-            if (centre.Neighbour(x, y, z) is { IsNone: false } region)
-            {
-                var (owner, backup) = (x + z) % 2 == 0 ? (_stages[0], _stages[1]) : (_stages[1], _stages[0]);
-                regions.Add(new RegionView(
-                    region, 1, owner.Name, owner.Incarnation, backup.Name, backup.Incarnation, BackupSynced: true, Open: true, Moving: false));
-            }
+            // All are loaded into one region, so those who stand in another are transferred at once.
+            case LoadPlayer load:
+                server.PlayerLoaded(new PlayerLoad(load.Connection, load.Player, load.Session, LoadOutcome.Claimed, 1, _regions[0].Region, null, default));
+                break;
+            case LoadRegion load:
+                server.RegionLoaded(new RegionLoad(load.Region, load.Epoch, SaveOutcome.Committed, IsNew: true, [], []));
+                break;
+            case SaveRegion save:
+                server.RegionSaved(new SaveResult(save.Region, save.Epoch, save.Number, SaveOutcome.Committed, []));
+                break;
+            case GenerateChunk { Blank: var chunk }:
+                chunk.Generate(_planet);
+                server.ChunkGenerated(chunk);
+                break;
+            case ReleaseRegion release:
+                _regions[_regions.FindIndex(view => view.Region == release.Region)] = Assign(release.Region, release.Epoch + 1, Other(server));
+                PublishMap();
+                break;
+            case RegionTakenOver promotion:
+                PlayersPromoted += promotion.Players;
+                break;
         }
-
-        return new MeshView(1, _stages.Select(stage => new ServerView(stage.Name, stage.Incarnation, true, true, "localhost", 1, "")), regions);
     }
 
-    private static Ticket Ticket(Stage stage, int walker) => new(
-        new PlayerId((ulong)walker), 1, DateTimeOffset.MaxValue, Guid.NewGuid(), default, Standby: false, stage.Name, $"walker {walker}");
-
-    private IEnumerable<(Stage Stage, Stage Other)> Pairs() => [(_stages[0], _stages[1]), (_stages[1], _stages[0])];
-
-    private sealed class Stage(string name, Planet planet)
+    private void PublishMap()
     {
-        public string Name { get; } = name;
-
-        public Guid Incarnation { get; } = Guid.NewGuid();
-
-        public Simulation.Simulation Simulation => field ??= new(Name, Incarnation, planet, new SimulationOptions(), new TerrainOptions());
+        var servers = _servers.Select(server => new ServerView(server.World.Server, server.World.Incarnation, true, true, "localhost", 1, ""));
+        var map = new MeshView(++_revision, servers, [.. _regions]);
+        foreach (var server in _servers)
+            server.MapChanged(map);
     }
+
+    private RegionView Assign(RegionId region, ulong epoch, Simulation.Simulation owner) => new(
+        region, epoch, owner.World.Server, owner.World.Incarnation, Other(owner).World.Server, Other(owner).World.Incarnation,
+        BackupSynced: true, Open: true, Moving: false);
+
+    private Simulation.Simulation Other(Simulation.Simulation server) => server == _servers[0] ? _servers[1] : _servers[0];
 }

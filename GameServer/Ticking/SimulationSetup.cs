@@ -36,7 +36,7 @@ internal static class SimulationSetup
             var tick = services.GetRequiredService<ServerTick>();
             var planet = services.GetRequiredService<Planet>();
             return new TickLoop(
-                tick.Run, () => Rehearsal.Run(planet), tick.RunLast, services.GetRequiredService<TickMeter>(),
+                tick.Run, () => WarmUp.Run(planet), tick.RunLast, services.GetRequiredService<TickMeter>(),
                 services.GetRequiredService<ServerMetrics>(), services.GetRequiredService<IHostApplicationLifetime>(),
                 services.GetRequiredService<ILogger<TickLoop>>());
         });

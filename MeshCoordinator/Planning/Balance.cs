@@ -18,8 +18,11 @@ internal static class Balance
     /// <summary>The same for each player in either: some go from one to the other, and need not be handed over.</summary>
     public const double PlayerBesideFace = 0.15;
 
-    /// <summary>What it is worth that a server gets its first region: more than all else, so that every ready one has one if there are enough.</summary>
-    public const double FirstRegion = 1_000_000;
+    /// <summary>
+    /// What it is worth that a server gets its first region: more than all else, so that every ready one has one if there are enough. It is divided by the
+    /// region's players, so that a new server's first takeover, which is its slowest, holds up as few as possible.
+    /// </summary>
+    public const double FirstRegion = 1e9;
 
     /// <summary>What any move costs.</summary>
     public const double Move = 0.4;

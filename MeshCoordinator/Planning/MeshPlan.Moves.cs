@@ -112,7 +112,7 @@ internal sealed partial class MeshPlan
                 return;
 
             var gain = Math.Max(spread, relieved) + Nearness(other) - Nearness(source) - Balance.CostOfMove(candidate, players, other) +
-                (other.Regions == 0 && source.Regions > 1 ? Balance.FirstRegion : 0);
+                (other.Regions == 0 && source.Regions > 1 ? Balance.FirstRegion / (1 + players) : 0);
             if (gain > most)
                 (region, target, most, reason) = (candidate, other, gain, relieved > spread ? PlanReason.Overload : PlanReason.Balance);
         }

@@ -24,7 +24,7 @@ internal sealed record PlanRules(
     /// <summary>A synced backup that is silent is waited for so long before a region without an owner goes to somebody else.</summary>
     public static readonly TimeSpan BackupBackWithin = TimeSpan.FromSeconds(10);
 
-    /// <summary>A wish is fresh for this long: twenty heartbeats.</summary>
+    /// <summary>A wish is fresh for this long: at least ten heartbeats.</summary>
     public static readonly TimeSpan WishFor = TimeSpan.FromSeconds(2);
 
     /// <summary>How busy a server is, is averaged over about this time.</summary>

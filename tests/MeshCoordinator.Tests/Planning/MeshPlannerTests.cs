@@ -329,6 +329,21 @@ public sealed class MeshPlannerTests
     }
 
     [Fact]
+    public void The_first_region_of_a_new_server_is_an_empty_one()
+    {
+        var mesh = new PlannedMesh(Given.Servers(1));
+        mesh.Settle();
+        foreach (var region in mesh.State.Regions.Keys.Skip(1))
+            mesh.Players[region] = 5;
+
+        mesh.Apply(Given.Registration(1));
+        while (mesh.RegionsOf(1) == 0 && mesh.Now < TimeSpan.FromMinutes(1))
+            mesh.Pass(TimeSpan.FromTicks(1));
+
+        Assert.DoesNotContain(Assert.Single(mesh.State.Regions.Values, region => region.Owner == Given.Holder(1)).Id, mesh.Players.Keys);
+    }
+
+    [Fact]
     public void A_wanted_region_comes_and_goes_a_minute_after_the_last_wish()
     {
         var mesh = new PlannedMesh(Given.Servers(2));
