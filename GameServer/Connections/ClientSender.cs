@@ -14,8 +14,8 @@ internal sealed class ClientSender(
     IClientTransport[] transports, ConcurrentDictionary<int, ClientConnection> connections, ClientInbox inbox, TicketSeal seal, ServerMetrics metrics,
     TimeProvider time) : IDisposable
 {
-    // Without ticks it looks by itself, as often as a tick would make it.
-    private static readonly TimeSpan Patience = TimeSpan.FromMilliseconds(11);
+    // Without snapshots to send it wakes by itself. This is well over a tick, so that it does not also wake just before each one.
+    private static readonly TimeSpan Patience = TimeSpan.FromMilliseconds(25);
 
     // Without connections nothing becomes due, and the first one is answered by the receiving thread.
     private static readonly TimeSpan IdlePatience = TimeSpan.FromMilliseconds(100);

@@ -48,6 +48,8 @@ internal sealed class CoordinatorChannels : IDisposable
         /// <summary>To call it with.</summary>
         public Wire.MeshCoordinator.MeshCoordinatorClient Client => _client ??= new(_channel);
 
+        public HeartbeatStream Heartbeats => field ??= new(Client);
+
         /// <summary>Whether this is its address.</summary>
         public bool IsAt(string? other) => string.Equals(Address, other?.TrimEnd('/'), StringComparison.OrdinalIgnoreCase);
 

@@ -11,8 +11,8 @@ using Wire = PlanetarySurvival.Contracts.Mesh;
 namespace PlanetarySurvival.GameServer.Mesh;
 
 /// <summary>
-/// This server's voice at the coordinators: it registers, asks ten times a second for permission to act, more often while players wait for
-/// it, and gives regions back. It finds the leader by itself.
+/// This server's voice at the coordinators: it registers, renews its leases five to ten times a second, more often while players wait
+/// for one, and gives regions back. It finds the leader by itself.
 /// </summary>
 internal sealed partial class MeshLink(
     ServerIdentity identity, IOptions<MeshOptions> mesh, IOptions<EndpointOptions> endpoints, IOptions<SimulationOptions> options,
@@ -22,6 +22,9 @@ internal sealed partial class MeshLink(
 {
     /// <summary>Between two heartbeats.</summary>
     public static readonly TimeSpan HeartbeatInterval = TimeSpan.FromMilliseconds(100);
+
+    /// <summary>The same once the leader has had no news for <see cref="CalmAfter"/> heartbeats, and this server has none either.</summary>
+    public static readonly TimeSpan CalmInterval = TimeSpan.FromMilliseconds(200);
 
     /// <summary>The same while a region is on its way to this server: its players stand still until the permission is here.</summary>
     public static readonly TimeSpan HurriedInterval = TimeSpan.FromMilliseconds(15);
@@ -35,11 +38,13 @@ internal sealed partial class MeshLink(
     /// <summary>Heartbeats under way at a time: a slow answer must not delay the next question.</summary>
     public const int HeartbeatsUnderWayMax = 2;
 
+    private const int CalmAfter = 5;
     private const long TickSilenceMicrosecondsMax = 1_000_000;
 
     private readonly byte[] _incarnation = identity.Incarnation.ToByteArray();
     private ulong _lastRequest;
     private int _underWay;
+    private int _routineReplies;
     private volatile bool _registered;
     private volatile bool _draining;
     private volatile bool _leaving;
@@ -107,7 +112,10 @@ internal sealed partial class MeshLink(
             else if (Volatile.Read(ref _underWay) < HeartbeatsUnderWayMax)
                 _ = HeartbeatAsync(cancellation);
 
-            if (simulation.Status.ExpectsRegion)
+            var status = simulation.Status;
+            var isCalm = Volatile.Read(ref _routineReplies) >= CalmAfter && !_draining && status.Relay.Count + status.Unreachable.Count == 0;
+            timer.Change(isCalm ? CalmInterval : HeartbeatInterval, HeartbeatInterval);
+            if (status.ExpectsRegion)
                 await PauseAsync(HurriedInterval, cancellation);
             await inbox.HeartbeatDue.WaitAsync();
         }
@@ -130,7 +138,7 @@ internal sealed partial class MeshLink(
             RegionsMax = (uint)mesh.Value.RegionsPerServerMax,
         };
 
-        var reply = await CallAsync(coordinator, client => client.RegisterAsync(request, Call(cancellation)), cancellation);
+        var reply = await CallAsync(coordinator, coordinator.Client.RegisterAsync(request, Call(cancellation)).ResponseAsync, cancellation);
         if (reply is { Ok: true })
         {
             _registered = true;
@@ -162,7 +170,7 @@ internal sealed partial class MeshLink(
                 var request = Heartbeat(known);
                 // Permission is counted from here (rule L1): before anything of the request has left.
                 var sent = MonotonicClock.NowMicroseconds;
-                var reply = await CallAsync(coordinator, client => client.HeartbeatAsync(request, Call(cancellation)), cancellation);
+                var reply = await CallAsync(coordinator, coordinator.Heartbeats.SendAsync(request, Deadline, cancellation), cancellation);
                 Take(coordinator, request, known, sent, reply);
             });
         }
@@ -175,6 +183,7 @@ internal sealed partial class MeshLink(
     private void Take(
         CoordinatorChannels.Coordinator coordinator, Wire.HeartbeatRequest request, MeshView known, long sent, Wire.HeartbeatReply? reply)
     {
+        Volatile.Write(ref _routineReplies, reply is { Ok: true, Map: null, Relay.Count: 0 } ? Math.Min(_routineReplies + 1, CalmAfter) : 0);
         if (reply is { Unknown: true })
         {
             _registered = false;
@@ -240,6 +249,7 @@ internal sealed partial class MeshLink(
             MapRevision = known.Revision,
             MapMark = known.Mark,
             Draining = _draining,
+            Urgent = status.ExpectsRegion || _draining,
             Zone = mesh.Value.Zone,
             AppliedRevision = status.MapRevision,
             Unreachable = { status.Unreachable },
@@ -292,7 +302,7 @@ internal sealed partial class MeshLink(
 
     private async Task<bool> TryReleaseAsync(CoordinatorChannels.Coordinator coordinator, Wire.ReleaseRequest request, CancellationToken cancellation)
     {
-        var reply = await CallAsync(coordinator, client => client.ReleaseAsync(request, Call(cancellation)), cancellation);
+        var reply = await CallAsync(coordinator, coordinator.Client.ReleaseAsync(request, Call(cancellation)).ResponseAsync, cancellation);
         if (reply is { Ok: true })
             return true;
 
@@ -315,14 +325,12 @@ internal sealed partial class MeshLink(
     }
 
     // Null if the coordinator did not answer.
-    private async Task<TReply?> CallAsync<TReply>(
-        CoordinatorChannels.Coordinator coordinator, Func<Wire.MeshCoordinator.MeshCoordinatorClient, AsyncUnaryCall<TReply>> start,
-        CancellationToken cancellation) where TReply : class
+    private async Task<TReply?> CallAsync<TReply>(CoordinatorChannels.Coordinator coordinator, Task<TReply> call, CancellationToken cancellation)
+        where TReply : class
     {
         try
         {
-            using var call = start(coordinator.Client);
-            return await call.ResponseAsync;
+            return await call;
         }
         catch (RpcException exception)
         {

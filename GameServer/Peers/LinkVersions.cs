@@ -17,8 +17,11 @@ internal sealed record LinkVersions(VersionRange Range)
     /// <summary>The first version in which logs and terrain lists name paged-out chunks.</summary>
     public const int Paging = 5;
 
+    /// <summary>The first version with <see cref="LinkFrameKind.Batch"/>.</summary>
+    public const int Batches = 6;
+
     /// <summary>What this build speaks. A release that changes a frame raises the maximum and keeps speaking the previous release's version.</summary>
-    public static readonly LinkVersions Supported = new(new VersionRange(4, 5));
+    public static readonly LinkVersions Supported = new(new VersionRange(4, 6));
 
     private const string Key = "link-versions";
 

@@ -1,5 +1,3 @@
-using Google.Protobuf;
-
 namespace PlanetarySurvival.GameServer.Peers;
 
 /// <summary>What can happen on a link.</summary>
@@ -16,7 +14,7 @@ internal enum PeerEventKind
 }
 
 /// <summary>Something that happened on a link.</summary>
-internal readonly record struct PeerEvent(PeerLink Link, PeerEventKind Kind, ByteString Payload)
+internal readonly record struct PeerEvent(PeerLink Link, PeerEventKind Kind, ReadOnlyMemory<byte> Payload)
 {
     /// <summary>A frame without its first byte, which is the links' own.</summary>
     public ReadOnlySpan<byte> Content => Payload.Span[1..];

@@ -16,6 +16,9 @@ internal enum LinkFrameKind : byte
 
     /// <summary>Followed by the eight bytes of the <see cref="Ping"/>.</summary>
     Pong = 3,
+
+    /// <summary>Followed by <see cref="Content"/> frames, each after its length (2 bytes, little-endian).</summary>
+    Batch = 4,
 }
 
 /// <summary>Who speaks on a link. The layout is the same in every link version.</summary>

@@ -6,6 +6,9 @@ internal static class PeerLimits
     /// <summary>Bytes of one frame.</summary>
     public const int FrameBytesMax = 1024 * 1024;
 
+    /// <summary>Bytes of one batch of frames. A larger frame is sent by itself.</summary>
+    public const int BatchBytesMax = 64 * 1024;
+
     /// <summary>Frames that wait to leave, a peer.</summary>
     public const int OutboundFramesMax = 4096;
 

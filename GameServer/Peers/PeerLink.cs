@@ -10,7 +10,7 @@ namespace PlanetarySurvival.GameServer.Peers;
 /// One stream between this server and a peer, from the hellos to its end; a link that broke is never used again. Frames arrive in order or
 /// the link breaks: a full queue breaks it too, and the simulations begin anew on the next one.
 /// </summary>
-internal sealed class PeerLink(string peer, Guid incarnation, BufferPool buffers, Func<PeerLink, ByteString, bool> received)
+internal sealed class PeerLink(string peer, Guid incarnation, BufferPool buffers, Func<PeerLink, ReadOnlyMemory<byte>, bool> received)
 {
     private readonly BoundedQueue<Outbound> _outbound = new(PeerLimits.OutboundFramesMax);
     private readonly AsyncSignal _wake = new();
@@ -155,7 +155,9 @@ internal sealed class PeerLink(string peer, Guid incarnation, BufferPool buffers
         switch ((LinkFrameKind)payload[0])
         {
             case LinkFrameKind.Content:
-                return received(this, payload);
+                return received(this, payload.Memory);
+            case LinkFrameKind.Batch:
+                return TakeBatch(payload.Memory[1..]);
             case LinkFrameKind.Ping when payload.Length == 9:
                 Volatile.Write(ref _pingToAnswer, BinaryPrimitives.ReadInt64LittleEndian(payload.Span[1..]));
                 _wake.Set();
@@ -169,22 +171,40 @@ internal sealed class PeerLink(string peer, Guid incarnation, BufferPool buffers
         }
     }
 
+    private bool TakeBatch(ReadOnlyMemory<byte> rest)
+    {
+        while (BinaryPrimitives.TryReadUInt16LittleEndian(rest.Span, out var length))
+        {
+            rest = rest[sizeof(ushort)..];
+            if (length == 0 || length > rest.Length || rest.Span[0] != (byte)LinkFrameKind.Content || !received(this, rest[..length]))
+                return false;
+
+            rest = rest[length..];
+        }
+
+        return rest.IsEmpty;
+    }
+
     private async Task WriteAsync(IAsyncStreamWriter<Wire.PeerFrame> writer)
     {
-        // One object for all frames: a frame is serialised before WriteAsync returns.
+        // One object for all messages: a message is serialised before WriteAsync returns.
         var frame = new Wire.PeerFrame();
+        var batch = new byte[Version >= LinkVersions.Batches ? PeerLimits.BatchBytesMax : 0];
         var (flush, more) = (new WriteOptions(), new WriteOptions(WriteFlags.BufferHint));
         try
         {
             while (!IsBroken)
             {
-                while (_outbound.TryDequeue(out var next) && !IsBroken)
+                for (var next = Dequeue(); next is { } first && !IsBroken;)
                 {
-                    writer.WriteOptions = _outbound.Count > 0 ? more : flush;
-                    frame.Payload = UnsafeByteOperations.UnsafeWrap(next.Buffer.AsMemory(0, next.Length));
+                    var length = Fill(batch, ref next);
+                    if (length == 0)
+                        next = Dequeue();
+                    writer.WriteOptions = next is null ? flush : more;
+                    frame.Payload = UnsafeByteOperations.UnsafeWrap(length > 0 ? batch.AsMemory(0, length) : first.Buffer.AsMemory(0, first.Length));
                     await writer.WriteAsync(frame, _end.Token);
-                    Interlocked.Add(ref _outboundBytes, -next.Length);
-                    buffers.Return(next.Buffer);
+                    if (length == 0)
+                        Return(first);
                 }
 
                 writer.WriteOptions = flush;
@@ -200,6 +220,30 @@ internal sealed class PeerLink(string peer, Guid incarnation, BufferPool buffers
         {
             Break();
         }
+    }
+
+    // Moves frames into the batch while they fit, and returns its length: 0 if not even the first one does.
+    private int Fill(Span<byte> batch, ref Outbound? next)
+    {
+        var length = 1;
+        for (; next is { } frame && length + sizeof(ushort) + frame.Length <= batch.Length; next = Dequeue())
+        {
+            batch[0] = (byte)LinkFrameKind.Batch;
+            BinaryPrimitives.WriteUInt16LittleEndian(batch[length..], (ushort)frame.Length);
+            frame.Buffer.AsSpan(0, frame.Length).CopyTo(batch[(length + sizeof(ushort))..]);
+            length += sizeof(ushort) + frame.Length;
+            Return(frame);
+        }
+
+        return length > 1 ? length : 0;
+    }
+
+    private Outbound? Dequeue() => _outbound.TryDequeue(out var next) ? next : null;
+
+    private void Return(Outbound frame)
+    {
+        Interlocked.Add(ref _outboundBytes, -frame.Length);
+        buffers.Return(frame.Buffer);
     }
 
     private static Wire.PeerFrame Pulse(Wire.PeerFrame frame, LinkFrameKind kind, long value)

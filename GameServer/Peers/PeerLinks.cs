@@ -331,7 +331,7 @@ internal sealed partial class PeerLinks : BackgroundService
 
             _links[link.Peer] = link;
             _open = [.. _links.Values];
-            _inbound.EnqueueAlways(new PeerEvent(link, PeerEventKind.Up, ByteString.Empty));
+            _inbound.EnqueueAlways(new PeerEvent(link, PeerEventKind.Up, default));
             return true;
         }
     }
@@ -342,7 +342,7 @@ internal sealed partial class PeerLinks : BackgroundService
         {
             _links.TryRemove(new KeyValuePair<string, PeerLink>(link.Peer, link));
             _open = [.. _links.Values];
-            _inbound.EnqueueAlways(new PeerEvent(link, PeerEventKind.Down, ByteString.Empty));
+            _inbound.EnqueueAlways(new PeerEvent(link, PeerEventKind.Down, default));
         }
 
         link.Break();
@@ -350,7 +350,7 @@ internal sealed partial class PeerLinks : BackgroundService
     }
 
     // False if the queue is full: the link must end.
-    private bool Receive(PeerLink link, ByteString payload)
+    private bool Receive(PeerLink link, ReadOnlyMemory<byte> payload)
     {
         var frames = Interlocked.Increment(ref link.InboundFrames);
         var bytes = Interlocked.Add(ref link.InboundBytes, payload.Length);

@@ -14,6 +14,9 @@ internal sealed partial class MeshPoller(
 
     private static readonly TimeSpan DeadlineMax = TimeSpan.FromSeconds(5);
 
+    /// <summary>While the leader answers, the others have nothing to add, and are asked only once in this many intervals.</summary>
+    private const int FollowerIntervals = 10;
+
     protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
         Task.WhenAll(options.Value.Coordinators.Select((address, index) => FollowAsync(index, address, stoppingToken)));
 
@@ -50,7 +53,10 @@ internal sealed partial class MeshPoller(
             }
 
             board.Post(index, view);
-            await Task.Delay(options.Value.PollInterval, cancellation).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            var intervals = 0;
+            do
+                await Task.Delay(options.Value.PollInterval, cancellation).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            while (++intervals < FollowerIntervals && board.Current.LeaderIndex is >= 0 and var leader && leader != index);
         }
     }
 

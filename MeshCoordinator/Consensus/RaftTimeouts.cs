@@ -29,6 +29,7 @@ internal sealed partial class RaftTimeouts(
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(50);
 
     private readonly Lock _applying = new();
+    private readonly Pulse _leaderChanged = new();
     private int _factor = FactorAtStart;
     private RaftClusterMember? _lastLeader = cluster.Leader;
     private long _leaderChangedAt = time.GetTimestamp();
@@ -46,6 +47,14 @@ internal sealed partial class RaftTimeouts(
         while (true)
         {
             Apply();
+
+            // A follower with the shortest time-outs has nothing to adapt for as long as its leader stays.
+            if (_factor == 1 && cluster.Leader is { IsRemote: true } && time.GetElapsedTime(changedAt) > StableAfter * Timeout)
+            {
+                await _leaderChanged.WaitAsync(System.Threading.Timeout.InfiniteTimeSpan, cancellation);
+                stableAt = time.GetTimestamp();
+            }
+
             await Task.Delay(Interval, time, cancellation);
 
             var now = time.GetTimestamp();
@@ -78,6 +87,8 @@ internal sealed partial class RaftTimeouts(
             (_lastLeader, _leaderChangedAt) = (leader ?? _lastLeader, time.GetTimestamp());
             Apply();
         }
+
+        _leaderChanged.Beat();
     }
 
     private void Apply()

@@ -13,7 +13,7 @@ namespace PlanetarySurvival.MeshCoordinator.Leadership;
 internal sealed class LeaderDesk(IMeshLog log, TimeProvider time, IOptions<PlanningOptions> planning)
 {
     private readonly Lock _gate = new();
-    private readonly ReadBarriers _barriers = new(log);
+    private readonly ReadBarriers _barriers = new(log, time);
     private LeaderMemory? _memory;
 
     /// <summary>Raised when something was learned that the planner should look at now.</summary>
@@ -51,8 +51,10 @@ internal sealed class LeaderDesk(IMeshLog log, TimeProvider time, IOptions<Plann
     /// Takes in a heartbeat and answers its requests for permission by the state after a read barrier begun after they arrived (rule L2).
     /// Null if this coordinator does not lead.
     /// </summary>
-    public async Task<HeartbeatAnswer?> HeartbeatAsync(ServerReport report, CancellationToken cancellation) =>
-        TryHear(report) && await _barriers.WaitAsync(cancellation) is { } term ? Answer(term, report) : null;
+    public async Task<HeartbeatAnswer?> HeartbeatAsync(ServerReport report, bool isUrgent, CancellationToken cancellation) =>
+        TryHear(report) && await (isUrgent ? _barriers.WaitAsync(cancellation) : _barriers.ShareAsync(cancellation)) is { } term
+            ? Answer(term, report)
+            : null;
 
     /// <summary>Takes in a heartbeat. False if this coordinator does not lead.</summary>
     public bool TryHear(ServerReport report) => TryLead((state, memory, _) =>

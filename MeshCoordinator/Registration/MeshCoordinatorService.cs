@@ -9,12 +9,15 @@ namespace PlanetarySurvival.MeshCoordinator.Registration;
 
 /// <summary>What game servers, the gateway and the watcher ask. Only the leader changes anything; the others name it.</summary>
 internal sealed partial class MeshCoordinatorService(
-    IMeshLog log, LeaderDesk desk, Leaderships leaderships, MeshMapView maps, ILogger<MeshCoordinatorService> logger)
+    IMeshLog log, LeaderDesk desk, Leaderships leaderships, MeshMapView maps, IHostApplicationLifetime lifetime, ILogger<MeshCoordinatorService> logger)
     : Wire.MeshCoordinator.MeshCoordinatorBase
 {
     // A new leader hears every server within one or two heartbeats; until then its totals would seem to fall.
     private static readonly TimeSpan TotalsPatience = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan TotalsPause = TimeSpan.FromMilliseconds(20);
+
+    // Ends the stream of a server that has turned to another coordinator, or whose machine has vanished.
+    private static readonly TimeSpan StreamIdleMax = TimeSpan.FromSeconds(30);
 
     public override async Task<Wire.RegisterReply> Register(Wire.RegisterRequest request, ServerCallContext context)
     {
@@ -47,13 +50,32 @@ internal sealed partial class MeshCoordinatorService(
         return new Wire.RegisterReply { Problem = problem, Retired = isRetired, Leadership = leaderships.Current() };
     }
 
-    public override async Task<Wire.HeartbeatReply> Heartbeat(Wire.HeartbeatRequest request, ServerCallContext context)
+    public override Task<Wire.HeartbeatReply> Heartbeat(Wire.HeartbeatRequest request, ServerCallContext context) =>
+        AnswerAsync(request, isUrgent: true, context.CancellationToken);
+
+    public override async Task Heartbeats(
+        IAsyncStreamReader<Wire.HeartbeatRequest> requestStream, IServerStreamWriter<Wire.HeartbeatReply> responseStream, ServerCallContext context)
+    {
+        using var end = CancellationTokenSource.CreateLinkedTokenSource(context.CancellationToken, lifetime.ApplicationStopping);
+        try
+        {
+            for (end.CancelAfter(StreamIdleMax); await requestStream.MoveNext(end.Token); end.CancelAfter(StreamIdleMax))
+                await responseStream.WriteAsync(await AnswerAsync(requestStream.Current, requestStream.Current.Urgent, end.Token), end.Token);
+        }
+        catch (Exception exception) when (exception is OperationCanceledException or IOException ||
+            (exception is InvalidOperationException && end.IsCancellationRequested))
+        {
+            // One side has ended the stream. The server opens another if it needs one.
+        }
+    }
+
+    private async Task<Wire.HeartbeatReply> AnswerAsync(Wire.HeartbeatRequest request, bool isUrgent, CancellationToken cancellation)
     {
         var holder = MeshRequests.Holder(request.Server, request.Incarnation);
         var report = MeshRequests.Report(request, holder.Incarnation, desk.Now);
         var reply = new Wire.HeartbeatReply { Request = request.Request };
 
-        if (await desk.HeartbeatAsync(report, context.CancellationToken) is not { } answer)
+        if (await desk.HeartbeatAsync(report, isUrgent, cancellation) is not { } answer)
         {
             reply.Leadership = leaderships.Current();
             return reply;

@@ -18,6 +18,7 @@ internal sealed class OneHandCoordinator : Wire.MeshCoordinator.MeshCoordinatorB
 {
     public static readonly RegionId Region = new(0, 0, 3, 0);
     private readonly Lock _lock = new();
+    private readonly List<Wire.HeartbeatRequest> _heartbeats = [];
     private WebApplication? _app;
     private ByteString? _registered;
     private ulong _revision;
@@ -34,6 +35,12 @@ internal sealed class OneHandCoordinator : Wire.MeshCoordinator.MeshCoordinatorB
 
     public volatile bool Forgets;
 
+    /// <summary>False for a release that has only unary heartbeats.</summary>
+    public volatile bool HasStream = true;
+
+    /// <summary>Attempts to open a heartbeat stream.</summary>
+    public int Streams;
+
     /// <summary>Refuses registrations for good.</summary>
     public volatile bool Retires;
 
@@ -49,8 +56,6 @@ internal sealed class OneHandCoordinator : Wire.MeshCoordinator.MeshCoordinatorB
     /// <summary>After that the first one is its backup, until this is false; and there is a third server that could be.</summary>
     public volatile bool KeepsAsBackup;
 
-    public List<Wire.HeartbeatRequest> Heartbeats { get; } = [];
-
     public List<Wire.ReleaseRequest> Releases { get; } = [];
 
     public int Registrations { get; private set; }
@@ -60,7 +65,7 @@ internal sealed class OneHandCoordinator : Wire.MeshCoordinator.MeshCoordinatorB
         get
         {
             lock (_lock)
-                return Heartbeats.Count;
+                return _heartbeats.Count;
         }
     }
 
@@ -69,7 +74,7 @@ internal sealed class OneHandCoordinator : Wire.MeshCoordinator.MeshCoordinatorB
         get
         {
             lock (_lock)
-                return Heartbeats[^1];
+                return _heartbeats[^1];
         }
     }
 
@@ -125,7 +130,7 @@ internal sealed class OneHandCoordinator : Wire.MeshCoordinator.MeshCoordinatorB
             if (!Leads)
                 return Task.FromResult(reply);
 
-            Heartbeats.Add(request);
+            _heartbeats.Add(request);
             if (Forgets || _registered != request.Incarnation)
             {
                 reply.Unknown = true;
@@ -141,6 +146,19 @@ internal sealed class OneHandCoordinator : Wire.MeshCoordinator.MeshCoordinatorB
             foreach (var held in request.Regions)
                 reply.Leases.Add(new Wire.Lease { Region = held.Region, Epoch = held.Epoch, Answer = Wire.LeaseAnswer.Granted });
             return Task.FromResult(reply);
+        }
+    }
+
+    public override async Task Heartbeats(
+        IAsyncStreamReader<Wire.HeartbeatRequest> requestStream, IServerStreamWriter<Wire.HeartbeatReply> responseStream, ServerCallContext context)
+    {
+        Interlocked.Increment(ref Streams);
+        if (!HasStream)
+            await base.Heartbeats(requestStream, responseStream, context);
+        await foreach (var request in requestStream.ReadAllAsync(context.CancellationToken))
+        {
+            await Task.Delay(Delay, context.CancellationToken);
+            await responseStream.WriteAsync(await Heartbeat(request, context));
         }
     }
 

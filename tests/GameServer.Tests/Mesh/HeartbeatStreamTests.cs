@@ -1,0 +1,49 @@
+using Grpc.Core;
+using PlanetarySurvival.GameServer.Mesh;
+using PlanetarySurvival.ServiceDefaults;
+using Wire = PlanetarySurvival.Contracts.Mesh;
+
+namespace PlanetarySurvival.GameServer.Tests.Mesh;
+
+public sealed class HeartbeatStreamTests
+{
+    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(1);
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Heartbeats_share_one_stream_or_fall_back_to_calls_after_one_attempt(bool hasStream)
+    {
+        await using var coordinator = await OneHandCoordinator.StartAsync();
+        coordinator.HasStream = hasStream;
+        using var channel = MeshChannel.Create(coordinator.Address, TestServer.MeshSecret);
+        var stream = await RegisterAsync(channel);
+
+        for (var request = 1ul; request <= 5; request++)
+            Assert.Equal(request, (await stream.SendAsync(new() { Request = request }, Patience, default)).Request);
+
+        Assert.Equal((1, 5), (coordinator.Streams, coordinator.HeartbeatCount));
+    }
+
+    [Fact]
+    public async Task The_reply_to_a_heartbeat_that_timed_out_is_never_taken_for_the_next_one()
+    {
+        await using var coordinator = await OneHandCoordinator.StartAsync();
+        using var channel = MeshChannel.Create(coordinator.Address, TestServer.MeshSecret);
+        var stream = await RegisterAsync(channel);
+        await stream.SendAsync(new() { Request = 1 }, Patience, default);
+
+        coordinator.Delay = Patience;
+        await Assert.ThrowsAsync<RpcException>(() => stream.SendAsync(new() { Request = 2 }, TimeSpan.FromMilliseconds(50), default));
+        coordinator.Delay = TimeSpan.Zero;
+
+        Assert.Equal(3ul, (await stream.SendAsync(new() { Request = 3 }, Patience, default)).Request);
+    }
+
+    private static async Task<HeartbeatStream> RegisterAsync(ChannelBase channel)
+    {
+        var client = new Wire.MeshCoordinator.MeshCoordinatorClient(channel);
+        await client.RegisterAsync(new());
+        return new HeartbeatStream(client);
+    }
+}
