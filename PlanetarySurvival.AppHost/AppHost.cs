@@ -20,6 +20,9 @@ if (LaunchArguments.AskForHelp(args))
     return 0;
 }
 
+// Otherwise this host and each service watch their working directories for settings files, and wake at every write of a journal below them.
+Environment.SetEnvironmentVariable("DOTNET_hostBuilder__reloadConfigOnChange", "false");
+
 try
 {
     var builder = DistributedApplication.CreateBuilder(LaunchArguments.From(args));

@@ -1,4 +1,3 @@
-using System.Globalization;
 using PlanetarySurvival.AppHost.Launch;
 using PlanetarySurvival.AppHost.Watching;
 
@@ -6,6 +5,10 @@ namespace PlanetarySurvival.AppHost.Crowds;
 
 internal static class BotsSetup
 {
+    // Bots beyond these are light ones: they walk and cross borders at a fraction of the CPU time, and leave the other behaviours to these.
+    private const int SdkBotsMax = 8;
+    private const string SdkBehaviours = "commute=1,crowd=2,dig=1,build=1,fight=2,automate=1";
+
     /// <summary>Adds a crowd of bots in one process, which starts when players can join. Adds nothing if the count is 0.</summary>
     public static IReadOnlyList<IResourceBuilder<ProjectResource>> AddBots<TProject>(
         this IDistributedApplicationBuilder builder, string name, int count, IResourceBuilder<ProjectResource> gateway,
@@ -16,8 +19,10 @@ internal static class BotsSetup
             return [];
 
         var bots = builder.AddProgram<TProject>(name)
-            .WithArgs("--count", count.ToString(CultureInfo.InvariantCulture), "--gateway", gateway.GetEndpoint("http").NumericUrl())
+            .WithArgs("--count", $"{Math.Min(count, SdkBotsMax)}", "--gateway", gateway.GetEndpoint("http").NumericUrl())
             .WithAnnotation(new MayFinish());
+        if (count > SdkBotsMax)
+            bots.WithArgs("--light", $"{count - SdkBotsMax}", "--behaviours", SdkBehaviours);
         foreach (var needed in gameServers.Append(gateway))
             bots.WaitFor(needed);
 

@@ -41,6 +41,7 @@ internal static class ProgramSetup
             .WithEnvironment("DOTNET_ENVIRONMENT", environment)
             .WithEnvironment("Endpoints__Host", Loopback)
             .WithEnvironment("Process__OwnSession", "true")
+            .WithEnvironment("DOTNET_EnableWriteXorExecute", "0") // a tenth of the start; deployed services keep this protection
             .WithEnvironment(ConfigureTelemetry)
             .WithoutHttpsCertificate()
             .WithNamedLinksOnly();

@@ -131,11 +131,12 @@ public sealed class Crowd
 
             countAt = Elapsed + CountEvery;
             var report = _count.Report(_bots, _pacer.Skipped, eachPlayer: false);
-            if (playersMax == 0 && report.Players > 0)
+            var players = report.Players + (report.Light?.Players ?? 0);
+            if (playersMax == 0 && players > 0)
                 _screen.Say("The first bot is playing.");
-            if (playersMax < _options.Count && report.Players == _options.Count)
-                _screen.Say($"All {_options.Count} bots are playing.");
-            playersMax = Math.Max(playersMax, report.Players);
+            if (players > playersMax && players == _options.Count + _options.Light)
+                _screen.Say($"All {players} bots are playing.");
+            playersMax = Math.Max(playersMax, players);
             if (_allEntered)
                 allEnteredAt ??= Elapsed;
             var waited = Elapsed - allEnteredAt;
