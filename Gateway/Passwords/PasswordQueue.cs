@@ -49,8 +49,8 @@ internal sealed class PasswordQueue : IHostedService, IDisposable
         return Task.CompletedTask;
     }
 
-    /// <inheritdoc/>
-    public void Dispose() => _queue.Dispose();
+    /// <summary>Lets the thread end. Disposing the collection during a hash would throw on that thread and abort the process.</summary>
+    public void Dispose() => _queue.CompleteAdding();
 
     private void Run()
     {
