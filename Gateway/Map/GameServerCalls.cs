@@ -11,16 +11,16 @@ namespace PlanetarySurvival.Gateway.Map;
 /// <summary>Calls to game servers, over one channel to each. Channels of servers that left the map are closed.</summary>
 internal sealed class GameServerCalls : IDisposable
 {
-    private static readonly TimeSpan DeadlineMin = TimeSpan.FromMilliseconds(800);
-    private static readonly TimeSpan DeadlineMax = TimeSpan.FromSeconds(3);
     private readonly ConcurrentDictionary<string, (GrpcChannel Channel, GrowingDeadline Deadline)> _channels = new();
     private readonly string _secret;
     private readonly MeshBoard _board;
+    private readonly CallTimeouts _timeouts;
 
-    public GameServerCalls(IOptions<MeshSecretOptions> secret, MeshBoard board)
+    public GameServerCalls(IOptions<MeshSecretOptions> secret, MeshBoard board, CallTimeouts timeouts)
     {
         _secret = secret.Value.Secret;
         _board = board;
+        _timeouts = timeouts;
         _board.Changed += CloseUnused;
     }
 
@@ -43,7 +43,7 @@ internal sealed class GameServerCalls : IDisposable
     private async Task<T?> AskAsync<T>(
         MeshServer server, Func<GameServer.GameServerClient, CallOptions, AsyncUnaryCall<T>> call, CancellationToken cancellation) where T : class
     {
-        var (channel, deadline) = _channels.GetOrAdd(server.Grpc, address => (MeshChannel.Create(address, _secret), new(DeadlineMin, DeadlineMax)));
+        var (channel, deadline) = _channels.GetOrAdd(server.Grpc, address => (MeshChannel.Create(address, _secret), _timeouts.ForGameServer()));
         try
         {
             return await deadline.CallAsync(

@@ -14,6 +14,7 @@ internal static class MapSetup
         builder.Services.AddSingleton(services =>
             new MeshBoard(services.GetRequiredService<IOptions<MeshOptions>>().Value.Coordinators.Length));
         builder.Services.AddSingleton<ClosureBoard>();
+        builder.Services.AddSingleton<CallTimeouts>();
         builder.Services.AddHostedService<MeshPoller>();
         builder.Services.AddHealthChecks().AddCheck<MapHealthCheck>("map");
     }

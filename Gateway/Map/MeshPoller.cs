@@ -7,13 +7,9 @@ namespace PlanetarySurvival.Gateway.Map;
 
 /// <summary>Asks each coordinator for the map, again and again, each on its own so that a hanging one holds up none.</summary>
 internal sealed partial class MeshPoller(
-    IOptions<MeshOptions> options, IOptions<MeshSecretOptions> secret, MeshBoard board, ILogger<MeshPoller> logger) : BackgroundService
+    IOptions<MeshOptions> options, IOptions<MeshSecretOptions> secret, MeshBoard board, CallTimeouts timeouts, ILogger<MeshPoller> logger)
+    : BackgroundService
 {
-    /// <summary>A coordinator that takes longer counts as away: the next leader is known by then.</summary>
-    private static readonly TimeSpan DeadlineMin = TimeSpan.FromMilliseconds(400);
-
-    private static readonly TimeSpan DeadlineMax = TimeSpan.FromSeconds(5);
-
     /// <summary>While the leader answers, the others have nothing to add, and are asked only once in this many intervals.</summary>
     private const int FollowerIntervals = 10;
 
@@ -24,7 +20,7 @@ internal sealed partial class MeshPoller(
     {
         using var channel = MeshChannel.Create(address, secret.Value.Secret);
         var client = new MeshCoordinator.MeshCoordinatorClient(channel);
-        var deadline = new GrowingDeadline(DeadlineMin, DeadlineMax);
+        var deadline = timeouts.ForCoordinator();
         CoordinatorView? view = null;
         var (isAway, hasAnswered) = (false, false);
 

@@ -10,19 +10,18 @@ internal sealed class AlertReader : IDisposable
     private const string Firing = "/api/v2/alerts?silenced=false&inhibited=false";
     private const int AnswerBytesMax = 4 * 1024 * 1024;
 
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
     private static readonly string[] Severities = ["critical", "warning"];
 
     private readonly HttpClient? _http;
 
-    public AlertReader(IOptions<MonitoringOptions> options)
+    public AlertReader(IOptions<MonitoringOptions> options, CallTimeouts timeouts)
     {
         if (options.Value.AlertManager is { Length: > 0 } address)
         {
             _http = new HttpClient(new SocketsHttpHandler { UseProxy = false })
             {
                 BaseAddress = new Uri(address),
-                Timeout = Patience,
+                Timeout = timeouts.AlertManager,
                 MaxResponseContentBufferSize = AnswerBytesMax,
             };
         }
