@@ -8,6 +8,9 @@ using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.MeshCoordinator.Tests.Planning;
 
+/// <summary>Runs alone: coordinators that other tests host in this process derive the same trace ids from region and epoch.</summary>
+[CollectionDefinition(nameof(OwnerTracesTests), DisableParallelization = true)]
+[Collection(nameof(OwnerTracesTests))]
 public sealed class OwnerTracesTests
 {
     private readonly OwnerTraces _traces = new(new SharedTraces(new ConfigurationBuilder().Build()), TimeProvider.System);
