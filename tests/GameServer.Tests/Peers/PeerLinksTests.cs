@@ -175,7 +175,7 @@ public class PeerLinksTests
     [Fact]
     public async Task A_new_incarnation_takes_the_place_of_the_old_one_which_is_refused()
     {
-        await using var b = await TestServer.StartAsync("game-server-1", ticks: false);
+        await using var b = await StartAsync("game-server-1", LinkVersions.Supported.Range);
         await using var old = await TestServer.StartAsync("game-server-0", ticks: false);
         var (_, fromA) = await LinkAsync(old, b);
 
@@ -183,11 +183,15 @@ public class PeerLinksTests
         // The old one does not hear of it, and goes on trying.
         Map([young, b], young, b);
         await fromA.UpAsync(young.Incarnation);
-        await Task.Delay(500);
+        var refusals = Refusals();
+        await Wait.UntilAsync(() => Refusals() > refusals, "the old incarnation is refused while the new one is linked");
         fromA.Drain();
 
         Assert.Equal([$"up {old.Incarnation}", $"down {old.Incarnation}", $"up {young.Incarnation}"], fromA.Story);
         Assert.Equal(young.Incarnation, Assert.Single(b.Get<PeerLinks>().Links).Incarnation);
+
+        int Refusals() => b.Logs.Of("ServerCallHandler")
+            .Count(line => line.Text.Contains($"does not list game-server-0 with incarnation {old.Incarnation}"));
     }
 
     [Fact]

@@ -38,6 +38,9 @@ internal sealed class RaftGroup(int size = 3, string host = "127.0.0.1") : IAsyn
     /// <summary>How often a log was begun.</summary>
     public ulong Generations => _next;
 
+    /// <summary>How many rounds of introductions each coordinator has begun.</summary>
+    public int[] Introductions { get; } = new int[size];
+
     public int PortOf(int index) => _ports[index];
 
     public string FolderOf(int index) => Path.Combine(_folder, $"{index}");
@@ -146,6 +149,7 @@ internal sealed class RaftGroup(int size = 3, string host = "127.0.0.1") : IAsyn
     {
         public async Task<IReadOnlyCollection<Answer>> IntroduceAsync(Card self, CancellationToken cancellation)
         {
+            Interlocked.Increment(ref group.Introductions[self.Seat]);
             var asked = group.Logs.Take(listed).Where((log, seat) => log is not null && seat != self.Seat).Select(log => AskAsync(log!, self, cancellation));
             return [.. (await Task.WhenAll(asked)).OfType<Answer>()];
         }

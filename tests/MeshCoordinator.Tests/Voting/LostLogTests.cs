@@ -81,7 +81,10 @@ public sealed class LostLogTests
 
         await group.StartAsync(0);
         await group.StartAsync(1);
-        await Task.Delay(TimeSpan.FromSeconds(5));
+
+        // Each round ends in a decision. Rounds are 100 ms apart, so 50 outlast the 3 s that a coordinator waits before it bootstraps.
+        Array.Clear(group.Introductions);
+        await Wait.UntilAsync(() => group.Introductions is [> 50, > 50, _], "both have decided 50 times");
         Assert.All(group.Logs, log => Assert.Null(log?.Leading));
         Assert.Equal(Standing.Empty, (await group.CardAsync(0))!.Standing);
 
