@@ -210,12 +210,13 @@ public class TerrainStatisticsTests
         }
 
         var within = 0;
+        var sides = new[] { (1, 0, 0), (-1, 0, 0), (0, 1, 0), (0, -1, 0), (0, 0, 1), (0, 0, -1) };
         while (open.TryPop(out var place))
         {
             // Every fifth is asked for its depth: that is the slow part.
             if ((place.X + 3 * place.Y + 7 * place.Z) % 5 == 0 && Depth(place.X, place.Y, place.Z) > 4)
                 within += 5;
-            foreach (var (dx, dy, dz) in new[] { (1, 0, 0), (-1, 0, 0), (0, 1, 0), (0, -1, 0), (0, 0, 1), (0, 0, -1) })
+            foreach (var (dx, dy, dz) in sides)
                 Visit(place.X + dx, place.Y + dy, place.Z + dz);
         }
 

@@ -57,6 +57,11 @@ internal sealed class Playground
 
     private void Step(Player player)
     {
+        // Without its chunk, every read of a voxel evaluates the terrain noise again.
+        var chunk = ChunkId.At(Place(player.Feet));
+        if (!_field.Want(chunk))
+            _field.Install(ChunkVoxels.Generate(_field.Planet, chunk));
+
         var lumps = _lumps.Select(lump => lump.Seen).ToArray();
         var wish = player.Behaviour.Next(new Surroundings(player.Feet, player.Inventory, lumps, player.Progress, player.Structures.ToArray(), _field));
         player.Wish = wish;
