@@ -2,15 +2,7 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
-using PlanetarySurvival.GameServer.Connections;
-using PlanetarySurvival.GameServer.Journals;
-using PlanetarySurvival.GameServer.Operators;
-using PlanetarySurvival.GameServer.Peers;
-using PlanetarySurvival.GameServer.Query;
 using PlanetarySurvival.GameServer.Runtime;
-using PlanetarySurvival.GameServer.Storage;
-using PlanetarySurvival.GameServer.Telemetry;
-using PlanetarySurvival.GameServer.Terrain;
 using PlanetarySurvival.GameServer.Ticking;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Testing;
@@ -62,7 +54,7 @@ internal sealed class TestServer : IAsyncDisposable
         var id = incarnation ?? Guid.NewGuid();
         // Nobody listens there.
         var nowhere = FreePorts.Next();
-        var builder = WebApplication.CreateBuilder(
+        string[] args =
         [
             $"--Mesh:Name={name}", $"--Mesh:Incarnation={id}", $"--Mesh:Secret={MeshSecret}", $"--Tickets:Secret={TicketSecret}",
             .. (coordinators ?? [$"https://127.0.0.1:{nowhere}"]).Select((address, i) => $"--Mesh:Coordinators:{i}={address}"),
@@ -70,34 +62,19 @@ internal sealed class TestServer : IAsyncDisposable
             $"--Endpoints:Query={ports.Query}", $"--Endpoints:LiteNetLibOffset={LiteNetLibOffset}",
             $"--ConnectionStrings:world={database ?? $"Host=127.0.0.1;Port={nowhere};Username=nobody;Timeout=1"}",
             $"--ConnectionStrings:cache={cache ?? $"127.0.0.1:{nowhere}"},connectTimeout=100",
-            .. settings ?? [],
-        ]);
-        builder.AddServiceDefaults();
-        builder.Logging.ClearProviders();
-        builder.AddEndpoints();
-        builder.AddTelemetry();
-        builder.AddStorage();
-        builder.AddJournal();
-        builder.AddConnections();
-        builder.AddSimulation();
-        builder.AddOperators();
-        builder.AddTerrain();
-        builder.AddPeers();
-        builder.AddMesh();
-        builder.AddQuery();
-        builder.Services.AddSingleton<ILoggerProvider, CapturedLogs>();
-        configure?.Invoke(builder.Services);
-        if (!ticks)
+            .. InProcessService.HostArguments, .. settings ?? [],
+        ];
+        var app = GameServerApp.Build(args, services =>
         {
-            foreach (var service in builder.Services.Where(IsTickLoopOrNeedsIt).ToArray())
-                builder.Services.Remove(service);
-        }
-
-        var app = builder.Build();
-        app.MapDefaultEndpoints();
-        app.UseMeshSecret();
-        app.MapPeers();
-        app.MapTelemetry();
+            InProcessService.Isolate(services);
+            services.AddSingleton<ILoggerProvider, CapturedLogs>();
+            configure?.Invoke(services);
+            if (!ticks)
+            {
+                foreach (var service in services.Where(IsTickLoopOrNeedsIt).ToArray())
+                    services.Remove(service);
+            }
+        });
         await app.StartAsync();
         return new TestServer(app, name, id, ports);
     }

@@ -9,8 +9,7 @@ using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.Gateway.Tests;
 
-[Collection(GatewayCollection.Name)]
-public sealed class AccountTests(GatewayFixture fixture)
+public sealed class AccountTests(GatewayFixture fixture) : IClassFixture<GatewayFixture>
 {
     [Fact]
     public async Task An_account_is_made_and_logs_in_under_its_name_in_any_case()

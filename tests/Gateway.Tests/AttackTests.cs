@@ -6,8 +6,7 @@ using System.Text.Json;
 namespace PlanetarySurvival.Gateway.Tests;
 
 /// <summary>What HTTP clients do not send, and attackers do. All of it comes by a plain socket, so that no library mends it on the way.</summary>
-[Collection(GatewayCollection.Name)]
-public sealed class AttackTests(GatewayFixture fixture)
+public sealed class AttackTests(GatewayFixture fixture) : IClassFixture<GatewayFixture>
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
 
@@ -48,7 +47,7 @@ public sealed class AttackTests(GatewayFixture fixture)
     public async Task Only_an_ingress_is_believed_when_it_says_where_a_request_comes_from()
     {
         var https = FreePorts.Next();
-        await using var gateway = await GatewayUnderTest.StartAsync(fixture.Mesh, fixture.Database.ConnectionString, new Dictionary<string, string>
+        await using var gateway = await GatewayUnderTest.StartAsync(fixture.Mesh, fixture.Database, new Dictionary<string, string>
         {
             ["ASPNETCORE_FORWARDEDHEADERS_ENABLED"] = "true",
             ["Endpoints__Https"] = $"{https}",

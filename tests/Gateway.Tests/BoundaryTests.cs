@@ -9,8 +9,7 @@ using StackExchange.Redis;
 
 namespace PlanetarySurvival.Gateway.Tests;
 
-[Collection(GatewayCollection.Name)]
-public sealed class BoundaryTests(GatewayFixture fixture)
+public sealed class BoundaryTests(GatewayFixture fixture) : IClassFixture<GatewayFixture>
 {
     [Fact]
     public async Task Only_readable_entries_of_the_current_epoch_are_served_and_the_other_regions_are_named()
@@ -18,7 +17,7 @@ public sealed class BoundaryTests(GatewayFixture fixture)
         fixture.Mesh.Reset();
         await using var cache = await AnyCache.StartAsync(isEmbedded: true);
         await using var gateway = await GatewayUnderTest.StartAsync(
-            fixture.Mesh, fixture.Database.ConnectionString, new Dictionary<string, string> { ["ConnectionStrings__cache"] = cache.ConnectionString });
+            fixture.Mesh, fixture.Database, new Dictionary<string, string> { ["ConnectionStrings__cache"] = cache.ConnectionString });
         await using var redis = await ConnectionMultiplexer.ConnectAsync(cache.ConnectionString);
         var (current, moved, garbled) = (FakeMesh.RegionIds[0], FakeMesh.RegionIds[1], FakeMesh.RegionIds[2]);
         var entry = new RegionBoundary($"{current}", 1, "game-server-0", default, [], [new OverlapEntity("drop", "000000000000004d", [1, 2, 3])], false);

@@ -13,8 +13,7 @@ using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.Gateway.Tests;
 
-[Collection(GatewayCollection.Name)]
-public sealed class DefaultsTests(GatewayFixture fixture)
+public sealed class DefaultsTests(GatewayFixture fixture) : IClassFixture<GatewayFixture>
 {
     [Fact]
     public async Task Metrics_are_on_the_telemetry_port_and_nothing_else_is()
@@ -22,7 +21,7 @@ public sealed class DefaultsTests(GatewayFixture fixture)
         fixture.Mesh.Reset();
         var telemetry = FreePorts.Next();
         await using var gateway = await GatewayUnderTest.StartAsync(
-            fixture.Mesh, fixture.Database.ConnectionString, new Dictionary<string, string> { ["Endpoints__Telemetry"] = $"{telemetry}" });
+            fixture.Mesh, fixture.Database, new Dictionary<string, string> { ["Endpoints__Telemetry"] = $"{telemetry}" });
         using var client = new HttpClient { BaseAddress = new Uri($"http://127.0.0.1:{telemetry}") };
         var (_, token) = await gateway.LogInAsync(fixture.NewName());
 
@@ -87,7 +86,7 @@ public sealed class DefaultsTests(GatewayFixture fixture)
         {
             await File.WriteAllTextAsync(Path.Combine(folder.FullName, "Mesh__Secret"), FakeMesh.Secret + "\n");
             await File.WriteAllTextAsync(Path.Combine(folder.FullName, "Tickets__Secret"), GatewayUnderTest.TicketSecret);
-            await using var gateway = await GatewayUnderTest.StartAsync(fixture.Mesh, fixture.Database.ConnectionString, new Dictionary<string, string>
+            await using var gateway = await GatewayUnderTest.StartAsync(fixture.Mesh, fixture.Database, new Dictionary<string, string>
             {
                 ["Secrets__Folder"] = folder.FullName,
                 ["Mesh__Secret"] = "",
@@ -125,7 +124,7 @@ public sealed class DefaultsTests(GatewayFixture fixture)
     public async Task A_program_without_its_secret_refuses_to_start_and_names_it(string key)
     {
         var failure = await Assert.ThrowsAsync<InvalidOperationException>(() => GatewayUnderTest.StartAsync(
-            fixture.Mesh, fixture.Database.ConnectionString, new Dictionary<string, string> { [key] = "" }));
+            fixture.Mesh, fixture.Database, new Dictionary<string, string> { [key] = "" }, asProcess: true));
 
         Assert.Contains(key.Replace("__", ":"), failure.Message, StringComparison.Ordinal);
     }
@@ -149,7 +148,7 @@ public sealed class DefaultsTests(GatewayFixture fixture)
         var (certificate, key, https) = (Path.Combine(folder, "tls.crt"), Path.Combine(folder, "tls.key"), FreePorts.Next());
         await File.WriteAllTextAsync(certificate, pair.Certificate);
         await File.WriteAllTextAsync(key, pair.Key);
-        await using var gateway = await GatewayUnderTest.StartAsync(fixture.Mesh, fixture.Database.ConnectionString, new Dictionary<string, string>
+        await using var gateway = await GatewayUnderTest.StartAsync(fixture.Mesh, fixture.Database, new Dictionary<string, string>
         {
             ["Endpoints__Https"] = $"{https}",
             ["Gateway__CertificateFile"] = certificate,
@@ -177,7 +176,7 @@ public sealed class DefaultsTests(GatewayFixture fixture)
     public async Task Alerts_can_ask_for_each_check_and_for_the_end_of_the_certificate()
     {
         await using var gateway = await GatewayUnderTest.StartAsync(
-            fixture.Mesh, fixture.Database.ConnectionString, new Dictionary<string, string> { ["Endpoints__Https"] = $"{FreePorts.Next()}" });
+            fixture.Mesh, fixture.Database, new Dictionary<string, string> { ["Endpoints__Https"] = $"{FreePorts.Next()}" });
 
         var metrics = "";
         await Wait.UntilAsync(
@@ -191,7 +190,7 @@ public sealed class DefaultsTests(GatewayFixture fixture)
     private async Task<string> ThumbprintAsync(string folder)
     {
         var https = FreePorts.Next();
-        await using var gateway = await GatewayUnderTest.StartAsync(fixture.Mesh, fixture.Database.ConnectionString,
+        await using var gateway = await GatewayUnderTest.StartAsync(fixture.Mesh, fixture.Database,
             new Dictionary<string, string> { ["Endpoints__Https"] = $"{https}", ["Gateway__DataFolder"] = folder });
 
         var thumbprint = "";

@@ -4,8 +4,7 @@ using System.Text.Json;
 
 namespace PlanetarySurvival.Gateway.Tests;
 
-[Collection(GatewayCollection.Name)]
-public sealed class FriendTests(GatewayFixture fixture)
+public sealed class FriendTests(GatewayFixture fixture) : IClassFixture<GatewayFixture>
 {
     [Fact]
     public async Task Friends_are_made_named_and_forgotten()

@@ -5,16 +5,17 @@ using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.Gateway.Tests;
 
-/// <summary>One database, one fake mesh and one Gateway for all tests that only ask it things.</summary>
+/// <summary>One database, one fake mesh and one Gateway for the tests of one class.</summary>
 public sealed class GatewayFixture : IAsyncLifetime
 {
-    private PostgresServer? _database;
+    private string? _database;
     private FakeMesh? _mesh;
     private GatewayUnderTest? _gateway;
     private GatewayUnderTest? _deployed;
     private int _names;
 
-    internal PostgresServer Database => Present(_database);
+    /// <summary>The connection string.</summary>
+    internal string Database => Present(_database);
 
     internal FakeMesh Mesh => Present(_mesh);
 
@@ -22,7 +23,7 @@ public sealed class GatewayFixture : IAsyncLifetime
 
     /// <summary>A second one, which takes nobody for a developer on its own machine.</summary>
     internal async Task<GatewayUnderTest> DeployedAsync() => _deployed ??= await GatewayUnderTest.StartAsync(
-        Mesh, Database.ConnectionString, new Dictionary<string, string> { ["DOTNET_ENVIRONMENT"] = "Production", ["ASPNETCORE_ENVIRONMENT"] = "Production" });
+        Mesh, Database, new Dictionary<string, string> { ["DOTNET_ENVIRONMENT"] = "Production", ["ASPNETCORE_ENVIRONMENT"] = "Production" });
 
     /// <summary>A name that no other test uses.</summary>
     internal string NewName() => $"Player-{Interlocked.Increment(ref _names)}";
@@ -30,7 +31,7 @@ public sealed class GatewayFixture : IAsyncLifetime
     /// <summary>Runs a statement and returns its first value, if it has one.</summary>
     internal async Task<object?> ExecuteAsync(string sql)
     {
-        await using var connection = new NpgsqlConnection(Database.ConnectionString);
+        await using var connection = new NpgsqlConnection(Database);
         await connection.OpenAsync();
         await using var command = new NpgsqlCommand(sql, connection);
         return await command.ExecuteScalarAsync();
@@ -49,12 +50,12 @@ public sealed class GatewayFixture : IAsyncLifetime
         if (!PostgresServer.IsInstalled)
             return;
 
-        _database = await PostgresServer.StartAsync();
+        _database = await SharedPostgres.CreateDatabaseAsync();
         await ExecuteAsync("CREATE TABLE region_fences (region INT8 PRIMARY KEY, epoch INT8, incarnation UUID, updated_at TIMESTAMPTZ)");
-        await using (var source = NpgsqlDataSource.Create(_database.ConnectionString))
+        await using (var source = NpgsqlDataSource.Create(_database))
             await new MigrationRun(source, "GameServer", Migration.ReadAll(typeof(GatewayFixture).Assembly)).ApplyAsync(default);
         _mesh = await FakeMesh.StartAsync();
-        _gateway = await GatewayUnderTest.StartAsync(_mesh, _database.ConnectionString);
+        _gateway = await GatewayUnderTest.StartAsync(_mesh, _database);
     }
 
     public async ValueTask DisposeAsync()
@@ -65,8 +66,6 @@ public sealed class GatewayFixture : IAsyncLifetime
             await _gateway.DisposeAsync();
         if (_mesh is not null)
             await _mesh.DisposeAsync();
-        if (_database is not null)
-            await _database.DisposeAsync();
     }
 
     private static T Present<T>(T? part) where T : class
@@ -74,11 +73,4 @@ public sealed class GatewayFixture : IAsyncLifetime
         PostgresServer.Require();
         return part!;
     }
-}
-
-/// <summary>Tests that share the fixture run one after another, since they move its mesh about.</summary>
-[CollectionDefinition(Name)]
-public sealed class GatewayCollection : ICollectionFixture<GatewayFixture>
-{
-    public const string Name = "gateway";
 }

@@ -1,22 +1,27 @@
+using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Http.Headers;
 using System.Net.Http.Json;
+using System.Runtime.CompilerServices;
 using System.Text.Json;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Diagnostics.HealthChecks;
 using PlanetarySurvival.Gateway.Tests.Mesh;
 
 namespace PlanetarySurvival.Gateway.Tests;
 
-/// <summary>A Gateway as it runs: its own process, on free ports.</summary>
+/// <summary>A gateway on free ports: in this process, or in its own for tests of the exit, the runtime and the console.</summary>
 internal sealed class GatewayUnderTest : IAsyncDisposable
 {
     public const string TicketSecret = "the-secret-of-the-tickets";
     public const string AccountKeys = "a key that seals passwords in tests";
     public const string Password = "correct horse battery";
-    private readonly ChildProcess _process;
+    private readonly ConcurrentQueue<string> _lines = new();
+    private InProcessService? _service;
+    private ChildProcess? _process;
 
-    private GatewayUnderTest(ChildProcess process, int http)
+    private GatewayUnderTest(int http)
     {
-        _process = process;
         Http = http;
         Client = new HttpClient { BaseAddress = new Uri($"http://127.0.0.1:{http}") };
     }
@@ -25,23 +30,20 @@ internal sealed class GatewayUnderTest : IAsyncDisposable
 
     public HttpClient Client { get; }
 
-    public string Output => _process.Output;
+    public string Output => _process?.Output ?? string.Join('\n', _lines);
 
-    public bool HasExited => _process.HasExited;
+    public bool HasExited => _process?.HasExited ?? _service!.HasExited;
 
     /// <summary>Starts one; <paramref name="settings"/> go before the usual ones. Waits until it is ready, or only alive.</summary>
     public static async Task<GatewayUnderTest> StartAsync(
-        FakeMesh mesh, string database, IReadOnlyDictionary<string, string>? settings = null, bool untilReady = true)
+        FakeMesh mesh, string database, IReadOnlyDictionary<string, string>? settings = null, bool untilReady = true,
+        bool asProcess = false, Action<IServiceCollection>? configure = null)
     {
         var http = FreePorts.Next();
         var environment = new Dictionary<string, string>
         {
             ["DOTNET_ENVIRONMENT"] = "Development",
             ["ASPNETCORE_ENVIRONMENT"] = "Development",
-            // Most of these processes live for seconds: recompiling methods after 2048 calls (hexadecimal) instead of 30 saves CPU time.
-            ["DOTNET_TC_CallCountThreshold"] = "800",
-            // Nothing may depend on the machine's time zone.
-            ["TZ"] = "Asia/Tokyo",
             ["Mesh__Name"] = "gateway",
             ["Mesh__Secret"] = FakeMesh.Secret,
             ["Endpoints__Http"] = $"{http}",
@@ -64,8 +66,12 @@ internal sealed class GatewayUnderTest : IAsyncDisposable
         if (!Soak.IsOn && environment["ASPNETCORE_ENVIRONMENT"] == "Development")
             environment.TryAdd("Accounts__CheapHashPrefix", "Player-");
 
-        var program = Path.Combine(AppContext.BaseDirectory, "Gateway.dll");
-        var gateway = new GatewayUnderTest(ChildProcess.Start(AppContext.BaseDirectory, ["dotnet", program], environment), http);
+        var gateway = new GatewayUnderTest(http);
+        if (asProcess)
+            gateway._process = ChildProcess.Start(AppContext.BaseDirectory, ["dotnet", typeof(GatewayApp).Assembly.Location], environment);
+        else
+            gateway._service = await InProcessService.StartAsync(GatewayApp.Build, environment, gateway._lines.Enqueue, AdjustTimes + configure);
+
         try
         {
             await Wait.UntilAsync(() => gateway.AnswersAsync(untilReady ? "/ready" : "/health"), "the Gateway is up", TimeSpan.FromSeconds(60));
@@ -108,16 +114,32 @@ internal sealed class GatewayUnderTest : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         Client.Dispose();
-        await _process.DisposeAsync();
+        await (_process?.DisposeAsync() ?? _service!.DisposeAsync());
+    }
+
+    /// <summary>No answer may depend on the time zone, so the tests run in one that is not UTC. Child processes inherit it.</summary>
+    [ModuleInitializer]
+    internal static void SetTimeZone()
+    {
+        Environment.SetEnvironmentVariable("TZ", "Asia/Tokyo");
+        TimeZoneInfo.ClearCachedData();
+    }
+
+    private static void AdjustTimes(IServiceCollection services)
+    {
+        // The fakes always answer, but on a busy machine compiling their first answer can outlast the default time-outs.
+        services.AddSingleton(new CallTimeouts { Factor = 10 });
+        services.Configure<HealthCheckPublisherOptions>(health => health.Delay = health.Period = TimeSpan.FromSeconds(1));
     }
 
     private async Task<bool> AnswersAsync(string path)
     {
-        if (!_process.HasExited)
+        if (!HasExited)
             return await Probe.IsReadyAsync(Client, path);
 
         // This also waits for the end of its output.
-        await _process.WaitForExitAsync(Timeout.InfiniteTimeSpan);
+        if (_process is not null)
+            await _process.WaitForExitAsync(Timeout.InfiniteTimeSpan);
         throw new InvalidOperationException($"The Gateway ended:\n{Output}");
     }
 }

@@ -9,8 +9,7 @@ using StackExchange.Redis;
 
 namespace PlanetarySurvival.Gateway.Tests;
 
-[Collection(GatewayCollection.Name)]
-public sealed class LeaderboardTests(GatewayFixture fixture)
+public sealed class LeaderboardTests(GatewayFixture fixture) : IClassFixture<GatewayFixture>
 {
     [Theory]
     [InlineData(true)]
@@ -75,7 +74,7 @@ public sealed class LeaderboardTests(GatewayFixture fixture)
     /// <summary>A database in which these players have numbers from 1 on.</summary>
     private async Task<string> CreateAsync(params (string Name, long Experience)[] players)
     {
-        var database = await fixture.Database.CreateDatabaseAsync($"leaderboard-{Guid.NewGuid():n}");
+        var database = await SharedPostgres.CreateDatabaseAsync();
         await using (var source = NpgsqlDataSource.Create(database))
             await new MigrationRun(source, "Gateway", Migration.ReadAll(typeof(JsonBody).Assembly)).ApplyAsync(default);
         await ExecuteAsync(database, "CREATE TABLE players (player INT8 PRIMARY KEY, experience INT8 NOT NULL)");

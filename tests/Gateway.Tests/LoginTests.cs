@@ -6,8 +6,7 @@ using PlanetarySurvival.Gateway.Sessions;
 namespace PlanetarySurvival.Gateway.Tests;
 
 /// <summary>Staying in without the password, and logging out.</summary>
-[Collection(GatewayCollection.Name)]
-public sealed class LoginTests(GatewayFixture fixture)
+public sealed class LoginTests(GatewayFixture fixture) : IClassFixture<GatewayFixture>
 {
     private const string Over = "over";
 

@@ -9,14 +9,13 @@ using PlanetarySurvival.ServiceDefaults;
 namespace PlanetarySurvival.Gateway.Tests;
 
 /// <summary>What every program writes to its console.</summary>
-[Collection(GatewayCollection.Name)]
-public sealed class LogsTests(GatewayFixture fixture)
+public sealed class LogsTests(GatewayFixture fixture) : IClassFixture<GatewayFixture>
 {
     [Fact]
     public async Task In_a_container_each_line_is_a_JSON_object_that_leads_to_its_trace()
     {
         await using var gateway = await GatewayUnderTest.StartAsync(
-            fixture.Mesh, fixture.Database.ConnectionString, new Dictionary<string, string> { ["DOTNET_RUNNING_IN_CONTAINER"] = "true" });
+            fixture.Mesh, fixture.Database, new Dictionary<string, string> { ["DOTNET_RUNNING_IN_CONTAINER"] = "true" }, asProcess: true);
         var name = fixture.NewName();
         var (player, _) = await gateway.LogInAsync(name);
         using var login = await gateway.PostAsync("/v1/sessions", new { name, password = GatewayUnderTest.Password });

@@ -8,8 +8,7 @@ using PlanetarySurvival.Gateway.Tests.Mesh;
 
 namespace PlanetarySurvival.Gateway.Tests;
 
-[Collection(GatewayCollection.Name)]
-public sealed class MeshPageTests(GatewayFixture fixture)
+public sealed class MeshPageTests(GatewayFixture fixture) : IClassFixture<GatewayFixture>
 {
     [Fact]
     public async Task The_page_shows_leader_servers_regions_and_totals_as_numbers()
@@ -83,7 +82,7 @@ public sealed class MeshPageTests(GatewayFixture fixture)
     {
         await using var mesh = await FakeMesh.StartAsync();
         mesh.Count(players: 24, transfers: 7, disconnects: 0);
-        await using var gateway = await GatewayUnderTest.StartAsync(mesh, fixture.Database.ConnectionString);
+        await using var gateway = await GatewayUnderTest.StartAsync(mesh, fixture.Database);
         await Wait.UntilAsync(async () => (await gateway.MeshAsync()).GetProperty("players").GetInt32() == 24, "the totals arrive");
 
         await mesh.Coordinators[0].DisposeAsync();
@@ -120,7 +119,7 @@ public sealed class MeshPageTests(GatewayFixture fixture)
         SystemPart.Require(here is not null, "A network besides loopback");
         fixture.Mesh.Reset();
         await using var gateway = await GatewayUnderTest.StartAsync(
-            fixture.Mesh, fixture.Database.ConnectionString, new Dictionary<string, string> { ["Endpoints__Host"] = "*" });
+            fixture.Mesh, fixture.Database, new Dictionary<string, string> { ["Endpoints__Host"] = "*" });
         var (_, token) = await gateway.LogInAsync(fixture.NewName());
 
         await AssertNeedsTokenAsync($"http://{here}:{gateway.Http}", token);
@@ -131,7 +130,7 @@ public sealed class MeshPageTests(GatewayFixture fixture)
     {
         fixture.Mesh.Reset();
         await using var gateway = await GatewayUnderTest.StartAsync(
-            fixture.Mesh, fixture.Database.ConnectionString,
+            fixture.Mesh, fixture.Database,
             new Dictionary<string, string> { ["ASPNETCORE_ENVIRONMENT"] = "Production", ["DOTNET_ENVIRONMENT"] = "Production" });
         var (_, token) = await gateway.LogInAsync(fixture.NewName());
         CloseSecondRegion();

@@ -7,8 +7,7 @@ using PlanetarySurvival.Gateway.MissionControl;
 namespace PlanetarySurvival.Gateway.Tests;
 
 /// <summary>What the live map is told. How it looks is seen in Integration.Tests.</summary>
-[Collection(GatewayCollection.Name)]
-public sealed class MissionControlTests(GatewayFixture fixture)
+public sealed class MissionControlTests(GatewayFixture fixture) : IClassFixture<GatewayFixture>
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(20);
 

@@ -12,22 +12,21 @@ using PlanetarySurvival.Storage;
 namespace PlanetarySurvival.Gateway.Tests;
 
 /// <summary>The names of a domain, and what is behind that of the monitoring.</summary>
-[Collection(GatewayCollection.Name)]
-public sealed class MonitoringTests(GatewayFixture fixture)
+public sealed class MonitoringTests(GatewayFixture fixture) : IClassFixture<GatewayFixture>
 {
     [Fact]
     public async Task Each_name_leads_to_its_programs_and_only_with_a_key()
     {
         fixture.Mesh.Reset();
         await using var grafana = await StartGrafanaAsync();
-        await using var gateway = await GatewayUnderTest.StartAsync(fixture.Mesh, fixture.Database.ConnectionString, new Dictionary<string, string>
+        await using var gateway = await GatewayUnderTest.StartAsync(fixture.Mesh, fixture.Database, new Dictionary<string, string>
         {
             ["ASPNETCORE_ENVIRONMENT"] = "Production",
             ["DOTNET_ENVIRONMENT"] = "Production",
             ["Gateway__Domain"] = "example.org",
             ["Monitoring__Grafana"] = grafana.Urls.Single(),
         });
-        await using var database = NpgsqlDataSource.Create(fixture.Database.ConnectionString);
+        await using var database = NpgsqlDataSource.Create(fixture.Database);
         var key = (await ApiKeyRows.CreateAsync(database, "a browser", OperatorRole.Service, TimeSpan.FromDays(1), default)).Text;
 
         Assert.Equal((HttpStatusCode.OK, "game-server-0 authorization="), await AskAsync(HttpMethod.Get, "api", "/servers/game-server-0/whoami"));
@@ -79,7 +78,7 @@ public sealed class MonitoringTests(GatewayFixture fixture)
         await using var alertManager = await StartAsync(request =>
             $"{request.Path}{request.QueryString}" == "/api/v2/alerts?silenced=false&inhibited=false" ? answer : Results.NotFound());
         await using var gateway = await GatewayUnderTest.StartAsync(
-            fixture.Mesh, fixture.Database.ConnectionString, new Dictionary<string, string> { ["Monitoring__AlertManager"] = alertManager.Urls.Single() });
+            fixture.Mesh, fixture.Database, new Dictionary<string, string> { ["Monitoring__AlertManager"] = alertManager.Urls.Single() });
 
         var alerts = await gateway.Client.GetFromJsonAsync<JsonElement>("/v1/alerts");
 

@@ -9,8 +9,7 @@ using PlanetarySurvival.Storage;
 namespace PlanetarySurvival.Gateway.Tests;
 
 /// <summary>What operators may do, what nobody else may, and what is written down of it.</summary>
-[Collection(GatewayCollection.Name)]
-public sealed class OperatorTests(GatewayFixture fixture)
+public sealed class OperatorTests(GatewayFixture fixture) : IClassFixture<GatewayFixture>
 {
     [Theory]
     [InlineData(OperatorRole.Service, HttpStatusCode.Forbidden, HttpStatusCode.Forbidden)]
@@ -34,7 +33,7 @@ public sealed class OperatorTests(GatewayFixture fixture)
     public async Task A_key_that_asks_too_often_is_told_to_wait_and_others_are_not()
     {
         await using var gateway = await GatewayUnderTest.StartAsync(
-            fixture.Mesh, fixture.Database.ConnectionString, new Dictionary<string, string> { ["RateLimits__KeyRequestsPerMinute"] = "2" });
+            fixture.Mesh, fixture.Database, new Dictionary<string, string> { ["RateLimits__KeyRequestsPerMinute"] = "2" });
         var (eager, other) = (await KeyAsync(OperatorRole.Admin), await KeyAsync(OperatorRole.Admin));
 
         var answers = new List<int>();
@@ -213,7 +212,7 @@ public sealed class OperatorTests(GatewayFixture fixture)
 
     private async Task<string> KeyAsync(OperatorRole role)
     {
-        await using var database = NpgsqlDataSource.Create(fixture.Database.ConnectionString);
+        await using var database = NpgsqlDataSource.Create(fixture.Database);
         return (await ApiKeyRows.CreateAsync(database, $"{role} of a test", role, TimeSpan.FromDays(1), default)).Text;
     }
 

@@ -5,8 +5,7 @@ using System.Text.Json;
 namespace PlanetarySurvival.Gateway.Tests;
 
 /// <summary>What players can ask for, and ask to be deleted.</summary>
-[Collection(GatewayCollection.Name)]
-public sealed class PlayerFileTests(GatewayFixture fixture)
+public sealed class PlayerFileTests(GatewayFixture fixture) : IClassFixture<GatewayFixture>
 {
     [Fact]
     public async Task Players_see_what_there_is_about_them_and_only_that()

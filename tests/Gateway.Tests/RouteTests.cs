@@ -9,8 +9,7 @@ using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.Gateway.Tests;
 
-[Collection(GatewayCollection.Name)]
-public sealed class RouteTests(GatewayFixture fixture)
+public sealed class RouteTests(GatewayFixture fixture) : IClassFixture<GatewayFixture>
 {
     [Fact]
     public async Task The_header_chooses_the_game_server()
@@ -52,7 +51,7 @@ public sealed class RouteTests(GatewayFixture fixture)
     public async Task Only_a_question_is_asked_again_elsewhere_if_nobody_answered()
     {
         await ResetAsync();
-        await using var database = NpgsqlDataSource.Create(fixture.Database.ConnectionString);
+        await using var database = NpgsqlDataSource.Create(fixture.Database);
         var key = (await ApiKeyRows.CreateAsync(database, "a test", OperatorRole.Operator, TimeSpan.FromDays(1), default)).Text;
 
         using var read = await fixture.Gateway.SendAsync(HttpMethod.Get, "/coordinator/unless-leading", null, key);

@@ -8,8 +8,7 @@ using System.Text;
 namespace PlanetarySurvival.Gateway.Tests;
 
 /// <summary>What browsers are told, and who is not waited for.</summary>
-[Collection(GatewayCollection.Name)]
-public sealed class SafeguardTests(GatewayFixture fixture)
+public sealed class SafeguardTests(GatewayFixture fixture) : IClassFixture<GatewayFixture>
 {
     [Theory]
     [InlineData("/")]
@@ -59,7 +58,7 @@ public sealed class SafeguardTests(GatewayFixture fixture)
     public async Task Who_holds_connections_keeps_neither_other_addresses_nor_probes_out()
     {
         var port = FreePorts.Next();
-        await using var gateway = await GatewayUnderTest.StartAsync(fixture.Mesh, fixture.Database.ConnectionString, new Dictionary<string, string>
+        await using var gateway = await GatewayUnderTest.StartAsync(fixture.Mesh, fixture.Database, new Dictionary<string, string>
         {
             ["Endpoints__Https"] = $"{port}",
             ["RateLimits__AddressConnections"] = "2",

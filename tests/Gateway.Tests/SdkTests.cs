@@ -5,8 +5,7 @@ using PlanetarySurvival.Contracts.Players;
 namespace PlanetarySurvival.Gateway.Tests;
 
 /// <summary>The client SDK against a real gateway.</summary>
-[Collection(GatewayCollection.Name)]
-public sealed class SdkTests(GatewayFixture fixture) : IDisposable
+public sealed class SdkTests(GatewayFixture fixture) : IClassFixture<GatewayFixture>, IDisposable
 {
     private const string Password = GatewayUnderTest.Password;
 

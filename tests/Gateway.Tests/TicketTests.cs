@@ -12,8 +12,7 @@ using PlanetarySurvival.Gateway.Tickets;
 
 namespace PlanetarySurvival.Gateway.Tests;
 
-[Collection(GatewayCollection.Name)]
-public sealed class TicketTests(GatewayFixture fixture)
+public sealed class TicketTests(GatewayFixture fixture) : IClassFixture<GatewayFixture>
 {
     [Fact]
     public async Task A_new_player_gets_a_ticket_for_the_owner_of_the_region_in_its_record()
@@ -78,7 +77,7 @@ public sealed class TicketTests(GatewayFixture fixture)
         var tokens = new List<string>();
         while (tokens.Count < 2 * TicketQueue.Turns)
             tokens.Add((await fixture.Gateway.LogInAsync(fixture.NewName())).Token);
-        await using var blocker = new NpgsqlConnection($"{fixture.Database.ConnectionString};Application Name=PostgreSQL only");
+        await using var blocker = new NpgsqlConnection($"{fixture.Database};Application Name=PostgreSQL only");
         await blocker.OpenAsync();
         await using (var command = new NpgsqlCommand("BEGIN; LOCK TABLE bans", blocker))
             await command.ExecuteNonQueryAsync();
@@ -93,7 +92,12 @@ public sealed class TicketTests(GatewayFixture fixture)
         await tickets;
         Assert.Equal(TicketQueue.Turns, blocked);
 
-        async Task<long> BlockedAsync() => (long)(await fixture.ExecuteAsync("SELECT count(*) FROM pg_locks WHERE NOT granted"))!;
+        async Task<long> BlockedAsync()
+        {
+            await using var count = new NpgsqlCommand(
+                "SELECT count(*) FROM pg_locks JOIN pg_database ON oid = database WHERE NOT granted AND datname = current_database()", blocker);
+            return (long)(await count.ExecuteScalarAsync())!;
+        }
     }
 
     [Theory]
@@ -207,7 +211,7 @@ public sealed class TicketTests(GatewayFixture fixture)
         await ResetAsync();
         var edge = FreePorts.Next();
         await using var gateway = await GatewayUnderTest.StartAsync(
-            fixture.Mesh, fixture.Database.ConnectionString, new Dictionary<string, string> { ["Endpoints__Edge"] = $"{edge}" });
+            fixture.Mesh, fixture.Database, new Dictionary<string, string> { ["Endpoints__Edge"] = $"{edge}" });
         var (_, token) = await gateway.LogInAsync(fixture.NewName());
 
         var direct = await TicketAsync(token, gateway);

@@ -15,15 +15,14 @@ using PlanetarySurvival.Storage;
 namespace PlanetarySurvival.Gateway.Tests;
 
 /// <summary>Tokens that anybody can check and nobody can forge, and the keys that sign them.</summary>
-[Collection(GatewayCollection.Name)]
-public sealed class TokenTests(GatewayFixture fixture)
+public sealed class TokenTests(GatewayFixture fixture) : IClassFixture<GatewayFixture>
 {
     private static readonly CancellationToken Cancellation = TestContext.Current.CancellationToken;
 
     [Fact]
     public async Task Whoever_reads_the_public_keys_can_check_a_token_and_other_gateways_take_it()
     {
-        await using var other = await GatewayUnderTest.StartAsync(fixture.Mesh, fixture.Database.ConnectionString);
+        await using var other = await GatewayUnderTest.StartAsync(fixture.Mesh, fixture.Database);
         var (_, token) = await fixture.Gateway.LogInAsync(fixture.NewName());
 
         var keys = await other.Client.GetFromJsonAsync<JsonElement>("/.well-known/jwks.json", Cancellation);
@@ -137,7 +136,7 @@ public sealed class TokenTests(GatewayFixture fixture)
 
     private async Task<NpgsqlDataSource> CreateAsync()
     {
-        var database = NpgsqlDataSource.Create(await fixture.Database.CreateDatabaseAsync($"keys-{Guid.NewGuid():n}"));
+        var database = NpgsqlDataSource.Create(await SharedPostgres.CreateDatabaseAsync());
         await new MigrationRun(database, "Gateway", Migration.ReadAll(typeof(JsonBody).Assembly)).ApplyAsync(Cancellation);
         return database;
     }

@@ -21,11 +21,10 @@ public sealed class TraceFilterTests
     {
         var cancellation = TestContext.Current.CancellationToken;
         await using var redis = await RedisServer.StartAsync();
-        await using var postgres = await PostgresServer.StartAsync();
         var (port, spans) = (FreePorts.Next(), new Spans());
         var builder = WebApplication.CreateBuilder();
         builder.Configuration["ConnectionStrings:cache"] = redis.ConnectionString;
-        builder.Configuration["ConnectionStrings:world"] = postgres.ConnectionString;
+        builder.Configuration["ConnectionStrings:world"] = await SharedPostgres.CreateDatabaseAsync();
         builder.Configuration["Endpoints:Http"] = $"{port}";
         builder.Logging.ClearProviders();
         builder.AddServiceDefaults().AddEndpoints();
@@ -48,7 +47,11 @@ public sealed class TraceFilterTests
         using var client = new HttpClient(new SocketsHttpHandler { ActivityHeadersPropagator = null });
         await client.GetStringAsync($"http://127.0.0.1:{port}/work", cancellation);
 
-        await Wait.UntilAsync(() => spans.Any("GET /work") && spans.Any("SET"), "the request and its Redis command are exported");
+        await Wait.UntilAsync(() => spans.Any("GET /work"), "the request is exported");
+
+        // Redis spans are flushed every 10 s, and on disposal.
+        app.Services.GetRequiredService<TracerProvider>().Dispose();
+        await Wait.UntilAsync(() => spans.Any("SET"), "its Redis command is exported");
         var request = spans.All.Single(span => span.DisplayName == "GET /work");
         Assert.Contains(spans.All, span => span.Source.Name == "Npgsql" && span.TraceId == request.TraceId);
         Assert.All(spans.All, span => Assert.Equal(request.TraceId, span.TraceId));

@@ -1,6 +1,8 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
 using Npgsql;
 using PlanetarySurvival.Contracts.Mesh;
 using PlanetarySurvival.Gateway.Passwords;
@@ -10,8 +12,7 @@ using StackExchange.Redis;
 
 namespace PlanetarySurvival.Gateway.Tests;
 
-[Collection(GatewayCollection.Name)]
-public sealed class TroubleTests(GatewayFixture fixture)
+public sealed class TroubleTests(GatewayFixture fixture) : IClassFixture<GatewayFixture>
 {
     /// <summary>On two cores the pool begins with two threads, and a busy machine gives it further ones only slowly.</summary>
     [Fact]
@@ -25,7 +26,7 @@ public sealed class TroubleTests(GatewayFixture fixture)
             ["ConnectionStrings__cache"] = $"{redis.ConnectionString},connectTimeout=600000,syncTimeout=600000",
             ["DOTNET_ThreadPool_ForceMaxWorkerThreads"] = "2",
         };
-        await using var gateway = await GatewayUnderTest.StartAsync(fixture.Mesh, fixture.Database.ConnectionString, settings, untilReady: false);
+        await using var gateway = await GatewayUnderTest.StartAsync(fixture.Mesh, fixture.Database, settings, untilReady: false, asProcess: true);
 
         var answers = await Task.WhenAll(Enumerable.Range(0, 8).Select(_ => ReadinessAsync())).WaitAsync(TimeSpan.FromSeconds(30));
 
@@ -44,7 +45,7 @@ public sealed class TroubleTests(GatewayFixture fixture)
     public async Task A_hint_in_Redis_saves_questions_and_a_stale_one_or_none_does_no_harm()
     {
         RedisServer.Require();
-        var database = fixture.Database.ConnectionString;
+        var database = fixture.Database;
         fixture.Mesh.Reset();
         await using var redis = await RedisServer.StartAsync();
         await using var gateway = await GatewayUnderTest.StartAsync(
@@ -104,7 +105,7 @@ public sealed class TroubleTests(GatewayFixture fixture)
     [Fact]
     public async Task Several_gateways_that_start_at_once_migrate_an_empty_database_once()
     {
-        var database = await fixture.Database.CreateDatabaseAsync($"fresh-{Guid.NewGuid():n}");
+        var database = await SharedPostgres.CreateDatabaseAsync();
 
         var gateways = await Task.WhenAll(Enumerable.Range(0, 4).Select(_ => GatewayUnderTest.StartAsync(fixture.Mesh, database)));
 
@@ -121,7 +122,7 @@ public sealed class TroubleTests(GatewayFixture fixture)
     public async Task Who_knocks_too_often_is_told_to_wait()
     {
         await using var gateway = await GatewayUnderTest.StartAsync(
-            fixture.Mesh, fixture.Database.ConnectionString,
+            fixture.Mesh, fixture.Database,
             new Dictionary<string, string> { ["RateLimits__AddressRequestsPerMinute"] = "30", ["RateLimits__AccountRequestsPerMinute"] = "3" });
         var credentials = new { name = "nobody-knows", password = GatewayUnderTest.Password };
 
@@ -140,7 +141,7 @@ public sealed class TroubleTests(GatewayFixture fixture)
     public async Task Who_guesses_a_password_soon_waits_for_long_and_whoever_is_logged_in_stays_so()
     {
         await using var gateway = await GatewayUnderTest.StartAsync(
-            fixture.Mesh, fixture.Database.ConnectionString, new Dictionary<string, string> { ["RateLimits__AccountPasswordsPerHour"] = "3" });
+            fixture.Mesh, fixture.Database, new Dictionary<string, string> { ["RateLimits__AccountPasswordsPerHour"] = "3" });
         var name = fixture.NewName();
         using var account = await gateway.PostAsync("/v1/accounts", new { name, password = GatewayUnderTest.Password });
         using var session = await gateway.PostAsync("/v1/sessions", new { name, password = GatewayUnderTest.Password });
@@ -165,11 +166,26 @@ public sealed class TroubleTests(GatewayFixture fixture)
     [Fact]
     public async Task A_full_password_queue_turns_away_at_once()
     {
-        var gateway = fixture.Gateway;
+        var name = fixture.NewName();
+        await fixture.Gateway.LogInAsync(name);
 
-        var answers = await Task.WhenAll(Enumerable.Range(0, PasswordQueue.WaitingMax * 2).Select(i =>
-            gateway.PostAsync("/v1/sessions", new { name = $"unknown-{i}", password = GatewayUnderTest.Password })));
+        // Its thread starts only when the queue is full, so cheap hashes fill it too.
+        using var queue = new PasswordQueue { HasLowPriority = false };
+        await using var gateway = await GatewayUnderTest.StartAsync(fixture.Mesh, fixture.Database, configure: services =>
+        {
+            services.Remove(services.Single(service =>
+                service.ServiceType == typeof(IHostedService) && service.ImplementationFactory is Func<IServiceProvider, PasswordQueue>));
+            services.AddSingleton(queue);
+        });
 
+        var logins = Enumerable.Range(0, PasswordQueue.WaitingMax * 2)
+            .Select(_ => gateway.PostAsync("/v1/sessions", new { name, password = "not the password" })).ToArray();
+        await Wait.UntilAsync(() => logins.Count(login => login.IsCompleted) >= PasswordQueue.WaitingMax, "the surplus is turned away");
+        using var unknown = await gateway.PostAsync("/v1/sessions", new { name = "unknown", password = GatewayUnderTest.Password });
+        await queue.StartAsync(default);
+        var answers = await Task.WhenAll(logins);
+
+        Assert.Equal(HttpStatusCode.ServiceUnavailable, unknown.StatusCode);
         Assert.All(answers, answer => Assert.True(answer.StatusCode is HttpStatusCode.Unauthorized or HttpStatusCode.ServiceUnavailable));
         Assert.Contains(answers, answer => answer.StatusCode == HttpStatusCode.ServiceUnavailable && answer.Headers.RetryAfter is not null);
         Assert.True(answers.Count(answer => answer.StatusCode == HttpStatusCode.Unauthorized) >= PasswordQueue.WaitingMax);

@@ -11,8 +11,7 @@ using PlanetarySurvival.Storage;
 namespace PlanetarySurvival.Gateway.Tests;
 
 /// <summary>Request bodies in the forms that operators and players send.</summary>
-[Collection(GatewayCollection.Name)]
-public sealed class TypedRequestsTests(GatewayFixture fixture)
+public sealed class TypedRequestsTests(GatewayFixture fixture) : IClassFixture<GatewayFixture>
 {
     private const string Composed = "ma\u00f1ana-Gr\u00fc\u00dfe";
     private const string Decomposed = "man\u0303ana-Gru\u0308\u00dfe";

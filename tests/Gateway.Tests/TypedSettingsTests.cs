@@ -2,14 +2,14 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text;
 using System.Text.Json;
+using Npgsql;
 using PlanetarySurvival.Gateway.Tests.Mesh;
 using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.Gateway.Tests;
 
 /// <summary>Settings in the forms that operators type, paste and save.</summary>
-[Collection(GatewayCollection.Name)]
-public sealed class TypedSettingsTests(GatewayFixture fixture)
+public sealed class TypedSettingsTests(GatewayFixture fixture) : IClassFixture<GatewayFixture>
 {
     [Theory]
     [InlineData("session")]
@@ -17,14 +17,15 @@ public sealed class TypedSettingsTests(GatewayFixture fixture)
     public async Task The_gateway_works_with_URLs_through_PgBouncer_and_with_secrets_from_any_editor(string poolMode)
     {
         fixture.Mesh.Reset();
-        await using var bouncer = await PgBouncer.StartAsync(fixture.Database, poolMode);
+        await using var bouncer = await PgBouncer.StartAsync(await SharedPostgres.ServerAsync(), poolMode);
+        var url = bouncer.Url(new NpgsqlConnectionStringBuilder(fixture.Database).Database!);
         await using var redis = await RedisServer.StartAsync();
         await using (var admin = await StackExchange.Redis.ConnectionMultiplexer.ConnectAsync($"{redis.ConnectionString},allowAdmin=true"))
             await admin.GetServers()[0].ConfigSetAsync("requirepass", "a,b@c");
         var folder = Directory.CreateTempSubdirectory("planetary-secrets-");
         await File.WriteAllTextAsync(Path.Combine(folder.FullName, "Mesh__Secret"), FakeMesh.Secret + " \r\n", Encoding.Unicode);
 
-        await using var gateway = await GatewayUnderTest.StartAsync(fixture.Mesh, bouncer.Url("postgres"), new Dictionary<string, string>
+        await using var gateway = await GatewayUnderTest.StartAsync(fixture.Mesh, url, new Dictionary<string, string>
         {
             ["ConnectionStrings__cache"] = $"redis://default:a,b%40c@127.0.0.1:{redis.Port}",
             ["Secrets__Folder"] = folder.FullName,
@@ -56,7 +57,7 @@ public sealed class TypedSettingsTests(GatewayFixture fixture)
     [Fact]
     public async Task An_ambiguous_duration_keeps_its_released_meaning_and_is_named()
     {
-        await using var gateway = await StartAsync(new() { ["Jwt__KeyAgeMax"] = "31" });
+        await using var gateway = await StartAsync(new() { ["Jwt__KeyAgeMax"] = "31" }, asProcess: true);
 
         Assert.Contains("the duration '31' in Jwt:KeyAgeMax is ambiguous, and is read as 744 hours", gateway.Output, StringComparison.Ordinal);
     }
@@ -134,9 +135,9 @@ public sealed class TypedSettingsTests(GatewayFixture fixture)
         }
     }
 
-    private Task<GatewayUnderTest> StartAsync(Dictionary<string, string> settings) =>
-        GatewayUnderTest.StartAsync(fixture.Mesh, fixture.Database.ConnectionString, settings);
+    private Task<GatewayUnderTest> StartAsync(Dictionary<string, string> settings, bool asProcess = false) =>
+        GatewayUnderTest.StartAsync(fixture.Mesh, fixture.Database, settings, asProcess: asProcess);
 
     private async Task<string> RefusalAsync(Dictionary<string, string> settings) =>
-        (await Assert.ThrowsAsync<InvalidOperationException>(() => StartAsync(settings))).Message;
+        (await Assert.ThrowsAsync<InvalidOperationException>(() => StartAsync(settings, asProcess: true))).Message;
 }

@@ -14,11 +14,13 @@ public sealed class PostgresServer : IAsyncDisposable
 
     private readonly string _folder;
     private readonly bool _isWatched;
+    private readonly bool _isDurable;
     private ChildProcess? _process;
 
-    private PostgresServer(bool isWatched)
+    private PostgresServer(bool isWatched, bool isDurable)
     {
         _isWatched = isWatched;
+        _isDurable = isDurable;
         _folder = Directory.CreateTempSubdirectory("planetary-postgres-").FullName;
         Port = FreePorts.Next();
     }
@@ -42,10 +44,11 @@ public sealed class PostgresServer : IAsyncDisposable
 
     /// <summary>Makes an empty server and starts it. Skips the test as <see cref="Require"/> does.</summary>
     /// <param name="isWatched">False for benchmarks: it does not write down what it is sent, which costs time.</param>
-    public static async Task<PostgresServer> StartAsync(bool isWatched = true)
+    /// <param name="isDurable">False turns fsync off.</param>
+    public static async Task<PostgresServer> StartAsync(bool isWatched = true, bool isDurable = true)
     {
         Require();
-        var server = new PostgresServer(isWatched);
+        var server = new PostgresServer(isWatched, isDurable);
         try
         {
             await ChildProcess.RunAsync(server._folder, ["cp", "-a", await EmptyData.Value, "data"]);
@@ -86,8 +89,8 @@ public sealed class PostgresServer : IAsyncDisposable
     public async Task ResumeAsync()
     {
         var server = Command(
-            "postgres", "-D", "data", "-p", $"{Port}", "-k", "", "-c", "listen_addresses=127.0.0.1", "-c", "max_connections=200",
-            "-c", "shared_buffers=32MB", "-c", "default_transaction_isolation=serializable");
+            "postgres", "-D", "data", "-p", $"{Port}", "-k", "", "-c", "listen_addresses=127.0.0.1", "-c", "max_connections=400",
+            "-c", "shared_buffers=32MB", "-c", "default_transaction_isolation=serializable", "-c", $"fsync={_isDurable}");
         _process = ChildProcess.Start(_folder, ["sh", "-c", "exec \"$@\" 2>>log", "sh", .. server, .. _isWatched ? StatementLog.Arguments : []]);
         await Wait.UntilAsync(AnswersAsync, "PostgreSQL answers");
     }

@@ -17,7 +17,7 @@ public sealed class RedisSentinels : IAsyncDisposable
     public async Task StartAsync()
     {
         RedisServer.Require();
-        Start("--port", $"{_servers[0]}", "--bind", "127.0.0.1", "--save", "");
+        Start("--port", $"{_servers[0]}", "--bind", "127.0.0.1", "--save", "", "--repl-diskless-sync-delay", "0");
         Start("--port", $"{_servers[1]}", "--bind", "127.0.0.1", "--save", "", "--replicaof", "127.0.0.1", $"{_servers[0]}");
         await Wait.UntilAsync(
             async () => (await RedisServer.AskAsync(_servers[1], "INFO replication")).Contains("master_link_status:up"), "a replica", StartupMax);

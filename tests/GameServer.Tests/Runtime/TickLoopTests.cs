@@ -9,7 +9,6 @@ using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.GameServer.Tests.Runtime;
 
-[Collection(nameof(OnlyServer))]
 public class TickLoopTests
 {
     [Fact]

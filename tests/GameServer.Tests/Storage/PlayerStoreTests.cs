@@ -11,7 +11,6 @@ using StackExchange.Redis;
 
 namespace PlanetarySurvival.GameServer.Tests.Storage;
 
-[Collection(nameof(OnlyServer))]
 public sealed class PlayerStoreTests(WorldDatabase world) : IClassFixture<WorldDatabase>
 {
     [Fact]

@@ -10,8 +10,8 @@ public sealed class ReleasedWorldTests
     [InlineData("dd1dfa4", "rows")]
     public async Task A_released_world_opens_with_everything_that_its_own_build_found(string release, string source)
     {
-        await using var postgres = await PostgresServer.StartAsync();
-        await using (var database = NpgsqlDataSource.Create($"{postgres.ConnectionString};Application Name=PostgreSQL only"))
+        var world = await SharedPostgres.CreateDatabaseAsync();
+        await using (var database = NpgsqlDataSource.Create($"{world};Application Name=PostgreSQL only"))
         {
             var sql = await File.ReadAllTextAsync(Fixtures.PathOf(release, "world.sql"));
             await using var fill = database.CreateCommand(source == "rows" ? sql + "UPDATE public.region_journals SET journal = 0" : sql);
@@ -24,7 +24,7 @@ public sealed class ReleasedWorldTests
             foreach (var file in source == "rows" ? [] : Directory.GetFiles(Fixtures.PathOf(release, "journal")))
                 File.Copy(file, Path.Combine(journal.FullName, Path.GetFileName(file)));
 
-            var found = await OpenedWorld.DescribeAsync(postgres.ConnectionString, journal.FullName);
+            var found = await OpenedWorld.DescribeAsync(world, journal.FullName);
 
             Assert.Equal(await File.ReadAllLinesAsync(Fixtures.PathOf(release, $"expected-{source}.txt")), found);
         }

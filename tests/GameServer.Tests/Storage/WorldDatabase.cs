@@ -5,10 +5,9 @@ using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.GameServer.Tests.Storage;
 
-/// <summary>A PostgreSQL with the tables of the game server, and with the fences that the coordinators make.</summary>
+/// <summary>A database with the tables of the game server, and with the fences that the coordinators make.</summary>
 public sealed class WorldDatabase : IAsyncLifetime
 {
-    private PostgresServer? _server;
     private NpgsqlDataSource? _source;
 
     public NpgsqlDataSource Source
@@ -16,18 +15,18 @@ public sealed class WorldDatabase : IAsyncLifetime
         get
         {
             PostgresServer.Require();
-            return _source ??= NpgsqlDataSource.Create(_server!.ConnectionString);
+            return _source ??= NpgsqlDataSource.Create(ConnectionString);
         }
     }
 
-    public string ConnectionString => _server!.ConnectionString;
+    public string ConnectionString { get; private set; } = "";
 
     public async ValueTask InitializeAsync()
     {
         if (!PostgresServer.IsInstalled)
             return;
 
-        _server = await PostgresServer.StartAsync();
+        ConnectionString = await SharedPostgres.CreateDatabaseAsync();
         await ExecuteAsync("CREATE TABLE friends (player INT8, friend INT8, PRIMARY KEY (player, friend))");
         await ExecuteAsync("CREATE TABLE bans (player INT8 PRIMARY KEY, until TIMESTAMPTZ)");
         await ExecuteAsync("CREATE TABLE region_fences (region INT8 PRIMARY KEY, epoch INT8, incarnation UUID, updated_at TIMESTAMPTZ)");
@@ -38,8 +37,6 @@ public sealed class WorldDatabase : IAsyncLifetime
     {
         if (_source is not null)
             await _source.DisposeAsync();
-        if (_server is not null)
-            await _server.DisposeAsync();
     }
 
     public async Task ExecuteAsync(string sql)

@@ -15,7 +15,9 @@ public class ApiDocumentTests
 
         Assert.Equal("/api", description.GetProperty("servers")[0].GetProperty("url").GetString());
         var paths = description.GetProperty("paths").EnumerateObject().ToList();
-        Assert.Equal(["/v1/players", "/v1/server"], paths.Select(path => path.Name).Order());
+        Assert.Equal(
+            ["/v1/gossip", "/v1/planet", "/v1/planet/tiles/{face}/{level}/{x}/{y}", "/v1/players", "/v1/server"],
+            paths.Select(path => path.Name).Order());
         Assert.All(paths, path => Assert.True(path.Value.GetProperty("get").TryGetProperty("summary", out _), path.Name));
     }
 }

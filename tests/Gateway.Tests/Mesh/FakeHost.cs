@@ -11,7 +11,7 @@ internal static class FakeHost
 {
     public static WebApplicationBuilder Create(int grpc, int http)
     {
-        var builder = WebApplication.CreateBuilder();
+        var builder = WebApplication.CreateBuilder(InProcessService.HostArguments);
         builder.Configuration.AddInMemoryCollection(
         [
             new("Endpoints:Grpc", $"{grpc}"),

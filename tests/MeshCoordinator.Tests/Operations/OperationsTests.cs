@@ -9,14 +9,13 @@ using PlanetarySurvival.Testing;
 namespace PlanetarySurvival.MeshCoordinator.Tests.Operations;
 
 /// <summary>The operators' HTTP API of three real coordinators.</summary>
-[Collection("Coordinator processes")]
 public sealed class OperationsTests
 {
     [Fact]
     public async Task A_server_is_emptied_through_any_coordinator_and_its_regions_have_a_history()
     {
-        await using var database = await PostgresServer.StartAsync();
-        await using var cluster = await CoordinatorCluster.StartAsync(database.ConnectionString);
+        var database = await SharedPostgres.CreateDatabaseAsync();
+        await using var cluster = await CoordinatorCluster.StartAsync(database);
         var servers = await StartServersAsync(cluster);
         using var http = Operator();
         var follower = cluster.HttpAddress((await cluster.LeaderAsync() + 1) % 3) + "/v1/mesh";
@@ -43,8 +42,8 @@ public sealed class OperationsTests
     [Fact]
     public async Task The_plan_is_shown_balancing_is_paused_and_what_is_wrong_is_explained()
     {
-        await using var database = await PostgresServer.StartAsync();
-        await using var cluster = await CoordinatorCluster.StartAsync(database.ConnectionString);
+        var database = await SharedPostgres.CreateDatabaseAsync();
+        await using var cluster = await CoordinatorCluster.StartAsync(database);
         using var http = Operator();
         var mesh = cluster.HttpAddress(await cluster.LeaderAsync()) + "/v1/mesh";
 
@@ -81,9 +80,9 @@ public sealed class OperationsTests
     [Fact]
     public async Task Only_a_region_that_waits_for_a_journal_can_be_forfeited_and_who_did_it_is_written_down()
     {
-        await using var database = await PostgresServer.StartAsync();
-        await using var cluster = await CoordinatorCluster.StartAsync(database.ConnectionString);
-        await using var source = NpgsqlDataSource.Create(database.ConnectionString);
+        var database = await SharedPostgres.CreateDatabaseAsync();
+        await using var cluster = await CoordinatorCluster.StartAsync(database);
+        await using var source = NpgsqlDataSource.Create(database);
         using var migration = new StreamReader(typeof(OperationsTests).Assembly.GetManifestResourceStream("region-journals.sql")!);
         await ExecuteAsync(await migration.ReadToEndAsync());
         using var http = Operator();

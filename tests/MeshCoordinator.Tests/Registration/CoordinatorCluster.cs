@@ -1,4 +1,4 @@
-using System.Diagnostics;
+using System.Collections.Concurrent;
 using Grpc.Core;
 using Grpc.Net.Client;
 using PlanetarySurvival.ServiceDefaults;
@@ -7,7 +7,7 @@ using Wire = PlanetarySurvival.Contracts.Mesh;
 
 namespace PlanetarySurvival.MeshCoordinator.Tests.Registration;
 
-/// <summary>Three real coordinator processes with logs in a private folder, on free ports.</summary>
+/// <summary>Three real coordinators with logs in a private folder, on free ports.</summary>
 internal sealed class CoordinatorCluster : IAsyncDisposable
 {
     private const int Size = 3;
@@ -20,9 +20,10 @@ internal sealed class CoordinatorCluster : IAsyncDisposable
     // Those that have lost their logs wait for each other first, and busy machines make all of it longer.
     private static readonly TimeSpan LeaderTimeMax = TimeSpan.FromSeconds(90);
 
-    private readonly Process?[] _processes = new Process?[Size];
+    private readonly Task<InProcessService>?[] _services = new Task<InProcessService>?[Size];
+    private readonly ChildProcess?[] _processes = new ChildProcess?[Size];
     private readonly GrpcChannel[] _channels;
-    private readonly Queue<string> _lines = new();
+    private readonly ConcurrentQueue<string> _lines = new();
 
     private CoordinatorCluster(string database)
     {
@@ -30,24 +31,23 @@ internal sealed class CoordinatorCluster : IAsyncDisposable
         _channels = [.. _grpc.Select(port => MeshChannel.Create($"https://127.0.0.1:{port}", Secret))];
     }
 
-    /// <summary>The last lines that the processes wrote.</summary>
-    public string Output => string.Join('\n', Lines.TakeLast(200));
+    /// <summary>The last lines that the coordinators logged.</summary>
+    public string Output => string.Join('\n', Lines.TakeLast(200).Concat(_processes.Select(process => process?.Output)));
 
-    /// <summary>All lines that the processes wrote, each after its process's index.</summary>
-    public string[] Lines
-    {
-        get
-        {
-            lock (_lines)
-                return [.. _lines];
-        }
-    }
+    /// <summary>All lines that the coordinators in this process logged, each after its coordinator's index.</summary>
+    public string[] Lines => [.. _lines];
 
-    public static async Task<CoordinatorCluster> StartAsync(string database)
+    /// <summary>Starts them in this process, or as child processes for a test that needs SIGKILL.</summary>
+    public static async Task<CoordinatorCluster> StartAsync(string database, bool asProcesses = false)
     {
         var cluster = new CoordinatorCluster(database);
         for (var i = 0; i < Size; i++)
-            cluster.Start(i);
+        {
+            if (asProcesses)
+                cluster.StartProcess(i);
+            else
+                cluster.Start(i);
+        }
 
         try
         {
@@ -56,8 +56,8 @@ internal sealed class CoordinatorCluster : IAsyncDisposable
         }
         catch (TimeoutException exception)
         {
-            await cluster.DisposeAsync();
-            throw new TimeoutException($"{exception.Message}\n{cluster.Output}", exception);
+            await using (cluster)
+                throw new TimeoutException($"{exception.Message}\n{cluster.Output}", exception);
         }
     }
 
@@ -89,7 +89,7 @@ internal sealed class CoordinatorCluster : IAsyncDisposable
     /// <summary>The answer of one coordinator; null if it does not answer.</summary>
     public async Task<Wire.GetMapReply?> TryGetMapAsync(int index)
     {
-        if (_processes[index] is null)
+        if (_services[index] is null && _processes[index] is null)
             return null;
 
         try
@@ -102,36 +102,18 @@ internal sealed class CoordinatorCluster : IAsyncDisposable
         }
     }
 
-    public void Start(int index)
-    {
-        var start = new ProcessStartInfo("dotnet", [Path.Combine(AppContext.BaseDirectory, "MeshCoordinator.dll")])
-        {
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-            WorkingDirectory = _folder,
-        };
-        foreach (var (key, value) in Settings(index))
-            start.Environment[key] = value;
+    public void Start(int index) => _services[index] = Task.Run(
+        () => InProcessService.StartAsync(CoordinatorApp.Build, Settings(index), line => _lines.Enqueue($"{index}: {line}")));
 
-        var process = new Process { StartInfo = start };
-        process.OutputDataReceived += (_, line) => Keep(index, line.Data);
-        process.ErrorDataReceived += (_, line) => Keep(index, line.Data);
-        process.Start();
-        process.BeginOutputReadLine();
-        process.BeginErrorReadLine();
-        _processes[index] = process;
-    }
-
-    /// <summary>Kills a process as <c>kill -9</c> does.</summary>
+    /// <summary>Aborts the connections of a coordinator in this process and stops it. A child process gets SIGKILL.</summary>
     public async Task KillAsync(int index)
     {
-        if (_processes[index] is not { } process)
-            return;
+        if (Interlocked.Exchange(ref _services[index], null) is { } service)
+            await (await service).DisposeAsync();
 
-        process.Kill();
-        await process.WaitForExitAsync();
-        process.Dispose();
-        _processes[index] = null;
+        await using var process = Interlocked.Exchange(ref _processes[index], null);
+        if (process is not null)
+            await process.KillAsync();
     }
 
     /// <summary>Takes the disk of a coordinator away that does not run.</summary>
@@ -145,6 +127,9 @@ internal sealed class CoordinatorCluster : IAsyncDisposable
             channel.Dispose();
         Directory.Delete(_folder, recursive: true);
     }
+
+    private void StartProcess(int index) => _processes[index] =
+        ChildProcess.Start(_folder, ["dotnet", typeof(CoordinatorApp).Assembly.Location], Settings(index));
 
     private string LogFolder(int index) => Path.Combine(_folder, $"raft-{index}");
 
@@ -168,15 +153,6 @@ internal sealed class CoordinatorCluster : IAsyncDisposable
         }
 
         return settings;
-    }
-
-    private void Keep(int index, string? line)
-    {
-        if (line is null)
-            return;
-
-        lock (_lines)
-            _lines.Enqueue($"{index}: {line}");
     }
 
     private static int[] Ports() => [.. Enumerable.Range(0, Size).Select(_ => FreePorts.Next())];

@@ -8,14 +8,13 @@ using Wire = PlanetarySurvival.Contracts.Mesh;
 namespace PlanetarySurvival.MeshCoordinator.Tests.Registration;
 
 /// <summary>Three real coordinators with a real database; the game servers are played.</summary>
-[Collection("Coordinator processes")]
 public sealed class CoordinatorProcessTests(ITestOutputHelper output)
 {
     [Fact]
     public async Task A_reported_death_moves_the_regions_to_their_synced_backups_without_a_wait()
     {
-        await using var database = await PostgresServer.StartAsync();
-        await using var cluster = await CoordinatorCluster.StartAsync(database.ConnectionString);
+        var database = await SharedPostgres.CreateDatabaseAsync();
+        await using var cluster = await CoordinatorCluster.StartAsync(database);
         var servers = await StartServersAsync(cluster);
         var before = await SettledAsync(cluster, servers);
 
@@ -42,8 +41,8 @@ public sealed class CoordinatorProcessTests(ITestOutputHelper output)
     [Fact]
     public async Task The_next_leader_has_the_map_and_its_totals_do_not_fall()
     {
-        await using var database = await PostgresServer.StartAsync();
-        await using var cluster = await CoordinatorCluster.StartAsync(database.ConnectionString);
+        var database = await SharedPostgres.CreateDatabaseAsync();
+        await using var cluster = await CoordinatorCluster.StartAsync(database);
         var servers = await StartServersAsync(cluster);
         servers[0].Transfers = 40;
         servers[2].Transfers = 2;
@@ -79,8 +78,8 @@ public sealed class CoordinatorProcessTests(ITestOutputHelper output)
     [Fact]
     public async Task All_coordinators_killed_and_started_again_go_on_with_the_map_that_they_had()
     {
-        await using var database = await PostgresServer.StartAsync();
-        await using var cluster = await CoordinatorCluster.StartAsync(database.ConnectionString);
+        var database = await SharedPostgres.CreateDatabaseAsync();
+        await using var cluster = await CoordinatorCluster.StartAsync(database, asProcesses: true);
         var servers = await StartServersAsync(cluster);
         var before = await SettledAsync(cluster, servers);
 
@@ -101,8 +100,8 @@ public sealed class CoordinatorProcessTests(ITestOutputHelper output)
     [Fact]
     public async Task A_coordinator_that_lost_its_disk_comes_in_anew_while_the_servers_go_on()
     {
-        await using var database = await PostgresServer.StartAsync();
-        await using var cluster = await CoordinatorCluster.StartAsync(database.ConnectionString);
+        var database = await SharedPostgres.CreateDatabaseAsync();
+        await using var cluster = await CoordinatorCluster.StartAsync(database);
         var servers = await StartServersAsync(cluster);
         var before = await SettledAsync(cluster, servers);
         var lost = await cluster.LeaderAsync();
@@ -124,8 +123,8 @@ public sealed class CoordinatorProcessTests(ITestOutputHelper output)
     [Fact]
     public async Task With_most_disks_lost_the_next_generation_begins_above_every_epoch_and_waits_for_whoever_held_a_region()
     {
-        await using var database = await PostgresServer.StartAsync();
-        await using var cluster = await CoordinatorCluster.StartAsync(database.ConnectionString);
+        var database = await SharedPostgres.CreateDatabaseAsync();
+        await using var cluster = await CoordinatorCluster.StartAsync(database);
         var servers = await StartServersAsync(cluster);
         await SettledAsync(cluster, servers);
 
@@ -161,8 +160,8 @@ public sealed class CoordinatorProcessTests(ITestOutputHelper output)
     [Fact]
     public async Task A_server_that_falls_silent_loses_its_regions_and_a_new_start_of_it_gets_some_again()
     {
-        await using var database = await PostgresServer.StartAsync();
-        await using var cluster = await CoordinatorCluster.StartAsync(database.ConnectionString);
+        var database = await SharedPostgres.CreateDatabaseAsync();
+        await using var cluster = await CoordinatorCluster.StartAsync(database);
         var servers = await StartServersAsync(cluster);
         await SettledAsync(cluster, servers);
         var leader = await cluster.LeaderAsync();
@@ -193,7 +192,7 @@ public sealed class CoordinatorProcessTests(ITestOutputHelper output)
 
         await database.ResumeAsync();
         await Wait.UntilAsync(
-            async () => await cluster.TryGetMapAsync(leader) is { } reply && Same(await ReadFencesAsync(database), reply.Map),
+            async () => await cluster.TryGetMapAsync(leader) is { } reply && Same(await ReadFencesAsync(database.ConnectionString), reply.Map),
             "the fences stand at the epochs of the map");
         await StopAsync(servers[..2]);
 
@@ -204,8 +203,8 @@ public sealed class CoordinatorProcessTests(ITestOutputHelper output)
     [Fact]
     public async Task A_draining_server_is_left_alone_and_a_leaving_one_is_forgotten()
     {
-        await using var database = await PostgresServer.StartAsync();
-        await using var cluster = await CoordinatorCluster.StartAsync(database.ConnectionString);
+        var database = await SharedPostgres.CreateDatabaseAsync();
+        await using var cluster = await CoordinatorCluster.StartAsync(database);
         var servers = await StartServersAsync(cluster);
         servers[1].Transfers = 5;
         await SettledAsync(cluster, servers);
@@ -264,9 +263,9 @@ public sealed class CoordinatorProcessTests(ITestOutputHelper output)
         }
     }
 
-    private static async Task<Dictionary<long, long>> ReadFencesAsync(PostgresServer database)
+    private static async Task<Dictionary<long, long>> ReadFencesAsync(string database)
     {
-        await using var source = NpgsqlDataSource.Create(database.ConnectionString);
+        await using var source = NpgsqlDataSource.Create(database);
         await using var command = source.CreateCommand("SELECT region, epoch FROM region_fences");
         await using var reader = await command.ExecuteReaderAsync();
         var rows = new Dictionary<long, long>();

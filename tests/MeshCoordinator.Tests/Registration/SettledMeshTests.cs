@@ -8,7 +8,6 @@ using Wire = PlanetarySurvival.Contracts.Mesh;
 namespace PlanetarySurvival.MeshCoordinator.Tests.Registration;
 
 /// <summary>Tests of real coordinators that change nothing, and so share one mesh.</summary>
-[Collection("Coordinator processes")]
 public sealed class SettledMeshTests(SettledMeshTests.SharedMesh mesh) : IClassFixture<SettledMeshTests.SharedMesh>
 {
     [Fact]
@@ -64,16 +63,13 @@ public sealed class SettledMeshTests(SettledMeshTests.SharedMesh mesh) : IClassF
 
     public sealed class SharedMesh : IAsyncLifetime
     {
-        private PostgresServer? _database;
-
         internal CoordinatorCluster Cluster { get; private set; } = null!;
 
         internal FakeGameServer[] Servers { get; private set; } = [];
 
         public async ValueTask InitializeAsync()
         {
-            _database = await PostgresServer.StartAsync();
-            Cluster = await CoordinatorCluster.StartAsync(_database.ConnectionString);
+            Cluster = await CoordinatorCluster.StartAsync(await SharedPostgres.CreateDatabaseAsync());
             Servers = await CoordinatorProcessTests.StartServersAsync(Cluster);
         }
 
@@ -82,8 +78,6 @@ public sealed class SettledMeshTests(SettledMeshTests.SharedMesh mesh) : IClassF
             await Task.WhenAll(Servers.Select(server => server.KillAsync()));
             if (Cluster is not null)
                 await Cluster.DisposeAsync();
-            if (_database is not null)
-                await _database.DisposeAsync();
         }
     }
 }

@@ -12,9 +12,7 @@ public sealed class FenceStoreTests
     [Fact]
     public async Task A_fence_is_raised_above_all_that_shares_its_space_and_closes_it()
     {
-        PostgresServer.Require();
-        await using var database = await PostgresServer.StartAsync();
-        await using var source = NpgsqlDataSource.Create(database.ConnectionString);
+        await using var source = NpgsqlDataSource.Create(await SharedPostgres.CreateDatabaseAsync());
         await using (var create = source.CreateCommand(
             "CREATE TABLE region_fences (region INT8 PRIMARY KEY, epoch INT8 NOT NULL, incarnation UUID NOT NULL, updated_at TIMESTAMPTZ)"))
             await create.ExecuteNonQueryAsync();

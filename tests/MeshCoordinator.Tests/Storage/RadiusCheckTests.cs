@@ -15,8 +15,7 @@ public sealed class RadiusCheckTests
     [Fact]
     public async Task A_coordinator_refuses_another_radius_once_the_world_has_recorded_one()
     {
-        await using var database = await PostgresServer.StartAsync();
-        await using var source = NpgsqlDataSource.Create(database.ConnectionString);
+        await using var source = NpgsqlDataSource.Create(await SharedPostgres.CreateDatabaseAsync());
         await new MigrationRun(source, "MeshCoordinator", Migration.ReadAll(typeof(RadiusCheck).Assembly)).ApplyAsync(default);
         Assert.Empty(await CheckAsync(16000));
         await new MigrationRun(source, "GameServer", Migration.ReadAll(typeof(GameServerOptions).Assembly)).ApplyAsync(default);

@@ -14,9 +14,7 @@ public sealed class RevisionMirrorTests
     [Fact]
     public async Task Of_a_large_map_only_the_newest_revisions_are_kept()
     {
-        PostgresServer.Require();
-        await using var database = await PostgresServer.StartAsync();
-        await using var source = NpgsqlDataSource.Create(database.ConnectionString);
+        await using var source = NpgsqlDataSource.Create(await SharedPostgres.CreateDatabaseAsync());
         await using (var create = source.CreateCommand("CREATE TABLE mesh_revisions (revision INT8 PRIMARY KEY, term INT8 NOT NULL, map JSONB NOT NULL)"))
             await create.ExecuteNonQueryAsync();
 

@@ -6,36 +6,24 @@ using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.Ops.Tests.Backups;
 
-/// <summary>A PostgreSQL with databases as the programs make them, a folder for backups, and a key.</summary>
+/// <summary>Databases as the programs make them, a folder for backups, and a key.</summary>
 public sealed class BackedUpWorld : IAsyncLifetime
 {
-    private PostgresServer? _server;
-
     /// <summary>Everything of the tests lies in it.</summary>
     private string Folder { get; } = Directory.CreateTempSubdirectory("planetary-backups-").FullName;
 
     public string KeyFile => Path.Combine(Folder, "key");
 
-    public async ValueTask InitializeAsync()
-    {
-        await File.WriteAllTextAsync(KeyFile, "a passphrase that is long enough for the world");
-        if (PostgresServer.IsInstalled)
-            _server = await PostgresServer.StartAsync();
-    }
+    public async ValueTask InitializeAsync() => await File.WriteAllTextAsync(KeyFile, "a passphrase that is long enough for the world");
 
-    public async ValueTask DisposeAsync()
+    public ValueTask DisposeAsync()
     {
         Directory.Delete(Folder, recursive: true);
-        if (_server is not null)
-            await _server.DisposeAsync();
+        return default;
     }
 
     /// <summary>An empty database.</summary>
-    public async Task<string> CreateEmptyAsync()
-    {
-        PostgresServer.Require();
-        return await _server!.CreateDatabaseAsync($"world_{Guid.NewGuid():N}") + ";Pooling=false";
-    }
+    public async Task<string> CreateEmptyAsync() => await SharedPostgres.CreateDatabaseAsync() + ";Pooling=false";
 
     /// <summary>A database with the tables of all programs.</summary>
     public async Task<string> CreateAsync()
@@ -64,7 +52,8 @@ public sealed class BackedUpWorld : IAsyncLifetime
     public async Task UntilUnusedAsync(string database)
     {
         var sql = $"SELECT count(*) FROM pg_stat_activity WHERE datname = '{new NpgsqlConnectionStringBuilder(database).Database}'";
-        await Wait.UntilAsync(async () => await ScalarAsync<long>(_server!.ConnectionString, sql) == 0, "all connections are closed");
+        var server = await SharedPostgres.ServerAsync();
+        await Wait.UntilAsync(async () => await ScalarAsync<long>(server.ConnectionString, sql) == 0, "all connections are closed");
     }
 
     public static async Task ExecuteAsync(string database, string sql)

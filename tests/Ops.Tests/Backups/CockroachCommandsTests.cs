@@ -8,6 +8,7 @@ using PlanetarySurvival.Testing;
 namespace PlanetarySurvival.Ops.Tests.Backups;
 
 /// <summary>The commands on a real CockroachDB. Version 19.2 has no backup collections, so BACKUP, RESTORE and SHOW BACKUP are stubs.</summary>
+[Trait("Tier", "2")]
 public sealed partial class CockroachCommandsTests(CockroachCommandsTests.Cluster cluster) : IClassFixture<CockroachCommandsTests.Cluster>, IAsyncLifetime
 {
     private const string Place = "s3://bucket/daily?AUTH=implicit";

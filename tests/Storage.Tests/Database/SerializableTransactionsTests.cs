@@ -7,8 +7,7 @@ public sealed class SerializableTransactionsTests
     [Fact]
     public async Task Transactions_that_others_stop_run_again_and_none_is_lost()
     {
-        await using var server = await PostgresServer.StartAsync();
-        await using var database = await CounterAsync(server);
+        await using var database = await CounterAsync();
 
         await Task.WhenAll(Enumerable.Range(0, 6).Select(_ => database.RunSerializableAsync(CountAsync, default)));
 
@@ -19,8 +18,7 @@ public sealed class SerializableTransactionsTests
     [Fact]
     public async Task A_transaction_commits_after_losing_to_twelve_others_in_a_row()
     {
-        await using var server = await PostgresServer.StartAsync();
-        await using var database = await CounterAsync(server);
+        await using var database = await CounterAsync();
 
         var count = await database.RunSerializableAsync(
             async (connection, cancellation) =>
@@ -37,8 +35,7 @@ public sealed class SerializableTransactionsTests
     [Fact]
     public async Task A_transaction_that_is_stopped_each_time_is_given_up_and_says_so()
     {
-        await using var server = await PostgresServer.StartAsync();
-        await using var database = await CounterAsync(server);
+        await using var database = await CounterAsync();
         var others = 0;
 
         var exception = await Assert.ThrowsAsync<NpgsqlException>(() => database.RunSerializableAsync(
@@ -58,9 +55,9 @@ public sealed class SerializableTransactionsTests
         Assert.Equal(others, await database.RunSerializableAsync(ReadAsync, default));
     }
 
-    private static async Task<NpgsqlDataSource> CounterAsync(PostgresServer server)
+    private static async Task<NpgsqlDataSource> CounterAsync()
     {
-        var database = NpgsqlDataSource.Create(server.ConnectionString);
+        var database = NpgsqlDataSource.Create(await SharedPostgres.CreateDatabaseAsync());
         foreach (var sql in (string[])["CREATE TABLE counter (id INT8 PRIMARY KEY, value INT8 NOT NULL)", "INSERT INTO counter (id, value) VALUES (1, 0)"])
         {
             await using var command = database.CreateCommand(sql);
