@@ -41,6 +41,7 @@ public sealed class VoxelField
     // body that stands there searches for none of them.
     private readonly NearChunk[] _near = new NearChunk[8];
     private readonly ChunkTable<HeldChunk> _chunks = new();
+    private readonly (ChunkId Chunk, int Index, sbyte Density)[] _generated = new (ChunkId, int, sbyte)[4096];
     private readonly KnownKinds _kinds;
     private readonly DeltaBlocks _blocks;
     private readonly ChunkVoxels[] _spares = new ChunkVoxels[SparesMax];
@@ -367,7 +368,7 @@ public sealed class VoxelField
             {
                 ChunkKind.Air => VoxelDensity.Min,
                 ChunkKind.Rock => VoxelDensity.Max,
-                _ => Planet.DensityOfVoxel(x, y, z),
+                _ => GeneratedDensity(id, x, y, z),
             };
         }
 
@@ -378,10 +379,20 @@ public sealed class VoxelField
             _ => null,
         };
         if (density is null)
-            return Planet.DensityOfVoxel(x, y, z);
+            return GeneratedDensity(id, x, y, z);
 
         _near[NearSlot(x, y, z)] = new NearChunk(x & ~31, y & ~31, z & ~31, density);
         return density[index];
+    }
+
+    // A direct-mapped cache: a body in a chunk that is not loaded reads the same few voxels in every tick.
+    private sbyte GeneratedDensity(ChunkId id, int x, int y, int z)
+    {
+        var index = ChunkVoxels.IndexOf(x, y, z);
+        ref var cached = ref _generated[(x + 67 * y + 541 * z) & (_generated.Length - 1)];
+        if (cached.Chunk != id || cached.Index != index)
+            cached = (id, index, Planet.DensityOfVoxel(x, y, z));
+        return cached.Density;
     }
 
     private DeltaOutcome TakeDelta(ChunkId id, ReadOnlySpan<byte> bytes, Taking taking)
