@@ -17,8 +17,8 @@ public class BorderActionTests(MeshApplication mesh)
     [Fact]
     public async Task Digging_trading_and_taking_across_a_border_succeed_at_the_first_call_and_take_effect_once()
     {
-        await using var digger = await Walker.EnterAsync(mesh, "border-digger");
-        await using var friend = await Walker.EnterAsync(mesh, "border-friend");
+        await using var digger = await Walker.EnterAsync(mesh, "border-digger", spawn: Spawn.At(-4, Z));
+        await using var friend = await Walker.EnterAsync(mesh, "border-friend", spawn: Spawn.At(4, Z));
 
         // The ground here is within the transfer hysteresis of a horizontal border, so a player who spawned uphill still belongs to the region above.
         // Crossing x = 0 puts each into the region that it stands in.

@@ -5,6 +5,7 @@ namespace PlanetarySurvival.Integration.Tests;
 
 /// <summary>The mesh on the database that deployments have.</summary>
 [Collection("whole mesh")]
+[Trait("Tier", "2")]
 public class CockroachTests
 {
     [Fact]

@@ -8,6 +8,7 @@ namespace PlanetarySurvival.Integration.Tests;
 
 /// <summary>The page of a real gateway with the ground of a real server. Its crowd is made up: 2,000 players fit on no machine that runs tests.</summary>
 [Collection(SharedMesh.Name)]
+[TestClass(DisableParallelization = true)]
 public sealed class LiveMapTests(MeshApplication mesh, Chromium chromium, ITestOutputHelper output)
 {
     private const int Servers = 20;

@@ -20,6 +20,9 @@ public sealed class MeshApplication : IAsyncLifetime
     /// <summary>Where its world and its logs are.</summary>
     public string Folder { get; } = Path.Combine(Path.GetTempPath(), $"planetary-{Guid.NewGuid():n}");
 
+    /// <summary>Whether the folder outlives the application, for diagnosing a failure.</summary>
+    public bool KeepsFolder { get; set; }
+
     /// <summary>Bots that come in by themselves.</summary>
     public int Bots { get; init; }
 
@@ -133,7 +136,7 @@ public sealed class MeshApplication : IAsyncLifetime
         }
         finally
         {
-            if (Directory.Exists(Folder))
+            if (!KeepsFolder && Directory.Exists(Folder))
                 Directory.Delete(Folder, recursive: true);
         }
     }
@@ -224,13 +227,6 @@ public sealed class MeshApplication : IAsyncLifetime
     }
 
     private static int? ProcessId(ResourceEvent state) => ResourceProcess.IdOf(state.Snapshot);
-}
-
-/// <summary>Tests that take turns on one mesh, while no other mesh runs.</summary>
-[CollectionDefinition(Name, DisableParallelization = true)]
-public sealed class SharedMesh : ICollectionFixture<MeshApplication>
-{
-    public const string Name = "shared mesh";
 }
 
 /// <summary>What GET /v1/mesh says.</summary>

@@ -3,6 +3,9 @@ using System.Net.WebSockets;
 using System.Text;
 using System.Text.Json;
 using Microsoft.Playwright;
+using PlanetarySurvival.Client;
+using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Integration.Tests.Browsers;
 using PlanetarySurvival.Testing;
 using static Microsoft.Playwright.Assertions;
@@ -11,17 +14,15 @@ namespace PlanetarySurvival.Integration.Tests;
 
 /// <summary>The browser client of <c>samples/Play</c>, on a real mesh.</summary>
 [Collection(SharedMesh.Name)]
+[TestClass(DisableParallelization = true)]
 public sealed class PlayTests(MeshApplication mesh, Chromium chromium)
 {
     private const string Login = """{"type":"login","name":"tester","password":"a long password","detailMetres":25,"viewMetres":25}""";
 
-    // Other tests spawn, walk and build nearer to the pole, and must not fall into the hole.
-    private const int HoleMetresFromPole = 50;
-
     private Uri Address => mesh.App.GetEndpoint("play", "http");
 
     [Fact]
-    public async Task A_newcomer_walks_over_a_border_digs_survives_the_kill_of_its_server_and_sees_the_hole_again()
+    public async Task A_newcomer_walks_over_a_border_digs_survives_the_kill_of_its_server_with_an_SDK_player_and_sees_the_hole_again()
     {
         await using var visit = await Visit.OpenAsync(
             await chromium.GetAsync(), new Uri(Address, "/?quality=low"), new() { ViewportSize = new() { Width = 640, Height = 400 } });
@@ -34,9 +35,6 @@ public sealed class PlayTests(MeshApplication mesh, Chromium chromium)
         await player.RunAsync(
             player.WayToBorderAsync, "a transfer over a border",
             async () => await page.Locator("#changes .transfer").CountAsync() > 0 && await player.TextAsync("#region") != region);
-        await player.RunAsync(
-            async () => await player.FeetAsync() is var feet ? Math.Atan2(feet[0], -feet[2]) : 0, "a place away from the pole",
-            async () => await player.FeetAsync() is var feet && double.Hypot(feet[0], feet[2]) > HoleMetresFromPole);
 
         await player.LookDownAsync();
         var place = await player.RestAsync();
@@ -48,15 +46,30 @@ public sealed class PlayTests(MeshApplication mesh, Chromium chromium)
         await player.RestAsync();
         var (hole, carried) = (await player.DrawnGroundAsync(place), await player.TextAsync("#slots"));
 
-        var replicated = await mesh.UntilAsync(now => now.Regions.All(one => one.Players == 0 || one.Backup is not null), "the region has a replica");
-        var server = await player.TextAsync("#server");
+        await using var survivor = await JoinAsync(player, place);
+        var (server, position, inventory) = survivor.Read(client => (client.Server, client.Position, client.Inventory));
+        await Expect(page.Locator("#server")).ToHaveTextAsync(server);
+        var replicated = await mesh.UntilAsync(
+            now => now.Players == 2 && now.Regions.All(one => one.Players == 0 || one.Backup is not null), "the region has a replica");
+
         var killed = mesh.Signal(server, "KILL");
 
+        await survivor.UntilAsync(
+            client => client.State == ClientState.Playing && client.Server != server && client.Server.Length > 0, "plays on another server");
+        Assert.True(survivor.Read(client => client.Position).DistanceMetres(position) < 0.01);
+        Assert.Equal(inventory, survivor.Read(client => client.Inventory));
+        Assert.Equal(0, survivor.Read(client => client.Statistics.InputsSafeBroken));
         await Expect(page.Locator("#changes .failover").First).ToContainTextAsync($"{server} → game-server-", new() { Timeout = 60_000 });
         await page.Keyboard.DownAsync("f");
         await Wait.UntilAsync(async () => (await player.FeetAsync())[1] > before + 0.5, "the player flies out of the hole");
         await page.Keyboard.UpAsync("f");
-        await mesh.UntilAsync(now => now.Disconnects > replicated.Disconnects, "the lost session is counted");
+        var after = await mesh.UntilAsync(now => now.Players == 2 && now.Disconnects == replicated.Disconnects + 2, "two lost sessions are counted");
+
+        // The server comes back and is given a region, which costs no session.
+        await mesh.UntilReplacedAsync(server, killed);
+        await mesh.UntilAsync(now => now.Servers.Count(other => other is { State: "ready", Regions: > 0 }) == 3, "all servers are back");
+        await survivor.SettleAsync();
+        Assert.Equal(after.Disconnects, (await mesh.MeshAsync()).Disconnects);
 
         // The reload starts a new client, which knows only what the new server tells it.
         await page.ReloadAsync();
@@ -66,9 +79,7 @@ public sealed class PlayTests(MeshApplication mesh, Chromium chromium)
         await page.ScreenshotAsync(new() { Path = Path.Combine(AppContext.BaseDirectory, "play.png") });
 
         await page.GotoAsync("about:blank");
-        await mesh.UntilReplacedAsync(server, killed);
-        await mesh.UntilAsync(
-            now => now.Players == 0 && now.Servers.Count(other => other is { State: "ready", Regions: > 0 }) == 3, "the player left, and all servers are back");
+        await mesh.UntilAsync(now => now.Players == 1, "the browser's player left");
     }
 
     [Fact]
@@ -124,6 +135,17 @@ public sealed class PlayTests(MeshApplication mesh, Chromium chromium)
         await walker.UntilAsync(_ => heard.Contains((name, "hi")), "hears the browser's player");
         await walker.UntilAsync(client => client.Say("<b>hello</b>"), "answers");
         await Expect(page.Locator("#lines")).ToContainTextAsync("neighbour: <b>hello</b>");
+    }
+
+    /// <summary>An SDK player spawns in the browser's region, drops into the hole and gathers, so that it differs from its saved row.</summary>
+    private async Task<Walker> JoinAsync(PlayPage player, double[] place)
+    {
+        Assert.True(RegionId.TryParse((await player.TextAsync("#region"))["region ".Length..], out var region));
+        var walker = await Walker.EnterAsync(mesh, "survivor", spawn: new(WorldPosition.FromMetres(place[0], place[1], -place[2]), region));
+        walker.Behaviour = _ => new PlayerInput(0, 0, 0, 0, PlayerButtons.Gather);
+        await walker.UntilAsync(client => client.Inventory.Total >= 3, "has gathered something");
+        await walker.SettleAsync();
+        return walker;
     }
 
     private static ClientWebSocket Socket() => new() { Options = { CollectHttpResponseDetails = true, Proxy = null } };

@@ -4,6 +4,7 @@ using PlanetarySurvival.Testing;
 namespace PlanetarySurvival.Integration.Tests;
 
 [Collection("whole mesh")]
+[Trait("Tier", "2")]
 public sealed class SideBySideTests
 {
     [Fact]

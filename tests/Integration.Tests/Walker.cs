@@ -32,10 +32,13 @@ internal sealed class Walker : IAsyncDisposable
     /// <summary>The next input; null stands still without making one.</summary>
     public volatile Func<GameClient, PlayerInput>? Behaviour;
 
-    public static async Task<Walker> EnterAsync(MeshApplication mesh, string name, bool relay = false, GameTransport transport = GameTransport.Native)
+    public static async Task<Walker> EnterAsync(
+        MeshApplication mesh, string name, bool relay = false, GameTransport transport = GameTransport.Native, Spawn? spawn = null)
     {
         var gateway = new GatewayClient(mesh.Gateway.BaseAddress!);
         await gateway.CreateAccountAsync(name, Password);
+        if (spawn is not null)
+            await spawn.SaveAsync(mesh, name);
         var login = new PlayerLogin(gateway, name, Password);
         await login.LogInAsync();
         var walker = new Walker(mesh, gateway, login, new GameClientOptions { UseRelay = relay, Transport = transport });
@@ -45,11 +48,11 @@ internal sealed class Walker : IAsyncDisposable
         return walker;
     }
 
-    /// <summary>Around the pole, through the regions that meet there, from one to the next about every three seconds; gathers now and then.</summary>
+    /// <summary>Around the pole, through the regions that meet there, from one to the next about every two seconds; gathers now and then.</summary>
     public static Func<GameClient, PlayerInput> AroundThePole { get; } = client =>
     {
         var made = client.Statistics.InputsMade;
-        var (x, z) = (made / 300 % 4) switch { 0 => (10, 10), 1 => (10, -10), 2 => (-10, -10), _ => (-10, 10) };
+        var (x, z) = (made / 180 % 4) switch { 0 => (6, 6), 1 => (6, -6), 2 => (-6, -6), _ => (-6, 6) };
         var east = x - client.Position.X / (double)WorldPosition.UnitsPerMetre;
         var north = z - client.Position.Z / (double)WorldPosition.UnitsPerMetre;
         var yaw = (ushort)(int)(Math.Atan2(east, north) / Math.Tau * 65536);

@@ -16,6 +16,7 @@ namespace PlanetarySurvival.Integration.Tests.Cluster;
 /// <c>PLANETARY_SERVERS=10</c> grows to so many.
 /// </summary>
 [Collection("whole mesh")]
+[Trait("Tier", "2")]
 public sealed class DrillTests(ITestOutputHelper output) : IAsyncDisposable
 {
     private static readonly int Players = Soak.Or(3, 6);

@@ -11,6 +11,7 @@ namespace PlanetarySurvival.Integration.Tests.Cluster;
 
 /// <summary>What Kubernetes' own API server makes of the chart.</summary>
 [Collection("whole mesh")]
+[Trait("Tier", "2")]
 public sealed class InstallTests : IAsyncDisposable
 {
     private static readonly string[] KindsOfOperators =

@@ -7,6 +7,7 @@ namespace PlanetarySurvival.Integration.Tests.Cluster;
 
 /// <summary><c>deploy/restore</c> against Kubernetes' own API server and controllers. The test plays the kubelet, so no container runs.</summary>
 [Collection("whole mesh")]
+[Trait("Tier", "2")]
 public sealed class RestoreTests : IAsyncDisposable
 {
     private const string Backup = "20261222T020000Z.sql.gpg";

@@ -3,8 +3,9 @@ using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.Integration.Tests.Crashes;
 
-[Collection("whole mesh")]
-public sealed class CrashTests(ITestOutputHelper output)
+[Collection(SharedMesh.Name)]
+[TestClass(DisableParallelization = true)]
+public sealed class CrashTests(MeshApplication mesh, ITestOutputHelper output)
 {
     [Fact]
     public async Task Nothing_acknowledged_is_lost_or_doubled_while_processes_are_killed()
@@ -18,7 +19,10 @@ public sealed class CrashTests(ITestOutputHelper output)
 
         // Only here do bots log out and in: the benchmarks measure pauses, which a logout would hide.
         var turns = Soak.IsOn ? Turn.AtRandom(rounds: 4, seed) : Turn.Short(seed);
-        var run = await new FaultInjector(output.WriteLine).PlayAsync(turns, bots: 18, servers: 3, "--relog", "8", "--litenetlib", "50");
+        var running = new RunningMesh(new DirectoryInfo(mesh.Folder), mesh.App);
+        mesh.KeepsFolder = true;
+        var run = await new FaultInjector(output.WriteLine).PlayAsync(running, turns, bots: 18, "--relog", "8", "--litenetlib", "50");
+        mesh.KeepsFolder = running.KeepsFolder;
 
         Assert.True(run.Promises.Print(output.WriteLine), "A promise was broken; the output has the counts.");
         Assert.True(run.Promises.Report.Relogs > 0, "No bot logged out.");

@@ -25,6 +25,11 @@ internal sealed class FaultInjector(Action<string> report)
     public async Task<Run> PlayAsync(IReadOnlyList<Turn> turns, int bots, int servers, params string[] botOptions)
     {
         await using var mesh = await RunningMesh.StartAsync(servers);
+        return await PlayAsync(mesh, turns, bots, botOptions);
+    }
+
+    public async Task<Run> PlayAsync(RunningMesh mesh, IReadOnlyList<Turn> turns, int bots, params string[] botOptions)
+    {
         mesh.KeepsFolder = true;
         report($"If this run fails, its world and logs stay in {mesh.Folder}.");
         using var crowd = mesh.Begin(bots, "good", more: [.. _crowd, .. botOptions]);

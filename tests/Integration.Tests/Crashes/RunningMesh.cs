@@ -13,11 +13,14 @@ internal sealed class RunningMesh : IAsyncDisposable
 {
     private static readonly TimeSpan StartMax = TimeSpan.FromMinutes(5);
 
-    private readonly DirectoryInfo _data = Directory.CreateTempSubdirectory("planetary-play-");
+    private readonly DirectoryInfo _data;
     private DistributedApplication? _application;
 
-    private RunningMesh()
+    /// <summary>Wraps an application and its data folder. Do not dispose the wrapper of an application that has another owner.</summary>
+    public RunningMesh(DirectoryInfo data, DistributedApplication? application = null)
     {
+        _data = data;
+        _application = application;
     }
 
     /// <summary>The programs.</summary>
@@ -35,7 +38,7 @@ internal sealed class RunningMesh : IAsyncDisposable
     /// <param name="configure">Changes the resources before they start.</param>
     public static async Task<RunningMesh> StartAsync(int servers = 3, bool hasDashboard = false, Action<IResourceCollection>? configure = null)
     {
-        var mesh = new RunningMesh();
+        var mesh = new RunningMesh(Directory.CreateTempSubdirectory("planetary-play-"));
         try
         {
             using var limit = new CancellationTokenSource(StartMax);
@@ -104,7 +107,8 @@ internal sealed class RunningMesh : IAsyncDisposable
     }
 
     /// <summary>The database of the world.</summary>
-    public async Task<NpgsqlDataSource> OpenDatabaseAsync() => NpgsqlDataSource.Create((await Application.GetConnectionStringAsync("world"))!);
+    public async Task<NpgsqlDataSource> OpenDatabaseAsync() => NpgsqlDataSource.Create(
+        new NpgsqlConnectionStringBuilder(await Application.GetConnectionStringAsync("world")) { ApplicationName = "PostgreSQL only" });
 
     /// <summary>Waits until the database has everybody who plays as they were after this call.</summary>
     public async Task UntilSavedAsync(TimeSpan patience)

@@ -1,0 +1,144 @@
+using System.Buffers.Binary;
+using System.Net;
+using System.Numerics;
+using Npgsql;
+using PlanetarySurvival.Bots.Behaviours;
+using PlanetarySurvival.Client;
+using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Testing;
+using PlanetarySurvival.World.Queries;
+
+namespace PlanetarySurvival.Integration.Tests;
+
+/// <summary>What players find after all game servers were down.</summary>
+[Collection(SharedMesh.Name)]
+[TestClass(DisableParallelization = true)]
+public sealed class RestartTests(MeshApplication mesh)
+{
+    /// <summary>Nobody is left to be the backup: what the player was told to be safe is in the journals, and newer there than in the database.</summary>
+    [Fact]
+    public async Task After_the_death_of_all_game_servers_at_once_a_player_is_back_where_it_was_with_what_it_had()
+    {
+        await using var walker = await Walker.EnterAsync(mesh, "phoenix");
+        walker.Behaviour = Walker.AroundThePole;
+        await walker.UntilAsync(client => client.Inventory.Total >= 3, "has gathered something");
+        await walker.SettleAsync();
+        var (place, inventory) = walker.Read(client => (client.Position, client.Inventory));
+
+        var servers = (await mesh.MeshAsync()).Servers.Select(server => server.Name).ToArray();
+        foreach (var server in servers)
+            mesh.Signal(server, "KILL");
+
+        await walker.UntilAsync(client => client.State != ClientState.Playing, "notices");
+        await walker.UntilAsync(client => client.State == ClientState.Playing, "plays again");
+        Assert.True(walker.Read(client => client.Position).DistanceMetres(place) < 0.01);
+        Assert.Equal(inventory, walker.Read(client => client.Inventory));
+        Assert.Equal(0, walker.Read(client => client.Statistics.InputsSafeBroken));
+        await mesh.UntilAsync(now => now.Servers.Count(other => other is { State: "ready", Regions: > 0 }) == servers.Length, "all servers are back");
+    }
+
+    [Fact]
+    public async Task A_stop_and_a_start_of_everything_bring_back_place_inventory_ground_and_machines_with_what_they_made_meanwhile()
+    {
+        await EnrichAsync("founder", Factory.Takes);
+        var founder = await Walker.EnterAsync(mesh, "founder");
+        Factory factory;
+        Vector3 hole;
+        await using (founder)
+        {
+            founder.Read(client => client.Origin = Surroundings.Pole(client.Planet!));
+            factory = await Factory.BuildAsync(founder);
+            hole = founder.Read(client => Floor(client, client.Feet + 4 * factory.Ahead));
+            var dug = await founder.DoAsync(client => client.Dig(hole, 0.75f));
+            Assert.Equal((ActionOutcome.Done, ActionRefusal.None), (dug.Outcome, dug.Refusal));
+            await founder.UntilAsync(client => Depth(client, hole) < 0, "sees its hole");
+            await founder.SettleAsync();
+        }
+
+        await mesh.RestartAsync();
+
+        await using var again = await Walker.EnterAsync(mesh, "founder");
+        again.Read(client => client.Origin = Surroundings.Pole(client.Planet!));
+        Assert.True(again.Read(client => client.Position).DistanceMetres(founder.Client.Position) < 0.01);
+        Assert.Equal(founder.Client.Inventory, again.Read(client => client.Inventory));
+        await again.UntilAsync(client => Depth(client, hole) == Depth(founder.Client, hole), "sees the same hole");
+        again.Behaviour = _ => default;
+        await factory.AssertWorkedOnAsync(again);
+    }
+
+    /// <summary>As when another region of the cloud takes over: all programs die at once, and no journal and no log of Raft comes back.</summary>
+    [Fact]
+    public async Task With_nothing_left_but_the_database_the_world_stays_closed_until_a_forfeit_and_then_opens_as_it_was_saved()
+    {
+        var walker = await Walker.EnterAsync(mesh, "emigrant");
+        var programs = mesh.Members;
+        await using (walker)
+        {
+            walker.Behaviour = Walker.AroundThePole;
+            await walker.UntilAsync(client => client.Inventory.Total >= 2, "has gathered something");
+            await walker.SettleAsync();
+            await using var database = NpgsqlDataSource.Create((await mesh.App.GetConnectionStringAsync("world"))!);
+            await using var saved = database.CreateCommand("SELECT count(*) FROM players WHERE player = $1 AND inventory = $2");
+            saved.Parameters.Add(new NpgsqlParameter<long> { TypedValue = (long)walker.Client.Player.Value });
+            saved.Parameters.Add(new NpgsqlParameter<byte[]> { TypedValue = Stored(walker.Read(client => client.Inventory)) });
+            await Wait.UntilAsync(async () => await saved.ExecuteScalarAsync() is 1L, "the database has what was gathered");
+
+            programs.ForEach(program => mesh.Signal(program, "KILL"));
+
+            // The worst order: one server gets every region and can open none.
+            await mesh.RestartAsync(lostDisks: programs, firstServer: "game-server-2");
+        }
+
+        var waiting = await mesh.UntilAsync(
+            now => now.Regions.All(region => region.Open || region.Closed is not null) && now.Regions.Any(region => region.Closed?.Reason == "journal_damaged"),
+            "all regions have owners, and one says that its journal is lost");
+        using var coordinator = mesh.App.CreateHttpClient("mesh-coordinator-0", "http");
+        coordinator.DefaultRequestHeaders.Authorization = new("Bearer", mesh.SettingsOf("mesh-coordinator-0")["Mesh__Secret"]);
+        foreach (var region in waiting.Regions)
+        {
+            // A region that needs no journal has nothing to forfeit.
+            using var answer = await coordinator.PutAsync($"/v1/mesh/regions/{region.Id}/forfeit?by=ada", null);
+            Assert.Contains(answer.StatusCode, (HttpStatusCode[])[HttpStatusCode.NoContent, HttpStatusCode.NotFound]);
+        }
+
+        await mesh.UntilAsync(now => now.Regions.All(region => region.Open), "all regions are open");
+        await mesh.UntilAsync(now => now.Servers.Count(server => server is { State: "ready", Regions: > 0 }) == 3, "three ready servers with regions");
+        await using var again = await Walker.EnterAsync(mesh, "emigrant");
+        Assert.Equal(walker.Client.Inventory, again.Read(client => client.Inventory));
+    }
+
+    /// <summary>An inventory as the database has it.</summary>
+    private static byte[] Stored(Inventory inventory)
+    {
+        var items = new byte[4 * Inventory.ItemCount];
+        for (var i = 0; i < Inventory.ItemCount; i++)
+            BinaryPrimitives.WriteUInt32LittleEndian(items.AsSpan(4 * i), inventory[i]);
+        return items;
+    }
+
+    /// <summary>The ground above or below a place: it may be a slope.</summary>
+    private static Vector3 Floor(GameClient client, Vector3 place)
+    {
+        Assert.True(GroundQueries.TryFloor(client.Field!, WorldPosition.From(client.Origin, place), boundMetres: 10, out var floor));
+        return floor.RelativeTo(client.Origin);
+    }
+
+    private static float Depth(GameClient client, Vector3 place) => GroundQueries.Depth(client.Field!, client.Origin, place);
+
+    /// <summary>Gives a player things to carry and all that can be learned, as if it had played for weeks.</summary>
+    private async Task EnrichAsync(string name, Inventory inventory)
+    {
+        var player = await Walker.EnterAsync(mesh, name);
+        await player.DisposeAsync();
+
+        await using var database = NpgsqlDataSource.Create((await mesh.App.GetConnectionStringAsync("world"))!);
+        await using var update = database.CreateCommand(
+            "UPDATE players SET inventory = $2, technologies = $3 WHERE player = $1 AND online_incarnation IS NULL");
+        update.Parameters.Add(new NpgsqlParameter<long> { TypedValue = (long)player.Client.Player.Value });
+        update.Parameters.Add(new NpgsqlParameter<byte[]> { TypedValue = Stored(inventory) });
+        update.Parameters.Add(new NpgsqlParameter<long> { TypedValue = long.MaxValue });
+        await Wait.UntilAsync(async () => await update.ExecuteNonQueryAsync() == 1, $"{name} is saved");
+    }
+}

@@ -1,0 +1,35 @@
+using Npgsql;
+using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.World;
+
+namespace PlanetarySurvival.Integration.Tests;
+
+/// <summary>Where a new player starts, instead of a random place up to 42 m from the pole.</summary>
+internal sealed record Spawn(WorldPosition Place, RegionId Region)
+{
+    private static readonly Planet DefaultPlanet = new(20261123, 8000);
+
+    /// <summary>One metre before the first border on the way of <see cref="Walker.AroundThePole"/>.</summary>
+    public static Spawn BesideBorder => At(-1, 6);
+
+    /// <summary>On the ground, in metres from the pole.</summary>
+    public static Spawn At(double x, double z)
+    {
+        var place = DefaultPlanet.Surface(WorldPosition.FromMetres(x, DefaultPlanet.RadiusMetres, z));
+        return new Spawn(place, RegionId.At(place, 0));
+    }
+
+    /// <summary>Writes the player's row for an account that has not played yet.</summary>
+    public async Task SaveAsync(MeshApplication mesh, string name)
+    {
+        await using var database = NpgsqlDataSource.Create((await mesh.App.GetConnectionStringAsync("world"))!);
+        await using var insert = database.CreateCommand("""
+            INSERT INTO players (player, epoch, session, x, y, z, region, inventory, updated_at)
+            SELECT player, 1, 0, $1, $2, $3, $4, $5, now() FROM accounts WHERE name = $6
+            """);
+        foreach (var value in (object[])[Place.X, Place.Y, Place.Z, (long)Region.Packed, new byte[4 * Inventory.ItemCount], name])
+            insert.Parameters.AddWithValue(value);
+        Assert.Equal(1, await insert.ExecuteNonQueryAsync());
+    }
+}
