@@ -218,13 +218,13 @@ public sealed class DurabilityTests
             });
         });
 
-        Assert.True(violation is null == (without == Rule.None), violation);
+        Assert.Matches(without == Rule.None ? "^$" : " I[23]: ", violation ?? "");
     }
 
     /// <summary>Two servers register with coordinators that have lost their logs, never get the new map, and go on under their old leases.</summary>
     [Theory]
     [InlineData(Rule.None)]
-    [InlineData(Rule.ReadWhenOpen)]
+    [InlineData(Rule.ReadWhenOpen, Traits = ["Tier", "2"])]
     public void A_journal_is_not_read_while_its_owner_still_acknowledges(Rule without)
     {
         var violations = Enumerable.Range(1, without == Rule.None ? Soak.Or(2, 60) : 60).Select(seed =>
@@ -245,7 +245,7 @@ public sealed class DurabilityTests
         });
 
         var violation = violations.FirstOrDefault(found => found is not null);
-        Assert.True(violation is null == (without == Rule.None), violation);
+        Assert.Matches(without == Rule.None ? "^$" : " I[23]: ", violation ?? "");
 
         static void CutOnceRegistered(WholeMesh mesh, string server)
         {

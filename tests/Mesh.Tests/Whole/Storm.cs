@@ -113,6 +113,43 @@ internal sealed class Storm(WholeMesh mesh, long end)
             _mesh.ReportExit(server);
     }
 
+    /// <summary>For longer than a lease, but not so long that clients disconnect.</summary>
+    public void StopUntilReplaced(bool inTick)
+    {
+        if (inTick)
+            AnyServer().StopsInTickFor = 4500 * Millisecond;
+        else
+            AnyServer().StopsInHeartbeatFor = 4500 * Millisecond;
+    }
+
+    public void DivideWithLateCommits()
+    {
+        SlowDatabase();
+        _mesh.Database.MicrosecondsMax = 10 * Millisecond;
+        Reshape();
+    }
+
+    /// <summary>A replica takes over while the database is down, so only its journal has what it acknowledges. Then all servers crash.</summary>
+    public void KillOwnerThenHeir()
+    {
+        _mesh.Database.Answers = false;
+        KillServer();
+        _time.After(3 * Second, KillSeveral);
+        _time.After(4 * Second, () => _mesh.Database.Answers = true);
+    }
+
+    /// <summary>One end of a link crashes while frames are stuck on it.</summary>
+    public void CutThenKill()
+    {
+        var (from, to) = (AnyServer(), AnyServer());
+        if (from == to || !_mesh.Map.Regions.Values.All(region => region.BackupSynced))
+            return;
+
+        var microseconds = Lasting(Second, 2 * Second);
+        _mesh.Network.Cut(from.Name, to.Name, microseconds + 100 * Millisecond);
+        _time.After(microseconds, () => Kill(_time.Chance(0.5) ? from : to, losesDisk: false));
+    }
+
     public void CutServers()
     {
         var (one, other) = (AnyServer(), AnyServer());

@@ -110,36 +110,37 @@ public sealed class WholeMeshTests(ITestOutputHelper output)
         Assert.Equal(one.ToString(), other.ToString());
     }
 
-    /// <summary>The observer misses each of these rules: among the seeds of a soak run are some that break without it.</summary>
+    /// <summary>Some seed makes the expected oracle report a violation, and the same seed and faults pass with the rule.</summary>
     [Theory]
-    [InlineData(Rule.NewIncarnation, 1)]
-    [InlineData(Rule.CountFromSending, 24)]
-    [InlineData(Rule.DeadlineOfOutput, 23)]
-    [InlineData(Rule.ReadBarrier, 2)]
-    [InlineData(Rule.WaitBeforeOpening, 3)]
-    [InlineData(Rule.ProofOfDeath, 1)]
-    [InlineData(Rule.Fence, 17)]
-    [InlineData(Rule.FenceBySpace, 33)]
-    [InlineData(Rule.NewGeneration, 1)]
-    [InlineData(Rule.SafeAtTheBackup, 2)]
-    [InlineData(Rule.SafeOnDisk, 3)]
-    [InlineData(Rule.HeirIsAsked, 59)]
-    [InlineData(Rule.JournalIsRead, 1)]
-    [InlineData(Rule.IntentIsSafe, 4)]
-    [InlineData(Rule.OpenTransfersAreAskedAbout, 20)]
-    [InlineData(Rule.ArrivalIsSafe, 108)]
-    [InlineData(Rule.TargetRefuses, 1)]
-    [InlineData(Rule.TargetAnswers, 34)]
-    [InlineData(Rule.JoinRaisesTheEpoch, 1)]
-    [InlineData(Rule.FollowTheHighestEpoch, 2)]
-    public void Without_one_of_the_rules_the_mesh_breaks(Rule without, int firstSeed)
+    [InlineData(Rule.NewIncarnation, "there is trouble left: RegionRecord")]
+    [InlineData(Rule.CountFromSending, "I1:")]
+    [InlineData(Rule.DeadlineOfOutput, "I1:")]
+    [InlineData(Rule.ReadBarrier, "L2:")]
+    [InlineData(Rule.WaitBeforeOpening, "I1:")]
+    [InlineData(Rule.ProofOfDeath, "I1:")]
+    [InlineData(Rule.Fence, "I4:")]
+    [InlineData(Rule.FenceBySpace, "I4:")]
+    [InlineData(Rule.NewGeneration, "stalls at")]
+    [InlineData(Rule.SafeAtTheBackup, "I3:")]
+    [InlineData(Rule.SafeOnDisk, "I3:")]
+    [InlineData(Rule.HeirIsAsked, "I3:")]
+    [InlineData(Rule.JournalIsRead, "I3:")]
+    [InlineData(Rule.IntentIsSafe, "I3:")]
+    [InlineData(Rule.OpenTransfersAreAskedAbout, "I3:")]
+    [InlineData(Rule.ArrivalIsSafe, "I3:")]
+    [InlineData(Rule.TargetRefuses, "I2:")]
+    [InlineData(Rule.TargetAnswers, "I3:")]
+    [InlineData(Rule.JoinRaisesTheEpoch, "there is trouble left: player")]
+    [InlineData(Rule.FollowTheHighestEpoch, "I2:")]
+    [Trait("Tier", "2")]
+    public void Without_one_of_the_rules_the_mesh_breaks(Rule without, string expected)
     {
-        // The first seed only spares the search through storms that are known to be mild.
-        var (seed, violation) = Enumerable.Range(firstSeed, SoakSeeds).Select(seed => (seed, Violation: Swarm(seed, without, out _)))
-            .FirstOrDefault(found => found.Violation is not null);
+        var (seed, violation) = Enumerable.Range(1, SoakSeeds).Select(seed => (seed, Violation: Swarm(seed, without, out _)))
+            .FirstOrDefault(found => found.Violation?.Contains(expected, StringComparison.Ordinal) is true);
 
-        output.WriteLine($"{without}, seed {seed}: {violation}");
+        output.WriteLine($"{without}: {violation}");
         Assert.NotNull(violation);
+        Assert.Null(Swarm(seed, Rule.None, out _, faultsFor: without));
     }
 
     /// <summary>What went wrong, by seed.</summary>
@@ -167,7 +168,7 @@ public sealed class WholeMeshTests(ITestOutputHelper output)
     }
 
     /// <summary>Most seeds have three servers; some have two or four, and some a storm that is twice as long, some an old world.</summary>
-    private static string? Swarm(int seed, Rule without, out WholeMesh mesh, TextWriter? story = null)
+    private static string? Swarm(int seed, Rule without, out WholeMesh mesh, TextWriter? story = null, Rule? faultsFor = null)
     {
         mesh = new WholeMesh(seed, without, story, servers: (seed % 7) switch { 5 => 2, 6 => 4, _ => 3 });
         if (seed % 19 == 17)
@@ -176,7 +177,7 @@ public sealed class WholeMeshTests(ITestOutputHelper output)
             OldWorld.FillRegion(mesh, RegionBodies.CountMax - 4 + mesh.Time.Pick(6));
         try
         {
-            return mesh.Run(seed % 5 == 4 ? 2 * Storm : Storm, storm => Begin(storm, without));
+            return mesh.Run(seed % 5 == 4 ? 2 * Storm : Storm, storm => Begin(storm, faultsFor ?? without));
         }
         catch (Exception exception)
         {
@@ -189,16 +190,22 @@ public sealed class WholeMeshTests(ITestOutputHelper output)
     {
         Action[] faults = without switch
         {
-            Rule.CountFromSending or Rule.DeadlineOfOutput or Rule.ProofOfDeath or Rule.Fence => [s.StopLong, s.Relog, s.Relog],
-            Rule.ReadBarrier or Rule.WaitBeforeOpening => [s.Relog],
-            Rule.FenceBySpace or Rule.NewGeneration => [s.Reshape, s.Reshape, s.Reshape, s.LoseLogs, s.SlowDatabase],
-            Rule.HeirIsAsked => [s.LoseDatabase, s.KillServer, s.KillServer, s.KillSeveral],
+            Rule.ProofOfDeath => [s.StopLong, s.Relog, s.Relog],
+            Rule.CountFromSending or Rule.DeadlineOfOutput or Rule.ReadBarrier or Rule.WaitBeforeOpening or Rule.HeirIsAsked => [s.Relog],
+            Rule.Fence => [s.SlowDatabase, s.KillServer],
+            Rule.IntentIsSafe or Rule.OpenTransfersAreAskedAbout or Rule.ArrivalIsSafe or Rule.TargetAnswers => [s.CutThenKill],
+            Rule.FenceBySpace => [s.DivideWithLateCommits],
+            Rule.NewGeneration => [s.Reshape, s.Reshape, s.Reshape, s.LoseLogs, s.SlowDatabase],
             Rule.SafeOnDisk or Rule.JournalIsRead => [s.SlowDisks, s.KillSeveral],
             Rule.None => [],
             _ => [s.CutServers, s.CutServers, s.KillServer],
         };
         if (without is Rule.ReadBarrier or Rule.WaitBeforeOpening)
             s.Part();
+        if (without is Rule.CountFromSending or Rule.DeadlineOfOutput)
+            s.StopUntilReplaced(inTick: without is Rule.DeadlineOfOutput);
+        if (without is Rule.HeirIsAsked)
+            s.KillOwnerThenHeir();
         if (faults.Length == 0)
             s.Swarm();
         else
