@@ -1,3 +1,5 @@
+using System.Diagnostics;
+
 namespace PlanetarySurvival.Testing;
 
 /// <summary>
@@ -44,3 +46,19 @@ public sealed class SharedMachine() : TestMachine(FileAccess.Read, FileShare.Rea
 
 /// <summary>For an assembly that wants to be alone.</summary>
 public sealed class WholeMachine() : TestMachine(FileAccess.ReadWrite, FileShare.None);
+
+/// <summary>For an assembly that only computes. It takes no lock, and runs at the lowest priority on the processor time that the others leave.</summary>
+public sealed class IdleMachine
+{
+    /// <summary>Lowers the priority of this process.</summary>
+    public IdleMachine()
+    {
+        if (!OperatingSystem.IsLinux())
+            return;
+
+        // On Linux each thread has its own priority, and passes it on to the threads that it starts.
+        var threads = Directory.GetDirectories("/proc/self/task").Select(thread => Path.GetFileName(thread));
+        using var renice = Process.Start(new ProcessStartInfo("renice", ["19", "-p", .. threads]) { RedirectStandardOutput = true })!;
+        renice.WaitForExit();
+    }
+}

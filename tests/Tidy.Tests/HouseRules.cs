@@ -61,6 +61,9 @@ public class HouseRules
     public void Nothing_is_indented_by_tabs() => AssertKept(CodeRules.Tabs);
 
     [Fact]
+    public void Using_directives_are_sorted() => AssertKept(CodeRules.UsingOrder);
+
+    [Fact]
     public void Links_in_documents_lead_somewhere() => AssertKept(DocumentRules.Links);
 
     [Fact]

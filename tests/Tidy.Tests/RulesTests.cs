@@ -23,6 +23,10 @@ public class RulesTests
         ("tests/Any.Tests/Any.Tests.csproj", "<Project><ProjectReference Include=\"../../Gateway/Gateway.csproj\" /></Project>"));
 
     [Fact]
+    public void An_unsorted_using_directive_is_found() => AssertFound(
+        CodeRules.UsingOrder, "A.cs:3: The using directive is out of order.", ("A.cs", "using System.IO;\nusing B;\nusing a.C;\nusing static A;"));
+
+    [Fact]
     public void A_project_without_a_place_in_the_table_is_found() => AssertFound(
         ProjectRules.References, "New/New.csproj:1: New is not in the table of who may use whom (ProjectRules.MayUse).", ("New/New.csproj", "<Project />"));
 

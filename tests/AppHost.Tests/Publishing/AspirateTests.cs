@@ -5,6 +5,7 @@ using k8s.Models;
 namespace PlanetarySurvival.AppHost.Tests.Publishing;
 
 /// <summary>The patch in <c>deploy/aspirate</c>, over what aspirate 9.1 makes of the manifest: no protocols, one replica, 1 GiB.</summary>
+[Trait("Tier", "2")]
 public sealed class AspirateTests : IDisposable
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("aspirate-").FullName;

@@ -19,6 +19,7 @@ public sealed partial class ChartTests : IDisposable
     [Theory]
     [InlineData("--publisher", "kubernetes")]
     [InlineData("--step", "publish")]
+    [Trait("Tier", "2")]
     public async Task The_chart_in_the_repository_is_what_the_AppHost_writes(string name, string value)
     {
         SystemPart.Require(SystemPart.Find("helm") is not null, "helm");
@@ -210,6 +211,7 @@ public sealed partial class ChartTests : IDisposable
     [InlineData("gke")]
     [InlineData("production", "region-primary")]
     [InlineData("production", "region-standby")]
+    [Trait("Tier", "2")]
     public async Task With_any_values_Helm_finds_no_fault_and_whatever_points_somewhere_finds_it(params string[] values)
     {
         string[] chart = [Chart, "--kube-version=1.32.0", .. values.Select(name => $"--values={Path.Combine(Chart, "values", name)}.yaml")];
@@ -231,6 +233,7 @@ public sealed partial class ChartTests : IDisposable
     [InlineData("scaling.provider=kedda", "keda")]
     [InlineData("secrets.provider=safe", "platform.secrets.stores")]
     [InlineData("domian=example.org", "domian")]
+    [Trait("Tier", "2")]
     public async Task Values_that_cannot_work_are_refused(string value, string reason)
     {
         SystemPart.Require(SystemPart.Find("helm") is not null, "helm");
@@ -244,6 +247,7 @@ public sealed partial class ChartTests : IDisposable
     [Theory]
     [InlineData("http", true)]
     [InlineData("loki", false)]
+    [Trait("Tier", "2")]
     public async Task Fluent_Bit_reads_from_the_first_line_and_gets_a_format_only_for_outputs_that_have_one(string output, bool hasFormat)
     {
         var chart = await ClusterObjects.RenderAsync("kind", $"platform.monitoring.logs.name={output}");

@@ -67,6 +67,7 @@ public sealed partial class DatabaseChartTests : IDisposable
     }
 
     [Fact]
+    [Trait("Tier", "2")]
     public async Task A_standby_cluster_has_the_restore_job_alone_and_never_initialises_the_database()
     {
         var chart = await ClusterObjects.RenderAsync("production", "", "--is-upgrade", $"--values={Published.Values("region-standby")}");
@@ -82,6 +83,7 @@ public sealed partial class DatabaseChartTests : IDisposable
     [Theory]
     [InlineData(0, ";Password=$(DATABASE_PASSWORD)")]
     [InlineData(3, ";Username=root")]
+    [Trait("Tier", "2")]
     public async Task Whatever_writes_backups_gets_the_credentials_and_the_login_of_its_database(int replicas, string login)
     {
         var chart = await ClusterObjects.RenderAsync(

@@ -10,6 +10,7 @@ public sealed class ProviderValuesTests
     private const string Nlb = "service.beta.kubernetes.io/aws-load-balancer-";
 
     [Fact]
+    [Trait("Tier", "2")]
     public async Task On_k3s_Traefik_reaches_the_gateway_and_keeps_its_ports()
     {
         var chart = await ClusterObjects.RenderAsync("k3s", "platform.front.edgeHost=192.0.2.1");
@@ -29,6 +30,7 @@ public sealed class ProviderValuesTests
     }
 
     [Fact]
+    [Trait("Tier", "2")]
     public async Task On_kind_the_cluster_publishes_the_node_ports()
     {
         var chart = await ClusterObjects.RenderAsync("kind");
@@ -55,6 +57,7 @@ public sealed class ProviderValuesTests
     }
 
     [Fact]
+    [Trait("Tier", "2")]
     public async Task On_EKS_both_load_balancers_are_public_and_drop_a_gateway_before_it_stops()
     {
         var chart = await ClusterObjects.RenderAsync(
@@ -79,6 +82,7 @@ public sealed class ProviderValuesTests
     }
 
     [Fact]
+    [Trait("Tier", "2")]
     public async Task On_GKE_nothing_is_left_of_AWS_and_the_nodes_can_be_reached_under_Cilium()
     {
         var chart = await ClusterObjects.RenderAsync(
@@ -97,6 +101,7 @@ public sealed class ProviderValuesTests
     [Theory]
     [InlineData("1.34.2-eks-1", "$(NODE)")]
     [InlineData("1.35.0-gke.1", "")]
+    [Trait("Tier", "2")]
     public async Task Game_servers_may_read_their_node_only_where_Kubernetes_does_not_pass_on_its_zone(string version, string node)
     {
         var chart = await ClusterObjects.RenderAsync("kind", "platform.networks.api-server={192.0.2.1/32}", $"--kube-version={version}");

@@ -5,6 +5,7 @@ using PlanetarySurvival.Testing;
 namespace PlanetarySurvival.AppHost.Tests.Publishing;
 
 /// <summary>Which values an install needs, and which it does without.</summary>
+[Trait("Tier", "2")]
 public sealed class RequiredValuesTests
 {
     [Theory]

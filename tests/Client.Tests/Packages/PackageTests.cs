@@ -6,6 +6,7 @@ using PlanetarySurvival.Testing;
 namespace PlanetarySurvival.Client.Tests.Packages;
 
 /// <summary>What a game's programmer gets: packages whose READMEs are enough to use them, outside the checkout.</summary>
+[Trait("Tier", "2")]
 public sealed class PackageTests : IDisposable
 {
     private const string Client = "PlanetarySurvival.Client";

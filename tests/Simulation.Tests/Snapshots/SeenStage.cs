@@ -171,14 +171,16 @@ internal sealed class SeenStage
         foreach (ref readonly var avatar in World.AvatarsMoved)
         {
             var truth = _truth[(EntityTraits.Avatar(avatar.Id), own.Tick)];
-            Assert.True(AvatarState.Of(EntityTraits.Avatar(avatar.Id), own.Tick, truth) == avatar, $"seed {_seed}, tick {own.Tick}: {avatar} was {truth}");
+            if (AvatarState.Of(EntityTraits.Avatar(avatar.Id), own.Tick, truth) != avatar)
+                Assert.Fail($"seed {_seed}, tick {own.Tick}: {avatar} was {truth}");
         }
 
         foreach (ref readonly var body in World.BodiesMoved)
         {
             var traits = Box(body.Id.Value);
             var truth = _truth[(traits, own.Tick)];
-            Assert.True(BodyState.Of(traits, own.Tick, truth) == body, $"seed {_seed}, tick {own.Tick}: {body} was {truth}");
+            if (BodyState.Of(traits, own.Tick, truth) != body)
+                Assert.Fail($"seed {_seed}, tick {own.Tick}: {body} was {truth}");
         }
     }
 

@@ -74,6 +74,22 @@ public static partial class CodeRules
         where line.Item.Contains('\t')
         select new Problem(file.Path, line.Index + 1, "There is a tab; indent with spaces.");
 
+    /// <summary>The order of <c>dotnet format</c>, which has to compile the whole solution to check it.</summary>
+    public static IEnumerable<Problem> UsingOrder(SourceTree tree) =>
+        from file in tree.CSharp
+        let keys = file.CodeLines.Select(UsingSortKey).ToArray()
+        from key in keys.Index().Skip(1)
+        where key.Item is not null && StringComparer.OrdinalIgnoreCase.Compare(keys[key.Index - 1], key.Item) > 0
+        select new Problem(file.Path, key.Index + 1, "The using directive is out of order.");
+
+    private static string? UsingSortKey(string line) => line.TrimEnd(';').Split(' ') switch
+    {
+        ["using", var name] => (name.Split('.')[0] == "System" ? "0" : "1") + name,
+        ["using", "static", var name] => (name.Split('.')[0] == "System" ? "2" : "3") + name,
+        ["using", var alias, "=", ..] => "4" + alias,
+        _ => null,
+    };
+
     [GeneratedRegex(@"^(?:PlanetarySurvival\.(?:Simulation|World|Contracts|Gossip/Membership)/|MeshCoordinator/(?:Mesh/|Leases/|Planning/|Cluster/ScaleDown))")]
     private static partial Regex DeterministicPath();
 
