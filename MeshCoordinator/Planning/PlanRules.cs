@@ -72,6 +72,7 @@ internal sealed record PlanRules(
         SpawnRegions.Around(planet.RadiusMetres), planning.SuspectAfter, planning.QuietAfter, planning.SettleFor, planning.ForgetDeadAfter,
         planning.RegionsMax)
     {
+        RestFor = planning.RestFor,
         MovesPerMinute = planning.MovesPerMinute,
         DividesRegions = planning.DivideRegions,
         PlayersPerRegionMax = planning.PlayersPerRegionMax,

@@ -20,6 +20,10 @@ internal sealed class PlanningOptions
     /// <summary>A dead server that does not come back leaves the map after this long.</summary>
     public TimeSpan ForgetDeadAfter { get; set; } = TimeSpan.FromMinutes(10);
 
+    /// <summary>Cooldown before a region is balanced, split or merged again.</summary>
+    [Range(typeof(TimeSpan), "00:00:20", "00:01:00")]
+    public TimeSpan RestFor { get; set; } = TimeSpan.FromSeconds(60);
+
     /// <summary>Regions that are active at once; wishes for more are not granted.</summary>
     [Range(8, MeshLimits.RegionsMax)]
     public int RegionsMax { get; set; } = 512;
