@@ -32,7 +32,8 @@ internal sealed partial class LeaseProlonging(
                 await ProlongAsync(stoppingToken);
             else if (_isProlonging)
                 EndProlonging();
-            await Task.Delay(Interval, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            var untilAlone = SilenceMin - TimeSpan.FromMicroseconds(MonotonicClock.NowMicroseconds - mesh.LastAnswerMicroseconds);
+            await Task.Delay(untilAlone > Interval ? untilAlone : Interval, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 

@@ -13,7 +13,7 @@ public sealed class WarmUpTests
     {
         var rehearsal = Rehearsal.Run(new Planet(seed, radiusMetres));
 
-        Assert.Equal(Rehearsal.Walkers, rehearsal.Statuses.Sum(status => status.Players));
+        Assert.Equal(Rehearsal.Walkers, rehearsal.Statuses.SelectMany(status => status.Playing).Distinct().Count());
         Assert.True(rehearsal.Snapshots > 200 * Rehearsal.Walkers, $"{rehearsal.Snapshots} snapshots");
         Assert.Contains(rehearsal.Statuses, status => status.Transfers > 0);
         Assert.Contains(rehearsal.Statuses, status => status.EditedChunks > 0);

@@ -43,6 +43,20 @@ public sealed class SettledMeshTests(SettledMeshTests.SharedMesh mesh) : IClassF
     }
 
     [Fact]
+    public async Task A_heartbeat_stream_answers_each_request_in_order_and_ends_with_its_caller()
+    {
+        using var call = mesh.Cluster.Client(await mesh.Cluster.LeaderAsync()).Heartbeats();
+        var incarnation = ByteString.CopyFrom(Guid.NewGuid().ToByteArray());
+
+        for (var request = 1ul; request <= 4; request++)
+            await call.RequestStream.WriteAsync(new() { Server = "x", Incarnation = incarnation, Request = request, Urgent = request % 2 == 0 });
+        await call.RequestStream.CompleteAsync();
+
+        var replies = await call.ResponseStream.ReadAllAsync().ToArrayAsync();
+        Assert.Equal([1ul, 2ul, 3ul, 4ul], replies.Select(reply => reply.Request));
+    }
+
+    [Fact]
     public async Task Every_coordinator_is_ready_and_shows_the_map_and_its_metrics()
     {
         var cluster = mesh.Cluster;
