@@ -286,7 +286,7 @@ public sealed class Simulation
     {
         _saves.DiskAnswered();
         if (_world.Region(region) is { } ours && ours.Epoch == epoch)
-            ours.Log.Written(number, keepsBypass: ours.Durability.PrefersDatabase);
+            ours.Log.Written(number, keepsBypass: ours.Durability.KeepsJournalBypassed);
     }
 
     /// <summary>A <see cref="GenerateChunk"/> was done.</summary>

@@ -81,10 +81,14 @@ internal sealed class RegionDurability(OwnedRegion region, ServerWorld world)
     /// <summary>The last save failed or takes long.</summary>
     public bool IsDatabaseSlow { get; set; }
 
-    /// <summary>
-    /// The log is closed and the database answers. A bypassed journal then stays bypassed: going back to it would cost another checkpoint and another flush.
-    /// </summary>
+    /// <summary>The log is closed and the database answers.</summary>
     public bool PrefersDatabase => region.Lifecycle.IsLogClosed && !IsDatabaseSlow;
+
+    /// <summary>
+    /// Whether a bypassed journal stays bypassed when its disk answers. Going back to it costs another checkpoint and another flush: that would delay a
+    /// handover, and a disk that always answers just after the bypass would keep every checkpoint from being sent.
+    /// </summary>
+    public bool KeepsJournalBypassed => PrefersDatabase || (PendingSave is { Journal: JournalUse.None } && !WasSaveSent && !IsDatabaseSlow);
 
     /// <summary>Whether recovery is sure to read this server's journal, whatever becomes of the pending save.</summary>
     private bool IsJournalNamed =>

@@ -88,11 +88,18 @@ public sealed class DurabilityTests
         {
             mesh.DiskMicrosecondsMin = mesh.DiskMicrosecondsMax = 5 * Second;
             mesh.Time.After(1500 * Timeline.Millisecond, () => mesh.Order(new MeshCommand.Divide(PlayedRegion(mesh).Id, PlayedRegion(mesh).Epoch)));
+
+            // The planner may move a part on, and its next owner starts from zero again.
+            var durable = new HashSet<RegionId>();
+            for (var at = 1500 * Timeline.Millisecond; at < 2300 * Timeline.Millisecond; at += 10 * Timeline.Millisecond)
+            {
+                mesh.Time.After(at, () => durable.UnionWith(
+                    mesh.Owned.Where(part => part is { Id.Level: 1, Durability.DurableNumber: > 0 }).Select(part => part!.Id)));
+            }
+
             mesh.Time.After(2300 * Timeline.Millisecond, () =>
             {
-                var parts = mesh.Owned.Where(region => region?.Id.Level == 1).ToArray();
-                Assert.NotEmpty(parts);
-                Assert.All(parts, part => Assert.NotEqual(0ul, part!.Durability.DurableNumber));
+                Assert.Equal(8, durable.Count);
                 (mesh.DiskMicrosecondsMin, mesh.DiskMicrosecondsMax) = (0, WholeMesh.DiskMicrosecondsUsually);
             });
         }));
@@ -125,6 +132,25 @@ public sealed class DurabilityTests
         }));
 
         Assert.InRange(closedTicksMax, 1u, 2u * ProtocolLimits.TickRate / 3);
+    }
+
+    /// <summary>The journal is bypassed after a second, and these flushes end before the checkpoint that bypasses it has been sent.</summary>
+    [Theory]
+    [InlineData(1010)]
+    [InlineData(1015)]
+    [InlineData(1020)]
+    [InlineData(1040)]
+    public void A_disk_that_answers_just_after_it_was_bypassed_does_not_stall_a_new_owner(int flushMilliseconds)
+    {
+        var mesh = new WholeMesh(1, servers: 2);
+
+        Assert.Null(mesh.Run(8 * Second, _ =>
+        {
+            mesh.DiskMicrosecondsMin = mesh.DiskMicrosecondsMax = flushMilliseconds * Timeline.Millisecond;
+            foreach (var region in mesh.Map.Regions.Values)
+                mesh.Time.After(200 * Timeline.Millisecond, () => mesh.Order(new MeshCommand.Move(region.Id, region.Epoch)));
+            mesh.Time.After(8 * Second, () => (mesh.DiskMicrosecondsMin, mesh.DiskMicrosecondsMax) = (0, WholeMesh.DiskMicrosecondsUsually));
+        }));
     }
 
     [Fact]
