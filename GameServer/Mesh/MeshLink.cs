@@ -20,15 +20,6 @@ internal sealed partial class MeshLink(
         RegionReleases releases, AwaitedRegions awaited,
     ProcessLoad load, IHostApplicationLifetime lifetime, ILogger<MeshLink> logger) : BackgroundService
 {
-    /// <summary>Between two heartbeats.</summary>
-    public static readonly TimeSpan HeartbeatInterval = TimeSpan.FromMilliseconds(100);
-
-    /// <summary>The same once the leader has had no news for <see cref="CalmAfter"/> heartbeats, and this server has none either.</summary>
-    public static readonly TimeSpan CalmInterval = TimeSpan.FromMilliseconds(200);
-
-    /// <summary>The same while a region is on its way to this server: its players stand still until the permission is here.</summary>
-    public static readonly TimeSpan HurriedInterval = TimeSpan.FromMilliseconds(15);
-
     /// <summary>If a coordinator needs longer, the next one is asked. Its answer still counts when it comes, so a slow leader is no dead one.</summary>
     public static readonly TimeSpan Patience = TimeSpan.FromMilliseconds(500);
 
@@ -38,13 +29,12 @@ internal sealed partial class MeshLink(
     /// <summary>Heartbeats under way at a time: a slow answer must not delay the next question.</summary>
     public const int HeartbeatsUnderWayMax = 2;
 
-    private const int CalmAfter = 5;
     private const long TickSilenceMicrosecondsMax = 1_000_000;
 
     private readonly byte[] _incarnation = identity.Incarnation.ToByteArray();
+    private readonly HeartbeatPace _pace = new();
     private ulong _lastRequest;
     private int _underWay;
-    private int _routineReplies;
     private volatile bool _registered;
     private volatile bool _draining;
     private volatile bool _leaving;
@@ -87,7 +77,7 @@ internal sealed partial class MeshLink(
                 if (await TryReleaseAsync(coordinator, request, cancellation))
                     hasLeft = true;
                 else
-                    await PauseAsync(HeartbeatInterval, cancellation);
+                    await PauseAsync(HeartbeatPace.Interval, cancellation);
             });
         }
 
@@ -104,7 +94,7 @@ internal sealed partial class MeshLink(
 
     private async Task KeepHeartbeatsAsync(CancellationToken cancellation)
     {
-        await using var timer = new Timer(_ => inbox.HeartbeatDue.Set(), null, HeartbeatInterval, HeartbeatInterval);
+        await using var timer = new Timer(_ => inbox.HeartbeatDue.Set(), null, HeartbeatPace.Interval, HeartbeatPace.Interval);
         while (!cancellation.IsCancellationRequested && !_leaving)
         {
             if (!_registered)
@@ -113,10 +103,9 @@ internal sealed partial class MeshLink(
                 _ = HeartbeatAsync(cancellation);
 
             var status = simulation.Status;
-            var isCalm = Volatile.Read(ref _routineReplies) >= CalmAfter && !_draining && status.Relay.Count + status.Unreachable.Count == 0;
-            timer.Change(isCalm ? CalmInterval : HeartbeatInterval, HeartbeatInterval);
+            timer.Change(_pace.Next(status, _draining), HeartbeatPace.Interval);
             if (status.ExpectsRegion)
-                await PauseAsync(HurriedInterval, cancellation);
+                await PauseAsync(HeartbeatPace.HurriedInterval, cancellation);
             await inbox.HeartbeatDue.WaitAsync();
         }
     }
@@ -183,7 +172,7 @@ internal sealed partial class MeshLink(
     private void Take(
         CoordinatorChannels.Coordinator coordinator, Wire.HeartbeatRequest request, MeshView known, long sent, Wire.HeartbeatReply? reply)
     {
-        Volatile.Write(ref _routineReplies, reply is { Ok: true, Map: null, Relay.Count: 0 } ? Math.Min(_routineReplies + 1, CalmAfter) : 0);
+        _pace.Ended(wasRoutine: reply is { Ok: true, Map: null, Relay.Count: 0 });
         if (reply is { Unknown: true })
         {
             _registered = false;
@@ -249,7 +238,7 @@ internal sealed partial class MeshLink(
             MapRevision = known.Revision,
             MapMark = known.Mark,
             Draining = _draining,
-            Urgent = status.ExpectsRegion || _draining,
+            Urgent = HeartbeatPace.IsUrgent(status, _draining),
             Zone = mesh.Value.Zone,
             AppliedRevision = status.MapRevision,
             Unreachable = { status.Unreachable },
@@ -294,7 +283,7 @@ internal sealed partial class MeshLink(
                     if (await TryReleaseAsync(coordinator, request, cancellation))
                         releases.Done(pending);
                     else
-                        await PauseAsync(HeartbeatInterval, cancellation);
+                        await PauseAsync(HeartbeatPace.Interval, cancellation);
                 });
             }
         }

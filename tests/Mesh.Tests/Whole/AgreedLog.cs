@@ -7,7 +7,7 @@ namespace PlanetarySurvival.Mesh_Tests.Whole;
 /// The coordinators' log without Raft, but with all that Raft allows: leaders that are deposed and still believe, proposals of which nobody knows whether
 /// they will be committed, and that are committed by the next leader or never, members that lag.
 /// </summary>
-internal sealed class AgreedLog(Timeline time, Rule without)
+internal sealed class AgreedLog(Timeline time, Network network, Rule without)
 {
     private readonly List<MeshState> _states = [MeshState.Empty.Apply(new MeshCommand.Begin(1))];
     private readonly List<long> _agreedAt = [0];
@@ -108,7 +108,7 @@ internal sealed class AgreedLog(Timeline time, Rule without)
 
         var proposal = new Proposal(commands, ok => member.Tell(() => done(ok)));
         _open.Add(proposal);
-        var latency = time.Chance(0.05) ? time.Between(10 * Timeline.Millisecond, 200 * Timeline.Millisecond) : time.Between(300L, 4_000);
+        var latency = network.IsSpike(0.05) ? time.Between(10 * Timeline.Millisecond, 200 * Timeline.Millisecond) : time.Between(300L, 4_000);
         _lastCommit = Math.Max(_lastCommit + 1, time.Now + latency);
         time.At(_lastCommit, () =>
         {
@@ -137,7 +137,7 @@ internal sealed class AgreedLog(Timeline time, Rule without)
     // The majority is asked half way; by the time of the answer the leader may be another one.
     private void Barrier(Member member, Action<LeadingTerm?> done)
     {
-        var latency = time.Chance(0.03) ? time.Between(5 * Timeline.Millisecond, 300 * Timeline.Millisecond) : time.Between(100L, 1_000);
+        var latency = network.IsSpike(0.03) ? time.Between(5 * Timeline.Millisecond, 300 * Timeline.Millisecond) : time.Between(100L, 1_000);
         time.After(latency / 2, () =>
         {
             var leading = without == Rule.ReadBarrier || (_leader == member && member.Leading?.Term == _term) ? member.Leading : null;

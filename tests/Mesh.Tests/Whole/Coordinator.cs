@@ -86,7 +86,7 @@ internal sealed class Coordinator : Process
     }
 
     /// <summary>A heartbeat. The map is null if the asker has it already; the whole answer, if this coordinator does not lead.</summary>
-    public void Heartbeat(ServerReport report, ulong knownRevision, ulong knownMark, Action<HeartbeatAnswer?, byte[]?, int?> answer)
+    public void Heartbeat(ServerReport report, bool isUrgent, ulong knownRevision, ulong knownMark, Action<HeartbeatAnswer?, byte[]?, int?> answer)
     {
         report = report with { At = _desk.Now };
         if (!_desk.TryHear(report))
@@ -95,11 +95,12 @@ internal sealed class Coordinator : Process
             return;
         }
 
-        _log.Barrier(term =>
+        var shared = (long)ReadBarriers.SharedInterval.TotalMicroseconds;
+        Later(isUrgent ? 0 : shared - Clock % shared, () => _log.Barrier(term =>
         {
             var reply = term is null ? null : _desk.Answer(term, report);
             answer(reply, reply is null ? null : _maps.IfNewer(reply.State, knownRevision, knownMark)?.ToByteArray(), _log.LeaderIndex);
-        });
+        }));
     }
 
     /// <summary>Releases, reports of exits: what is only to be committed.</summary>

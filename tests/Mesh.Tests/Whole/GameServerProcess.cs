@@ -25,18 +25,19 @@ namespace PlanetarySurvival.Mesh_Tests.Whole;
 /// </summary>
 internal sealed partial class GameServerProcess : Process
 {
-    private const long HeartbeatEvery = 100 * Timeline.Millisecond;
     private const long CallMax = 500 * Timeline.Millisecond;
-    private const long HurriedEvery = 15 * Timeline.Millisecond;
     private const int HeartbeatsUnderWayMax = 2;
     private const long TickSilenceMax = Timeline.Second;
 
+    private static readonly long HeartbeatEvery = (long)HeartbeatPace.Interval.TotalMicroseconds;
+    private static readonly long HurriedEvery = (long)HeartbeatPace.HurriedInterval.TotalMicroseconds;
     private static readonly ServerMetrics Metrics = new(UnseenMeters.Factory);
 
     private readonly WholeMesh _mesh;
     private readonly Simulation.Simulation _simulation;
     private readonly TickSchedule _schedule;
     private readonly MeshInbox _inbox = new(Metrics);
+    private readonly HeartbeatPace _pace = new();
     private readonly RegionReleases _releases = new();
     private readonly Queue<Action> _arrived = new();
     private readonly Dictionary<string, PeerLink> _links = [];
@@ -285,7 +286,7 @@ internal sealed partial class GameServerProcess : Process
 
         if (_underWay < HeartbeatsUnderWayMax)
             Heartbeat();
-        Pause(HeartbeatEvery);
+        Pause((long)_pace.Next(Status, Drains || IsTerminating).TotalMicroseconds);
     }
 
     private void Pause(long left) => Later(HurriedEvery, () =>
@@ -336,14 +337,16 @@ internal sealed partial class GameServerProcess : Process
         if (_mesh.OlderRelease.Contains(Name))
             report = report with { AppliedRevision = 0, Unreachable = [], Relay = [] };
         var known = Map;
+        var isUrgent = HeartbeatPace.IsUrgent(status, Drains || IsTerminating) || _mesh.OlderRelease.Contains(Name);
 
         // Permission is counted from here (rule L1).
         var (sent, askedAt) = (Clock, Time.Now);
         Call<(HeartbeatAnswer? Answer, byte[]? Map, int? Leader)>(
-            (coordinator, answer) => coordinator.Heartbeat(report, known.Revision, known.Mark, (reply, map, leader) => answer((reply, map, leader))),
+            (coordinator, answer) => coordinator.Heartbeat(report, isUrgent, known.Revision, known.Mark, (reply, map, leader) => answer((reply, map, leader))),
             (asked, reply) =>
             {
                 _underWay--;
+                _pace.Ended(wasRoutine: reply is { Answer: { IsKnown: true } routine, Map: null } && !routine.Relayed.Any());
                 if (reply?.Answer is not { } answer)
                     TurnFrom(asked, reply?.Leader);
                 else if (!answer.IsKnown)

@@ -5,7 +5,7 @@ internal sealed class Network(Timeline time)
 {
     private readonly Dictionary<(string From, string To), int> _cuts = [];
 
-    /// <summary>Whether some messages are held up for tens of milliseconds.</summary>
+    /// <summary>Whether some messages, those of Raft included, are held up for tens of milliseconds.</summary>
     public bool HasSpikes { get; set; } = true;
 
     /// <summary>Between machines of one place: mostly well under a millisecond, now and then held up.</summary>
@@ -36,5 +36,5 @@ internal sealed class Network(Timeline time)
             _cuts.Remove((from, to));
     }
 
-    private bool IsSpike(double probability) => HasSpikes && time.Chance(probability);
+    public bool IsSpike(double probability) => HasSpikes && time.Chance(probability);
 }

@@ -50,7 +50,7 @@ internal sealed partial class WholeMesh
         _liveness = new Liveness(this);
         _lingerSeconds = Time.Chance(0.5) ? 1 : 30;
         Database = new Database(Time, Observer, without);
-        _log = new AgreedLog(Time, without);
+        _log = new AgreedLog(Time, Network, without);
         Coordinators = [.. Enumerable.Range(0, CoordinatorCount).Select(i => new Coordinator(this, Time, _log.Add($"mesh-coordinator-{i}"), Database))];
         for (var i = 0; i < servers; i++)
             Start($"game-server-{i}");
