@@ -73,14 +73,16 @@ internal static class DatabaseSetup
             .WithEndpoint(port, port, "tcp", "tcp", isProxied: false)
             .WithAnnotation(StopSignal.Interrupt);
 
-        // The first preparation begins while the orchestrator is still starting. Each start prepares again, to clear what a crash left.
-        Task? first = null;
+        // Each start prepares again, to clear what a crash left.
+        builder.Services.AddSingleton<EarlyPreparation>();
         builder.Eventing.Subscribe<BeforeStartEvent>((early, _) =>
         {
-            first = PrepareAsync(early.Services, early.Services.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping);
+            var stopping = early.Services.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping;
+            early.Services.GetRequiredService<EarlyPreparation>().Begin(PrepareAsync(early.Services, stopping));
             return Task.CompletedTask;
         });
-        postgres.OnBeforeResourceStarted((_, starting, token) => Interlocked.Exchange(ref first, null) ?? PrepareAsync(starting.Services, token));
+        postgres.OnBeforeResourceStarted((_, starting, token) =>
+            starting.Services.GetRequiredService<EarlyPreparation>().Take() ?? PrepareAsync(starting.Services, token));
 
         var endpoint = postgres.GetEndpoint("tcp");
         const string user = PostgresFolder.UserName;

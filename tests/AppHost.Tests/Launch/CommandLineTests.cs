@@ -72,6 +72,9 @@ public sealed class CommandLineTests : IAsyncDisposable
         Assert.True(process.ExitCode == 0, process.Output);
         AssertQuiet(process.Output);
         Assert.DoesNotMatch("is up|could not be started", process.Output);
+
+        // This file is deleted once initdb has ended or has been killed.
+        Assert.False(File.Exists(Path.Combine(_appHost.Folder, "data", "world", "postgres.password")));
     }
 
     [Fact]
