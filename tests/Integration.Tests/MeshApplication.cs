@@ -217,6 +217,7 @@ public sealed class MeshApplication : IAsyncLifetime
         {
             await App.StopAsync();
             await App.DisposeAsync();
+            await DataFolder.UntilReleasedAsync(Folder);
         }
     }
 

@@ -15,6 +15,14 @@ public sealed partial class AppHostTests
 
         for (var start = 0; start < 2; start++)
         {
+            await RunAsync();
+            await DataFolder.UntilReleasedAsync(data);
+        }
+
+        Directory.Delete(data, recursive: true);
+
+        async Task RunAsync()
+        {
             await using var builder = await CreateAsync(data);
             KeepOnly(builder, "postgres", "world", "redis", "cache");
             await using var application = await builder.BuildAsync();
@@ -25,8 +33,6 @@ public sealed partial class AppHostTests
 
             Assert.Contains("Database=world", await application.GetConnectionStringAsync("world"), StringComparison.Ordinal);
         }
-
-        Directory.Delete(data, recursive: true);
     }
 
     [Fact]

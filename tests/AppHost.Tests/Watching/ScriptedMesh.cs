@@ -79,6 +79,7 @@ public sealed class ScriptedMesh : IAsyncLifetime
         {
             await Application.StopAsync();
             await Application.DisposeAsync();
+            await DataFolder.UntilReleasedAsync(Folder);
         }
 
         Directory.Delete(Folder, recursive: true);

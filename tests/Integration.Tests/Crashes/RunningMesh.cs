@@ -5,6 +5,7 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Npgsql;
 using PlanetarySurvival.Bots.Reports;
+using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.Integration.Tests.Crashes;
 
@@ -194,6 +195,7 @@ internal sealed class RunningMesh : IAsyncDisposable
         {
             await _application.StopAsync(CancellationToken.None);
             await _application.DisposeAsync();
+            await DataFolder.UntilReleasedAsync(Folder);
         }
 
         if (!KeepsFolder)
