@@ -16,7 +16,9 @@ printSlowest('The 20 slowest tests:', tests, 20);
 
 const [passed, failed, skipped] = ['passed', 'failed', 'skipped'].map(status => tests.filter(test => test.status === status));
 for (const test of [...failed, ...skipped].slice(0, 4))
-  console.log(`${test.status} ${test.name}\n${test.message?.slice(0, 2000)}\n${test.trace?.slice(0, 1000) ?? ''}`);
+  console.log(`${test.name}\n${test.message?.slice(0, 2000)}\n${test.trace?.slice(0, 1000) ?? ''}`);
+for (const test of [...failed, ...skipped].slice(0, 30))
+  console.log(`${test.status} ${test.name}: ${test.message?.split('\n')[0].slice(0, 200)}`);
 
 // A crashed test process or a fixture's failed cleanup shows only in the exit code.
 const failures = failed.length || Number(exitCode !== '0' || passed.length === 0);

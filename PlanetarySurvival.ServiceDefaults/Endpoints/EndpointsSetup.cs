@@ -24,7 +24,6 @@ public static class EndpointsSetup
     {
         builder.AddEndpointOptions();
 
-
         // Bytes pass between socket and HTTP on one pool thread. Waking another for each message costs more than the message does.
         builder.Services.Configure<SocketTransportOptions>(sockets => sockets.UnsafePreferInlineScheduling = true);
         builder.WebHost.ConfigureKestrel(kestrel =>
