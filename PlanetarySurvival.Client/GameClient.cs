@@ -179,6 +179,11 @@ public sealed partial class GameClient : IDisposable
     public VoxelField? Field { get; private set; }
 
     /// <summary>
+    /// Compiles the SDK on the thread pool, once per process. Optional: the first <see cref="Connect"/> does it otherwise, and takes about a second longer.
+    /// </summary>
+    public static Task WarmUpAsync() => WarmUp.Done;
+
+    /// <summary>
     /// Starts connecting, and takes the player over from any other device; automatic reconnects never do. Call it once, and again only after
     /// <see cref="ClientState.Left"/> or <see cref="ClientState.Failed"/>.
     /// </summary>

@@ -24,6 +24,8 @@ builder.Logging.AddSimpleConsole().SetMinimumLevel(LogLevel.Warning).AddFilter("
 builder.Services.AddRoutingCore();
 
 using var gateway = new GatewayClient(address);
+Wire.WarmUp(gateway);
+await GameClient.WarmUpAsync();
 using var http = new HttpClient(new SocketsHttpHandler { UseProxy = !address.IsLoopback }) { Timeout = TimeSpan.FromSeconds(5) };
 await using var app = builder.Build();
 app.Use(Site.AdmitOwnPageAsync);

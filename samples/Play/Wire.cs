@@ -24,6 +24,18 @@ internal static class Wire
         },
     };
 
+    /// <summary>Builds and compiles the serializers, which would otherwise delay the first login by seconds on a busy machine.</summary>
+    public static void WarmUp(GatewayClient gateway)
+    {
+        var login = new Login("nobody", "never sent", 0, 0);
+        foreach (var request in (Request[])[login, new Controls(0, 0, default, default, default, default, default, default)])
+            JsonSerializer.Deserialize<Request>(JsonSerializer.SerializeToUtf8Bytes(request, Json), Json);
+
+        using var unconnected = new GameClient(new PlayerLogin(gateway, login.Name, login.Password));
+        foreach (var message in (object[])[Views.Content, Views.Frame(unconnected, aim: null, isTerrainComplete: false)])
+            JsonSerializer.SerializeToUtf8Bytes(message, Json);
+    }
+
     /// <summary>An array of a fixed number of floats.</summary>
     private sealed class Numbers<T>(int count, Func<T, float[]> write, Func<float[], T> read) : JsonConverter<T>
     {

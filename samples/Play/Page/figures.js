@@ -1,10 +1,13 @@
 // Other players, item drops and structures.
 import * as THREE from './three.module.js';
+import { isLow } from './quality.js';
 import { horizon, scene } from './stage.js';
 import { MATERIALS } from './terrain.js';
 
 const NAME_METRES = 40;
-const [BALL, BOX, LIMB] = [new THREE.SphereGeometry(1, 20, 14), new THREE.BoxGeometry(2, 2, 2), new THREE.CapsuleGeometry(1, 4, 5, 12).scale(1, 1 / 6, 1)];
+const BALL = isLow ? new THREE.SphereGeometry(1, 8, 6) : new THREE.SphereGeometry(1, 20, 14);
+const LIMB = (isLow ? new THREE.CapsuleGeometry(1, 4, 2, 6) : new THREE.CapsuleGeometry(1, 4, 5, 12)).scale(1, 1 / 6, 1);
+const BOX = new THREE.BoxGeometry(2, 2, 2);
 const Y = new THREE.Vector3(0, 1, 0);
 
 const paints = new Map();

@@ -1,14 +1,14 @@
 // The frame loop: it sends the controls to the program, and draws the newest frame that came back.
 import * as THREE from './three.module.js';
-import { showFigures } from './figures.js';
+import { createHand, showFigures } from './figures.js';
 import { offerHeadset, readHeadset } from './headset.js';
 import { $, addLine, openChat, showResult, write } from './hud.js';
 import { select, selected, showInventory, step } from './inventory.js';
 import { listen, readKeyboard } from './keyboard.js';
-import { connect, keepName, name, send } from './link.js';
+import { keepName, name, receive, send } from './link.js';
 import { showChange, showOverlay } from './overlay.js';
 import { updateSky } from './sky.js';
-import { camera, distances, renderer, rig, scene, shared, standAt } from './stage.js';
+import { camera, renderer, rig, scene, shared, standAt } from './stage.js';
 import { addMesh, clearMeshes, removeMesh } from './terrain.js';
 
 const [JUMP, RUN, JETPACK] = [1, 2, 8];
@@ -23,7 +23,7 @@ let content, frame;
 let [drawnAt, hasPlayed] = [0, false];
 
 write('name', name);
-connect(distances, {
+receive({
   content: message => {
     content = message;
     $('changes').replaceChildren();
@@ -56,6 +56,13 @@ const commands = {
 };
 listen(commands, () => renderer.xr.isPresenting || sendControls(readKeyboard(0)));
 offerHeadset($('vr'), commands, addLine);
+
+// One picture of the sky, with a figure too small to see, compiles most shaders while the login is under way.
+const speck = createHand();
+speck.scale.setScalar(1e-3);
+camera.add(speck.translateZ(-1));
+renderer.render(scene, camera);
+speck.removeFromParent();
 
 renderer.setAnimationLoop(now => {
   sendControls(renderer.xr.isPresenting ? readHeadset() : readKeyboard(Math.min((now - drawnAt) / 1000, 0.25)));

@@ -1,9 +1,11 @@
 // Sky, haze and sea. Their colours are display values, as is the fog that three.js adds after tone mapping.
 import * as THREE from './three.module.js';
-import { camera, distances, horizon, scene, shared, sharedGlsl } from './stage.js';
+import { distances } from './quality.js';
+import { camera, horizon, scene, shared, sharedGlsl } from './stage.js';
 
 const AIR = new THREE.FogExp2(0xc4d6e8, 1.8 / distances.viewMetres);
 const UNDERWATER = new THREE.FogExp2(0x1d5f7a, 0.06);
+scene.fog = AIR;
 
 const surface = (fragment, options) => new THREE.ShaderMaterial({
   ...options,

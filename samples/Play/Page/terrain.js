@@ -2,7 +2,8 @@
 import * as THREE from './three.module.js';
 import { borderGlsl, borderUniforms } from './borders.js';
 import { grassGlsl, plantGrass } from './grass.js';
-import { isLow, scene, shared, sharedGlsl } from './stage.js';
+import { isLow } from './quality.js';
+import { scene, shared, sharedGlsl } from './stage.js';
 
 // Linear colours of stone, sand, soil, iron, coal, copper, ice and titanium.
 export const MATERIALS = [
