@@ -41,6 +41,13 @@ internal static class AspireSetup
         configuration["DcpPublisher:RandomizePorts"] = "false"; // PortPlan chooses them, also in tests
         configuration["DcpPublisher:WaitForResourceCleanup"] = "true";
 
+        // Windows and macOS keep private keys in the user's certificate store, which this one should not enter.
+        if (OperatingSystem.IsLinux())
+        {
+            builder.Services.AddSingleton<OrchestratorCertificate>();
+            builder.Services.AddSingleton<IDeveloperCertificateService>(services => services.GetRequiredService<OrchestratorCertificate>());
+        }
+
         // The orchestrator refuses to start with a name that it does not know, such as "false".
         configuration["ASPIRE_CONTAINER_RUNTIME"] = ContainerEngines.OfOrchestrator ?? "";
 

@@ -7,7 +7,7 @@ namespace PlanetarySurvival.AppHost.Monitoring;
 internal static class GrafanaSetup
 {
     /// <summary>How often Prometheus asks the programs.</summary>
-    public const string ScrapeInterval = "1s";
+    public const string ScrapeInterval = "5s";
 
     // First, since what packages put on the search path overrides our settings with those of the machine's own Grafana.
     private const string PackageFolder = "/usr/share/grafana/bin";

@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
+using PlanetarySurvival.AppHost.Launch;
 using PlanetarySurvival.AppHost.Tests.Publishing;
 using PlanetarySurvival.Testing;
 
@@ -33,6 +34,28 @@ public sealed partial class AppHostTests
 
             Assert.Contains("Database=world", await application.GetConnectionStringAsync("world"), StringComparison.Ordinal);
         }
+    }
+
+    [Fact]
+    public async Task The_orchestrator_gets_a_certificate_that_does_not_outlive_the_run()
+    {
+        SystemPart.RequireLinux();
+        var data = Directory.CreateTempSubdirectory("apphost-tests-").FullName;
+        string[] files;
+
+        await using (var builder = await CreateAsync(data))
+        {
+            KeepOnly(builder);
+            await using var application = await builder.BuildAsync();
+            await application.StartAsync();
+
+            files = application.Services.GetRequiredService<OrchestratorCertificate>().CachedFiles();
+            Assert.Contains(files, file => Path.GetExtension(file) == ".key");
+        }
+
+        await DataFolder.UntilReleasedAsync(data);
+        await Wait.UntilAsync(() => !files.Any(File.Exists), "its files are deleted");
+        Directory.Delete(data, recursive: true);
     }
 
     [Fact]

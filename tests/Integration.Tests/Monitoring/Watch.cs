@@ -29,7 +29,12 @@ internal sealed partial class Watch(MeshApplication mesh) : IDisposable
         rules = Delay().Replace(rules, "for: 2s");
         rules = Window().Replace(rules, window => $"[{Math.Max(WindowSecondsMin, Seconds(window.Groups[1].Value) / Haste)}s]");
         File.WriteAllText(Path.Combine(Folder, "hurried.yml"), rules);
-        Configure(configuration => configuration["rule_files"] = new JsonArray("hurried.yml"));
+        Configure(configuration =>
+        {
+            configuration["rule_files"] = new JsonArray("hurried.yml");
+            configuration["global"]!["scrape_interval"] = "1s";
+            configuration["global"]!["evaluation_interval"] = "1s";
+        });
     }
 
     /// <summary>No longer asks the programs of a job.</summary>
