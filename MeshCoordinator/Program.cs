@@ -3,6 +3,7 @@ using PlanetarySurvival.MeshCoordinator.Consensus;
 using PlanetarySurvival.ServiceDefaults;
 using PlanetarySurvival.Storage;
 
+BatchScheduling.Begin();
 await using var service = await ServiceStart.TryAsync("coordinator", () => CoordinatorApp.Build(args));
 if (service is null)
     return ServiceStart.Refused;

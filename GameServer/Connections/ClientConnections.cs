@@ -64,7 +64,7 @@ internal sealed class ClientConnections : IHostedService, IDisposable
     public Task StartAsync(CancellationToken cancellationToken)
     {
         foreach (var transport in _transports)
-            transport.Start();
+            BatchScheduling.Exempt(transport.Start);
         _sending.Start();
         return Task.CompletedTask;
     }

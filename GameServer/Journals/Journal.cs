@@ -2,6 +2,7 @@ using Microsoft.Extensions.Options;
 using Microsoft.Win32.SafeHandles;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.GameServer.Runtime;
+using PlanetarySurvival.ServiceDefaults;
 using PlanetarySurvival.Simulation.Recovery;
 using PlanetarySurvival.Simulation.State;
 
@@ -93,7 +94,8 @@ internal sealed partial class Journal(
 
     /// <summary>Writes on a thread of its own: a flush blocks, and must neither hold up the thread pool nor wait for it.</summary>
     protected override Task ExecuteAsync(CancellationToken stoppingToken) => files.IsOn
-        ? Task.Factory.StartNew(() => Run(stoppingToken), CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default)
+        ? Task.Factory.StartNew(
+            () => BatchScheduling.Exempt(() => Run(stoppingToken)), CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default)
         : Task.CompletedTask;
 
     private void Run(CancellationToken stoppingToken)
