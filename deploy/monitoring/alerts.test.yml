@@ -165,7 +165,7 @@ tests:
           - exp_labels: { severity: warning, job: game-server, instance: game-server-0 }
             exp_annotations: { summary: 20 player transfers from game-server-0 failed in 5 minutes. }
 
-  - name: Transfers with a p99 duration above 150 ms
+  - name: Transfers with a p99 duration above 150 ms, but not one slow transfer among few
     interval: 15s
     input_series:
       - { series: 'authority_transfer_duration_ms_bucket{job="game-server", instance="game-server-0", le="150"}', values: '0+90x40' }
@@ -173,6 +173,9 @@ tests:
       - { series: 'authority_transfer_duration_ms_bucket{job="game-server", instance="game-server-0", le="+Inf"}', values: '0+100x40' }
       - { series: 'authority_transfer_duration_ms_bucket{job="game-server", instance="game-server-1", le="150"}', values: '0+100x40' }
       - { series: 'authority_transfer_duration_ms_bucket{job="game-server", instance="game-server-1", le="+Inf"}', values: '0+100x40' }
+      - { series: 'authority_transfer_duration_ms_bucket{job="game-server", instance="game-server-2", le="150"}', values: '0+3x40' }
+      - { series: 'authority_transfer_duration_ms_bucket{job="game-server", instance="game-server-2", le="250"}', values: '0 4+3x39' }
+      - { series: 'authority_transfer_duration_ms_bucket{job="game-server", instance="game-server-2", le="+Inf"}', values: '0 4+3x39' }
     alert_rule_test:
       - { alertname: TransfersSlow, eval_time: 2m }
       - alertname: TransfersSlow

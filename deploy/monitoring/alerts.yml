@@ -93,8 +93,12 @@ groups:
         annotations:
           summary: "{{ $value | printf `%.0f` }} player transfers from {{ $labels.instance }} failed in 5 minutes."
 
+      # Of fewer than 100 transfers, the p99 is the slowest one. Prometheus 3 writes the bound as "150.0".
       - alert: TransfersSlow
-        expr: histogram_quantile(0.99, sum by (job, instance, le) (rate(authority_transfer_duration_ms_bucket[5m]))) > 150
+        expr: >-
+          histogram_quantile(0.99, sum by (job, instance, le) (rate(authority_transfer_duration_ms_bucket[5m]))) > 150
+            and sum by (job, instance) (increase(authority_transfer_duration_ms_bucket{le="+Inf"}[5m]))
+            - sum by (job, instance) (increase(authority_transfer_duration_ms_bucket{le=~"150|150.0"}[5m])) > 3
         for: 2m
         labels: { severity: warning }
         annotations:

@@ -1903,8 +1903,12 @@ data:
             annotations:
               summary: "{{ $value | printf `%.0f` }} player transfers from {{ $labels.instance }} failed in 5 minutes."
   
+          # Of fewer than 100 transfers, the p99 is the slowest one. Prometheus 3 writes the bound as "150.0".
           - alert: TransfersSlow
-            expr: histogram_quantile(0.99, sum by (job, instance, le) (rate(authority_transfer_duration_ms_bucket[5m]))) > 150
+            expr: >-
+              histogram_quantile(0.99, sum by (job, instance, le) (rate(authority_transfer_duration_ms_bucket[5m]))) > 150
+                and sum by (job, instance) (increase(authority_transfer_duration_ms_bucket{le="+Inf"}[5m]))
+                - sum by (job, instance) (increase(authority_transfer_duration_ms_bucket{le=~"150|150.0"}[5m])) > 3
             for: 2m
             labels: { severity: warning }
             annotations:
@@ -3051,7 +3055,7 @@ spec:
   template:
     metadata:
       labels: { planetary-survival/role: prometheus }
-      annotations: { planetary-survival/settings: "d2b0bbcb6f1d5611abffb6402e086b267e8faaf6c89d27fdc6befea64f9190ca" }
+      annotations: { planetary-survival/settings: "13f49b8b52d0bdecfa2346e441a4027b7737b36a81000f1cf293345780647fd8" }
     spec:
       serviceAccountName: prometheus
       enableServiceLinks: false
