@@ -135,7 +135,10 @@ public sealed class MonitoringTests
     /// <summary>More players than there is room for, who do nothing but cross borders: some are turned away, however the others are spread.</summary>
     private static ChildProcess Rush(MeshApplication mesh) => ChildProcess.Start(
         mesh.Folder,
-        ["dotnet", typeof(CrowdReport).Assembly.Location, $"--gateway={mesh.Gateway.BaseAddress}", "--count=8", "--prefix=rush", "--behaviours=cross"]);
+        [
+            "dotnet", typeof(CrowdReport).Assembly.Location, $"--gateway={mesh.Gateway.BaseAddress}", "--count=8", "--prefix=rush", "--behaviours=cross",
+            "--loss=2",
+        ]);
 
     /// <summary>What bots do not do by themselves.</summary>
     private static async Task DisturbAsync(MeshApplication mesh, NpgsqlDataSource database)
