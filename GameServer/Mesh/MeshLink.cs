@@ -11,8 +11,8 @@ using Wire = PlanetarySurvival.Contracts.Mesh;
 namespace PlanetarySurvival.GameServer.Mesh;
 
 /// <summary>
-/// This server's voice at the coordinators: it registers, renews its leases five to ten times a second, more often while players wait
-/// for one, and gives regions back. It finds the leader by itself.
+/// The server's client of the coordinators: it registers, renews its leases five to ten times a second, more often while players wait
+/// for one, and releases regions. It finds the leader by itself.
 /// </summary>
 internal sealed partial class MeshLink(
     ServerIdentity identity, IOptions<MeshOptions> mesh, IOptions<EndpointOptions> endpoints, IOptions<SimulationOptions> options,

@@ -95,6 +95,7 @@ internal sealed class Coordinator : Process
             return;
         }
 
+        // As ReadBarriers.ShareAsync does, a routine heartbeat waits for the next shared round.
         var shared = (long)ReadBarriers.SharedInterval.TotalMicroseconds;
         Later(isUrgent ? 0 : shared - Clock % shared, () => _log.Barrier(term =>
         {
