@@ -112,7 +112,7 @@ internal sealed partial class RaftLog
                 return;
             }
 
-            Remember();
+            Remember(card);
             if (!card.Leads)
                 listeningSince = _known.Now;
             else if (Electorate.Next(
@@ -135,10 +135,11 @@ internal sealed partial class RaftLog
         return _known.Now - _leftBehindSince >= LeftBehindAfter;
     }
 
-    /// <summary>A standby has nobody's list on disk but this one.</summary>
-    private void Remember()
+    /// <summary>Stores the leader's list of voters for the next start. A former leader's last card may still say that it leads.</summary>
+    private void Remember(Card self)
     {
-        var leader = _known.All.Values.Select(k => k.Card).FirstOrDefault(c => c.Leads && c.Group == _footing.Group);
+        var cards = _known.All.Values.OrderByDescending(k => k.HeardAt).Select(k => k.Card).Prepend(self);
+        var leader = cards.FirstOrDefault(c => c.Leads && c.Group == _footing.Group);
         if (leader is null || leader.Voters.SequenceEqual(_footing.Voters))
             return;
 

@@ -26,7 +26,7 @@ internal enum AdmissionStep
 
 /// <summary>
 /// Rule L7: whoever lost its log, or was restored from a copy, comes in as somebody new, after the others have committed that its old self is
-/// gone; and a log is begun only when a majority of the voters has none. Pure.
+/// gone; and a log is begun only when at least half of the voters have none. Pure.
 /// </summary>
 internal static class Admission
 {
@@ -43,8 +43,7 @@ internal static class Admission
                 return AdmissionStep.Forget;
 
             // With fewer logs nothing can be decided; and whoever has none may be about to begin another.
-            var logs = cards.Count(c => c.Standing == Standing.Voting && c.Group == group && self.Voters.Contains(c.Seat));
-            return leader is not null || logs >= Majority(self.Voters.Length) ? AdmissionStep.Resume : AdmissionStep.Wait;
+            return leader is not null || HasQuorum(cards, group) ? AdmissionStep.Resume : AdmissionStep.Wait;
         }
 
         if (answers.Any(a => a.Invites && a.Card.Group == group))
@@ -75,6 +74,17 @@ internal static class Admission
 
         var known = VotersOf(group, cards);
         var voters = known.IsEmpty ? [.. Enumerable.Range(0, seats)] : known;
-        return cards.Count(c => c.Standing == Standing.Empty && voters.Contains(c.Seat)) >= Majority(voters.Length);
+        var answered = cards.Where(c => voters.Contains(c.Seat)).ToArray();
+        var empty = answered.Count(c => c.Standing == Standing.Empty);
+
+        // With an even number of voters, neither half is a majority, and both would wait for ever.
+        return empty >= Majority(voters.Length) || (2 * empty == voters.Length && answered.Length == voters.Length && !HasQuorum(cards, group));
+    }
+
+    // By anybody's list, because a coordinator may have stopped before it stored the last change.
+    private static bool HasQuorum(Card[] cards, MeshGroup group)
+    {
+        var logs = cards.Where(c => c.Standing == Standing.Voting && c.Group == group).ToArray();
+        return logs.Any(list => logs.Count(c => list.Voters.Contains(c.Seat)) >= Majority(list.Voters.Length));
     }
 }

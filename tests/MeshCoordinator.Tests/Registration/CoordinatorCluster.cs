@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Google.Protobuf;
 using Grpc.Core;
 using Grpc.Net.Client;
 using PlanetarySurvival.ServiceDefaults;
@@ -54,10 +55,10 @@ internal sealed class CoordinatorCluster : IAsyncDisposable
             await cluster.LeaderAsync();
             return cluster;
         }
-        catch (TimeoutException exception)
+        catch (TimeoutException)
         {
-            await using (cluster)
-                throw new TimeoutException($"{exception.Message}\n{cluster.Output}", exception);
+            await cluster.DisposeAsync();
+            throw;
         }
     }
 
@@ -68,21 +69,40 @@ internal sealed class CoordinatorCluster : IAsyncDisposable
     public string HttpAddress(int index) => $"http://127.0.0.1:{_http[index]}";
 
     /// <summary>Waits for a leader that answers for itself, and returns its index.</summary>
-    public async Task<int> LeaderAsync()
+    public async Task<int> LeaderAsync() => (await LeadersReplyAsync()).Index;
+
+    /// <summary>The same, with that answer. On a busy machine another coordinator may lead by the next call.</summary>
+    public async Task<(int Index, Wire.GetMapReply Reply)> LeadersReplyAsync()
+    {
+        (int, Wire.GetMapReply)? leader = null;
+        try
+        {
+            await Wait.UntilAsync(HasLeaderAsync, "a coordinator leads", LeaderTimeMax);
+            return leader!.Value;
+        }
+        catch (TimeoutException exception)
+        {
+            throw new TimeoutException($"{exception.Message}\n{Output}", exception);
+        }
+
+        async Task<bool> HasLeaderAsync()
+        {
+            for (var i = 0; i < Size && leader is null; i++)
+            {
+                if (await TryGetMapAsync(i) is { Totals: not null } reply)
+                    leader = (i, reply);
+            }
+
+            return leader is not null;
+        }
+    }
+
+    /// <summary>Reports a crash until a leader has committed that, as the AppHost does. Returns the leader's index.</summary>
+    public async Task<int> ReportExitAsync(FakeGameServer server)
     {
         var leader = -1;
-        await Wait.UntilAsync(
-            async () =>
-            {
-                for (var i = 0; i < Size && leader < 0; i++)
-                {
-                    if (await TryGetMapAsync(i) is { Totals: not null })
-                        leader = i;
-                }
-
-                return leader >= 0;
-            },
-            "a coordinator leads", LeaderTimeMax);
+        var report = new Wire.ReportExitRequest { Server = server.Name, Incarnation = ByteString.CopyFrom(server.Incarnation), ExitCode = 137 };
+        await Wait.UntilAsync(async () => (await Client(leader = await LeaderAsync()).ReportExitAsync(report)).Ok, "a leader accepts the report");
         return leader;
     }
 

@@ -19,11 +19,8 @@ public sealed class CoordinatorProcessTests(ITestOutputHelper output)
         var before = await SettledAsync(cluster, servers);
 
         await servers[1].KillAsync();
-        var leader = await cluster.LeaderAsync();
         var since = Stopwatch.StartNew();
-        var reply = await cluster.Client(leader).ReportExitAsync(
-            new() { Server = servers[1].Name, Incarnation = ByteString.CopyFrom(servers[1].Incarnation), ExitCode = 137 });
-        Assert.True(reply.Ok);
+        var leader = await cluster.ReportExitAsync(servers[1]);
         await UntilMapAsync(cluster, leader, map => map.Regions.All(r => r.Open && r.Owner != servers[1].Name), "every region is open elsewhere");
         output.WriteLine($"From the report to open: {since.ElapsedMilliseconds} ms");
 
@@ -48,15 +45,14 @@ public sealed class CoordinatorProcessTests(ITestOutputHelper output)
         servers[2].Transfers = 2;
         servers[1].Players = 7;
         var before = await SettledAsync(cluster, servers);
+        await Wait.UntilAsync(async () => (await cluster.LeadersReplyAsync()).Reply.Totals.Transfers == 42, "the leader heard the counters");
         var leader = await cluster.LeaderAsync();
-        await Wait.UntilAsync(async () => (await cluster.TryGetMapAsync(leader))?.Totals?.Transfers == 42, "the leader heard the counters");
 
         var since = Stopwatch.StartNew();
         await cluster.KillAsync(leader);
-        var next = await cluster.LeaderAsync();
+        var (next, reply) = await cluster.LeadersReplyAsync();
         output.WriteLine($"From the kill to the next leader's totals: {since.ElapsedMilliseconds} ms");
 
-        var reply = (await cluster.TryGetMapAsync(next))!;
         Assert.NotEqual(leader, next);
         Assert.Equal($"mesh-coordinator-{next}", reply.Leadership.Leader);
         Assert.Equal(cluster.GrpcAddress(next), reply.Leadership.LeaderAddress);
@@ -186,8 +182,7 @@ public sealed class CoordinatorProcessTests(ITestOutputHelper output)
 
         await database.StopAsync();
         await servers[2].KillAsync();
-        Assert.True((await cluster.Client(leader).ReportExitAsync(
-            new() { Server = servers[2].Name, Incarnation = ByteString.CopyFrom(servers[2].Incarnation) })).Ok);
+        leader = await cluster.ReportExitAsync(servers[2]);
         await UntilMapAsync(cluster, leader, map => map.Regions.All(r => r.Open && r.Owner != servers[2].Name), "proof of death opens the regions");
 
         await database.ResumeAsync();
@@ -223,8 +218,8 @@ public sealed class CoordinatorProcessTests(ITestOutputHelper output)
             Leaving = true,
             Counters = new() { Transfers = 6 }
         };
-        Assert.True((await cluster.Client(leader).ReleaseAsync(leave)).Ok);
-        var reply = (await cluster.TryGetMapAsync(leader))!;
+        await Wait.UntilAsync(async () => (await cluster.Client(await cluster.LeaderAsync()).ReleaseAsync(leave)).Ok, "a leader accepts the release");
+        var (_, reply) = await cluster.LeadersReplyAsync();
         Assert.DoesNotContain(reply.Map.Servers, s => s.Name == servers[1].Name);
         Assert.Equal(6UL, reply.Totals.Transfers);
         await StopAsync([servers[0], servers[2]]);

@@ -58,6 +58,23 @@ public sealed class AdmissionTests
     }
 
     [Fact]
+    public void One_lost_log_of_two_begins_a_new_one_only_if_the_other_voter_answers()
+    {
+        Assert.Equal(AdmissionStep.Found, Judge(Empty(0), Log(1) with { Voters = [0, 1] }));
+        Assert.Equal(AdmissionStep.Wait, Judge(Empty(0) with { Group = Group, Voters = [0, 1] }));
+        Assert.Equal(AdmissionStep.Wait, Judge(Empty(0), Leader(1) with { Voters = [0, 1] }));
+    }
+
+    [Fact]
+    public void Two_logs_of_three_go_on_although_one_has_not_stored_the_last_voter()
+    {
+        var outdated = Log(1) with { Voters = [0, 1] };
+
+        Assert.Equal(AdmissionStep.Resume, Judge(outdated, Empty(0), Log(2)));
+        Assert.Equal(AdmissionStep.Wait, Judge(Empty(0), outdated, Log(2)));
+    }
+
+    [Fact]
     public void The_founders_invitation_is_taken() =>
         Assert.Equal(AdmissionStep.Accept, Admission.Judge(Empty(0), [new Answer(Log(1), HeardBeat: 0, Invites: true)], 3));
 

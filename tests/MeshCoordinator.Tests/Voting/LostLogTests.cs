@@ -49,6 +49,35 @@ public sealed class LostLogTests
     }
 
     [Fact]
+    public async Task A_leader_stores_a_voter_that_it_has_added()
+    {
+        await using var group = new RaftGroup();
+        await group.StartAsync(0);
+        await group.StartAsync(1);
+        await group.UntilVotersAsync(0, 1);
+
+        await group.StartAsync(2);
+
+        await Wait.UntilAsync(
+            () => Enumerable.Range(0, 3).All(seat => new FootingFolder(group.FolderOf(seat)).Read().Voters is [0, 1, 2]), "all have stored three voters");
+    }
+
+    [Fact]
+    public async Task The_log_is_begun_anew_when_one_of_two_voters_has_lost_it()
+    {
+        await using var group = new RaftGroup();
+        await group.StartAsync(0);
+        await group.StartAsync(1);
+        await group.UntilVotersAsync(0, 1);
+        await group.StopAsync(1);
+        await group.LoseAsync(0);
+
+        await group.StartAllAsync();
+
+        Assert.Equal(1UL, group.Logs[await group.LeaderAsync()]!.Applied.Generation);
+    }
+
+    [Fact]
     public async Task The_log_is_begun_anew_when_a_majority_has_lost_it_and_the_last_copy_is_given_up()
     {
         await using var group = new RaftGroup();
