@@ -11,9 +11,12 @@ internal sealed class SnapshotStage(ServerWorld world, GhostExchange ghosts, Lum
 {
     private readonly Scene _scene = new();
 
+    private RestingBodies Resting => field ??= new(_scene);
+
     public void Step(bool hasClients)
     {
         _scene.Begin(world.Tick);
+        Resting.Begin();
         if (hasClients)
             Collect();
         _scene.End();
@@ -45,7 +48,7 @@ internal sealed class SnapshotStage(ServerWorld world, GhostExchange ghosts, Lum
             }
 
             for (var row = 0; row < region.Bodies.FreeCount; row++)
-                Show(region.Bodies[row]);
+                Show(region.Bodies[row], isCopy: false);
         }
 
         ShowLumpsOfOthers();
@@ -61,28 +64,25 @@ internal sealed class SnapshotStage(ServerWorld world, GhostExchange ghosts, Lum
     private void ShowLumpsOfOthers()
     {
         foreach (var copy in lumps.Copies)
-        {
-            if (!_scene.Shows(copy.Lump.Body.Id))
-                Show(copy.Lump);
-        }
+            Show(copy.Lump, isCopy: true);
 
         foreach (var region in world.Regions)
         {
             for (var row = region.Bodies.FreeCount; region.IsAuthoritative && row < region.Bodies.Count; row++)
-            {
-                if (!_scene.Shows(region.Bodies[row].Body.Id))
-                    Show(region.Bodies[row]);
-            }
+                Show(region.Bodies[row], isCopy: true);
         }
     }
 
-    private void Show(in Lump lump)
+    private void Show(in Lump lump, bool isCopy)
     {
         var (body, shape) = (lump.Body, lump.Body.Shape);
+        if (Resting.TryKeep(body) || (isCopy && _scene.Shows(body.Id)))
+            return;
+
         var kind = shape.Kind == BodyShapeKind.Sphere ? EntityKind.Ball : EntityKind.Box;
-        _scene.Show(
-            new EntityTraits(kind, body.Id.Value, lump.Item, Half(shape.HalfX), Half(shape.HalfY), Half(shape.HalfZ), lump.Structure?.Owner ?? default),
-            lump.Frame());
+        EntityTraits traits = new(kind, body.Id.Value, lump.Item, Half(shape.HalfX), Half(shape.HalfY), Half(shape.HalfZ), lump.Structure?.Owner ?? default);
+        if (_scene.Show(traits, lump.Frame()) is { } row)
+            Resting.Shown(body, row);
     }
 
     private static byte Half(float metres) => (byte)MathF.Round(metres * EntityTraits.HalfStepsPerMetre);

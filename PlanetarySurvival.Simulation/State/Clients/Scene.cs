@@ -17,6 +17,7 @@ internal sealed class Scene
     private readonly SceneEntity[] _entities = new SceneEntity[EntitiesMax];
     private readonly List<int> _woken = new(EntitiesMax);
     private readonly GridPlace[] _places = new GridPlace[EntitiesMax];
+    private readonly Presence[] _presence = new Presence[EntitiesMax];
     private byte[] _codes = new byte[64 * 1024];
     private int _codesUsed;
 
@@ -46,14 +47,14 @@ internal sealed class Scene
         _woken.Clear();
     }
 
-    /// <summary>An entity as it is in this tick.</summary>
-    public void Show(in EntityTraits traits, in EntityFrame frame)
+    /// <summary>An entity as it is in this tick. Returns its row; null if the scene is full.</summary>
+    public int? Show(in EntityTraits traits, in EntityFrame frame)
     {
         var key = (traits.Kind != EntityKind.Avatar, traits.Id);
         if (!_rows.TryGetValue(key, out var row))
         {
             if (!TryTakeRow(out row))
-                return;
+                return null;
 
             _rows.Add(key, row);
             _entities[row].Begin(traits, Tick, frame);
@@ -62,18 +63,27 @@ internal sealed class Scene
         if (_entities[row].Show(Tick, frame))
             _woken.Add(row);
         _places[row] = frame.Place;
+        _presence[row] = new Presence(Tick, _entities[row].HasOneState);
+        return row;
+    }
+
+    /// <summary>Shows an entity of the last tick unchanged, without touching its history. False if that history is not yet all the same.</summary>
+    public bool TryKeep(int row)
+    {
+        if (_presence[row].HasOneState)
+            _presence[row] = new Presence(Tick, HasOneState: true);
+        return _presence[row].HasOneState;
     }
 
     /// <summary>Whether a body was shown in this tick.</summary>
-    public bool Shows(BodyId body) => _rows.TryGetValue((true, body.Value), out var row) && _entities[row].Tick == Tick;
+    public bool Shows(BodyId body) => _rows.TryGetValue((true, body.Value), out var row) && _presence[row].Tick == Tick;
 
     /// <summary>Ends the collection: what was not shown is gone.</summary>
     public void End()
     {
         for (var row = 0; row < RowsEnd; row++)
         {
-            var entity = _entities[row];
-            if (!entity.IsPresent || entity.Tick == Tick)
+            if (_presence[row].Tick == Tick || _entities[row] is not { IsPresent: true } entity)
                 continue;
 
             GoneTick = Tick;
@@ -124,4 +134,7 @@ internal sealed class Scene
 
         return row < EntitiesMax;
     }
+
+    // Apart from the entities, so that those at rest are not even read.
+    private readonly record struct Presence(uint Tick, bool HasOneState);
 }

@@ -19,7 +19,7 @@ internal sealed class SceneEntity
     /// <summary>Counts the entities that had this row: who remembers another number means another one.</summary>
     public uint Serial { get; private set; }
 
-    /// <summary>The tick of the newest state.</summary>
+    /// <summary>The tick of the newest state. It falls behind while the entity <see cref="HasOneState"/>.</summary>
     public uint Tick { get; private set; }
 
     /// <summary>Metres a second, over the last ticks.</summary>
@@ -27,6 +27,9 @@ internal sealed class SceneEntity
 
     /// <summary>Whether nothing of it has changed for a while.</summary>
     public bool IsAtRest => Tick - _changedTick >= RestTicks;
+
+    /// <summary>Whether all kept states are the same.</summary>
+    public bool HasOneState => Tick - _changedTick >= SnapshotLimits.TicksKept;
 
     /// <summary>Whether it is still there.</summary>
     public bool IsPresent { get; private set; }
