@@ -38,6 +38,9 @@ internal sealed class PostgresFolder(string folder, PostgresPrograms programs)
         "-c", "listen_addresses=127.0.0.1", "-c", "unix_socket_directories=",
         "-c", string.Create(CultureInfo.InvariantCulture, $"max_connections={ConnectionsMax}"),
         "-c", "fsync=on", "-c", "synchronous_commit=on",
+
+        // A sequential scan takes a predicate lock on its whole table, so checkpoints of different regions would conflict while the tables are small.
+        "-c", "enable_seqscan=off", "-c", "jit=off",
     ];
 
     /// <summary>Begins the folder if it is not begun, and clears away what a killed server left.</summary>
