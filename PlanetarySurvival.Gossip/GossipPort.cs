@@ -106,10 +106,14 @@ internal sealed partial class GossipPort(
         var seed = BitConverter.ToUInt64(RandomNumberGenerator.GetBytes(sizeof(ulong)));
         var node = new GossipNode(identity.At(address), _rules, seed, Now);
         var revisionSeen = -1L;
+        using var wakeAtEnd = stopping.Register(() => Send(socket, [], address));
 
-        while (!stopping.IsCancellationRequested)
+        while (true)
         {
-            socket.Poll(_rules.CallInterval, SelectMode.SelectRead);
+            socket.Poll(node.NextTickAfter, SelectMode.SelectRead);
+            if (stopping.IsCancellationRequested)
+                break;
+
             var isFlooded = Read(socket, seal, node);
             node.Seeds = Volatile.Read(ref _seeds);
             node.Tick(Now);
@@ -156,20 +160,23 @@ internal sealed partial class GossipPort(
     {
         Span<byte> datagram = stackalloc byte[GossipLimits.DatagramBytesMax];
         foreach (var (to, message) in node.Outbox)
-        {
-            try
-            {
-                socket.SendTo(datagram[..seal.Seal(message, datagram)], SocketFlags.None, to);
-                metrics.Sent();
-            }
-            catch (SocketException problem)
-            {
-                // As good as lost on the way, which the protocol lives with.
-                Log.NotSent(logger, to, problem.SocketErrorCode);
-            }
-        }
+            Send(socket, datagram[..seal.Seal(message, datagram)], to);
 
         node.Outbox.Clear();
+    }
+
+    private void Send(Socket socket, ReadOnlySpan<byte> datagram, IPEndPoint to)
+    {
+        try
+        {
+            socket.SendTo(datagram, SocketFlags.None, to);
+            metrics.Sent();
+        }
+        catch (SocketException problem)
+        {
+            // As good as lost on the way, which the protocol lives with.
+            Log.NotSent(logger, to, problem.SocketErrorCode);
+        }
     }
 
     private void Publish(GossipNode node)

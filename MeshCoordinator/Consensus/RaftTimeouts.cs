@@ -29,7 +29,7 @@ internal sealed partial class RaftTimeouts(
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(50);
 
     private readonly Lock _applying = new();
-    private readonly Pulse _leaderChanged = new();
+    private readonly Pulse _changed = new();
     private int _factor = FactorAtStart;
     private RaftClusterMember? _lastLeader = cluster.Leader;
     private long _leaderChangedAt = time.GetTimestamp();
@@ -43,15 +43,17 @@ internal sealed partial class RaftTimeouts(
         var changedAt = time.GetTimestamp();
         var stableAt = changedAt;
         cluster.LeaderChanged += OnLeaderChanged;
+        cluster.MemberAdded += (_, _) => _changed.Beat();
 
         while (true)
         {
             Apply();
 
-            // A follower with the shortest time-outs has nothing to adapt for as long as its leader stays.
-            if (_factor == 1 && cluster.Leader is { IsRemote: true } && time.GetElapsedTime(changedAt) > StableAfter * Timeout)
+            // With the shortest time-outs there is nothing to adapt for as long as the leader stays and reaches all voters.
+            if (_factor == 1 && time.GetElapsedTime(changedAt) > StableAfter * Timeout && cluster.Leader is { } leader &&
+                (leader.IsRemote || cluster.Members.All(member => member.Status == ClusterMemberStatus.Available)))
             {
-                await _leaderChanged.WaitAsync(System.Threading.Timeout.InfiniteTimeSpan, cancellation);
+                await _changed.WaitAsync(System.Threading.Timeout.InfiniteTimeSpan, cancellation);
                 stableAt = time.GetTimestamp();
             }
 
@@ -88,7 +90,7 @@ internal sealed partial class RaftTimeouts(
             Apply();
         }
 
-        _leaderChanged.Beat();
+        _changed.Beat();
     }
 
     private void Apply()
@@ -102,9 +104,15 @@ internal sealed partial class RaftTimeouts(
                 Volatile.Write(ref election, Random.Shared.Next(min, max + 1) * _factor);
 
             foreach (var member in cluster.Members)
+            {
+                member.MemberStatusChanged -= OnStatusChanged;
+                member.MemberStatusChanged += OnStatusChanged;
                 RequestTimeout(member) = cluster.Leader is { IsRemote: false } ? LeaderLimit(member) : CandidateLimit(member);
+            }
         }
     }
+
+    private void OnStatusChanged(ClusterMemberStatusChangedEventArgs change) => _changed.Beat();
 
     // A candidate waits for every voter, so its requests must end before its election does. The leader that fell silent is the least likely to answer.
     private TimeSpan CandidateLimit(RaftClusterMember member) => member == _lastLeader ? Timeout / 2 : Timeout;

@@ -59,8 +59,13 @@ internal sealed class LeaderDesk(IMeshLog log, TimeProvider time, IOptions<Plann
     /// <summary>Takes in a heartbeat. False if this coordinator does not lead.</summary>
     public bool TryHear(ServerReport report) => TryLead((state, memory, _) =>
     {
-        if (state.Find(report.Incarnation) is { State: not ServerState.Dead })
-            memory.Reports.Observe(report);
+        if (state.Find(report.Incarnation) is not { State: not ServerState.Dead })
+            return;
+
+        memory.HasNews |= !report.Repeats(memory.Reports.Of(report.Incarnation));
+        memory.Reports.Observe(report);
+        if (memory is { HasNews: true, IsPlannerIdle: true })
+            Nudge();
     });
 
     /// <summary>The answer after a read barrier that was begun after the heartbeat was heard; null if its term is over.</summary>

@@ -15,4 +15,10 @@ internal sealed class LeaderMemory(LeadingTerm term, TimeSpan electedAt, int pla
 
     /// <summary>When the database last confirmed a transaction of the <see cref="FenceLoop"/>; null before the first.</summary>
     public TimeSpan? DatabaseAnsweredAt { get; set; }
+
+    /// <summary>Whether a heartbeat has brought news since the planner's last round.</summary>
+    public bool HasNews { get; set; }
+
+    /// <summary>Whether the planner has slowed down, and has to be woken for news.</summary>
+    public bool IsPlannerIdle { get; set; }
 }

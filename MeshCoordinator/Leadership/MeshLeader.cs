@@ -15,16 +15,20 @@ internal sealed partial class MeshLeader(
     IOptions<PlanetOptions> planet, ILogger<MeshLeader> logger) : BackgroundService
 {
     private static readonly TimeSpan BetweenRounds = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan BetweenIdleRounds = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan LongRound = TimeSpan.FromMilliseconds(5);
     private static readonly TimeSpan BetweenCounts = TimeSpan.FromSeconds(2);
 
-    // Rounds are 50 ms apart. After a gap like this the process itself did not run, and the silence of others proves nothing.
+    // After a gap like this between two rounds the process itself did not run, and the silence of others proves nothing.
     private static readonly TimeSpan Sleep = TimeSpan.FromMilliseconds(700);
 
     private readonly PlanRules _rules = PlanRules.From(planning.Value, planet.Value);
     private readonly Pulse _pulse = new();
     private TimeSpan _lastRound;
     private TimeSpan _lastCount;
+
+    /// <summary>From the last round to the next, unless something happens before.</summary>
+    public TimeSpan NextRoundAfter { get; private set; } = BetweenRounds;
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
@@ -34,7 +38,7 @@ internal sealed partial class MeshLeader(
         {
             while (true)
             {
-                await _pulse.WaitAsync(log.Leading is null ? Timeout.InfiniteTimeSpan : BetweenRounds, stoppingToken);
+                await _pulse.WaitAsync(log.Leading is null ? Timeout.InfiniteTimeSpan : NextRoundAfter, stoppingToken);
                 var began = desk.Now;
                 var commands = Round();
                 var took = desk.Now - began;
@@ -94,10 +98,18 @@ internal sealed partial class MeshLeader(
                 _lastCount = now;
             }
 
+            memory.IsPlannerIdle = changes.Length == 0 && !memory.HasNews && IsSettled(state, memory.Reports, now);
+            memory.HasNews = false;
+            NextRoundAfter = memory.IsPlannerIdle ? BetweenIdleRounds : BetweenRounds;
             metrics.Planned(desk.Now - now);
         });
         return commands;
     }
+
+    // Nothing that players wait for can become due by time alone. A large mesh is planned in turns, which need every round.
+    private bool IsSettled(MeshState state, MeshReports reports, TimeSpan now) =>
+        !state.Regions.IsEmpty && state.Servers.Count <= _rules.ServersPerRound && state.Regions.Values.All(region => region.Open) &&
+        state.Servers.Values.All(server => server.State == ServerState.Dead || reports.IsRecent(server.Incarnation, now));
 
     private void Report(List<MeshCommand> commands)
     {

@@ -30,6 +30,12 @@ internal sealed record ServerReport(
 
     /// <summary>Frames to pass on, each with its recipient.</summary>
     public ImmutableArray<RelayFrame> Relay { get; init; } = [];
+
+    /// <summary>Whether it tells the planner nothing new, apart from the load.</summary>
+    public bool Repeats(ServerReport? before) =>
+        before is not null && (Draining, Zone, AppliedRevision) == (before.Draining, before.Zone, before.AppliedRevision) &&
+        Held.SequenceEqual(before.Held) && Wanted.SequenceEqual(before.Wanted) && Expected.SequenceEqual(before.Expected) &&
+        Unreachable.SequenceEqual(before.Unreachable);
 }
 
 /// <summary>A frame between two game servers that have no link (rule T3). The coordinator does not look into it.</summary>

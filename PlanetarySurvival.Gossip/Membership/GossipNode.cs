@@ -28,6 +28,7 @@ internal sealed partial class GossipNode
     private TimeSpan _newsDue;
     private TimeSpan _compareDue;
     private TimeSpan _comparePause;
+    private bool _isIdle;
 
     public GossipNode(GossipMember self, GossipRules rules, ulong seed, TimeSpan now)
     {
@@ -57,7 +58,11 @@ internal sealed partial class GossipNode
     /// <summary>Whether others say that this member has left although it has not: another process is told to be at its address.</summary>
     public bool IsDisplaced { get; private set; }
 
-    /// <summary>Does what is due. To be called at least every <see cref="GossipRules.CallInterval"/>, after what has arrived was received.</summary>
+    /// <summary>From the last <see cref="Tick"/> to the next, unless a message arrives. Longer while no answer is awaited and there is no news.</summary>
+    public TimeSpan NextTickAfter =>
+        _isIdle ? TimeSpan.FromTicks(Math.Max(Math.Min(_probeDue.Ticks, _compareDue.Ticks) - _now.Ticks, _rules.CallInterval.Ticks)) : _rules.CallInterval;
+
+    /// <summary>Does what is due. To be called after messages were received, and after <see cref="NextTickAfter"/> at the latest.</summary>
     public void Tick(TimeSpan now)
     {
         Advance(now);
@@ -79,6 +84,10 @@ internal sealed partial class GossipNode
 
         if (_now >= _compareDue)
             Compare();
+
+        var limit = _rules.Retellings(_members.Count);
+        _isIdle = _probe is null or { IsAnswered: true } && _relays.Count == 0 &&
+            !_members.Values.Any(member => member.Told < limit || member.Record.State == GossipState.Suspect);
     }
 
     /// <summary>Takes in a message. False if it is none.</summary>
@@ -113,7 +122,8 @@ internal sealed partial class GossipNode
     {
         var passed = now - _lastCall;
         _lastCall = now;
-        _now += passed < 2 * _rules.CallInterval ? passed : 2 * _rules.CallInterval;
+        _now += _isIdle || passed < 2 * _rules.CallInterval ? passed : 2 * _rules.CallInterval;
+        _isIdle = false;
     }
 
     private void Answer(GossipMessage message, KnownMember sender, bool isNews)

@@ -40,8 +40,8 @@ internal sealed record GossipRules
     public TimeSpan ForgetAfter { get; init; } = TimeSpan.FromMinutes(10);
 
     /// <summary>
-    /// The core is called at least this often. Time beyond it between two calls is time in which this process did not run: others cannot be blamed
-    /// for answers that nobody was there to hear.
+    /// Unless it is idle, the core is called at least this often. Time beyond it between two calls is time in which this process did not run: others
+    /// cannot be blamed for answers that nobody was there to hear.
     /// </summary>
     public TimeSpan CallInterval { get; init; } = TimeSpan.FromMilliseconds(50);
 

@@ -132,7 +132,7 @@ internal sealed class GossipWorld
 
         // On an overloaded machine nobody knows when a process runs again.
         var pause = machine.IsLoaded && _random.Next(10) == 0 ? _random.Next(50, 2_000) : _random.Next(45, 50);
-        machine.TurnDue = Now + TimeSpan.FromMilliseconds(pause);
+        machine.TurnDue = Now + TimeSpan.FromMilliseconds(pause) + (machine.IsLoaded ? TimeSpan.Zero : node.NextTickAfter - _rules.CallInterval);
         Wake(machine, machine.TurnDue - Now);
     }
 
@@ -145,12 +145,14 @@ internal sealed class GossipWorld
         {
             if (machine.Socket.Count < SocketQueueMax)
                 machine.Socket.Enqueue(datagram);
+            if (!machine.IsLoaded)
+                Wake(machine, (machine.TurnDue = machine.AsleepUntil) - Now);
             return;
         }
 
         node.Receive(datagram, Now);
-        Send(machine);
-        Watch(machine, node);
+        machine.TurnDue = Now;
+        Turn(machine);
     }
 
     private void Send(Machine from)

@@ -46,6 +46,22 @@ public sealed class GossipWorldTests(ITestOutputHelper output)
     }
 
     [Fact]
+    public void Members_without_news_sleep_until_their_next_probe()
+    {
+        var world = Settled(seed: 2, size: 6);
+        var sleeps = new List<TimeSpan>();
+
+        for (var i = 0; i < 20; i++)
+        {
+            world.Run(Step);
+            sleeps.AddRange(world.Machines.Select(machine => machine.Node!.NextTickAfter));
+        }
+
+        Assert.InRange(sleeps.Order().ElementAt(sleeps.Count / 2), 4 * new GossipRules().CallInterval, new GossipRules().Period);
+        Assert.Empty(world.Sightings);
+    }
+
+    [Fact]
     public void Who_was_stopped_for_long_objects_and_is_alive_again()
     {
         var world = Settled(seed: 3, size: 12);

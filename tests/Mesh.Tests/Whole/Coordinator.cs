@@ -33,6 +33,7 @@ internal sealed class Coordinator : Process
     private readonly MeshLeader _leader;
     private readonly FenceLoop _fences;
     private readonly MeshMapView _maps = new();
+    private TimeSpan _plannedAt;
     private bool _planning;
     private bool _fencing;
     private bool _planSoon;
@@ -57,6 +58,8 @@ internal sealed class Coordinator : Process
     }
 
     public AgreedLog.Member Log => _log;
+
+    public TimeSpan NextRoundAfter => _leader.NextRoundAfter;
 
     /// <summary>Until then the other coordinators do not hear it.</summary>
     public long PartedUntil { get; set; }
@@ -130,7 +133,8 @@ internal sealed class Coordinator : Process
 
     private void PlanInTime()
     {
-        Plan();
+        if (_desk.Now - _plannedAt + TimeSpan.FromMilliseconds(PlanEvery / Timeline.Millisecond) > _leader.NextRoundAfter)
+            Plan();
         Later(PlanEvery, PlanInTime);
     }
 
@@ -140,6 +144,7 @@ internal sealed class Coordinator : Process
         if (_planning)
             return;
 
+        _plannedAt = _desk.Now;
         var commands = _leader.Round();
         if (_mesh.Lacks(Rule.WaitBeforeOpening) && _log.Leading is not null)
             commands.AddRange(_log.Applied.Regions.Values.Where(region => !region.Open).Select(region => new MeshCommand.Open(region.Id, region.Epoch)));
