@@ -94,6 +94,9 @@ public sealed class Simulation
     /// <summary><see cref="SimulationStatus.ExpectsRegion"/> for the tick thread, which would allocate if it read the status.</summary>
     public bool ExpectsRegion => _board.IsRegionExpected;
 
+    /// <summary>Changes with the players that are present and the regions that are closed in <see cref="Status"/>. For the thread that steps.</summary>
+    public ulong RosterFingerprint => _board.RosterFingerprint;
+
     /// <summary>One tick: 1/90 s. The stages stand in the order in which they happen.</summary>
     /// <param name="nowMicroseconds">The lease clock.</param>
     /// <param name="time">The time of day.</param>

@@ -11,12 +11,11 @@ namespace PlanetarySurvival.GameServer.Storage;
 /// Keeps the name of this server in Redis for every player here, so that the Gateway asks the right server first. A hint only: entries die by
 /// themselves after a minute, and nothing is lost without Redis.
 /// </summary>
-internal sealed class PresenceCache(ServerIdentity identity, Simulation.Simulation simulation, SharedCache cache) : BackgroundService
+internal sealed class PresenceCache(ServerIdentity identity, StatusWatch watch, SharedCache cache) : BackgroundService
 {
     /// <summary>An entry that is not renewed is gone after this time.</summary>
     public static readonly TimeSpan Expiry = TimeSpan.FromSeconds(60);
 
-    private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan Renewal = TimeSpan.FromSeconds(20);
 
     // The players that Redis knows to be here, and when that was last written.
@@ -25,16 +24,9 @@ internal sealed class PresenceCache(ServerIdentity identity, Simulation.Simulati
     /// <inheritdoc/>
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        using var timer = new PeriodicTimer(Interval);
-        try
-        {
-            while (await timer.WaitForNextTickAsync(stoppingToken))
-                Update(simulation.Status.Present);
-        }
-        catch (OperationCanceledException)
-        {
-            Update(new Dictionary<PlayerId, PlayerPresence>());
-        }
+        await foreach (var status in watch.WatchAsync(stoppingToken))
+            Update(status.Present);
+        Update(new Dictionary<PlayerId, PlayerPresence>());
     }
 
     private void Update(IReadOnlyDictionary<PlayerId, PlayerPresence> present)

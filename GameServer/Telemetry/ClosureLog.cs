@@ -6,12 +6,10 @@ using PlanetarySurvival.Simulation.Status;
 namespace PlanetarySurvival.GameServer.Telemetry;
 
 /// <summary>Logs why a region stays closed: when the cause appears or changes, once a minute while it lasts, and when it ends.</summary>
-internal sealed partial class ClosureLog(Simulation.Simulation simulation, TimeProvider time, ILogger<ClosureLog> logger) : BackgroundService
+internal sealed partial class ClosureLog(StatusWatch watch, TimeProvider time, ILogger<ClosureLog> logger) : BackgroundService
 {
     /// <summary>An unchanged closure is logged again after this time, so that the end of a log shows it.</summary>
     public static readonly TimeSpan RepeatAfter = TimeSpan.FromMinutes(1);
-
-    private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(250);
 
     private readonly Dictionary<RegionId, (RegionClosure Closure, TimeSpan LoggedAt)> _logged = [];
 
@@ -45,11 +43,8 @@ internal sealed partial class ClosureLog(Simulation.Simulation simulation, TimeP
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
         var start = time.GetTimestamp();
-        while (!stoppingToken.IsCancellationRequested)
-        {
-            Compare(simulation.Status.Regions, time.GetElapsedTime(start));
-            await Task.Delay(Interval, time, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        }
+        await foreach (var status in watch.WatchAsync(stoppingToken))
+            Compare(status.Regions, time.GetElapsedTime(start));
     }
 
     // Regions are logged as text: the logging generator recurses over RegionId and crashes dotnet format.

@@ -18,7 +18,7 @@ namespace PlanetarySurvival.GameServer.Ticking;
 internal sealed class ServerTick(
     Simulation.Simulation simulation, MeshInbox mesh, PeerLinks peers, PlayerStore storage, TransferLog transfers, ClientConnections connections,
     RegionReleases releases, Chronicle chronicle, ChunkWorker terrain, Journal journal, AnnouncementInbox announcements, KickInbox kicks,
-    ServerMetrics metrics, TimeProvider time)
+    StatusWatch watch, ServerMetrics metrics, TimeProvider time)
 {
     /// <summary>The whole tick, in order.</summary>
     public void Run(long nowMicroseconds)
@@ -33,6 +33,7 @@ internal sealed class ServerTick(
         kicks.DrainInto(simulation);
         simulation.Step(nowMicroseconds, time.GetUtcNow());
         HandOut();
+        watch.Check();
         if (simulation.ExpectsRegion)
             mesh.HeartbeatDue.Set();
     }

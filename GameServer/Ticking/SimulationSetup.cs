@@ -30,6 +30,7 @@ internal static class SimulationSetup
                 services.GetRequiredService<IOptions<SimulationOptions>>().Value, services.GetRequiredService<IOptions<TerrainOptions>>().Value);
         });
         builder.Services.AddSingleton<TickMeter>();
+        builder.Services.AddSingleton<StatusWatch>();
         builder.Services.AddSingleton<ServerTick>();
         builder.Services.AddSingleton(services =>
         {

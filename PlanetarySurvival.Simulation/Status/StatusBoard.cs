@@ -25,6 +25,9 @@ internal sealed class StatusBoard(ServerWorld world, ClientSessions sessions, Ba
     /// <summary><see cref="SimulationStatus.ExpectsRegion"/> of the last published status, for the tick thread.</summary>
     public bool IsRegionExpected { get; private set; }
 
+    /// <summary>See <see cref="Simulation.RosterFingerprint"/>.</summary>
+    public ulong RosterFingerprint { get; private set; }
+
     /// <summary>Publishes at intervals, and at once when others should hurry.</summary>
     public void Step()
     {
@@ -36,12 +39,16 @@ internal sealed class StatusBoard(ServerWorld world, ClientSessions sessions, Ba
     {
         var draft = _exchange.Begin();
         var (pagedOut, awaiting) = (0, 0);
+        RosterFingerprint = 0;
         foreach (var region in world.Regions)
         {
             var players = 0;
+            if (region.Lifecycle.Closure is { } closure)
+                RosterFingerprint += BodyIds.Mix(region.Id.Packed, 1, (ulong)closure.Reason).Value;
             pagedOut += region.Paging.PagedOut.Count;
             foreach (var player in region.Players)
             {
+                RosterFingerprint += BodyIds.Mix(player.Id.Value, 0, 0).Value;
                 if (sessions.IsPlaying(player))
                 {
                     players++;
