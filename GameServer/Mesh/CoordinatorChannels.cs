@@ -48,7 +48,7 @@ internal sealed class CoordinatorChannels : IDisposable
         /// <summary>To call it with.</summary>
         public Wire.MeshCoordinator.MeshCoordinatorClient Client => _client ??= new(_channel);
 
-        public HeartbeatStream Heartbeats => field ??= new(Client);
+        public CallStream<Wire.HeartbeatRequest, Wire.HeartbeatReply> Heartbeats => field ??= new(Client.Heartbeats, Client.HeartbeatAsync);
 
         /// <summary>Whether this is its address.</summary>
         public bool IsAt(string? other) => string.Equals(Address, other?.TrimEnd('/'), StringComparison.OrdinalIgnoreCase);

@@ -18,7 +18,7 @@ namespace PlanetarySurvival.GameServer.Peers;
 /// <summary>What a game server answers to the others and to the Gateway.</summary>
 internal sealed class PeerEndpoint(
     PeerLinks links, Simulation.Simulation simulation, PlayerStore store, RegionRecovery recovery, Planet planet, AwaitedRegions awaited,
-    KickInbox kicks, TickMeter ticks, HealthMetrics health, IOptions<SimulationOptions> options)
+    KickInbox kicks, TickMeter ticks, HealthMetrics health, IOptions<SimulationOptions> options, IHostApplicationLifetime lifetime)
     : Wire.GameServer.GameServerBase
 {
     /// <inheritdoc/>
@@ -58,6 +58,11 @@ internal sealed class PeerEndpoint(
             ? Task.FromResult(new Wire.KickReply { Found = simulation.Status.Present.ContainsKey(player) })
             : throw new RpcException(new Status(StatusCode.ResourceExhausted, "The kick queue is full. Retry later."));
     }
+
+    /// <inheritdoc/>
+    public override Task Looks(
+        IAsyncStreamReader<Wire.LookRequest> requestStream, IServerStreamWriter<Wire.LookReply> responseStream, ServerCallContext context) =>
+        CallStream.ServeAsync(requestStream, responseStream, (request, _) => Look(request, context), context, lifetime.ApplicationStopping);
 
     /// <inheritdoc/>
     public override Task<Wire.LookReply> Look(Wire.LookRequest request, ServerCallContext context)

@@ -11,7 +11,7 @@ namespace PlanetarySurvival.Gateway.Map;
 /// <summary>Calls to game servers, over one channel to each. Channels of servers that left the map are closed.</summary>
 internal sealed class GameServerCalls : IDisposable
 {
-    private readonly ConcurrentDictionary<string, (GrpcChannel Channel, GrowingDeadline Deadline)> _channels = new();
+    private readonly ConcurrentDictionary<string, Peer> _peers = new();
     private readonly string _secret;
     private readonly MeshBoard _board;
     private readonly CallTimeouts _timeouts;
@@ -38,16 +38,17 @@ internal sealed class GameServerCalls : IDisposable
 
     /// <summary>How the server is and where its players are; null if it does not answer.</summary>
     public Task<LookReply?> LookAsync(MeshServer server, CancellationToken cancellation) =>
-        AskAsync(server, (client, options) => client.LookAsync(new LookRequest(), options), cancellation);
+        AskAsync(server, peer => peer.Deadline.SendAsync(timeout => peer.Looks.SendAsync(new LookRequest(), timeout, cancellation)), cancellation);
 
-    private async Task<T?> AskAsync<T>(
-        MeshServer server, Func<GameServer.GameServerClient, CallOptions, AsyncUnaryCall<T>> call, CancellationToken cancellation) where T : class
+    private Task<T?> AskAsync<T>(
+        MeshServer server, Func<GameServer.GameServerClient, CallOptions, AsyncUnaryCall<T>> call, CancellationToken cancellation) where T : class =>
+        AskAsync(server, peer => peer.Deadline.CallAsync(until => call(peer.Client, new(deadline: until, cancellationToken: cancellation))), cancellation);
+
+    private async Task<T?> AskAsync<T>(MeshServer server, Func<Peer, Task<T>> ask, CancellationToken cancellation) where T : class
     {
-        var (channel, deadline) = _channels.GetOrAdd(server.Grpc, address => (MeshChannel.Create(address, _secret), _timeouts.ForGameServer()));
         try
         {
-            return await deadline.CallAsync(
-                until => call(new GameServer.GameServerClient(channel), new CallOptions(deadline: until, cancellationToken: cancellation)));
+            return await ask(_peers.GetOrAdd(server.Grpc, address => new Peer(MeshChannel.Create(address, _secret), _timeouts.ForGameServer())));
         }
         catch (RpcException) when (!cancellation.IsCancellationRequested)
         {
@@ -62,16 +63,23 @@ internal sealed class GameServerCalls : IDisposable
     public void Dispose()
     {
         _board.Changed -= CloseUnused;
-        foreach (var (channel, _) in _channels.Values)
-            channel.Dispose();
+        foreach (var peer in _peers.Values)
+            peer.Channel.Dispose();
     }
 
     private void CloseUnused(MeshSnapshot mesh)
     {
-        foreach (var address in _channels.Keys)
+        foreach (var address in _peers.Keys)
         {
-            if (!mesh.Servers.Any(server => server.Grpc == address) && _channels.TryRemove(address, out var unused))
+            if (!mesh.Servers.Any(server => server.Grpc == address) && _peers.TryRemove(address, out var unused))
                 unused.Channel.Dispose();
         }
+    }
+
+    private sealed record Peer(GrpcChannel Channel, GrowingDeadline Deadline)
+    {
+        public GameServer.GameServerClient Client { get; } = new(Channel);
+
+        public CallStream<LookRequest, LookReply> Looks => field ??= new(Client.Looks, Client.LookAsync);
     }
 }

@@ -20,6 +20,7 @@ internal sealed partial class MeshPoller(
     {
         using var channel = MeshChannel.Create(address, secret.Value.Secret);
         var client = new MeshCoordinator.MeshCoordinatorClient(channel);
+        var maps = new CallStream<GetMapRequest, GetMapReply>(client.GetMaps, client.GetMapAsync);
         var deadline = timeouts.ForCoordinator();
         CoordinatorView? view = null;
         var (isAway, hasAnswered) = (false, false);
@@ -30,7 +31,7 @@ internal sealed partial class MeshPoller(
             {
                 // One that did not answer may have been started anew with another history: then the whole map is asked for.
                 var request = new GetMapRequest { KnownRevision = view?.Map?.Revision ?? 0 };
-                var reply = await deadline.CallAsync(until => client.GetMapAsync(request, deadline: until, cancellationToken: cancellation));
+                var reply = await deadline.SendAsync(timeout => maps.SendAsync(request, timeout, cancellation));
                 view = CoordinatorView.After(view, reply);
                 if (isAway)
                     Log.Back(logger, address);

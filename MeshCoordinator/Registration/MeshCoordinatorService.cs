@@ -3,6 +3,7 @@ using PlanetarySurvival.MeshCoordinator.Consensus;
 using PlanetarySurvival.MeshCoordinator.Leadership;
 using PlanetarySurvival.MeshCoordinator.Leases;
 using PlanetarySurvival.MeshCoordinator.Mesh;
+using PlanetarySurvival.ServiceDefaults;
 using Wire = PlanetarySurvival.Contracts.Mesh;
 
 namespace PlanetarySurvival.MeshCoordinator.Registration;
@@ -15,9 +16,6 @@ internal sealed partial class MeshCoordinatorService(
     // A new leader hears every server within one or two heartbeats; until then its totals would seem to fall.
     private static readonly TimeSpan TotalsPatience = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan TotalsPause = TimeSpan.FromMilliseconds(20);
-
-    // Ends the stream of a server that has turned to another coordinator, or whose machine has vanished.
-    private static readonly TimeSpan StreamIdleMax = TimeSpan.FromSeconds(30);
 
     public override async Task<Wire.RegisterReply> Register(Wire.RegisterRequest request, ServerCallContext context)
     {
@@ -53,21 +51,10 @@ internal sealed partial class MeshCoordinatorService(
     public override Task<Wire.HeartbeatReply> Heartbeat(Wire.HeartbeatRequest request, ServerCallContext context) =>
         AnswerAsync(request, isUrgent: true, context.CancellationToken);
 
-    public override async Task Heartbeats(
-        IAsyncStreamReader<Wire.HeartbeatRequest> requestStream, IServerStreamWriter<Wire.HeartbeatReply> responseStream, ServerCallContext context)
-    {
-        using var end = CancellationTokenSource.CreateLinkedTokenSource(context.CancellationToken, lifetime.ApplicationStopping);
-        try
-        {
-            for (end.CancelAfter(StreamIdleMax); await requestStream.MoveNext(end.Token); end.CancelAfter(StreamIdleMax))
-                await responseStream.WriteAsync(await AnswerAsync(requestStream.Current, requestStream.Current.Urgent, end.Token), end.Token);
-        }
-        catch (Exception exception) when (exception is OperationCanceledException or IOException ||
-            (exception is InvalidOperationException && end.IsCancellationRequested))
-        {
-            // One side has ended the stream. The server opens another if it needs one.
-        }
-    }
+    public override Task Heartbeats(
+        IAsyncStreamReader<Wire.HeartbeatRequest> requestStream, IServerStreamWriter<Wire.HeartbeatReply> responseStream, ServerCallContext context) =>
+        CallStream.ServeAsync(
+            requestStream, responseStream, (request, token) => AnswerAsync(request, request.Urgent, token), context, lifetime.ApplicationStopping);
 
     private async Task<Wire.HeartbeatReply> AnswerAsync(Wire.HeartbeatRequest request, bool isUrgent, CancellationToken cancellation)
     {
@@ -125,9 +112,15 @@ internal sealed partial class MeshCoordinatorService(
         return new Wire.ReportExitReply { Ok = ok, Leadership = leaderships.Current() };
     }
 
-    public override async Task<Wire.GetMapReply> GetMap(Wire.GetMapRequest request, ServerCallContext context)
+    public override Task<Wire.GetMapReply> GetMap(Wire.GetMapRequest request, ServerCallContext context) => MapAsync(request, context.CancellationToken);
+
+    public override Task GetMaps(
+        IAsyncStreamReader<Wire.GetMapRequest> requestStream, IServerStreamWriter<Wire.GetMapReply> responseStream, ServerCallContext context) =>
+        CallStream.ServeAsync(requestStream, responseStream, MapAsync, context, lifetime.ApplicationStopping);
+
+    private async Task<Wire.GetMapReply> MapAsync(Wire.GetMapRequest request, CancellationToken cancellation)
     {
-        var totals = await TotalsAsync(context.CancellationToken);
+        var totals = await TotalsAsync(cancellation);
         return new Wire.GetMapReply
         {
             Leadership = leaderships.Current(),

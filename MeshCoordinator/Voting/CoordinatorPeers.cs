@@ -11,14 +11,21 @@ internal sealed class CoordinatorPeers : ICoordinatorPeers, IDisposable
     private static readonly TimeSpan AnswerTimeMax = TimeSpan.FromSeconds(2);
 
     private readonly GrpcChannel[] _channels;
+    private readonly CallStream<Wire.Card, Wire.Answer>[] _streams;
 
-    public CoordinatorPeers(IOptions<CoordinatorOptions> coordinators, IOptions<MeshSecretOptions> secret) =>
+    public CoordinatorPeers(IOptions<CoordinatorOptions> coordinators, IOptions<MeshSecretOptions> secret)
+    {
         _channels = [.. coordinators.Value.Coordinators.Select(address => MeshChannel.Create(address, secret.Value.Secret))];
+        _streams =
+        [
+            .. _channels.Select(channel => new Wire.Coordinators.CoordinatorsClient(channel))
+                .Select(client => new CallStream<Wire.Card, Wire.Answer>(client.Introductions, client.IntroduceAsync)),
+        ];
+    }
 
     public async Task<IReadOnlyCollection<Answer>> IntroduceAsync(Card self, CancellationToken cancellation)
     {
-        var message = CardMessages.Write(self);
-        var answers = await Task.WhenAll(_channels.Where((_, seat) => seat != self.Seat).Select(channel => AskAsync(channel, message, cancellation)));
+        var answers = await Task.WhenAll(_streams.Where((_, seat) => seat != self.Seat).Select(stream => AskAsync(stream, self, cancellation)));
         return [.. answers.OfType<Answer>()];
     }
 
@@ -28,12 +35,15 @@ internal sealed class CoordinatorPeers : ICoordinatorPeers, IDisposable
             channel.Dispose();
     }
 
-    private async Task<Answer?> AskAsync(GrpcChannel channel, Wire.Card self, CancellationToken cancellation)
+    private async Task<Answer?> AskAsync(CallStream<Wire.Card, Wire.Answer> stream, Card self, CancellationToken cancellation)
     {
         try
         {
-            var answer = await new Wire.Coordinators.CoordinatorsClient(channel).IntroduceAsync(
-                self, deadline: DateTime.UtcNow + AnswerTimeMax, cancellationToken: cancellation);
+            // Only a starting coordinator names its process. Its card must not arrive twice: the second answer would read as that to a restored log.
+            var message = CardMessages.Write(self);
+            var answer = await (self.Process == Guid.Empty
+                ? stream.SendAsync(message, AnswerTimeMax, cancellation)
+                : stream.SendOnceAsync(message, AnswerTimeMax, cancellation));
             return CardMessages.TryRead(answer.Card, _channels.Length) is { } card ? new Answer(card, answer.HeardBeat, answer.Invites) : null;
         }
         catch (RpcException) when (!cancellation.IsCancellationRequested)

@@ -13,13 +13,19 @@ public sealed class GrowingDeadline(TimeSpan min, TimeSpan max)
     private long _ticks = max.Ticks;
 
     /// <summary>Makes a call with the current deadline (UTC). Throws what the call throws.</summary>
-    public async Task<T> CallAsync<T>(Func<DateTime, AsyncUnaryCall<T>> start)
+    public Task<T> CallAsync<T>(Func<DateTime, AsyncUnaryCall<T>> start) => SendAsync(async timeout =>
+    {
+        using var call = start(DateTime.UtcNow + timeout);
+        return await call;
+    });
+
+    /// <summary>The same for a call that takes a timeout.</summary>
+    public async Task<T> SendAsync<T>(Func<TimeSpan, Task<T>> send)
     {
         var (limit, began) = (Volatile.Read(ref _ticks), Stopwatch.GetTimestamp());
         try
         {
-            using var call = start(DateTime.UtcNow.AddTicks(limit));
-            var reply = await call;
+            var reply = await send(TimeSpan.FromTicks(limit));
             if (Stopwatch.GetElapsedTime(began) < min / 2)
                 Volatile.Write(ref _ticks, min.Ticks);
             return reply;

@@ -1,6 +1,6 @@
 using Grpc.Core;
-using PlanetarySurvival.GameServer.Mesh;
 using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.Testing;
 using Wire = PlanetarySurvival.Contracts.Mesh;
 
 namespace PlanetarySurvival.GameServer.Tests.Mesh;
@@ -34,16 +34,32 @@ public sealed class HeartbeatStreamTests
         await stream.SendAsync(new() { Request = 1 }, Patience, default);
 
         coordinator.Delay = Patience;
-        await Assert.ThrowsAsync<RpcException>(() => stream.SendAsync(new() { Request = 2 }, TimeSpan.FromMilliseconds(50), default));
+        var late = await Assert.ThrowsAsync<RpcException>(() => stream.SendAsync(new() { Request = 2 }, TimeSpan.FromMilliseconds(50), default));
         coordinator.Delay = TimeSpan.Zero;
 
+        Assert.Equal(StatusCode.DeadlineExceeded, late.StatusCode);
         Assert.Equal(3ul, (await stream.SendAsync(new() { Request = 3 }, Patience, default)).Request);
     }
 
-    private static async Task<HeartbeatStream> RegisterAsync(ChannelBase channel)
+    [Fact]
+    public async Task A_peer_that_is_stopping_ends_the_idle_stream_and_still_answers()
+    {
+        await using var coordinator = await OneHandCoordinator.StartAsync();
+        using var channel = MeshChannel.Create(coordinator.Address, TestServer.MeshSecret);
+        var stream = await RegisterAsync(channel);
+        await stream.SendAsync(new() { Request = 1 }, Patience, default);
+
+        await coordinator.Stopping.CancelAsync();
+        await Wait.UntilAsync(() => coordinator.StreamsEnded == 1, "the stream to end");
+
+        Assert.Equal(2ul, (await stream.SendAsync(new() { Request = 2 }, Patience, default)).Request);
+        Assert.Equal((2, 2), (coordinator.Streams, coordinator.HeartbeatCount));
+    }
+
+    private static async Task<CallStream<Wire.HeartbeatRequest, Wire.HeartbeatReply>> RegisterAsync(ChannelBase channel)
     {
         var client = new Wire.MeshCoordinator.MeshCoordinatorClient(channel);
         await client.RegisterAsync(new());
-        return new HeartbeatStream(client);
+        return new(client.Heartbeats, client.HeartbeatAsync);
     }
 }

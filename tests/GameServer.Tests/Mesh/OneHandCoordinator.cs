@@ -41,6 +41,11 @@ internal sealed class OneHandCoordinator : Wire.MeshCoordinator.MeshCoordinatorB
     /// <summary>Attempts to open a heartbeat stream.</summary>
     public int Streams;
 
+    public int StreamsEnded;
+
+    /// <summary>Stands for the start of the program's shutdown.</summary>
+    public CancellationTokenSource Stopping { get; } = new();
+
     /// <summary>Refuses registrations for good.</summary>
     public volatile bool Retires;
 
@@ -155,10 +160,13 @@ internal sealed class OneHandCoordinator : Wire.MeshCoordinator.MeshCoordinatorB
         Interlocked.Increment(ref Streams);
         if (!HasStream)
             await base.Heartbeats(requestStream, responseStream, context);
-        await foreach (var request in requestStream.ReadAllAsync(context.CancellationToken))
+        await CallStream.ServeAsync(requestStream, responseStream, AnswerAsync, context, Stopping.Token);
+        Interlocked.Increment(ref StreamsEnded);
+
+        async Task<Wire.HeartbeatReply> AnswerAsync(Wire.HeartbeatRequest request, CancellationToken cancellation)
         {
-            await Task.Delay(Delay, context.CancellationToken);
-            await responseStream.WriteAsync(await Heartbeat(request, context));
+            await Task.Delay(Delay, cancellation);
+            return await Heartbeat(request, context);
         }
     }
 
