@@ -13,7 +13,7 @@ internal abstract class ClientConnection(int id) : IDisposable
 
     public int Id { get; } = id;
 
-    /// <summary>Held for a few microseconds around the abstract members and <see cref="Dispose"/>. The tick thread never takes it.</summary>
+    /// <summary>Held briefly around the abstract members and <see cref="Dispose"/>. The tick takes it only while no thread of lower priority does.</summary>
     public Lock Lock { get; } = new();
 
     /// <summary>Whether the connection was disposed. Under the lock.</summary>
@@ -40,7 +40,11 @@ internal abstract class ClientConnection(int id) : IDisposable
     public bool TryLeave() => Interlocked.Exchange(ref _isPresent, 0) != 0;
 
     /// <summary>Sends or queues a message, unless the connection is closing. False if the queue is full.</summary>
-    public abstract bool TrySend(ReadOnlySpan<byte> message, Delivery delivery, long now);
+    /// <param name="message">Copied.</param>
+    /// <param name="delivery">How it travels.</param>
+    /// <param name="now">The clock.</param>
+    /// <param name="deadline">For a transport that collects datagrams: an unreliable message must not leave after it.</param>
+    public abstract bool TrySend(ReadOnlySpan<byte> message, Delivery delivery, long now, long deadline);
 
     /// <summary>Tells the client why the connection ends. Only the first call counts.</summary>
     public abstract void Close(DenyReason reason, long now);

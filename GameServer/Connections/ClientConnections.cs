@@ -11,14 +11,15 @@ using PlanetarySurvival.Simulation.State;
 namespace PlanetarySurvival.GameServer.Connections;
 
 /// <summary>
-/// The clients' connections, as the tick thread sees them: it takes what has come and hands over what shall leave, and makes no system call for a
-/// datagram. Each <see cref="IClientTransport"/> receives, and one thread sends (<see cref="ClientSender"/>).
+/// The clients' connections, as the tick thread sees them: it takes what has come and hands over what shall leave. Each <see cref="IClientTransport"/>
+/// receives, and the <see cref="ClientSender"/> sends.
 /// </summary>
 internal sealed class ClientConnections : IHostedService, IDisposable
 {
     private readonly ConcurrentDictionary<int, ClientConnection> _connections = new();
     private readonly ClientInbox _inbox;
     private readonly ClientAdmission _admission;
+    private readonly NativeTransport _native;
     private readonly IClientTransport[] _transports;
     private readonly TicketSeal _seal;
     private readonly ClientSender _sender;
@@ -30,15 +31,19 @@ internal sealed class ClientConnections : IHostedService, IDisposable
     {
         // Each player may stand by and be about to be replaced by its own next connection.
         var connectionsMax = 2 * (simulation.Value.PlayersPerServerMax + simulation.Value.StandbyClientsMax);
-        var handshake = new ServerHandshake(identity.Name, identity.Incarnation, tickets.Value.Secret, RandomNumberGenerator.GetBytes(32));
+        var handshake = new ServerHandshake(identity.Name, identity.Incarnation, tickets.Value.Secret, RandomNumberGenerator.GetBytes(32))
+        {
+            Ciphers = SodiumCipher.Factory,
+        };
         var relays = new RelaySeal(tickets.Value.Secret);
         _inbox = new ClientInbox(metrics);
         _admission = new ClientAdmission(handshake, _connections, connectionsMax, _inbox, metrics, time, logger);
-        _transports = [new NativeTransport(endpoints.Value, relays, _connections, _admission, _inbox, metrics, logger)];
+        _native = new NativeTransport(endpoints.Value, relays, _connections, _admission, _inbox, metrics, logger);
+        _transports = [_native];
         if (endpoints.Value.LiteNetLibOffset is { } offset)
             _transports = [.. _transports, new LiteNetTransport(endpoints.Value, offset, relays, _connections, _admission, _inbox, metrics, logger)];
         _seal = new TicketSeal(tickets.Value.Secret);
-        _sender = new ClientSender(_transports, _connections, _inbox, _seal, metrics, time);
+        _sender = new ClientSender(_native, _transports, _connections, _inbox, _seal, metrics, time);
         _sending = new Thread(_sender.Run) { Name = "Send", IsBackground = true };
     }
 
@@ -77,7 +82,11 @@ internal sealed class ClientConnections : IHostedService, IDisposable
     }
 
     /// <summary>Gives the simulation what arrived since the last tick. Called by the tick thread.</summary>
-    public void DrainInto(Simulation.Simulation simulation) => _inbox.DrainInto(simulation);
+    public void DrainInto(Simulation.Simulation simulation)
+    {
+        _native.Poll();
+        _inbox.DrainInto(simulation);
+    }
 
     /// <summary>Sends one message; nothing happens if the client is gone. Called by the tick thread, which calls <see cref="Flush"/> last.</summary>
     /// <param name="connection">The client's.</param>
@@ -92,7 +101,7 @@ internal sealed class ClientConnections : IHostedService, IDisposable
             _sender.Add(client, message, delivery, deadline);
     }
 
-    /// <summary>Hands all that was sent over to the sending thread. Called by the tick thread.</summary>
+    /// <summary>Lets all that was sent leave. Called by the tick thread.</summary>
     public void Flush() => _sender.HandOver();
 
     /// <summary>Closes a connection and tells the client why. Called by the tick thread.</summary>
@@ -122,9 +131,12 @@ internal sealed class ClientConnections : IHostedService, IDisposable
 
     private void Close()
     {
-        _sender.Stop();
         if (_sending.IsAlive)
+        {
+            _sender.Stop();
             _sending.Join();
+        }
+
         foreach (var transport in _transports)
             transport.Dispose();
     }

@@ -7,17 +7,20 @@ using PlanetarySurvival.Simulation.State;
 namespace PlanetarySurvival.GameServer.Connections;
 
 /// <summary>
-/// The thread that seals and sends: what a tick hands over in one batch, and what is due by itself, such as acknowledgements, repeated pieces and
-/// signs of life. It also finds out who is silent.
+/// Seals and sends what a tick hands over in one batch, and what is due by itself, such as acknowledgements, repeated pieces and signs of life. It also finds
+/// out who is silent. A thread of its own does that, except for a few native connections: sending to those costs the tick less than waking the thread.
 /// </summary>
 internal sealed class ClientSender(
-    IClientTransport[] transports, ConcurrentDictionary<int, ClientConnection> connections, ClientInbox inbox, TicketSeal seal, ServerMetrics metrics,
-    TimeProvider time) : IDisposable
+    NativeTransport native, IClientTransport[] transports, ConcurrentDictionary<int, ClientConnection> connections, ClientInbox inbox, TicketSeal seal,
+    ServerMetrics metrics, TimeProvider time) : IDisposable
 {
+    /// <summary>The most connections that the tick sends to by itself.</summary>
+    public const int ConnectionsOnTickMax = 16;
+
     // Without snapshots to send it wakes by itself. This is well over a tick, so that it does not also wake just before each one.
     private static readonly TimeSpan Patience = TimeSpan.FromMilliseconds(25);
 
-    // Without connections nothing becomes due, and the first one is answered by the receiving thread.
+    // While the tick sends, the thread only stands in for one that has stalled.
     private static readonly TimeSpan IdlePatience = TimeSpan.FromMilliseconds(100);
 
     // Each client's path is reported ten times a second, a ninth of them at a time.
@@ -28,7 +31,11 @@ internal sealed class ClientSender(
     private readonly BoundedQueue<ClientBatch> _full = new(ConnectionLimits.TicksQueuedMax);
     private readonly BoundedQueue<ClientBatch> _empty = new(ConnectionLimits.TicksQueuedMax);
     private readonly byte[] _offer = new byte[StandbyOffer.SizeMax];
+    private readonly Lock _sending = new();
     private ClientBatch _filling = new();
+    private bool _fillingNeedsThread;
+    private volatile bool _connectionsNeedThread;
+    private long _sentAt;
     private int _round;
     private volatile bool _stopping;
 
@@ -39,18 +46,25 @@ internal sealed class ClientSender(
         HighPriority.Begin();
         while (!_stopping)
         {
-            _handedOver.WaitOne(connections.IsEmpty ? IdlePatience : Patience);
-            SendAll();
+            var patience = native.IsPolled && !_connectionsNeedThread ? IdlePatience : Patience;
+            if (_handedOver.WaitOne(patience) || MonotonicClock.NowMicroseconds - Volatile.Read(ref _sentAt) >= patience.TotalMicroseconds / 2)
+                SendOnThread();
         }
 
-        SendAll();
+        SendOnThread();
     }
 
-    public void Stop() => _stopping = true;
+    public void Stop()
+    {
+        _stopping = true;
+        _handedOver.Set();
+    }
 
     /// <summary>Keeps a message for <see cref="HandOver"/>. Called by the tick thread.</summary>
     public void Add(ClientConnection connection, ReadOnlySpan<byte> message, Delivery delivery, long deadline)
     {
+        _fillingNeedsThread |= connection is not NativeConnection;
+
         // So far behind, what the next tick replaces is the first to go.
         if (delivery == Delivery.Unreliable && _full.Count >= ConnectionLimits.TicksQueuedMax)
             metrics.PacketDropped(DropReason.SendingBehind);
@@ -59,23 +73,51 @@ internal sealed class ClientSender(
     }
 
     /// <summary>The same for a <see cref="DisconnectClient"/> or an <see cref="OfferStandby"/>.</summary>
-    public void Add(ClientConnection connection, SimulationRequest request) => _filling.Add(connection, request);
+    public void Add(ClientConnection connection, SimulationRequest request)
+    {
+        _fillingNeedsThread |= connection is not NativeConnection;
+        _filling.Add(connection, request);
+    }
 
-    /// <summary>Gives all that was kept to the sending thread. Called by the tick thread, once a tick.</summary>
+    /// <summary>Sends all that was kept, or gives it to the thread. Called by the tick thread, once a tick.</summary>
     public void HandOver()
     {
-        if (_filling.Entries.Count == 0 || !_full.TryEnqueue(_filling))
-            return;
-
-        _filling = _empty.TryDequeue(out var empty) ? empty : new ClientBatch();
-        _handedOver.Set();
+        var maySend = native.IsPolled && !_connectionsNeedThread && !_fillingNeedsThread && _full.Count == 0;
+        var isHandedOver = _filling.Entries.Count > 0 && _full.TryEnqueue(_filling);
+        if (isHandedOver)
+            (_filling, _fillingNeedsThread) = (_empty.TryDequeue(out var empty) ? empty : new ClientBatch(), false);
+        if (!(maySend && TrySendOnTick()) && isHandedOver)
+            _handedOver.Set();
     }
 
     /// <inheritdoc/>
     public void Dispose() => _handedOver.Dispose();
 
-    private void SendAll()
+    private void SendOnThread()
     {
+        lock (_sending)
+            SendAll(isOnTick: false);
+    }
+
+    private bool TrySendOnTick()
+    {
+        if (!_sending.TryEnter())
+            return false;
+
+        try
+        {
+            SendAll(isOnTick: true);
+            return true;
+        }
+        finally
+        {
+            _sending.Exit();
+        }
+    }
+
+    private void SendAll(bool isOnTick)
+    {
+        native.MayWait = !isOnTick;
         while (_full.TryDequeue(out var batch))
         {
             foreach (var entry in batch.Entries)
@@ -90,14 +132,29 @@ internal sealed class ClientSender(
 
         _round++;
         var now = MonotonicClock.NowMicroseconds;
+        var (count, areAllNative) = (0, true);
         foreach (var (_, connection) in connections)
         {
+            count++;
+            areAllNative &= connection is NativeConnection;
+            if (isOnTick && connection is not NativeConnection)
+                continue;
+
             lock (connection.Lock)
                 Update(connection, now);
         }
 
         foreach (var transport in transports)
-            transport.Flush();
+        {
+            if (!isOnTick || transport == native)
+                transport.Flush();
+        }
+
+        var neededThread = _connectionsNeedThread;
+        _connectionsNeedThread = count > ConnectionsOnTickMax || !areAllNative;
+        Volatile.Write(ref _sentAt, now);
+        if (_connectionsNeedThread && !neededThread)
+            _handedOver.Set();
     }
 
     private void Send(ClientConnection connection, in ClientBatch.Entry entry, ReadOnlySpan<byte> message)
@@ -115,7 +172,7 @@ internal sealed class ClientSender(
 
         if (entry.Request is DisconnectClient disconnect)
             Close(connection, disconnect.Reason, now);
-        else if (!connection.TrySend(entry.Request is OfferStandby offer ? Write(offer, connection.PortOffset) : message, entry.Delivery, now))
+        else if (!connection.TrySend(entry.Request is OfferStandby offer ? Write(offer, connection.PortOffset) : message, entry.Delivery, now, entry.Deadline))
             Close(connection, DenyReason.TooSlow, now);
     }
 

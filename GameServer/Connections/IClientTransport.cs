@@ -1,7 +1,7 @@
 namespace PlanetarySurvival.GameServer.Connections;
 
 /// <summary>
-/// A UDP port for clients and the protocol on it. A transport receives on threads of its own, checks tickets with <see cref="ClientAdmission"/>, and puts
+/// A UDP port for clients and the protocol on it. A transport receives, checks tickets with <see cref="ClientAdmission"/>, and puts
 /// messages into the <see cref="ClientInbox"/>. The <see cref="ClientSender"/> sends through each <see cref="ClientConnection"/>.
 /// </summary>
 internal interface IClientTransport : IDisposable
@@ -12,7 +12,7 @@ internal interface IClientTransport : IDisposable
     /// <summary>Opens the port.</summary>
     void Start();
 
-    /// <summary>Called by the send thread after each round of sending.</summary>
+    /// <summary>Called after each round of sending.</summary>
     void Flush();
 }
 

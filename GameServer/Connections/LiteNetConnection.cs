@@ -70,7 +70,7 @@ internal sealed class LiteNetConnection(LiteNetAdmission admission, ushort proto
             return _hasKeys ? admission.Cipher.Open(datagram, out packet, out cookie).ToDropReason() : DropReason.Unconnected;
     }
 
-    public override bool TrySend(ReadOnlySpan<byte> message, Delivery delivery, long now)
+    public override bool TrySend(ReadOnlySpan<byte> message, Delivery delivery, long now, long deadline)
     {
         var (channel, packetsMax) = delivery == Delivery.Bulk ? ((byte)1, BulkPacketsMax) : ((byte)0, ReliablePacketsMax);
         if (delivery != Delivery.Unreliable && Peer?.GetPacketsCountInReliableQueue(channel, ordered: true) >= packetsMax)

@@ -8,7 +8,7 @@ namespace PlanetarySurvival.GameServer.Connections;
 /// <param name="id">The server's connection id.</param>
 /// <param name="end">The server's end.</param>
 /// <param name="socket">The game port.</param>
-/// <param name="datagram">The send thread's buffer, shared by all connections.</param>
+/// <param name="datagram">The sender's buffer, shared by all connections.</param>
 internal sealed class NativeConnection(int id, SealedConnection end, NativeSocket socket, byte[] datagram) : ClientConnection(id)
 {
     private NetworkAddress _address = end.Address;
@@ -21,12 +21,12 @@ internal sealed class NativeConnection(int id, SealedConnection end, NativeSocke
 
     public override ClientPath Path => new(end.RoundTripMicros / 1000f, end.LossShare, end.BytesPerSecond, end.BulkBytesWaiting);
 
-    public override bool TrySend(ReadOnlySpan<byte> message, Delivery delivery, long now)
+    public override bool TrySend(ReadOnlySpan<byte> message, Delivery delivery, long now, long deadline)
     {
         if (delivery != Delivery.Unreliable)
             return end.IsClosing || end.TrySend(message, delivery);
 
-        Send(end.Write(message, datagram, now));
+        Send(end.Write(message, datagram, now), deadline);
         return true;
     }
 
@@ -50,13 +50,13 @@ internal sealed class NativeConnection(int id, SealedConnection end, NativeSocke
         end.Dispose();
     }
 
-    private void Send(int length)
+    private void Send(int length, long deadline = long.MaxValue)
     {
         if (length == 0)
             return;
 
         if (_address != end.Address)
             (_address, _route) = (end.Address, socket.RouteTo(end.Address));
-        socket.Send(datagram.AsSpan(0, length), _route);
+        socket.Send(datagram.AsSpan(0, length), _route, deadline);
     }
 }

@@ -8,47 +8,61 @@ namespace PlanetarySurvival.GameServer.Connections;
 
 /// <summary>
 /// The clients' UDP port. Datagrams that a relay passed on have its label before them; it is taken off here, and put before whatever goes back that way.
-/// One thread receives and answers handshakes, another sends the rest.
+/// At a time, one thread may receive, one may answer handshakes, and one may send the rest.
 /// </summary>
 internal sealed class NativeSocket : IDisposable
 {
+    private const int BytesMax = RelayLabel.Size + TransportLimits.DatagramBytesMax;
+
     private readonly DatagramPort _port;
+    private readonly DatagramReader _reader;
+    private readonly DatagramWriter _writer;
     private readonly RelaySeal _relays;
     private readonly ServerMetrics _metrics;
-    private readonly SocketAddress _from;
-    private readonly byte[] _received = new byte[RelayLabel.Size + TransportLimits.DatagramBytesMax + 1];
-    private int _labelLength;
+    private readonly SocketAddress _answered;
+    private readonly byte[] _labelled = new byte[BytesMax];
+    private long _deadline = long.MaxValue;
 
-    /// <summary>For an address of this machine, localhost, or * for all.</summary>
-    public NativeSocket(string host, RelaySeal relays, ServerMetrics metrics)
+    public NativeSocket(EndpointOptions endpoints, RelaySeal relays, ServerMetrics metrics)
     {
         (_relays, _metrics) = (relays, metrics);
-        _port = new DatagramPort(host, error => metrics.PacketDropped(error == SocketError.MessageSize ? DropReason.TooLarge : DropReason.SocketError));
-        _from = _port.NewAddress();
+        _port = new DatagramPort(
+            endpoints.Host, error => metrics.PacketDropped(error == SocketError.MessageSize ? DropReason.TooLarge : DropReason.SocketError),
+            endpoints.BatchDatagrams);
+        (_reader, _writer, _answered) = (new DatagramReader(_port, BytesMax + 1), new DatagramWriter(_port, BytesMax), _port.NewAddress());
     }
 
     public Traffic Traffic => new(_port.BytesReceived, _port.BytesSent, _port.DatagramsReceived, _port.DatagramsSent);
 
-    /// <summary>Whether the next receive would wait.</summary>
-    public bool IsDrained => _port.IsDrained;
+    /// <inheritdoc cref="DatagramPort.IsBatched"/>
+    public bool IsBatched => _port.IsBatched;
+
+    /// <inheritdoc cref="DatagramPort.ReceiveBufferBytes"/>
+    public int ReceiveBufferBytes => _port.ReceiveBufferBytes;
+
+    /// <inheritdoc cref="DatagramReader.IsDrained"/>
+    public bool IsDrained => _reader.IsDrained;
+
+    /// <summary>When the last datagram arrived, in clock microseconds.</summary>
+    public long ArrivedAt => MonotonicClock.NowMicroseconds - _reader.AgeMicroseconds;
+
+    /// <summary>Whether sending waits for room in the socket's buffer. Otherwise a datagram that finds none is lost.</summary>
+    public bool MayWait { get; set; } = true;
 
     /// <summary>Takes the port.</summary>
     public void Bind(int port) => _port.Bind(port, nameof(EndpointOptions.Game));
 
-    /// <summary>Waits for the next datagram. It is valid until the next call, and empty if none of use came. False if the port is closed.</summary>
-    public bool TryReceive(out ReadOnlySpan<byte> datagram, out NetworkAddress from)
+    /// <summary>See <see cref="DatagramReader.TryReceive"/>. The datagram is also empty if its label is forged.</summary>
+    public bool TryReceive(bool wait, out ReadOnlySpan<byte> datagram, out NetworkAddress from)
     {
-        var length = _port.Receive(_received, _from);
-        datagram = _received.AsSpan(0, Math.Max(length, 0));
-        from = length > 0 ? NetworkAddress.From(_from) : default;
-        _labelLength = 0;
+        var isReceived = _reader.TryReceive(wait, out datagram);
+        from = datagram.IsEmpty ? default : NetworkAddress.From(_reader.From);
         if (!RelayLabel.IsOn(datagram))
-            return length >= 0;
+            return isReceived;
 
         if (_relays.TryRead(datagram, out var client))
         {
             from = client with { Relay = (from.High, from.Low, from.Port) };
-            _labelLength = RelayLabel.Size;
             datagram = datagram[RelayLabel.Size..];
         }
         else
@@ -60,43 +74,63 @@ internal sealed class NativeSocket : IDisposable
         return true;
     }
 
-    /// <summary>Sends one datagram to who sent the last one that was received, the same way. For the thread that receives.</summary>
-    public void Answer(ReadOnlySpan<byte> datagram) => Send(datagram, _from, _received.AsSpan(0, _labelLength));
+    /// <summary>Sends the answer to a handshake at once.</summary>
+    public void Answer(ReadOnlySpan<byte> datagram, in NetworkAddress to)
+    {
+        Span<byte> labelled = stackalloc byte[BytesMax];
+        var labelLength = Route(to, _answered, labelled);
+        datagram.CopyTo(labelled[labelLength..]);
+        _port.Send(labelled[..(labelLength + datagram.Length)], _answered);
+    }
 
-    /// <summary>Sends one datagram, or loses and counts it.</summary>
-    public void Send(ReadOnlySpan<byte> datagram, ClientRoute to) => Send(datagram, to.Address, to.Label);
+    /// <summary>Sends one datagram by the next <see cref="Flush"/>, or loses and counts it.</summary>
+    public void Send(ReadOnlySpan<byte> datagram, ClientRoute to, long deadline = long.MaxValue)
+    {
+        to.Label.CopyTo(_labelled, 0);
+        datagram.CopyTo(_labelled.AsSpan(to.Label.Length));
+        _writer.Add(_labelled.AsSpan(0, to.Label.Length + datagram.Length), to.Address);
+        _deadline = Math.Min(_deadline, deadline);
+        if (_writer.IsFull)
+            Flush();
+    }
+
+    /// <summary>Sends what was collected, unless the process was paused meanwhile until a lease had expired (invariant I1).</summary>
+    public void Flush()
+    {
+        if (_writer.Count > 0 && MonotonicClock.NowMicroseconds >= _deadline)
+        {
+            for (var i = 0; i < _writer.Count; i++)
+                _metrics.PacketDropped(DropReason.PermissionGone);
+            _writer.Clear();
+        }
+
+        _writer.Flush(MayWait);
+        _deadline = long.MaxValue;
+    }
 
     /// <summary>The way to a client, to be kept for as long as its address stays.</summary>
     public ClientRoute RouteTo(in NetworkAddress client)
     {
         var address = _port.NewAddress();
-        if (client.Relay == default)
-        {
-            client.CopyTo(address);
-            return new ClientRoute(address, []);
-        }
-
-        var label = new byte[RelayLabel.Size];
-        _relays.Label(client, label);
-        new NetworkAddress(client.Relay.High, client.Relay.Low, client.Relay.Port).CopyTo(address);
-        return new ClientRoute(address, label);
+        Span<byte> label = stackalloc byte[RelayLabel.Size];
+        return new ClientRoute(address, label[..Route(client, address, label)].ToArray());
     }
 
     /// <inheritdoc/>
     public void Dispose() => _port.Dispose();
 
-    private void Send(ReadOnlySpan<byte> datagram, SocketAddress to, ReadOnlySpan<byte> label)
+    // Returns the length of the label.
+    private int Route(in NetworkAddress client, SocketAddress address, Span<byte> label)
     {
-        if (label.IsEmpty)
+        if (client.Relay == default)
         {
-            _port.Send(datagram, to);
-            return;
+            client.CopyTo(address);
+            return 0;
         }
 
-        Span<byte> labelled = stackalloc byte[RelayLabel.Size + TransportLimits.DatagramBytesMax];
-        label.CopyTo(labelled);
-        datagram.CopyTo(labelled[label.Length..]);
-        _port.Send(labelled[..(label.Length + datagram.Length)], to);
+        _relays.Label(client, label);
+        new NetworkAddress(client.Relay.High, client.Relay.Low, client.Relay.Port).CopyTo(address);
+        return RelayLabel.Size;
     }
 }
 

@@ -7,7 +7,8 @@ using PlanetarySurvival.ServiceDefaults;
 namespace PlanetarySurvival.GameServer.Connections;
 
 /// <summary>
-/// The game port and its receive thread. The cheap checks come first, so a flood of anything but good datagrams costs one look-up each and leaves no state.
+/// The game port. The tick receives in batches, which saves a wake-up for each datagram. The receive thread answers handshakes, and takes over under a flood,
+/// while the tick stalls, and on a port without batches. The cheap checks come first, so anything but a good datagram costs one look-up and leaves no state.
 /// </summary>
 internal sealed partial class NativeTransport(
     EndpointOptions endpoints, RelaySeal relays, ConcurrentDictionary<int, ClientConnection> connections, ClientAdmission admission, ClientInbox inbox,
@@ -17,57 +18,172 @@ internal sealed partial class NativeTransport(
     private const int BusyDatagramsPerMillisecond = 2;
 
     private const int RateWindowMicroseconds = 100_000;
+    private const int StallMicroseconds = 100_000;
+    private const int PollDatagramsMax = 512;
 
-    private readonly NativeSocket _socket = new(endpoints.Host, relays, metrics);
+    /// <summary>A small datagram takes about 1 KB of the socket's buffer, which should hold those of several ticks.</summary>
+    private const int BufferBytesPerPolledDatagram = 4096;
+
+    private readonly NativeSocket _socket = new(endpoints, relays, metrics);
     private readonly byte[] _answer = new byte[TransportLimits.DatagramBytesMax];
     private readonly byte[] _sent = new byte[TransportLimits.DatagramBytesMax];
-    private Thread? _receiving;
+    private readonly BoundedQueue<(byte[] Buffer, int Length, NetworkAddress From)> _requests = new(PollDatagramsMax);
+    private readonly BufferPool _buffers = new();
+    private readonly AutoResetEvent _wake = new(false);
+    private readonly Lock _receiving = new();
+    private Thread? _thread;
+    private int _pollMax;
+    private long _polledAt;
+    private volatile bool _isFlooded;
+    private volatile bool _isClosed;
 
     public Traffic Traffic => _socket.Traffic;
+
+    /// <summary>Whether the tick received by itself at its last <see cref="Poll"/>.</summary>
+    public bool IsPolled { get; private set; }
+
+    /// <inheritdoc cref="NativeSocket.MayWait"/>
+    public bool MayWait { set => _socket.MayWait = value; }
+
+    private bool MayTickReceive => !_isFlooded && MonotonicClock.NowMicroseconds - Volatile.Read(ref _polledAt) < StallMicroseconds;
 
     public void Start()
     {
         _socket.Bind(endpoints.Game);
-        _receiving = new Thread(Receive) { Name = "Receive", IsBackground = true };
-        _receiving.Start();
+        _pollMax = _socket.IsBatched ? Math.Clamp(_socket.ReceiveBufferBytes / BufferBytesPerPolledDatagram, 1, PollDatagramsMax) : 0;
+        _thread = new Thread(Run) { Name = "Receive", IsBackground = true };
+        _thread.Start();
         Log.Listening(logger, endpoints.Host, endpoints.Game);
     }
 
-    /// <summary>Does nothing: native connections send at once.</summary>
-    public void Flush()
+    /// <summary>Receives a bounded number of the datagrams that wait, unless the thread is receiving. Called by the tick thread; never waits.</summary>
+    public void Poll()
     {
+        if (_pollMax == 0)
+            return;
+
+        Volatile.Write(ref _polledAt, MonotonicClock.NowMicroseconds);
+        IsPolled = _receiving.TryEnter();
+        if (!IsPolled)
+            return;
+
+        try
+        {
+            _isFlooded = !TryDrain();
+        }
+        finally
+        {
+            _receiving.Exit();
+        }
+
+        if (_isFlooded || _requests.Count > 0)
+            _wake.Set();
     }
+
+    public void Flush() => _socket.Flush();
 
     public void Dispose()
     {
+        if (_isClosed)
+            return;
+
+        _isClosed = true;
+        _wake.Set();
         _socket.Dispose();
-        _receiving?.Join();
+        _thread?.Join();
     }
 
-    private void Receive()
+    private bool TryDrain()
+    {
+        for (var i = 0; i < _pollMax; i++)
+        {
+            if (!_socket.TryReceive(wait: false, out var datagram, out var from))
+                return true;
+
+            Take(datagram, from, isOnTick: true);
+            if (_socket.IsDrained)
+                return true;
+        }
+
+        return false;
+    }
+
+    private void Run()
+    {
+        while (!_isClosed)
+        {
+            AnswerRequests();
+            if (MayTickReceive)
+            {
+                _wake.WaitOne(TimeSpan.FromMicroseconds(StallMicroseconds));
+                continue;
+            }
+
+            lock (_receiving)
+            {
+                AnswerRequests();
+                ReceiveUntilTickMay();
+            }
+        }
+    }
+
+    private void ReceiveUntilTickMay()
     {
         var (windowStart, count, isBusy) = (MonotonicClock.NowMicroseconds, 0L, false);
-        while (_socket.TryReceive(out var datagram, out var from))
+        while (!MayTickReceive && _socket.TryReceive(wait: true, out var datagram, out var from))
         {
             var now = MonotonicClock.NowMicroseconds;
-            if (datagram.Length > 0 && Take(datagram, from) is { } reason)
-                metrics.PacketDropped(reason);
-
+            Take(datagram, from, isOnTick: false);
             count++;
             if (now - windowStart >= RateWindowMicroseconds)
-                (windowStart, count, isBusy) = (now, 0, 1000 * count >= BusyDatagramsPerMillisecond * (now - windowStart));
+            {
+                var perSecond = 1_000_000 * count / (now - windowStart);
+                (windowStart, count, isBusy) = (now, 0, perSecond >= 1000 * BusyDatagramsPerMillisecond);
+                _isFlooded = perSecond > _pollMax * ProtocolLimits.TickRate / 2;
+            }
+
             if (isBusy && _socket.IsDrained)
                 Thread.Sleep(1);
         }
     }
 
-    // Null if the datagram was of use.
-    private DropReason? Take(ReadOnlySpan<byte> datagram, in NetworkAddress from)
+    private void AnswerRequests()
     {
-        if (datagram.Length > TransportLimits.DatagramBytesMax)
-            return DropReason.TooLarge;
-        if (datagram[0] == (byte)DatagramKind.Request)
-            return Answer(datagram, from);
+        while (_requests.TryDequeue(out var request))
+        {
+            if (Answer(request.Buffer.AsSpan(0, request.Length), request.From) is { } reason)
+                metrics.PacketDropped(reason);
+            _buffers.Return(request.Buffer);
+        }
+    }
+
+    private void Take(ReadOnlySpan<byte> datagram, in NetworkAddress from, bool isOnTick)
+    {
+        var reason = datagram switch
+        {
+            [] => null,
+            { Length: > TransportLimits.DatagramBytesMax } => DropReason.TooLarge,
+            [(byte)DatagramKind.Request, ..] => isOnTick ? Defer(datagram, from) : Answer(datagram, from),
+            _ => TakeSealed(datagram, from),
+        };
+        if (reason is { } dropped)
+            metrics.PacketDropped(dropped);
+    }
+
+    private DropReason? Defer(ReadOnlySpan<byte> request, in NetworkAddress from)
+    {
+        if (_requests.IsFull)
+            return DropReason.HandshakeIgnored;
+
+        var buffer = _buffers.Rent(request.Length);
+        request.CopyTo(buffer);
+        _requests.EnqueueAlways((buffer, request.Length, from));
+        return null;
+    }
+
+    // Null if the datagram was of use.
+    private DropReason? TakeSealed(ReadOnlySpan<byte> datagram, in NetworkAddress from)
+    {
         if (!SealedConnection.TryReadAddressee(datagram, out var id))
             return DropReason.Malformed;
         if (connections.GetValueOrDefault((int)id) is not NativeConnection connection)
@@ -84,7 +200,7 @@ internal sealed partial class NativeTransport(
                 return DropReason.Unconnected;
 
             var end = connection.End;
-            var now = MonotonicClock.NowMicroseconds;
+            var now = _socket.ArrivedAt;
             if (end.Receive(datagram, from, now).ToDropReason() is { } reason)
                 return reason;
 
@@ -114,7 +230,7 @@ internal sealed partial class NativeTransport(
         if (outcome.Length == 0)
             return DropReason.HandshakeIgnored;
 
-        _socket.Answer(_answer.AsSpan(0, outcome.Length));
+        _socket.Answer(_answer.AsSpan(0, outcome.Length), from);
         return null;
     }
 

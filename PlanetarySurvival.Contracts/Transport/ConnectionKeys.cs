@@ -15,7 +15,10 @@ public readonly record struct ConnectionKeys(SealKey ClientToServer, SealKey Ser
     private static readonly byte[] ServerPurpose = "planetary-survival server to client v1"u8.ToArray();
 
     /// <summary>Derives the keys from the secret with HKDF-SHA-256 (RFC 5869), salted with both nonces and the incarnation.</summary>
-    public static ConnectionKeys Derive(in TicketSecret secret, Guid clientNonce, Guid serverNonce, Guid incarnation)
+    public static ConnectionKeys Derive(in TicketSecret secret, Guid clientNonce, Guid serverNonce, Guid incarnation) =>
+        Derive(secret, clientNonce, serverNonce, incarnation, ciphers: null);
+
+    internal static ConnectionKeys Derive(in TicketSecret secret, Guid clientNonce, Guid serverNonce, Guid incarnation, SealCipherFactory? ciphers)
     {
         Span<byte> salt = stackalloc byte[48];
         clientNonce.TryWriteBytes(salt);
@@ -23,7 +26,7 @@ public readonly record struct ConnectionKeys(SealKey ClientToServer, SealKey Ser
         incarnation.TryWriteBytes(salt[32..]);
         Span<byte> material = stackalloc byte[TicketSecret.Size];
         secret.CopyTo(material);
-        return new ConnectionKeys(Derive(material, salt, ClientPurpose), Derive(material, salt, ServerPurpose));
+        return new ConnectionKeys(Derive(material, salt, ClientPurpose, ciphers), Derive(material, salt, ServerPurpose, ciphers));
     }
 
     /// <summary>Computes the proof for an encoded <see cref="ConnectAccepted"/>: the tag of the server's empty datagram 0.</summary>
@@ -46,10 +49,10 @@ public readonly record struct ConnectionKeys(SealKey ClientToServer, SealKey Ser
         return null;
     }
 
-    private static SealKey Derive(ReadOnlySpan<byte> material, ReadOnlySpan<byte> salt, ReadOnlySpan<byte> purpose)
+    private static SealKey Derive(ReadOnlySpan<byte> material, ReadOnlySpan<byte> salt, ReadOnlySpan<byte> purpose, SealCipherFactory? ciphers)
     {
         Span<byte> key = stackalloc byte[SealKey.KeySize];
         HKDF.DeriveKey(HashAlgorithmName.SHA256, material, key, salt, purpose);
-        return new SealKey(key);
+        return ciphers is null ? new SealKey(key) : new SealKey(ciphers(key));
     }
 }

@@ -42,6 +42,9 @@ public sealed class ServerHandshake : IDisposable
         _budget = new HandshakeBudget(BinaryPrimitives.ReadUInt64LittleEndian(SHA256.HashData(key)));
     }
 
+    /// <summary>Creates the ciphers of connections; null for those of .NET.</summary>
+    internal SealCipherFactory? Ciphers { get; init; }
+
     /// <summary>Validates client addresses, during the handshake and after an address change.</summary>
     public AddressCookies Cookies { get; }
 
@@ -149,7 +152,7 @@ public sealed class ServerHandshake : IDisposable
     {
         var id = ++_lastConnection;
         var nonce = Nonce(id);
-        var keys = ConnectionKeys.Derive(ticket.Secret, request.Nonce, nonce, _incarnation);
+        var keys = ConnectionKeys.Derive(ticket.Secret, request.Nonce, nonce, _incarnation, Ciphers);
         var accepted = new ConnectAccepted(request.Connection, id, nonce, _incarnation, default);
         accepted.Write(answer);
         accepted = accepted with { Proof = keys.Prove(answer) };

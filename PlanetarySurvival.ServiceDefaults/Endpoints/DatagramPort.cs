@@ -18,7 +18,7 @@ public sealed class DatagramPort : IDisposable
     private long _datagramsSent;
 
     /// <summary>For an address of this machine, localhost, or * for all; <paramref name="lost"/> hears of each datagram that could not come or go.</summary>
-    public DatagramPort(string host, Action<SocketError> lost)
+    public DatagramPort(string host, Action<SocketError> lost, bool batches = false)
     {
         (_address, _lost) = (AddressOf(host), lost);
         _socket = new Socket(_address.AddressFamily, SocketType.Dgram, ProtocolType.Udp)
@@ -28,7 +28,18 @@ public sealed class DatagramPort : IDisposable
         };
         if (_address.Equals(IPAddress.IPv6Any))
             _socket.DualMode = true;
+        IsBatched = batches && DatagramBatch.IsSupported;
+        if (IsBatched)
+            DatagramBatch.AskForTimestamps(_socket);
     }
+
+    /// <summary>Whether a <see cref="DatagramReader"/> and a <see cref="DatagramWriter"/> move several datagrams with one system call.</summary>
+    public bool IsBatched { get; }
+
+    /// <summary>The size of the receive buffer that the system has granted.</summary>
+    public int ReceiveBufferBytes => _socket.ReceiveBufferSize;
+
+    internal SafeSocketHandle Handle => _socket.SafeHandle;
 
     /// <summary>UDP payload bytes that were received.</summary>
     public long BytesReceived => Volatile.Read(ref _bytesReceived);
@@ -85,8 +96,7 @@ public sealed class DatagramPort : IDisposable
         try
         {
             var length = _socket.ReceiveFrom(buffer, SocketFlags.None, from);
-            Volatile.Write(ref _bytesReceived, _bytesReceived + length);
-            Volatile.Write(ref _datagramsReceived, _datagramsReceived + 1);
+            CountReceived(length);
             return length;
         }
         catch (ObjectDisposedException)
@@ -110,8 +120,7 @@ public sealed class DatagramPort : IDisposable
         try
         {
             _socket.SendTo(datagram, SocketFlags.None, to);
-            Interlocked.Add(ref _bytesSent, datagram.Length);
-            Interlocked.Increment(ref _datagramsSent);
+            CountSent(datagram.Length);
         }
         catch (SocketException exception)
         {
@@ -134,4 +143,18 @@ public sealed class DatagramPort : IDisposable
         _ when IPAddress.TryParse(host, out var address) => address,
         _ => throw new InvalidOperationException($"{EndpointOptions.Section}:Host is '{host}'; it must be an IP address, localhost or *."),
     };
+
+    internal void CountReceived(int bytes)
+    {
+        Volatile.Write(ref _bytesReceived, _bytesReceived + bytes);
+        Volatile.Write(ref _datagramsReceived, _datagramsReceived + 1);
+    }
+
+    internal void CountSent(int bytes)
+    {
+        Interlocked.Add(ref _bytesSent, bytes);
+        Interlocked.Increment(ref _datagramsSent);
+    }
+
+    internal void CountLost(SocketError error) => _lost(error);
 }

@@ -32,6 +32,9 @@ public sealed class EndpointOptions
     [Range(1, 65535)]
     public int Game { get; set; } = 7777;
 
+    /// <summary>Whether the game port uses <c>recvmmsg</c> and <c>sendmmsg</c> where the system has them.</summary>
+    public bool BatchDatagrams { get; set; } = true;
+
     /// <summary>
     /// UDP: how far above its game port each game server listens for LiteNetLib clients. It must be the same on all game servers and gateways, because the
     /// mesh map holds only the game port. By custom 3.
