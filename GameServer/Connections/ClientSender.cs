@@ -23,8 +23,9 @@ internal sealed class ClientSender(
     // While the tick sends, the thread only stands in for one that has stalled.
     private static readonly TimeSpan IdlePatience = TimeSpan.FromMilliseconds(100);
 
-    // Each client's path is reported ten times a second, a ninth of them at a time.
+    // Each client's path is reported ten times a second, a ninth of them at a time, and sampled for the metrics once a second.
     private const int RoundsPerReport = 9;
+    private const int RoundsPerMetric = 10 * RoundsPerReport;
 
     // A semaphore would spin first, in each tick.
     private readonly AutoResetEvent _handedOver = new(false);
@@ -196,7 +197,8 @@ internal sealed class ClientSender(
         {
             var path = connection.Path;
             inbox.Measure(connection, path);
-            metrics.PathMeasured(path);
+            if (connection.Id % RoundsPerMetric == _round % RoundsPerMetric)
+                metrics.PathMeasured(path);
         }
     }
 

@@ -58,10 +58,10 @@ internal sealed class ServerMetrics
             "physics_step_ms", description: "Duration of a tick, in milliseconds.",
             advice: new InstrumentAdvice<double> { HistogramBucketBoundaries = StepBoundsMilliseconds });
         _roundTrip = meter.CreateHistogram(
-            "client_round_trip_ms", description: "Round-trip time to clients in milliseconds, sampled ten times a second per client.",
+            "client_round_trip_ms", description: "Round-trip time to clients in milliseconds, sampled once a second per client.",
             advice: new InstrumentAdvice<double> { HistogramBucketBoundaries = RoundTripBoundsMilliseconds });
         _loss = meter.CreateHistogram(
-            "client_loss_ratio", description: "Recent loss ratio of datagrams sent to clients, sampled ten times a second per client.",
+            "client_loss_ratio", description: "Recent loss ratio of datagrams sent to clients, sampled once a second per client.",
             advice: new InstrumentAdvice<double> { HistogramBucketBoundaries = LossBounds });
     }
 

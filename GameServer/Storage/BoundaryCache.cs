@@ -1,4 +1,5 @@
 using System.Buffers;
+using System.Collections.Concurrent;
 using System.Globalization;
 using System.Numerics;
 using System.Text.Json;
@@ -13,11 +14,13 @@ namespace PlanetarySurvival.GameServer.Storage;
 /// <summary>Publishes each region's overlap zones and their entities to Redis once a second, for operators and tools. The mesh never reads them.</summary>
 internal sealed class BoundaryCache(ServerIdentity identity, Simulation.Simulation simulation, SharedCache cache, TimeProvider time) : BackgroundService
 {
+    private const int WritesAtOnceMax = 8;
+
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan Expiry = TimeSpan.FromSeconds(5);
 
     // Reused, because a large entry would be a large object, and those cause full garbage collections.
-    private ArrayBufferWriter<byte> _buffer = new();
+    private readonly ConcurrentQueue<ArrayBufferWriter<byte>> _buffers = new();
 
     /// <inheritdoc/>
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
@@ -26,8 +29,8 @@ internal sealed class BoundaryCache(ServerIdentity identity, Simulation.Simulati
         while (await timer.WaitForNextTickAsync(stoppingToken))
         {
             var status = simulation.Status;
-            foreach (var region in status.Regions.Where(region => region.Acting && cache.Connection is not null))
-                await PublishAsync(region, status);
+            foreach (var regions in status.Regions.Where(region => region.Acting && cache.Connection is not null).Chunk(WritesAtOnceMax))
+                await Task.WhenAll(regions.Select(region => PublishAsync(region, status)));
         }
     }
 
@@ -49,12 +52,13 @@ internal sealed class BoundaryCache(ServerIdentity identity, Simulation.Simulati
             region.Region.ToString(), region.Epoch, identity.Name, time.GetUtcNow(),
             [.. status.Neighbours.Where(pair => pair.Region == region.Region).Select(pair => ZoneOf(pair.Region, pair.Neighbour))],
             [.. status.BoundaryEntities.Where(entity => entity.Region == region.Region).Select(Describe)], status.IsBoundaryTruncated);
-        _buffer.ResetWrittenCount();
-        using (var writer = new Utf8JsonWriter(_buffer))
+        var buffer = _buffers.TryDequeue(out var free) ? free : new();
+        buffer.ResetWrittenCount();
+        using (var writer = new Utf8JsonWriter(buffer))
             JsonSerializer.Serialize(writer, entry, RegionBoundary.Json);
 
         // A write that was not answered in time may still be queued with the buffer.
-        if (!await cache.AskAsync(redis => redis.StringSetAsync(CacheKeys.BoundaryOf(region.Region, region.Epoch), _buffer.WrittenMemory, Expiry), false))
-            _buffer = new();
+        if (await cache.AskAsync(redis => redis.StringSetAsync(CacheKeys.BoundaryOf(region.Region, region.Epoch), buffer.WrittenMemory, Expiry), false))
+            _buffers.Enqueue(buffer);
     }
 }

@@ -17,6 +17,9 @@ internal sealed partial class RaftLog
     // The list of a leader may be on its way to this voter while it is asked.
     private static readonly TimeSpan LeftBehindAfter = TimeSpan.FromSeconds(3);
 
+    // The routine introductions of running voters rely on the barriers that game servers' heartbeats cause anyway.
+    private static readonly TimeSpan ConfirmedWithin = TimeSpan.FromMilliseconds(250);
+
     private readonly ICoordinatorPeers _peers;
     private readonly Acquaintances _known;
     private readonly FootingFolder _folder;
@@ -52,7 +55,7 @@ internal sealed partial class RaftLog
         if (asker.Standing is Standing.Empty or Standing.Waiting)
             _introduce.Beat();
 
-        var card = await CardAsync(cancellation);
+        var card = await CardAsync(cancellation, isRoutine: asker.Standing == Standing.Voting && asker.Process == Guid.Empty);
         return new Answer(card, heardBeat, asker.Standing == Standing.Empty && TryInvite(asker));
     }
 
@@ -70,14 +73,15 @@ internal sealed partial class RaftLog
     }
 
     /// <summary>How this coordinator introduces itself now.</summary>
-    public async Task<Card> CardAsync(CancellationToken cancellation)
+    public async Task<Card> CardAsync(CancellationToken cancellation, bool isRoutine = false)
     {
         if (_cluster is not { } cluster)
             return _entrance.Card;
 
         // Confirmed before the list is read: a leader that was replaced may know a list that is long past.
-        var leads = !cluster.LeadershipToken.IsCancellationRequested && await TryConfirmAsync(cluster.LeadershipToken, cancellation) &&
-            !cluster.LeadershipToken.IsCancellationRequested;
+        var ended = cluster.LeadershipToken;
+        var isConfirmed = isRoutine && _confirmed is { } last && last.Ended == ended && _known.Now - last.BeganAt < ConfirmedWithin;
+        var leads = !ended.IsCancellationRequested && (isConfirmed || await TryConfirmAsync(ended, cancellation)) && !ended.IsCancellationRequested;
         var voters = await _voters!.ReadAsync(cancellation);
         var votes = voters.Contains(_options.SelfIndex);
         return new Card
@@ -101,7 +105,7 @@ internal sealed partial class RaftLog
             // Written first: an answer on another thread may tell the beat just before the process is killed.
             _folder.WriteBeat(_footing.Life, _beat + 1);
             _beat++;
-            var card = await CardAsync(stoppingToken);
+            var card = await CardAsync(stoppingToken, isRoutine: true);
             foreach (var answer in await _peers.IntroduceAsync(card, stoppingToken))
                 _known.Hear(answer.Card);
 

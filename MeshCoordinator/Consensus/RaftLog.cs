@@ -32,6 +32,7 @@ internal sealed partial class RaftLog : BackgroundService, IMeshLog, IAsyncDispo
     private DurableLog? _disk;
     private volatile RaftCluster? _cluster;
     private volatile LeadingTerm? _leading;
+    private volatile Confirmation? _confirmed;
 
     public RaftLog(
         IOptions<RaftOptions> options, IOptions<MeshSecretOptions> secret, ICoordinatorPeers peers, IGenerations generations, TimeProvider time,
@@ -226,7 +227,9 @@ internal sealed partial class RaftLog : BackgroundService, IMeshLog, IAsyncDispo
         limit.CancelAfter(BarrierTimeout);
         try
         {
+            var began = _known.Now;
             await _cluster!.ApplyReadBarrierAsync(ReadBarrierType.Strong, limit.Token);
+            _confirmed = new Confirmation(began, ended);
             return true;
         }
         catch (Exception exception) when (IsLossOfQuorum(exception, cancellation))
@@ -298,6 +301,9 @@ internal sealed partial class RaftLog : BackgroundService, IMeshLog, IAsyncDispo
                 return false;
         }
     }
+
+    /// <summary>When the last successful read barrier began, and the leadership that it confirmed.</summary>
+    private sealed record Confirmation(TimeSpan BeganAt, CancellationToken Ended);
 
     private static partial class Log
     {

@@ -1,5 +1,4 @@
 using PlanetarySurvival.Contracts.Snapshots;
-using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Simulation.Snapshots;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.World.Bodies;
