@@ -26,9 +26,7 @@ internal sealed class NativeSocket : IDisposable
     public NativeSocket(EndpointOptions endpoints, RelaySeal relays, ServerMetrics metrics)
     {
         (_relays, _metrics) = (relays, metrics);
-        _port = new DatagramPort(
-            endpoints.Host, error => metrics.PacketDropped(error == SocketError.MessageSize ? DropReason.TooLarge : DropReason.SocketError),
-            endpoints.BatchDatagrams);
+        _port = new DatagramPort(endpoints.Host, error => metrics.PacketDropped(ReasonOf(error)), endpoints.BatchDatagrams);
         (_reader, _writer, _answered) = (new DatagramReader(_port, BytesMax + 1), new DatagramWriter(_port, BytesMax), _port.NewAddress());
     }
 
@@ -118,6 +116,13 @@ internal sealed class NativeSocket : IDisposable
 
     /// <inheritdoc/>
     public void Dispose() => _port.Dispose();
+
+    private static DropReason ReasonOf(SocketError error) => error switch
+    {
+        SocketError.MessageSize => DropReason.TooLarge,
+        SocketError.WouldBlock => DropReason.SendingBehind,
+        _ => DropReason.SocketError,
+    };
 
     // Returns the length of the label.
     private int Route(in NetworkAddress client, SocketAddress address, Span<byte> label)

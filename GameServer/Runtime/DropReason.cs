@@ -23,7 +23,7 @@ internal enum DropReason
     /// <summary>A handshake that cannot be one, or one too many from its address.</summary>
     HandshakeIgnored,
 
-    /// <summary>The sending thread is behind: what the next tick replaces is left out.</summary>
+    /// <summary>The send thread is behind, or the socket's buffer is full.</summary>
     SendingBehind,
 
     /// <summary>A client's message is none that clients send.</summary>

@@ -36,6 +36,9 @@ internal sealed unsafe partial class DatagramBatch
 
     public static bool IsSupported => OperatingSystem.IsLinux() && Environment.Is64BitProcess;
 
+    /// <summary>Why the last call of this thread failed.</summary>
+    public static SocketError LastError => Marshal.GetLastPInvokeError() == WouldBlock ? SocketError.WouldBlock : SocketError.SocketError;
+
     /// <summary>Makes the kernel note when each datagram arrives.</summary>
     public static void AskForTimestamps(Socket socket) => socket.SetRawSocketOption(SocketLevel, TimestampOption, BitConverter.GetBytes(1));
 

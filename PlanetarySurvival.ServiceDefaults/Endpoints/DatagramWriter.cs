@@ -42,7 +42,7 @@ public sealed class DatagramWriter(DatagramPort port, int bytesMax)
             if (sent >= 0)
                 continue;
 
-            port.CountLost(SocketError.SocketError);
+            port.CountLost(DatagramBatch.LastError);
             next++;
         }
 

@@ -1,17 +1,20 @@
-// Loaded into a program by LD_PRELOAD: its disk hangs while there is a file $STALLS/disk, and what sends to players while there is $STALLS/line.
+// Loaded into a program by LD_PRELOAD: its disk hangs while there is a file $STALLS/disk, and the buffer of its game port is full while there is $STALLS/line.
 #define _GNU_SOURCE
+#include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
-#include <string.h>
-#include <sys/prctl.h>
 #include <sys/socket.h>
 #include <sys/syscall.h>
 #include <unistd.h>
 
-static void stall(const char *part) {
+static int is_stalled(const char *part) {
   char file[4096];
   snprintf(file, sizeof file, "%s/%s", getenv("STALLS"), part);
-  while (access(file, F_OK) == 0)
+  return access(file, F_OK) == 0;
+}
+
+static void stall(const char *part) {
+  while (is_stalled(part))
     usleep(10000);
 }
 
@@ -20,9 +23,12 @@ int fsync(int file) {
   return syscall(SYS_fsync, file);
 }
 
-ssize_t sendmsg(int socket, const struct msghdr *message, int flags) {
-  char thread[16];
-  if (prctl(PR_GET_NAME, thread) == 0 && strcmp(thread, "Send") == 0)
+int sendmmsg(int socket, struct mmsghdr *messages, unsigned count, int flags) {
+  if (!(flags & MSG_DONTWAIT))
     stall("line");
-  return syscall(SYS_sendmsg, socket, message, flags);
+  else if (is_stalled("line")) {
+    errno = EAGAIN;
+    return -1;
+  }
+  return syscall(SYS_sendmmsg, socket, messages, count, flags);
 }
