@@ -8,6 +8,7 @@ internal sealed unsafe partial class DatagramBatch
 {
     public const int Capacity = 64;
 
+    private const string Process = "process";
     private const int AddressBytes = 28;
     private const int SocketLevel = 1;
     private const int TimestampOption = 29;
@@ -22,6 +23,10 @@ internal sealed unsafe partial class DatagramBatch
     private readonly byte[] _data;
     private readonly int _bytesMax;
     private int _received = Capacity;
+
+    // Like .NET's other calls on the same socket, these must reach a library that LD_PRELOAD has put before the C library.
+    static DatagramBatch() =>
+        NativeLibrary.SetDllImportResolver(typeof(DatagramBatch).Assembly, (name, _, _) => name == Process ? NativeLibrary.GetMainProgramHandle() : 0);
 
     public DatagramBatch(int bytesMax)
     {
@@ -80,10 +85,10 @@ internal sealed unsafe partial class DatagramBatch
         return sent < 0 && Marshal.GetLastPInvokeError() == Interrupted ? 0 : sent;
     }
 
-    [LibraryImport("libc", SetLastError = true)]
+    [LibraryImport(Process, SetLastError = true)]
     private static partial int recvmmsg(SafeSocketHandle socket, ref Header headers, int count, int flags, nint timeout);
 
-    [LibraryImport("libc", SetLastError = true)]
+    [LibraryImport(Process, SetLastError = true)]
     private static partial int sendmmsg(SafeSocketHandle socket, ref Header headers, int count, int flags);
 
     /// <summary><c>struct mmsghdr</c>.</summary>
