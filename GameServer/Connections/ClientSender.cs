@@ -20,7 +20,7 @@ internal sealed class ClientSender(
     // Without snapshots to send it wakes by itself. This is well over a tick, so that it does not also wake just before each one.
     private static readonly TimeSpan Patience = TimeSpan.FromMilliseconds(25);
 
-    // While the tick sends, the thread only stands in for one that has stalled.
+    // Without connections nothing becomes due. While the tick sends, the thread only checks that the tick has not stalled.
     private static readonly TimeSpan IdlePatience = TimeSpan.FromMilliseconds(100);
 
     // Each client's path is reported ten times a second, a ninth of them at a time, and sampled for the metrics once a second.
@@ -47,7 +47,7 @@ internal sealed class ClientSender(
         HighPriority.Begin();
         while (!_stopping)
         {
-            var patience = native.IsPolled && !_connectionsNeedThread ? IdlePatience : Patience;
+            var patience = connections.IsEmpty || (native.IsPolled && !_connectionsNeedThread) ? IdlePatience : Patience;
             if (_handedOver.WaitOne(patience) || MonotonicClock.NowMicroseconds - Volatile.Read(ref _sentAt) >= patience.TotalMicroseconds / 2)
                 SendOnThread();
         }

@@ -39,7 +39,7 @@ internal sealed partial class NativeTransport(
 
     public Traffic Traffic => _socket.Traffic;
 
-    /// <summary>Whether the tick received by itself at its last <see cref="Poll"/>.</summary>
+    /// <summary>Whether the tick received everything at its last <see cref="Poll"/>, so that the receive thread is idle.</summary>
     public bool IsPolled { get; private set; }
 
     /// <inheritdoc cref="NativeSocket.MayWait"/>
@@ -76,6 +76,8 @@ internal sealed partial class NativeTransport(
             _receiving.Exit();
         }
 
+        // The receive thread is about to take the connections' locks, and the tick must not wait for those.
+        IsPolled = !_isFlooded;
         if (_isFlooded || _requests.Count > 0)
             _wake.Set();
     }
