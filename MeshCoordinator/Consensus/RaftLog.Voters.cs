@@ -55,7 +55,7 @@ internal sealed partial class RaftLog
         if (asker.Standing is Standing.Empty or Standing.Waiting)
             _introduce.Beat();
 
-        var card = await CardAsync(cancellation, isRoutine: asker.Standing == Standing.Voting && asker.Process == Guid.Empty);
+        var card = await CardAsync(cancellation, isRoutine: asker.Standing == Standing.Voting && !asker.IsStarting);
         return new Answer(card, heardBeat, asker.Standing == Standing.Empty && TryInvite(asker));
     }
 

@@ -22,8 +22,11 @@ internal sealed record Card
     /// <summary>Which log it has, from its empty beginning.</summary>
     public Guid Life { get; init; }
 
-    /// <summary>Who asks, as long as it has no log.</summary>
+    /// <summary>Identifies the process while it is starting; empty afterwards.</summary>
     public Guid Process { get; init; }
+
+    /// <summary>Whether the coordinator is still deciding which log to start with.</summary>
+    public bool IsStarting => Process != Guid.Empty;
 
     /// <summary>Grows with each introduction, and is on disk before it is said: a log with a lower one than the others heard was restored.</summary>
     public ulong Beat { get; init; }

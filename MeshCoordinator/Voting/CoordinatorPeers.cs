@@ -39,11 +39,11 @@ internal sealed class CoordinatorPeers : ICoordinatorPeers, IDisposable
     {
         try
         {
-            // Only a starting coordinator names its process. Its card must not arrive twice: the second answer would read as that to a restored log.
+            // If a starting coordinator's card arrived twice, the peer would report its beat as already heard, and it would discard a good log.
             var message = CardMessages.Write(self);
-            var answer = await (self.Process == Guid.Empty
-                ? stream.SendAsync(message, AnswerTimeMax, cancellation)
-                : stream.SendOnceAsync(message, AnswerTimeMax, cancellation));
+            var answer = await (self.IsStarting
+                ? stream.SendOnceAsync(message, AnswerTimeMax, cancellation)
+                : stream.SendAsync(message, AnswerTimeMax, cancellation));
             return CardMessages.TryRead(answer.Card, _channels.Length) is { } card ? new Answer(card, answer.HeardBeat, answer.Invites) : null;
         }
         catch (RpcException) when (!cancellation.IsCancellationRequested)

@@ -40,6 +40,7 @@ internal sealed class PostgresFolder(string folder, PostgresPrograms programs)
         "-c", "fsync=on", "-c", "synchronous_commit=on",
 
         // A sequential scan takes a predicate lock on its whole table, so checkpoints of different regions would conflict while the tables are small.
+        // The cost penalty of that setting would make PostgreSQL JIT-compile each query that has no other plan.
         "-c", "enable_seqscan=off", "-c", "jit=off",
     ];
 

@@ -135,6 +135,6 @@ internal sealed class Scene
         return row < EntitiesMax;
     }
 
-    // Apart from the entities, so that those at rest are not even read.
+    // Stored outside SceneEntity, so that a tick does not touch the memory of resting entities.
     private readonly record struct Presence(uint Tick, bool HasOneState);
 }
