@@ -1,4 +1,5 @@
 using System.Net.Sockets;
+using System.Runtime.CompilerServices;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Tickets;
 using PlanetarySurvival.Contracts.Transport;
@@ -90,8 +91,8 @@ internal sealed class ServerConnections(GameClientOptions options, MessageReceiv
             throw new InvalidOperationException($"A connection to {place.Server} at {place.Address} already exists.");
 
         place = place with { Ways = [.. place.Ways.OrderBy(way => way.Route is null).ThenBy(way => way.AddressFamily != _family)] };
-        ServerConnection connection = _socket is null
-            ? new LiteNetConnection(place, reason, now, new TicketLayer(reason, ticket, secret, Guid.NewGuid()), Traffic)
+        var connection = _socket is null
+            ? ConnectLiteNet(place, reason, now, new TicketLayer(reason, ticket, secret, Guid.NewGuid()))
             : new NativeConnection(place, reason, now, new ClientHandshake(reason, ticket, secret, ++_lastNumber, Guid.NewGuid()), _socket, Traffic);
         _open.Add(connection);
         return connection;
@@ -168,4 +169,9 @@ internal sealed class ServerConnections(GameClientOptions options, MessageReceiv
         connection.Dispose();
         ended(connection, byServer, reason);
     }
+
+    // A method of its own, so that a game on the native transport never loads LiteNetLib.dll and need not ship it.
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private ServerConnection ConnectLiteNet(ServerPlace place, ConnectReason reason, TimeSpan now, TicketLayer ticket) =>
+        new LiteNetConnection(place, reason, now, ticket, Traffic);
 }

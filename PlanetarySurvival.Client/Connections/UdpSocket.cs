@@ -9,6 +9,9 @@ public sealed class UdpSocket : IDatagramSocket
     // A burst of several ticks may wait while the game draws a frame.
     private const int BufferBytes = 512 * 1024;
 
+    // SIO_UDP_CONNRESET. Unless it is off, Windows fails a receive call for each earlier datagram that met a closed port.
+    private const int ReportResets = unchecked((int)0x9800000C);
+
     private Socket? _ipv4;
     private Socket? _ipv6;
     private bool _isDisposed;
@@ -59,6 +62,8 @@ public sealed class UdpSocket : IDatagramSocket
         try
         {
             socket = new Socket(family, SocketType.Dgram, ProtocolType.Udp) { Blocking = false, ReceiveBufferSize = BufferBytes };
+            if (OperatingSystem.IsWindows())
+                socket.IOControl(ReportResets, new byte[sizeof(int)], null);
             socket.Bind(new IPEndPoint(family == AddressFamily.InterNetworkV6 ? IPAddress.IPv6Any : IPAddress.Any, 0));
         }
         catch (SocketException)

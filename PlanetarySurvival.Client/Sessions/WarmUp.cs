@@ -1,5 +1,6 @@
 using System.Reflection;
 using System.Runtime.CompilerServices;
+using PlanetarySurvival.Client.Connections;
 using PlanetarySurvival.Client.Ground;
 using PlanetarySurvival.Client.Snapshots;
 using PlanetarySurvival.Client.Views;
@@ -25,12 +26,25 @@ internal static class WarmUp
     public static void Compile(Assembly assembly)
     {
         var methods =
-            from type in assembly.GetTypes()
+            from type in UsableTypes(assembly)
             from method in type.GetMethods(Declared).Concat<MethodBase>(type.GetConstructors(Declared))
             where !method.ContainsGenericParameters && method.GetMethodBody() is not null
             select method;
         foreach (var method in methods)
             RuntimeHelpers.PrepareMethod(method.MethodHandle);
+    }
+
+    private static IEnumerable<Type> UsableTypes(Assembly assembly)
+    {
+        try
+        {
+            return assembly.GetTypes();
+        }
+        catch (ReflectionTypeLoadException partial)
+        {
+            // The game does not ship LiteNetLib.dll, which only that connection and its nested types use.
+            return partial.Types.OfType<Type>().Where(type => !type.FullName!.Contains(nameof(LiteNetConnection), StringComparison.Ordinal));
+        }
     }
 
     private static void Run()

@@ -27,7 +27,8 @@ public sealed class TicketSeal : IDisposable
         if (secret.Length < 16)
             throw new ArgumentException($"The ticket secret has {secret.Length} characters; it needs at least 16.", nameof(secret));
 
-        _key = new SealKey(HKDF.DeriveKey(HashAlgorithmName.SHA256, Encoding.UTF8.GetBytes(secret), SealKey.KeySize, info: Purpose));
+        var key = HKDF.DeriveKey(HashAlgorithmName.SHA256, Encoding.UTF8.GetBytes(secret), SealKey.KeySize, info: Purpose);
+        _key = new SealKey(PlatformCipher.ForServer(key));
     }
 
     /// <summary>Encrypts and authenticates a ticket.</summary>

@@ -152,7 +152,7 @@ public sealed class ServerHandshake : IDisposable
     {
         var id = ++_lastConnection;
         var nonce = Nonce(id);
-        var keys = ConnectionKeys.Derive(ticket.Secret, request.Nonce, nonce, _incarnation, Ciphers);
+        var keys = ConnectionKeys.Derive(ticket.Secret, request.Nonce, nonce, _incarnation, Ciphers ?? PlatformCipher.ForServer);
         var accepted = new ConnectAccepted(request.Connection, id, nonce, _incarnation, default);
         accepted.Write(answer);
         accepted = accepted with { Proof = keys.Prove(answer) };

@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using PlanetarySurvival.Client.Tests.Stages;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
@@ -5,37 +6,32 @@ using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.Client.Tests.Sessions;
 
-public sealed class SampleTests
+public sealed class SampleTests : IDisposable
 {
     private const int LinesMax = 60;
+    private const string CryptoLibrary = "libSystem.Security.Cryptography.Native.OpenSsl.so";
+
+    private readonly string _game = Directory.CreateTempSubdirectory("planetary-game-").FullName;
+
+    public void Dispose() => Directory.Delete(_game, recursive: true);
 
     [Fact]
-    public async Task The_sample_walks_digs_and_crosses_a_border()
-    {
-        using var gateway = new TestGateway(Stage.Player);
-        using var east = new TestGameServer("game-server-0", Stage.Player) { Begin = () => TestGameServer.AtSpawn(Stage.Player) };
-        using var west = new TestGameServer("game-server-1", Stage.Player);
-        gateway.Target = east;
-        using var end = new CancellationTokenSource();
-        var ticking = Task.Run(() => Tick(east, west, end.Token), CancellationToken.None);
-        try
-        {
-            await using var sample = ChildProcess.Start(
-                AppContext.BaseDirectory, ["dotnet", Path.Combine(AppContext.BaseDirectory, "Walk.dll"), gateway.Address.AbsoluteUri]);
-            await Wait.UntilAsync(() => sample.HasExited, $"the sample ends", TimeSpan.FromSeconds(60));
+    public Task The_sample_walks_digs_and_crosses_a_border_with_only_the_three_SDK_assemblies() => PlayAsync();
 
-            Assert.True(sample.ExitCode == 0, sample.Output);
-            Assert.Contains("Playing.", sample.Output, StringComparison.Ordinal);
-            Assert.Contains(" on game-server-0.", sample.Output, StringComparison.Ordinal);
-            Assert.Matches("ada crossed the border to .* on game-server-1.", sample.Output);
-            Assert.Contains("1 transfers, 0 sessions lost", sample.Output, StringComparison.Ordinal);
-            Assert.Contains("Left.", sample.Output, StringComparison.Ordinal);
-        }
-        finally
-        {
-            await end.CancelAsync();
-            await ticking;
-        }
+    [Fact]
+    public async Task The_sample_plays_under_the_cipher_rules_of_Android_while_datagrams_are_damaged()
+    {
+        SystemPart.RequireLinux();
+        SystemPart.Require(SystemPart.Find("cc") is not null, "cc");
+        var runtime = RuntimeEnvironment.GetRuntimeDirectory();
+        var source = Path.Combine(SourceRoot.Find(), "tests", "Client.Tests", "Sessions", "android-cipher.c");
+        await ChildProcess.RunAsync(
+            _game, ["cc", "-shared", "-fPIC", "-o", CryptoLibrary, source, $"-Wl,--no-as-needed,-rpath,{runtime}", runtime + CryptoLibrary, "-ldl"]);
+
+        var output = await PlayAsync("LiteNetLib.dll");
+
+        Assert.Contains("Damaged a tag.", output, StringComparison.Ordinal);
+        Assert.Contains("Failed without naming the tag.", output, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -45,6 +41,39 @@ public sealed class SampleTests
         var sample = File.ReadAllText(Path.Combine(root, "samples", "Walk", "Program.cs"));
         Assert.Contains(sample, File.ReadAllText(Path.Combine(root, "PlanetarySurvival.Client", "README.md")), StringComparison.Ordinal);
         Assert.InRange(sample.Split('\n').Length, 1, LinesMax);
+    }
+
+    // Without a deps.json, the runtime takes assemblies and native libraries from the game's folder.
+    private async Task<string> PlayAsync(params string[] moreFiles)
+    {
+        string[] sdk = ["PlanetarySurvival.Client.dll", "PlanetarySurvival.World.dll", "PlanetarySurvival.Contracts.dll"];
+        foreach (var file in (string[])["Walk.dll", "Walk.runtimeconfig.json", .. sdk, .. moreFiles])
+            File.Copy(Path.Combine(AppContext.BaseDirectory, file), Path.Combine(_game, file));
+
+        using var gateway = new TestGateway(Stage.Player);
+        using var east = new TestGameServer("game-server-0", Stage.Player) { Begin = () => TestGameServer.AtSpawn(Stage.Player) };
+        using var west = new TestGameServer("game-server-1", Stage.Player);
+        gateway.Target = east;
+        using var end = new CancellationTokenSource();
+        var ticking = Task.Run(() => Tick(east, west, end.Token), CancellationToken.None);
+        try
+        {
+            await using var sample = ChildProcess.Start(_game, ["dotnet", "Walk.dll", gateway.Address.AbsoluteUri]);
+            await Wait.UntilAsync(() => sample.HasExited, $"the sample ends", TimeSpan.FromSeconds(60));
+
+            Assert.True(sample.ExitCode == 0, sample.Output);
+            Assert.Contains("Playing.", sample.Output, StringComparison.Ordinal);
+            Assert.Contains(" on game-server-0.", sample.Output, StringComparison.Ordinal);
+            Assert.Matches("ada crossed the border to .* on game-server-1.", sample.Output);
+            Assert.Contains("1 transfers, 0 sessions lost", sample.Output, StringComparison.Ordinal);
+            Assert.Contains("Left.", sample.Output, StringComparison.Ordinal);
+            return sample.Output;
+        }
+        finally
+        {
+            await end.CancelAsync();
+            await ticking;
+        }
     }
 
     // Two servers, and a border between them.
