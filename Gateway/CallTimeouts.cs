@@ -10,6 +10,8 @@ internal sealed class CallTimeouts
 
     public TimeSpan AlertManager => Seconds(2);
 
+    public TimeSpan IdentityProvider => Seconds(5);
+
     /// <summary>A coordinator that takes longer counts as unreachable: the next leader is known by then.</summary>
     public GrowingDeadline ForCoordinator() => new(Seconds(0.4), Seconds(5));
 

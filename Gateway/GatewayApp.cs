@@ -9,6 +9,7 @@ using PlanetarySurvival.Gateway.MissionControl;
 using PlanetarySurvival.Gateway.Monitoring;
 using PlanetarySurvival.Gateway.Operators;
 using PlanetarySurvival.Gateway.Passwords;
+using PlanetarySurvival.Gateway.Providers;
 using PlanetarySurvival.Gateway.Rankings;
 using PlanetarySurvival.Gateway.Reference;
 using PlanetarySurvival.Gateway.Routes;
@@ -34,6 +35,7 @@ internal static class GatewayApp
         builder.AddMap();
         builder.AddAdmission();
         builder.AddPasswords();
+        builder.AddProviders();
         builder.AddAccounts();
         builder.AddSessions();
         builder.AddOperators();
@@ -56,6 +58,7 @@ internal static class GatewayApp
         app.UseAdmission();
         app.MapHome();
         app.MapAccounts();
+        app.MapLinkedIdentities();
         app.MapSessions();
         app.MapOperators();
         app.MapTickets();

@@ -75,10 +75,20 @@ internal static class JsonBody
         if (problem.Path?[1..].Trim('.', '[', ']', '\'') is not { Length: > 0 } name)
             return NoObject<T>();
 
-        var type = Reading.GetTypeInfo(typeof(T)).Properties.FirstOrDefault(field => field.Name.Equals(name, StringComparison.OrdinalIgnoreCase))?.PropertyType;
-        return type is null ? $"The field '{name}' is unknown. {NoObject<T>()}"
-            : $"'{name}' must appear once and be {(type == typeof(string) ? "a string" : type == typeof(int) ? "a whole number" : Timestamps.Forms)}.";
+        var type = name.Split('.').Aggregate<string, Type?>(typeof(T), TypeOfField);
+        return type is null ? $"The field '{name}' is unknown. {NoObject<T>()}" : $"'{name}' must appear once and be {FormOf(type)}.";
     }
+
+    private static Type? TypeOfField(Type? type, string name) => type is null ? null
+        : Reading.GetTypeInfo(type).Properties.FirstOrDefault(field => field.Name.Equals(name, StringComparison.OrdinalIgnoreCase))?.PropertyType;
+
+    private static string FormOf(Type type) => Type.GetTypeCode(type) switch
+    {
+        TypeCode.String => "a string",
+        TypeCode.Int32 => "a whole number",
+        TypeCode.Boolean => "true or false",
+        _ => type.IsClass ? "an object" : Timestamps.Forms,
+    };
 
     private static string NoObject<T>() => "The body must be a JSON object with these fields: " +
         $"{string.Join(", ", Reading.GetTypeInfo(typeof(T)).Properties.Where(field => field.Get is not null).Select(field => field.Name))}.";

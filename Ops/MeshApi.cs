@@ -13,7 +13,7 @@ internal sealed class MeshApi : IDisposable
     // So that neither need stand in a shell's history.
     private const string TokenVariable = "PLANETARY_TOKEN";
     private const string SecretVariable = "PLANETARY_SECRET";
-    private const string DefaultGateway = "http://localhost:8080";
+    private const string DefaultGateway = "http://127.0.0.1:8080";
 
     /// <summary>The regions of the largest mesh have 6 MB.</summary>
     private const int AnswerBytesMax = 32 * 1024 * 1024;
@@ -37,8 +37,8 @@ internal sealed class MeshApi : IDisposable
 
     private static readonly Option<Uri?> Coordinator = new("--coordinator")
     {
-        Description = "Sends the request to this coordinator instead of the gateway, such as http://localhost:8480.",
-        CustomParser = result => Arguments.Address(result, "http://localhost:8480"),
+        Description = "Sends the request to this coordinator instead of the gateway, such as http://127.0.0.1:8480.",
+        CustomParser = result => Arguments.Address(result, "http://127.0.0.1:8480"),
         Recursive = true,
     };
 

@@ -71,6 +71,7 @@ try
 
         builder.AddRunFile(launch, gateway, world, cache, meshSecret, accountKeys);
         builder.AddWatching(coordinators, gameServers, meshSecret);
+        launch.AddStopRequests([gateway, .. gameServers, .. coordinators]);
         builder.AddSupervision(stopOrder: [[play, .. bots], [gateway, .. gameServers], coordinators]);
     }
 

@@ -24,7 +24,7 @@ public enum ProblemReason
     /// <summary>The gateway is temporarily unavailable or is rate-limiting the client.</summary>
     GatewayBusy,
 
-    /// <summary>The gateway denied access: the name or password is wrong, or the stored login has ended.</summary>
+    /// <summary>The gateway denied access: the name, password or proof of identity is wrong, or the stored login has ended.</summary>
     WrongPassword,
 
     /// <summary>The gateway rejected the request, or the response is not a valid gateway response.</summary>

@@ -19,6 +19,8 @@ public static class ServiceDefaultsSetup
         LoopbackBypass.Install();
         DurationSettings.Install(builder.Configuration);
         builder.AddSecretFiles();
+        WarnOfUnknownSettings(builder.Configuration);
+        builder.Services.AddHostedService<StopFile>();
         builder.AddEndpointOptions();
         builder.AddLogs();
         builder.AddTelemetry();
@@ -58,6 +60,13 @@ public static class ServiceDefaultsSetup
             throw new InvalidOperationException($"{setting} is '{folder}', but that folder does not exist.");
 
         builder.Configuration.AddKeyPerFile(Path.GetFullPath(folder), optional: false, reloadOnChange: true);
+    }
+
+    // Not a log entry: a misspelt required setting ends the start before there is a logger.
+    private static void WarnOfUnknownSettings(IConfiguration configuration)
+    {
+        foreach (var warning in SettingNames.Warnings(configuration.AsEnumerable()))
+            Console.Error.WriteLine($"Warning: {warning}");
     }
 
     private static readonly KeyValuePair<string, string?>[] QuietLogging =

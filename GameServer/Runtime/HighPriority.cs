@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using PlanetarySurvival.ServiceDefaults;
 
 namespace PlanetarySurvival.GameServer.Runtime;
 
@@ -28,7 +29,7 @@ internal static partial class HighPriority
     /// <summary>Raises the calling thread if the process is permitted to, and returns the result.</summary>
     public static TickPriority Begin()
     {
-        if (!OperatingSystem.IsLinux())
+        if (!HostPlatform.IsLinux)
         {
             Thread.CurrentThread.Priority = ThreadPriority.Highest;
             return TickPriority.Ordinary;

@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using System.Runtime.InteropServices;
-using System.Runtime.Versioning;
+using PlanetarySurvival.ServiceDefaults;
 
 namespace PlanetarySurvival.GameServer.Runtime;
 
@@ -13,16 +13,18 @@ public static partial class MonotonicClock
     /// <summary>CLOCK_BOOTTIME of Linux.</summary>
     internal const int Boottime = 7;
 
+    /// <summary>CLOCK_MONOTONIC_RAW of macOS, where <see cref="Stopwatch"/> stands still during sleep. On Windows it does not.</summary>
+    private const int ContinuousOnMac = 4;
+
     /// <summary>Now.</summary>
-    public static long NowMicroseconds => OperatingSystem.IsLinux()
-        ? ReadBoottime()
+    public static long NowMicroseconds => HostPlatform.IsLinux ? Read(Boottime)
+        : OperatingSystem.IsMacOS() ? Read(ContinuousOnMac)
         : (long)((Int128)Stopwatch.GetTimestamp() * 1_000_000 / Stopwatch.Frequency);
 
-    [SupportedOSPlatform("linux")]
-    private static long ReadBoottime()
+    private static long Read(int clock)
     {
-        if (clock_gettime(Boottime, out var time) != 0)
-            throw new InvalidOperationException($"CLOCK_BOOTTIME cannot be read: error {Marshal.GetLastPInvokeError()}.");
+        if (clock_gettime(clock, out var time) != 0)
+            throw new InvalidOperationException($"Clock {clock} cannot be read: error {Marshal.GetLastPInvokeError()}.");
 
         return time.Seconds * 1_000_000 + time.Nanoseconds / 1000;
     }
@@ -31,7 +33,7 @@ public static partial class MonotonicClock
     [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
     private static partial int clock_gettime(int clock, out TimeSpecification time);
 
-    /// <summary>struct timespec on 64-bit Linux.</summary>
+    /// <summary>struct timespec on 64-bit Linux and macOS.</summary>
     [StructLayout(LayoutKind.Sequential)]
     internal struct TimeSpecification
     {

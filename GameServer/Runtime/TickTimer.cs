@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using PlanetarySurvival.ServiceDefaults;
 
 namespace PlanetarySurvival.GameServer.Runtime;
 
@@ -13,10 +14,12 @@ internal sealed partial class TickTimer
     private const int Interrupted = 4;
     private const int SetTimerSlack = 29;
 
+    private readonly PortableSleep? _portable = HostPlatform.IsLinux ? null : new();
+
     /// <summary>Raises the priority of the calling thread as far as it is permitted.</summary>
     public TickTimer()
     {
-        if (OperatingSystem.IsLinux())
+        if (HostPlatform.IsLinux)
             _ = prctl(SetTimerSlack, 1, 0, 0, 0);
         Priority = HighPriority.Begin();
     }
@@ -27,9 +30,9 @@ internal sealed partial class TickTimer
     /// <summary>Returns at that moment or shortly after; at once if it is past.</summary>
     public void SleepUntil(long microseconds)
     {
-        if (!OperatingSystem.IsLinux())
+        if (_portable is not null)
         {
-            SleepCoarsely(microseconds);
+            _portable.For(TimeSpan.FromMicroseconds(microseconds - MonotonicClock.NowMicroseconds));
             return;
         }
 
@@ -37,12 +40,6 @@ internal sealed partial class TickTimer
         while (clock_nanosleep(MonotonicClock.Boottime, AbsoluteTime, in time, IntPtr.Zero) == Interrupted)
         {
         }
-    }
-
-    private static void SleepCoarsely(long microseconds)
-    {
-        while (microseconds - MonotonicClock.NowMicroseconds is > 0 and var left)
-            Thread.Sleep((int)Math.Clamp(left / 1000, 0, 1000));
     }
 
     [LibraryImport("libc")]

@@ -24,7 +24,7 @@ internal sealed class AccountStore(NpgsqlDataSource database, AccountSeal seal)
     public Task<PlayerId?> FindPlayerAsync(string name, CancellationToken cancellation) =>
         database.RunSerializableAsync<PlayerId?>(async (connection, token) =>
         {
-            await using var command = connection.Command(AccountsSql.IdByName, name.ToLowerInvariant());
+            await using var command = connection.Command(AccountsSql.IdByName, Credentials.KeyOf(name));
             return await command.ExecuteScalarAsync(token) is long player ? new PlayerId((ulong)player) : null;
         }, cancellation);
 
@@ -79,8 +79,8 @@ internal sealed class AccountStore(NpgsqlDataSource database, AccountSeal seal)
             return await command.ExecuteScalarAsync(token) is long session ? (ulong)session : null;
         }, cancellation);
 
-    // 63 bits: the column is signed. 0 is nobody.
-    private static PlayerId DrawPlayer()
+    /// <summary>A new id of 63 bits, since the column is signed. Never 0, which means no player.</summary>
+    public static PlayerId DrawPlayer()
     {
         while (true)
         {

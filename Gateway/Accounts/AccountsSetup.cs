@@ -1,7 +1,6 @@
 using System.Security.Claims;
 using Microsoft.Extensions.Options;
 using Npgsql;
-using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Gateway.Admission;
 using PlanetarySurvival.Gateway.Passwords;
 using PlanetarySurvival.Gateway.Tokens;
@@ -22,6 +21,9 @@ internal static class AccountsSetup
         builder.Services.AddExceptionHandler<UnreadablePassword>();
         builder.Services.AddSingleton(services => services.GetRequiredService<AccountKeys>().Seal);
         builder.Services.AddSingleton<AccountStore>();
+        builder.Services.AddSingleton<IdentityStore>();
+        builder.Services.AddSingleton<BanStore>();
+        builder.Services.AddSingleton<Confirmations>();
     }
 
     public static void MapAccounts(this WebApplication app)
@@ -39,12 +41,13 @@ internal static class AccountsSetup
         var account = app.MapGroup("/v1/account").RequireAuthorization().RequireRateLimiting(RateLimits.PerAddress)
             .ProducesProblem(StatusCodes.Status403Forbidden).ProducesProblem(StatusCodes.Status503ServiceUnavailable);
         account.MapPut("password", ChangePasswordAsync)
-            .WithSummary("Change the password").WithDescription("Revokes all of the player's logins. 403: the old password is wrong.")
+            .WithSummary("Set or change the password").WithDescription("Revokes all of the player's logins. 403: the old password or the proof is wrong.")
             .Accepts<PasswordChange>("application/json").Produces(StatusCodes.Status204NoContent);
         account.MapDelete("", DeleteAsync)
             .WithSummary("Delete the account and the player's personal data")
-            .WithDescription("403: the password is wrong. 409: the player is in the world, or received a ticket within the last minute.")
-            .Accepts<Credentials>("application/json").Produces(StatusCodes.Status204NoContent).ProducesProblem(StatusCodes.Status409Conflict);
+            .WithDescription(
+                "403: the confirmation is wrong, or a ban covers linked identities. 409: the player is in the world, or got a ticket in the last minute.")
+            .Accepts<Confirmation>("application/json").Produces(StatusCodes.Status204NoContent).ProducesProblem(StatusCodes.Status409Conflict);
     }
 
     private static async Task<IResult> CreateAsync(
@@ -62,14 +65,12 @@ internal static class AccountsSetup
             return Taken();
         if (body.HasReservedName)
             return Problems.Bad("The name is reserved. Choose another.");
-
-        // Until the account keys are checked, the password could be encrypted with a wrong one.
         if (!gate.IsOpen)
-            return Problems.ComeBack(context, "The gateway is starting.", seconds: 1);
+            return Starting(context);
 
         // The other half of a second with the same name may have got in before the hash was done: the insert decides.
         if (passwords.TryHash(body.Password!, cancellation, options.Value.HasCheapHash(body.NameKey)) is not { } hashing)
-            return Busy(context);
+            return Confirmations.Busy(context);
         return await accounts.TryCreateAsync(body.Name!, body.NameKey, await hashing, cancellation) is { } player
             ? Results.Json(new AccountReply(player.ToString()), statusCode: StatusCodes.Status201Created)
             : Taken();
@@ -85,18 +86,21 @@ internal static class AccountsSetup
 
         return await PlayerRows.ReadAsync(database, (long)player.Value, cancellation) is { } file
             ? Results.Content(file.ToJson(), "application/json")
-            : Gone();
+            : Confirmations.Gone();
     }
 
     private static async Task<IResult> DeleteAsync(
-        HttpContext context, ClaimsPrincipal user, AccountStore accounts, NpgsqlDataSource database, PasswordQueue passwords, RateLimits limits,
-        CancellationToken cancellation)
+        HttpContext context, Confirmations confirmations, IdentityStore identities, BanStore bans, NpgsqlDataSource database, CancellationToken cancellation)
     {
-        var (body, problem) = await JsonBody.ReadAsync<Credentials>(context);
+        var (body, problem) = await JsonBody.ReadAsync<Confirmation>(context);
         if (body is null)
             return problem!;
-        if (await ConfirmAsync(context, user, body.Password, accounts, passwords, limits, cancellation) is var (player, refusal) && refusal is not null)
+        if (await confirmations.CheckAsync(context, body.Password, body.Proof) is var (player, _, refusal) && refusal is not null)
             return refusal;
+
+        // The linked identities would be free to start a new account.
+        if (await bans.FindAsync(player, cancellation) is { } ban && await identities.ListAsync(player, cancellation) is not [])
+            return Problems.Of(StatusCodes.Status403Forbidden, $"Only an operator can delete this account. {ban}");
 
         return await PlayerRows.TryDeleteAsync(database, (long)player.Value, cancellation)
             ? Results.NoContent()
@@ -104,48 +108,26 @@ internal static class AccountsSetup
     }
 
     private static async Task<IResult> ChangePasswordAsync(
-        HttpContext context, ClaimsPrincipal user, AccountStore accounts, PasswordQueue passwords, RateLimits limits, CancellationToken cancellation)
+        HttpContext context, Confirmations confirmations, AccountStore accounts, PasswordQueue passwords, MigrationGate gate, CancellationToken cancellation)
     {
         var (body, problem) = await JsonBody.ReadAsync<PasswordChange>(context);
         if (body is null)
             return problem!;
         if (Credentials.ProblemOfNew(body.New) is { } detail)
             return Problems.Bad(detail);
-        if (await ConfirmAsync(context, user, body.Password, accounts, passwords, limits, cancellation) is var (player, refusal) && refusal is not null)
+        if (await confirmations.CheckAsync(context, body.Password, body.Proof) is var (player, _, refusal) && refusal is not null)
             return refusal;
+        if (!gate.IsOpen)
+            return Starting(context);
         if (passwords.TryHash(body.New!, cancellation) is not { } hashing)
-            return Busy(context);
+            return Confirmations.Busy(context);
 
         await accounts.ChangePasswordAsync(player, await hashing, cancellation);
         return Results.NoContent();
     }
 
-    /// <summary>A token may have been left lying about: what cannot be undone needs the password.</summary>
-    private static async Task<(PlayerId Player, IResult? Refusal)> ConfirmAsync(
-        HttpContext context, ClaimsPrincipal user, string? password, AccountStore accounts, PasswordQueue passwords, RateLimits limits,
-        CancellationToken cancellation)
-    {
-        if (!PlayerTokens.TryRead(user, out var player, out var name))
-            return (player, Problems.Unauthorized("The token does not identify a player."));
-
-        var shown = new Credentials(name, password);
-        if (shown.Problem is { } detail)
-            return (player, Problems.Bad(detail));
-        if (await limits.TakePasswordAsync(shown.NameKey, cancellation) is { } retryAfter)
-            return (player, Problems.TooMany(context, retryAfter));
-
-        // Since the token was given, the name may have become somebody else's.
-        if (await accounts.FindAsync(shown.NameKey, cancellation) is not { } account || account.Player != player)
-            return (player, Gone());
-        if (passwords.TryVerify(password!, account.Password, cancellation) is not { } verifying)
-            return (player, Busy(context));
-        return (player, await verifying ? null : Problems.Of(StatusCodes.Status403Forbidden, "The password is wrong."));
-    }
-
-    private static IResult Busy(HttpContext context) =>
-        Problems.ComeBack(context, "Too many logins are in progress. Retry shortly.", PasswordQueue.RetryAfterSeconds);
-
-    private static IResult Gone() => Problems.Unauthorized("The account no longer exists.");
+    // Until the account keys are checked, a password could be encrypted with a wrong one.
+    private static IResult Starting(HttpContext context) => Problems.ComeBack(context, "The gateway is starting.", seconds: 1);
 
     private static IResult Taken() => Problems.Of(StatusCodes.Status409Conflict, "The name is already taken.");
 }

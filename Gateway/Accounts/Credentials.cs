@@ -1,12 +1,15 @@
 using System.Text.Json.Serialization;
 using System.Text.RegularExpressions;
 using PlanetarySurvival.Gateway.Passwords;
+using PlanetarySurvival.Gateway.Providers;
 
 namespace PlanetarySurvival.Gateway.Accounts;
 
 /// <summary>An account's name and password. Never logged.</summary>
 internal sealed partial record Credentials(string? Name, string? Password)
 {
+    public const int NameLengthMax = 32;
+
     /// <summary>Characters of a password at least.</summary>
     public const int PasswordLengthMin = 8;
 
@@ -16,19 +19,29 @@ internal sealed partial record Credentials(string? Name, string? Password)
     private static readonly string[] Reserved =
         ["admin", "administrator", "gamemaster", "gm", "mod", "moderator", "official", "operator", "ops", "root", "server", "staff", "support", "system"];
 
-    /// <summary>Names that differ only in case are one name.</summary>
+    /// <summary>The name. White space around it is ignored, because on-screen keyboards add a space after a word.</summary>
+    [JsonPropertyOrder(-1)]
+    public string? Name { get; } = Name?.Trim();
+
+    /// <inheritdoc cref="KeyOf"/>
     [JsonIgnore]
-    public string NameKey => Name!.ToLowerInvariant();
+    public string NameKey => KeyOf(Name!);
+
+    [JsonIgnore]
+    public bool HasValidName => Name is not null && AllowedName().IsMatch(Name);
 
     /// <summary>What is wrong with them; null if nothing is.</summary>
     [JsonIgnore]
     public string? Problem =>
-        Name is null || !AllowedName().IsMatch(Name) ? "The name must have 3 to 32 letters a-z, digits, hyphens or underscores." :
+        !HasValidName ? $"The name must have 3 to {NameLengthMax} letters a-z, digits, hyphens or underscores." :
         ProblemOf(Password, PasswordForms.All);
 
     /// <summary>Whether other players would take the name for one of the staff. Separators and a number at its end do not change that.</summary>
     [JsonIgnore]
     public bool HasReservedName => Reserved.Contains(string.Concat(NameKey.Where(char.IsAsciiLetterOrDigit)).TrimEnd([.. "0123456789"]));
+
+    /// <summary>Names that differ only in case or in surrounding white space are one name.</summary>
+    public static string KeyOf(string name) => name.Trim().ToLowerInvariant();
 
     /// <summary>What is wrong with a new password; null if nothing is.</summary>
     public static string? ProblemOfNew(string? password) => ProblemOf(password, typed => [typed, PasswordForms.Composed(typed)]);
@@ -46,8 +59,8 @@ internal sealed partial record Credentials(string? Name, string? Password)
     private static partial Regex AllowedName();
 }
 
-/// <summary>The current and the new password. Never logged.</summary>
-internal sealed record PasswordChange(string? Password, string? New)
+/// <summary>The new password, confirmed by the current one or by a proof of a linked identity. Never logged.</summary>
+internal sealed record PasswordChange(string? Password, string? New, IdentityProof? Proof = null)
 {
     /// <inheritdoc cref="Credentials.ToString"/>
     public override string ToString() => nameof(PasswordChange);

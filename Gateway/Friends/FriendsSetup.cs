@@ -1,5 +1,6 @@
 using System.Security.Claims;
 using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Gateway.Accounts;
 using PlanetarySurvival.Gateway.Admission;
 using PlanetarySurvival.Gateway.Tokens;
 
@@ -17,7 +18,7 @@ internal static class FriendsSetup
             Results.Json(new FriendsReply(await store.NamesAsync(player, cancellation)))))
             .WithSummary("List the player's friends, who may use the player's structures").Produces<FriendsReply>();
         friends.MapPut("{name}", (string name, ClaimsPrincipal user, FriendStore store, CancellationToken cancellation) => ForAsync(user, async player =>
-            await store.AddAsync(player, name.ToLowerInvariant(), cancellation) switch
+            await store.AddAsync(player, Credentials.KeyOf(name), cancellation) switch
             {
                 FriendAnswer.NobodyElse => Problems.Of(StatusCodes.Status404NotFound, "No other player has that name."),
                 FriendAnswer.TooMany => Problems.Of(StatusCodes.Status409Conflict, $"A player can have at most {FriendStore.FriendsMax} friends."),
@@ -27,7 +28,7 @@ internal static class FriendsSetup
             .WithDescription($"404: no other player has that name. 409: the player already has {FriendStore.FriendsMax} friends.")
             .Produces(StatusCodes.Status204NoContent).ProducesProblem(StatusCodes.Status404NotFound).ProducesProblem(StatusCodes.Status409Conflict);
         friends.MapDelete("{name}", (string name, ClaimsPrincipal user, FriendStore store, CancellationToken cancellation) => ForAsync(user, async player =>
-            await store.RemoveAsync(player, name.ToLowerInvariant(), cancellation)
+            await store.RemoveAsync(player, Credentials.KeyOf(name), cancellation)
                 ? Results.NoContent()
                 : Problems.Of(StatusCodes.Status404NotFound, "You have no friend of that name.")))
             .WithSummary("Remove a friend").Produces(StatusCodes.Status204NoContent).ProducesProblem(StatusCodes.Status404NotFound);

@@ -25,7 +25,6 @@ internal static class OperatorsSetup
     public static void AddOperators(this WebApplicationBuilder builder)
     {
         builder.Services.AddSingleton<AuditLog>();
-        builder.Services.AddSingleton<BanStore>();
         builder.Services.AddAuthentication().AddScheme<AuthenticationSchemeOptions, ApiKeyHandler>(ApiKeyHandler.Name, null);
     }
 

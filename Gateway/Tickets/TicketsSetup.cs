@@ -3,7 +3,6 @@ using PlanetarySurvival.Gateway.Accounts;
 using PlanetarySurvival.Gateway.Admission;
 using PlanetarySurvival.Gateway.Edge;
 using PlanetarySurvival.Gateway.Map;
-using PlanetarySurvival.Gateway.Operators;
 using PlanetarySurvival.Gateway.Tokens;
 
 namespace PlanetarySurvival.Gateway.Tickets;

@@ -11,7 +11,7 @@ namespace PlanetarySurvival.Ops.Announcements;
 internal static class SayCommand
 {
     private const string Variable = "ConnectionStrings__cache";
-    private const string Default = "localhost:6379";
+    private const string Default = "127.0.0.1:6379";
 
     /// <param name="output">For who was told.</param>
     /// <param name="errors">For what went wrong.</param>

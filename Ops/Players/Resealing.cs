@@ -16,7 +16,7 @@ internal static class Resealing
         {
             last = rows[^1].Player;
             var changes = new List<(long Player, string Former, string Sealed)>();
-            foreach (var (player, stored) in rows.Where(row => !seal.IsNewest(row.Stored)))
+            foreach (var (player, stored) in rows.Where(row => row.Stored != AccountsSql.NoPassword && !seal.IsNewest(row.Stored)))
             {
                 try
                 {

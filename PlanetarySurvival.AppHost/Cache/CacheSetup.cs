@@ -26,7 +26,7 @@ internal static class CacheSetup
         if (launch.Ports.HasMoved(port, Port))
             launch.Remarks.Add($"The cache listens on port {port} because port {Port} is in use.");
 
-        if (ContainerEngines.OfOrchestrator is not null)
+        if (launch.Engine is not null)
             return builder.Connect(name, builder.AddContainer("redis", Image, ImageTag).WithEndpoint(port, Port, "tcp", "tcp", isProxied: false));
 
         var (command, arguments) = LocalServer(port, launch);
@@ -45,7 +45,7 @@ internal static class CacheSetup
     {
         var number = port.ToString(CultureInfo.InvariantCulture);
 
-        if (ContainerEngines.FindCommand("redis-server") is { } redis)
+        if (SearchPath.FindCommand("redis-server") is { } redis)
         {
             launch.Remarks.Add($"Cache: Redis, installed locally ({redis}).");
             return (redis, ["--port", number, "--bind", "127.0.0.1", "--save", "", "--appendonly", "no", "--dir", Path.GetTempPath()]);

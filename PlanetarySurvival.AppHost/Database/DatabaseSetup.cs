@@ -1,7 +1,6 @@
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using PlanetarySurvival.AppHost.Deployments;
-using PlanetarySurvival.AppHost.Engines;
 using PlanetarySurvival.AppHost.Launch;
 using PlanetarySurvival.AppHost.Secrets;
 using PlanetarySurvival.AppHost.Watching;
@@ -17,7 +16,7 @@ internal static class DatabaseSetup
     private const int AdminPort = 8080;
 
     /// <summary>
-    /// Adds the database of the world, as a connection string of that name: CockroachDB in a container where an engine runs, else PostgreSQL of
+    /// Adds the database of the world, as a connection string of that name: CockroachDB in a container if the world has a volume, else PostgreSQL of
     /// the machine, else PostgreSQL from a package.
     /// </summary>
     /// <exception cref="DistributedApplicationException">None of them is to be had.</exception>
@@ -26,20 +25,21 @@ internal static class DatabaseSetup
         if (builder.ExecutionContext.IsPublishMode)
             return launch.IsForKubernetes ? builder.AddOfPlatform(name) : builder.AddCockroach(name, launch, Port);
 
-        // A world that was begun with PostgreSQL stays there, whatever the machine has by now.
-        var folder = launch.FolderOf("postgres");
-        var begunWith = PostgresFolder.MajorVersion(folder);
         var port = launch.Ports.TakeOrMove("database", "tcp", Port);
 
         if (launch.Ports.HasMoved(port, Port))
             launch.Remarks.Add($"The database listens on port {port} because port {Port} is in use.");
 
-        if (begunWith is null && ContainerEngines.OfOrchestrator is not null)
+        if (launch.World!.Volume is { } volume)
+        {
+            launch.Remarks.Add($"Database: CockroachDB, in {volume}.");
             return builder.AddCockroach(name, launch, port);
+        }
 
-        var programs = PostgresPrograms.Find(begunWith, launch.ToolFolder);
+        var folder = launch.FolderOf("postgres");
+        var programs = PostgresPrograms.Find(PostgresFolder.MajorVersion(folder), launch.ToolFolder);
         launch.Remarks.Add($"Database: PostgreSQL, {programs.Origin}.");
-        return builder.AddPostgres(name, launch, new PostgresFolder(folder, programs), port);
+        return builder.AddPostgres(name, launch, new PostgresFolder(folder, programs, launch.World.Id), port);
     }
 
     private static IResourceBuilder<ConnectionStringResource> AddCockroach(
@@ -48,16 +48,17 @@ internal static class DatabaseSetup
         var cockroach = builder.AddContainer("cockroachdb", Image, ImageTag)
             .WithEndpoint(port, Port, "tcp", "tcp", isProxied: false)
             .WithArgs("start-single-node", "--insecure", "--store=/cockroach/cockroach-data")
-            .WithEnvironment("COCKROACH_DATABASE", name)
-            .WithVolume(builder.ExecutionContext.IsRunMode ? ContainerEngines.VolumeName(launch, "cockroachdb")
-                : Volume, "/cockroach/cockroach-data");
+            .WithVolume(launch.World?.Volume?.Name ?? Volume, "/cockroach/cockroach-data");
 
+        // In a local run the health check creates the database. The image's entry point would exit if it lost a race with that.
         if (launch.Publishes)
-            cockroach.WithHttpEndpoint(AdminPort, AdminPort, "http", isProxied: false);
+            cockroach.WithEnvironment("COCKROACH_DATABASE", name).WithHttpEndpoint(AdminPort, AdminPort, "http", isProxied: false);
 
+        // Locally, the port is open on 127.0.0.1 only. For "localhost", Windows would spend 2 s on ::1 at each connection.
         var endpoint = cockroach.GetEndpoint("tcp");
+        var host = endpoint.Property(launch.Publishes ? EndpointProperty.Host : EndpointProperty.IPV4Host);
         var connection = builder.AddConnectionString(name, ReferenceExpression.Create(
-            $"Host={endpoint.Property(EndpointProperty.Host)};Port={endpoint.Property(EndpointProperty.Port)};Database={name};Username=root;SSL Mode=Disable"));
+            $"Host={host};Port={endpoint.Property(EndpointProperty.Port)};Database={name};Username=root;SSL Mode=Disable"));
 
         return connection.CheckedBy(cockroach, DatabaseHealthCheck.CreateDatabaseFirst);
     }

@@ -2,13 +2,15 @@ using System.Diagnostics;
 using System.Globalization;
 using Microsoft.Extensions.Logging;
 using PlanetarySurvival.AppHost.Engines;
+using PlanetarySurvival.AppHost.Launch;
 using PlanetarySurvival.AppHost.Secrets;
+using PlanetarySurvival.ServiceDefaults;
 using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.AppHost.Database;
 
 /// <summary>The folder in which PostgreSQL keeps the world.</summary>
-internal sealed class PostgresFolder(string folder, PostgresPrograms programs)
+internal sealed class PostgresFolder(string folder, PostgresPrograms programs, string world)
 {
     public const string UserName = "world";
 
@@ -78,6 +80,7 @@ internal sealed class PostgresFolder(string folder, PostgresPrograms programs)
             File.Delete(passwordFile);
         }
 
+        WorldFolder.Stamp(unfinished, world);
         Directory.Move(unfinished, folder);
         DurableFolder.Flush(Path.GetDirectoryName(Path.GetFullPath(folder))!);
 
@@ -97,7 +100,7 @@ internal sealed class PostgresFolder(string folder, PostgresPrograms programs)
         var processFile = Path.Combine(folder, "postmaster.pid");
 
         // Only Linux shows who works in a folder. Elsewhere PostgreSQL decides by itself, and says what to do if it refuses.
-        if (!File.Exists(processFile) || !OperatingSystem.IsLinux())
+        if (!File.Exists(processFile) || !HostPlatform.IsLinux)
             return;
 
         var waited = Stopwatch.StartNew();

@@ -22,7 +22,7 @@ internal sealed class PostgresPrograms
     /// <summary>Where they come from, for the screen.</summary>
     public string Origin { get; }
 
-    public string Server => Path.Combine(BinFolder, "postgres");
+    public string Server => Path.Combine(BinFolder, OperatingSystem.IsWindows() ? "postgres.exe" : "postgres");
 
     public string Initializer => Path.Combine(BinFolder, "initdb");
 
@@ -33,7 +33,7 @@ internal sealed class PostgresPrograms
     {
         foreach (var folder in Folders())
         {
-            if (ContainerEngines.FindIn(folder, "postgres") is not null && ContainerEngines.FindIn(folder, "initdb") is not null
+            if (SearchPath.FindIn(folder, "postgres") is not null && SearchPath.FindIn(folder, "initdb") is not null
                 && (majorVersion is null || MajorVersion(folder) == majorVersion))
             {
                 return new PostgresPrograms(folder, $"installed locally ({folder})");
@@ -77,7 +77,7 @@ internal sealed class PostgresPrograms
                 yield return Path.Combine(folder, "bin");
         }
 
-        if (ContainerEngines.FindCommand("initdb") is { } initializer)
+        if (SearchPath.FindCommand("initdb") is { } initializer)
             yield return Path.GetDirectoryName(initializer)!;
     }
 

@@ -26,7 +26,7 @@ internal sealed class ChartFolder(string deploy, string chart)
             Directory.Delete(monitoring, recursive: true);
         Copy(Path.Combine(deploy, "monitoring"), monitoring, file => file != "prometheus.yml" && !file.EndsWith(".test.yml", StringComparison.Ordinal));
 
-        if (ContainerEngines.FindCommand("helm") is { } helm)
+        if (SearchPath.FindCommand("helm") is { } helm)
             Array.ForEach(Environments, environment => Render(helm, environment));
         else
             Console.Error.WriteLine("The chart is complete, but rendered/ was not written because Helm is not installed.");

@@ -1,4 +1,5 @@
 using System.Globalization;
+using PlanetarySurvival.ServiceDefaults;
 
 namespace PlanetarySurvival.AppHost.Engines;
 
@@ -7,7 +8,7 @@ internal static class Processes
     /// <summary>Those whose working directory is a folder. Linux only: elsewhere none are seen.</summary>
     public static IEnumerable<int> In(string folder)
     {
-        if (!OperatingSystem.IsLinux())
+        if (!HostPlatform.IsLinux)
             yield break;
 
         foreach (var process in Directory.EnumerateDirectories("/proc"))

@@ -62,7 +62,7 @@ internal sealed class UserSwitch
 
     private static bool Succeeds(string[] command)
     {
-        if (ContainerEngines.FindCommand(command[0]) is null)
+        if (SearchPath.FindCommand(command[0]) is null)
             return false;
 
         using var attempt = Process.Start(new ProcessStartInfo(command[0], command[1..]) { RedirectStandardOutput = true, RedirectStandardError = true })!;

@@ -2,6 +2,7 @@ using k8s.Models;
 using PlanetarySurvival.AppHost.Deployments;
 using PlanetarySurvival.AppHost.GameServers;
 using PlanetarySurvival.AppHost.Launch;
+using PlanetarySurvival.ServiceDefaults;
 
 namespace PlanetarySurvival.AppHost.Gateways;
 
@@ -18,6 +19,9 @@ internal static class GatewaySetup
     // As cert-manager and "kubectl create secret tls" fill it.
     private const string CertificateSecret = "gateway-tls";
     private const string CertificateFolder = "/certificate";
+
+    // The settings of the sign-in providers, which an operator may create.
+    private const string SignInSecret = "gateway-sign-in";
 
     // Between a pod's deletion and its SIGTERM, load balancers must notice if the node has no other gateway.
     private const int PreStopSeconds = 20;
@@ -51,6 +55,9 @@ internal static class GatewaySetup
         if (launch.Publishes)
             return gateway.WithEnvironment("Edge__Always", "true").WithEnvironment("Edge__Host", "");
 
+        if (!HostPlatform.HasTls13)
+            gateway.WithEnvironment("Endpoints__TlsVersionMin", "1.2");
+
         // The passwords of local bots are public, and hashing them at full cost would be most of the start.
         return gateway.WithEnvironment("Accounts__CheapHashPrefix", "bot-");
     }
@@ -63,6 +70,7 @@ internal static class GatewaySetup
         resource.ReadSecret(CertificateSecret, CertificateFolder).Optional = true;
         resource.Set("Gateway__CertificateFile", $"{CertificateFolder}/tls.crt");
         resource.Set("Gateway__KeyFile", $"{CertificateFolder}/tls.key");
+        resource.Container.EnvFrom.Add(new() { SecretRef = new() { Name = SignInSecret, Optional = true } });
         resource.Set("Gateway__Domain", Platform.Value("domain"));
         resource.Set("Edge__Always", "true");
         resource.Set("Edge__Host", "{{ .Values.platform.front.edgeHost | default (print `play.` .Values.platform.domain) }}");

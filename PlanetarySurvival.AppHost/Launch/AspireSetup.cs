@@ -1,7 +1,7 @@
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
-using PlanetarySurvival.AppHost.Engines;
+using PlanetarySurvival.ServiceDefaults;
 
 namespace PlanetarySurvival.AppHost.Launch;
 
@@ -42,14 +42,11 @@ internal static class AspireSetup
         configuration["DcpPublisher:WaitForResourceCleanup"] = "true";
 
         // Windows and macOS keep private keys in the user's certificate store, which this one should not enter.
-        if (OperatingSystem.IsLinux())
+        if (HostPlatform.IsLinux)
         {
             builder.Services.AddSingleton<OrchestratorCertificate>();
             builder.Services.AddSingleton<IDeveloperCertificateService>(services => services.GetRequiredService<OrchestratorCertificate>());
         }
-
-        // The orchestrator refuses to start with a name that it does not know, such as "false".
-        configuration["ASPIRE_CONTAINER_RUNTIME"] = ContainerEngines.OfOrchestrator ?? "";
 
         // The default of 30 s could end during the ordered stop, and leave no time to clean up after it.
         builder.Services.Configure<HostOptions>(host => host.ShutdownTimeout = TimeSpan.FromMinutes(3));

@@ -48,13 +48,6 @@ internal sealed class DataFolderClaim : IHostedService, IDisposable
         }
     }
 
-    /// <summary>Forgets the world: the next database is empty.</summary>
-    public void DiscardWorld()
-    {
-        if (Directory.Exists(Path.Combine(_folder, "world")))
-            Directory.Delete(Path.Combine(_folder, "world"), recursive: true);
-    }
-
     public Task StartAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
     // Not here: others still stop what uses the folder.

@@ -1,8 +1,10 @@
 using System.Globalization;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
+using PlanetarySurvival.AppHost.Engines;
 using PlanetarySurvival.AppHost.Ports;
 using PlanetarySurvival.AppHost.Screens;
+using PlanetarySurvival.ServiceDefaults;
 
 namespace PlanetarySurvival.AppHost.Launch;
 
@@ -11,7 +13,7 @@ internal static class LaunchSetup
     private const int DashboardPort = 15888;
 
     /// <summary>Reads what this start is asked for, takes the data folder, and refuses a start that could not end well.</summary>
-    /// <exception cref="DistributedApplicationException">An option is wrong, or another start holds the data folder.</exception>
+    /// <exception cref="DistributedApplicationException">An option is wrong, another start holds the data folder, or its database is away.</exception>
     public static LocalLaunch AddLaunch(this IDistributedApplicationBuilder builder)
     {
         var configuration = builder.Configuration;
@@ -40,11 +42,16 @@ internal static class LaunchSetup
         var claim = DataFolderClaim.Take(launch.DataFolder);
         builder.Services.AddEarlyService(_ => claim); // held until the application is disposed of
 
+        var world = new WorldFolder(launch.DataFolder, ContainerEngine.Find, launch.Remarks);
         if (Switch(configuration, "fresh", standard: false))
-            claim.DiscardWorld();
+            world.Discard();
+        (launch.World, launch.Engine) = world.Open();
 
-        if (!OperatingSystem.IsLinux())
-            launch.Remarks.Add("This project is tested on Linux only: see \"Operating systems\" in docs/apphost.md.");
+        // The orchestrator refuses to start with a name that it does not know, such as "false".
+        configuration["ASPIRE_CONTAINER_RUNTIME"] = launch.Engine?.Name ?? "";
+        launch.Remarks.AddRange(SettingNames.Warnings(configuration.AsEnumerable()).Select(warning => $"Warning: {warning}"));
+        if (!HostPlatform.IsLinux)
+            launch.Remarks.Add("docs/platforms.md lists what differs on this operating system.");
 
         builder.Services.AddSingleton(launch);
         builder.AddPortCheck(launch);

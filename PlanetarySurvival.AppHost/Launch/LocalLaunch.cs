@@ -1,3 +1,4 @@
+using PlanetarySurvival.AppHost.Engines;
 using PlanetarySurvival.AppHost.Ports;
 
 namespace PlanetarySurvival.AppHost.Launch;
@@ -29,6 +30,12 @@ internal sealed class LocalLaunch
 
     /// <summary>Where programs lie that were fetched for this machine: kept when the world is discarded.</summary>
     public required string ToolFolder { get; init; }
+
+    /// <summary>The data folder's world; null while publishing.</summary>
+    public WorldRecord? World { get; set; }
+
+    /// <summary>What runs containers; null if nothing does.</summary>
+    public ContainerEngine? Engine { get; set; }
 
     /// <summary>Who listens where.</summary>
     public required PortPlan Ports { get; init; }

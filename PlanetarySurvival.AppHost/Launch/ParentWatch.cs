@@ -1,5 +1,6 @@
 using System.Globalization;
 using Microsoft.Extensions.Hosting;
+using PlanetarySurvival.ServiceDefaults;
 
 namespace PlanetarySurvival.AppHost.Launch;
 
@@ -13,7 +14,7 @@ internal sealed class ParentWatch(IHostApplicationLifetime lifetime) : Backgroun
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        if (!OperatingSystem.IsLinux() || Parent() is not { } parent || !IsDotnetRun(parent))
+        if (!HostPlatform.IsLinux || Parent() is not { } parent || !IsDotnetRun(parent))
             return;
 
         try

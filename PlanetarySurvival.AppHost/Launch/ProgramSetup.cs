@@ -1,5 +1,8 @@
 using System.Net.Sockets;
+using Microsoft.Extensions.Configuration;
+using Microsoft.Extensions.Configuration.CommandLine;
 using Microsoft.Extensions.DependencyInjection;
+using PlanetarySurvival.ServiceDefaults;
 
 namespace PlanetarySurvival.AppHost.Launch;
 
@@ -17,6 +20,15 @@ internal static class ProgramSetup
             options.ExcludeLaunchProfile = true;
             options.ExcludeKestrelEndpoints = true;
         });
+
+        // First, so that the names, ports and secrets of the graph win. Settings in the environment are inherited anyway.
+        if (builder.ExecutionContext.IsRunMode)
+        {
+            var arguments = builder.Configuration.Sources.OfType<CommandLineConfigurationSource>().SelectMany(source => source.Args);
+            var commandLine = new ConfigurationBuilder().AddCommandLine([.. arguments]).Build();
+            foreach (var (key, value) in commandLine.AsEnumerable().Where(setting => setting.Value is not null && SettingNames.Contains(setting.Key)))
+                program.WithEnvironment(key.Replace(":", "__", StringComparison.Ordinal), value);
+        }
 
         program
             .WithEndpointsInEnvironment(endpoint => endpoint.Name == "http")

@@ -14,35 +14,35 @@ internal static class GrafanaSetup
 
     /// <summary>Adds it if the machine has it or a container engine, and otherwise shows how to get it.</summary>
     public static void AddGrafana(
-        this IDistributedApplicationBuilder builder, Uri prometheus, IResourceBuilder<ProjectResource> gateway, LocalLaunch launch)
+        this IDistributedApplicationBuilder builder, LocalMonitor prometheus, IResourceBuilder<ProjectResource> gateway, LocalLaunch launch)
     {
         var found = FindProgram();
         var home = found is null ? null : FindHome(found);
         var program = home is null ? null : found;
-        if (MonitoringServer.Grafana.Plan(builder, launch, program) is not { } port)
+        if (MonitoringServer.Grafana.AddTo(builder, launch, program) is not { } grafana)
             return;
 
-        var settings = new Dictionary<string, string>(Settings(Path.Combine(MonitoringServer.FilesOf(builder), "grafana")))
+        var settings = new Dictionary<string, string>(Settings($"{grafana.Files}/grafana"))
         {
-            ["PROMETHEUS_URL"] = prometheus.ToString(),
             ["PROMETHEUS_INTERVAL"] = ScrapeInterval,
-            ["GF_SERVER_HTTP_ADDR"] = "127.0.0.1",
-            ["GF_SERVER_HTTP_PORT"] = $"{port}",
-            ["GF_SERVER_ROOT_URL"] = $"http://localhost:{port}/grafana/",
+            ["GF_SERVER_HTTP_ADDR"] = $"{grafana.Listens.Address}",
+            ["GF_SERVER_HTTP_PORT"] = $"{grafana.Listens.Port}",
+            ["GF_SERVER_ROOT_URL"] = $"http://localhost:{grafana.Endpoint.EndpointAnnotation.Port}/grafana/",
         };
-        string[] arguments = [];
         if (home is not null)
         {
             // The image says all this itself.
-            arguments = Path.GetFileNameWithoutExtension(program) == "grafana" ? ["server", "--homepath", home] : ["--homepath", home];
+            grafana.AddArguments(Path.GetFileNameWithoutExtension(program) == "grafana" ? ["server", "--homepath", home] : ["--homepath", home]);
             var folder = launch.FolderOf("grafana");
             settings["GF_PATHS_DATA"] = folder;
             settings["GF_PATHS_LOGS"] = Path.Combine(folder, "logs");
             settings["GF_PATHS_PLUGINS"] = Path.Combine(folder, "plugins");
         }
 
-        MonitoringServer.Grafana.AddTo(builder, launch, program, port, arguments, settings);
-        gateway.WithEnvironment("Monitoring__Grafana", new Uri($"http://127.0.0.1:{port}").ToString());
+        foreach (var (name, value) in settings)
+            grafana.Set(name, value);
+        grafana.Set("PROMETHEUS_URL", home is null ? ReferenceExpression.Create($"{prometheus.Endpoint}/prometheus") : $"{prometheus.Url}/prometheus");
+        gateway.WithEnvironment("Monitoring__Grafana", grafana.Url);
     }
 
     /// <summary>The settings that hold wherever it runs, given where it sees <c>deploy/monitoring/grafana</c>.</summary>
@@ -60,7 +60,7 @@ internal static class GrafanaSetup
 
     private static string? FindProgram() =>
         new[] { Path.Combine(PackageFolder, "grafana"), Path.Combine(PackageFolder, "grafana-server") }.FirstOrDefault(File.Exists) ??
-        ContainerEngines.FindCommand("grafana") ?? ContainerEngines.FindCommand("grafana-server");
+        SearchPath.FindCommand("grafana") ?? SearchPath.FindCommand("grafana-server");
 
     /// <summary>Where its pages and defaults are: beside its programs, or in the share folder there.</summary>
     private static string? FindHome(string program)

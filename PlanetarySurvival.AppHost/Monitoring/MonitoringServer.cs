@@ -1,5 +1,5 @@
-using PlanetarySurvival.AppHost.Engines;
 using PlanetarySurvival.AppHost.Launch;
+using PlanetarySurvival.ServiceDefaults;
 
 namespace PlanetarySurvival.AppHost.Monitoring;
 
@@ -9,7 +9,7 @@ namespace PlanetarySurvival.AppHost.Monitoring;
 /// <param name="Port">Its usual port.</param>
 /// <param name="Page">The path of its web page.</param>
 /// <param name="ReadyPath">Answers when it is ready.</param>
-/// <param name="Install">The command that installs it.</param>
+/// <param name="Install">The command that installs it on Debian.</param>
 internal sealed record MonitoringServer(string Name, string Image, int Port, string Page, string ReadyPath, string Install) : IResourceAnnotation
 {
     public const string MissingState = "Not installed";
@@ -31,14 +31,11 @@ internal sealed record MonitoringServer(string Name, string Image, int Port, str
     public static string FilesOf(IDistributedApplicationBuilder builder) =>
         Path.GetFullPath(Path.Combine(builder.AppHostDirectory, "..", "deploy", "monitoring"));
 
-    /// <summary>
-    /// Takes a port if the server can run here, as the installed program or in a container. Otherwise it adds a resource that shows the command to install
-    /// it, and returns null.
-    /// </summary>
-    public int? Plan(IDistributedApplicationBuilder builder, LocalLaunch launch, string? program)
+    /// <summary>Adds the installed program, or else a container. If neither can run, it adds a resource that says so, and returns null.</summary>
+    public LocalMonitor? AddTo(IDistributedApplicationBuilder builder, LocalLaunch launch, string? program)
     {
-        if (program is not null || ContainerEngines.Answers)
-            return launch.Ports.TakeOrMove(Name, "http", Port);
+        if (program is not null || launch.Engine is not null)
+            return new LocalMonitor(builder, this, launch, program);
 
         AddMissing(builder, launch);
         return null;
@@ -46,37 +43,14 @@ internal sealed record MonitoringServer(string Name, string Image, int Port, str
 
     public void AddMissing(IDistributedApplicationBuilder builder, LocalLaunch launch)
     {
-        launch.Remarks.Add($"{Name} is not installed. To add it: {Install}");
+        var remedy = HostPlatform.IsLinux ? Install : "start Docker or Podman";
+        launch.Remarks.Add($"{Name} is not installed. To add it: {remedy}");
         builder.AddResource(new MissingServer(Name)).WithInitialState(new CustomResourceSnapshot
         {
             ResourceType = "Monitoring",
             State = new(MissingState, KnownResourceStateStyles.Info),
-            Properties = [new(CustomResourceKnownProperties.Source, Install)],
+            Properties = [new(CustomResourceKnownProperties.Source, remedy)],
         });
-    }
-
-    /// <summary>
-    /// Adds the installed program, or else a container, which keeps nothing and sees our folders under the same paths. That has to be in the machine's own
-    /// network, since all programs listen on loopback. Aspire gives its containers another one, so the engine's command is what is run.
-    /// </summary>
-    public void AddTo(
-        IDistributedApplicationBuilder builder, LocalLaunch launch, string? program, int port, string[] arguments, Dictionary<string, string>? settings = null)
-    {
-        settings ??= [];
-        var (folder, files) = (Directory.CreateDirectory(launch.FolderOf(Name)).FullName, FilesOf(builder));
-        string[] container = program is not null ? [] :
-        [
-            "run", "--rm", "--network=host", $"--volume={folder}:{folder}:ro", $"--volume={files}:{files}:ro",
-            .. settings.Keys.Select(name => $"--env={name}"), $"docker.io/{Image}",
-        ];
-        var server = builder.AddExecutable(Name, program ?? ContainerEngines.Command!, folder, [.. container, .. arguments])
-            .WithAnnotation(this)
-            .WithHttpEndpoint(port, port, "http", isProxied: false)
-            .WithHttpReadiness(ReadyPath)
-            .WithNamedLinksOnly()
-            .WithLink(char.ToUpperInvariant(Name[0]) + Name[1..].Replace('-', ' '), Page);
-        foreach (var (name, value) in settings)
-            server.WithEnvironment(name, value);
     }
 
     private sealed class MissingServer(string name) : Resource(name);

@@ -1,5 +1,3 @@
-using System.Globalization;
-using System.Text.Json;
 using PlanetarySurvival.AppHost.Engines;
 using PlanetarySurvival.AppHost.Launch;
 
@@ -26,85 +24,71 @@ internal static class MonitoringSetup
         }
 
         // The others are of no use without it.
-        var program = Find("prometheus");
-        if (MonitoringServer.Prometheus.Plan(builder, launch, program) is not { } port)
+        if (builder.AddServer(MonitoringServer.Prometheus, launch, "prometheus") is not { } prometheus)
         {
             MonitoringServer.Alertmanager.AddMissing(builder, launch);
             MonitoringServer.Grafana.AddMissing(builder, launch);
             return;
         }
 
-        var page = new Uri($"http://{Address(port)}/prometheus");
-        string[] arguments = [$"--web.external-url={page}", "--storage.tsdb.path=data", "--storage.tsdb.retention.time=1d"];
-        builder.AddServer(MonitoringServer.Prometheus, program, port, launch, arguments, new
+        var alertmanagers = builder.AddAlertmanager(gateway, launch);
+        var jobs = new Dictionary<string, EndpointReference[]>
+        {
+            ["mesh-coordinator"] = [.. coordinators.Select(coordinator => coordinator.GetEndpoint("http"))],
+            ["game-server"] = [.. gameServers.Select(server => server.GetEndpoint("telemetry"))],
+            ["gateway"] = [gateway.GetEndpoint("http")],
+            ["node-exporter"] = builder.AddNodeExporter(launch),
+        };
+        prometheus.AddArguments($"--web.external-url={prometheus.Url}/prometheus", "--storage.tsdb.path=data", "--storage.tsdb.retention.time=1d");
+        prometheus.Configure([.. alertmanagers, .. jobs.Values.SelectMany(targets => targets)], addressOf => new
         {
             global = new { scrape_interval = GrafanaSetup.ScrapeInterval, evaluation_interval = GrafanaSetup.ScrapeInterval },
-            rule_files = new[] { Path.Combine(MonitoringServer.FilesOf(builder), "alerts.yml") },
-            alerting = new { alertmanagers = new[] { new { static_configs = new[] { new { targets = builder.AddAlertmanager(gateway, launch) } } } } },
-            scrape_configs = new[]
+            rule_files = new[] { $"{prometheus.Files}/alerts.yml" },
+            alerting = new { alertmanagers = new[] { new { static_configs = new[] { new { targets = alertmanagers.Select(addressOf) } } } } },
+            scrape_configs = jobs.Select(job => new
             {
-                Job("mesh-coordinator", "http", coordinators), Job("game-server", "telemetry", gameServers), Job("gateway", "http", [gateway]),
-                new { job_name = "node-exporter", static_configs = new[] { new { targets = builder.AddNodeExporter(launch) } } },
-            },
+                job_name = job.Key,
+                static_configs = job.Value.Select(target => new { targets = new[] { addressOf(target) }, labels = new { instance = target.Resource.Name } }),
+            }),
         });
-        gateway.WithEnvironment("Monitoring__Prometheus", page.GetLeftPart(UriPartial.Authority));
-        builder.AddGrafana(page, gateway, launch);
+        gateway.WithEnvironment("Monitoring__Prometheus", prometheus.Url);
+        builder.AddGrafana(prometheus, gateway, launch);
     }
 
-    /// <summary>Returns its address, or none.</summary>
-    private static string[] AddAlertmanager(this IDistributedApplicationBuilder builder, IResourceBuilder<ProjectResource> gateway, LocalLaunch launch)
+    /// <summary>Returns its endpoint, or none.</summary>
+    private static EndpointReference[] AddAlertmanager(
+        this IDistributedApplicationBuilder builder, IResourceBuilder<ProjectResource> gateway, LocalLaunch launch)
     {
-        var program = Find("prometheus-alertmanager", "alertmanager");
-        if (MonitoringServer.Alertmanager.Plan(builder, launch, program) is not { } port)
+        if (builder.AddServer(MonitoringServer.Alertmanager, launch, "prometheus-alertmanager", "alertmanager") is not { } alertmanager)
             return [];
 
-        builder.AddServer(MonitoringServer.Alertmanager, program, port, launch, ["--storage.path=.", "--cluster.listen-address="], new
+        alertmanager.AddArguments("--storage.path=.", "--cluster.listen-address=");
+        alertmanager.Configure([], _ => new
         {
             // Its page shows what there is; nobody is told.
             route = new { receiver = "page", group_by = new[] { "alertname" }, group_wait = "1s" },
             receivers = new[] { new { name = "page" } },
         });
-        gateway.WithEnvironment("Monitoring__AlertManager", $"http://{Address(port)}");
-        return [Address(port)];
+        gateway.WithEnvironment("Monitoring__AlertManager", alertmanager.Url);
+        return [alertmanager.Endpoint];
     }
 
-    /// <summary>Tells of the machine, and what <c>ops verify --metrics</c> writes into its folder. Gives its address, or none.</summary>
-    private static string[] AddNodeExporter(this IDistributedApplicationBuilder builder, LocalLaunch launch)
+    /// <summary>Reports the machine's load, and what <c>ops verify --metrics</c> writes into its folder. Returns its endpoint, or none.</summary>
+    private static EndpointReference[] AddNodeExporter(this IDistributedApplicationBuilder builder, LocalLaunch launch)
     {
-        var (exporter, program) = (MonitoringServer.NodeExporter, Find("prometheus-node-exporter", "node_exporter"));
-        if (exporter.Plan(builder, launch, program) is not { } port)
+        if (builder.AddServer(MonitoringServer.NodeExporter, launch, "prometheus-node-exporter", "node_exporter") is not { } exporter)
             return [];
 
-        exporter.AddTo(builder, launch, program, port,
-        [
-            $"--web.listen-address={Address(port)}", "--collector.disable-defaults", "--collector.cpu", "--collector.meminfo",
-            "--collector.textfile", $"--collector.textfile.directory={launch.FolderOf(exporter.Name)}",
-        ]);
-        return [Address(port)];
+        exporter.AddArguments("--collector.disable-defaults", "--collector.cpu", "--collector.meminfo");
+        exporter.AddArguments("--collector.textfile", $"--collector.textfile.directory={exporter.ShareFolder()}");
+        return [exporter.Endpoint];
     }
 
-    // JSON is YAML, too.
-    private static void AddServer(
-        this IDistributedApplicationBuilder builder, MonitoringServer server, string? program, int port, LocalLaunch launch, string[] arguments,
-        object settings)
+    // Debian has its own names for the programs.
+    private static LocalMonitor? AddServer(this IDistributedApplicationBuilder builder, MonitoringServer server, LocalLaunch launch, params string[] programs)
     {
-        var file = Path.Combine(Directory.CreateDirectory(launch.FolderOf(server.Name)).FullName, "configuration.yml");
-        File.WriteAllText(file, JsonSerializer.Serialize(settings));
-        server.AddTo(builder, launch, program, port, [$"--web.listen-address={Address(port)}", $"--config.file={file}", .. arguments]);
+        var added = server.AddTo(builder, launch, programs.Select(SearchPath.FindCommand).FirstOrDefault(path => path is not null));
+        added?.AddArguments($"--web.listen-address={added.Listens}");
+        return added;
     }
-
-    // Debian has names of its own.
-    private static string? Find(params string[] names) => names.Select(ContainerEngines.FindCommand).FirstOrDefault(path => path is not null);
-
-    private static object Job(string name, string endpoint, IEnumerable<IResourceBuilder<ProjectResource>> programs) => new
-    {
-        job_name = name,
-        static_configs = programs.Select(program => new
-        {
-            targets = new[] { Address(program.Resource.Annotations.OfType<EndpointAnnotation>().Single(one => one.Name == endpoint).Port!.Value) },
-            labels = new { instance = program.Resource.Name },
-        }),
-    };
-
-    private static string Address(int port) => string.Create(CultureInfo.InvariantCulture, $"127.0.0.1:{port}");
 }

@@ -1,4 +1,5 @@
 using System.Globalization;
+using PlanetarySurvival.ServiceDefaults;
 
 namespace PlanetarySurvival.AppHost.Ports;
 
@@ -10,7 +11,7 @@ internal static class PortHolder
     /// <summary>" by process 123 (name)", or nothing if it cannot be found.</summary>
     public static string Describe(int port)
     {
-        if (!OperatingSystem.IsLinux())
+        if (!HostPlatform.IsLinux)
             return "";
 
         try

@@ -16,7 +16,7 @@ internal static class RunFile
         var run = new JsonObject
         {
             ["process"] = Environment.ProcessId,
-            ["gateway"] = $"http://localhost:{gateway.GetEndpoint("http").Port}",
+            ["gateway"] = $"http://127.0.0.1:{gateway.GetEndpoint("http").Port}",
             ["database"] = await world.Resource.ConnectionStringExpression.GetValueAsync(cancellation),
             ["cache"] = await cache.Resource.ConnectionStringExpression.GetValueAsync(cancellation),
             ["mesh_secret"] = await meshSecret.Resource.GetValueAsync(cancellation),

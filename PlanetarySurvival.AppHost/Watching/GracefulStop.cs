@@ -2,6 +2,7 @@ using System.Globalization;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
+using PlanetarySurvival.ServiceDefaults;
 
 namespace PlanetarySurvival.AppHost.Watching;
 
@@ -33,17 +34,23 @@ internal sealed partial class GracefulStop(
         }
     }
 
-    /// <summary>Returns when the process has ended. On Windows it returns at once and leaves the stop to the orchestrator.</summary>
+    /// <summary>Without signals, only services can be asked to stop. The orchestrator stops the other programs, with Ctrl+Break.</summary>
+    public static bool CanStop(IResource resource) => HostPlatform.IsPosix || resource.HasAnnotationOfType<StopRequest>();
+
+    /// <summary>Returns when the process has ended, or at once unless <see cref="CanStop"/>.</summary>
     public async Task StopAsync(IResource resource)
     {
         watcher.ExpectStop(resource);
         using var process = ResourceProcess.Of(notifications, resource.Name);
-        if (process is null || OperatingSystem.IsWindows())
+        if (process is null || !CanStop(resource))
             return;
 
         await notifications.PublishUpdateAsync(
             resource, now => now.State?.Text == KnownResourceStates.Running ? now with { State = KnownResourceStates.Stopping } : now);
-        process.Send(resource.TryGetLastAnnotation<StopSignal>(out var signal) ? signal : StopSignal.Terminate);
+        if (resource.TryGetLastAnnotation<StopRequest>(out var request))
+            request.Send();
+        else
+            process.Send(resource.TryGetLastAnnotation<StopSignal>(out var signal) ? signal : StopSignal.Terminate);
 
         var exit = process.WaitForExitAsync(CancellationToken.None);
         if (await Task.WhenAny(exit, Task.Delay(_grace)) != exit)

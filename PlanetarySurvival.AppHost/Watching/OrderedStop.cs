@@ -49,7 +49,7 @@ internal sealed class OrderedStop(
         await reported.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
-    private Task StopAsync(IResource resource) => OperatingSystem.IsWindows() && IsIn(resource, KnownResourceStates.Running)
+    private Task StopAsync(IResource resource) => !GracefulStop.CanStop(resource) && IsIn(resource, KnownResourceStates.Running)
         ? commands.ExecuteCommandAsync(resource, KnownResourceCommands.StopCommand)
         : graceful.StopAsync(resource);
 

@@ -4,7 +4,7 @@ using Microsoft.Extensions.Logging;
 
 namespace PlanetarySurvival.AppHost.Watching;
 
-/// <summary>Restarts a process that ended without being asked to. Aspire does not.</summary>
+/// <summary>Restarts a process or container that ended without being asked to. Aspire does not.</summary>
 internal sealed partial class Watcher(
     ResourceNotificationService notifications, ResourceCommandService commands, IHostApplicationLifetime lifetime, ILogger<Watcher> logger)
     : BackgroundService
@@ -72,7 +72,7 @@ internal sealed partial class Watcher(
     /// </summary>
     private Run? RunOf(ResourceEvent update)
     {
-        if (update.Resource is not (ProjectResource or ExecutableResource) || update.Snapshot.StartTimeStamp is not { } started)
+        if (update.Resource is not (ProjectResource or ExecutableResource or ContainerResource) || update.Snapshot.StartTimeStamp is not { } started)
             return null;
 
         if (!_runs.TryGetValue(update.Resource, out var run) || started > run.Started)

@@ -1,5 +1,6 @@
 using Microsoft.Extensions.DependencyInjection;
 using PlanetarySurvival.AppHost.Launch;
+using PlanetarySurvival.ServiceDefaults;
 
 namespace PlanetarySurvival.AppHost.Watching;
 
@@ -26,6 +27,16 @@ internal static class WatchingSetup
             program.WithKill();
     }
 
+    /// <summary>Lets the services drain and save at a stop even on a system without signals.</summary>
+    public static void AddStopRequests(this LocalLaunch launch, IEnumerable<IResourceBuilder<ProjectResource>> services)
+    {
+        if (HostPlatform.IsPosix)
+            return;
+
+        foreach (var service in services)
+            StopRequest.AddTo(service, launch.DataFolder);
+    }
+
     /// <summary>Restarts what crashes and stops gracefully: one resource by the dashboard, and at the end these stages in order, then all the rest.</summary>
     public static void AddSupervision(this IDistributedApplicationBuilder builder, IEnumerable<IResourceBuilder<IResource>>[] stopOrder)
     {
@@ -35,6 +46,7 @@ internal static class WatchingSetup
         builder.Services.Configure<ResourceNotificationServiceOptions>(waits => waits.DefaultWaitBehavior = WaitBehavior.WaitOnResourceUnavailable);
         builder.Services.AddSingleton<GracefulStop>();
         builder.Services.AddEarlyService<Watcher>();
+        builder.Services.AddEarlyService<EngineWatch>();
         builder.Services.AddEarlyService(services => ActivatorUtilities.CreateInstance<OrderedStop>(services, stages));
         builder.Eventing.Subscribe<BeforeResourceStartedEvent>((starting, _) =>
         {

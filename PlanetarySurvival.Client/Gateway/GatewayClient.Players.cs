@@ -6,7 +6,7 @@ using PlanetarySurvival.Contracts.Players;
 
 namespace PlanetarySurvival.Client;
 
-// Requests about players: friends, names, the leaderboard and the password. PlayerLogin supplies their session.
+// Requests about players: friends, names, the leaderboard and the account. PlayerLogin supplies their session.
 public sealed partial class GatewayClient
 {
     internal async Task<IReadOnlyList<string>> GetFriendsAsync(GatewaySession session, CancellationToken cancellation) =>
@@ -35,11 +35,14 @@ public sealed partial class GatewayClient
         return players.Where(player => names.ContainsKey(player.ToString())).ToDictionary(player => player, player => names[player.ToString()]);
     }
 
+    internal Task<IdentityAnswer[]> GetIdentitiesAsync(GatewaySession session, CancellationToken cancellation) =>
+        GetAsync(session, "v1/account/identities", GatewayJson.Default.IdentitiesAnswer, answer => answer.Identities, cancellation);
+
     /// <summary>Returns true, or throws.</summary>
-    internal async Task<bool> ChangePasswordAsync(GatewaySession session, string oldPassword, string newPassword, CancellationToken cancellation)
+    internal async Task<bool> ChangeAccountAsync(GatewaySession session, HttpMethod method, string part, AccountChange change, CancellationToken cancellation)
     {
-        using var request = Authorized(session, HttpMethod.Put, "v1/account/password");
-        request.Content = JsonContent.Create(new PasswordChange(oldPassword, newPassword), GatewayJson.Default.PasswordChange);
+        using var request = Authorized(session, method, $"v1/account/{part}");
+        request.Content = JsonContent.Create(change, GatewayJson.Default.AccountChange);
         using var answer = await SendAsync(request, cancellation).ConfigureAwait(false);
         await ThrowUnlessSuccessAsync(answer, cancellation).ConfigureAwait(false);
         return true;

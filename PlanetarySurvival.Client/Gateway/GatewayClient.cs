@@ -21,9 +21,7 @@ public sealed partial class GatewayClient : IDisposable
     /// <summary>The longest wait that an answer may ask for; a longer one is cut to it.</summary>
     internal static readonly TimeSpan RetryAfterMax = TimeSpan.FromSeconds(30);
 
-    // Requests come in bursts, hours apart. A connection that was kept over a sleep of the machine is dead, and would cost a time-out.
-    private static readonly TimeSpan IdleMax = TimeSpan.FromSeconds(5);
-
+    private readonly HttpMessageHandler _handler;
     private readonly HttpClient _http;
 
     /// <summary>Creates a client for the gateway at an address such as <c>http://127.0.0.1:8080</c>.</summary>
@@ -35,7 +33,8 @@ public sealed partial class GatewayClient : IDisposable
             throw new ArgumentException($"The gateway's address '{address}' is not an absolute http or https address.", nameof(address));
 
         Address = address;
-        _http = new HttpClient(handler ?? new SocketsHttpHandler { PooledConnectionIdleTimeout = IdleMax, UseProxy = !address.IsLoopback })
+        _handler = handler ?? GatewayTransport.CreateHandler(address);
+        _http = new HttpClient(_handler)
         {
             BaseAddress = address.AbsolutePath.EndsWith('/') ? address : new Uri(address.AbsoluteUri + "/"),
             Timeout = TimeSpan.FromSeconds(15),
@@ -61,6 +60,19 @@ public sealed partial class GatewayClient : IDisposable
     /// <summary>Logs in. A wrong name or password is <see cref="GatewayFailure.Unauthorized"/>.</summary>
     internal Task<GatewaySession> LogInAsync(string name, string password, CancellationToken cancellation = default) =>
         RequestSessionAsync(Post("v1/sessions", new Credentials(name, password), GatewayJson.Default.Credentials), cancellation);
+
+    /// <summary>Signs in with a provider. Null if the identity has no account and none was to be created.</summary>
+    internal async Task<GatewaySession?> SignInAsync(SignInRequest wanted, CancellationToken cancellation)
+    {
+        try
+        {
+            return await RequestSessionAsync(Post("v1/sessions/identity", wanted, GatewayJson.Default.SignInRequest), cancellation).ConfigureAwait(false);
+        }
+        catch (GatewayException exception) when (exception.Status == HttpStatusCode.NotFound && !wanted.Create)
+        {
+            return null;
+        }
+    }
 
     /// <summary>
     /// Renews a login without the password. If it is over, that is <see cref="GatewayFailure.Unauthorized"/>. Who got no answer may ask again, but soon.
@@ -107,7 +119,7 @@ public sealed partial class GatewayClient : IDisposable
             await ThrowUnlessSuccessAsync(answer, cancellation).ConfigureAwait(false);
             var session = await ReadAsync(answer, GatewayJson.Default.SessionAnswer, cancellation).ConfigureAwait(false);
             return session is { Token.Length: > 0 }
-                ? new GatewaySession(session.Token, session.Expires, session.Refresh)
+                ? new GatewaySession(session.Token, session.Expires, session.Refresh, session.Name ?? "")
                 : throw Malformed(answer, "the token is missing");
         }
     }
@@ -160,7 +172,7 @@ public sealed partial class GatewayClient : IDisposable
         catch (HttpRequestException exception)
         {
             throw new GatewayException(
-                GatewayFailure.Unreachable, $"The gateway at {Address} cannot be reached: {exception.Message.TrimEnd('.')}.", inner: exception);
+                GatewayFailure.Unreachable, $"The gateway at {Address} cannot be reached: {GatewayTransport.Explain(exception, _handler)}", inner: exception);
         }
         catch (OperationCanceledException exception) when (!cancellation.IsCancellationRequested)
         {

@@ -9,15 +9,24 @@ internal sealed record NoFields;
 
 internal sealed record RefreshRequest(string Refresh);
 
-internal sealed record SessionAnswer(string? Token, DateTimeOffset Expires, string? Refresh);
+internal sealed record SessionAnswer(string? Token, DateTimeOffset Expires, string? Refresh, string? Name);
+
+internal sealed record ProofFields(string Provider, string Token, string? User);
+
+internal sealed record SignInRequest(ProofFields Proof, string? Name, bool Create);
+
+/// <summary>A password or proof that confirms a change, and the new password or the identity to link.</summary>
+internal sealed record AccountChange(string? Password, ProofFields? Proof = null, string? New = null, ProofFields? Link = null);
+
+internal sealed record IdentitiesAnswer(IdentityAnswer[]? Identities);
+
+internal sealed record IdentityAnswer(string Provider);
 
 internal sealed record TicketAnswer(
     string? Server, string? Host, int Port, string? Ticket, string? Secret, DateTimeOffset Expires, ulong Session, string? Player, RelayAnswer? Relay,
     ushort? LiteNetLibPort);
 
 internal sealed record RelayAnswer(string? Host, int Port, string? Pass);
-
-internal sealed record PasswordChange(string Password, string New);
 
 internal sealed record FriendsAnswer(string[]? Friends);
 
@@ -28,13 +37,15 @@ internal sealed record NamesAnswer(Dictionary<string, string>? Names);
 /// <summary>The fields of an RFC 9457 problem that are shown to people.</summary>
 internal sealed record ProblemAnswer(string? Title, string? Detail);
 
-[JsonSourceGenerationOptions(JsonSerializerDefaults.Web)]
+[JsonSourceGenerationOptions(JsonSerializerDefaults.Web, DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull)]
 [JsonSerializable(typeof(Credentials))]
 [JsonSerializable(typeof(NoFields))]
 [JsonSerializable(typeof(RefreshRequest))]
 [JsonSerializable(typeof(SessionAnswer))]
 [JsonSerializable(typeof(TicketAnswer))]
-[JsonSerializable(typeof(PasswordChange))]
+[JsonSerializable(typeof(SignInRequest))]
+[JsonSerializable(typeof(AccountChange))]
+[JsonSerializable(typeof(IdentitiesAnswer))]
 [JsonSerializable(typeof(FriendsAnswer))]
 [JsonSerializable(typeof(LeaderboardAnswer))]
 [JsonSerializable(typeof(NamesAnswer))]

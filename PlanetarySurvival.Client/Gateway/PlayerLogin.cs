@@ -7,7 +7,7 @@ namespace PlanetarySurvival.Client;
 /// One player's login, and the gateway requests that need it. It logs in when needed and refreshes the session for as long as the gateway allows. Failures
 /// throw <see cref="GatewayException"/>. Thread-safe.
 /// </summary>
-public sealed class PlayerLogin(GatewayClient gateway, string name, string password, TimeProvider? time = null)
+public sealed partial class PlayerLogin(GatewayClient gateway, string name, string password, TimeProvider? time = null)
 {
     // A session that is about to end is renewed before it is shown, rather than refused and asked for again.
     private static readonly TimeSpan RenewBefore = TimeSpan.FromSeconds(10);
@@ -26,7 +26,7 @@ public sealed class PlayerLogin(GatewayClient gateway, string name, string passw
     public event Action<string?>? RefreshTokenChanged;
 
     /// <summary>The player's name.</summary>
-    public string Name { get; } = name;
+    public string Name { get; } = name.Trim();
 
     /// <summary>The secret for <see cref="FromRefreshToken"/>, valid until 30 days after the password was entered; null if not logged in.</summary>
     public string? RefreshToken => _session?.Refresh;
@@ -50,8 +50,8 @@ public sealed class PlayerLogin(GatewayClient gateway, string name, string passw
         cancellation);
 
     /// <summary>
-    /// Discards the session and revokes its refresh token at the gateway. Other devices stay logged in. The next request logs in with the password again, if
-    /// there is one.
+    /// Discards the session and revokes its refresh token at the gateway. Other devices stay logged in. The next request logs in again, if this login has a
+    /// password or a provider.
     /// </summary>
     public Task LogOutAsync(CancellationToken cancellation = default) => ReplaceSessionAsync(async () =>
     {
@@ -66,24 +66,8 @@ public sealed class PlayerLogin(GatewayClient gateway, string name, string passw
     /// Changes the password, which ends the player's logins on all devices. This one logs in again with the new password. A wrong old password is
     /// <see cref="GatewayFailure.Unauthorized"/>, and an unacceptable new one <see cref="GatewayFailure.Refused"/>.
     /// </summary>
-    public async Task ChangePasswordAsync(string oldPassword, string newPassword, CancellationToken cancellation = default)
-    {
-        await AskAsync(session => gateway.ChangePasswordAsync(session, oldPassword, newPassword, cancellation), cancellation).ConfigureAwait(false);
-        await ReplaceSessionAsync(async () =>
-        {
-            _password = newPassword;
-            Keep(null);
-            try
-            {
-                return await gateway.LogInAsync(Name, newPassword, cancellation).ConfigureAwait(false);
-            }
-            catch (GatewayException exception) when (exception.Transient)
-            {
-                // The password has changed, so this call has succeeded. The next request logs in.
-                return null;
-            }
-        }, CancellationToken.None).ConfigureAwait(false);
-    }
+    public Task ChangePasswordAsync(string oldPassword, string newPassword, CancellationToken cancellation = default) =>
+        ChangeCredentialsAsync(HttpMethod.Put, "password", new AccountChange(oldPassword, New: newPassword), cancellation);
 
     /// <summary>Returns the names of the player's friends, who may use the player's structures.</summary>
     public Task<IReadOnlyList<string>> GetFriendsAsync(CancellationToken cancellation = default) =>
@@ -155,18 +139,48 @@ public sealed class PlayerLogin(GatewayClient gateway, string name, string passw
             }
             catch (GatewayException exception) when (exception.Status == HttpStatusCode.Unauthorized)
             {
-                // That login is over: the password begins another one.
+                // That login is over: the password or a new proof begins another one.
                 Keep(null);
             }
         }
 
-        return _password is not null
-            ? await gateway.LogInAsync(Name, _password, cancellation).ConfigureAwait(false)
-            : throw new GatewayException(GatewayFailure.Unauthorized, $"The stored login of {Name} has expired or was revoked. Log in with the password.")
-            {
-                Status = HttpStatusCode.Unauthorized,
-            };
+        return await AuthenticateAsync(cancellation).ConfigureAwait(false);
     }
+
+    private async Task<GatewaySession> AuthenticateAsync(CancellationToken cancellation)
+    {
+        if (_password is not null)
+            return await gateway.LogInAsync(Name, _password, cancellation).ConfigureAwait(false);
+        if (_prove is null)
+            throw Denied($"The stored login of {Name} has expired or was revoked. Log in again.");
+
+        // The device's user may have changed, and a running game must not continue as somebody else.
+        var proof = await ProveAsync(_prove, cancellation).ConfigureAwait(false);
+        var session = await gateway.SignInAsync(new SignInRequest(proof, null, Create: false), cancellation).ConfigureAwait(false);
+        return session is not null && session.Name == Name ? session : throw Denied($"This {proof.Provider} identity is not linked to {Name}.");
+    }
+
+    // The gateway ends all logins with such a change, so this one logs in again.
+    private async Task ChangeCredentialsAsync(HttpMethod method, string part, AccountChange change, CancellationToken cancellation)
+    {
+        await AskAsync(session => gateway.ChangeAccountAsync(session, method, part, change, cancellation), cancellation).ConfigureAwait(false);
+        await ReplaceSessionAsync(async () =>
+        {
+            _password = change.New ?? _password;
+            Keep(null);
+            try
+            {
+                return await AuthenticateAsync(cancellation).ConfigureAwait(false);
+            }
+            catch (GatewayException exception) when (exception.Transient)
+            {
+                // The change is made, so this call has succeeded. The next request logs in.
+                return null;
+            }
+        }, CancellationToken.None).ConfigureAwait(false);
+    }
+
+    private static GatewayException Denied(string message) => new(GatewayFailure.Unauthorized, message) { Status = HttpStatusCode.Unauthorized };
 
     private void Keep(GatewaySession? session)
     {

@@ -39,7 +39,7 @@ internal sealed unsafe partial class DatagramBatch
         }
     }
 
-    public static bool IsSupported => OperatingSystem.IsLinux() && Environment.Is64BitProcess;
+    public static bool IsSupported => HostPlatform.IsLinux && Environment.Is64BitProcess;
 
     /// <summary>Why the last call of this thread failed.</summary>
     public static SocketError LastError => Marshal.GetLastPInvokeError() == WouldBlock ? SocketError.WouldBlock : SocketError.SocketError;

@@ -21,11 +21,9 @@ public sealed class DatagramPort : IDisposable
     public DatagramPort(string host, Action<SocketError> lost, bool batches = false)
     {
         (_address, _lost) = (AddressOf(host), lost);
-        _socket = new Socket(_address.AddressFamily, SocketType.Dgram, ProtocolType.Udp)
-        {
-            ReceiveBufferSize = BufferBytes,
-            SendBufferSize = BufferBytes,
-        };
+        _socket = new Socket(_address.AddressFamily, SocketType.Dgram, ProtocolType.Udp);
+        GrowBuffer(_socket.ReceiveBufferSize, bytes => _socket.ReceiveBufferSize = bytes);
+        GrowBuffer(_socket.SendBufferSize, bytes => _socket.SendBufferSize = bytes);
         if (_address.Equals(IPAddress.IPv6Any))
             _socket.DualMode = true;
         IsBatched = batches && DatagramBatch.IsSupported;
@@ -134,6 +132,23 @@ public sealed class DatagramPort : IDisposable
 
     /// <inheritdoc/>
     public void Dispose() => _socket.Dispose();
+
+    /// <summary>Sets the largest buffer size that the system accepts.</summary>
+    internal static void GrowBuffer(int presentBytes, Action<int> setBytes)
+    {
+        for (var bytes = BufferBytes; bytes > presentBytes; bytes /= 2)
+        {
+            try
+            {
+                setBytes(bytes);
+                return;
+            }
+            catch (SocketException refusal) when (refusal.SocketErrorCode == SocketError.NoBufferSpaceAvailable)
+            {
+                // Older macOS kernels refuse a size above their limit, where other systems reduce it.
+            }
+        }
+    }
 
     /// <summary>The address to bind for <see cref="EndpointOptions.Host"/>.</summary>
     public static IPAddress AddressOf(string host) => host switch

@@ -20,13 +20,17 @@ public sealed class EndpointOptions
     [Range(1, 65535)]
     public int? Telemetry { get; set; }
 
-    /// <summary>TCP: gRPC of the inside, HTTP/2 over TLS 1.3, for who knows the mesh secret. By custom 9090.</summary>
+    /// <summary>TCP: gRPC of the inside, HTTP/2 over TLS, for who knows the mesh secret. By custom 9090.</summary>
     [Range(1, 65535)]
     public int? Grpc { get; set; }
 
-    /// <summary>TCP: TLS 1.3, HTTP/1.1 and HTTP/2. By custom 8443.</summary>
+    /// <summary>TCP: TLS, HTTP/1.1 and HTTP/2. By custom 8443.</summary>
     [Range(1, 65535)]
     public int? Https { get; set; }
+
+    /// <summary>The oldest TLS version that <see cref="Https"/> accepts. Games on macOS and Windows 10 need 1.2.</summary>
+    [AllowedValues("1.2", "1.3", ErrorMessage = "Endpoints:TlsVersionMin must be 1.2 or 1.3.")]
+    public string TlsVersionMin { get; set; } = "1.3";
 
     /// <summary>UDP: game traffic.</summary>
     [Range(1, 65535)]

@@ -50,11 +50,12 @@ public static class EndpointsSetup
                     throw new InvalidOperationException($"{EndpointOptions.Section}:Https is {secure}, but this service has no TLS certificate.");
 
                 _ = certificate(services);
+                var versions = TlsVersions(endpoints.TlsVersionMin, HostPlatform.HasTls13);
                 Listen(kestrel, endpoints.Host, secure, HttpProtocols.Http1AndHttp2, listen => listen.UseHttps(new TlsHandshakeCallbackOptions
                 {
                     OnConnection = _ => ValueTask.FromResult(new SslServerAuthenticationOptions
                     {
-                        EnabledSslProtocols = SslProtocols.Tls13,
+                        EnabledSslProtocols = versions,
                         ServerCertificateContext = certificate(services),
                     }),
                 }));
@@ -68,6 +69,14 @@ public static class EndpointsSetup
     public static void AddEndpointOptions(this IHostApplicationBuilder builder) =>
         builder.Services.AddOptions<EndpointOptions>()
             .BindConfiguration(EndpointOptions.Section).ValidateDataAnnotations().ValidateOnStart();
+
+    internal static SslProtocols TlsVersions(string min, bool hasTls13) => (min, hasTls13) switch
+    {
+        ("1.2", true) => SslProtocols.Tls12 | SslProtocols.Tls13,
+        ("1.2", false) => SslProtocols.Tls12,
+        (_, true) => SslProtocols.Tls13,
+        _ => throw new InvalidOperationException($"This operating system cannot serve TLS 1.3. Set {EndpointOptions.Section}:TlsVersionMin to 1.2."),
+    };
 
     private static void Listen(
         KestrelServerOptions kestrel, string host, int port, HttpProtocols protocols, Action<ListenOptions>? more = null)

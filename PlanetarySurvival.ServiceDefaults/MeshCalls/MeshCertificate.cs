@@ -16,6 +16,7 @@ public sealed class MeshCertificate
     /// <summary>The name in the certificate, which stands for the mesh and not for an address.</summary>
     public const string Name = "planetary-survival";
 
+    private static readonly SslProtocols Protocol = HostPlatform.HasTls13 ? SslProtocols.Tls13 : SslProtocols.Tls12;
     private static readonly ConcurrentDictionary<string, MeshCertificate> Known = new(StringComparer.Ordinal);
 
     private readonly X509Certificate2 _certificate;
@@ -40,7 +41,7 @@ public sealed class MeshCertificate
     public SslClientAuthenticationOptions ForClient() => new()
     {
         TargetHost = Name,
-        EnabledSslProtocols = SslProtocols.Tls13,
+        EnabledSslProtocols = Protocol,
         ClientCertificates = [_certificate],
         RemoteCertificateValidationCallback = IsOfTheMesh,
     };
@@ -48,7 +49,7 @@ public sealed class MeshCertificate
     /// <summary>For who listens.</summary>
     public SslServerAuthenticationOptions ForServer() => new()
     {
-        EnabledSslProtocols = SslProtocols.Tls13,
+        EnabledSslProtocols = Protocol,
         ServerCertificate = _certificate,
         ClientCertificateRequired = true,
         RemoteCertificateValidationCallback = IsOfTheMesh,

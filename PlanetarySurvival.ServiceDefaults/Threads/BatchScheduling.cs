@@ -33,7 +33,7 @@ public static partial class BatchScheduling
 
     // A policy that an operator has chosen stays.
     private static bool TryChange(int from, int to) =>
-        OperatingSystem.IsLinux() && GetScheduler(CallingThread) == from && SetScheduler(Self(), to, priority: 0) == 0;
+        HostPlatform.IsLinux && GetScheduler(CallingThread) == from && SetScheduler(Self(), to, priority: 0) == 0;
 
     [LibraryImport("libc", EntryPoint = "sched_getscheduler")]
     private static partial int GetScheduler(int thread);

@@ -15,7 +15,7 @@ public static partial class LowPriority
     /// </summary>
     public static void Begin()
     {
-        if (OperatingSystem.IsLinux())
+        if (HostPlatform.IsLinux)
             _ = SetPriority(Process, CallingThread, Nice);
     }
 

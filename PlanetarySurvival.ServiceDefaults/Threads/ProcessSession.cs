@@ -12,7 +12,7 @@ internal static class ProcessSession
     public static void BeginIfConfigured()
     {
         // Refused only for the leader of a process group, which then keeps its session.
-        if (OperatingSystem.IsLinux() && Environment.GetEnvironmentVariable("Process__OwnSession") == "true")
+        if (HostPlatform.IsLinux && Environment.GetEnvironmentVariable("Process__OwnSession") == "true")
             _ = SetSessionId();
     }
 

@@ -1,3 +1,4 @@
+using System.Data.Common;
 using System.Text.RegularExpressions;
 using Npgsql;
 
@@ -59,32 +60,47 @@ public static partial class DatabaseAddress
 
     private static NpgsqlConnectionStringBuilder FromKeywords(string text)
     {
+        const string unquoted = "a keyword or value is not valid (a password with a semicolon needs quotes)";
+        var pairs = new DbConnectionStringBuilder();
         try
         {
-            return new NpgsqlConnectionStringBuilder(text);
+            pairs.ConnectionString = text;
         }
-        catch (Exception problem) when (problem is ArgumentException or FormatException or OverflowException)
+        catch (ArgumentException)
         {
-            // Npgsql's message quotes the keyword, which may be the rest of a password with a semicolon.
-            throw Invalid("a keyword or value is not valid (a password with a semicolon needs quotes)");
+            throw Invalid(unquoted);
         }
+
+        var settings = new NpgsqlConnectionStringBuilder();
+        foreach (string name in pairs.Keys)
+        {
+            // An unknown keyword may be a part of a password, so it is quoted only if it is a plain word before any password.
+            var mayBeSecret = (settings.Password ?? settings.SslPassword) is not null || !name.All(letter => char.IsAsciiLetter(letter) || letter == ' ');
+            if (mayBeSecret && !settings.ContainsKey(KeywordOf(name)))
+                throw Invalid(unquoted);
+            Set(settings, name, (string)pairs[name]);
+        }
+
+        return settings;
     }
 
     private static void Set(NpgsqlConnectionStringBuilder settings, string name, string value)
     {
-        var keyword = Keywords.GetValueOrDefault(name) ?? name.Replace("_", "", StringComparison.Ordinal);
+        var keyword = KeywordOf(name);
         if ((keyword, value) is ("Root Certificate", "system"))
             return;
 
         try
         {
-            settings[keyword] = keyword.Equals("sslmode", StringComparison.OrdinalIgnoreCase) ? value.Replace("-", "", StringComparison.Ordinal) : value;
+            settings[keyword] = keyword.ToLowerInvariant() is "sslmode" or "ssl mode" ? string.Concat(value.Where(char.IsLetterOrDigit)) : value;
         }
         catch (Exception problem) when (problem is ArgumentException or FormatException or OverflowException)
         {
             throw Invalid($"the parameter {name} is unknown or has an invalid value");
         }
     }
+
+    private static string KeywordOf(string name) => Keywords.GetValueOrDefault(name) ?? name.Replace("_", "", StringComparison.Ordinal);
 
     private static FormatException Invalid(string reason) => new($"{reason}. Expected {Forms}");
 

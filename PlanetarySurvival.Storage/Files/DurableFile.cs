@@ -1,5 +1,6 @@
 using System.Runtime.InteropServices;
 using Microsoft.Win32.SafeHandles;
+using PlanetarySurvival.ServiceDefaults;
 
 namespace PlanetarySurvival.Storage;
 
@@ -52,7 +53,7 @@ public static class DurableFile
     /// <exception cref="IOException">The disk failed.</exception>
     public static void Flush(SafeFileHandle file, string name)
     {
-        if (OperatingSystem.IsWindows())
+        if (!HostPlatform.IsPosix)
         {
             RandomAccess.FlushToDisk(file);
             return;

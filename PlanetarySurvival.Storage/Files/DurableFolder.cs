@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using PlanetarySurvival.ServiceDefaults;
 
 namespace PlanetarySurvival.Storage;
 
@@ -45,7 +46,7 @@ public static class DurableFolder
     /// <exception cref="IOException">The folder cannot be opened or flushed.</exception>
     public static void Flush(string folder)
     {
-        if (OperatingSystem.IsWindows())
+        if (!HostPlatform.IsPosix)
             return;
 
         var descriptor = Open(folder, ReadOnly);

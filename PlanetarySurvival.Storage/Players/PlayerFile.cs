@@ -16,6 +16,9 @@ public sealed record PlayerFile(string Player, string Name, DateTime CreatedAt, 
     /// <summary>The names of the player's friends, who may use the player's structures.</summary>
     public IReadOnlyList<string> Friends { get; init; } = [];
 
+    /// <summary>The accounts at other providers that sign in as this player.</summary>
+    public IReadOnlyList<PlayerIdentity> Identities { get; init; } = [];
+
     /// <summary>Transfers between servers in the last month, newest first.</summary>
     public IReadOnlyList<PlayerTransfer> Transfers { get; init; } = [];
 
@@ -46,6 +49,9 @@ public sealed record PlayerItem(int Item, uint Units);
 
 /// <summary>A transfer from one server to another, and whether it succeeded.</summary>
 public sealed record PlayerTransfer(DateTime At, string From, string To, bool Arrived);
+
+/// <summary>A linked account: <c>oidc</c>, <c>steam</c> or <c>meta</c>, the OpenID Connect issuer or else an empty text, and the user's id there.</summary>
+public sealed record PlayerIdentity(string Provider, string Issuer, string Subject, DateTime LinkedAt);
 
 /// <summary>A ban imposed by an operator.</summary>
 public sealed record PlayerBan(DateTime Until, string Reason);

@@ -50,8 +50,17 @@ public static class PlayerRows
                 row => row.GetString(0), token);
             var bans = await ReadAsync(
                 connection, "SELECT until, reason FROM bans WHERE player = $1", player, row => new PlayerBan(row.GetDateTime(0), row.GetString(1)), token);
-            return file with { State = states.FirstOrDefault(), Friends = friends, Transfers = transfers, Ban = bans.FirstOrDefault() };
+
+            // ops may be newer than the gateways, which create this table.
+            await using var hasTable = connection.Command(IdentitiesSql.TableExists);
+            var linked = await hasTable.ExecuteScalarAsync(token) is null ? [] : await ReadIdentitiesAsync(connection, player, token);
+            return file with { State = states.FirstOrDefault(), Friends = friends, Identities = linked, Transfers = transfers, Ban = bans.FirstOrDefault() };
         }, cancellation);
+
+    /// <summary>Reads the identities that are linked to a player.</summary>
+    public static Task<List<PlayerIdentity>> ReadIdentitiesAsync(NpgsqlConnection connection, long player, CancellationToken cancellation) => ReadAsync(
+        connection, IdentitiesSql.OfPlayer, player, row => new PlayerIdentity(row.GetString(0), row.GetString(1), row.GetString(2), row.GetDateTime(3)),
+        cancellation);
 
     /// <summary>
     /// Deletes the account and all that there is about the player. What it has built stays, under a number that names nobody any more. False, and nothing

@@ -3,6 +3,9 @@ namespace PlanetarySurvival.Storage;
 /// <summary>The statements on <c>accounts</c>.</summary>
 public static class AccountsSql
 {
+    /// <summary>The password column of an account without a password. Every release reads it as an unencrypted hash that matches nothing.</summary>
+    public const string NoPassword = "$none";
+
     public const string Any = "SELECT player FROM accounts LIMIT 1";
     public const string ByName = "SELECT player, name, password FROM accounts WHERE name_key = $1";
     public const string IdByName = "SELECT player FROM accounts WHERE name_key = $1";

@@ -1,4 +1,7 @@
 using System.Net;
+using System.Net.NetworkInformation;
+using System.Net.Sockets;
+using System.Security.Authentication;
 using PlanetarySurvival.Client;
 using PlanetarySurvival.Contracts.Players;
 
@@ -130,6 +133,56 @@ public sealed class SdkTests(GatewayFixture fixture) : IClassFixture<GatewayFixt
             }, "the client gives up");
             return client.Problem.Reason;
         }
+    }
+
+    [Theory]
+    [InlineData("{0} ")]
+    [InlineData("\u00A0{0}\r\n")]
+    public async Task White_space_that_a_keyboard_adds_to_a_name_is_ignored(string form)
+    {
+        var name = fixture.NewName();
+        var typed = form.Replace("{0}", name, StringComparison.Ordinal);
+        var friend = await RegisterAsync();
+
+        Assert.True(await Gateway.CreateAccountAsync(typed, Password));
+        Assert.Equal(name, (await Gateway.LogInAsync(typed, Password)).Name);
+        Assert.True(await friend.AddFriendAsync(typed));
+        Assert.True(await friend.RemoveFriendAsync(typed));
+    }
+
+    [Fact]
+    public async Task A_game_without_TLS_1_3_is_told_the_setting_that_lets_it_in()
+    {
+        const string setting = "Endpoints__TlsVersionMin";
+        var refused = await Assert.ThrowsAsync<GatewayException>(() => RegisterOverTls12Async([], trusts: true));
+        var distrusted = await Assert.ThrowsAsync<GatewayException>(() => RegisterOverTls12Async(new() { [setting] = "1.2" }, trusts: false));
+
+        Assert.Contains("This system has only TLS 1.2, and a gateway requires TLS 1.3 unless its operator sets Endpoints:TlsVersionMin", refused.Message);
+        Assert.Contains("reached: The TLS handshake failed: The remote certificate", distrusted.Message);
+        Assert.True(await RegisterOverTls12Async(new() { [setting] = "1.2" }, trusts: true));
+
+        async Task<bool> RegisterOverTls12Async(Dictionary<string, string> settings, bool trusts)
+        {
+            var port = settings["Endpoints__Https"] = $"{FreePorts.Next()}";
+            await using var gateway = await GatewayUnderTest.StartAsync(fixture.Mesh, fixture.Database, settings);
+            using var client = new GatewayClient(new Uri($"https://127.0.0.1:{port}"), new SocketsHttpHandler
+            {
+                SslOptions = { EnabledSslProtocols = SslProtocols.Tls12, RemoteCertificateValidationCallback = (_, _, _, _) => trusts },
+            });
+            return await client.CreateAccountAsync(fixture.NewName(), Password);
+        }
+    }
+
+    [Fact]
+    public async Task Localhost_is_tried_over_IPv4_first()
+    {
+        // Like a closed port on Windows, this one keeps a client waiting.
+        var hasIPv6 = IPGlobalProperties.GetIPGlobalProperties().GetUnicastAddresses().Any(own => own.Address.Equals(IPAddress.IPv6Loopback));
+        using var silent = hasIPv6 ? new TcpListener(IPAddress.IPv6Loopback, fixture.Gateway.Http) : null;
+        silent?.Start();
+        using var client = new GatewayClient(new Uri($"http://localhost:{fixture.Gateway.Http}"));
+
+        Assert.True(await client.CreateAccountAsync(fixture.NewName(), Password));
     }
 
     private async Task<PlayerLogin> RegisterAsync()

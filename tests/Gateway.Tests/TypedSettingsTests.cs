@@ -45,6 +45,8 @@ public sealed class TypedSettingsTests(GatewayFixture fixture) : IClassFixture<G
     [InlineData("Mesh__Secret", "hunter2-with-ümlauts", "Mesh:Secret must be at least 16 printable ASCII")]
     [InlineData("Jwt__Lifetime", "15 months", "'Jwt:Lifetime' to type 'System.TimeSpan'. Expected a duration with a unit")]
     [InlineData("Gateway__TrustedProxies", "10.0.0.0/8, 10.1", "Gateway:TrustedProxies contains '10.1'")]
+    [InlineData("Steam__ApiKey", "hunter2", "Steam:AppId and Steam:ApiKey must be set together")]
+    [InlineData("Meta__Url", "http://meta.example", "Meta:Url must be an https URL")]
     public async Task An_invalid_setting_is_named_without_a_secret_or_a_stack_trace(string name, string value, string reason)
     {
         var output = await RefusalAsync(new() { [name] = value });
@@ -133,6 +135,15 @@ public sealed class TypedSettingsTests(GatewayFixture fixture) : IClassFixture<G
                 await Task.Delay(answer.Headers.RetryAfter!.Delta!.Value);
             }
         }
+    }
+
+    [Fact]
+    public async Task A_misspelt_setting_is_named_even_if_it_prevents_the_start()
+    {
+        var output = await RefusalAsync(new() { ["Accounts__Keys"] = "", ["Accounts__Key"] = "hunter2" });
+
+        Assert.Contains("Warning: The setting Accounts:Key is unknown and has no effect. Did you mean Accounts:Keys?", output);
+        Assert.DoesNotContain("hunter2", output);
     }
 
     private Task<GatewayUnderTest> StartAsync(Dictionary<string, string> settings, bool asProcess = false) =>

@@ -18,7 +18,7 @@ public sealed class MeshApplication : IAsyncLifetime
     private string? _firstServer;
 
     /// <summary>Where its world and its logs are.</summary>
-    public string Folder { get; } = Path.Combine(Path.GetTempPath(), $"planetary-{Guid.NewGuid():n}");
+    public string Folder { get => SystemPart.OnLinux(field); } = Path.Combine(Path.GetTempPath(), $"planetary-{Guid.NewGuid():n}");
 
     /// <summary>Whether the folder outlives the application, for diagnosing a failure.</summary>
     public bool KeepsFolder { get; set; }
@@ -44,6 +44,9 @@ public sealed class MeshApplication : IAsyncLifetime
     /// <summary>What single programs are told otherwise, as environment variables.</summary>
     public List<(string Program, string Name, string Value)> Settings { get; } = [];
 
+    /// <summary>Whether the services take the branches of Windows and macOS, and are stopped without signals.</summary>
+    public bool IsPortable { get; init; }
+
     /// <summary>What the programs wrote.</summary>
     public CapturedLogs Logs { get; } = new();
 
@@ -60,9 +63,11 @@ public sealed class MeshApplication : IAsyncLifetime
         [.. App.Services.GetRequiredService<DistributedApplicationModel>().Resources.SelectMany(resource => resource.Annotations.OfType<EndpointAnnotation>()
             .Select(port => (resource.Name, port.Name, port.AllocatedEndpoint!.Port, port.Protocol == ProtocolType.Udp)))];
 
-    public DistributedApplication App { get; private set; } = null!;
+    public DistributedApplication App { get => SystemPart.OnLinux(field); private set; } = null!;
 
-    public HttpClient Gateway { get; private set; } = null!;
+    public HttpClient Gateway { get => SystemPart.OnLinux(field); private set; } = null!;
+
+    ValueTask IAsyncLifetime.InitializeAsync() => SystemPart.IsLinux ? InitializeAsync() : default;
 
     public async ValueTask InitializeAsync()
     {
@@ -78,6 +83,8 @@ public sealed class MeshApplication : IAsyncLifetime
             builder.CreateResourceBuilder(coordinator).WithEnvironment("Planning__PlayersPerRegionMax", playersPerRegionMax);
         foreach (var program in builder.Resources.OfType<ProjectResource>().Where(_ => Database is not null))
             builder.CreateResourceBuilder(program).WithEnvironment("ConnectionStrings__world", Database);
+        foreach (var service in builder.Resources.OfType<ProjectResource>().Where(one => IsPortable && one.Name is not ("bots" or "play")))
+            StopRequest.AddTo(builder.CreateResourceBuilder(service).WithEnvironment("PLANETARY_PLATFORM", "portable"), Folder);
         foreach (var (program, name, value) in Settings)
             builder.CreateResourceBuilder(builder.Resources.OfType<ProjectResource>().Single(one => one.Name == program)).WithEnvironment(name, value);
         foreach (var postgres in builder.Resources.OfType<ExecutableResource>().Where(one => one.Name == "postgres"))
@@ -124,6 +131,9 @@ public sealed class MeshApplication : IAsyncLifetime
 
     public async ValueTask DisposeAsync()
     {
+        if (!SystemPart.IsLinux)
+            return;
+
         await StopAsync();
         AssertKeptSecrets();
         Logs.Dispose();

@@ -19,7 +19,7 @@ internal sealed record OpsRun(int Code, string Output, string Errors)
             ops.Add(command);
 
         var code = await ops.Parse(args).InvokeAsync(new() { Output = output, Error = errors }, cancellation);
-        return new OpsRun(code, output.ToString(), errors.ToString());
+        return new OpsRun(code, output.ToString().ReplaceLineEndings("\n"), errors.ToString().ReplaceLineEndings("\n"));
     }
 
     /// <summary>The whole program, writing to what it takes for a pipe.</summary>
@@ -28,7 +28,7 @@ internal sealed record OpsRun(int Code, string Output, string Errors)
         using var output = new StringWriter();
         using var errors = new StringWriter();
         var code = await OpsCommand.RunAsync(args, Terminal(output, width: 80), Terminal(errors));
-        return new OpsRun(code, output.ToString(), errors.ToString());
+        return new OpsRun(code, output.ToString().ReplaceLineEndings("\n"), errors.ToString().ReplaceLineEndings("\n"));
     }
 
     private static IAnsiConsole Terminal(TextWriter writer, int width = 1000)

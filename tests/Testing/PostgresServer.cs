@@ -33,8 +33,8 @@ public sealed class PostgresServer : IAsyncDisposable
     /// <summary>The TCP port on 127.0.0.1.</summary>
     public int Port { get; }
 
-    /// <summary>Whether the machine has the binaries.</summary>
-    public static bool IsInstalled => FindBinaries() is not null;
+    /// <summary>Whether the machine has the binaries, and tests can run them.</summary>
+    public static bool IsInstalled => SystemPart.IsLinux && FindBinaries() is not null;
 
     /// <summary>For Npgsql, as the owner of the server's first database.</summary>
     public string ConnectionString => $"Host=127.0.0.1;Port={Port};Username=postgres;Database=postgres;Timeout=5";

@@ -15,7 +15,7 @@ public sealed class RedisServer : IAsyncDisposable
     public int Port { get; }
 
     /// <summary>Whether the machine has it.</summary>
-    public static bool IsInstalled => SystemPart.Find("redis-server") is not null;
+    public static bool IsInstalled => SystemPart.IsLinux && SystemPart.Find("redis-server") is not null;
 
     /// <summary>For StackExchange.Redis.</summary>
     public string ConnectionString => $"127.0.0.1:{Port}";

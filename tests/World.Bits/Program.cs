@@ -1,6 +1,7 @@
 using PlanetarySurvival.World_Bits;
 
 // Prints what must be the same bits on every machine, runtime and vector width, line by line; the width goes to the error stream.
+Console.Out.NewLine = "\n";
 switch (args)
 {
     case []:

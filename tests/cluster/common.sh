@@ -2,6 +2,9 @@
 # What the scripts in this folder share. docs/testing.md describes them.
 
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
+# shellcheck source=sandbox.sh
+. "$here/sandbox.sh"
+drill_name=cluster
 checkout=${here%/tests/cluster}
 export CLUSTER_CACHE=${CLUSTER_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/planetary-survival-cluster}
 cache=$CLUSTER_CACHE
@@ -14,17 +17,6 @@ outside=10.250.0.1
 balancer=10.251.0.1
 registry=$outside:5000
 nodes=(1 2)
-
-fail() { echo "cluster: $*" >&2; exit 1; }
-
-# Retries a command until it succeeds: SECONDS WHAT COMMAND...
-await() {
-  local deadline=$((SECONDS + $1)) said
-  until said=$("${@:3}" 2>&1); do
-    [ $SECONDS -lt $deadline ] || fail "Waited $1 s in vain until $2. $said"
-    sleep 2
-  done
-}
 
 # Serves the cached images: ADDRESS.
 serve_registry() {

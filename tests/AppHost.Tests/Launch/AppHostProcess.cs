@@ -25,14 +25,11 @@ internal sealed class AppHostProcess : IAsyncDisposable
     /// <summary>The search path.</summary>
     public string Programs => Path.Combine(Folder, "bin");
 
-    /// <summary>The engine that it is told to use.</summary>
-    public string Engine { get; set; } = "false";
-
     public ChildProcess Start(params string[] arguments)
     {
         _started.Add(ChildProcess.Start(
             Folder, ["dotnet", BuiltPrograms.AppHost, "--data", "data", "--ports", "free", .. arguments],
-            new Dictionary<string, string> { ["PATH"] = Programs, ["ASPIRE_CONTAINER_RUNTIME"] = Engine }));
+            new Dictionary<string, string> { ["PATH"] = Programs }));
         return _started[^1];
     }
 

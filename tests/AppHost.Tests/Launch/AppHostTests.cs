@@ -123,6 +123,7 @@ public sealed partial class AppHostTests
 
     private static async Task<IDistributedApplicationTestingBuilder> CreateAsync(string data, string monitoring = "--no-monitoring=true")
     {
+        SystemPart.RequireLinux();
         var builder = await DistributedApplicationTestingBuilder.CreateAsync<global::Projects.PlanetarySurvival_AppHost>(
             ["--data", data, "--ports", "free", "--servers", "1", "--bots", "0", monitoring]);
         builder.Services.AddLogging(logging => logging.ClearProviders());

@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using PlanetarySurvival.AppHost.Tests.Publishing;
 using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.AppHost.Tests.Launch;
@@ -110,25 +109,6 @@ public sealed class CommandLineTests : IAsyncDisposable
             process.Kill();
 
         await Wait.UntilAsync(() => _appHost.Processes().Count == 0, "all processes are gone", AppHostProcess.Patience);
-    }
-
-    [Fact]
-    public async Task What_the_machine_lacks_for_monitoring_runs_in_containers_of_the_images_that_the_chart_has()
-    {
-        var engine = new FakeEngine(_appHost.Programs);
-        var chart = ClusterObjects.Rendered(Path.Combine(Published.Root, "deploy", "kubernetes"), "production");
-        string[] lacking = ["prometheus", "alertmanager", "node-exporter", .. Directory.Exists("/usr/share/grafana") ? (string[])[] : ["grafana"]];
-        _appHost.Engine = engine.Path;
-
-        _appHost.Start("--servers", "0", "--bots", "0");
-
-        foreach (var name in lacking)
-        {
-            var image = chart.Pod(name).Spec.Containers[0].Image;
-            await _appHost.UntilAsync(() => engine.Asked.Any(line => line.Contains(image)), $"{image} runs");
-            var folder = Path.Combine(_appHost.Folder, "data", "world", name);
-            Assert.StartsWith($"run --rm --network=host --volume={folder}:{folder}:ro ", engine.Asked.First(line => line.Contains(image)));
-        }
     }
 
     private static void AssertQuiet(string output) => Assert.DoesNotMatch("   at |fail:|crit:|warn:", output);

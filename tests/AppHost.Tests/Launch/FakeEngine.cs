@@ -1,27 +1,43 @@
+using PlanetarySurvival.AppHost.Engines;
+using PlanetarySurvival.Testing;
+
 namespace PlanetarySurvival.AppHost.Tests.Launch;
 
-/// <summary>A command that takes the arguments of docker and records them. A container of it runs until it is told to end.</summary>
-internal sealed class FakeEngine
+/// <summary>A <c>docker</c> command that answers questions about its version, state and volumes. <c>./build platforms</c> uses a real one.</summary>
+internal sealed class FakeEngine : IDisposable
 {
     private const string Script = """
         #!/bin/sh
-        echo "$@" >>"${0%/*}/asked"
-        [ "$1" != run ] || exec sleep 1000
+        PATH=/usr/bin:/bin
+        cd "${0%/*}"
+        case "$1 $2" in
+          --version*) cat version ;;
+          info*) grep . system || { echo 'Cannot connect to the Docker daemon.' >&2; exit 1; } ;;
+          'volume ls') ls volumes ;;
+          'volume rm') rm "volumes/$3" ;;
+        esac
         """;
 
-    private readonly string _asked;
-
-    public FakeEngine(string folder)
+    public FakeEngine()
     {
-        (Path, _asked) = (System.IO.Path.Combine(folder, "engine"), System.IO.Path.Combine(folder, "asked"));
-        File.WriteAllText(Path, Script);
-
+        SystemPart.RequireLinux();
+        Folder = Directory.CreateTempSubdirectory("apphost-tests-").FullName;
+        Directory.CreateDirectory(Path.Combine(Folder, "volumes"));
+        Write("version", "Docker version 28.2.2, build e6534b4");
+        Write("system", "linux");
+        Write("docker", Script);
         if (!OperatingSystem.IsWindows())
-            File.SetUnixFileMode(Path, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
+            File.SetUnixFileMode(Path.Combine(Folder, "docker"), UnixFileMode.UserRead | UnixFileMode.UserExecute);
     }
 
-    public string Path { get; }
+    public string Folder { get; }
 
-    /// <summary>What it was asked, a line each.</summary>
-    public IReadOnlyList<string> Asked => File.Exists(_asked) ? File.ReadAllLines(_asked) : [];
+    public IEnumerable<string?> Volumes => Directory.GetFiles(Path.Combine(Folder, "volumes")).Select(Path.GetFileName);
+
+    /// <summary>Sets "version", "system" (empty while it is stopped), or creates "volumes/NAME".</summary>
+    public void Write(string file, string text = "") => File.WriteAllText(Path.Combine(Folder, file), text);
+
+    public (ContainerEngine? Engine, string Reason) Find(string? wanted) => ContainerEngine.FirstOf([Path.Combine(Folder, wanted ?? "docker")]);
+
+    public void Dispose() => Directory.Delete(Folder, recursive: true);
 }

@@ -2,6 +2,7 @@ using PlanetarySurvival.AppHost.Launch;
 using PlanetarySurvival.AppHost.Ports;
 using PlanetarySurvival.AppHost.Secrets;
 using PlanetarySurvival.AppHost.Watching;
+using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.AppHost.Tests.Launch;
 
@@ -52,7 +53,7 @@ public sealed class LaunchTests
     [Fact]
     public void Who_holds_a_taken_port_is_found()
     {
-        if (!OperatingSystem.IsLinux())
+        if (!SystemPart.IsLinux)
             Assert.Skip("Only Linux shows who holds a port.");
 
         using var listener = new System.Net.Sockets.TcpListener(System.Net.IPAddress.Loopback, 0);

@@ -111,8 +111,8 @@ public sealed partial class ChartTests : IDisposable
             var variables = containers.SelectMany(container => container.Env ?? []);
             foreach (var name in volumes.Select(volume => volume.ConfigMap?.Name).Concat(sources.Select(source => source.ConfigMapRef?.Name)).OfType<string>())
                 Near<V1ConfigMap>(name);
-            foreach (var name in sources.Select(source => source.SecretRef?.Name).OfType<string>())
-                Near<V1Secret>(name);
+            foreach (var secret in sources.Select(source => source.SecretRef).Where(secret => secret is { Optional: not true }))
+                Near<V1Secret>(secret.Name);
             foreach (var secret in volumes.Select(volume => volume.Secret).Where(secret => secret is { Optional: not true }))
                 Assert.Subset(Near<V1Secret>(secret.SecretName).Data.Keys.ToHashSet(), (secret.Items ?? []).Select(item => item.Key).ToHashSet());
             foreach (var secret in variables.Select(variable => variable.ValueFrom?.SecretKeyRef).OfType<V1SecretKeySelector>())

@@ -17,7 +17,7 @@ internal static class Published
 
     public static async Task<string> RunAsync(params string[] arguments)
     {
-        var start = new ProcessStartInfo("dotnet", [BuiltPrograms.AppHost, .. arguments]) { RedirectStandardOutput = true, RedirectStandardError = true };
+        var start = new ProcessStartInfo(BuiltPrograms.Dotnet, [BuiltPrograms.AppHost, .. arguments]);
 
         // What this machine has must not show in it.
         start.Environment["PATH"] = string.Join(
@@ -32,11 +32,12 @@ internal static class Published
         var path = SystemPart.Find(tool);
         SystemPart.Require(path is not null, tool);
 
-        return OutputAsync(new ProcessStartInfo(path!, arguments) { RedirectStandardOutput = true, RedirectStandardError = true });
+        return OutputAsync(new ProcessStartInfo(path!, arguments));
     }
 
     private static async Task<string> OutputAsync(ProcessStartInfo start)
     {
+        start.RedirectStandardOutput = start.RedirectStandardError = true;
         using var process = Process.Start(start)!;
         var output = process.StandardOutput.ReadToEndAsync();
         var errors = process.StandardError.ReadToEndAsync();

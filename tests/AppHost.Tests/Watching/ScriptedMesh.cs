@@ -22,13 +22,15 @@ public sealed class ScriptedMesh : IAsyncLifetime
 
     public string[] Arguments { get; init; } = [];
 
-    public DistributedApplication Application { get; private set; } = null!;
+    public DistributedApplication Application { get => SystemPart.OnLinux(field); private set; } = null!;
+
+    ValueTask IAsyncLifetime.InitializeAsync() => SystemPart.IsLinux ? InitializeAsync() : default;
 
     public async ValueTask InitializeAsync()
     {
         SystemPart.RequireLinux();
         var builder = await DistributedApplicationTestingBuilder.CreateAsync<Projects.PlanetarySurvival_AppHost>(
-            ["--data", Folder, "--ports", "free", "--servers", "5", "--monitoring=false", .. Arguments]);
+            ["--data", Folder, "--ports", "free", "--servers", "5", "--monitoring=false", "--Steam:AppId=480", .. Arguments]);
         builder.Services.AddLogging(logging => logging.ClearProviders());
         var programs = builder.Resources.Where(resource => resource.HasAnnotationOfType<ExecutableAnnotation>()).OfType<IResourceWithArgs>()
             .Where(resource => !resource.Name.EndsWith("-rebuilder", StringComparison.Ordinal)).ToList();
@@ -57,6 +59,7 @@ public sealed class ScriptedMesh : IAsyncLifetime
     /// <summary>Waits for the resource's n-th process, and returns the snapshot that shows it running.</summary>
     public async Task<CustomResourceSnapshot> UntilStartedAsync(string name, int n)
     {
+        SystemPart.RequireLinux();
         await Wait.UntilAsync(() => Lines($"{name}.starts").Length >= n, $"start {n} of {name}", AppHostProcess.Patience);
         return await UntilAsync(
             name, now => now.State?.Text == KnownResourceStates.Running && $"{ResourceProcess.IdOf(now)}" == Lines($"{name}.starts")[n - 1]);
@@ -75,7 +78,7 @@ public sealed class ScriptedMesh : IAsyncLifetime
 
     public async ValueTask DisposeAsync()
     {
-        if (Application is not null)
+        if (SystemPart.IsLinux && Application is not null)
         {
             await Application.StopAsync();
             await Application.DisposeAsync();

@@ -78,4 +78,12 @@ public sealed class WatcherTests(ScriptedMesh mesh) : IClassFixture<ScriptedMesh
         Assert.False(result.Success);
         Assert.StartsWith("No coordinator accepted the request. mesh-coordinator-0: ", result.Message);
     }
+
+    [Fact]
+    public async Task A_setting_on_the_command_line_reaches_the_services()
+    {
+        var gateway = await mesh.UntilAsync("gateway", now => now.EnvironmentVariables.Length > 0);
+
+        Assert.Contains(gateway.EnvironmentVariables, variable => variable is { Name: "Steam__AppId", Value: "480" });
+    }
 }

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Runtime.InteropServices;
+using PlanetarySurvival.ServiceDefaults;
 
 namespace PlanetarySurvival.Bots.Pacing;
 
@@ -13,6 +14,7 @@ public sealed class TickPacer(int ticksPerSecond)
     public const int CatchUpTicksMax = 3;
 
     private readonly double _step = (double)Stopwatch.Frequency / ticksPerSecond;
+    private readonly PortableSleep? _portable = HostPlatform.IsLinux ? null : new();
     private double _due = Stopwatch.GetTimestamp();
 
     /// <summary>Ticks that were left out.</summary>
@@ -43,16 +45,12 @@ public sealed class TickPacer(int ticksPerSecond)
         _due += skipped * _step;
     }
 
-    private static void SleepUntil(long timestamp)
+    private void SleepUntil(long timestamp)
     {
-        if (OperatingSystem.IsLinux())
-        {
+        if (_portable is null)
             Linux.SleepUntil(timestamp);
-            return;
-        }
-
-        while (Stopwatch.GetElapsedTime(Stopwatch.GetTimestamp(), timestamp) is { Ticks: > 0 } rest)
-            Thread.Sleep(rest > TimeSpan.FromMilliseconds(1) ? rest - TimeSpan.FromMilliseconds(1) : TimeSpan.FromMilliseconds(1));
+        else
+            _portable.For(Stopwatch.GetElapsedTime(Stopwatch.GetTimestamp(), timestamp));
     }
 
     // Stopwatch reads CLOCK_MONOTONIC in nanoseconds on Linux, so its timestamps are the clock's own.

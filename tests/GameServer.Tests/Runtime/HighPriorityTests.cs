@@ -8,7 +8,7 @@ public class HighPriorityTests
     [Fact]
     public async Task The_tick_and_send_threads_have_a_raised_priority_that_cannot_starve_the_garbage_collector()
     {
-        Assert.SkipUnless(OperatingSystem.IsLinux(), "Thread priorities are read from /proc.");
+        Assert.SkipUnless(SystemPart.IsLinux, "Thread priorities are read from /proc.");
         var permitted = await Task.Factory.StartNew(
             () =>
             {

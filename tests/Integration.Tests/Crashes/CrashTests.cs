@@ -10,7 +10,7 @@ public sealed class CrashTests(MeshApplication mesh, ITestOutputHelper output)
     [Fact]
     public async Task Nothing_acknowledged_is_lost_or_doubled_while_processes_are_killed()
     {
-        Assert.SkipUnless(OperatingSystem.IsLinux(), "The crash suite needs /proc and signals.");
+        Assert.SkipUnless(SystemPart.IsLinux, "The crash suite needs /proc and signals.");
         PostgresServer.Require();
         var seed = Environment.GetEnvironmentVariable("PLANETARY_CRASH_SEED") is { Length: > 0 } given
             ? int.Parse(given, CultureInfo.InvariantCulture)

@@ -77,21 +77,33 @@ public sealed class SettledMeshTests(SettledMeshTests.SharedMesh mesh) : IClassF
 
     public sealed class SharedMesh : IAsyncLifetime
     {
-        internal CoordinatorCluster Cluster { get; private set; } = null!;
+        private CoordinatorCluster? _cluster;
+
+        internal CoordinatorCluster Cluster
+        {
+            get
+            {
+                PostgresServer.Require();
+                return _cluster!;
+            }
+        }
 
         internal FakeGameServer[] Servers { get; private set; } = [];
 
         public async ValueTask InitializeAsync()
         {
-            Cluster = await CoordinatorCluster.StartAsync(await SharedPostgres.CreateDatabaseAsync());
+            if (!PostgresServer.IsInstalled)
+                return;
+
+            _cluster = await CoordinatorCluster.StartAsync(await SharedPostgres.CreateDatabaseAsync());
             Servers = await CoordinatorProcessTests.StartServersAsync(Cluster);
         }
 
         public async ValueTask DisposeAsync()
         {
             await Task.WhenAll(Servers.Select(server => server.KillAsync()));
-            if (Cluster is not null)
-                await Cluster.DisposeAsync();
+            if (_cluster is not null)
+                await _cluster.DisposeAsync();
         }
     }
 }

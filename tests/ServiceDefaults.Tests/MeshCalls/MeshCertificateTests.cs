@@ -43,7 +43,7 @@ public class MeshCertificateTests
         var problem = await Record.ExceptionAsync(async () =>
         {
             await stream.AuthenticateAsClientAsync(client);
-            Assert.Equal(SslProtocols.Tls13, stream.SslProtocol);
+            Assert.Equal(HostPlatform.HasTls13 ? SslProtocols.Tls13 : SslProtocols.Tls12, stream.SslProtocol);
         });
         if (problem is not null)
             socket.Close();

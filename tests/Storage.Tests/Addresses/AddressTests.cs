@@ -21,6 +21,8 @@ public sealed class AddressTests
     [InlineData("postgresql://ada:p%40w%3B@db/world", Plain + ";Password='p@w;'")]
     [InlineData("postgresql://ada:p@w/+#?x@db/world", Plain + ";Password='p@w/+#?x'")]
     [InlineData("postgresql://db:5432/world?user=ada@org&password=pw", Plain + ";Port=5432;Username=ada@org")]
+    [InlineData(Plain + ";SSL Mode=verify-full", Plain + ";SSL Mode=VerifyFull")]
+    [InlineData("Host=db;dbname=world;User Id=ada;Password=pw;sslmode=verify_ca;sslrootcert=/ca", Plain + ";SSL Mode=VerifyCA;Root Certificate=/ca")]
     public void A_database_address_is_read(string text, string expected) =>
         Assert.Equal(Settings(new NpgsqlConnectionStringBuilder(expected)), Settings(DatabaseAddress.Parse(text)));
 
@@ -32,6 +34,9 @@ public sealed class AddressTests
     [InlineData("postgresql:/ada:hunter2@db/world", "Expected postgresql://")]
     [InlineData("Host=db;Password=a;hunter2=b", "semicolon")]
     [InlineData("Host=ada:hunter2@db;Database=world", "the host")]
+    [InlineData("Host=db;Password=hunter2;SSL Mode=full", "the parameter ssl mode")]
+    [InlineData("Host=db;Databse=world;Password=hunter2", "the parameter databse")]
+    [InlineData("ada:hunter2@db/world?sslmode=require", "Expected postgresql://")]
     [InlineData("", "the host")]
     public void An_invalid_database_address_is_refused_without_its_password(string text, string reason) =>
         AssertRefused(() => DatabaseAddress.Parse(text), reason);

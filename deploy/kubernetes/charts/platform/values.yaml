@@ -117,6 +117,8 @@ networks:
   internet: [0.0.0.0/0]
   metadata: [169.254.0.0/16]
   database: []
+  # The sign-in providers, for the gateways. Use [0.0.0.0/0] unless their addresses are fixed.
+  sign-in: []
 
 monitoring:
   # The OTLP endpoint to which the services send traces, such as http://collector.monitoring:4317.

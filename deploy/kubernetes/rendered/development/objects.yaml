@@ -2883,6 +2883,9 @@ spec:
                 name: "gateway-config"
             - configMapRef:
                 name: "mesh-settings"
+            - secretRef:
+                name: "gateway-sign-in"
+                optional: true
           image: "gateway:latest"
           imagePullPolicy: "IfNotPresent"
           lifecycle:

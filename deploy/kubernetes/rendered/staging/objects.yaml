@@ -2830,6 +2830,9 @@ spec:
                 name: "gateway-config"
             - configMapRef:
                 name: "mesh-settings"
+            - secretRef:
+                name: "gateway-sign-in"
+                optional: true
           image: "gateway:latest"
           imagePullPolicy: "IfNotPresent"
           lifecycle:

@@ -81,6 +81,9 @@ spec:
                 name: "gateway-config"
             - configMapRef:
                 name: "mesh-settings"
+            - secretRef:
+                name: "gateway-sign-in"
+                optional: true
           image: "{{ include `platform.image` (list .Values.platform `gateway` .Values.parameters.gateway.gateway_image) }}"
           imagePullPolicy: "IfNotPresent"
           lifecycle:

@@ -7,6 +7,9 @@ flows:
   - { from: [ops], to: [gateway], udp: [7777] }
   - { from: [anybody], to: [game-server], tcp: [7778], udp: [7778] }
 
+  # OpenID Connect, Steam and Meta.
+  - { from: [gateway], to: [sign-in], tcp: [443] }
+
   # The mesh.
   - { from: [gateway], to: [game-server], tcp: [8080, 9090], udp: [7777, 7780] }
   - { from: [gateway], to: [mesh-coordinator], tcp: [8080, 9090] }

@@ -2,7 +2,7 @@ using Npgsql;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Storage;
 
-namespace PlanetarySurvival.Gateway.Operators;
+namespace PlanetarySurvival.Gateway.Accounts;
 
 /// <summary>Who is shut out, in the database. Game servers look there, too, before they let somebody in.</summary>
 internal sealed class BanStore(NpgsqlDataSource database)

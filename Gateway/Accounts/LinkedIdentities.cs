@@ -1,0 +1,84 @@
+using PlanetarySurvival.Gateway.Admission;
+using PlanetarySurvival.Gateway.Providers;
+using PlanetarySurvival.Gateway.Tokens;
+using PlanetarySurvival.Storage;
+
+namespace PlanetarySurvival.Gateway.Accounts;
+
+/// <summary>Lists, links and unlinks the identities that sign in as a player.</summary>
+internal static class LinkedIdentities
+{
+    public static void MapLinkedIdentities(this WebApplication app)
+    {
+        var identities = app.MapGroup("/v1/account/identities").RequireAuthorization().RequireRateLimiting(RateLimits.PerAddress)
+            .ProducesProblem(StatusCodes.Status503ServiceUnavailable);
+        identities.MapGet("", ListAsync).WithSummary("List the linked identities").Produces<IdentitiesReply>();
+        identities.MapPost("", LinkAsync).WithSummary("Link an identity")
+            .WithDescription("403: a proof or the password is wrong. 409: the identity has another account, or the account another identity of that provider.")
+            .Accepts<LinkRequest>("application/json").Produces(StatusCodes.Status204NoContent)
+            .ProducesProblem(StatusCodes.Status403Forbidden).ProducesProblem(StatusCodes.Status409Conflict);
+        identities.MapDelete("{provider}", UnlinkAsync).WithSummary("Unlink an identity")
+            .WithDescription("Revokes all logins. 403: the confirmation is wrong, or the player is banned. 409: an identity cannot confirm its own removal.")
+            .Accepts<Confirmation>("application/json").Produces(StatusCodes.Status204NoContent).ProducesProblem(StatusCodes.Status403Forbidden)
+            .ProducesProblem(StatusCodes.Status404NotFound).ProducesProblem(StatusCodes.Status409Conflict);
+    }
+
+    private static async Task<IResult> ListAsync(HttpContext context, IdentityStore identities, CancellationToken cancellation) =>
+        PlayerTokens.TryRead(context.User, out var player, out _)
+            ? Results.Json(new IdentitiesReply(await identities.ListAsync(player, cancellation)))
+            : Problems.Unauthorized("The token does not identify a player.");
+
+    private static async Task<IResult> LinkAsync(
+        HttpContext context, Confirmations confirmations, IdentityProviders providers, IdentityStore identities, CancellationToken cancellation)
+    {
+        var (body, problem) = await JsonBody.ReadAsync<LinkRequest>(context);
+        if (body is null)
+            return problem!;
+        if (body.Link is null)
+            return Problems.Bad("'link' must be a proof of the identity to link.");
+
+        var (player, _, refusal) = await confirmations.CheckAsync(context, body.Password, body.Proof);
+        if (refusal is not null)
+            return refusal;
+
+        var (identity, unproven) = await providers.VerifyAsync(context, body.Link, StatusCodes.Status403Forbidden);
+        return identity is null ? unproven! : await identities.LinkAsync(player, identity, cancellation) switch
+        {
+            null => Problems.Of(StatusCodes.Status409Conflict, $"The account has another {identity.Provider} identity. Unlink that first."),
+            var owner when owner != player => Problems.Of(StatusCodes.Status409Conflict, "The identity is linked to another account."),
+            _ => Results.NoContent(),
+        };
+    }
+
+    private static async Task<IResult> UnlinkAsync(
+        string provider, HttpContext context, Confirmations confirmations, IdentityStore identities, BanStore bans, CancellationToken cancellation)
+    {
+        var (body, problem) = await JsonBody.ReadAsync<Confirmation>(context);
+        if (body is null)
+            return problem!;
+
+        provider = provider.Trim().ToLowerInvariant();
+        var (player, remaining, refusal) = await confirmations.CheckAsync(context, body.Password, body.Proof);
+        if (refusal is not null)
+            return refusal;
+        if (remaining?.Provider == provider)
+            return Problems.Of(StatusCodes.Status409Conflict, "Confirm with the password or another identity, so that a way to sign in remains.");
+
+        // The identity would be free to start a new account.
+        if (await bans.FindAsync(player, cancellation) is { } ban)
+            return Problems.Of(StatusCodes.Status403Forbidden, ban);
+
+        return await identities.UnlinkAsync(player, provider, remaining, cancellation)
+            ? Results.NoContent()
+            : Problems.Of(StatusCodes.Status404NotFound, "The account has no such identity.");
+    }
+}
+
+/// <summary>A proof of the identity to link, confirmed by the password or by a proof of an identity that is linked already. Never logged.</summary>
+internal sealed record LinkRequest(IdentityProof? Link, string? Password = null, IdentityProof? Proof = null)
+{
+    public override string ToString() => nameof(LinkRequest);
+}
+
+/// <summary>The identities that sign in as the player.</summary>
+internal sealed record IdentitiesReply(IReadOnlyList<PlayerIdentity> Identities);

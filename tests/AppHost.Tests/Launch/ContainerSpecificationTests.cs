@@ -1,0 +1,73 @@
+using PlanetarySurvival.AppHost.Tests.Publishing;
+
+namespace PlanetarySurvival.AppHost.Tests.Launch;
+
+/// <summary>What the AppHost asks of a container engine. These tests change the process's environment, so they run alone.</summary>
+[CollectionDefinition(DisableParallelization = true)]
+[Collection(typeof(ContainerSpecificationTests))]
+public sealed class ContainerSpecificationTests : IAsyncLifetime
+{
+    private const string WindowsFolder = @"C:\Users\Ada L";
+
+    private readonly FakeEngine _docker = new();
+    private readonly string? _path = Environment.GetEnvironmentVariable("PATH");
+    private IDistributedApplicationTestingBuilder _builder = null!;
+
+    public async ValueTask InitializeAsync()
+    {
+        Environment.SetEnvironmentVariable("PATH", $"\"{_docker.Folder}\"");
+        Environment.SetEnvironmentVariable("ASPIRE_CONTAINER_RUNTIME", null);
+        _builder = await DistributedApplicationTestingBuilder.CreateAsync<Projects.PlanetarySurvival_AppHost>(
+            ["--data", Path.Combine(_docker.Folder, WindowsFolder), "--ports", "free"]);
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        Environment.SetEnvironmentVariable("PATH", _path);
+        Environment.SetEnvironmentVariable("ASPIRE_CONTAINER_RUNTIME", "false");
+        await _builder.DisposeAsync();
+        _docker.Dispose();
+    }
+
+    [Fact]
+    public async Task Monitoring_runs_the_images_of_the_chart_and_sees_no_path_of_the_host()
+    {
+        var chart = ClusterObjects.Rendered(Published.Chart, "production");
+        foreach (var name in (string[])["prometheus", "alertmanager", "node-exporter", .. Directory.Exists("/usr/share/grafana") ? (string[])[] : ["grafana"]])
+        {
+            var container = Assert.IsType<ContainerResource>(Resource(name));
+            var arguments = new CommandLineArgsCallbackContext([]);
+            foreach (var annotation in container.Annotations.OfType<CommandLineArgsCallbackAnnotation>())
+                await annotation.Callback(arguments);
+            var mounts = container.Annotations.OfType<ContainerMountAnnotation>().Select(mount => mount.Target);
+            var seen = string.Join('\n', [.. arguments.Args, .. (await VariablesAsync(name)).Values, .. mounts]);
+
+            Assert.True(container.TryGetContainerImageName(out var image));
+            Assert.Equal($"docker.io/{chart.Pod(name).Spec.Containers[0].Image}", image);
+            Assert.Contains("0.0.0.0", seen);
+            Assert.DoesNotContain(WindowsFolder, seen);
+            Assert.DoesNotContain(Published.Root, seen);
+            Assert.Empty(container.Annotations.OfType<ContainerRuntimeArgsCallbackAnnotation>());
+        }
+    }
+
+    [Fact]
+    public async Task CockroachDB_is_reached_over_IPv4_and_its_image_creates_no_database()
+    {
+        var endpoint = Resource("cockroachdb").Annotations.OfType<EndpointAnnotation>().Single();
+        endpoint.AllocatedEndpoint = new AllocatedEndpoint(endpoint, "localhost", 26257);
+
+        Assert.StartsWith("Host=127.0.0.1;", await ((IResourceWithConnectionString)Resource("world")).GetConnectionStringAsync());
+        Assert.DoesNotContain("COCKROACH_DATABASE", await VariablesAsync("cockroachdb"));
+    }
+
+    private IResource Resource(string name) => _builder.Resources.Single(resource => resource.Name == name);
+
+    private async Task<Dictionary<string, object>> VariablesAsync(string name)
+    {
+        var context = new EnvironmentCallbackContext(_builder.ExecutionContext, Resource(name));
+        foreach (var annotation in Resource(name).Annotations.OfType<EnvironmentCallbackAnnotation>())
+            await annotation.Callback(context);
+        return context.EnvironmentVariables;
+    }
+}

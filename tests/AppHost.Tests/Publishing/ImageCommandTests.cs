@@ -1,0 +1,18 @@
+using PlanetarySurvival.Testing;
+
+namespace PlanetarySurvival.AppHost.Tests.Publishing;
+
+public sealed class ImageCommandTests
+{
+    [Theory]
+    [InlineData("arm64", "--os linux --arch arm64 -t:")]
+    [InlineData("", "--os linux -t:")]
+    public async Task All_four_images_are_built_for_the_chosen_processor(string architecture, string options)
+    {
+        await using var build = ChildProcess.Start(
+            Published.Root, ["bash", "-c", """dotnet() { echo "$@"; }; export -f dotnet; ./build images 1.0"""], [new("IMAGE_ARCH", architecture)]);
+        await build.WaitForExitAsync(TimeSpan.FromMinutes(1));
+
+        Assert.Equal(4, build.Output.Split('\n').Count(line => line.Contains(options)));
+    }
+}
