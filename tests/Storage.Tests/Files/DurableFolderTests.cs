@@ -20,6 +20,7 @@ public sealed class DurableFolderTests : IDisposable
     [Fact]
     public void A_folder_that_cannot_be_flushed_is_named()
     {
+        Assert.SkipUnless(ServiceDefaults.HostPlatform.IsPosix, "Windows does not flush folders.");
         var missing = Path.Combine(_root, "missing");
 
         Assert.Contains(missing, Assert.Throws<IOException>(() => DurableFolder.Flush(missing)).Message);
