@@ -107,7 +107,7 @@ public sealed class AccountTests(GatewayFixture fixture) : IClassFixture<Gateway
     [Theory]
     [InlineData("ab", "long enough")]
     [InlineData("has space", "long enough")]
-    [InlineData("name\n", "long enough")]
+    [InlineData("na\nme", "long enough")]
     [InlineData("ünïcode", "long enough")]
     [InlineData("a-name-that-has-more-than-32-characters", "long enough")]
     [InlineData("fine", "short")]
