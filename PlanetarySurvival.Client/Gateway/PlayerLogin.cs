@@ -63,7 +63,7 @@ public sealed partial class PlayerLogin(GatewayClient gateway, string name, stri
     }, cancellation);
 
     /// <summary>
-    /// Changes the password, which ends the player's logins on all devices. This one logs in again with the new password. A wrong old password is
+    /// Changes the password, which ends the player's logins on all devices. This one logs in again by itself. A wrong old password is
     /// <see cref="GatewayFailure.Unauthorized"/>, and an unacceptable new one <see cref="GatewayFailure.Refused"/>.
     /// </summary>
     public Task ChangePasswordAsync(string oldPassword, string newPassword, CancellationToken cancellation = default) =>
@@ -166,7 +166,8 @@ public sealed partial class PlayerLogin(GatewayClient gateway, string name, stri
         await AskAsync(session => gateway.ChangeAccountAsync(session, method, part, change, cancellation), cancellation).ConfigureAwait(false);
         await ReplaceSessionAsync(async () =>
         {
-            _password = change.New ?? _password;
+            // A login with a provider stays one, so a later change of the password on another device does not end it.
+            _password = _prove is null ? change.New ?? _password : null;
             Keep(null);
             try
             {

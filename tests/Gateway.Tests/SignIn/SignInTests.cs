@@ -2,7 +2,9 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
 using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.DependencyInjection;
 using PlanetarySurvival.Client;
+using ProviderClient = PlanetarySurvival.Gateway.Providers.ProviderClient;
 
 namespace PlanetarySurvival.Gateway.Tests.SignIn;
 
@@ -15,12 +17,14 @@ public sealed class SignInTests(GatewayFixture fixture) : IClassFixture<GatewayF
 
     private readonly FakeStores _stores = new();
     private readonly ulong _user = Interlocked.Add(ref s_users, 100);
+    private Dictionary<string, string> _settings = [];
     private GatewayUnderTest _gateway = null!;
     private GatewayClient _client = null!;
 
     public async ValueTask InitializeAsync()
     {
-        _gateway = await GatewayUnderTest.StartAsync(fixture.Mesh, fixture.Database, await _stores.StartAsync());
+        _settings = await _stores.StartAsync();
+        _gateway = await GatewayUnderTest.StartAsync(fixture.Mesh, fixture.Database, _settings);
         _client = new GatewayClient(_gateway.Client.BaseAddress!);
     }
 
@@ -118,6 +122,33 @@ public sealed class SignInTests(GatewayFixture fixture) : IClassFixture<GatewayF
         await login.LogInAsync();
         Assert.Contains($"the provider {provider} gave no usable answer", _gateway.Output);
         Assert.DoesNotContain(FakeStores.Secret, _gateway.Output);
+    }
+
+    [Fact]
+    public async Task A_provider_that_hangs_is_a_503()
+    {
+        _stores.Fault = context => Task.Delay(Timeout.Infinite, context.RequestAborted);
+        var settings = new Dictionary<string, string>(_settings) { ["Oidc__Issuer"] = _settings["Steam__Url"], ["Oidc__ClientIds"] = "game" };
+        await using var gateway = await GatewayUnderTest.StartAsync(fixture.Mesh, fixture.Database, settings, configure: services =>
+            services.AddSingleton(_ => new ProviderClient(new CallTimeouts())));
+        using var client = new GatewayClient(gateway.Client.BaseAddress!);
+        IdentityProof[] proofs = [_stores.Prove("steam", _user), _stores.Prove("meta", _user), IdentityProof.OpenIdConnect("a.b.c")];
+
+        await Task.WhenAll(proofs.Select(proof => AssertFailsAsync(
+            PlayerLogin.SignInAsync(client, _ => Task.FromResult(proof)), $"503: The sign-in provider {proof.Fields.Provider} is unavailable")));
+    }
+
+    [Fact]
+    public async Task A_login_with_a_provider_outlasts_a_change_of_the_password_that_it_has_set()
+    {
+        var headset = await SignInAsync("meta", _user);
+        await headset.SetPasswordAsync(Password);
+
+        await new PlayerLogin(_client, headset.Name, Password).ChangePasswordAsync(Password, "another password");
+
+        await headset.LinkAsync(_stores.Prove("steam", _user));
+        await headset.LogInAsync();
+        Assert.Equal(["meta", "steam"], await headset.GetLinkedProvidersAsync());
     }
 
     [Fact]
