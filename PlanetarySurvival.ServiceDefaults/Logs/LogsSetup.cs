@@ -3,6 +3,7 @@ using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Console;
+using Microsoft.Extensions.Logging.EventLog;
 
 namespace PlanetarySurvival.ServiceDefaults;
 
@@ -21,6 +22,10 @@ internal static class LogsSetup
             console.UseUtcTimestamp = true;
             console.TimestampFormat = "HH:mm:ss.fff ";
         });
+
+        // On Windows the host also writes warnings to the event log: on the calling thread, which may be the tick's, and whatever the configured levels.
+        if (OperatingSystem.IsWindows())
+            builder.Logging.AddFilter<EventLogLoggerProvider>(category: null, LogLevel.None);
 
         var limit = new RepeatLimit();
         builder.Logging.AddSampler(new AbandonedCalls(limit));

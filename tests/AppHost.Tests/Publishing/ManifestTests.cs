@@ -25,7 +25,8 @@ public sealed class ManifestTests
             // As azd and aspirate call it.
             await Published.RunAsync("--publisher", "manifest", "--output-path", fresh);
 
-            Assert.Equal(await File.ReadAllTextAsync(Path.Combine(Published.Root, "aspire-manifest.json")), await File.ReadAllTextAsync(fresh));
+            // Aspire writes the system's line endings.
+            Assert.Equal(File.ReadAllText(Path.Combine(Published.Root, "aspire-manifest.json")), File.ReadAllText(fresh).ReplaceLineEndings("\n"));
         }
         finally
         {

@@ -1,7 +1,10 @@
 using System.Collections.Concurrent;
 using System.Net;
-using System.Text;
 using System.Text.Json;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Hosting;
+using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.Hosting;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Testing;
 
@@ -13,9 +16,7 @@ internal sealed class TestGateway : IDisposable
     /// <summary>The only player without a name.</summary>
     public static readonly PlayerId Deleted = new(1);
 
-    private readonly HttpListener _listener = new();
-    private readonly CancellationTokenSource _stop = new();
-    private readonly Task _serving;
+    private readonly WebApplication _server;
     private readonly ConcurrentDictionary<string, string> _accounts = new();
     private int _tickets;
     private int _passwords;
@@ -24,9 +25,11 @@ internal sealed class TestGateway : IDisposable
     public TestGateway(PlayerId player)
     {
         Player = player;
-        _listener.Prefixes.Add(Address.AbsoluteUri);
-        _listener.Start();
-        _serving = Task.Run(ServeAsync);
+        var builder = WebApplication.CreateEmptyBuilder(new());
+        builder.WebHost.UseKestrelCore().ConfigureKestrel(kestrel => kestrel.Listen(IPAddress.Loopback, Address.Port));
+        _server = builder.Build();
+        _server.Run(AnswerAsync);
+        _server.Start();
     }
 
     public Uri Address { get; } = new($"http://127.0.0.1:{FreePorts.Next()}/");
@@ -70,49 +73,30 @@ internal sealed class TestGateway : IDisposable
     /// <summary>How often the password was right.</summary>
     public int Passwords => _passwords;
 
-    public void Dispose()
-    {
-        _stop.Cancel();
-        _serving.Wait();
-        _listener.Close();
-    }
+    public void Dispose() => ((IDisposable)_server).Dispose();
 
-    private async Task ServeAsync()
+    private async Task AnswerAsync(HttpContext context)
     {
-        while (!_stop.IsCancellationRequested)
-        {
-            try
-            {
-                // Stopping the listener does not end a GetContextAsync that begins at the same moment.
-                Answer(await _listener.GetContextAsync().WaitAsync(_stop.Token));
-            }
-            catch (Exception exception) when (exception is HttpListenerException or ObjectDisposedException or OperationCanceledException)
-            {
-                // The test is over, or a client that ends does not wait for its answer.
-            }
-        }
-    }
-
-    private void Answer(HttpListenerContext context)
-    {
-        using var reader = new StreamReader(context.Request.InputStream);
-        var body = reader.ReadToEnd();
-        var (status, answer) = context.Request.Url!.AbsolutePath switch
+        var request = context.Request;
+        using var reader = new StreamReader(request.Body);
+        var body = await reader.ReadToEndAsync();
+        var (status, answer) = request.Path.Value switch
         {
             "/v1/accounts" => _accounts.TryAdd(NameIn(body), body) ? (201, "{}") : (409, """{"title":"The name is taken."}"""),
-            "/v1/sessions" when context.Request.HttpMethod == "DELETE" => LogOut(body),
+            "/v1/sessions" when request.Method == "DELETE" => LogOut(body),
             "/v1/sessions" => LogIn(body),
             "/v1/sessions/refresh" => body == $$"""{"refresh":"{{Refresh}}"}""" ? (200, SessionBody()) : (401, """{"title":"The login is over."}"""),
-            "/v1/tickets" => Ticket(context.Request),
-            "/v1/names" => Names(context.Request.QueryString["players"]!.Split(',')),
+            "/v1/tickets" => Ticket(request),
+            "/v1/names" => Names(request.Query["players"].ToString().Split(',')),
             _ => (404, ""),
         };
 
         context.Response.StatusCode = status;
         context.Response.ContentType = status < 300 ? "application/json" : "application/problem+json";
         if (status == 503)
-            context.Response.AddHeader("Retry-After", "1");
-        context.Response.Close(Encoding.UTF8.GetBytes(answer), willBlock: true);
+            context.Response.Headers.RetryAfter = "1";
+        if (answer.Length > 0)
+            await context.Response.WriteAsync(answer);
     }
 
     private (int Status, string Body) Names(string[] players)
@@ -139,18 +123,18 @@ internal sealed class TestGateway : IDisposable
 
     private string SessionBody() => $$"""{"token":"{{Token}}","expires":"{{DateTimeOffset.UtcNow.AddHours(1):O}}","refresh":"{{Refresh}}"}""";
 
-    private (int Status, string Body) Ticket(HttpListenerRequest request)
+    private (int Status, string Body) Ticket(HttpRequest request)
     {
-        if (request.Headers["Authorization"] != $"Bearer {Token}")
+        if (request.Headers.Authorization != $"Bearer {Token}")
             return (401, """{"title":"The session is over."}""");
 
-        if (int.TryParse(request.QueryString["resume"], out var resume) && resume < Session && request.QueryString["client"] != LastClient)
+        if (int.TryParse(request.Query["resume"], out var resume) && resume < Session && request.Query["client"] != LastClient)
             return (409, """{"title":"The account has logged in from another client."}""");
 
         if (Target is not { } target)
             return (503, """{"title":"The player is moving."}""");
 
-        LastClient = request.QueryString["client"];
+        LastClient = request.Query["client"];
         Interlocked.Increment(ref _tickets);
         var (ticket, secret) = TestListener.Ticket(target.Name, Player, standby: false);
         return (200, TicketBody ?? $$"""
@@ -160,7 +144,7 @@ internal sealed class TestGateway : IDisposable
             """);
     }
 
-    private string Relay(HttpListenerRequest request) => request.QueryString["relay"] == "true"
+    private string Relay(HttpRequest request) => request.Query["relay"] == "true"
         ? $$""","relay":{"host":"127.0.0.1","port":{{RelayPort}},"pass":"AAECAwQFBgcICQoLDA0ODw=="}"""
         : "";
 
