@@ -35,6 +35,11 @@ internal sealed class WorldFolder(string dataFolder, Func<string?, (ContainerEng
         var known = WorldRecord.Read(_folder);
         var (engine, reason) = findEngine(known?.Volume?.Engine);
         var world = known ?? Adopt(engine, reason);
+
+        // A new world takes a volume. It is still new after a start that found no database at all.
+        if (world.Volume is null && engine is not null && !HasPostgres && !HasRun)
+            world = world with { Volume = new WorldVolume(engine.Name, VolumeName(world.Id)) };
+
         if (world.Volume is null)
             CheckPostgres(world);
         else
@@ -89,7 +94,7 @@ internal sealed class WorldFolder(string dataFolder, Func<string?, (ContainerEng
 
         if (released is not null)
             remarks.Add($"Another world from this path is in {released}: see \"Data folder\" in docs/apphost.md.");
-        return new WorldRecord(id, _folder, HasPostgres || engine is null ? null : new WorldVolume(engine.Name, VolumeName(id)));
+        return new WorldRecord(id, _folder, Volume: null);
     }
 
     private void CheckPostgres(WorldRecord world)

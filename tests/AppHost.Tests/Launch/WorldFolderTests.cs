@@ -44,6 +44,19 @@ public sealed class WorldFolderTests : IDisposable
     }
 
     [Fact]
+    public void After_a_start_that_found_no_database_the_world_takes_a_volume()
+    {
+        _docker.Write("system");
+        Assert.Null(Folder("data").Open().World.Volume);
+
+        _docker.Write("system", "linux");
+        _docker.Write($"volumes/{ReleasedVolume}");
+        var world = Run("data");
+
+        Assert.Equal($"planetary-survival-{world.Id}-cockroachdb", world.Volume?.Name);
+    }
+
+    [Fact]
     public void A_fresh_start_removes_the_volume_or_says_how_to()
     {
         var first = Run("data");
