@@ -61,9 +61,9 @@ internal sealed class CannedServer : IAsyncDisposable
                 Answers++;
             }
         }
-        catch (OperationCanceledException)
+        catch (Exception end) when (end is OperationCanceledException or SocketException { SocketErrorCode: SocketError.OperationAborted })
         {
-            // The test is over.
+            // The test is over. On Windows, an accept that is cancelled as it begins throws the second kind.
         }
     }
 }
