@@ -6,6 +6,7 @@ using PlanetarySurvival.Simulation.Actions;
 using PlanetarySurvival.Simulation.Bodies;
 using PlanetarySurvival.Simulation.Borders;
 using PlanetarySurvival.Simulation.Chat;
+using PlanetarySurvival.Simulation.Directing;
 using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.Simulation.Replication;
 using PlanetarySurvival.Simulation.Sessions;
@@ -52,6 +53,7 @@ public sealed class Simulation
     private readonly ActionStage _actions;
     private readonly Errands _errands;
     private readonly TerrainStage _terrain;
+    private readonly DirectivePoll _directives;
     private readonly StatusBoard _board;
     private volatile StopPhase _stopPhase;
 
@@ -86,6 +88,7 @@ public sealed class Simulation
         var relay = new TransferRelay(_world);
         _transfers = new TransferProtocol(_world, _errands, relay, _saves.Join);
         _terrain = new TerrainStage(_world, terrain);
+        _directives = new DirectivePoll(_world, _sessions);
         _board = new StatusBoard(_world, _sessions, _backups, _handOver, relay);
     }
 
@@ -139,6 +142,7 @@ public sealed class Simulation
         _saves.Step();
         _checkpointRequests.Step();
         _database.Step();
+        _directives.Step();
         _backups.Flush();
         NoteSafeStates();
         _transfers.SendDurableCloses();
@@ -281,6 +285,13 @@ public sealed class Simulation
 
     /// <summary>A <see cref="LoadFriends"/> ended.</summary>
     public void FriendsLoaded(FriendsLoad load) => _friendships.Loaded(load);
+
+    /// <summary>A <see cref="LoadDirectives"/> ended.</summary>
+    public void DirectivesLoaded(DirectivesLoad load)
+    {
+        _directives.Loaded();
+        _chat.Follow(load);
+    }
 
     /// <summary>A <see cref="SaveRegion"/> ended.</summary>
     public void RegionSaved(SaveResult result) => _saves.Saved(result, _sessions);

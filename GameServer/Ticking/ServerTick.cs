@@ -97,6 +97,9 @@ internal sealed class ServerTick(
             case LoadFriends load:
                 storage.Request(load);
                 break;
+            case LoadDirectives load:
+                simulation.DirectivesLoaded(new DirectivesLoad(load, new Directives()));
+                break;
             case ProbeDatabase probe:
                 storage.Request(probe);
                 break;

@@ -20,6 +20,12 @@ internal sealed class ChatStage(ServerWorld world)
     private const uint TicksPerLine = ProtocolLimits.TickRate / 2;
     private const uint LinesAtOnce = 5;
 
+    /// <summary>The newest mutes and block lists.</summary>
+    public DirectivesLoad? Rules { get; private set; }
+
+    /// <summary>Takes over mutes and block lists.</summary>
+    public void Follow(DirectivesLoad load) => Rules = load;
+
     /// <summary>A client says something.</summary>
     public void Say(Client client, ReadOnlySpan<byte> message)
     {

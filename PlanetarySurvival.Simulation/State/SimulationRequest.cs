@@ -220,7 +220,11 @@ public readonly record struct PlayerSave(
 /// <param name="Id">Which lump.</param>
 /// <param name="State">Its bytes; null if it is gone.</param>
 /// <param name="Cell">Where it belongs, as <see cref="PlayerSave"/> says it; none if it is gone.</param>
-public readonly record struct LumpSave(ulong Id, byte[]? State, RegionId Cell);
+public readonly record struct LumpSave(ulong Id, byte[]? State, RegionId Cell)
+{
+    /// <summary>Who dropped an item drop; none if that is not known. A structure's owner is in its state.</summary>
+    public PlayerId DroppedBy { get; init; }
+}
 
 /// <summary>How a <see cref="LoadRegion"/> ended.</summary>
 /// <param name="Region">The region.</param>

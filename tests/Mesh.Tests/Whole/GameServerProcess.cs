@@ -265,6 +265,9 @@ internal sealed partial class GameServerProcess : Process
                 _mesh.DependencyDropped(this, dropped);
                 break;
 
+            case LoadDirectives load:
+                _arrived.Enqueue(() => _simulation.DirectivesLoaded(new DirectivesLoad(load, new Directives())));
+                break;
             case LoadFriends load:
                 _arrived.Enqueue(() => _simulation.FriendsLoaded(new FriendsLoad(load.Owner, new HashSet<PlayerId>())));
                 break;

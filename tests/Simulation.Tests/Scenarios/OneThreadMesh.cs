@@ -524,6 +524,10 @@ internal sealed class OneThreadMesh
                     new ChunksLoad(load, DatabaseAnswers ? [.. _chunks.Values.Where(row => load.Chunks.Contains(row.Chunk))] : null)));
                 break;
 
+            case LoadDirectives load:
+                Database(node, () => node.Simulation.DirectivesLoaded(new DirectivesLoad(load, DatabaseAnswers ? Directives : null)));
+                break;
+
             case LoadFriends load:
                 Database(node, () => node.Simulation.FriendsLoaded(new FriendsLoad(load.Owner, Friends.GetValueOrDefault(load.Owner) ?? [])));
                 break;
@@ -556,6 +560,9 @@ internal sealed class OneThreadMesh
                 break;
         }
     }
+
+    /// <summary>What the database says of friends, chat, teleports and removals.</summary>
+    public Directives Directives { get; set; } = new();
 
     private void Database(Node node, Action answer) => After(_random.Next(1, DatabaseTicksMax + 1), () =>
     {

@@ -1,0 +1,46 @@
+using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Space;
+
+namespace PlanetarySurvival.Simulation.State;
+
+/// <summary>
+/// Read what players and operators have decided outside the game. A server asks about twice a second, with at most one request in flight. Always answered,
+/// with <see cref="DirectivesLoad"/>.
+/// </summary>
+/// <param name="Players">The players on this server, and those whose clients have a standby connection to it.</param>
+/// <param name="Owners">The players whose friend lists are needed.</param>
+/// <param name="Regions">This server's regions that hold item drops or structures.</param>
+public sealed record LoadDirectives(IReadOnlyList<PlayerId> Players, IReadOnlyList<PlayerId> Owners, IReadOnlyList<RegionId> Regions) : SimulationRequest;
+
+/// <summary>How a <see cref="LoadDirectives"/> ended.</summary>
+/// <param name="Request">The request itself, not a copy.</param>
+/// <param name="Directives">Null if the database did not answer.</param>
+public sealed record DirectivesLoad(LoadDirectives Request, Directives? Directives);
+
+/// <summary>The answer to a <see cref="LoadDirectives"/>.</summary>
+public sealed record Directives
+{
+    /// <summary>Whom each owner lists as a friend. An owner without friends has no entries.</summary>
+    public ILookup<PlayerId, PlayerId> Friends { get; init; } = Array.Empty<PlayerId>().ToLookup(player => player);
+
+    /// <summary>Whom each of the players has blocked.</summary>
+    public ILookup<PlayerId, PlayerId> Blocked { get; init; } = Array.Empty<PlayerId>().ToLookup(player => player);
+
+    /// <summary>Those of the players that an operator has muted.</summary>
+    public IReadOnlyCollection<PlayerId> Muted { get; init; } = [];
+
+    /// <summary>The players' teleports that are due and not finished; at most one for each.</summary>
+    public IReadOnlyList<TeleportOrder> Teleports { get; init; } = [];
+
+    /// <summary>The ids of item drops and structures in the regions that an operator has ordered to be removed.</summary>
+    public IReadOnlyList<ulong> Removals { get; init; } = [];
+}
+
+/// <summary>A player is to be moved. The order stays in the database until a <see cref="FinishTeleport"/> names it.</summary>
+/// <param name="Player">Who is moved.</param>
+/// <param name="Id">Not 0, and different for each of the player's orders.</param>
+/// <param name="Place">Where the feet are put; null for the player's spawn point.</param>
+public readonly record struct TeleportOrder(PlayerId Player, ulong Id, WorldPosition? Place);
+
+/// <summary>Mark a <see cref="TeleportOrder"/> as carried out. Not answered: the server repeats it while it still reads the order.</summary>
+public sealed record FinishTeleport(PlayerId Player, ulong Id) : SimulationRequest;
