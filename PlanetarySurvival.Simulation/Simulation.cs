@@ -41,7 +41,11 @@ public sealed class Simulation
     private readonly CheckpointRequests _checkpointRequests;
     private readonly DatabaseWatch _database;
     private readonly RegionHandOver _handOver;
-    private readonly Friendships _friendships;
+    private readonly Access _access;
+    private readonly StrayStructures _strays;
+    private readonly Teleports _teleports;
+    private readonly TransferLinks _transferLinks;
+    private readonly DropPiles _piles;
     private readonly BaseStage _bases;
     private readonly BodyStage _bodies;
     private readonly RegionLoading _loading;
@@ -71,7 +75,6 @@ public sealed class Simulation
         _checkpointRequests = new CheckpointRequests(_world, _saves);
         _database = new DatabaseWatch(_world, _saves);
         _handOver = new RegionHandOver(_world, _saves);
-        _bases = new BaseStage(_world);
         _bodies = new BodyStage(_world);
         _copies = new GroundCopies(_world);
         _feeds = new GroundFeeds(_world);
@@ -82,14 +85,23 @@ public sealed class Simulation
         _structures = new KnownStructures(_world, _lumps);
         var edits = new GroundEdits(_world, _ground, _ghosts, _structures);
         _errands = new Errands(_world, edits);
-        _friendships = new Friendships(_world);
+        _access = new Access(_world);
+        var networks = new MachineNetworks(_world, _structures, _access);
+        var links = new BorderLinks(_world, _structures, networks);
+        _bases = new BaseStage(_world, networks, links, _ghosts);
+        _strays = new StrayStructures(_world, networks);
+        _piles = new DropPiles(_world);
+        var structureActions = new StructureActions(_world, networks, _access);
         _actions = new ActionStage(
-            _world, edits, _errands, _lumps, new Trades(_world, _ghosts, _errands), new StructureActions(_world, _structures, _friendships));
+            _world, edits, _errands, _lumps, new Trades(_world, _ghosts, _errands), structureActions, new Construction(_world, _structures, networks, _access),
+            _piles);
         var relay = new TransferRelay(_world);
-        _transfers = new TransferProtocol(_world, _errands, relay, _saves.Join);
+        _teleports = new Teleports(_world, _structures);
+        _transferLinks = new TransferLinks(_world, relay);
+        _transfers = new TransferProtocol(_world, _errands, links, _teleports, relay, _saves.Join);
         _terrain = new TerrainStage(_world, terrain);
-        _directives = new DirectivePoll(_world, _sessions);
-        _board = new StatusBoard(_world, _sessions, _backups, _handOver, relay);
+        _directives = new DirectivePoll(_world, _sessions, _access, _chat, _teleports, networks, structureActions);
+        _board = new StatusBoard(_world, _sessions, _backups, _handOver, relay, _transferLinks);
     }
 
     /// <summary>What the ticks want to happen outside; the caller hands it out after each and clears it.</summary>
@@ -126,6 +138,8 @@ public sealed class Simulation
             region.BeginTick(nowMicroseconds);
 
         _paging.Step();
+        _access.Step();
+        _teleports.Step();
         var physicsBegan = Stopwatch?.Invoke() ?? 0;
         foreach (var region in _world.Regions)
         {
@@ -134,6 +148,8 @@ public sealed class Simulation
         }
 
         _bases.Step();
+        _strays.Step();
+        _piles.Step();
         _bodies.Step();
         PhysicsMicroseconds = (Stopwatch?.Invoke() ?? 0) - physicsBegan;
         _errands.Step();
@@ -183,6 +199,7 @@ public sealed class Simulation
         _backups.PeerUp(peer);
         _feeds.PeerUp(peer);
         _ghosts.PeerUp();
+        _lumps.PeerUp();
     }
 
     /// <summary>Before a tick: the bytes that a link has not sent yet. Copies to replicas wait for a slow link.</summary>
@@ -250,7 +267,9 @@ public sealed class Simulation
     /// <summary>The coordinator passed on a frame from a server that has no link to this one.</summary>
     public void Relayed(RelayedFrame frame)
     {
-        if (TransferRelay.MayCarry(frame.Payload))
+        if (frame.Payload is [(byte)PeerFrameKind.LinkWanted])
+            _transferLinks.Asked(frame.Server);
+        else if (TransferRelay.MayCarry(frame.Payload))
             _transfers.OnFrame(frame.Server, frame.Payload);
     }
 
@@ -283,15 +302,8 @@ public sealed class Simulation
     /// <summary>A <see cref="LoadChunks"/> ended.</summary>
     public void ChunksLoaded(ChunksLoad load) => _paging.Loaded(load);
 
-    /// <summary>A <see cref="LoadFriends"/> ended.</summary>
-    public void FriendsLoaded(FriendsLoad load) => _friendships.Loaded(load);
-
     /// <summary>A <see cref="LoadDirectives"/> ended.</summary>
-    public void DirectivesLoaded(DirectivesLoad load)
-    {
-        _directives.Loaded();
-        _chat.Follow(load);
-    }
+    public void DirectivesLoaded(DirectivesLoad load) => _directives.Loaded(load);
 
     /// <summary>A <see cref="SaveRegion"/> ended.</summary>
     public void RegionSaved(SaveResult result) => _saves.Saved(result, _sessions);

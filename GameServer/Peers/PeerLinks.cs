@@ -29,6 +29,7 @@ internal sealed partial class PeerLinks : BackgroundService
     private readonly LinkVersions _versions;
     private readonly LinkPlan _plan;
     private readonly MeshInbox _mesh;
+    private readonly Simulation.Simulation _simulation;
     private readonly ServerMetrics _metrics;
     private readonly ILogger<PeerLinks> _logger;
     private readonly string _secret;
@@ -45,10 +46,11 @@ internal sealed partial class PeerLinks : BackgroundService
 
     public PeerLinks(
         ServerIdentity identity, LinkVersions versions, Planet planet, MeshInbox mesh, IOptions<MeshSecretOptions> secret, ServerMetrics metrics,
-        ILogger<PeerLinks> logger)
+        Simulation.Simulation simulation, ILogger<PeerLinks> logger)
     {
         _planet = FormattableString.Invariant($"seed {planet.Seed}, radius {planet.RadiusMetres}");
         (_identity, _versions, _mesh, _metrics, _logger) = (identity, versions, mesh, metrics, logger);
+        _simulation = simulation;
         _secret = secret.Value.Secret;
         _plan = new LinkPlan(identity.Name);
     }
@@ -192,7 +194,10 @@ internal sealed partial class PeerLinks : BackgroundService
         lock (_lock)
         {
             var map = _mesh.Map;
-            _plan.Update(map, TimeSpan.FromMicroseconds(MonotonicClock.NowMicroseconds));
+            var now = TimeSpan.FromMicroseconds(MonotonicClock.NowMicroseconds);
+            _plan.Update(map, now);
+            foreach (var peer in _simulation.Status.Links)
+                _plan.Add(peer, now);
             foreach (var link in _open)
             {
                 if (map.Server(link.Peer) is not { } server || server.Incarnation != link.Incarnation)

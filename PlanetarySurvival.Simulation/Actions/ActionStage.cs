@@ -1,6 +1,7 @@
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Simulation.Bodies;
 using PlanetarySurvival.Simulation.Borders;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Simulation.Structures;
@@ -17,13 +18,12 @@ namespace PlanetarySurvival.Simulation.Actions;
 /// Does what players do with their hands: digging, filling, taking, dropping, making, trading, building. What the world loses the inventory gains, and both go
 /// into the region's log together, so that no crash comes between them.
 /// </summary>
-internal sealed class ActionStage(ServerWorld world, GroundEdits edits, Errands errands, LumpCopies lumps, Trades trades, StructureActions structures)
+internal sealed class ActionStage(
+    ServerWorld world, GroundEdits edits, Errands errands, LumpCopies lumps, Trades trades, StructureActions structures, Construction construction,
+    DropPiles piles)
 {
     /// <summary>An inventory that holds more of a material takes no more: a dig gives at most 10,000 units.</summary>
     private const uint CarriedMax = uint.MaxValue - (1 << 20);
-
-    /// <summary>From within 2 m of a region everything is in reach that stands so far beyond its faces.</summary>
-    private const double BuildMetresBeyond = 4;
 
     /// <summary>Applies the action of the input that was just applied, and answers it.</summary>
     public void Apply(Player player, in PlayerAction action)
@@ -53,7 +53,8 @@ internal sealed class ActionStage(ServerWorld world, GroundEdits edits, Errands 
             PlayerActionKind.Take => Take(player, action),
             PlayerActionKind.Drop => Drop(player, action, place),
             PlayerActionKind.Trade => (trades.Try(player, action), default),
-            >= PlayerActionKind.Build and <= PlayerActionKind.Mend => Use(player, action, place),
+            PlayerActionKind.Build => Build(player, action, place),
+            > PlayerActionKind.Build and <= PlayerActionKind.Mend => Use(player, action),
             _ => (CraftRules.Apply(GameContent.Standard, action, ref player.Inventory, ref player.Progress), default),
         };
     }
@@ -62,7 +63,7 @@ internal sealed class ActionStage(ServerWorld world, GroundEdits edits, Errands 
     {
         if (action.Item.Number >= Inventory.MaterialCount || !GroundEdits.TryBall(place, action.Size, out var ball))
             return ActionRefusal.Impossible;
-        if (Reaches(player, action.Hand, place) is not ActionRefusal.None and var refusal)
+        if (Reaches(player, action, place) is not ActionRefusal.None and var refusal)
             return refusal;
         if (!player.Region.Id.Contains(place))
             return Elsewhere(player, action, place, world.Map.RegionAt(place)?.Region ?? default);
@@ -72,14 +73,14 @@ internal sealed class ActionStage(ServerWorld world, GroundEdits edits, Errands 
             return ActionRefusal.Full;
 
         var amounts = Amounts(player.Inventory);
-        var before = amounts.Total;
+        var (before, unearned) = (amounts.Total, 0L);
         refusal = action.Kind == PlayerActionKind.Dig
-            ? edits.Dig(player.Region, ball, ref amounts)
+            ? edits.Dig(player.Region, ball, ref amounts, out unearned)
             : edits.Fill(player.Region, ball, (Material)action.Item.Number, ref amounts);
         for (var i = 0; i < Inventory.MaterialCount; i++)
             player.Inventory[i] = (uint)amounts[i];
         if (action.Kind == PlayerActionKind.Dig)
-            player.Progress = player.Progress.Gain(Lessons.Digging((ulong)(amounts.Total - before)));
+            player.Progress = player.Progress.Gain(Lessons.Digging((ulong)(amounts.Total - before - unearned)));
         return refusal;
     }
 
@@ -88,7 +89,7 @@ internal sealed class ActionStage(ServerWorld world, GroundEdits edits, Errands 
         var (region, id) = (player.Region, new BodyId(action.Target));
         if (!region.Bodies.TryGet(id, out var lump))
             return (TakeElsewhere(player, action, id), default);
-        if (Reaches(player, action.Hand, lump.Body.Place) is not ActionRefusal.None and var refusal)
+        if (Reaches(player, action, lump.Body.Place) is not ActionRefusal.None and var refusal)
             return (refusal, default);
         if (region.Bodies.IsFrozen(id))
             return (lump.Structure is null ? ActionRefusal.Elsewhere : ActionRefusal.Impossible, default);
@@ -103,7 +104,7 @@ internal sealed class ActionStage(ServerWorld world, GroundEdits edits, Errands 
         if (!TryFind(id, out var holder, out var place))
             return ActionRefusal.Gone;
 
-        return Reaches(player, action.Hand, place) is not ActionRefusal.None and var refusal ? refusal : Elsewhere(player, action, place, holder);
+        return Reaches(player, action, place) is not ActionRefusal.None and var refusal ? refusal : Elsewhere(player, action, place, holder);
     }
 
     /// <summary>Where a body is, here or beyond a border.</summary>
@@ -121,25 +122,49 @@ internal sealed class ActionStage(ServerWorld world, GroundEdits edits, Errands 
         return !holder.IsNone;
     }
 
-    /// <summary>
-    /// Structures are built and used only in the player's region. Whoever stands near enough to another one goes over. A new one may stand a little beyond a
-    /// face: else nobody could build a base where one lies in the ground.
-    /// </summary>
-    private (ActionRefusal Refusal, BodyId Body) Use(Player player, in PlayerAction action, WorldPosition place)
+    private (ActionRefusal Refusal, BodyId Body) Build(Player player, in PlayerAction action, WorldPosition place)
     {
-        var region = player.Region.Id;
-        if (action.Kind == PlayerActionKind.Build && region.DistanceMetres(place) > BuildMetresBeyond)
-            region = world.Map.RegionAt(place)?.Region ?? default;
-        else if (action.Kind != PlayerActionKind.Build && !TryFind(new BodyId(action.Target), out region, out place))
-            return (ActionRefusal.Gone, default);
-        if (Reaches(player, action.Hand, place) is not ActionRefusal.None and var refusal)
-            return (refusal, default);
-        if (region == player.Region.Id)
-            return structures.Apply(player, action, place);
+        if (Reaches(player, action, place) is not ActionRefusal.None and var unreached)
+            return (unreached, default);
 
-        if (!region.IsNone && region.DistanceMetres(player.Place) < world.Options.TransferHysteresisMetres)
-            player.DrawnTo = region;
-        return (ActionRefusal.Elsewhere, default);
+        var refusal = construction.TryBuild(player, action.Target, place, out var built);
+        if (refusal == ActionRefusal.Elsewhere)
+            return (Draw(player, world.Map.RegionAt(built.Body.Place)), default);
+
+        if (refusal is ActionRefusal.None or ActionRefusal.TooSoon)
+            player.Visit();
+        if (refusal != ActionRefusal.None)
+            return (refusal, default);
+
+        structures.Record(StructureEventKind.Built, player, built, default);
+        return (ActionRefusal.None, built.Body.Id);
+    }
+
+    private (ActionRefusal Refusal, BodyId Body) Use(Player player, in PlayerAction action)
+    {
+        var id = new BodyId(action.Target);
+        var isHere = player.Region.Bodies.TryGet(id, out var lump);
+        var (holder, place) = (player.Region.Id, lump.Body.Place);
+        if (!isHere && !TryFind(id, out holder, out place))
+            return (ActionRefusal.Gone, default);
+        if (Reaches(player, action, place) is not ActionRefusal.None and var unreached)
+            return (unreached, default);
+        if (!isHere)
+            return (Draw(player, world.Map.Region(holder) ?? world.Map.RegionAt(place)), default);
+
+        player.Visit();
+        var refusal = structures.Apply(player, action, lump);
+        return (refusal, refusal == ActionRefusal.None ? id : default);
+    }
+
+    /// <summary>A structure and an inventory change together only within one region, so the player is transferred to the structure's and tries again.</summary>
+    private static ActionRefusal Draw(Player player, RegionView? region)
+    {
+        if (region is null)
+            return ActionRefusal.Unreachable;
+
+        player.DrawnTo = region.Region;
+        return ActionRefusal.Elsewhere;
     }
 
     private (ActionRefusal Refusal, BodyId Body) Drop(Player player, in PlayerAction action, WorldPosition place)
@@ -147,7 +172,7 @@ internal sealed class ActionStage(ServerWorld world, GroundEdits edits, Errands 
         var region = player.Region;
         if (action.Size == 0 || GameContent.Standard.Find(action.Item) is null)
             return (ActionRefusal.Impossible, default);
-        if (Reaches(player, action.Hand, place) is not ActionRefusal.None and var refusal)
+        if (Reaches(player, action, place) is not ActionRefusal.None and var refusal)
             return (refusal, default);
         if (GroundQueries.Depth(world.Field, region.Origin, place.RelativeTo(region.Origin)) > 0)
             return (ActionRefusal.Blocked, default);
@@ -156,20 +181,22 @@ internal sealed class ActionStage(ServerWorld world, GroundEdits edits, Errands 
         if (units == 0)
             return (ActionRefusal.NotCarried, default);
 
-        var lump = Lump.AtRest(region.NextBody(), action.Item, units, place);
-        if (region.Bodies.Add(lump) != BodyRefusal.None)
+        if (!piles.TryDrop(region, Lump.AtRest(region.NextBody(), action.Item, units, place) with { DroppedBy = player.Id }, out var id))
             return (ActionRefusal.Full, default);
 
         player.Inventory[action.Item.Number] -= units;
-        return (ActionRefusal.None, lump.Body.Id);
+        return (ActionRefusal.None, id);
     }
 
-    private ActionRefusal Reaches(Player player, Hand hand, WorldPosition place)
+    /// <summary>Terrain and walls stop every action. Other structures only keep a player from picking something up: machines stand close together.</summary>
+    private ActionRefusal Reaches(Player player, in PlayerAction action, WorldPosition place)
     {
-        var origin = player.Region.Origin;
-        return ToolRules.Check(player.Pose.ToPose(), hand, place.RelativeTo(origin), player.Body, player.Yaw, world.Field, origin) switch
+        var (origin, pose) = (player.Region.Origin, player.Pose.ToPose());
+        return ToolRules.Check(pose, action.Hand, place.RelativeTo(origin), player.Body, player.Yaw, world.Field, origin) switch
         {
-            ReachAnswer.Plausible => ActionRefusal.None,
+            ReachAnswer.Plausible => ToolRules.IsObstructed(
+                pose.Of(action.Hand).Position, place, player.Body, player.Yaw, origin, world.Structures, new BodyId(action.Target),
+                wallsOnly: action.Kind != PlayerActionKind.Take) ? ActionRefusal.Blocked : ActionRefusal.None,
             ReachAnswer.ToolBlocked => ActionRefusal.Blocked,
             _ => ActionRefusal.OutOfReach,
         };

@@ -66,11 +66,11 @@ internal sealed class Errands(ServerWorld world, GroundEdits edits)
             var units = Math.Min(player.Inventory[action.Item.Number], UnitsOf(action.Size));
             if (units == 0)
                 return ActionRefusal.NotCarried;
-            if (region.Bodies.RoomForDrops <= 0)
+            if (region.Bodies.RoomInTransit <= 0)
                 return ActionRefusal.Full;
 
             player.Inventory[action.Item.Number] -= units;
-            Send(region, action.Item, units, Above(player.Place), target, new LumpOrder(player.Id, errand.Sequence, action.Size, place));
+            region.Transfers.Send((action.Item, units), Above(player.Place), target, new LumpOrder(player.Id, errand.Sequence, action.Size, place));
             (errand.IsSent, errand.Awaited) = (true, 1);
         }
 
@@ -222,11 +222,11 @@ internal sealed class Errands(ServerWorld world, GroundEdits edits)
 
     private (ActionAnswer Answer, int Lumps) Dig(OwnedRegion region, RegionId source, in PlayerAction action, WorldPosition place, in LumpOrder order)
     {
-        var amounts = new MaterialAmounts();
+        var (amounts, unearned) = (new MaterialAmounts(), 0L);
         var refusal = action.Kind != PlayerActionKind.Dig || !region.Id.Contains(place) || !GroundEdits.TryBall(place, action.Size, out var ball)
             ? ActionRefusal.Impossible
-            : IsCrowded(region) ? ActionRefusal.Full : edits.Dig(region, ball, ref amounts);
-        return (new ActionAnswer(order.Sequence, refusal, 0, 0, Gained(amounts)), Send(region, amounts, place, source, order));
+            : IsCrowded(region) ? ActionRefusal.Full : edits.Dig(region, ball, ref amounts, out unearned);
+        return (new ActionAnswer(order.Sequence, refusal, 0, 0, Gained(amounts)), Send(region, amounts, place, source, order, unearned));
     }
 
     private static Inventory Gained(in MaterialAmounts amounts)
@@ -239,7 +239,7 @@ internal sealed class Errands(ServerWorld world, GroundEdits edits)
 
     /// <summary>Makes a lump of each material and sends them. There is room.</summary>
     /// <returns>How many.</returns>
-    private static int Send(OwnedRegion region, in MaterialAmounts amounts, WorldPosition place, RegionId target, in LumpOrder order)
+    private static int Send(OwnedRegion region, in MaterialAmounts amounts, WorldPosition place, RegionId target, in LumpOrder order, long unearned = 0)
     {
         var lumps = 0;
         for (var i = 0; i < Inventory.MaterialCount; i++)
@@ -247,24 +247,13 @@ internal sealed class Errands(ServerWorld world, GroundEdits edits)
             if (amounts[i] == 0)
                 continue;
 
-            Send(region, (Material)i, (uint)amounts[i], place, target, order);
+            var part = Math.Min(unearned, amounts[i]);
+            unearned -= part;
+            region.Transfers.Send(((Material)i, (uint)amounts[i]), place, target, order with { UnearnedUnits = (uint)part });
             lumps++;
         }
 
         return lumps;
-    }
-
-    private static void Send(OwnedRegion region, Item item, uint units, WorldPosition place, RegionId target, in LumpOrder order)
-    {
-        var lump = Lump.AtRest(region.NextBody(), item, units, place);
-        while (region.Bodies.Add(lump) is not BodyRefusal.None and var refusal)
-        {
-            if (refusal != BodyRefusal.IdTaken)
-                throw new InvalidOperationException($"Cannot drop {units} units of item {item.Number} in region {region.Id} at {place}: {refusal}.");
-            lump = Lump.AtRest(region.NextBody(), item, units, place);
-        }
-
-        region.Transfers.Queue(lump.Body.Id, target, order);
     }
 
     /// <summary>More than a ball of that size holds: what a cube around it does.</summary>
@@ -282,7 +271,7 @@ internal sealed class Errands(ServerWorld world, GroundEdits edits)
     }
 
     /// <summary>Whether there may be no room for a lump of each material.</summary>
-    private static bool IsCrowded(OwnedRegion region) => region.Bodies.RoomForDrops < Inventory.MaterialCount;
+    private static bool IsCrowded(OwnedRegion region) => region.Bodies.RoomInTransit < Inventory.MaterialCount;
 
     private void Answer(string to, PlayerId player, in ActionAnswer answer, int lumps)
     {
@@ -336,7 +325,7 @@ internal sealed class Errands(ServerWorld world, GroundEdits edits)
 
         player.Inventory[lump.Item.Number] += lump.Units;
         if (Find(order.Player, order.Sequence)?.Action.Kind == PlayerActionKind.Dig)
-            player.Progress = player.Progress.Gain(Lessons.Digging(lump.Units));
+            player.Progress = player.Progress.Gain(Lessons.Digging(lump.Units - Math.Min(lump.Units, order.UnearnedUnits)));
         player.Unsaved = true;
         player.LogExchange();
         CountDown(order);

@@ -17,6 +17,7 @@ internal sealed class GroundEdits(ServerWorld world, GroundStage ground, GhostEx
     private const int RadiusUnitsPerSize = WorldPosition.UnitsPerMetre / 16;
 
     private readonly TerrainChanges _changes = new();
+    private readonly RecentFills _fills = new();
 
     /// <summary>The ball of an action. False if players have no such tool.</summary>
     public static bool TryBall(WorldPosition place, byte size, out TerrainBrush ball)
@@ -25,9 +26,10 @@ internal sealed class GroundEdits(ServerWorld world, GroundStage ground, GhostEx
         return size is >= PlayerAction.RadiusMin and <= PlayerAction.RadiusMax && TerrainBrush.TrySphere(place, size * RadiusUnitsPerSize, out ball);
     }
 
-    /// <summary>Takes ground out, unless something is built on it.</summary>
-    public ActionRefusal Dig(OwnedRegion region, in TerrainBrush ball, ref MaterialAmounts gained)
+    /// <summary>Takes ground out, unless something is built on it. <paramref name="unearned"/> of its units earn no experience.</summary>
+    public ActionRefusal Dig(OwnedRegion region, in TerrainBrush ball, ref MaterialAmounts gained, out long unearned)
     {
+        unearned = 0;
         if (IsBuiltOn(ball))
             return ActionRefusal.Blocked;
         if (region.Paging.PagedOut.IsNear(ball.From))
@@ -36,7 +38,10 @@ internal sealed class GroundEdits(ServerWorld world, GroundStage ground, GhostEx
             return ActionRefusal.Nothing;
 
         _changes.Clear();
-        return Finish(region, ball, TerrainEdits.Dig(world.Field, ball, FullStrength, ref gained, part: region.Id, changes: _changes));
+        var before = gained.Total;
+        var outcome = TerrainEdits.Dig(world.Field, ball, FullStrength, ref gained, part: region.Id, changes: _changes);
+        unearned = _fills.Take(ball.From, gained.Total - before);
+        return Finish(region, ball, outcome);
     }
 
     /// <summary>Puts ground in, around the players that stand there, unless something is built there.</summary>
@@ -70,8 +75,10 @@ internal sealed class GroundEdits(ServerWorld world, GroundStage ground, GhostEx
             return hasRoom ? ActionRefusal.NotCarried : ActionRefusal.Nothing;
         }
 
-        return Finish(region, ball, TerrainEdits.Fill(
-            world.Field, ball, material, FullStrength, ref carried, spared: spared, part: region.Id, changes: _changes));
+        var before = carried.Total;
+        var outcome = TerrainEdits.Fill(world.Field, ball, material, FullStrength, ref carried, spared: spared, part: region.Id, changes: _changes);
+        _fills.Add(ball.From, before - carried.Total);
+        return Finish(region, ball, outcome);
     }
 
     private bool IsBuiltOn(TerrainBrush ball) => structures.Any(structure => BuildRules.IsBuiltOn(structure.Body, ball));

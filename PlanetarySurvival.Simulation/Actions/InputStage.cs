@@ -48,7 +48,7 @@ internal static class InputStage
     {
         var before = player.Body;
         PlayerStep.Apply(ref player.Body, ref player.Inventory, ref player.Progress, input, world.Field, region.Origin, world.Structures);
-        if (IsBeyond(player.Body.Position, region.Id.EdgeMetres, world.Options.TransferHysteresisMetres + WallMetres))
+        if (IsBeyond(player.Body.Position, region.Id.EdgeMetres, Math.Max(world.Options.TransferHysteresisMetres, player.LeewayMetres) + WallMetres))
         {
             player.Body = player.Body with { Position = before.Position, Velocity = Vector3.Zero };
             if (!player.WasStoppedAtBoundary)

@@ -6,8 +6,8 @@ using PlanetarySurvival.World.Bodies;
 namespace PlanetarySurvival.Simulation.Borders;
 
 /// <summary>
-/// Read-only copies of the lumps near a border, for the servers on the other side: those that move 30 times a second, all when one came or went, and once a
-/// second.
+/// Read-only copies of the lumps near a border, for the servers on the other side: those that move or change 30 times a second, all when one came or went, and
+/// once a second.
 /// </summary>
 /// <remarks><code>
 /// offset  size  field
@@ -31,6 +31,7 @@ internal sealed class LumpCopies(ServerWorld world)
 
     private readonly Dictionary<BodyId, LumpCopy> _copies = [];
     private readonly Dictionary<(string Peer, RegionId Region), (ulong Ids, uint Tick)> _told = [];
+    private readonly Dictionary<RegionId, ulong> _listedEpochs = [];
     private readonly List<BodyId> _old = [];
 
     /// <summary>What lies on the other side of our borders.</summary>
@@ -42,6 +43,12 @@ internal sealed class LumpCopies(ServerWorld world)
     /// <summary>Finds the copy of a lump.</summary>
     public bool TryGet(BodyId id, out LumpCopy copy) => _copies.TryGetValue(id, out copy);
 
+    /// <summary>Whether the present owner of a region has sent all that is near.</summary>
+    public bool IsListed(RegionView region) => _listedEpochs.GetValueOrDefault(region.Region) == region.Epoch;
+
+    /// <summary>A link begins: what was sent on the last one may not have arrived.</summary>
+    public void PeerUp() => _told.Clear();
+
     /// <summary>Forgets what was sent across borders that no longer exist.</summary>
     public void FollowMap()
     {
@@ -50,6 +57,9 @@ internal sealed class LumpCopies(ServerWorld world)
             if (world.Region(region)?.Borders.Any(border => border.Peer == peer) != true)
                 _told.Remove((peer, region));
         }
+
+        foreach (var region in _listedEpochs.Keys.Where(region => world.Map.Region(region) is null))
+            _listedEpochs.Remove(region);
     }
 
     public void Step()
@@ -64,6 +74,8 @@ internal sealed class LumpCopies(ServerWorld world)
                 if (region.IsAuthoritative && world.Peers.ContainsKey(border.Peer))
                     Tell(region, border);
             }
+
+            region.Bodies.ChangedStructures.Clear();
         }
 
         Forget(default, world.Tick - Math.Min(CopyTicks, world.Tick));
@@ -89,16 +101,20 @@ internal sealed class LumpCopies(ServerWorld world)
                 Take(region, lump);
         }
 
-        if (isAll)
-            Forget(region, 0);
+        if (!isAll)
+            return;
+
+        Forget(region, 0);
+        _listedEpochs[region] = epoch;
     }
 
     private void Take(RegionId region, in Lump lump)
     {
         var isKnown = _copies.TryGetValue(lump.Body.Id, out var known);
 
-        // One on its way from region to region rests in the one and moves in the other.
-        if (isKnown ? known.Region != region && lump.Body.IsAsleep : _copies.Count == CopiesMax)
+        // An item drop on its way from region to region rests in the one and moves in the other. A structure goes to the region that contains it.
+        var isAtHome = lump.Structure is null ? !lump.Body.IsAsleep : region.Contains(lump.Body.Place);
+        if (isKnown ? !known.Region.Overlaps(region) && !isAtHome : _copies.Count == CopiesMax)
             return;
 
         if (!isKnown && lump.Structure is not null)
@@ -137,16 +153,17 @@ internal sealed class LumpCopies(ServerWorld world)
 
     private void Tell(OwnedRegion region, Border border)
     {
-        var (ids, count, moving) = (0ul, 0, 0);
+        // With the epoch in the sum, even an empty region sends one list.
+        var (ids, count, moving) = (region.Epoch, 0, 0);
         for (var row = 0; row < region.Bodies.Count; row++)
         {
-            var body = region.Bodies[row].Body;
-            if (!IsNear(region, body.Place, border))
+            var lump = region.Bodies[row];
+            if (!IsCopied(region, lump, border))
                 continue;
 
-            ids += body.Id.Value;
+            ids += lump.Body.Id.Value;
             count++;
-            moving += body.IsAsleep ? 0 : 1;
+            moving += HasChanged(region, lump) ? 1 : 0;
         }
 
         var told = _told.GetValueOrDefault((border.Peer, region.Id));
@@ -167,12 +184,18 @@ internal sealed class LumpCopies(ServerWorld world)
         for (var row = 0; row < region.Bodies.Count; row++)
         {
             var lump = region.Bodies[row];
-            if ((isAll || !lump.Body.IsAsleep) && IsNear(region, lump.Body.Place, border))
+            if ((isAll || HasChanged(region, lump)) && IsCopied(region, lump, border))
                 lump.Write(ref writer);
         }
 
         world.Output.CommitPeer(border.Peer, writer.Length, region.Lease.Deadline);
     }
+
+    private static bool HasChanged(OwnedRegion region, in Lump lump) => !lump.Body.IsAsleep || region.Bodies.ChangedStructures.Contains(lump.Body.Id);
+
+    private bool IsCopied(OwnedRegion region, in Lump lump, Border border) => lump.Structure is null
+        ? IsNear(region, lump.Body.Place, border) && !region.Bodies.IsParcel(lump)
+        : IsNear(region, lump.Body.Place, border) || world.LinkedStructures.Contains(lump.Body.Id);
 
     private static bool IsNear(OwnedRegion region, WorldPosition place, Border border)
     {

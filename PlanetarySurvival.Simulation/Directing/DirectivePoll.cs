@@ -1,26 +1,109 @@
+using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Simulation.Chat;
 using PlanetarySurvival.Simulation.Sessions;
 using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Structures;
+using PlanetarySurvival.Simulation.Transfers;
+using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Simulation.Directing;
 
-/// <summary>Polls the database for <see cref="Directives"/>.</summary>
-internal sealed class DirectivePoll(ServerWorld world, ClientSessions sessions)
+/// <summary>Polls the database for <see cref="Directives"/>, and hands each kind to the stage that acts on it.</summary>
+internal sealed class DirectivePoll(
+    ServerWorld world, ClientSessions sessions, Access access, ChatStage chat, Teleports teleports, MachineNetworks networks, StructureActions structures)
 {
     private const uint TicksPerPoll = ProtocolLimits.TickRate / 2;
 
+    /// <summary>Bodies that one poll removes, so that no tick gets long. The next poll has the others again.</summary>
+    private const int RemovalsMax = 256;
+
+    private readonly HashSet<PlayerId> _players = [];
+    private readonly HashSet<RegionId> _regions = [];
+    private LoadDirectives _request = new([], [], []);
     private bool _isInFlight;
     private uint _askedTick;
+    private long _askedAt;
 
     public void Step()
     {
-        if (_isInFlight || world.Tick - _askedTick < TicksPerPoll)
+        if (_isInFlight || (world.Tick - _askedTick < TicksPerPoll && !access.HasNewOwner))
             return;
 
         _askedTick = world.Tick;
-        _isInFlight = true;
-        world.Output.Requests.Add(new LoadDirectives([.. world.Players.Keys.Union(sessions.Connected())], [], [.. world.Regions.Select(region => region.Id)]));
+        _askedAt = world.Now;
+        access.HasNewOwner = false;
+        UpdateRequest();
+        _isInFlight = _request.Players.Count + _request.Owners.Count + _request.Regions.Count > 0;
+        if (_isInFlight)
+            world.Output.Requests.Add(_request);
     }
 
-    public void Loaded() => _isInFlight = false;
+    public void Loaded(DirectivesLoad load)
+    {
+        _isInFlight = false;
+        chat.Follow(load);
+        if (load.Directives is not { } directives)
+            return;
+
+        access.Loaded(load.Request.Owners, directives.Friends, _askedAt);
+        teleports.Follow(directives.Teleports);
+        if (directives.Removals.Count > 0)
+            Remove(directives.Removals);
+    }
+
+    // The last request is sent again as long as it is right, which allocates nothing.
+    private void UpdateRequest()
+    {
+        _players.Clear();
+        foreach (var player in world.Players.Keys)
+            _players.Add(player);
+        foreach (var player in sessions.Connected())
+            _players.Add(player);
+        var players = Shared(_players, _request.Players);
+
+        _players.Clear();
+        foreach (var owner in access.Owners)
+            _players.Add(owner);
+        var owners = Shared(_players, _request.Owners);
+
+        _regions.Clear();
+        foreach (var region in world.Regions)
+        {
+            if (region.Bodies.Count > 0)
+                _regions.Add(region.Id);
+        }
+
+        var regions = Shared(_regions, _request.Regions);
+        if (players != _request.Players || owners != _request.Owners || regions != _request.Regions)
+            _request = new LoadDirectives(players, owners, regions);
+    }
+
+    private static IReadOnlyList<T> Shared<T>(HashSet<T> now, IReadOnlyList<T> last)
+    {
+        var isSame = now.Count == last.Count;
+        for (var i = 0; isSame && i < last.Count; i++)
+            isSame = now.Contains(last[i]);
+        return isSame ? last : [.. now];
+    }
+
+    // A body that is on its way to another region is removed where it ends up.
+    private void Remove(IReadOnlyList<ulong> ids)
+    {
+        var removed = (
+            from region in world.Regions
+            where region.IsAuthoritative
+            from id in ids.Distinct().Select(id => new BodyId(id))
+            let part = networks.Of(region, id)
+            where part is not null || (region.Bodies.TryGet(id, out _) && !region.Bodies.IsFrozen(id))
+            select (region, id, part)).Take(RemovalsMax).ToArray();
+        foreach (var (region, id, part) in removed)
+        {
+            if (part is not null && region.Bodies.TryGet(id, out var structure))
+                structures.Remove(part, structure.Body);
+            else
+                region.Bodies.Remove(id);
+        }
+    }
 }

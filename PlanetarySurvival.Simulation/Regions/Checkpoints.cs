@@ -92,6 +92,6 @@ internal static class Checkpoints
         Span<byte> state = stackalloc byte[Lump.SizeMax];
         var writer = new WireWriter(state);
         lump.Write(ref writer);
-        return new LumpSave(id.Value, state[..writer.Length].ToArray(), region.Id.PartAt(lump.Body.Place, RegionId.LevelMax));
+        return new LumpSave(id.Value, state[..writer.Length].ToArray(), region.Id.PartAt(lump.Body.Place, RegionId.LevelMax)) { DroppedBy = lump.DroppedBy };
     }
 }

@@ -36,7 +36,7 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
     public bool HasClients => _clients.Count > 0;
 
     /// <summary>The players whose clients are connected, standby connections included.</summary>
-    public IEnumerable<PlayerId> Connected() => _byPlayer.Keys;
+    public Dictionary<PlayerId, Client>.KeyCollection Connected() => _byPlayer.Keys;
 
     /// <summary>Whether the player's client proves to see what this server sends.</summary>
     public bool IsPlaying(Player player) =>

@@ -69,7 +69,11 @@ internal sealed class SnapshotStage(ServerWorld world, GhostExchange ghosts, Lum
         foreach (var region in world.Regions)
         {
             for (var row = region.Bodies.FreeCount; region.IsAuthoritative && row < region.Bodies.Count; row++)
-                Show(region.Bodies[row], isCopy: true);
+            {
+                var lump = region.Bodies[row];
+                if (!region.Bodies.IsParcel(lump))
+                    Show(lump, isCopy: true);
+            }
         }
     }
 

@@ -62,4 +62,7 @@ internal enum PeerFrameKind : byte
 
     /// <summary>A checkpoint waits for one of the receiver's. Since link version 7; older servers ignore it.</summary>
     CheckpointWanted = 20,
+
+    /// <summary>The sender needs a link to the receiver. No fields; the coordinator relays it. Since link version 7; older servers ignore it.</summary>
+    LinkWanted = 23,
 }

@@ -3,6 +3,7 @@ using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.World;
 using PlanetarySurvival.World.Automation;
+using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Structures;
 using PlanetarySurvival.World.Voxels;
 
@@ -28,6 +29,9 @@ internal sealed class ServerWorld(string server, Guid incarnation, VoxelField fi
 
     /// <summary>What has been built on it, here and beyond the borders.</summary>
     public SolidStructures Structures { get; } = new();
+
+    /// <summary>This server's structures whose machine network reaches into another region. The neighbours get copies of them at any distance.</summary>
+    public HashSet<BodyId> LinkedStructures { get; } = [];
 
     /// <summary>Which chunks of it have edits.</summary>
     public GroundLedger Ground { get; } = new(field);
@@ -62,7 +66,7 @@ internal sealed class ServerWorld(string server, Guid incarnation, VoxelField fi
     /// <summary>The linked peers whose release does not page terrain.</summary>
     public HashSet<string> OldPeers { get; } = new(StringComparer.Ordinal);
 
-    /// <summary>The linked peers whose release cannot read <see cref="LogEntryKind.Dependency"/> and later kinds of entry.</summary>
+    /// <summary>The linked peers whose release cannot read <see cref="LogEntryKind.Dependency"/>, or anything else of link version 7.</summary>
     public HashSet<string> PeersWithoutDependencies { get; } = new(StringComparer.Ordinal);
 
     /// <summary>Whether the database answers this server.</summary>
@@ -135,6 +139,9 @@ internal sealed class ServerWorld(string server, Guid incarnation, VoxelField fi
     /// <summary>Whether a server is this one, or the link to the process that the map names is up.</summary>
     public bool IsLinked(string owner) =>
         owner == Server || (Peers.TryGetValue(owner, out var linked) && Map.Server(owner)?.Incarnation == linked);
+
+    /// <summary>Whether a server is linked, and can take structures, conveyor loads and teleported players.</summary>
+    public bool IsLinkedAndCurrent(string owner) => IsLinked(owner) && !PeersWithoutDependencies.Contains(owner);
 
     /// <summary>The region of ours that is this one or has it inside, or null.</summary>
     public OwnedRegion? RegionAround(RegionId id) => Map.RegionAround(id) is { } view ? Region(view.Region) : null;

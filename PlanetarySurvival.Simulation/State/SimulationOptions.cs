@@ -32,6 +32,14 @@ public sealed class SimulationOptions : IValidatableObject
     [Range(8_000, 1_000_000)]
     public int SnapshotBytesPerSecondMax { get; init; } = 32_000;
 
+    /// <summary>Item drops that one player may have lying in one region, which holds 1024.</summary>
+    [Range(1, RegionBodies.CountMax)]
+    public int DropsPerOwnerMax { get; init; } = 64;
+
+    /// <summary>Structures that one player may have in one region, which holds 1024.</summary>
+    [Range(1, RegionBodies.CountMax)]
+    public int StructuresPerOwnerMax { get; init; } = 200;
+
     /// <summary>Where new players begin, each as "x,y,z" in metres from the planet's centre; the north pole if there are none.</summary>
     public IReadOnlyList<string> SpawnPoints { get; init; } = [];
 

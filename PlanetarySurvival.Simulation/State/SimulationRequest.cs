@@ -60,14 +60,6 @@ public sealed record ChunksLoad(LoadChunks Request, IReadOnlyList<ChunkEdits>? R
 /// <summary>The row of a paged-out chunk is malformed, so the chunk stays paged out, or was deleted, so the chunk is unedited again.</summary>
 public sealed record ChunkNotLoaded(RegionId Region, ChunkId Chunk, bool IsDeleted) : Happening;
 
-/// <summary>Read whom a player lets use what it has built; answered with <see cref="FriendsLoad"/>.</summary>
-public sealed record LoadFriends(PlayerId Owner) : SimulationRequest;
-
-/// <summary>How a <see cref="LoadFriends"/> ended.</summary>
-/// <param name="Owner">Whose friends.</param>
-/// <param name="Friends">Null if the database did not answer.</param>
-public sealed record FriendsLoad(PlayerId Owner, IReadOnlySet<PlayerId>? Friends);
-
 /// <summary>
 /// Write what changed of a region, in one transaction that checks its fence; answered with <see cref="SaveResult"/>. At most one is under way per region.
 /// </summary>

@@ -8,7 +8,8 @@ using PlanetarySurvival.Simulation.Transfers;
 namespace PlanetarySurvival.Simulation.Status;
 
 /// <summary>Makes the <see cref="SimulationStatus"/> that the rest of the process reads.</summary>
-internal sealed class StatusBoard(ServerWorld world, ClientSessions sessions, BackupProtocol backups, RegionHandOver handOver, TransferRelay relay)
+internal sealed class StatusBoard(
+    ServerWorld world, ClientSessions sessions, BackupProtocol backups, RegionHandOver handOver, TransferRelay relay, TransferLinks links)
 {
     /// <summary>A region is wanted while something is within so many metres of it: a little more than the border zone.</summary>
     private const int WantedMetres = RegionId.BorderZoneMetres + 50;
@@ -63,6 +64,8 @@ internal sealed class StatusBoard(ServerWorld world, ClientSessions sessions, Ba
                 if (region.Paging.PagedOut.IsNear(player.Place))
                     awaiting++;
                 Want(player.Place, draft.Wanted);
+                if (player.Teleport is { } teleport)
+                    Want(teleport.Place, draft.Wanted);
             }
 
             if (!region.Lease.HasEnded)
@@ -92,6 +95,7 @@ internal sealed class StatusBoard(ServerWorld world, ClientSessions sessions, Ba
             draft.Playing.Add(player);
         draft.Expected = IsRegionExpected ? [.. backups.Expected.Concat(Reshaped()).Select(region => (region, world.Map.Epochs.Of(region) + 1))] : [];
         draft.Unreachable = _reachability.Unreachable();
+        links.Collect(draft.Links);
         draft.Relay = relay.Current();
         _boundaries.Step();
         draft.Neighbours.AddRange(_boundaries.Neighbours);

@@ -18,6 +18,8 @@ internal sealed class StatusDraft
 
     public HashSet<RegionId> Wanted { get; } = [];
 
+    public HashSet<string> Links { get; } = new(StringComparer.Ordinal);
+
     public List<PlayerId> Playing { get; } = [];
 
     public List<KeyValuePair<PlayerId, PlayerPresence>> Present { get; } = [];
@@ -40,6 +42,7 @@ internal sealed class StatusDraft
     {
         Regions.Clear();
         Wanted.Clear();
+        Links.Clear();
         Playing.Clear();
         Present.Clear();
         Refused.Clear();
@@ -57,6 +60,7 @@ internal sealed class StatusDraft
         Expected = Expected,
         Unreachable = Unreachable,
         Relay = Relay,
+        Links = Links.Count == 0 ? [] : [.. Links],
         Neighbours = Copy(Neighbours, last.Neighbours),
         BoundaryEntities = Copy(BoundaryEntities, last.BoundaryEntities),
         IsBoundaryTruncated = IsBoundaryTruncated,

@@ -1,11 +1,12 @@
 using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Simulation.Borders;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.World.Automation;
 
 namespace PlanetarySurvival.Simulation.Structures;
 
-/// <summary>Wakes the bases that players come near, keeps them at the present time, and lets them sleep when nobody is there any more.</summary>
-internal sealed class BaseStage(ServerWorld world)
+/// <summary>Wakes the machine networks that players come near, keeps them at the present time, and lets them sleep when nobody is there any more.</summary>
+internal sealed class BaseStage(ServerWorld world, MachineNetworks networks, BorderLinks links, GhostExchange ghosts)
 {
     /// <summary>From so far away nobody reaches a base before it has caught up with a day.</summary>
     private const double NearMetres = 60;
@@ -20,43 +21,42 @@ internal sealed class BaseStage(ServerWorld world)
 
     public void Step()
     {
+        networks.Update();
+        var looks = world.Tick % TicksPerLook == 0;
+        if (looks)
+            networks.WantFriendLists();
+
         var jumps = RunningBase.JumpsMax;
-        foreach (var region in world.Regions)
+        foreach (var part in networks.Parts)
         {
-            if (!region.IsAuthoritative || region.Bodies.Count == region.Bodies.FreeCount)
+            if (!part.Region.IsAuthoritative)
                 continue;
 
-            foreach (var one in region.Bases.All)
-            {
-                if (one.HasMachines && world.Tick % TicksPerLook == 0)
-                    Look(one, ref jumps);
-                else if (one.IsAwake)
-                    one.TryCatchUp(world.Time, ref jumps);
-            }
+            // One that somebody only passed by catches up all the same: so its next day is counted from now.
+            var isNear = looks && IsNear(part);
+            if (!(isNear || part.IsAwake) || !networks.TryPrepare(part, ref jumps))
+                continue;
+
+            if (part.IsLinked)
+                links.Step(part, ref jumps);
+            if (looks && !isNear && part.Time >= world.Time)
+                part.Sleep();
+            else if (part.Time - part.KeptAt >= KeptForMax)
+                part.Keep();
         }
     }
 
-    /// <summary>One that somebody only passed by catches up all the same: so its next day is counted from now.</summary>
-    private void Look(RunningBase one, ref int jumps)
-    {
-        var isNear = IsNear(one);
-        if (!isNear && !one.IsAwake)
-            return;
-
-        if (!one.TryCatchUp(world.Time, ref jumps))
-            return;
-
-        if (!isNear || world.Time - one.KeptAt >= KeptForMax)
-            one.Keep();
-        if (!isNear)
-            one.Sleep();
-    }
-
-    private bool IsNear(RunningBase one)
+    private bool IsNear(RunningBase part)
     {
         foreach (var player in world.Players.Values)
         {
-            if (one.IsWithin(NearMetres, player.Place))
+            if (part.IsWithin(NearMetres, player.Place))
+                return true;
+        }
+
+        foreach (var ghost in ghosts.Ghosts)
+        {
+            if (part.IsWithin(NearMetres, ghost.Place))
                 return true;
         }
 

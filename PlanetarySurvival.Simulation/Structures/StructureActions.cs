@@ -15,117 +15,60 @@ namespace PlanetarySurvival.Simulation.Structures;
 /// What players do with the structures of their own region. What the inventory loses the structure gains, and both go into the region's log together. Who built
 /// one may do everything with it; its friends do all but take it apart; others look into it and put things in, or strike it until it falls apart.
 /// </summary>
-internal sealed class StructureActions(ServerWorld world, KnownStructures structures, Friendships friendships)
+internal sealed class StructureActions(ServerWorld world, MachineNetworks networks, Access access)
 {
     private const long TicksOfLook = Base.TicksPerSecond;
 
     /// <summary>Who mends is faster than who strikes.</summary>
     private const uint BlowsPerMend = 5;
 
-    /// <summary>No corner of one is further from its middle.</summary>
-    private const double StructureMetresMax = 2 * BodyShape.BoxHalfMetresMax;
-
-    /// <summary>Does it, or says why not: then nothing has changed.</summary>
-    /// <param name="player">Who. It reaches there.</param>
-    /// <param name="action">What.</param>
-    /// <param name="place">Where the structure is to stand, if one is built: it is set onto the ground there.</param>
-    public (ActionRefusal Refusal, BodyId Structure) Apply(Player player, in PlayerAction action, WorldPosition place)
+    /// <summary>Uses a body of the player's region that the player reaches, or says why not: then nothing has changed.</summary>
+    public ActionRefusal Apply(Player player, in PlayerAction action, in Lump lump)
     {
-        if (action.Kind == PlayerActionKind.Build)
-            return Build(player, action.Target, place);
-        if (!player.Region.Bodies.TryGet(new BodyId(action.Target), out var lump) || lump.Structure is not { } structure)
-            return (ActionRefusal.Impossible, default);
-        if (structure.Owner != player.Id && Refuses(structure.Owner, player.Id, action.Kind) is not ActionRefusal.None and var no)
-            return (no, default);
+        if (lump.Structure is null)
+            return ActionRefusal.Impossible;
 
-        var its = player.Region.Bases.Of(lump.Body.Id);
-        if (!its.TryCatchUp(world.Time))
-            return (ActionRefusal.TooSoon, default);
+        // Asked at the first look already, so that the answer is there when a friend reaches in.
+        var isAllowed = access.Allows(lump.Owner, player.Id);
+        if (action.Kind == PlayerActionKind.Dismantle && lump.Owner != player.Id)
+            return ActionRefusal.NotOwner;
+        if (action.Kind is not (PlayerActionKind.Store or PlayerActionKind.Strike) && isAllowed != true)
+            return Access.Refusal(isAllowed);
+        if (networks.Of(player.Region, lump.Body.Id) is not { } its || !networks.TryPrepare(its))
+            return ActionRefusal.TooSoon;
 
-        var refusal = action.Kind switch
+        return action.Kind switch
         {
             PlayerActionKind.Store => Store(player, action, its),
             PlayerActionKind.Fetch => Fetch(player, action, its),
             PlayerActionKind.Instruct => Instruct(player, action, its),
-            PlayerActionKind.Strike => Strike(player.Region, lump, its),
-            PlayerActionKind.Mend => Mend(lump, its),
-            _ => Dismantle(player, lump.Body.Id, its),
+            PlayerActionKind.Strike => Strike(player, Logged(its, action), its),
+            PlayerActionKind.Mend => Mend(Logged(its, action), its),
+            _ => Dismantle(player, action, its),
         };
-        return (refusal, refusal == ActionRefusal.None ? lump.Body.Id : default);
     }
 
-    /// <summary>Asked at the first look already, so that the answer is there when a friend reaches in.</summary>
-    private ActionRefusal Refuses(PlayerId owner, PlayerId other, PlayerActionKind kind) => (friendships.AreFriends(owner, other), kind) switch
+    /// <summary>Records something that a player did to a structure, for operators.</summary>
+    public void Record(StructureEventKind kind, Player player, in Lump structure, in Inventory items) => world.Output.Requests.Add(new StructureEvent(
+        kind, player.Id, player.Epoch, player.Inputs.Applied, structure.Owner, structure.Body.Id.Value, structure.Item, structure.Body.Place, items, world.Date));
+
+    /// <summary>Removes a structure of a part, with all that is in it.</summary>
+    public void Remove(RunningBase part, in BodyRecord structure)
     {
-        (_, PlayerActionKind.Store or PlayerActionKind.Strike) => ActionRefusal.None,
-        (null, not PlayerActionKind.Dismantle) => ActionRefusal.TooSoon,
-        (true, not PlayerActionKind.Dismantle) => ActionRefusal.None,
-        _ => ActionRefusal.NotOwner,
-    };
-
-    private (ActionRefusal Refusal, BodyId Structure) Build(Player player, ulong number, WorldPosition place)
-    {
-        if (GameContent.Standard.FindStructure(number) is not { } kind)
-            return (ActionRefusal.Impossible, default);
-
-        var left = player.Inventory;
-        for (var i = 0; i < Inventory.ItemCount; i++)
-        {
-            if (left[i] < kind.Takes[i])
-                return (ActionRefusal.NotCarried, default);
-            left[i] -= kind.Takes[i];
-        }
-
-        if (!GroundQueries.TryFloor(world.Field, place, BuildRules.FloorMetresMax, out var floor))
-            return (ActionRefusal.Unsupported, default);
-
-        var region = player.Region;
-        var body = BuildRules.Standing(kind, region.NextBody(), floor, player.Yaw);
-        var lump = new Lump(body, kind.Item, 1, New(kind, player.Id, body));
-        var refusal = BuildRules.Check(world.Field, body);
-        if (refusal == ActionRefusal.None && IsInTheWay(body))
-            refusal = ActionRefusal.Blocked;
-        if (refusal == ActionRefusal.None)
-            refusal = region.Bases.Join(lump, world.Time);
-        if (refusal == ActionRefusal.None && region.Bodies.Add(lump) != BodyRefusal.None)
-            refusal = ActionRefusal.Full;
-        if (refusal != ActionRefusal.None)
-            return (refusal, default);
-
-        region.Bases.Forget();
-        world.WakeNear(body.Place, StructureMetresMax);
-        player.Inventory = left;
-        return (ActionRefusal.None, body.Id);
+        part.Sleep();
+        part.Region.Bodies.Remove(structure.Id);
+        world.WakeNear(structure.Place, Structure.MetresMax);
     }
 
-    /// <summary>A machine begins with its first recipe, a miner with the ground that it stands on.</summary>
-    private Structure New(StructureKind kind, PlayerId owner, in BodyRecord body) => kind.Machine switch
-    {
-        null => new Structure(owner),
-        { Work: MachineWork.Mine } => New(owner, (ushort)BuildRules.GroundUnder(world.Field, body)),
-        var machine => New(owner, (ushort)(machine.Recipes.FirstOrDefault()?.Number ?? 0)),
-    };
-
-    private Structure New(PlayerId owner, ushort recipe) => new(owner, new MachineState(recipe, 0, default), world.Time, world.Time);
-
-    /// <summary>Whether a player or another structure stands there, also beyond a border.</summary>
-    private bool IsInTheWay(BodyRecord body)
-    {
-        foreach (var player in world.Players.Values)
-        {
-            if (BuildRules.Overlap(body, KinematicCapsule.Of(player.Body, player.Region.Origin)))
-                return true;
-        }
-
-        return structures.Any(other => BuildRules.Overlap(body, other.Body));
-    }
+    private static Lump Logged(RunningBase its, in PlayerAction action) =>
+        its.Region.Bodies.TryGet(new BodyId(action.Target), out var lump) ? lump : throw new InvalidOperationException($"No structure {action.Target}.");
 
     private ActionRefusal Store(Player player, in PlayerAction action, RunningBase its)
     {
         // Who puts nothing in only looks. It sees the base as it was a moment ago, so that looks do not fill the log.
         if (action.Size == 0)
         {
-            if (world.Time - its.KeptAt >= TicksOfLook)
+            if (its.Time - its.KeptAt >= TicksOfLook)
                 its.Keep();
             return ActionRefusal.None;
         }
@@ -144,40 +87,40 @@ internal sealed class StructureActions(ServerWorld world, KnownStructures struct
         return ActionRefusal.None;
     }
 
-    private static ActionRefusal Fetch(Player player, in PlayerAction action, RunningBase its)
+    private ActionRefusal Fetch(Player player, in PlayerAction action, RunningBase its)
     {
-        var units = its.Take(new BodyId(action.Target), action.Item, action.Size * action.Item.UnitsPerSize);
+        var fetched = new Inventory();
+        var units = fetched[action.Item.Number] = its.Take(new BodyId(action.Target), action.Item, action.Size * action.Item.UnitsPerSize);
         if (units == 0)
             return ActionRefusal.Nothing;
 
         player.Inventory[action.Item.Number] += units;
         its.Keep();
+        Record(StructureEventKind.Fetched, player, Logged(its, action), fetched);
         return ActionRefusal.None;
     }
 
     private static ActionRefusal Instruct(Player player, in PlayerAction action, RunningBase its)
     {
-        var (region, number) = (player.Region, action.Size);
-        its.Keep();
-        region.Bodies.TryGet(new BodyId(action.Target), out var lump);
-        if (GameContent.Standard.FindStructure(lump.Item.Number)?.Machine?.Recipes.FirstOrDefault(recipe => recipe.Number == number) is not { } recipe)
+        var number = action.Size;
+        if (Logged(its, action).Kind.Machine?.Recipes.FirstOrDefault(recipe => recipe.Number == number) is not { } recipe)
             return ActionRefusal.Impossible;
         if (recipe.Technology is { } technology && !player.Progress.Knows(technology.Number))
             return ActionRefusal.Unlearned;
 
-        var structure = lump.Structure!;
-        region.Bodies.Change(lump with { Structure = structure with { State = structure.State with { Recipe = number, Progress = 0 } } });
-        region.Bases.Forget();
+        its.Sleep();
+        var lump = Logged(its, action);
+        its.Change(lump with { Structure = lump.Structure! with { State = lump.Structure.State with { Recipe = number, Progress = 0 } } });
         return ActionRefusal.None;
     }
 
-    private ActionRefusal Strike(OwnedRegion region, in Lump lump, RunningBase its)
+    private ActionRefusal Strike(Player player, in Lump lump, RunningBase its)
     {
-        var strength = GameContent.Standard.FindStructure(lump.Item.Number)!.Strength;
+        var strength = lump.Kind.Strength;
         if (strength == 0)
             return ActionRefusal.Impossible;
         if (lump.Blows + 1 >= strength)
-            return Destroy(region, lump.Body.Id, its);
+            return Destroy(player, lump.Body.Id, its);
 
         its.Change(lump with { Units = lump.Units + 1 });
         return ActionRefusal.None;
@@ -192,24 +135,25 @@ internal sealed class StructureActions(ServerWorld world, KnownStructures struct
         return ActionRefusal.None;
     }
 
-    /// <summary>It falls apart into what it was made of and what is in it. If there is no room for so many lumps, it holds out.</summary>
-    private ActionRefusal Destroy(OwnedRegion region, BodyId id, RunningBase its)
+    /// <summary>It falls apart into what it was made of and what is in it. What exceeds the player's share of item drops goes into its inventory.</summary>
+    private ActionRefusal Destroy(Player player, BodyId id, RunningBase its)
     {
-        var (lump, items) = TakeStock(region, id, its);
-        Lump[] ruins = [.. Ruins.Of(lump.Body, items, region.NextBody)];
-        if (region.Bodies.RoomForDrops < ruins.Length)
-            return ActionRefusal.Full;
-
-        Remove(region, lump);
-        foreach (var piece in ruins)
-            region.Bodies.Add(piece);
+        var (lump, items) = TakeStock(id, its);
+        Record(StructureEventKind.Destroyed, player, lump, lump.Structure!.Contents);
+        Remove(its, lump.Body);
+        var bodies = player.Region.Bodies;
+        foreach (var piece in Ruins.Of(lump.Body, items, player.Region.NextBody).Select(piece => piece with { DroppedBy = player.Id }))
+        {
+            if (!bodies.IsWithinShare(piece, world.Options) || bodies.Add(piece) != BodyRefusal.None)
+                player.Inventory[piece.Item.Number] += piece.Units;
+        }
 
         return ActionRefusal.None;
     }
 
-    private ActionRefusal Dismantle(Player player, BodyId id, RunningBase its)
+    private ActionRefusal Dismantle(Player player, in PlayerAction action, RunningBase its)
     {
-        var (lump, items) = TakeStock(player.Region, id, its);
+        var (lump, items) = TakeStock(new BodyId(action.Target), its);
         var carried = player.Inventory;
         for (var i = 0; i < Inventory.ItemCount; i++)
             carried[i] += items[i];
@@ -217,25 +161,19 @@ internal sealed class StructureActions(ServerWorld world, KnownStructures struct
             return ActionRefusal.Overloaded;
 
         player.Inventory = carried;
-        Remove(player.Region, lump);
+        Record(StructureEventKind.Dismantled, player, lump, lump.Structure!.Contents);
+        Remove(its, lump.Body);
         return ActionRefusal.None;
     }
 
     /// <summary>A structure at the present time, and all that it was made of and that is in it.</summary>
-    private static (Lump Lump, Inventory Items) TakeStock(OwnedRegion region, BodyId id, RunningBase its)
+    private static (Lump Lump, Inventory Items) TakeStock(BodyId id, RunningBase its)
     {
         its.Keep();
-        region.Bodies.TryGet(id, out var lump);
-        var (items, takes) = (lump.Structure!.Contents, GameContent.Standard.FindStructure(lump.Item.Number)!.Takes);
+        its.Region.Bodies.TryGet(id, out var lump);
+        var (items, takes) = (lump.Structure!.Contents, lump.Kind.Takes);
         for (var i = 0; i < Inventory.ItemCount; i++)
             items[i] += takes[i];
         return (lump, items);
-    }
-
-    private void Remove(OwnedRegion region, in Lump lump)
-    {
-        region.Bodies.Remove(lump.Body.Id);
-        region.Bases.Forget();
-        world.WakeNear(lump.Body.Place, StructureMetresMax);
     }
 }

@@ -6,7 +6,7 @@ namespace PlanetarySurvival.Simulation.Transfers;
 /// <summary>Sends transfer frames: over a peer link, through the coordinator while that link is down, or to this server itself.</summary>
 internal sealed class TransferChannel(ServerWorld world, TransferRelay relay)
 {
-    public const int FrameSizeMax = 1 + 2 * TransferId.Size + 32 + PlayerRecord.SizeMax;
+    public const int FrameSizeMax = 1 + 2 * TransferId.Size + 48 + PlayerRecord.SizeMax;
 
     /// <summary>Frames from one region of this server to another.</summary>
     public Queue<byte[]> Loopback { get; } = new();

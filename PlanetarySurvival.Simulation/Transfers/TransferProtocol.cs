@@ -1,11 +1,12 @@
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Simulation.Actions;
 using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Structures;
 
 namespace PlanetarySurvival.Simulation.Transfers;
 
 /// <summary>
-/// Moves players and item drops between regions (docs/replication.md, T0 to T6). The source logs an intent. Once that is durable, it freezes the entity and
+/// Moves players and bodies between regions (docs/replication.md, T0 to T6). The source logs an intent. Once that is durable, it freezes the entity and
 /// sends the commit. The target logs the arrival and answers once that is durable and, for a player, in the database. The source removes the entity and sends
 /// the close once that is durable. Messages are idempotent and repeated until answered. Two regions of one server take the same steps without the network.
 /// </summary>
@@ -13,8 +14,10 @@ namespace PlanetarySurvival.Simulation.Transfers;
 /// A transfer is addressed to a cell, the smallest possible region. The region around that cell decides, so a query finds the decision across splits and
 /// merges. Each frame is a kind and a TransferId (20 bytes), followed by:
 /// <code>
-/// commit    target cell (8), the player's packed TimeBudget (4), PlayerRecord with the source's epoch and the body relative to the target region
-/// lump      target cell (8), Lump, LumpOrder (37): the commit of an item drop
+/// commit    target cell (8), the player's packed TimeBudget (4), PlayerRecord with the source's epoch and the body relative to the target region;
+///           for a teleport then its id (8) and whether it leads to a spawn point (1)
+/// lump      target cell (8), Lump, LumpOrder (37): the commit of an item drop or a structure; for a parcel or an owned item drop then who
+///           dropped it (8) and the structure that it goes into (8)
 /// answer    arrived (1), Traveller (16)
 /// close     lowest open id of the source region (20)
 /// question  Traveller (16), target cell (8), epoch of the querying region (8)
@@ -28,13 +31,14 @@ internal sealed class TransferProtocol
     private readonly TransferSource _source;
     private readonly TransferTarget _target;
 
-    public TransferProtocol(ServerWorld world, Errands errands, TransferRelay relay, Action<OwnedRegion, ulong> joinRound)
+    public TransferProtocol(
+        ServerWorld world, Errands errands, BorderLinks links, Teleports teleports, TransferRelay relay, Action<OwnedRegion, ulong> joinRound)
     {
         _world = world;
         _channel = new TransferChannel(world, relay);
         _causes = new TransferCauses(_channel, joinRound);
-        _source = new TransferSource(world, errands, _channel, _causes);
-        _target = new TransferTarget(world, errands, _channel, _causes, _source);
+        _source = new TransferSource(world, errands, links, teleports, _channel, _causes);
+        _target = new TransferTarget(world, errands, links, _channel, _causes, _source);
     }
 
     public void Step()

@@ -22,7 +22,8 @@ internal sealed class TransferRelay(ServerWorld world)
 
     private readonly List<(RelayedFrame Frame, uint UntilTick)> _frames = [];
 
-    public static bool MayCarry(ReadOnlySpan<byte> frame) => frame is [(byte)PeerFrameKind.TransferQuestion or (byte)PeerFrameKind.TransferAnswer, ..];
+    public static bool MayCarry(ReadOnlySpan<byte> frame) =>
+        frame is [(byte)PeerFrameKind.TransferQuestion or (byte)PeerFrameKind.TransferAnswer, ..] or [(byte)PeerFrameKind.LinkWanted];
 
     public void Add(string to, ReadOnlySpan<byte> frame)
     {

@@ -4,11 +4,13 @@ using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Simulation.Actions;
 using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Structures;
 
 namespace PlanetarySurvival.Simulation.Transfers;
 
 /// <summary>The source's side of the <see cref="TransferProtocol"/>: it begins, commits, aborts and closes transfers.</summary>
-internal sealed class TransferSource(ServerWorld world, Errands errands, TransferChannel channel, TransferCauses causes)
+internal sealed class TransferSource(
+    ServerWorld world, Errands errands, BorderLinks links, Teleports teleports, TransferChannel channel, TransferCauses causes)
 {
     /// <summary>An unanswered commit or query is repeated every 100 ms at first.</summary>
     private const uint TicksPerRepeat = 9;
@@ -41,23 +43,18 @@ internal sealed class TransferSource(ServerWorld world, Errands errands, Transfe
         _crossing.Clear();
         foreach (var player in region.Players)
         {
-            var isBeyond = IsBeyond(region, player.Body.Position);
+            var isBeyond = IsBeyond(region, player.Body.Position, world.Options.TransferHysteresisMetres);
             player.WasStoppedAtBoundary &= isBeyond;
+            var isVisiting = player.Inputs.Applied < player.LeewayUntilInput && !IsBeyond(region, player.Body.Position, player.LeewayMetres);
+            if (!isBeyond)
+                player.LeewayMetres = 0;
             if (player.Transfer is null && player.IsVisible && !player.IsLeaving(world.Tick) && world.Tick >= player.TransferAfterTick &&
-                (!player.DrawnTo.IsNone || isBeyond))
+                (player.Teleport is not null || !player.DrawnTo.IsNone || (isBeyond && !isVisiting)))
                 _crossing.Add(player);
         }
 
         foreach (var player in _crossing)
-        {
-            // The target is the region that the player stands in, or the one that it acts in if it is near enough not to be transferred back at once.
-            var drawnTo = player.DrawnTo.IsNone ? null : world.Map.Region(player.DrawnTo);
-            var isNear = drawnTo?.Region.DistanceMetres(player.Place) < world.Options.TransferHysteresisMetres;
-            player.DrawnTo = default;
-            if ((isNear ? drawnTo : world.Map.RegionAt(player.Place)) is { Owner: { } owner, Open: true } target && target.Region != region.Id &&
-                CanReach(region, owner))
-                player.Transfer = Begin(region, Traveller.Of(player.Id, player.Epoch), target.Region, player.Place);
-        }
+            BeginCrossing(region, player);
 
         foreach (var (drop, target) in _leavingDrops.Of(region))
         {
@@ -66,12 +63,40 @@ internal sealed class TransferSource(ServerWorld world, Errands errands, Transfe
         }
     }
 
+    private void BeginCrossing(OwnedRegion region, Player player)
+    {
+        var entity = Traveller.Of(player.Id, player.Epoch);
+        if (teleports.DueTarget(player) is { Owner: { } far } destination && CanReach(region, far))
+        {
+            player.Transfer = Begin(region, entity, destination.Region, player.Teleport!.Place);
+            player.Transfer.Teleport = player.Teleport;
+            player.Transfer.NeedsCurrentPeer = true;
+            return;
+        }
+
+        // The target is the region that the player acts in, or else the one that it stands in.
+        var drawnTo = player.DrawnTo.IsNone ? null : world.Map.Region(player.DrawnTo);
+        player.DrawnTo = default;
+        var target = drawnTo?.Region.DistanceMetres(player.Place) < Player.DrawnMetresMax ? drawnTo
+            : IsBeyond(region, player.Body.Position, world.Options.TransferHysteresisMetres) ? world.Map.RegionAt(player.Place)
+            : null;
+        if (target is { Owner: { } owner, Open: true } && target.Region != region.Id && CanReach(region, owner))
+        {
+            player.Transfer = Begin(region, entity, target.Region, player.Place);
+            player.Transfer.MetresMax = target == drawnTo ? Player.DrawnMetresMax : world.Options.TransferHysteresisMetres;
+        }
+    }
+
     private void BeginQueued(OwnedRegion region)
     {
         foreach (var (drop, target, order) in region.Transfers.QueuedDrops)
         {
-            if (region.Bodies.TryGet(drop, out var sent))
-                Begin(region, Traveller.Of(drop), target, order.Fills ? order.Place : sent.Body.Place, order);
+            if (!region.Bodies.TryGet(drop, out var sent))
+                continue;
+
+            var isParcel = order.Structure != default;
+            var transfer = Begin(region, Traveller.Of(drop), target, order.Fills || isParcel ? order.Place : sent.Body.Place, order);
+            transfer.NeedsCurrentPeer = isParcel || sent.Structure is not null;
         }
 
         region.Transfers.QueuedDrops.Clear();
@@ -91,7 +116,8 @@ internal sealed class TransferSource(ServerWorld world, Errands errands, Transfe
 
             var target = world.Map.RegionAround(transfer.Target);
             var owner = target is { Open: true } ? target.Owner : null;
-            var reachable = owner is not null && (transfer.Traveller.IsLump ? world.IsLinked(owner) : CanReach(region, owner));
+            var reachable = owner is not null && (transfer.Traveller.IsLump ? world.IsLinked(owner) : CanReach(region, owner)) &&
+                (!transfer.NeedsCurrentPeer || world.IsLinkedAndCurrent(owner));
             switch (transfer.State)
             {
                 case TransferState.Intended when transfer.Traveller.IsLump:
@@ -143,7 +169,7 @@ internal sealed class TransferSource(ServerWorld world, Errands errands, Transfe
             transfer.Committed = player.Record();
             Commit(region, transfer, owner, WriteCommit(region, transfer, target, player));
         }
-        else if (world.Tick - transfer.BeganTick > IntentTicksMax || target.DistanceMetres(player.Place) > world.Options.TransferHysteresisMetres)
+        else if (world.Tick - transfer.BeganTick > IntentTicksMax || target.DistanceMetres(player.Place) > transfer.MetresMax)
         {
             Abort(region, transfer, player);
         }
@@ -158,6 +184,7 @@ internal sealed class TransferSource(ServerWorld world, Errands errands, Transfe
         else if (owner is not null && region.Durability.DurableNumber >= transfer.Number)
         {
             transfer.CauseNumber = transfer.Number;
+            transfer.NeedsCurrentPeer |= !drop.DroppedBy.IsNone && world.IsLinkedAndCurrent(owner);
             region.Bodies.Freeze(drop.Body.Id);
             Commit(region, transfer, owner, WriteCommit(transfer, drop));
         }
@@ -190,11 +217,10 @@ internal sealed class TransferSource(ServerWorld world, Errands errands, Transfe
 
     private static byte[] WriteCommit(OwnedRegion region, OutgoingTransfer transfer, RegionId target, Player player)
     {
-        var record = player.Record() with
-        {
-            Region = target,
-            Body = player.Body with { Position = WorldPosition.Rebase(player.Body.Position, region.Origin, target.Origin) },
-        };
+        var body = transfer.Teleport is { } teleport
+            ? Teleports.At(player.Body, teleport.Place, target.Origin)
+            : player.Body with { Position = WorldPosition.Rebase(player.Body.Position, region.Origin, target.Origin) };
+        var record = player.Record() with { Region = target, Body = body };
         Span<byte> buffer = stackalloc byte[TransferChannel.FrameSizeMax];
         var writer = new WireWriter(buffer);
         writer.Byte((byte)PeerFrameKind.TransferCommit);
@@ -202,6 +228,12 @@ internal sealed class TransferSource(ServerWorld world, Errands errands, Transfe
         writer.UInt64(transfer.Target.Packed);
         writer.UInt32(0); // at CommitTimeOffset, set for each repetition
         record.Write(ref writer);
+        if (transfer.Teleport is { } order)
+        {
+            writer.UInt64(order.Id);
+            writer.Byte(order.IsToSpawn ? (byte)1 : (byte)0);
+        }
+
         return buffer[..writer.Length].ToArray();
     }
 
@@ -214,6 +246,12 @@ internal sealed class TransferSource(ServerWorld world, Errands errands, Transfe
         writer.UInt64(transfer.Target.Packed);
         drop.Write(ref writer);
         transfer.Order.Write(ref writer);
+        if (transfer.NeedsCurrentPeer)
+        {
+            writer.UInt64(drop.DroppedBy.Value);
+            writer.UInt64(transfer.Order.Structure.Value);
+        }
+
         return buffer[..writer.Length].ToArray();
     }
 
@@ -301,7 +339,8 @@ internal sealed class TransferSource(ServerWorld world, Errands errands, Transfe
 
     private void KeepDrop(OwnedRegion region, OutgoingTransfer transfer)
     {
-        if (region.Bodies.TryGet(transfer.Traveller.Lump, out var drop) && !errands.TryPutBack(region, drop, transfer.Order))
+        if (region.Bodies.TryGet(transfer.Traveller.Lump, out var drop) && !errands.TryPutBack(region, drop, transfer.Order) &&
+            !links.TryPutBack(region, drop))
             region.Bodies.Thaw(drop.Body.Id);
     }
 
@@ -310,6 +349,9 @@ internal sealed class TransferSource(ServerWorld world, Errands errands, Transfe
         var player = region.Players.Find(player => player.Transfer == transfer);
         if (arrived && (player?.Record() ?? transfer.Committed) is { } last)
             region.Dependencies.Remember(new FormerPlayer(last, WasTransferred: true));
+
+        if (transfer.Teleport is { } teleport)
+            teleports.Ended(transfer.Traveller.Player, teleport, arrived);
 
         if (arrived && player is not null)
         {
@@ -367,9 +409,8 @@ internal sealed class TransferSource(ServerWorld world, Errands errands, Transfe
     /// </summary>
     private bool CanReach(OwnedRegion region, string owner) => owner == world.Server || (region.Durability.HasInSyncReplica && world.IsLinked(owner));
 
-    private bool IsBeyond(OwnedRegion region, Vector3 position)
+    private static bool IsBeyond(OwnedRegion region, Vector3 position, float margin)
     {
-        var margin = world.Options.TransferHysteresisMetres;
         var far = region.Id.EdgeMetres + margin;
         return position.X < -margin || position.Y < -margin || position.Z < -margin || position.X > far || position.Y > far || position.Z > far;
     }

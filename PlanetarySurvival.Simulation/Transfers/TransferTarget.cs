@@ -1,13 +1,16 @@
+using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Simulation.Actions;
 using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Structures;
 using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Simulation.Transfers;
 
 /// <summary>The target's side of the <see cref="TransferProtocol"/>: it decides each transfer once and keeps the decision until it is closed.</summary>
-internal sealed class TransferTarget(ServerWorld world, Errands errands, TransferChannel channel, TransferCauses causes, TransferSource outgoing)
+internal sealed class TransferTarget(
+    ServerWorld world, Errands errands, BorderLinks links, TransferChannel channel, TransferCauses causes, TransferSource outgoing)
 {
     private const uint ReplacedTicks = 60 * ProtocolLimits.TickRate;
 
@@ -33,7 +36,9 @@ internal sealed class TransferTarget(ServerWorld world, Errands errands, Transfe
         var packed = reader.UInt64();
         var time = TimeBudget.Unpack(reader.UInt32(), world.Now, world.Date);
         var record = PlayerRecord.Read(ref reader);
-
+        var teleport = reader.Remaining == 0 || reader.Failed
+            ? null
+            : new Teleport(reader.UInt64(), WorldPosition.From(record.Region.Origin, record.Body.Position), IsToSpawn: reader.Byte() != 0);
         if (!reader.Complete || Undecided(from, id, packed) is not { } region || !record.Region.Overlaps(region.Id))
             return;
 
@@ -42,7 +47,7 @@ internal sealed class TransferTarget(ServerWorld world, Errands errands, Transfe
         if (!room || world.Players.GetValueOrDefault(record.Id) is { } present && present.Epoch > record.Epoch)
             Decide(region, id, arrived: false, Traveller.Of(record.Id, record.Epoch));
         else
-            Arrive(region, id, record.In(region.Id), time, from);
+            Arrive(region, id, record.In(region.Id), time, from).Landing = teleport;
     }
 
     public void OnDropCommit(string from, TransferId id, ref WireReader reader)
@@ -50,7 +55,13 @@ internal sealed class TransferTarget(ServerWorld world, Errands errands, Transfe
         var packed = reader.UInt64();
         var drop = Lump.Read(ref reader);
         var order = LumpOrder.Read(ref reader);
-        if (!reader.Complete || drop.Structure is not null || Undecided(from, id, packed) is not { } region)
+        if (reader.Remaining > 0)
+        {
+            drop = drop with { DroppedBy = new PlayerId(reader.UInt64()) };
+            order = order with { Structure = new BodyId(reader.UInt64()) };
+        }
+
+        if (!reader.Complete || (drop.Structure is not null && !order.IsNone) || Undecided(from, id, packed) is not { } region)
             return;
 
         causes.Accept(region, id, from);
@@ -60,9 +71,16 @@ internal sealed class TransferTarget(ServerWorld world, Errands errands, Transfe
         if (region.Transfers.Outgoing.Values.FirstOrDefault(transfer => transfer.Traveller == entity && transfer.State != TransferState.Intended) is { } left)
             outgoing.End(region, left, from, arrived: true);
 
-        var arrived = order.IsNone ? region.Bodies.Add(drop, wakes: true) == BodyRefusal.None : errands.TryTake(region, from, id.Source, drop, order);
+        var arrived = order.IsNone ? TryAdd(region, drop)
+            : order.Structure != default ? links.TryDeliver(region, drop, order.Structure)
+            : errands.TryTake(region, from, id.Source, drop, order);
         Decide(region, id, arrived, entity);
     }
+
+    /// <summary>An item drop counts against its owner's share here too. A structure exists already, whatever its owner's share.</summary>
+    private bool TryAdd(OwnedRegion region, in Lump lump) => lump.Structure is null
+        ? region.Bodies.IsWithinShare(lump, world.Options) && region.Bodies.Add(lump, wakes: true) == BodyRefusal.None
+        : region.Id.Contains(lump.Body.Place) && region.Bodies.Add(lump) == BodyRefusal.None;
 
     /// <summary>The region that has to decide on a commit, or null. A commit that is already decided is answered again.</summary>
     private OwnedRegion? Undecided(string from, TransferId id, ulong packed)
@@ -80,7 +98,7 @@ internal sealed class TransferTarget(ServerWorld world, Errands errands, Transfe
         return null;
     }
 
-    private void Arrive(OwnedRegion region, TransferId id, in PlayerRecord record, TimeBudget time, string from)
+    private Player Arrive(OwnedRegion region, TransferId id, in PlayerRecord record, TimeBudget time, string from)
     {
         var client = default(Client);
         if (world.Players.TryGetValue(record.Id, out var former))
@@ -97,6 +115,8 @@ internal sealed class TransferTarget(ServerWorld world, Errands errands, Transfe
         world.Admit(player);
         if (client is not null)
             (client.Player, player.Client) = (player, client);
+        player.Visit();
+        return player;
     }
 
     private void Decide(OwnedRegion region, TransferId id, bool arrived, Traveller entity) =>

@@ -31,6 +31,7 @@ public sealed partial class Base
     // When the present cycle ends; never if the machine stands still. Each event looks through all of them, so they lie side by side.
     private readonly long[] _dueTicks;
     private readonly int[] _ended;
+    private readonly Inventory[] _carried;
     private long _tick;
 
     /// <summary>Resumes a base from its machines' saved states.</summary>
@@ -45,6 +46,7 @@ public sealed partial class Base
         _isReady = new bool[_machines.Length];
         _dueTicks = new long[_machines.Length];
         _ended = new int[_machines.Length];
+        _carried = new Inventory[_machines.Length];
         _grids = FindGrids();
 
         Array.Fill(_dueTicks, Never);
@@ -117,6 +119,31 @@ public sealed partial class Base
         return units;
     }
 
+    /// <summary>Returns what the conveyor in a row has delivered since the last call.</summary>
+    public Inventory TakeDelivered(int row)
+    {
+        var carried = _carried[row];
+        _carried[row] = default;
+        return carried;
+    }
+
+    /// <summary>Sets the contents of a row, even beyond its capacity, and its recipe or stored energy. A cycle that is under way keeps its progress.</summary>
+    public void Replace(int row, in MachineState state)
+    {
+        var machine = _machines[row];
+        if (machine.Kind.Machine?.Work == MachineWork.Make && state.Recipe != _goods[row].Recipe)
+            _goods[row] = new MachineGoods(_content, machine with { State = state });
+        _goods[row].Replace(state.Contents);
+        if (machine is { Kind.Machine.Work: MachineWork.Charge, Grid: { } grid })
+        {
+            _progress[row] = Math.Min(state.Progress, ProgressMax(machine.Kind.Machine));
+            _grids[grid].IsStale = true;
+        }
+
+        LookAround(row);
+        SharePower();
+    }
+
     /// <summary>Passes the time until something ends, and returns the machines whose cycle does.</summary>
     private ReadOnlySpan<int> JumpToNextEvent(long end)
     {
@@ -141,7 +168,7 @@ public sealed partial class Base
         var machine = _machines[row];
         if (machine.Kind.Machine!.Work == MachineWork.Carry)
         {
-            Carry(machine);
+            Carry(machine, ref _carried[row]);
             LookAround(machine.From);
             LookAround(machine.To);
             return;
@@ -152,7 +179,7 @@ public sealed partial class Base
     }
 
     /// <summary>Carries what is there now, even if it was more when the cycle began: another conveyor may have been faster.</summary>
-    private void Carry(Machine conveyor)
+    private void Carry(Machine conveyor, ref Inventory carried)
     {
         var (from, to, left) = (_goods[conveyor.From], _goods[conveyor.To], conveyor.Kind.Machine!.Holds);
         for (var i = 0; i < Inventory.ItemCount && left > 0; i++)
@@ -160,6 +187,7 @@ public sealed partial class Base
             var units = Math.Min(left, Carriable(from, to, i));
             from.Remove(i, units);
             to.Add(i, units);
+            carried[i] += units;
             left -= units;
         }
     }

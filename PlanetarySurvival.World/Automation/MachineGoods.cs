@@ -86,6 +86,8 @@ internal sealed class MachineGoods
         return most > _contents[item] ? most - _contents[item] : 0;
     }
 
+    public void Replace(in Inventory contents) => _contents = contents;
+
     public void Add(int item, uint units) => _contents[item] += units;
 
     public void Remove(int item, uint units) => _contents[item] -= units;

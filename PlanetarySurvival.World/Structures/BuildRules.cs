@@ -95,17 +95,18 @@ public static class BuildRules
     public static Material GroundUnder(VoxelField field, in BodyRecord structure) =>
         GroundSample.MaterialAt(field, Place(structure) - Axes(structure).Y.ToDouble() * (structure.Shape.HalfY + 1));
 
-    /// <summary>Whether two structures overlap.</summary>
-    public static bool Overlap(in BodyRecord structure, in BodyRecord other)
-    {
-        var way = Place(other) - Place(structure);
-        var reach = structure.Shape.ReachMetres + other.Shape.ReachMetres;
-        if (!(way.LengthSquared < reach * reach))
-            return false;
+    /// <summary>Whether the outer boxes of two structures overlap.</summary>
+    public static bool Overlap(in BodyRecord structure, in BodyRecord other) =>
+        Overlap(structure.Shape, Axes(structure), other.Shape, Axes(other), Place(other) - Place(structure));
 
-        var touching = new Manifold();
-        new ContactShapes().Collide(structure.Shape, Axes(structure), other.Shape, Axes(other), FloatVector.From(way), 0, touching);
-        return touching.Count > 0;
+    /// <summary>Whether the solid parts of two structures overlap. Those of a structure that stands inside a hollow one do not.</summary>
+    public static bool Overlap(StructureKind kind, in BodyRecord structure, StructureKind otherKind, in BodyRecord other)
+    {
+        ArgumentNullException.ThrowIfNull(kind);
+        ArgumentNullException.ThrowIfNull(otherKind);
+        var others = SolidBox.Of(other.Id, otherKind, Place(other), Axes(other));
+        return SolidBox.Of(structure.Id, kind, Place(structure), Axes(structure))
+            .Any(box => others.Any(second => Overlap(box.Shape, box.Axes, second.Shape, second.Axes, second.Centre - box.Centre)));
     }
 
     /// <summary>Whether a player overlaps a structure.</summary>
@@ -117,6 +118,17 @@ public static class BuildRules
         return way.LengthSquared < reach * reach && CapsuleShapes.Touch(
             structure.Shape, Axes(structure), FloatVector.From(way + up * player.RadiusMetres),
             FloatVector.From(way + up * (player.HeightMetres - player.RadiusMetres)), player.RadiusMetres, 0, out _, out _, out _);
+    }
+
+    private static bool Overlap(in BodyShape shape, in BodyAxes axes, in BodyShape other, in BodyAxes otherAxes, DoubleVector way)
+    {
+        var reach = shape.ReachMetres + other.ReachMetres;
+        if (!(way.LengthSquared < reach * reach))
+            return false;
+
+        var touching = new Manifold();
+        new ContactShapes().Collide(shape, axes, other, otherAxes, FloatVector.From(way), 0, touching);
+        return touching.Count > 0;
     }
 
     private static int Steps(double metres) => Math.Max(1, (int)Math.Ceiling(metres / ChunkId.VoxelMetres));

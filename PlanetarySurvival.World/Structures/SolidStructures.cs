@@ -42,8 +42,7 @@ public sealed class SolidStructures
 
         Remove(id);
         var (axes, middle) = (new BodyRotation(rotation.X, rotation.Y, rotation.Z, rotation.W).ToAxes(), DoubleVector.From(place));
-        SolidBox[] boxes =
-            [.. kind.Solid.Select(part => new SolidBox(id, middle + axes.Out(FloatVector.From(part.Middle)).ToDouble(), part.Shape, axes))];
+        var boxes = SolidBox.Of(id, kind, middle, axes);
         _standing.Add(id, (place, rotation, boxes));
         foreach (var box in boxes)
         {
@@ -81,6 +80,29 @@ public sealed class SolidStructures
         foreach (var id in _standing.Keys)
             hadOthers |= !isKept(id) && Remove(id);
         return hadOthers;
+    }
+
+    /// <summary>Whether the wall or roof of a hollow structure lies between two places that are at most a few metres apart.</summary>
+    public bool IsWallBetween(WorldPosition from, WorldPosition to) => IsBetween(DoubleVector.From(from), DoubleVector.From(to), default, wallsOnly: true);
+
+    /// <summary>Whether a structure stands between two points that are at most a few metres apart. A solid one around the end point does not count.</summary>
+    /// <param name="from">Metres from the planet's centre.</param>
+    /// <param name="to">Metres from the planet's centre.</param>
+    /// <param name="except">A structure that does not count.</param>
+    /// <param name="wallsOnly">Only the walls and roofs of hollow structures count.</param>
+    internal bool IsBetween(DoubleVector from, DoubleVector to, BodyId except, bool wallsOnly)
+    {
+        var steps = (int)Math.Ceiling((to - from).Length / ReachMetres);
+        for (var step = 0; step < steps; step++)
+        {
+            foreach (ref readonly var box in Near(from + (to - from) * ((step + 0.5) / steps)))
+            {
+                if (box.Structure != except && box.IsCrossedBy(from, to) && (box.IsWall || (!wallsOnly && !box.IsCrossedBy(to, to))))
+                    return true;
+            }
+        }
+
+        return false;
     }
 
     /// <summary>All that a body may touch within a tick, and some more.</summary>

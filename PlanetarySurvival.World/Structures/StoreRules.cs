@@ -18,7 +18,10 @@ public static class StoreRules
             return 0;
 
         var stacks = CarryRules.Stacks(content, contents);
-        var free = stacks < kind.Stacks ? kind.Stacks - (uint)stacks : 0;
+        if (stacks > kind.Stacks)
+            return 0;
+
+        var free = kind.Stacks - (uint)stacks;
         var begun = contents[item.Number] % stored.Stack;
         return free * stored.Stack + (begun > 0 ? stored.Stack - begun : 0);
     }

@@ -62,6 +62,18 @@ internal readonly record struct Lump(BodyRecord Body, Item Item, uint Units, Str
         return AtRest(id, item, units, place.X * metresPerUnit, place.Y * metresPerUnit, place.Z * metresPerUnit);
     }
 
+    /// <summary>
+    /// The player whose share of the region an item drop counts against; none if that is not known. Releases that lack it must be able to read the bytes
+    /// of <see cref="Write"/>, so logs, transfers and rows carry it beside them.
+    /// </summary>
+    public PlayerId DroppedBy { get; init; }
+
+    /// <summary>Who built or dropped it.</summary>
+    public PlayerId Owner => Structure?.Owner ?? DroppedBy;
+
+    /// <summary>The definition of a structure.</summary>
+    public StructureKind Kind => GameContent.Standard.FindStructure(Item.Number) ?? throw new InvalidOperationException($"Body {Body.Id} is no structure.");
+
     /// <summary>What a structure has taken.</summary>
     public uint Blows => Structure is null ? 0 : Units - 1;
 

@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.World.Bodies;
@@ -18,9 +19,12 @@ internal sealed class RegionBodies(RegionId region, RegionLog log, UnsavedParts 
     /// </summary>
     public const int RestoredMax = 3 * CountMax;
 
-    private readonly Dictionary<BodyId, (Item Item, uint Units)> _contents = [];
+    private readonly Dictionary<BodyId, (Item Item, uint Units, PlayerId DroppedBy)> _contents = [];
     private readonly HashSet<BodyId> _moving = [];
     private readonly List<Lump> _frozen = [];
+    private readonly Dictionary<BodyId, int> _frozenRows = [];
+    private readonly HashSet<BodyId> _leavingStructures = [];
+    private readonly Dictionary<(PlayerId Owner, bool IsStructure), int> _owned = [];
 
     // 3 MB, so that a region without bodies has none.
     private BodyWorld? _world;
@@ -36,17 +40,26 @@ internal sealed class RegionBodies(RegionId region, RegionLog log, UnsavedParts 
     /// <summary>How many more item drops fit.</summary>
     public int RoomForDrops => Math.Min(CountMax - DropCount, RestoredMax - Count);
 
+    /// <summary>How many more item drops fit that are about to leave. They have room of their own, so that litter stops no conveyor and no dig.</summary>
+    public int RoomInTransit => Math.Min(2 * CountMax - DropCount, RestoredMax - Count);
+
+    /// <summary>The structures whose state changed since the neighbours were last sent their copies.</summary>
+    public HashSet<BodyId> ChangedStructures { get; } = [];
+
     /// <summary>How many of them move, or may: they come first, ascending by id.</summary>
     public int FreeCount => _world?.Count ?? 0;
 
     /// <summary>Whether all bodies sleep, and the log has their final places.</summary>
     public bool IsAtRest => _moving.Count == 0 && _world is not { AwakeCount: > 0 };
 
-    /// <summary>Grows whenever a structure came or went.</summary>
+    /// <summary>Grows whenever a structure came or went, or began or ceased to leave.</summary>
     public uint StructuresChanged { get; private set; }
 
     /// <summary>The lump at a row: 0 to <see cref="Count"/>. Rows move when lumps come and go.</summary>
     public Lump this[int row] => row < FreeCount ? Filled(_world![row]) : _frozen[row - FreeCount];
+
+    /// <summary>The structures, and the item drops that are leaving.</summary>
+    public ReadOnlySpan<Lump> Frozen => CollectionsMarshal.AsSpan(_frozen);
 
     /// <summary>Finds a lump.</summary>
     public bool TryGet(BodyId id, out Lump lump)
@@ -57,6 +70,38 @@ internal sealed class RegionBodies(RegionId region, RegionLog log, UnsavedParts 
         lump = Filled(body);
         return true;
     }
+
+    /// <summary>
+    /// Whether a body's owner may have one more of its kind here. Nobody gets more than is left for all others, so a crowded region still has room for
+    /// those who have little.
+    /// </summary>
+    public bool IsWithinShare(in Lump lump, SimulationOptions options)
+    {
+        var isStructure = lump.Structure is not null;
+        var share = isStructure ? Math.Min(options.StructuresPerOwnerMax, CountMax - StructureCount) : Math.Min(options.DropsPerOwnerMax, RoomForDrops);
+        return lump.Owner.IsNone || _owned.GetValueOrDefault((lump.Owner, isStructure)) < share;
+    }
+
+    /// <summary>Adds and logs a frozen item drop that is about to leave. The caller has checked <see cref="RoomInTransit"/>. False if the id is taken.</summary>
+    public bool TryAddInTransit(Lump drop)
+    {
+        if (TryGet(drop.Body.Id, out _))
+            return false;
+
+        drop = drop with { Body = drop.Body with { IsAsleep = true } };
+        AddFrozen(drop);
+        Log(drop);
+        return true;
+    }
+
+    /// <summary>
+    /// Whether an item drop is a conveyor's load on its way to another region. Its <see cref="BodyRecord.Island"/> names the structure that it came from.
+    /// </summary>
+    public bool IsParcel(in Lump lump) =>
+        lump.Body.Island != lump.Body.Id && TryGetFrozen(lump.Body.Island, out var source) && source.Structure is not null && IsFrozen(lump.Body.Id);
+
+    /// <summary>Whether a structure may be in another region already, and must not change.</summary>
+    public bool IsLeaving(BodyId structure) => _leavingStructures.Contains(structure);
 
     /// <summary>Adds a body and logs it as given, or returns why not and changes nothing.</summary>
     public BodyRefusal Add(in Lump lump, bool wakes = false)
@@ -81,7 +126,7 @@ internal sealed class RegionBodies(RegionId region, RegionLog log, UnsavedParts 
             if (!lump.Body.IsFinite || region.DistanceMetres(lump.Body.Place) > BodyWorld.MarginMetres)
                 return BodyRefusal.OutsideRegion;
 
-            _frozen.Add(lump);
+            AddFrozen(lump);
             StructureCount++;
             StructuresChanged++;
             return BodyRefusal.None;
@@ -92,17 +137,37 @@ internal sealed class RegionBodies(RegionId region, RegionLog log, UnsavedParts 
             Enlarge();
 
         var refusal = _world.Add(lump.Body);
-        if (refusal == BodyRefusal.None)
-            _contents.Add(lump.Body.Id, (lump.Item, lump.Units));
+        if (refusal != BodyRefusal.None)
+            return refusal;
+
+        _contents.Add(lump.Body.Id, (lump.Item, lump.Units, lump.DroppedBy));
+        CountOwned(lump.DroppedBy, isStructure: false, 1);
         return refusal;
     }
 
     /// <summary>Has a structure be as it is said. It stands where it stood.</summary>
     public void Change(in Lump structure)
     {
-        var id = structure.Body.Id;
-        _frozen[_frozen.FindIndex(lump => lump.Body.Id == id)] = structure;
+        _frozen[_frozenRows[structure.Body.Id]] = structure;
+        ChangedStructures.Add(structure.Body.Id);
         Log(structure);
+    }
+
+    /// <summary>Puts an item drop in the place of another, however full the region is. False if it cannot be placed: then nothing has changed.</summary>
+    public bool TryReplace(BodyId former, in Lump drop)
+    {
+        if (!TryGet(former, out var replaced) || !Detach(former))
+            return false;
+
+        if (Restore(drop) != BodyRefusal.None)
+        {
+            Restore(replaced.Awake());
+            return false;
+        }
+
+        unsaved.Lumps[former] = log.LumpGone(former);
+        Log(drop);
+        return true;
     }
 
     /// <summary>Takes a lump out. False if it is not here.</summary>
@@ -116,22 +181,26 @@ internal sealed class RegionBodies(RegionId region, RegionLog log, UnsavedParts 
     }
 
     /// <summary>Whether a lump is neither moved nor taken: it may be in another region already, or is a structure.</summary>
-    public bool IsFrozen(BodyId id) => _frozen.Count > 0 && TryGetFrozen(id, out _);
+    public bool IsFrozen(BodyId id) => _frozenRows.ContainsKey(id);
 
     /// <summary>From now on the lump may be in another region: it is kept as it is.</summary>
     public void Freeze(BodyId id)
     {
-        if (IsFrozen(id) || !TryGet(id, out var lump))
+        if (!TryGet(id, out var lump))
             return;
 
-        Detach(id);
-        _frozen.Add(lump with { Body = lump.Body with { IsAsleep = true } });
+        if (lump.Structure is not null && _leavingStructures.Add(id))
+            StructuresChanged++;
+        if (!IsFrozen(id) && Detach(id))
+            AddFrozen(lump with { Body = lump.Body with { IsAsleep = true } });
     }
 
     /// <summary>The lump did not leave.</summary>
     public void Thaw(BodyId id)
     {
-        if (TryGetFrozen(id, out var lump) && Detach(id))
+        if (_leavingStructures.Remove(id))
+            StructuresChanged++;
+        if (TryGetFrozen(id, out var lump) && lump.Structure is null && Detach(id))
             Restore(lump.Awake());
     }
 
@@ -185,20 +254,43 @@ internal sealed class RegionBodies(RegionId region, RegionLog log, UnsavedParts 
     private bool Detach(BodyId id)
     {
         _moving.Remove(id);
-        if (_contents.Remove(id))
+        if (_contents.Remove(id, out var contents))
+        {
+            CountOwned(contents.DroppedBy, isStructure: false, -1);
             return _world!.Remove(id);
+        }
 
-        if (_frozen.FindIndex(lump => lump.Body.Id == id) is not (>= 0 and var index))
+        if (!_frozenRows.Remove(id, out var row))
             return false;
 
-        if (_frozen[index].Structure is not null)
+        var lump = _frozen[row];
+        CountOwned(lump.Owner, lump.Structure is not null, -1);
+        if (lump.Structure is not null)
         {
+            _leavingStructures.Remove(id);
             StructureCount--;
             StructuresChanged++;
         }
 
-        _frozen.RemoveAt(index);
+        _frozen[row] = _frozen[^1];
+        _frozen.RemoveAt(_frozen.Count - 1);
+        if (row < _frozen.Count)
+            _frozenRows[_frozen[row].Body.Id] = row;
         return true;
+    }
+
+    private void AddFrozen(in Lump lump)
+    {
+        _frozenRows.Add(lump.Body.Id, _frozen.Count);
+        _frozen.Add(lump);
+        CountOwned(lump.Owner, lump.Structure is not null, 1);
+    }
+
+    private void CountOwned(PlayerId owner, bool isStructure, int change)
+    {
+        var count = _owned[(owner, isStructure)] = _owned.GetValueOrDefault((owner, isStructure)) + change;
+        if (count == 0)
+            _owned.Remove((owner, isStructure));
     }
 
     private void Enlarge()
@@ -215,22 +307,14 @@ internal sealed class RegionBodies(RegionId region, RegionLog log, UnsavedParts 
 
     private bool TryGetFrozen(BodyId id, out Lump lump)
     {
-        foreach (var frozen in _frozen)
-        {
-            if (frozen.Body.Id != id)
-                continue;
-
-            lump = frozen;
-            return true;
-        }
-
-        lump = default;
-        return false;
+        var isFrozen = _frozenRows.TryGetValue(id, out var row);
+        lump = isFrozen ? _frozen[row] : default;
+        return isFrozen;
     }
 
     private Lump Filled(in BodyRecord body)
     {
-        var (item, units) = _contents[body.Id];
-        return new Lump(body, item, units);
+        var (item, units, droppedBy) = _contents[body.Id];
+        return new Lump(body, item, units) { DroppedBy = droppedBy };
     }
 }

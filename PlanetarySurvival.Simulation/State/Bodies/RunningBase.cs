@@ -6,11 +6,19 @@ using PlanetarySurvival.World.Content;
 
 namespace PlanetarySurvival.Simulation.State;
 
-/// <summary>A base that sleeps until somebody wants to know how it is, or to change it. Times are counted in its ticks since 1970.</summary>
-/// <param name="region">That it is in.</param>
-/// <param name="members">How it is connected.</param>
-/// <param name="structures">The same as they are written down.</param>
-internal sealed class RunningBase(OwnedRegion region, BaseMember[] members, Lump[] structures)
+/// <summary>
+/// One region's part of a machine network. The log has its structures as they were at one time; what the machines did since follows from that. So it sleeps
+/// until somebody needs its state, and can be discarded at any moment. Times are in ticks of a <see cref="Base"/> since 1970.
+/// </summary>
+/// <remarks>
+/// The structures of other regions are simulated too, from copies, so that they supply and use power and have room or none. Nothing of them is written.
+/// A conveyor runs in the part that has its source.
+/// </remarks>
+/// <param name="region">The region.</param>
+/// <param name="members">How the network is connected.</param>
+/// <param name="structures">Its structures as they are logged, or copied.</param>
+/// <param name="isOwn">Which of them the region holds.</param>
+internal sealed class RunningBase(OwnedRegion region, BaseMember[] members, Lump[] structures, bool[] isOwn)
 {
     /// <summary>In one go it jumps over so many events at most. With a hundred machines that takes a third of a millisecond.</summary>
     public const int JumpsMax = 500;
@@ -21,87 +29,165 @@ internal sealed class RunningBase(OwnedRegion region, BaseMember[] members, Lump
     private const uint TicksPerStep = 100;
 
     private Base? _machines;
-    private long _time;
+
+    public OwnedRegion Region => region;
+
+    /// <summary>All structures of the network, by row.</summary>
+    public ReadOnlySpan<Lump> Structures => structures;
 
     /// <summary>Whether anything happens in it by itself.</summary>
     public bool HasMachines { get; } = structures.Any(lump => lump.Structure!.BuiltAt > 0);
 
+    /// <summary>Whether the network reaches into another region.</summary>
+    public bool IsLinked { get; } = isOwn.Contains(false);
+
+    /// <summary>The conveyors from a structure of this region to one of another, each with the rows of both.</summary>
+    public (int Row, int From, int To)[] Exports { get; } =
+        [.. members.Select((member, row) => (row, member.From, member.To)).Where(conveyor => isOwn[conveyor.From] && !isOwn[conveyor.To])];
+
     /// <summary>Whether it is being brought up to the present, or is there.</summary>
     public bool IsAwake => _machines is not null;
 
-    /// <summary>When it was written down.</summary>
-    public long KeptAt { get; private set; } = structures.Max(lump => lump.Structure!.StateAt);
+    /// <summary>When it was logged. Storages have no time, so a part without machines takes that of the others.</summary>
+    public long KeptAt { get; private set; } =
+        structures.Where((_, row) => isOwn[row]).Max(lump => lump.Structure!.StateAt) is > 0 and var own
+            ? own
+            : structures.Max(lump => lump.Structure!.StateAt);
 
-    public bool IsWithin(double metres, WorldPosition place) => structures.Any(lump => lump.Body.Place.DistanceMetres(place) < metres);
+    /// <summary>How far it has been simulated, while it is awake.</summary>
+    public long Time { get; private set; }
 
-    /// <summary>Wakes it, and brings it nearer to the present, or all the way.</summary>
-    public bool TryCatchUp(long now)
+    /// <summary>The server's tick in which it woke.</summary>
+    public uint WokenTick { get; private set; }
+
+    /// <summary>The server's tick in which something last changed in a linked network.</summary>
+    public uint ActiveTick { get; set; }
+
+    public bool IsOwn(int row) => isOwn[row];
+
+    public bool IsWithin(double metres, WorldPosition place)
     {
-        var jumps = JumpsMax;
-        return TryCatchUp(now, ref jumps);
-    }
-
-    /// <summary>The same with what is left of the jumps that all bases have in a tick together: a town may wake at once.</summary>
-    public bool TryCatchUp(long now, ref int jumps)
-    {
-        if (_machines is null)
+        foreach (ref readonly var lump in structures.AsSpan())
         {
-            _machines = new Base(GameContent.Standard, members.Select((member, row) => Machine(member, structures[row])));
-            _time = Math.Max(KeptAt, now - Base.SleepTicksMax);
+            if (lump.Body.Place.DistanceMetres(place) < metres)
+                return true;
         }
 
+        return false;
+    }
+
+    /// <summary>Goes on from the logged state, but from no more than a day ago.</summary>
+    public void Wake(long now, uint tick)
+    {
+        if (_machines is not null)
+            return;
+
+        _machines = new Base(GameContent.Standard, members.Select(Machine));
+        Time = Math.Max(KeptAt, now - Base.SleepTicksMax);
+        WokenTick = ActiveTick = tick;
+    }
+
+    /// <summary>Simulates it up to a time, with what is left of the jumps that all networks share in a tick. False if they did not suffice.</summary>
+    public bool TryAdvance(long until, ref int jumps)
+    {
         if (!HasMachines)
-            _time = now;
-        while (_time < now && jumps > 0)
+            Time = until;
+        while (Time < until && jumps > 0)
         {
-            var ticks = (uint)Math.Min(now - _time, TicksPerStep);
-            jumps -= _machines.Advance(ticks);
-            _time += ticks;
+            var ticks = (uint)Math.Min(until - Time, TicksPerStep);
+            jumps -= _machines!.Advance(ticks);
+            Time += ticks;
         }
 
-        return _time >= now;
+        return Time >= until;
     }
+
+    /// <summary>Gives up the time that it is behind, because nothing would happen in it.</summary>
+    public void SkipTo(long now) => Time = Math.Max(Time, now);
 
     /// <summary>Puts units of an item into a structure, and returns how many found room.</summary>
     public uint Put(BodyId structure, Item item, uint units) => _machines!.Put(RowOf(structure), item, units);
 
+    /// <summary>Puts units of an item into a structure, whether it has room or not.</summary>
+    public void Force(BodyId structure, Item item, uint units)
+    {
+        var row = RowOf(structure);
+        var contents = _machines![row].Contents;
+        contents[item.Number] += units;
+        _machines.Replace(row, _machines[row] with { Contents = contents });
+    }
+
     /// <summary>Takes units of an item out of a structure, and returns how many there were.</summary>
     public uint Take(BodyId structure, Item item, uint units) => _machines!.Take(RowOf(structure), item, units);
 
-    /// <summary>Writes it down as it is now: into the region and its log.</summary>
-    public void Keep()
+    /// <summary>What one of the <see cref="Exports"/> has taken from its source. The caller must place it somewhere before the next <see cref="Keep"/>.</summary>
+    public Inventory TakeExported(int row) => _machines!.TakeDelivered(row);
+
+    /// <summary>Resets another region's structure to its newest copy. True if that differs from the last one.</summary>
+    public bool Follow(int row, in Lump copy)
     {
-        KeptAt = _time;
+        var differs = structures[row].Structure!.State != copy.Structure!.State;
+        structures[row] = copy;
+        _machines!.Replace(row, copy.Structure.State);
+        return differs;
+    }
+
+    /// <summary>How the region's structures differ from their logged state.</summary>
+    public (bool InContents, bool InProgress) Differences()
+    {
+        var (inContents, inProgress) = (false, false);
         for (var row = 0; row < structures.Length; row++)
         {
-            var (lump, structure) = (structures[row], structures[row].Structure!);
-            var isMachine = structure.BuiltAt > 0;
-            var now = structure with { State = _machines![row], StateAt = isMachine ? _time : 0 };
-            if (now == structure)
+            var (now, logged) = (_machines![row], structures[row].Structure!.State);
+            inContents |= isOwn[row] && now.Contents != logged.Contents;
+            inProgress |= isOwn[row] && now.Progress != logged.Progress;
+        }
+
+        return (inContents, inProgress);
+    }
+
+    /// <summary>Writes its present state into the region and its log.</summary>
+    public void Keep()
+    {
+        KeptAt = Time;
+        for (var row = 0; row < structures.Length; row++)
+        {
+            if (!isOwn[row])
                 continue;
 
-            structures[row] = lump with { Structure = now };
-            region.Bodies.Change(structures[row]);
+            var structure = structures[row].Structure!;
+            var now = structure with { State = _machines![row], StateAt = structure.BuiltAt > 0 ? Time : 0 };
+            if (now != structure)
+                Change(row, structures[row] with { Structure = now });
         }
     }
 
-    /// <summary>A structure of it took a blow, or was mended: its machines go on as they were.</summary>
-    public void Change(in Lump structure)
+    /// <summary>Replaces and logs a structure. While the network is awake, only its damage may differ.</summary>
+    public void Change(in Lump structure) => Change(RowOf(structure.Body.Id), structure);
+
+    /// <summary>Logs its state, if the region may still change, and discards the simulation.</summary>
+    public void Sleep()
     {
-        structures[RowOf(structure.Body.Id)] = structure;
+        if (IsAwake && region.IsAuthoritative)
+            Keep();
+        _machines = null;
+    }
+
+    private void Change(int row, in Lump structure)
+    {
+        structures[row] = structure;
         region.Bodies.Change(structure);
     }
 
-    /// <summary>Forgets how it is. It is found out again from how it was when it was written down.</summary>
-    public void Sleep() => _machines = null;
-
     private int RowOf(BodyId structure) => Array.FindIndex(structures, lump => lump.Body.Id == structure);
 
-    private static Machine Machine(BaseMember member, in Lump lump)
+    private Machine Machine(BaseMember member, int row)
     {
-        var (kind, state, ground) = (GameContent.Standard.FindStructure(lump.Item.Number)!, lump.Structure!.State, new Inventory());
+        var (kind, state, ground) = (structures[row].Kind, structures[row].Structure!.State, new Inventory());
         if (kind.Machine?.Work == MachineWork.Mine)
             ground[state.Recipe % Inventory.MaterialCount] = UnitsMined;
-        return new Machine(kind, state, member.Grid, member.From, member.To, ground);
+        return isOwn[member.From]
+            ? new Machine(kind, state, member.Grid, member.From, member.To, ground)
+            : new Machine(kind, state, member.Grid, row, row, ground);
     }
 }

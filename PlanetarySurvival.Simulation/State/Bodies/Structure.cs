@@ -1,6 +1,7 @@
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.World.Automation;
+using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Content;
 
 namespace PlanetarySurvival.Simulation.State;
@@ -23,6 +24,9 @@ internal sealed record Structure(PlayerId Owner, MachineState State = default, l
 {
     /// <summary>The most bytes that it takes.</summary>
     public const int SizeMax = 24 + MachineState.SizeMax;
+
+    /// <summary>No corner of one is further from its centre.</summary>
+    public const double MetresMax = 2 * BodyShape.BoxHalfMetresMax;
 
     public Inventory Contents => State.Contents;
 

@@ -103,28 +103,33 @@ internal sealed class ClientView(int bytesPerSecondMax)
         }
 
         _stretch = Math.Clamp(_stretch * (0.5f + 0.5f * wanted / (0.95f * _budget.BitsPerTick - OwnBits)), 0.05f, 20);
-        var range = ViewRange.Of(scene, viewer);
-        if (range.NearSteps == 0 || TryTakeIn(scene, viewer, range.NearSteps))
+        var (solids, drops) = ViewRange.Of(scene, viewer);
+        if (solids.NearSteps == 0 || TryTakeIn(scene, viewer, solids.NearSteps, drops.NearSteps))
         {
-            TryTakeIn(scene, viewer, range.FarSteps);
+            TryTakeIn(scene, viewer, solids.FarSteps, drops.FarSteps);
             return;
         }
 
         // The slots are free once the client has heard of it, in time for one of the next looks.
         foreach (var slot in UsedSlots)
-            _slots[slot].IsFar |= !viewer.Sees(scene.Places[_slots[slot].Row], range.FarSteps);
+        {
+            var row = _slots[slot].Row;
+            _slots[slot].IsFar |= !viewer.Sees(scene.Places[row], (scene[row].IsDrop ? drops : solids).FarSteps);
+        }
     }
 
     private static bool IsOwn(SceneEntity entity, in Viewer viewer) =>
         entity.Traits.Id == viewer.Player.Value && entity.Traits.Kind == EntityKind.Avatar;
 
-    /// <summary>Gives a slot to everything within a distance. False if the slots run out.</summary>
-    private bool TryTakeIn(Scene scene, in Viewer viewer, long steps)
+    /// <summary>Gives a slot to everything within the distance of its kind. False if the slots run out.</summary>
+    private bool TryTakeIn(Scene scene, in Viewer viewer, long solidSteps, long dropSteps)
     {
         var places = scene.Places;
+        var steps = Math.Max(solidSteps, dropSteps);
         for (int row = 0, free = 0; row < places.Length; row++)
         {
-            if (_slotOf[row] != 0 || !viewer.Sees(places[row], steps) || !scene[row].IsPresent || IsOwn(scene[row], viewer))
+            if (_slotOf[row] != 0 || !viewer.Sees(places[row], steps) || !scene[row].IsPresent || IsOwn(scene[row], viewer) ||
+                !viewer.Sees(places[row], scene[row].IsDrop ? dropSteps : solidSteps))
                 continue;
 
             while (free < _usedCount && _used[free] == free)

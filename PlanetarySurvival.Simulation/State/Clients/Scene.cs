@@ -12,6 +12,9 @@ internal sealed class Scene
     /// <summary>Entities at a time; further ones are not shown until others are gone.</summary>
     public const int EntitiesMax = 8192;
 
+    /// <summary>Rows that item drops leave to structures, and structures to players.</summary>
+    private const int ReservedRows = 512;
+
     private readonly Dictionary<(bool IsBody, ulong Id), int> _rows = [];
     private readonly List<int> _free = [];
     private readonly SceneEntity[] _entities = new SceneEntity[EntitiesMax];
@@ -53,7 +56,8 @@ internal sealed class Scene
         var key = (traits.Kind != EntityKind.Avatar, traits.Id);
         if (!_rows.TryGetValue(key, out var row))
         {
-            if (!TryTakeRow(out row))
+            var reserved = traits.Kind == EntityKind.Avatar ? 0 : traits.Item.IsStructure ? ReservedRows : 2 * ReservedRows;
+            if (_rows.Count + reserved >= EntitiesMax || !TryTakeRow(out row))
                 return null;
 
             _rows.Add(key, row);

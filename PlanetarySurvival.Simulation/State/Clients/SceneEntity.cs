@@ -16,6 +16,9 @@ internal sealed class SceneEntity
     /// <summary>What it is.</summary>
     public EntityTraits Traits { get; private set; }
 
+    /// <summary>Whether it is an item drop, which gives way to players and structures.</summary>
+    public bool IsDrop => Traits.Kind != EntityKind.Avatar && !Traits.Item.IsStructure;
+
     /// <summary>Counts the entities that had this row: who remembers another number means another one.</summary>
     public uint Serial { get; private set; }
 

@@ -7,36 +7,63 @@ namespace PlanetarySurvival.Simulation.State;
 /// <param name="FarSteps">Nearer entities get a slot if one is free, and never lose it to another.</param>
 internal readonly record struct ViewRange(long NearSteps, long FarSteps)
 {
-    /// <summary>So many are always seen. The other slots are hysteresis, so that entities at the edge do not flicker.</summary>
-    public const int NearestCount = 224;
+    /// <summary>Of 255 slots, so many go to the nearest. The others are hysteresis, so that entities at the edge do not flicker.</summary>
+    private const int NearestCount = 224;
+
+    /// <summary>Slots that item drops keep among any number of players and structures, so that what lies at a player's feet is seen.</summary>
+    public const int DropSlotsMin = 16;
 
     private const long RingSteps = GridPlace.StepsPerMetre / 10;
+    private const int Rings = (int)(Urgency.ForgetSteps / RingSteps) + 1;
 
     private static readonly ViewRange Full = new(0, Urgency.ViewSteps);
 
-    public static ViewRange Of(Scene scene, in Viewer viewer)
+    /// <summary>The ranges of players and structures, and of item drops, which get the slots that those leave.</summary>
+    public static (ViewRange Solids, ViewRange Drops) Of(Scene scene, in Viewer viewer)
     {
         var places = scene.Places;
         if (places.Length <= SnapshotLimits.SlotsMax)
-            return Full;
+            return (Full, Full);
 
-        // A histogram by distance. The viewer's own avatar is in it, but takes no slot.
-        Span<ushort> rings = stackalloc ushort[(int)(Urgency.ForgetSteps / RingSteps) + 1];
+        // Histograms by distance. The viewer's own avatar is in them, but takes no slot.
+        Span<ushort> solids = stackalloc ushort[Rings];
+        Span<ushort> drops = stackalloc ushort[Rings];
+        var (solidCount, dropCount) = (-1, 0);
         for (var row = 0; row < places.Length; row++)
         {
-            if (viewer.Sees(places[row], Urgency.ForgetSteps) && scene[row].IsPresent)
-                rings[(int)(viewer.To(places[row]).Length() * (GridPlace.StepsPerMetre / RingSteps))]++;
+            if (!viewer.Sees(places[row], Urgency.ForgetSteps) || !scene[row].IsPresent)
+                continue;
+
+            var ring = (int)(viewer.To(places[row]).Length() * (GridPlace.StepsPerMetre / RingSteps));
+            (scene[row].IsDrop ? drops : solids)[ring]++;
+            (scene[row].IsDrop ? ref dropCount : ref solidCount)++;
         }
 
-        var (count, near) = (-1, 0L);
+        if (solidCount + dropCount < SnapshotLimits.SlotsMax)
+            return (Full, Full);
+
+        // Those that are no longer in view, but not yet forgotten, give way.
+        foreach (var count in solids[(int)(Urgency.ViewSteps / RingSteps)..])
+            solidCount -= count;
+        var dropSlots = Math.Min(dropCount, Math.Max(DropSlotsMin, SnapshotLimits.SlotsMax - solidCount));
+        return (Within(solids, SnapshotLimits.SlotsMax - dropSlots, count: -1, isStrict: false), Within(drops, dropSlots, count: 0, isStrict: true));
+    }
+
+    // Unless it is strict, the last ring may exceed the slots.
+    private static ViewRange Within(ReadOnlySpan<ushort> rings, int slots, int count, bool isStrict)
+    {
+        var near = RingSteps;
         for (var ring = 0; ring < rings.Length; ring++)
         {
             var edge = Math.Min((ring + 1) * RingSteps, Urgency.ViewSteps);
-            near = count < NearestCount ? edge : near;
-            if ((count += rings[ring]) >= SnapshotLimits.SlotsMax)
+            if (count + rings[ring] > slots && isStrict)
+                return new ViewRange(Math.Min(near, edge - RingSteps), edge - RingSteps);
+
+            near = count < slots * NearestCount / SnapshotLimits.SlotsMax ? edge : near;
+            if ((count += rings[ring]) > slots)
                 return new ViewRange(near, edge);
         }
 
-        return Full;
+        return new ViewRange(Urgency.ViewSteps, Urgency.ViewSteps);
     }
 }

@@ -50,4 +50,7 @@ internal enum LogEntryKind : byte
 
     /// <summary>A <see cref="State.FormerPlayer"/>: its last <see cref="PlayerRecord"/>, then one byte (1 if transferred). Since link version 7.</summary>
     FormerPlayer = 15,
+
+    /// <summary>Like <see cref="Lump"/>, followed by the player who dropped it (8). Since link version 7.</summary>
+    OwnedDrop = 16,
 }

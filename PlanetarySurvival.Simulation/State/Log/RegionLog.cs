@@ -79,6 +79,9 @@ internal sealed class RegionLog
     /// <summary>The journal holds everything up to this, whatever happens to this process.</summary>
     public ulong Journaled { get; private set; }
 
+    /// <summary>False while a linked server cannot read <see cref="LogEntryKind.OwnedDrop"/>.</summary>
+    public bool NamesDropOwners { get; set; }
+
     private ulong ResetNumber { get; set; }
 
     /// <summary>Sends the log to another replica from now on, or to none. Unless that was the next replica, it gets a complete copy first.</summary>
@@ -231,9 +234,12 @@ internal sealed class RegionLog
 
     public ulong Lump(in Lump lump, bool isSaved = false)
     {
-        var writer = Begin(LogEntryKind.Lump);
+        var isOwned = NamesDropOwners && !lump.DroppedBy.IsNone;
+        var writer = Begin(isOwned ? LogEntryKind.OwnedDrop : LogEntryKind.Lump);
         writer.Byte(isSaved ? (byte)1 : (byte)0);
         lump.Write(ref writer);
+        if (isOwned)
+            writer.UInt64(lump.DroppedBy.Value);
         return End(writer.Length);
     }
 

@@ -122,8 +122,11 @@ internal sealed class Replica(RegionId region, ulong epoch, Planet planet)
         replica.PagedOut.AddRange(rows.PagedOut.Groups.Where(group => !IsReplayed(group.Cell)));
 
         // A journal holds all item drops of its region. The row's cell says whose a drop is: it may lie beyond a boundary.
-        var copies = rows.Lumps.Where(row => !IsReplayed(row.Cell)).Select(StoredRows.ReadLump).Concat(replayed.SelectMany(
-            one => one.Lumps.Values.Where(lump => Speaker(one.Region.PartAt(lump.Body.Place, RegionId.LevelMax)) == one.Region))).ToArray();
+        var copies = rows.Lumps.Where(row => !IsReplayed(row.Cell)).Select(row => (Lump: StoredRows.ReadLump(row), Holder: row.Cell)).Concat(
+            from one in replayed
+            from lump in one.Lumps.Values
+            where Speaker(one.Region.PartAt(lump.Body.Place, RegionId.LevelMax)) == one.Region
+            select (Lump: lump, Holder: one.Region)).ToArray();
 
         foreach (var (region, note) in rows.Notes.Where(note => !replayed.Any(one => one.Region == note.Key)))
         {
@@ -146,8 +149,9 @@ internal sealed class Replica(RegionId region, ulong epoch, Planet planet)
                 replica.Unsaved.Lumps.TryAdd(lump, number);
         }
 
-        foreach (var same in copies.GroupBy(lump => lump.Body.Id))
-            replica.Merge(same.Last(), same.Count());
+        // A structure moves only into the region that contains it, and may have changed there.
+        foreach (var same in copies.GroupBy(copy => copy.Lump.Body.Id))
+            replica.Merge(same.OrderBy(copy => copy.Holder.Contains(copy.Lump.Body.Place)).Last().Lump, same.Count());
         return replica;
 
         RegionId Speaker(RegionId cell) => rows.Region.Overlaps(cell) ? JournalNote.Speaker(cell, rows.Notes) : default;
@@ -229,7 +233,7 @@ internal sealed class Replica(RegionId region, ulong epoch, Planet planet)
     private bool TryApplyOne(ulong number, ref WireReader reader)
     {
         var kind = (LogEntryKind)reader.Byte();
-        WasRoutine &= kind is LogEntryKind.Player or LogEntryKind.Lump;
+        WasRoutine &= kind is LogEntryKind.Player or LogEntryKind.Lump or LogEntryKind.OwnedDrop;
         switch (kind)
         {
             case LogEntryKind.Player:
@@ -266,9 +270,9 @@ internal sealed class Replica(RegionId region, ulong epoch, Planet planet)
             case LogEntryKind.PagedOut:
                 return TryApplyPagedOut(ref reader);
 
-            case LogEntryKind.Lump:
+            case LogEntryKind.Lump or LogEntryKind.OwnedDrop:
                 var isSaved = reader.Byte() != 0;
-                var lump = Lump.Read(ref reader);
+                var lump = Lump.Read(ref reader) with { DroppedBy = kind == LogEntryKind.OwnedDrop ? new PlayerId(reader.UInt64()) : default };
                 Lumps[lump.Body.Id] = lump;
                 if (!isSaved)
                     Unsaved.Lumps[lump.Body.Id] = number;

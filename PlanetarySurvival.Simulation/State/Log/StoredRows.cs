@@ -10,7 +10,7 @@ internal static class StoredRows
     public static Lump ReadLump(LumpSave row)
     {
         var reader = new WireReader(row.State);
-        var lump = Lump.Read(ref reader);
+        var lump = Lump.Read(ref reader) with { DroppedBy = row.DroppedBy };
         return reader.Complete ? lump : throw new InvalidDataException(
             $"Row {(long)row.Id} of region_lumps is malformed, or holds an item or structure that the content does not define.");
     }

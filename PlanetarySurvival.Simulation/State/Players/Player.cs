@@ -1,4 +1,5 @@
 using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 
 namespace PlanetarySurvival.Simulation.State;
@@ -6,6 +7,9 @@ namespace PlanetarySurvival.Simulation.State;
 /// <summary>A player that this server has authority over.</summary>
 internal sealed class Player(PlayerId id, string name, ulong session, ulong epoch, OwnedRegion region)
 {
+    /// <summary>A player is drawn into a region from at most this far: the reach of arm and tool, and the size of what is built there.</summary>
+    public const float DrawnMetresMax = 16;
+
     /// <summary>Logged states whose answer is awaited; more wait for the next log.</summary>
     private const int LoggedMax = 16;
 
@@ -69,8 +73,23 @@ internal sealed class Player(PlayerId id, string name, ulong session, ulong epoc
     /// <summary>Not before this input does it act again. A server that takes the player over does not know it: at most one action comes too soon.</summary>
     public uint ActsFromInput { get; set; }
 
-    /// <summary>The region that it wants to change something in; it goes over if it stands near enough.</summary>
+    /// <summary>The region in which it wants to change something within its reach. It is transferred there.</summary>
     public RegionId DrawnTo { get; set; }
+
+    /// <summary>How far it may be outside its region because it was drawn there; 0 once it is within the hysteresis again.</summary>
+    public float LeewayMetres { get; set; }
+
+    /// <summary>The input with which that leeway ends.</summary>
+    public uint LeewayUntilInput { get; private set; }
+
+    /// <summary>Where it is to be teleported. A server that takes the player over reads the order again.</summary>
+    public Teleport? Teleport { get; set; }
+
+    /// <summary>The earliest tick of that teleport; null until the destination is open and reachable.</summary>
+    public uint? TeleportAtTick { get; set; }
+
+    /// <summary>The teleport that brought it here, until it has been put on the ground.</summary>
+    public Teleport? Landing { get; set; }
 
     /// <summary>The trade that it offered last, and until when that stands. A server that takes the player over does not know it.</summary>
     public (PlayerAction Trade, uint UntilTick) Offer { get; set; }
@@ -126,6 +145,13 @@ internal sealed class Player(PlayerId id, string name, ulong session, ulong epoc
 
     /// <summary>Whether it is due to leave the world. It stays until its row holds its last state (rule J1).</summary>
     public bool IsLeaving(uint tick) => Client is null && !IsFrozen && tick >= LingerUntilTick;
+
+    /// <summary>Lets it stay in its region for three seconds, from wherever it stands now, so that the next action there needs no transfer.</summary>
+    public void Visit()
+    {
+        LeewayMetres = Math.Clamp((float)Region.Id.DistanceMetres(Place) + 1, LeewayMetres, DrawnMetresMax);
+        LeewayUntilInput = Inputs.Applied + 3 * ProtocolLimits.TickRate;
+    }
 
     public PlayerRecord Record() =>
         new(Id, Session, Epoch, Region.Id, Body, Yaw, Pose, Inventory, Progress, Inputs.Applied, LossCounted, Name);

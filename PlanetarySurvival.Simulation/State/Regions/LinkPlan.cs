@@ -20,6 +20,9 @@ internal sealed class LinkPlan(string self)
 
     public bool Needs(string peer) => _neededAt.ContainsKey(peer);
 
+    /// <summary>A peer is needed now, although the map has no reason for it.</summary>
+    public void Add(string peer, TimeSpan now) => _neededAt[peer] = now;
+
     /// <summary>Called with the newest map and a monotonic time, at least once a second.</summary>
     public void Update(MeshView map, TimeSpan now)
     {

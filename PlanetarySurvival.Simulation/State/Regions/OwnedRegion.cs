@@ -6,13 +6,14 @@ namespace PlanetarySurvival.Simulation.State;
 /// <summary>A region that the map assigns to this process at one epoch: its contents, its log, and its state in each protocol.</summary>
 internal sealed class OwnedRegion
 {
+    private readonly ServerWorld _world;
     private uint _bodyCount;
 
     public OwnedRegion(RegionView view, ServerWorld world)
     {
         (Id, Epoch, Origin, View) = (view.Region, view.Epoch, view.Region.Origin, view);
+        _world = world;
         Bodies = new RegionBodies(Id, Log, Unsaved);
-        Bases = new RegionBases(this);
         Lease = new RegionLease(Epoch);
         Lifecycle = new RegionLifecycle(this, world);
         Durability = new RegionDurability(this, world);
@@ -35,9 +36,6 @@ internal sealed class OwnedRegion
     public List<Player> Players { get; } = [];
 
     public RegionBodies Bodies { get; private set; }
-
-    /// <summary>The machine networks that its structures form.</summary>
-    public RegionBases Bases { get; }
 
     public RegionLog Log { get; } = new();
 
@@ -65,6 +63,7 @@ internal sealed class OwnedRegion
 
     public void BeginTick(long nowMicroseconds)
     {
+        Log.NamesDropOwners = _world.PeersWithoutDependencies.Count == 0;
         Lease.Check(nowMicroseconds);
         Lifecycle.BeginTick();
         Durability.BeginTick();

@@ -1,6 +1,7 @@
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Simulation.State;
 
@@ -17,7 +18,17 @@ internal readonly record struct LumpOrder(PlayerId Player, uint Sequence, byte S
     /// <summary>Bytes on the wire.</summary>
     public const int Bytes = 37;
 
-    public bool IsNone => Player == default;
+    /// <summary>The structure at <see cref="Place"/> that a conveyor delivers it to. The commit's extension carries it.</summary>
+    public BodyId Structure { get; init; }
+
+    /// <summary>Of what was dug for a player: the units that earn no experience. They travel in <see cref="Place"/>, which such an order does not use.</summary>
+    public uint UnearnedUnits
+    {
+        get => (uint)Place.X;
+        init => Place = new WorldPosition(value, 0, 0);
+    }
+
+    public bool IsNone => this == default;
 
     /// <summary>Whether the target fills ground with it.</summary>
     public bool Fills => Size > 0;

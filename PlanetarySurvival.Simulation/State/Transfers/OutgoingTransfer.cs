@@ -31,6 +31,15 @@ internal sealed class OutgoingTransfer(TransferId id, TransferIntent intent, Tra
     /// <summary>What a lump goes there for.</summary>
     public LumpOrder Order { get; init; }
 
+    /// <summary>Where a player is put; null if it keeps its place.</summary>
+    public Teleport? Teleport { get; set; }
+
+    /// <summary>It is aborted if the player gets further from the target than this before the commit.</summary>
+    public double MetresMax { get; set; } = double.MaxValue;
+
+    /// <summary>Whether only a server with link version 7 can read the commit.</summary>
+    public bool NeedsCurrentPeer { get; set; }
+
     public TransferState State { get; set; } = state;
 
     /// <summary>The log number of the intent.</summary>

@@ -37,6 +37,26 @@ internal sealed class RegionTransfers(OwnedRegion region)
         QueuedDrops.Add((drop, target, order));
     }
 
+    /// <summary>Creates an item drop that leaves at once. The caller has checked <see cref="RegionBodies.RoomInTransit"/>.</summary>
+    /// <param name="goods">What it holds.</param>
+    /// <param name="place">Where it lies if it stays.</param>
+    /// <param name="target">The region that it goes to.</param>
+    /// <param name="order">What it goes there for.</param>
+    /// <param name="source">The structure that a conveyor took it from, if any.</param>
+    public void Send((Item Item, uint Units) goods, WorldPosition place, RegionId target, in LumpOrder order, BodyId source = default)
+    {
+        Lump drop;
+        do
+        {
+            drop = Lump.AtRest(region.NextBody(), goods.Item, goods.Units, place) with { DroppedBy = order.Player };
+            if (source != default)
+                drop = drop with { Body = drop.Body with { Island = source } };
+        }
+        while (!region.Bodies.TryAddInTransit(drop));
+
+        Queue(drop.Body.Id, target, order);
+    }
+
     public OutgoingTransfer Begin(in TransferIntent intent, in LumpOrder order, uint tick)
     {
         var id = new TransferId(region.Id, region.Epoch, ++_count);

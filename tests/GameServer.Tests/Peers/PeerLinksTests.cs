@@ -9,6 +9,7 @@ using PlanetarySurvival.GameServer.Peers;
 using PlanetarySurvival.GameServer.Runtime;
 using PlanetarySurvival.ServiceDefaults;
 using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Transfers;
 using PlanetarySurvival.Testing;
 using Wire = PlanetarySurvival.Contracts.Mesh;
 
@@ -62,6 +63,24 @@ public class PeerLinksTests
         Assert.Equal("game-server-2", Assert.Single(a.Get<PeerLinks>().Links).Peer);
 
         static RegionView Region(TestServer owner, int x) => new(new RegionId(0, x, 4, 0), 1, owner.Name, owner.Incarnation, null, default, false, true, false);
+    }
+
+    [Fact]
+    public async Task In_a_large_mesh_a_server_dials_a_far_one_that_asks_for_a_link()
+    {
+        await using var a = await TestServer.StartAsync("game-server-0");
+        await using var far = await TestServer.StartAsync("game-server-1", ticks: false);
+        var idle = Enumerable.Range(2, LinkPlan.FullMeshServersMax).Select(i => a.View with { Name = $"game-server-{i}", Alive = false });
+        var map = new MeshView(1, [a.View, far.View, .. idle], []);
+        far.Get<MeshInbox>().Add(map, []);
+
+        await Wait.UntilAsync(
+            () =>
+            {
+                a.Get<MeshInbox>().Add(map, [], [new RelayedFrame(far.Name, [(byte)PeerFrameKind.LinkWanted])]);
+                return far.Get<PeerLinks>().Links.Count == 1;
+            },
+            "a link to the far server");
     }
 
     [Fact]

@@ -90,6 +90,6 @@ internal sealed partial class Database : ICheckpointTables
         foreach (var row in _lumps.Keys.Where(row => (save.IsRewrite || ids.Contains(row.Lump)) && row.Cell.Overlaps(save.Region)).ToArray())
             _lumps.Remove(row);
         foreach (var lump in save.Lumps.Where(lump => lump.State is not null))
-            _lumps.Add((lump.Cell, lump.Id), lump.State!);
+            _lumps.Add((lump.Cell, lump.Id), lump);
     }
 }

@@ -18,7 +18,7 @@ internal sealed partial class Database(Timeline time, Observer observer, Rule wi
     private readonly Dictionary<RegionId, JournalNote> _notes = [];
     private readonly HashSet<RegionId> _made = [];
     private readonly SortedDictionary<ChunkId, ChunkEdits> _chunks = [];
-    private readonly SortedDictionary<(RegionId Cell, ulong Lump), byte[]> _lumps = [];
+    private readonly SortedDictionary<(RegionId Cell, ulong Lump), LumpSave> _lumps = [];
 
     /// <summary>Whether it can be reached at all.</summary>
     public bool Answers { get; set; } = true;
@@ -38,7 +38,7 @@ internal sealed partial class Database(Timeline time, Observer observer, Rule wi
 
     public IEnumerable<ChunkEdits> Chunks => _chunks.Values;
 
-    public IEnumerable<(RegionId Cell, byte[] State)> Lumps => _lumps.Select(row => (row.Key.Cell, row.Value));
+    public IEnumerable<(RegionId Cell, byte[] State)> Lumps => _lumps.Select(row => (row.Key.Cell, row.Value.State!));
 
     /// <summary>What the regions' rows say of themselves.</summary>
     public IReadOnlyDictionary<RegionId, JournalNote> Notes => _notes;
@@ -56,7 +56,7 @@ internal sealed partial class Database(Timeline time, Observer observer, Rule wi
     {
         _lumps.Remove((cell, lump));
         if (state is not null)
-            _lumps.Add((cell, lump), state);
+            _lumps.Add((cell, lump), new LumpSave(lump, state, cell));
     }
 
     /// <summary>As <c>JournalStore.ForfeitAsync</c>.</summary>
@@ -177,7 +177,7 @@ internal sealed partial class Database(Timeline time, Observer observer, Rule wi
             chunks.ForEach(row => pagedOut.Add(row.Chunk));
         return new RegionLoad(
             load.Region, load.Epoch, SaveOutcome.Committed, !_made.Contains(load.Region.Around(0)), pagedOut.Count > 0 ? [] : chunks,
-            [.. _lumps.Where(row => row.Key.Cell.Overlaps(load.Region)).Select(row => new LumpSave(row.Key.Lump, row.Value, row.Key.Cell))])
+            [.. _lumps.Where(row => row.Key.Cell.Overlaps(load.Region)).Select(row => row.Value)])
         {
             PagedOut = pagedOut,
             Notes = JournalNote.SpeakingFor(load.Region, _notes),

@@ -206,6 +206,21 @@ public sealed class DurabilityTests
         }
     }
 
+    /// <summary>The regions of the other pole are inactive at first, and most servers have no link.</summary>
+    [Fact]
+    public void On_twelve_servers_players_teleport_and_conveyors_cross_borders()
+    {
+        foreach (var seed in Enumerable.Range(1, Soak.Or(2, 40)))
+        {
+            var mesh = new WholeMesh(seed, servers: LinkPlan.FullMeshServersMax + 4);
+            OldWorld.AddConveyors(mesh);
+
+            Assert.Null(mesh.Run(10 * Second, storm => storm.Mix(Second / 2, [.. Enumerable.Repeat(storm.Teleport, 6), storm.KillServer, storm.Reshape])));
+
+            Assert.True(mesh.Figures["teleports"] > 3 && mesh.Observer.Parcels > 0, $"seed {seed}: {mesh.Observer.Parcels} parcels");
+        }
+    }
+
     /// <summary>A process ended while its registration was in flight, and the request arrives after that of its successor.</summary>
     [Fact]
     public void A_server_that_a_late_registration_replaces_is_restarted()

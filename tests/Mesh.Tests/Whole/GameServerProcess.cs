@@ -266,10 +266,11 @@ internal sealed partial class GameServerProcess : Process
                 break;
 
             case LoadDirectives load:
-                _arrived.Enqueue(() => _simulation.DirectivesLoaded(new DirectivesLoad(load, new Directives())));
+                _mesh.Database.Ask(
+                    this, () => _mesh.Teleports.Read(load), answer => _arrived.Enqueue(() => _simulation.DirectivesLoaded(new DirectivesLoad(load, answer))));
                 break;
-            case LoadFriends load:
-                _arrived.Enqueue(() => _simulation.FriendsLoaded(new FriendsLoad(load.Owner, new HashSet<PlayerId>())));
+            case FinishTeleport finish:
+                _mesh.Database.Ask(this, () => _mesh.Teleports.Finish(finish), _ => { });
                 break;
             case GenerateChunk { Blank: var chunk }:
                 Later(Time.Between(Timeline.Millisecond, 50 * Timeline.Millisecond), () =>

@@ -28,6 +28,12 @@ internal sealed class Observer(Timeline time)
     /// <summary>The kinds of action that succeeded.</summary>
     public HashSet<PlayerActionKind> Actions { get; } = [];
 
+    /// <summary>Where each player's last finished teleport led.</summary>
+    public Dictionary<PlayerId, WorldPosition> Destinations { get; } = [];
+
+    /// <summary>Loads that a conveyor sent to another server.</summary>
+    public int Parcels { get; private set; }
+
     /// <summary>Players that came to another server.</summary>
     public int Transfers { get; private set; }
 
@@ -53,6 +59,7 @@ internal sealed class Observer(Timeline time)
             case PeerFrameKind.TransferCommit or PeerFrameKind.LumpCommit:
                 var commit = TransferId.Read(ref reader);
                 Acts(server, commit.Source, commit.Epoch, time.Now);
+                Parcels += frame[0] == (byte)PeerFrameKind.LumpCommit && OldWorld.IsStorage(BitConverter.ToUInt64(frame[^8..])) ? 1 : 0;
                 break;
             case PeerFrameKind.ReplicaAnswer:
                 Took(server, Region(ref reader), reader.UInt64(), reader.UInt64());
@@ -118,6 +125,7 @@ internal sealed class Observer(Timeline time)
     public void Rebase()
     {
         _lives.Clear();
+        Destinations.Clear();
         _outcomes.Clear();
     }
 

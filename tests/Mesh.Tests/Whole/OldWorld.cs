@@ -3,13 +3,19 @@ using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Simulation.Bodies;
 using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.World.Automation;
 using PlanetarySurvival.World.Bodies;
+using PlanetarySurvival.World.Content;
+using PlanetarySurvival.World.Structures;
 
 namespace PlanetarySurvival.Mesh_Tests.Whole;
 
-/// <summary>Fills the database with what long play leaves behind, far from the players, before the mesh starts.</summary>
+/// <summary>Fills the database with what long play leaves behind, before the mesh starts.</summary>
 internal static class OldWorld
 {
+    private const ulong FirstStructure = 1_000_000;
+    private const ulong Structures = 32;
+
     /// <summary>The edit of a chunk with one changed block.</summary>
     public static byte[] OneBlock { get; } = [1, 1, 0, 0, 0, 1, 0, 0, 0x1E, 0xF0, 1, 0];
 
@@ -50,11 +56,41 @@ internal static class OldWorld
         return whole;
     }
 
-    private static void Save(WholeMesh mesh, in Lump drop)
+    /// <summary>
+    /// Near the builders, pairs of storages on both sides of the border x = 0, with a conveyor in each direction. Some structures are saved in the region of
+    /// the other side, as earlier releases did.
+    /// </summary>
+    public static void AddConveyors(WholeMesh mesh)
+    {
+        var (iron, id) = (new Inventory(), FirstStructure);
+        iron[(int)Material.Iron] = 1000;
+        for (var z = -72.0; id < FirstStructure + Structures; z -= 5)
+        {
+            Add("storage", -2.9, z, 0, new MachineState(0, 0, iron));
+            Add("storage", 2.9, z, 0, new MachineState(0, 0, iron));
+            Add("conveyor", 0.1, z + 0.4, 16384, new MachineState(0, (uint)mesh.Time.Pick(50), default));
+            Add("conveyor", -0.1, z - 0.4, 49152, new MachineState(0, (uint)mesh.Time.Pick(50), default));
+        }
+
+        void Add(string name, double x, double z, ushort yaw, MachineState state)
+        {
+            var kind = GameContent.Standard.Structures.Single(kind => kind.Name == name);
+            var time = kind.Machine is null ? 0 : 1;
+            var lump = new Lump(
+                BuildRules.Standing(kind, new BodyId(id++), ThinWorld.Beside(x, z), yaw), kind.Item, 1, new Structure(new PlayerId(5), state, time, time));
+            Save(mesh, lump, mesh.Time.Chance(0.2) ? ThinWorld.Beside(-x, z) : null);
+            mesh.Matter.Give(lump);
+        }
+    }
+
+    /// <summary>Whether <see cref="AddConveyors"/> made a body.</summary>
+    public static bool IsStorage(ulong id) => id - FirstStructure < Structures;
+
+    private static void Save(WholeMesh mesh, in Lump lump, WorldPosition? cell = null)
     {
         var row = new byte[Lump.SizeMax];
         var writer = new WireWriter(row);
-        drop.Write(ref writer);
-        mesh.Database.SetLump(RegionId.At(drop.Body.Place, RegionId.LevelMax), drop.Body.Id.Value, row[..writer.Length]);
+        lump.Write(ref writer);
+        mesh.Database.SetLump(RegionId.At(cell ?? lump.Body.Place, RegionId.LevelMax), lump.Body.Id.Value, row[..writer.Length]);
     }
 }

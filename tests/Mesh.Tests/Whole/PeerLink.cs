@@ -19,7 +19,11 @@ internal sealed class PeerLink(Timeline time, Network network, GameServerProcess
 
     /// <summary>Whether both maps name the other's incarnation, so that a link may be.</summary>
     public static bool IsWanted(GameServerProcess one, GameServerProcess other) =>
-        Knows(one.Map, other) && Knows(other.Map, one) && LinkPlan.PeersOf(one.Map, one.Name).Contains(other.Name);
+        Knows(one.Map, other) && Knows(other.Map, one) &&
+        (LinkPlan.PeersOf(one.Map, one.Name).Contains(other.Name) || Dials(one, other) || Dials(other, one));
+
+    private static bool Dials(GameServerProcess from, GameServerProcess to) =>
+        string.CompareOrdinal(from.Name, to.Name) < 0 && from.Status.Links.Contains(to.Name);
 
     public void Begin()
     {

@@ -31,7 +31,7 @@ internal sealed partial class Storm(WholeMesh mesh, long end)
             KillServer, KillServer, KillSeveral, FailJournal, SlowDisks, Terminate, LimitPlayers, UseOlderRelease, Drain,
             HoldUp, StopLong, Part, CutServers, CutServers, CutServersForGood, BreakLinks, RefuseLinks, CutFromCoordinator, CutFromCoordinators,
             Elect, ElectNobody, LoseLeader, RestartCoordinator, LoseLogs, LoseDatabase, SlowDatabase, Reshape, Reshape,
-            CutPlayer, LosePlayer, Relog, Relog, Kick, Ban, ChangeDevice, CutFromDatabase,
+            CutPlayer, LosePlayer, Relog, Relog, Kick, Ban, ChangeDevice, CutFromDatabase, Teleport, Teleport,
             .. withDisasters ? new Action[] { LoseDisk, CorruptDisk, LoseMachine, Restore, LoseCloudRegion } : [],
         ];
         var shares = all.Distinct().ToDictionary(fault => fault, _ => Shares[_time.Pick(Shares.Length)]);
@@ -213,6 +213,8 @@ internal sealed partial class Storm(WholeMesh mesh, long end)
         AnyPlayer().LogOut(() => Lasting(Millisecond, _time.Chance(0.5) ? 100 * Millisecond : 1500 * Millisecond), waits: _time.Chance(0.5));
 
     public void ChangeDevice() => AnyPlayer().ChangeDevice();
+
+    public void Teleport() => _mesh.Teleports.Order(AnyPlayer());
 
     public void Kick() => Kick(AnyPlayer());
 

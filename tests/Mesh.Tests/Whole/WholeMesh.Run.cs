@@ -187,5 +187,7 @@ internal sealed partial class WholeMesh
 
         foreach (var player in Players.Where(player => !player.IsPlaying))
             yield return $"{player.Name} does not play";
+        foreach (var trouble in Teleports.Troubles())
+            yield return trouble;
     }
 }

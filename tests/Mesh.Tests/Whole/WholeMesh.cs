@@ -48,6 +48,7 @@ internal sealed partial class WholeMesh
         Observer = new Observer(Time);
         Ledger = new PlayerLedger(Observer);
         Matter = new Matter(this);
+        Teleports = new TeleportOrders(this);
         _liveness = new Liveness(this);
         _lingerSeconds = Time.Chance(0.5) ? 1 : 30;
         Database = new Database(Time, Observer, without);
@@ -74,6 +75,8 @@ internal sealed partial class WholeMesh
     public PlayerLedger Ledger { get; }
 
     public Matter Matter { get; }
+
+    public TeleportOrders Teleports { get; }
 
     public Database Database { get; }
 

@@ -85,7 +85,7 @@ public sealed class WholeMeshTests(ITestOutputHelper output)
             Interlocked.Add(ref transfers, mesh.Observer.Transfers);
             Interlocked.Add(ref takeOvers, mesh.Observer.TakeOvers);
             Interlocked.Add(ref counts, mesh.Matter.Checks);
-            foreach (var (name, figure) in mesh.Figures)
+            foreach (var (name, figure) in mesh.Figures.Append(new("parcels between servers", mesh.Observer.Parcels)))
                 figures.AddOrUpdate(name, figure, (_, sum) => sum + figure);
             Interlocked.Add(ref simulated, mesh.Time.Now / Timeline.Second);
             foreach (var kind in mesh.Observer.Actions)
@@ -176,7 +176,7 @@ public sealed class WholeMeshTests(ITestOutputHelper output)
 
     /// <summary>
     /// Most seeds have three servers; some have two or four, and some up to twelve in three zones. Some have a storm that is twice as long, some an old
-    /// world, and some a single <see cref="Disaster"/>.
+    /// world, two of three conveyors across a border, and some a single <see cref="Disaster"/>.
     /// </summary>
     private static string? Swarm(int seed, Rule without, out WholeMesh mesh, TextWriter? story = null, Rule? faultsFor = null)
     {
@@ -193,6 +193,8 @@ public sealed class WholeMeshTests(ITestOutputHelper output)
                 OldWorld.AddEdits(mesh, perRegion: 1 + mesh.Time.Pick(VoxelField.EditedChunksMax / 3));
             if (seed % 19 == 18)
                 OldWorld.FillRegion(mesh, RegionBodies.CountMax - 4 + mesh.Time.Pick(6));
+            if (isMixed && seed % 3 != 0)
+                OldWorld.AddConveyors(mesh);
             return mesh.Run(seed % 5 == 4 ? 2 * Storm : Storm, storm => Begin(storm, faultsFor ?? without));
         }
         catch (Exception exception)

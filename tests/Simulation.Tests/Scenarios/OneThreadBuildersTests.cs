@@ -82,16 +82,11 @@ public class OneThreadBuildersTests
         mesh.Friends[owner.Id] = [friend.Id];
 
         // A look, or a first try, asks who is a friend.
-        Assert.Equal(ActionRefusal.TooSoon, Do(mesh, friend, PlayerActionKind.Fetch, storage, Material.Iron, 1).Refusal);
+        var fetch = new PlayerAction(PlayerActionKind.Fetch, Hand.Right, Material.Iron, 1, 0, 0, 0, storage);
+        Assert.Equal(ActionRefusal.TooSoon, Do(mesh, friend, fetch).Refusal);
         Assert.Equal(64u, Do(mesh, friend, PlayerActionKind.Store, storage, Material.Iron, 1).Spent);
-        Assert.Equal(64u, Do(mesh, friend, PlayerActionKind.Fetch, storage, Material.Iron, 1).Gained[Iron]);
+        Assert.Equal(64u, Do(mesh, friend, fetch).Gained[Iron]);
         Assert.Equal(ActionRefusal.NotOwner, Do(mesh, friend, PlayerActionKind.Dismantle, storage).Refusal);
-
-        // Who is a friend no more is one for half a minute at most.
-        mesh.Friends.Clear();
-        mesh.Run(90 * 30);
-        Do(mesh, friend, PlayerActionKind.Store, storage, Material.Iron, 1);
-        Assert.Equal(ActionRefusal.NotOwner, Do(mesh, friend, PlayerActionKind.Fetch, storage, Material.Iron, 1).Refusal);
     }
 
     [Fact]
@@ -111,9 +106,8 @@ public class OneThreadBuildersTests
         Assert.Equal(ActionRefusal.Nothing, Do(mesh, owner, PlayerActionKind.Mend, storage).Refusal);
 
         // All but the last blow.
-        var region = mesh.Acting().Single(acting => acting.Region.Players.Exists(player => player.Id == other.Id)).Region;
-        region.Bodies.TryGet(new(storage), out var standing);
-        region.Bases.Of(standing.Body.Id).Change(standing with { Units = Storage.Strength });
+        for (var blow = 1; blow < Storage.Strength; blow++)
+            Do(mesh, other, PlayerActionKind.Strike, storage);
         var last = Do(mesh, other, PlayerActionKind.Strike, storage);
         Assert.Equal((ActionRefusal.None, 0u), (last.Refusal, last.Spent));
         Assert.DoesNotContain(mesh.AllLumps(), lump => lump.Structure is not null);
@@ -203,9 +197,14 @@ public class OneThreadBuildersTests
         Assert.Equal(64u, Do(mesh, client, PlayerActionKind.Store, storage, Material.Iron, 1).Spent);
         Assert.NotEqual(home.X, client.Last.Region.X);
 
-        // From further away nobody goes over.
+        // From anywhere within reach. The player stays while it goes on working there, and then returns.
         client = Builder(mesh, 2, x: 3);
-        Assert.Equal(ActionRefusal.Elsewhere, Do(mesh, client, PlayerActionKind.Store, storage, Material.Iron, 1).Refusal);
+        Assert.Equal(64u, Do(mesh, client, PlayerActionKind.Store, storage, Material.Iron, 1).Spent);
+        var epoch = client.Last.PlayerEpoch;
+        for (var i = 0; i < 8; i++)
+            Assert.Equal(128u, Do(mesh, client, PlayerActionKind.Store, storage).Contents[Iron]);
+        Assert.Equal(epoch, client.Last.PlayerEpoch);
+        mesh.Run(90 * 4);
         Assert.Equal(home.X, client.Last.Region.X);
     }
 

@@ -1,66 +1,125 @@
 using PlanetarySurvival.Contracts.Players;
-using PlanetarySurvival.World.Content;
+using PlanetarySurvival.Simulation.State;
 
 namespace PlanetarySurvival.Simulation.Tests.Scenarios;
 
-/// <summary>Machines go on working, whoever has their region and whether or not anybody is near.</summary>
+/// <summary>Machines go on working, whoever has their regions, wherever the borders lie and whether or not anybody is near.</summary>
 public class OneThreadFactoryTests
 {
     private const uint IronPerPlate = 8;
     private const int SecondsPerPlate = 10;
-    private static readonly Item Plate = GameContent.Standard.Items.Single(kind => kind.Name == "iron plate").Item;
+    private static readonly Item Plate = Settler.Item("iron plate");
 
-    [Fact]
-    public void Iron_becomes_plates()
+    public static TheoryData<string, string> Troubles => new(
+        from site in new[] { "in one region", "where four regions meet" }
+        from what in new[] { "the owner dies", "all die", "it is divided", "it moves" }
+        select (site, what));
+
+    [Theory]
+    [InlineData("in one region", 1)]
+    [InlineData("with a border before the smelter", 1)]
+    [InlineData("with a border before the smelter", 3)]
+    [InlineData("with a border behind the smelter", 3)]
+    [InlineData("with a border before the generator", 3)]
+    [InlineData("where four regions meet", 3)]
+    public void Iron_becomes_plates(string site, int servers)
     {
-        var mesh = new OneThreadMesh(servers: 1, seed: 51);
-        var factory = new Factory(mesh, 1);
+        var mesh = new OneThreadMesh(servers, seed: 51);
+        var factory = Build(mesh, site);
 
         factory.Put(10);
         mesh.Run(90 * 60);
 
         AssertMade(factory, iron: 640, seconds: 60);
+        Assert.Equal(127u, factory.Owner.Units(factory.Generator, Material.Coal));
+        Assert.DoesNotContain(factory.Owner.Client.BodiesSeen, body => body.Item == Plate);
     }
 
-    [Fact]
-    public void Who_comes_back_finds_what_was_made_meanwhile()
+    [Theory]
+    [InlineData("in one region", 1, 0)]
+    [InlineData("with a border before the smelter", 3, 82)]
+    [InlineData("where four regions meet", 3, 82)]
+    public void Who_comes_back_finds_what_was_made_meanwhile(string site, int servers, int secondsToCatchUp)
     {
-        var mesh = new OneThreadMesh(servers: 1, seed: 52);
-        var factory = new Factory(mesh, 1);
+        var mesh = new OneThreadMesh(servers, seed: 52);
+        var factory = Build(mesh, site);
         factory.Put(200);
         factory.Leave();
         mesh.Run(90);
 
         mesh.Time += TimeSpan.FromHours(2);
-        mesh.Run(90);
+        factory.Return();
+        mesh.Run(90 * secondsToCatchUp);
 
-        AssertMade(factory, iron: 12_800, seconds: 7200);
+        AssertMade(factory, iron: 12_800, seconds: 7200 + secondsToCatchUp);
     }
 
     [Theory]
-    [InlineData("the owner dies")]
-    [InlineData("all die")]
-    [InlineData("it is divided")]
-    [InlineData("it moves")]
-    public void Whatever_happens_to_the_region_its_machines_go_on(string what)
+    [MemberData(nameof(Troubles))]
+    public void Whatever_happens_to_the_region_its_machines_go_on(string site, string what)
     {
         var mesh = new OneThreadMesh(servers: 3, seed: 53, hasDisks: true);
-        var factory = new Factory(mesh, 1);
+        var factory = Build(mesh, site);
         factory.Put(100);
         mesh.Run(90 * 20);
-        var region = factory.Owner.Last.Region;
 
+        var region = mesh.Acting().Single(owned => owned.Region.Bodies.TryGet(new(factory.Smelter), out _)).Region.Id;
         OneThreadBuildersTests.Afflict(mesh, region, what);
         mesh.Run(90 * 40);
 
         AssertMade(factory, iron: 6400, seconds: 60);
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void A_conveyor_waits_for_a_neighbour_that_is_cut_off_or_of_an_earlier_release(bool isCutOff)
+    {
+        var mesh = new OneThreadMesh(servers: 3, seed: 54, hasDisks: true);
+        var factory = Build(mesh, "with a border before the smelter");
+        factory.Put(10);
+        var isAway = true;
+        mesh.Carries = (_, _, frame) => !(isAway && isCutOff && (PeerFrameKind)frame[0] == PeerFrameKind.LumpCommit);
+        Announce(isCurrent: isCutOff);
+
+        mesh.Run(90 * 60);
+        Assert.DoesNotContain(mesh.AllLumps(), lump => lump.Structure?.Contents[Plate.Number] > 0);
+        isAway = false;
+        Announce(isCurrent: true);
+        mesh.Run(90 * 60);
+
+        AssertMade(factory, iron: 640, seconds: 60);
+
+        void Announce(bool isCurrent)
+        {
+            foreach (var (one, other) in from one in mesh.Servers.Values from other in mesh.Servers.Values where one != other select (one, other))
+                one.Simulation.PeerUp(other.Name, other.Incarnation, readsDependencies: isCurrent);
+        }
+    }
+
+    private static Factory Build(OneThreadMesh mesh, string site)
+    {
+        var factory = new Factory(mesh, site switch
+        {
+            "in one region" => i => (200 + i % 30 * 4, 200 + i / 30 * 4),
+            "with a border before the smelter" => i => (30 + i, 1.5),
+            "with a border behind the smelter" => i => (30 + i, -1.5),
+            "with a border before the generator" => i => (-2, 30 + i),
+            _ => i => (-1 - i % 10 * 0.3, -1.5 + i / 10 * 0.1),
+        });
+        var regions = mesh.Acting().Select(owned => owned.Region).Where(region => region.Bodies.StructureCount > 0).ToArray();
+        Assert.Equal(site == "in one region", regions.Length == 1);
+        Assert.All(regions, region => Assert.All(Structures(region), lump => Assert.True(region.Id.Contains(lump.Body.Place))));
+        return factory;
+
+        static IEnumerable<Lump> Structures(OwnedRegion region) =>
+            Enumerable.Range(0, region.Bodies.Count).Select(row => region.Bodies[row]).Where(lump => lump.Structure is not null);
+    }
+
     /// <summary>A cycle more or less, and those of the seconds in which somebody walks about and looks.</summary>
     private static void AssertMade(Factory factory, uint iron, int seconds)
     {
         var (plates, left) = (factory.Units(Plate), factory.Units(Material.Iron));
-
         Assert.InRange((int)plates, seconds / SecondsPerPlate - 2, seconds / SecondsPerPlate + 3);
         Assert.InRange(left + plates * IronPerPlate, iron - 2 * IronPerPlate, iron);
     }

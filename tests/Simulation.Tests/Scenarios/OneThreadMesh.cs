@@ -32,7 +32,7 @@ internal sealed class OneThreadMesh
     private readonly Dictionary<RegionId, (ulong Epoch, Guid Incarnation)> _fences = [];
     private readonly HashSet<RegionId> _made = [];
     private readonly SortedDictionary<ChunkId, ChunkEdits> _chunks = [];
-    private readonly SortedDictionary<(RegionId Region, ulong Lump), (RegionId Cell, byte[] State)> _lumps = [];
+    private readonly SortedDictionary<(RegionId Region, ulong Lump), LumpSave> _lumps = [];
     private readonly Dictionary<RegionId, RegionView> _regions = [];
     private readonly HashSet<(RegionId Region, ulong Epoch)> _settled = [];
     private readonly Dictionary<RegionId, JournalNote> _notes = [];
@@ -136,6 +136,12 @@ internal sealed class OneThreadMesh
 
     /// <summary>Whom players let use what they have built.</summary>
     public Dictionary<PlayerId, HashSet<PlayerId>> Friends { get; } = [];
+
+    /// <summary>The teleports that are not finished.</summary>
+    public List<TeleportOrder> Teleports { get; } = [];
+
+    /// <summary>What the database says of chat and removals.</summary>
+    public Directives Directives { get; set; } = new();
 
     /// <summary>Regions that opened with what a journal had.</summary>
     public int Replays { get; private set; }
@@ -525,11 +531,16 @@ internal sealed class OneThreadMesh
                 break;
 
             case LoadDirectives load:
-                Database(node, () => node.Simulation.DirectivesLoaded(new DirectivesLoad(load, DatabaseAnswers ? Directives : null)));
+                Database(node, () => node.Simulation.DirectivesLoaded(new DirectivesLoad(load, !DatabaseAnswers ? null : Directives with
+                {
+                    Friends = load.Owners.SelectMany(owner => Friends.GetValueOrDefault(owner) ?? [], (owner, friend) => (owner, friend))
+                        .ToLookup(pair => pair.owner, pair => pair.friend),
+                    Teleports = [.. Teleports.Where(order => load.Players.Contains(order.Player))],
+                })));
                 break;
 
-            case LoadFriends load:
-                Database(node, () => node.Simulation.FriendsLoaded(new FriendsLoad(load.Owner, Friends.GetValueOrDefault(load.Owner) ?? [])));
+            case FinishTeleport finish:
+                Database(node, () => Teleports.RemoveAll(order => DatabaseAnswers && (order.Player, order.Id) == (finish.Player, finish.Id)));
                 break;
 
             case SaveRegion save:
@@ -560,9 +571,6 @@ internal sealed class OneThreadMesh
                 break;
         }
     }
-
-    /// <summary>What the database says of friends, chat, teleports and removals.</summary>
-    public Directives Directives { get; set; } = new();
 
     private void Database(Node node, Action answer) => After(_random.Next(1, DatabaseTicksMax + 1), () =>
     {
@@ -616,7 +624,7 @@ internal sealed class OneThreadMesh
         var rows = new RegionLoad(
             load.Region, load.Epoch, outcome, !_made.Contains(load.Region.Around(0)),
             [.. _chunks.Where(row => row.Key.Region(load.Region.Level) == load.Region).Select(row => row.Value)],
-            [.. _lumps.Where(row => row.Value.Cell.Overlaps(load.Region)).Select(row => new LumpSave(row.Key.Lump, row.Value.State, row.Value.Cell))])
+            [.. _lumps.Where(row => row.Value.Cell.Overlaps(load.Region)).Select(row => row.Value)])
         {
             Notes = JournalNote.SpeakingFor(load.Region, _notes),
         };
@@ -674,8 +682,8 @@ internal sealed class OneThreadMesh
         foreach (var lump in save.Lumps)
         {
             _lumps.Remove((save.Region.Around(0), lump.Id));
-            if (lump.State is { } state)
-                _lumps.Add((save.Region.Around(0), lump.Id), (lump.Cell, state));
+            if (lump.State is not null)
+                _lumps.Add((save.Region.Around(0), lump.Id), lump);
         }
 
         var stale = new List<PlayerId>();

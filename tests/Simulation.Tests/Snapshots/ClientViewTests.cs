@@ -83,7 +83,7 @@ public class ClientViewTests
 
     /// <summary>Entities stand in a row, a metre apart, and the viewer flies to its far end.</summary>
     [Fact]
-    public void In_a_crowd_a_client_sees_the_nearest_entities_and_keeps_them_while_nothing_moves()
+    public void In_a_crowd_a_client_sees_the_nearest_players_first_and_keeps_them_while_nothing_moves()
     {
         var stage = new SeenStage(8, players: 300, bodies: 300) { DelayTicks = 4, Budget = 32_000, ComesAndGoes = false, Moves = false };
         stage.Run(200);
@@ -104,8 +104,9 @@ public class ClientViewTests
         {
             var avatars = stage.World.Avatars.ToArray().Select(avatar => avatar.Id.Value).Order().ToArray();
             var bodies = stage.World.Bodies.ToArray().Select(body => body.Id.Value).ToArray();
-            var nearest = Enumerable.Range(2, 299).OrderBy(id => Math.Abs(id - metres)).Take(ViewRange.NearestCount / 2 - 2).Select(id => (ulong)id).ToArray();
-            Assert.Empty(nearest.Except(avatars.Intersect(bodies)));
+            var nearest = Enumerable.Range(2, 299).OrderBy(id => Math.Abs(id - metres)).Select(id => (ulong)id).ToArray();
+            Assert.Empty(nearest.Take(140).Except(avatars));
+            Assert.Empty(nearest.Take(ViewRange.DropSlotsMin - 4).Except(bodies));
             return avatars;
         }
     }

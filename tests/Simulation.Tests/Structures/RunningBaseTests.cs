@@ -12,6 +12,7 @@ public class RunningBaseTests
 {
     private const long Begun = 17_000_000_000;
     private const uint CycleTicks = 50;
+    private static readonly BodyId Conveyor = new(3);
     private static readonly WorldPosition Foot = WorldPosition.FromMetres(50, 8000, 50);
 
     [Theory]
@@ -23,47 +24,54 @@ public class RunningBaseTests
     [InlineData(400 * (long)Base.SleepTicksMax + 3, 7)]
     public void It_catches_up_with_a_day_at_most(long ticks, uint progress)
     {
-        var (region, conveyor) = Region();
-        var one = region.Bases.Of(conveyor);
+        var one = Part();
 
         var looks = 1;
-        while (!one.TryCatchUp(Begun + ticks))
+        while (!TryCatchUp(one, Begun + ticks))
             looks++;
         one.Keep();
 
         Assert.InRange(looks, 1, 1 + (int)(Base.SleepTicksMax / CycleTicks / RunningBase.JumpsMax * 2));
-        Assert.True(region.Bodies.TryGet(conveyor, out var kept));
+        Assert.True(one.Region.Bodies.TryGet(Conveyor, out var kept));
         Assert.Equal((progress, Begun + ticks), (kept.Structure!.State.Progress, kept.Structure.StateAt));
     }
 
     [Fact]
     public void Bases_that_wake_at_once_share_what_a_tick_has_for_them()
     {
-        var (one, other) = (Region(), Region());
+        var (one, other) = (Part(), Part());
+        one.Wake(Begun, tick: 0);
+        other.Wake(Begun, tick: 0);
         var jumps = RunningBase.JumpsMax;
 
-        Assert.False(one.Region.Bases.Of(one.Conveyor).TryCatchUp(Begun + Base.SleepTicksMax, ref jumps));
+        Assert.False(one.TryAdvance(Begun + Base.SleepTicksMax, ref jumps));
         Assert.InRange(jumps, -100, 0);
         var left = jumps;
-        Assert.False(other.Region.Bases.Of(other.Conveyor).TryCatchUp(Begun + Base.SleepTicksMax, ref jumps));
+        Assert.False(other.TryAdvance(Begun + Base.SleepTicksMax, ref jumps));
         Assert.Equal(left, jumps);
     }
 
     [Fact]
     public void A_clock_that_is_behind_stops_it_and_undoes_nothing()
     {
-        var (region, conveyor) = Region();
-        var one = region.Bases.Of(conveyor);
+        var one = Part();
 
-        Assert.True(one.TryCatchUp(Begun - 1000));
+        Assert.True(TryCatchUp(one, Begun - 1000));
         one.Keep();
 
-        Assert.True(region.Bodies.TryGet(conveyor, out var kept));
+        Assert.True(one.Region.Bodies.TryGet(Conveyor, out var kept));
         Assert.Equal((7u, Begun), (kept.Structure!.State.Progress, kept.Structure.StateAt));
     }
 
+    private static bool TryCatchUp(RunningBase part, long now)
+    {
+        var jumps = RunningBase.JumpsMax;
+        part.Wake(now, tick: 0);
+        return part.TryAdvance(now, ref jumps);
+    }
+
     /// <summary>Two conveyors carry the same iron to and fro between two storages, for ever.</summary>
-    private static (OwnedRegion Region, BodyId Conveyor) Region()
+    private static RunningBase Part()
     {
         var region = Regions.OwnedRegionTests.Of(new RegionView(
             RegionId.At(Foot), 1, "game-server-0", Guid.NewGuid(), null, default, BackupSynced: false, Open: true, Moving: false));
@@ -71,7 +79,9 @@ public class RunningBaseTests
         Build(2, "storage", -2.9, 0, new MachineState(0, 0, Units(Material.Iron, 1000)));
         Build(3, "conveyor", 0, 0, new MachineState(0, 7, default));
         Build(4, "conveyor", 0, 32768, new MachineState(0, 7, default));
-        return (region, new BodyId(3));
+        Lump[] all = [.. Enumerable.Range(0, 4).Select(row => region.Bodies[row])];
+        var members = BaseLayout.Connect(all.Select(lump => (lump.Kind, lump.Body, lump.Owner)), (_, _) => false).Single();
+        return new RunningBase(region, members, all, [true, true, true, true]);
 
         void Build(ulong id, string name, double ahead, ushort yaw, MachineState state)
         {

@@ -1,0 +1,83 @@
+using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.World.Bodies;
+
+namespace PlanetarySurvival.Simulation.Bodies;
+
+/// <summary>
+/// Merges item drops of one item and one owner that lie close together. The pile gets a new id, because transfers rely on an item drop never changing its
+/// contents.
+/// </summary>
+internal sealed class DropPiles(ServerWorld world)
+{
+    /// <summary>More than the height from which a hand drops something onto a pile.</summary>
+    private const double MergeMetres = 1.5;
+
+    /// <summary>Adds what a player drops, to a pile if there is one. False if it needs a body of its own, and the player's share is used up.</summary>
+    /// <param name="region">The player's region.</param>
+    /// <param name="drop">The new item drop.</param>
+    /// <param name="id">The body that holds it now.</param>
+    public bool TryDrop(OwnedRegion region, in Lump drop, out BodyId id)
+    {
+        id = drop.Body.Id;
+        return TryMerge(region, drop, ref id) || (region.Bodies.IsWithinShare(drop, world.Options) && region.Bodies.Add(drop) == BodyRefusal.None);
+    }
+
+    /// <summary>In each crowded region with players, tries to merge one item drop. That clears litter which has no owner and thus no share.</summary>
+    public void Step()
+    {
+        foreach (var region in world.Regions)
+        {
+            if (!region.IsAuthoritative || region.Players.Count == 0 || region.Bodies.FreeCount <= RegionBodies.CountMax / 2)
+                continue;
+
+            var drop = region.Bodies[(int)(world.Tick % region.Bodies.FreeCount)];
+            var id = drop.Body.Id;
+            if (!region.Transfers.IsLeaving(id) && TryMerge(region, drop, ref id))
+                region.Bodies.Remove(drop.Body.Id);
+        }
+    }
+
+    private bool TryMerge(OwnedRegion region, in Lump drop, ref BodyId id)
+    {
+        // No pile is larger than what one action can drop.
+        var room = (long)byte.MaxValue * drop.Item.UnitsPerSize - drop.Units;
+        var place = drop.Body.Place;
+        for (var row = 0; row < region.Bodies.FreeCount && room > 0; row++)
+        {
+            var pile = region.Bodies[row];
+            if (pile.Item != drop.Item || pile.DroppedBy != drop.DroppedBy || pile.Units > room || pile.Body.Id == drop.Body.Id ||
+                pile.Body.Place.DistanceMetres(place) > MergeMetres || region.Transfers.IsLeaving(pile.Body.Id) ||
+                world.Structures.IsWallBetween(place, pile.Body.Place))
+                continue;
+
+            var merged = Grown(pile, drop, region.NextBody());
+            if (!region.Bodies.TryReplace(pile.Body.Id, merged))
+                return false;
+
+            id = merged.Body.Id;
+            return true;
+        }
+
+        return false;
+    }
+
+    // Raised by as much as it grows, so that it does not begin inside the ground.
+    private static Lump Grown(in Lump pile, in Lump drop, BodyId id)
+    {
+        var (body, grown) = (pile.Body, Lump.AtRest(id, pile.Item, pile.Units + drop.Units, pile.Body.Place));
+        var lift = 1 + (grown.Body.Shape.HalfY - body.Shape.HalfY) / body.Place.DistanceMetres(default);
+        return grown with
+        {
+            Body = grown.Body with
+            {
+                X = body.X * lift,
+                Y = body.Y * lift,
+                Z = body.Z * lift,
+                Rotation = body.Rotation,
+                IsAsleep = body.IsAsleep && drop.Body.IsAsleep,
+            },
+            DroppedBy = pile.DroppedBy,
+        };
+    }
+}

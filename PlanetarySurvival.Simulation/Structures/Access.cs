@@ -1,0 +1,96 @@
+using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Simulation.State;
+
+namespace PlanetarySurvival.Simulation.Structures;
+
+/// <summary>
+/// The one permission check, for hands and machines: a player has access to its own structures, and to those of owners who list it as a friend. Friend lists
+/// are polled while they are needed. A list expires two seconds after it was requested, whatever has become of the database.
+/// </summary>
+internal sealed class Access(ServerWorld world)
+{
+    private const long ValidMicroseconds = 1_900_000;
+
+    /// <summary>A list is polled for a minute after it was last consulted, so that only the first action at a base has to wait for it.</summary>
+    private const long WantedMicroseconds = 60_000_000;
+
+    private readonly Dictionary<PlayerId, FriendList> _lists = [];
+
+    /// <summary>The owners whose lists are polled.</summary>
+    public Dictionary<PlayerId, FriendList>.KeyCollection Owners => _lists.Keys;
+
+    /// <summary>Whether a list is wanted that no poll has asked for yet.</summary>
+    public bool HasNewOwner { get; set; }
+
+    /// <summary>The owners whose lists have changed, arrived or expired, until the caller clears it.</summary>
+    public HashSet<PlayerId> Changed { get; } = [];
+
+    /// <summary>Whether a player may take from an owner's structures; null while that is not known, which grants nothing.</summary>
+    public bool? Allows(PlayerId owner, PlayerId player) => owner == player ? true : Want(owner).Friends?.Contains(player);
+
+    /// <summary>What an action is told that needs such an answer.</summary>
+    public static ActionRefusal Refusal(bool? isAllowed) => isAllowed switch
+    {
+        true => ActionRefusal.None,
+        false => ActionRefusal.NotOwner,
+        null => ActionRefusal.TooSoon,
+    };
+
+    /// <summary>Keeps an owner's list polled.</summary>
+    public FriendList Want(PlayerId owner)
+    {
+        if (!_lists.TryGetValue(owner, out var list))
+        {
+            _lists.Add(owner, list = new FriendList());
+            HasNewOwner = true;
+        }
+
+        list.WantedUntil = world.Now + WantedMicroseconds;
+        return list;
+    }
+
+    /// <summary>Runs before anything consults a list in this tick.</summary>
+    public void Step()
+    {
+        foreach (var (owner, list) in _lists)
+        {
+            if (list.Friends is not null && world.Now >= list.ValidUntil)
+            {
+                list.Friends = null;
+                Changed.Add(owner);
+            }
+
+            if (world.Now >= list.WantedUntil)
+                _lists.Remove(owner);
+        }
+    }
+
+    /// <summary>Takes over the lists that were requested at a time of the lease clock.</summary>
+    public void Loaded(IReadOnlyList<PlayerId> owners, ILookup<PlayerId, PlayerId> friends, long requestedAt)
+    {
+        foreach (var owner in owners)
+        {
+            if (!_lists.TryGetValue(owner, out var list) || world.Now >= requestedAt + ValidMicroseconds)
+                continue;
+
+            list.ValidUntil = requestedAt + ValidMicroseconds;
+            if (list.Friends?.SetEquals(friends[owner]) == true)
+                continue;
+
+            list.Friends = [.. friends[owner]];
+            Changed.Add(owner);
+        }
+    }
+
+    /// <summary>One owner's friends.</summary>
+    internal sealed class FriendList
+    {
+        /// <summary>Null while they are not known.</summary>
+        public HashSet<PlayerId>? Friends { get; set; }
+
+        public long ValidUntil { get; set; }
+
+        public long WantedUntil { get; set; }
+    }
+}

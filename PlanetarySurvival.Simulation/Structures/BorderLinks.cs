@@ -1,0 +1,122 @@
+using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.World.Automation;
+using PlanetarySurvival.World.Bodies;
+
+namespace PlanetarySurvival.Simulation.Structures;
+
+/// <summary>
+/// Runs the machine networks that reach across a border. Power follows from copies of the other regions' machines. A conveyor's load crosses as a parcel: an
+/// item drop that is logged together with its source, and that the transfer protocol delivers exactly once. A refused parcel goes back into its source.
+/// </summary>
+internal sealed class BorderLinks(ServerWorld world, KnownStructures structures, MachineNetworks networks)
+{
+    private const uint TicksPerStep = ProtocolLimits.TickRate / Base.TicksPerSecond;
+
+    /// <summary>
+    /// The parts catch up side by side, 90 times as fast as time passes. Faster, and a machine's buffer would run empty before its neighbour knew of it.
+    /// </summary>
+    private const long CatchUpTicksPerStep = 90;
+
+    /// <summary>If nothing has changed in any part for so long, the network has run out of work, and the rest of its catching up is skipped.</summary>
+    private const uint QuietTicks = 3 * ProtocolLimits.TickRate;
+
+    /// <summary>Progress alone is logged, and so copied to the neighbours, every five seconds.</summary>
+    private const long ProgressKeptFor = 5 * Base.TicksPerSecond;
+
+    /// <summary>Parcels on their way to one structure. More stay in their source, so that a neighbour that does not answer holds few.</summary>
+    private const int ParcelsMax = 8;
+
+    /// <summary>Advances a linked part that is awake.</summary>
+    public void Step(RunningBase part, ref int jumps)
+    {
+        if (world.Tick % TicksPerStep != 0)
+            return;
+
+        var isActive = false;
+        for (var row = 0; row < part.Structures.Length; row++)
+        {
+            if (!part.IsOwn(row) && structures.Current(part.Structures[row].Body.Id) is { } copy)
+                isActive |= part.Follow(row, copy);
+        }
+
+        part.TryAdvance(Math.Min(world.Time, part.Time + CatchUpTicksPerStep), ref jumps);
+        var hasSent = false;
+        foreach (var (row, from, to) in part.Exports)
+            hasSent |= Send(part, part.TakeExported(row), part.Structures[from].Body, part.Structures[to].Body);
+
+        var (inContents, inProgress) = part.Differences();
+        if (hasSent || inContents || (inProgress && part.Time - part.KeptAt >= ProgressKeptFor))
+            part.Keep();
+        if (isActive || hasSent || inContents || inProgress)
+            part.ActiveTick = world.Tick;
+        else if (world.Tick - part.ActiveTick >= QuietTicks)
+            part.SkipTo(world.Time);
+    }
+
+    /// <summary>Puts an arriving parcel into its destination. The sender saw room in a copy, so all of it is taken if any of it fits.</summary>
+    public bool TryDeliver(OwnedRegion region, in Lump parcel, BodyId destination)
+    {
+        if (networks.Of(region, destination) is not { } part)
+            return false;
+
+        part.Wake(world.Time, world.Tick);
+        var fits = part.Put(destination, parcel.Item, parcel.Units);
+        if (fits == 0)
+            return false;
+
+        part.Force(destination, parcel.Item, parcel.Units - fits);
+        part.Keep();
+        return true;
+    }
+
+    /// <summary>Puts a parcel that did not arrive back into its source. False if it is no parcel, or its source is gone.</summary>
+    public bool TryPutBack(OwnedRegion region, in Lump drop)
+    {
+        if (!region.Bodies.IsParcel(drop) || networks.Of(region, drop.Body.Island) is not { } part)
+            return false;
+
+        part.Wake(world.Time, world.Tick);
+        part.Force(drop.Body.Island, drop.Item, drop.Units);
+        part.Keep();
+        return region.Bodies.Remove(drop.Body.Id);
+    }
+
+    // False if nothing left.
+    private bool Send(RunningBase part, in Inventory load, BodyRecord source, BodyRecord destination)
+    {
+        var hasSent = false;
+        for (byte item = 0; item < Inventory.ItemCount; item++)
+        {
+            if (load[item] == 0)
+                continue;
+
+            if (TargetOf(part.Region, destination) is { } target)
+            {
+                var order = new LumpOrder(default, 0, 0, destination.Place) { Structure = destination.Id };
+                part.Region.Transfers.Send((new Item(item), load[item]), source.Place, target.Region, order, source.Id);
+                hasSent = true;
+            }
+            else
+            {
+                part.Force(source.Id, new Item(item), load[item]);
+            }
+        }
+
+        return hasSent;
+    }
+
+    // Null if no parcel may leave now. A split or merge waits until the region has no open transfer.
+    private RegionView? TargetOf(OwnedRegion region, in BodyRecord destination)
+    {
+        var underWay = 0;
+        foreach (var transfer in region.Transfers.Outgoing.Values)
+            underWay += transfer.Order.Structure == destination.Id ? 1 : 0;
+
+        return underWay < ParcelsMax && !region.Lifecycle.IsQuiescing && region.Bodies.RoomInTransit > 0 &&
+            world.Map.RegionAt(destination.Place) is { Open: true, Owner: { } owner } target && target.Region != region.Id && world.IsLinkedAndCurrent(owner)
+            ? target
+            : null;
+    }
+}

@@ -1,0 +1,135 @@
+using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.World.Automation;
+using PlanetarySurvival.World.Bodies;
+using PlanetarySurvival.World.Content;
+using PlanetarySurvival.World.Queries;
+using PlanetarySurvival.World.Structures;
+
+namespace PlanetarySurvival.Simulation.Structures;
+
+/// <summary>Builds structures. A structure belongs to the region that contains its centre, so its builder has to be in that region.</summary>
+internal sealed class Construction(ServerWorld world, KnownStructures structures, MachineNetworks networks, Access access)
+{
+    /// <summary>Builds, or says why not: then nothing has changed.</summary>
+    /// <param name="player">The builder, who reaches the place.</param>
+    /// <param name="number">The type of structure.</param>
+    /// <param name="place">Where it is to stand; it is set onto the ground there.</param>
+    /// <param name="built">The structure. With <see cref="ActionRefusal.Elsewhere"/>, the one that another region would hold.</param>
+    public ActionRefusal TryBuild(Player player, ulong number, WorldPosition place, out Lump built)
+    {
+        built = default;
+        if (GameContent.Standard.FindStructure(number) is not { } kind)
+            return ActionRefusal.Impossible;
+
+        var left = player.Inventory;
+        for (var i = 0; i < Inventory.ItemCount; i++)
+        {
+            if (left[i] < kind.Takes[i])
+                return ActionRefusal.NotCarried;
+            left[i] -= kind.Takes[i];
+        }
+
+        if (!GroundQueries.TryFloor(world.Field, place, BuildRules.FloorMetresMax, out var floor))
+            return ActionRefusal.Unsupported;
+
+        var region = player.Region;
+        var body = BuildRules.Standing(kind, region.NextBody(), floor, player.Yaw);
+        built = new Lump(body, kind.Item, 1, New(kind, player.Id, body));
+        var refusal = BuildRules.Check(world.Field, body);
+        if (refusal == ActionRefusal.None)
+            refusal = CheckSite(built);
+        if (refusal == ActionRefusal.None && !region.Id.Contains(body.Place))
+            refusal = ActionRefusal.Elsewhere;
+        if (refusal == ActionRefusal.None && !region.Bodies.IsWithinShare(built, world.Options))
+            refusal = ActionRefusal.Full;
+        if (refusal == ActionRefusal.None)
+            refusal = Join(region, ref built);
+        if (refusal == ActionRefusal.None && region.Bodies.Add(built) != BodyRefusal.None)
+            refusal = ActionRefusal.Full;
+        if (refusal != ActionRefusal.None)
+            return refusal;
+
+        world.WakeNear(body.Place, Structure.MetresMax);
+        player.Inventory = left;
+        return ActionRefusal.None;
+    }
+
+    /// <summary>A machine begins with its first recipe, a miner with the ground that it stands on.</summary>
+    private Structure New(StructureKind kind, PlayerId owner, in BodyRecord body) => kind.Machine switch
+    {
+        null => new Structure(owner),
+        { Work: MachineWork.Mine } => New(owner, (ushort)BuildRules.GroundUnder(world.Field, body)),
+        var machine => New(owner, (ushort)(machine.Recipes.FirstOrDefault()?.Number ?? 0)),
+    };
+
+    private Structure New(PlayerId owner, ushort recipe) => new(owner, new MachineState(recipe, 0, default), world.Time, world.Time);
+
+    /// <summary>No player or solid part may be in the way. Building inside a hollow structure, or one around another structure, needs access to that.</summary>
+    private ActionRefusal CheckSite(in Lump built)
+    {
+        foreach (var player in world.Players.Values)
+        {
+            if (BuildRules.Overlap(built.Body, KinematicCapsule.Of(player.Body, player.Region.Origin)))
+                return ActionRefusal.Blocked;
+        }
+
+        structures.Update();
+        var refusal = ActionRefusal.None;
+        foreach (var other in structures.All.Values.Select(known => known.Lump))
+        {
+            if (!BuildRules.Overlap(built.Body, other.Body))
+                continue;
+            if (BuildRules.Overlap(built.Kind, built.Body, other.Kind, other.Body))
+                return ActionRefusal.Blocked;
+            if (refusal == ActionRefusal.None)
+                refusal = Access.Refusal(access.Allows(other.Owner, built.Owner));
+        }
+
+        return refusal;
+    }
+
+    /// <summary>Checks the new structure's connections, and logs the parts that it joins at their present time, which becomes its own.</summary>
+    private ActionRefusal Join(OwnedRegion region, ref Lump built)
+    {
+        var (id, all, isUnknown) = (built.Body.Id, networks.Around(built), false);
+        var members = NetworkOf(id, all, (index, player) =>
+        {
+            var allows = access.Allows(all[index].Owner, player);
+            isUnknown |= allows is null;
+            return allows == true;
+        });
+        if (members.Length > BaseLayout.StructuresMax)
+            return ActionRefusal.Full;
+
+        var connected = Conveyors(built, all, members).ToArray();
+        if (Conveyors(built, all, NetworkOf(id, all, (_, _) => true)).ExceptBy(connected.Select(one => one.Id), one => one.Id).Any())
+            return Access.Refusal(isUnknown ? null : false);
+        if (connected.Any(one => one.From is MachineWork.Burn or MachineWork.Charge || one.To is MachineWork.Mine or MachineWork.Charge))
+            return ActionRefusal.Impossible;
+
+        RunningBase[] joined = [.. members.Select(member => networks.Of(region, all[member.Structure].Body.Id)).OfType<RunningBase>().Distinct()];
+        if (!Array.TrueForAll(joined, networks.TryPrepare))
+            return ActionRefusal.TooSoon;
+
+        foreach (var part in joined)
+            part.Keep();
+        if (built.Kind.Machine is not null && joined.Length > 0)
+            built = built with { Structure = built.Structure! with { StateAt = joined.Min(part => part.Time) } };
+        return ActionRefusal.None;
+    }
+
+    private static BaseMember[] NetworkOf(BodyId id, Lump[] all, Func<int, PlayerId, bool> hasAccess) =>
+        BaseLayout.Connect(all.Select(lump => (lump.Kind, lump.Body, lump.Owner)), hasAccess)
+            .First(members => members.Any(member => all[member.Structure].Body.Id == id));
+
+    /// <summary>The builder's connected conveyors that the new structure is, or is an end of, and the work of the machines at their ends.</summary>
+    private static IEnumerable<(BodyId Id, MachineWork? From, MachineWork? To)> Conveyors(Lump built, Lump[] all, BaseMember[] members) =>
+        from member in members
+        where member.From != member.To
+        let ends = new[] { member, members[member.From], members[member.To] }.Select(one => all[one.Structure]).ToArray()
+        where ends[0].Owner == built.Owner && ends.Any(lump => lump.Body.Id == built.Body.Id)
+        select (ends[0].Body.Id, ends[1].Kind.Machine?.Work, ends[2].Kind.Machine?.Work);
+}

@@ -1,0 +1,47 @@
+using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Simulation.State;
+
+namespace PlanetarySurvival.Simulation.Structures;
+
+/// <summary>
+/// Transfers structures that stand outside their region to the one that contains them. Earlier releases put a structure into its builder's region. A structure
+/// does not change while it is on its way, so nothing moves while a server of such a release is linked: it could take the region over, and not know that.
+/// </summary>
+internal sealed class StrayStructures(ServerWorld world, MachineNetworks networks)
+{
+    /// <summary>For each region and second.</summary>
+    private const int TransfersMax = 128;
+
+    public void Step()
+    {
+        if (world.Tick % ProtocolLimits.TickRate != 0 || world.PeersWithoutDependencies.Count > 0)
+            return;
+
+        foreach (var region in world.Regions)
+        {
+            if (region is { IsAuthoritative: true, Lifecycle.IsQuiescing: false } && world.Tick >= region.Transfers.DropsLeaveAtTick)
+                Send(region);
+        }
+    }
+
+    private void Send(OwnedRegion region)
+    {
+        var leaving = default(List<(RunningBase Part, Lump Lump, RegionView Home)>);
+        for (var row = 0; row < region.Bodies.Frozen.Length && leaving is not { Count: TransfersMax }; row++)
+        {
+            if (region.Bodies.Frozen[row] is { Structure: not null } lump && !region.Id.Contains(lump.Body.Place) &&
+                world.Map.RegionAt(lump.Body.Place) is { Open: true, Owner: { } owner } home && world.IsLinked(owner) &&
+                networks.Of(region, lump.Body.Id) is { } part)
+                (leaving ??= []).Add((part, lump, home));
+        }
+
+        if (leaving is null)
+            return;
+
+        foreach (var (part, lump, home) in leaving)
+        {
+            part.Sleep();
+            region.Transfers.Queue(lump.Body.Id, home.Region, default);
+        }
+    }
+}

@@ -1,0 +1,92 @@
+using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Simulation.State;
+
+namespace PlanetarySurvival.Simulation.Tests.Scenarios;
+
+/// <summary>A player is moved exactly once, with all that it carries, to a place where it can move.</summary>
+public class TeleportTests
+{
+    [Theory]
+    [InlineData(1, 900, 700)]
+    [InlineData(1, -900, 700)]
+    [InlineData(3, -900, -700)]
+    public void A_player_is_moved_once_to_any_region(int servers, double x, double z)
+    {
+        var mesh = new OneThreadMesh(servers, seed: 91, hasDisks: true);
+        var (player, witness) = (new Settler(mesh, 1), new Settler(mesh, 2));
+        player.Stand(200, 200);
+        witness.Stand(205, 200);
+        var (carried, surface) = (player.Client.Last.Inventory, mesh.Acting().First().World.Planet.Surface(WorldPosition.FromMetres(x, 8000, z)));
+
+        // Inside the rock.
+        mesh.Teleports.Add(new TeleportOrder(player.Id, 7, surface.Offset(0, -3 * WorldPosition.UnitsPerMetre, 0)));
+        mesh.Run(135);
+
+        Assert.InRange(Seen(player).DistanceMetres(surface), 0, 1.5);
+        Assert.Equal((carried, 0, 0), (player.Client.Last.Inventory, player.Client.Losses, witness.Client.EntitiesSeen));
+        Assert.Empty(mesh.Teleports);
+        player.Client.Behaviour = _ => new PlayerInput(0, 127, 0, 0, 0);
+        mesh.Run(270);
+        Assert.True(Seen(player).DistanceMetres(surface) > 4);
+    }
+
+    [Fact]
+    public void A_player_whose_spawn_point_is_built_over_returns_to_the_roof()
+    {
+        var mesh = new OneThreadMesh(servers: 3, seed: 92);
+        var (player, griefer) = (new Settler(mesh, 1), new Settler(mesh, 2));
+        var spawn = mesh.Acting().First().World.Planet.SpawnPlace(player.Id);
+        player.Stand(-300, 300);
+        griefer.Build("habitat", spawn.X / 1024.0, spawn.Z / 1024.0);
+
+        mesh.Teleports.Add(new TeleportOrder(player.Id, 1, Place: null));
+        mesh.Run(270);
+
+        Assert.InRange(Seen(player).DistanceMetres(spawn.Offset(0, 3 * WorldPosition.UnitsPerMetre, 0)), 0, 0.5);
+    }
+
+    [Fact]
+    public void An_order_that_the_database_does_not_finish_is_not_carried_out_again()
+    {
+        var mesh = new OneThreadMesh(servers: 1, seed: 93);
+        var player = new Settler(mesh, 1);
+        var order = new TeleportOrder(player.Id, 1, Settler.Ground(mesh, 200, 200));
+        mesh.Teleports.Add(order);
+        mesh.Run(135);
+        player.Stand(220, 200);
+
+        mesh.Teleports.Add(order);
+        mesh.Run(135);
+
+        Assert.InRange(Seen(player).DistanceMetres(Settler.Ground(mesh, 220, 200)), 0, 1);
+        Assert.Empty(mesh.Teleports);
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void A_teleport_is_completed_whenever_its_source_or_target_dies(bool sourceDies)
+    {
+        foreach (var tick in Sweep.Ticks(65))
+        {
+            var mesh = new OneThreadMesh(servers: 3, seed: 94, hasDisks: true);
+            var player = new Settler(mesh, 1);
+            player.Stand(200, 200);
+            mesh.Run(180);
+            var (place, material) = (Settler.Ground(mesh, 200, -200), mesh.Material());
+            mesh.Teleports.Add(new TeleportOrder(player.Id, 1, place));
+            while (player.Player.TeleportAtTick is null)
+                mesh.Run(1);
+            mesh.Run(42 + tick / 5);
+
+            mesh.Kill(mesh.RegionAt(sourceDies ? Settler.Ground(mesh, 200, 200) : place)!.Owner!);
+            mesh.Run(90 * 12);
+
+            Assert.True(Seen(player).DistanceMetres(place) < 1 && mesh.Teleports.Count == 0, $"{mesh.At}: not at the destination");
+            Assert.Equal(material, mesh.Material());
+        }
+    }
+
+    private static WorldPosition Seen(Settler player) => WorldPosition.From(player.Client.Last.Region.Origin, player.Client.Last.Body.Position);
+}
