@@ -16,6 +16,7 @@ using PlanetarySurvival.Gateway.Routes;
 using PlanetarySurvival.Gateway.Safeguards;
 using PlanetarySurvival.Gateway.Sessions;
 using PlanetarySurvival.Gateway.Storage;
+using PlanetarySurvival.Gateway.Teleports;
 using PlanetarySurvival.Gateway.Tickets;
 
 namespace PlanetarySurvival.Gateway;
@@ -41,7 +42,7 @@ internal static class GatewayApp
         builder.AddOperators();
         builder.AddTickets();
         builder.AddEdge();
-        builder.AddFriends();
+        builder.AddTeleports();
         builder.AddRankings();
         builder.AddRoutes();
         builder.AddMonitoring();
@@ -61,8 +62,10 @@ internal static class GatewayApp
         app.MapLinkedIdentities();
         app.MapSessions();
         app.MapOperators();
+        app.MapMutes();
         app.MapTickets();
         app.MapFriends();
+        app.MapTeleports();
         app.MapMesh();
         app.MapRankings();
         app.MapMonitoring();

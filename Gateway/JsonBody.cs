@@ -82,10 +82,11 @@ internal static class JsonBody
     private static Type? TypeOfField(Type? type, string name) => type is null ? null
         : Reading.GetTypeInfo(type).Properties.FirstOrDefault(field => field.Name.Equals(name, StringComparison.OrdinalIgnoreCase))?.PropertyType;
 
-    private static string FormOf(Type type) => Type.GetTypeCode(type) switch
+    private static string FormOf(Type type) => Type.GetTypeCode(Nullable.GetUnderlyingType(type) ?? type) switch
     {
         TypeCode.String => "a string",
         TypeCode.Int32 => "a whole number",
+        TypeCode.Double => "a number",
         TypeCode.Boolean => "true or false",
         _ => type.IsClass ? "an object" : Timestamps.Forms,
     };

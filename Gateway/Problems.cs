@@ -9,6 +9,8 @@ internal static class Problems
 
     public static IResult Unauthorized(string detail) => Results.Problem(detail, statusCode: StatusCodes.Status401Unauthorized);
 
+    public static IResult NoPlayer(string name) => Of(StatusCodes.Status404NotFound, $"Player {name} does not exist.");
+
     /// <summary>503 with Retry-After.</summary>
     public static IResult ComeBack(HttpContext context, string detail, int seconds)
     {

@@ -36,23 +36,23 @@ internal static partial class Arguments
             : Refuse<int>(result, $"a whole number from {least} to {most}");
     }
 
-    /// <summary>A decimal comma is accepted, except where it could separate thousands, as in 1,250.</summary>
-    public static double Number(ArgumentResult result, int most)
-    {
-        var text = Text(result).TrimStart('$');
-        text = Grouped().IsMatch(text) ? text : text.Replace(',', '.');
-        return double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number) && number >= 0 && number <= most
-            ? number
-            : Refuse<double>(result, $"a number from 0 to {most} without thousands separators, such as 0.34");
-    }
+    public static double Number(ArgumentResult result, int most) => Fraction(Text(result).TrimStart('$')) is { } number and >= 0 && number <= most
+        ? number
+        : Refuse<double>(result, $"a number from 0 to {most} without thousands separators, such as 0.34");
 
-    private static string Text(ArgumentResult result) => result.Tokens.Single().Value.Trim();
+    /// <summary>Null if the text is no number. A decimal comma is accepted, except where it could separate thousands, as in 1,250.</summary>
+    public static double? Fraction(string text) => double.TryParse(
+        Grouped().IsMatch(text.TrimStart('-', '+')) ? text : text.Replace(',', '.'), NumberStyles.Float, CultureInfo.InvariantCulture, out var number)
+        ? number
+        : null;
 
-    private static T? Refuse<T>(ArgumentResult result, string form)
+    public static T? Refuse<T>(ArgumentResult result, string form)
     {
         result.AddError($"{(result.Parent as OptionResult)?.Option.Name ?? result.Argument.Name} must be {form}.");
         return default;
     }
+
+    private static string Text(ArgumentResult result) => result.Tokens.Single().Value.Trim();
 
     [GeneratedRegex(@"\A[1-9][0-9]{0,2}([,.'_\s])[0-9]{3}(\1[0-9]{3})*\z")]
     private static partial Regex Grouped();

@@ -33,6 +33,14 @@ internal static class CommandRun
         return command;
     }
 
+    /// <summary>Gives the command the gateway's options, and an action that sends requests to it.</summary>
+    public static Command AskingGateway(this Command command, IAnsiConsole errors, Func<MeshApi, ParseResult, CancellationToken, Task> act) =>
+        command.Asking(MeshApi.GatewayOptions).Running(errors, async (parsed, cancellation) =>
+        {
+            using var gateway = MeshApi.OfGateway(parsed);
+            await act(gateway, parsed, cancellation);
+        });
+
     /// <summary>Writes a line as it is, for who copies a name: the terminal breaks lines where it must.</summary>
     public static void Say(this IAnsiConsole console, string what) => console.Profile.Out.Writer.WriteLine(what);
 }

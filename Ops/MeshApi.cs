@@ -108,7 +108,8 @@ internal sealed class MeshApi : IDisposable
     }
 
     /// <summary>Has something done.</summary>
-    public Task DoAsync(HttpMethod method, string path, CancellationToken cancellation) => SendAsync(method, path, null, cancellation);
+    public Task DoAsync(HttpMethod method, string path, CancellationToken cancellation, HttpContent? content = null) =>
+        SendAsync(method, path, content, cancellation);
 
     public void Dispose() => _http.Dispose();
 

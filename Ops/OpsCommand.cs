@@ -11,6 +11,7 @@ using PlanetarySurvival.Ops.Mesh;
 using PlanetarySurvival.Ops.Operators;
 using PlanetarySurvival.Ops.Players;
 using PlanetarySurvival.Ops.Smoke;
+using PlanetarySurvival.Ops.Structures;
 using PlanetarySurvival.Ops.Top;
 using PlanetarySurvival.Ops.Traces;
 using Spectre.Console;
@@ -31,6 +32,9 @@ internal static partial class OpsCommand
             SmokeCommand.Create(output, errors),
             SayCommand.Create(output, errors),
             .. ModerationCommands.Create(output, errors, TimeProvider.System),
+            TeleportCommand.Create(output, errors),
+            HistoryCommand.Create(output, errors),
+            RemoveCommand.Create(output, errors),
             .. PlayerCommands.Create(output, errors),
             KeyCommands.Create(output, errors),
             .. BackupCommands.Create(output, errors, TimeProvider.System),
@@ -41,9 +45,9 @@ internal static partial class OpsCommand
         ];
         Array.ForEach(commands, ops.Add);
 
-        // In free text, @everyone is not the name of a response file.
+        // @everyone in free text, or @Ben as a name, is not the name of a response file.
         var parsing = new ParserConfiguration();
-        if (args.Any(word => word is "say" or "ban" or "kick"))
+        if (args is not ["key", ..] && args.Any(word => word is "say" or "ban" or "kick" or "mute" or "unmute" or "teleport" or "history" or "remove"))
             parsing.ResponseFileTokenReplacer = null;
 
         var parsed = ops.Parse(args, parsing);

@@ -5,6 +5,7 @@ using PlanetarySurvival.Ops.Coordinators;
 using PlanetarySurvival.Ops.Mesh;
 using PlanetarySurvival.Ops.Players;
 using PlanetarySurvival.Ops.Smoke;
+using PlanetarySurvival.Ops.Structures;
 using PlanetarySurvival.Ops.Top;
 using PlanetarySurvival.Ops.Traces;
 using PlanetarySurvival.Storage;
@@ -29,6 +30,10 @@ namespace PlanetarySurvival.Ops;
 [JsonSerializable(typeof(SmokeAccount))]
 [JsonSerializable(typeof(KickedReply))]
 [JsonSerializable(typeof(BansReply))]
+[JsonSerializable(typeof(MutesReply))]
+[JsonSerializable(typeof(TeleportRequest))]
+[JsonSerializable(typeof(TeleportReply))]
+[JsonSerializable(typeof(IReadOnlyList<HistoryEntry>))]
 [JsonSerializable(typeof(PasswordReply))]
 [JsonSerializable(typeof(IReadOnlyList<ApiKeyRow>))]
 [JsonSerializable(typeof(IReadOnlyList<TransferStep>))]

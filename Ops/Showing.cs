@@ -17,13 +17,15 @@ internal static class Showing
     public static void Show<T>(this IAnsiConsole output, ParseResult parsed, T value, JsonTypeInfo<T> shape, Func<T, IRenderable> table)
     {
         if (parsed.GetValue(Json))
-        {
             output.Say(JsonSerializer.Serialize(value, shape));
-            return;
-        }
+        else
+            output.Show(table(value));
+    }
 
+    public static void Show(this IAnsiConsole output, IRenderable table)
+    {
         // A table that is squeezed into a narrow terminal, or into the 80 columns assumed for a pipe, loses or splits its values.
         output.Profile.Width = WidthMax;
-        output.Write(table(value));
+        output.Write(table);
     }
 }

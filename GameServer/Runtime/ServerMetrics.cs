@@ -33,6 +33,7 @@ internal sealed class ServerMetrics
     private long _fenceRefusals;
     private long _checkpointsLost;
     private long _dependenciesDropped;
+    private long _structureEventsLost;
 
     public ServerMetrics(IMeterFactory meters)
     {
@@ -64,6 +65,9 @@ internal sealed class ServerMetrics
         meter.CreateObservableCounter(
             "checkpoint_dependencies_dropped_total", () => Volatile.Read(ref _dependenciesDropped),
             description: "Checkpoints that were committed without that of a neighbour, which had not saved for 15 s.");
+        meter.CreateObservableCounter(
+            "structure_events_lost_total", () => Volatile.Read(ref _structureEventsLost),
+            description: "Events that are missing from the structure history, because the database did not take them in time.");
         _step = meter.CreateHistogram(
             "tick_duration_ms", description: "Duration of a tick, in milliseconds.",
             advice: new InstrumentAdvice<double> { HistogramBucketBoundaries = StepBoundsMilliseconds });
@@ -98,6 +102,9 @@ internal sealed class ServerMetrics
 
     /// <summary>A checkpoint stopped waiting for that of a neighbour.</summary>
     public void DependencyDropped() => Interlocked.Increment(ref _dependenciesDropped);
+
+    /// <summary>Events were not written to the structure history.</summary>
+    public void StructureEventsLost(long count) => Interlocked.Add(ref _structureEventsLost, count);
 
     /// <summary>The way to a client was measured.</summary>
     public void PathMeasured(in ClientPath path)

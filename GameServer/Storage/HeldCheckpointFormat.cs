@@ -11,20 +11,21 @@ namespace PlanetarySurvival.GameServer.Storage;
 /// need    LogPosition (24)
 /// player  id, epoch, session, cell, x, y, z (8 each), Inventory (4 for each item), experience (4), technologies (8), online (1)
 /// chunk   id (8), stamp (8), delta (bytes)
-/// lump    id (8), cell (8), state (bytes)
+/// lump    id (8), cell (8), state (bytes), dropped by (8)
 /// </code>Lists and bytes begin with their length (4); bytes of length -1 are null.</remarks>
 internal static class HeldCheckpointFormat
 {
-    private const byte Version = 1;
+    private const byte Version = 2;
     private const int HeaderBytesMax = 512;
     private const int PlayerBytes = 7 * 8 + 4 * Inventory.ItemCount + 13;
-    private const int RowBytes = 20;
+    private const int ChunkBytes = 20;
+    private const int LumpBytes = 28;
 
     public static byte[] Write(SaveRegion save)
     {
         var buffer = new byte[
             HeaderBytesMax + save.Transfers.Length + save.Needs.Count * LogPosition.Size + save.Players.Count * PlayerBytes +
-            save.Chunks.Sum(chunk => RowBytes + (chunk.Delta?.Length ?? 0)) + save.Lumps.Sum(lump => RowBytes + (lump.State?.Length ?? 0))];
+            save.Chunks.Sum(chunk => ChunkBytes + (chunk.Delta?.Length ?? 0)) + save.Lumps.Sum(lump => LumpBytes + (lump.State?.Length ?? 0))];
         var writer = new WireWriter(buffer);
         writer.Byte(Version);
         save.Position.Write(ref writer);
@@ -44,7 +45,11 @@ internal static class HeldCheckpointFormat
             Write(ref writer, chunk.Chunk.Packed, chunk.Stamp, chunk.Delta);
         writer.Int32(save.Lumps.Count);
         foreach (var lump in save.Lumps)
+        {
             Write(ref writer, lump.Id, lump.Cell.Packed, lump.State);
+            writer.UInt64(lump.DroppedBy.Value);
+        }
+
         return buffer[..writer.Length];
     }
 
@@ -119,7 +124,8 @@ internal static class HeldCheckpointFormat
         return new ChunkEdits(chunk, reader.UInt64(), ReadBytes(ref reader));
     }
 
-    private static LumpSave ReadLump(ref WireReader reader) => new(Id: reader.UInt64(), Cell: ReadCell(ref reader), State: ReadBytes(ref reader));
+    private static LumpSave ReadLump(ref WireReader reader) =>
+        new(Id: reader.UInt64(), Cell: ReadCell(ref reader), State: ReadBytes(ref reader)) { DroppedBy = new PlayerId(reader.UInt64()) };
 
     // A lump that is gone has none.
     private static RegionId ReadCell(ref WireReader reader) => RegionId.TryUnpack(reader.UInt64(), out var cell) ? cell : default;

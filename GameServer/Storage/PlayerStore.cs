@@ -13,19 +13,22 @@ namespace PlanetarySurvival.GameServer.Storage;
 /// </summary>
 internal sealed partial class PlayerStore(
     ServerIdentity identity, NpgsqlDataSource database, MigrationGate migrations, RegionRecovery recovery, Leaderboard leaderboard,
-    ServerMetrics metrics, ILogger<PlayerStore> logger) : BackgroundService
+    RemovalOrders removals, ServerMetrics metrics, ILogger<PlayerStore> logger) : BackgroundService
 {
     private readonly PlayerTable _table = new(database, identity.Name, identity.Incarnation);
+    private readonly DirectiveTables _directives = new(database);
     private readonly BoundedQueue<LoadPlayer> _loads = new(StorageLimits.LoadsQueuedMax);
     private readonly BoundedQueue<SaveRegion> _saves = new(StorageLimits.SavesQueuedMax);
     private readonly BoundedQueue<LoadRegion> _regionLoads = new(StorageLimits.RegionLoadsQueuedMax);
-    private readonly BoundedQueue<LoadFriends> _friendLoads = new(StorageLimits.FriendLoadsQueuedMax);
-    // A region has at most one request in flight, and the server one probe.
+    private readonly BoundedQueue<FinishTeleport> _teleports = new(StorageLimits.TeleportsQueuedMax);
+    // A region has at most one request in flight, and the server one probe and one poll for directives.
     private readonly BoundedQueue<LoadChunks> _chunkLoads = new(int.MaxValue);
     private readonly BoundedQueue<ProbeDatabase> _probes = new(int.MaxValue);
+    private readonly BoundedQueue<LoadDirectives> _directiveLoads = new(int.MaxValue);
     private readonly AsyncSignal _probeAdded = new();
     private readonly AsyncSignal _chunkLoadAdded = new();
-    private readonly AsyncSignal _friendLoadAdded = new();
+    private readonly AsyncSignal _directiveLoadAdded = new();
+    private readonly AsyncSignal _teleportAdded = new();
     private readonly AsyncSignal _loadAdded = new();
     private readonly AsyncSignal _regionLoadAdded = new();
     private readonly AsyncSignal _saveAdded = new();
@@ -71,13 +74,18 @@ internal sealed partial class PlayerStore(
         _probeAdded.Set();
     }
 
-    /// <summary>Asks for a player's friends. Called by the tick thread.</summary>
-    public void Request(LoadFriends request)
+    /// <summary>Asks for directives. Called by the tick thread.</summary>
+    public void Request(LoadDirectives request)
     {
-        if (_friendLoads.TryEnqueue(request))
-            _friendLoadAdded.Set();
-        else
-            _results.EnqueueAlways(new FriendsLoad(request.Owner, null));
+        _directiveLoads.EnqueueAlways(request);
+        _directiveLoadAdded.Set();
+    }
+
+    /// <summary>Marks a teleport as carried out. Called by the tick thread, which repeats a request that finds the queue full or fails.</summary>
+    public void Request(FinishTeleport request)
+    {
+        if (_teleports.TryEnqueue(request))
+            _teleportAdded.Set();
     }
 
     /// <summary>Asks to write a region. Called by the tick thread.</summary>
@@ -109,8 +117,8 @@ internal sealed partial class PlayerStore(
                     simulation.DatabaseProbed(answer);
                     break;
 
-                case FriendsLoad load:
-                    simulation.FriendsLoaded(load);
+                case DirectivesLoad load:
+                    simulation.DirectivesLoaded(load);
                     break;
                 default:
                     simulation.RegionSaved((SaveResult)result);
@@ -128,7 +136,8 @@ internal sealed partial class PlayerStore(
         ServeAsync(_loads, _loadAdded, StorageLimits.LoadsAtOnceMax, LoadAsync, stoppingToken),
         ServeAsync(_regionLoads, _regionLoadAdded, StorageLimits.LoadsAtOnceMax, LoadAsync, stoppingToken),
         ServeAsync(_chunkLoads, _chunkLoadAdded, StorageLimits.LoadsAtOnceMax, LoadAsync, stoppingToken),
-        ServeAsync(_friendLoads, _friendLoadAdded, StorageLimits.LoadsAtOnceMax, LoadAsync, stoppingToken),
+        ServeAsync(_directiveLoads, _directiveLoadAdded, atOnceMax: 1, LoadAsync, stoppingToken),
+        ServeAsync(_teleports, _teleportAdded, StorageLimits.SavesAtOnceMax, FinishAsync, stoppingToken),
         ServeAsync(_probes, _probeAdded, atOnceMax: 1, ProbeAsync, stoppingToken),
         ServeAsync(_saves, _saveAdded, StorageLimits.SavesAtOnceMax, SaveAsync, stoppingToken));
 
@@ -183,11 +192,22 @@ internal sealed partial class PlayerStore(
     private async Task LoadAsync(LoadChunks request, CancellationToken cancellation) =>
         _results.EnqueueAlways(new ChunksLoad(request, await TryAsync(token => _table.LoadAsync(request, token), cancellation)));
 
-    private async Task LoadAsync(LoadFriends request, CancellationToken cancellation)
+    private async Task LoadAsync(LoadDirectives request, CancellationToken cancellation)
     {
-        var friends = await TryAsync(token => _table.ReadFriendsAsync(request.Owner, token), cancellation);
-        _results.EnqueueAlways(new FriendsLoad(request.Owner, friends));
+        var removed = removals.Follow(request.Regions);
+        var directives = request is { Players: [], Owners: [] } ? new Directives()
+            : migrations.IsOpen ? await TryAsync(token => _directives.ReadAsync(request, token), cancellation)
+            : null;
+        _results.EnqueueAlways(new DirectivesLoad(request, directives is null ? null : directives with { Removals = removed }));
     }
+
+    private Task FinishAsync(FinishTeleport request, CancellationToken cancellation) => TryAsync(
+        async token =>
+        {
+            await _directives.FinishAsync(request, token);
+            return request;
+        },
+        cancellation);
 
     private async Task ProbeAsync(ProbeDatabase request, CancellationToken cancellation)
     {

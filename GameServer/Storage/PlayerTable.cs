@@ -60,10 +60,6 @@ internal sealed class PlayerTable(NpgsqlDataSource database, string server, Guid
         return new StoredPlace(row?.Region, row?.Place);
     }
 
-    /// <summary>Reads whom a player lets use what it has built. Throws what the database throws.</summary>
-    public async Task<HashSet<PlayerId>> ReadFriendsAsync(PlayerId owner, CancellationToken cancellation) =>
-        [.. await database.ReadRowsAsync(FriendsSql.Ids, [(long)owner.Value], row => new PlayerId((ulong)row.GetInt64(0)), cancellation)];
-
     private async Task<PlayerLoad> ClaimAsync(NpgsqlConnection connection, LoadPlayer request, CancellationToken cancellation)
     {
         // A ticket may have been given just before.
@@ -180,7 +176,8 @@ internal sealed class PlayerTable(NpgsqlDataSource database, string server, Guid
             place is { } at ? region?.PartAt(at, RegionId.LevelMax) : region);
     }
 
-    private static byte[] Bytes(in Inventory inventory)
+    /// <summary>An inventory as it is stored.</summary>
+    public static byte[] Bytes(in Inventory inventory)
     {
         var bytes = new byte[InventoryBytes];
         for (var i = 0; i < Inventory.ItemCount; i++)

@@ -1,4 +1,5 @@
 using Npgsql;
+using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.GameServer.Journals;
 using PlanetarySurvival.Simulation.State;
@@ -44,7 +45,7 @@ internal static class RegionTable
         {
             batch.BatchCommands.Add(Commands.ForBatch(
                 CheckpointsSql.InsertBodies, there.Select(lump => (long)lump.Cell.Packed).ToArray(), there.Select(lump => (long)lump.Id).ToArray(),
-                there.Select(lump => lump.State!).ToArray()));
+                there.Select(lump => lump.State!).ToArray(), there.Select(lump => lump.DroppedBy.IsNone ? null : (long?)lump.DroppedBy.Value).ToArray()));
         }
     }
 
@@ -85,11 +86,15 @@ internal static class RegionTable
             connection, "SELECT chunk, stamp, delta FROM region_chunks WHERE region = $1 AND chunk = ANY($2)", [(long)region.Around(0).Packed, ids.ToArray()],
             Chunk, cancellation);
 
-    private static long[] Inside(RegionId region) => [.. SharedSpace.Of(region).Where(id => id.Level >= region.Level).Select(id => (long)id.Packed)];
+    /// <summary>The values of <c>region_lumps.region</c> that belong to a region.</summary>
+    public static long[] Inside(RegionId region) => [.. SharedSpace.Of(region).Where(id => id.Level >= region.Level).Select(id => (long)id.Packed)];
 
     // The statement selects by valid ids only.
     private static LumpSave Lump(NpgsqlDataReader row) =>
-        new((ulong)row.GetInt64(0), row.GetFieldValue<byte[]>(1), RegionId.TryUnpack((ulong)row.GetInt64(2), out var cell) ? cell : default);
+        new((ulong)row.GetInt64(0), row.GetFieldValue<byte[]>(1), RegionId.TryUnpack((ulong)row.GetInt64(2), out var cell) ? cell : default)
+        {
+            DroppedBy = new PlayerId((ulong)row.GetInt64(3)),
+        };
 
     private static ChunkEdits Chunk(NpgsqlDataReader row)
     {

@@ -9,8 +9,8 @@ internal static class StorageLimits
     /// <summary>Loads of regions that wait; more are answered as failed at once.</summary>
     public const int RegionLoadsQueuedMax = 256;
 
-    /// <summary>Questions about friends that wait; more are answered as failed at once.</summary>
-    public const int FriendLoadsQueuedMax = 256;
+    /// <summary>Finished teleports that wait to be written; more are dropped, and the simulation repeats them.</summary>
+    public const int TeleportsQueuedMax = 256;
 
     /// <summary>Saves that wait; more are answered as failed at once.</summary>
     public const int SavesQueuedMax = 1024;
@@ -27,6 +27,12 @@ internal static class StorageLimits
     /// <summary>Ended transfers in one statement batch.</summary>
     public const int TransfersBatchMax = 256;
 
+    /// <summary>Structure events that wait to be written, about 250 bytes each; more are lost.</summary>
+    public const int StructureEventsQueuedMax = 32_768;
+
+    /// <summary>Structure events that one transaction writes or deletes.</summary>
+    public const int StructureEventsBatchMax = 256;
+
     /// <summary>What each row adds to the time-out of a save.</summary>
     public static readonly TimeSpan SaveTimePerRow = TimeSpan.FromMilliseconds(10);
 
@@ -36,8 +42,11 @@ internal static class StorageLimits
     /// <summary>Ended transfers are deleted after this.</summary>
     public static readonly TimeSpan TransfersKeptFor = TimeSpan.FromDays(30);
 
-    /// <summary>Between two looks for transfers that are old enough.</summary>
-    public static readonly TimeSpan BetweenTransferDeletions = TimeSpan.FromHours(1);
+    /// <summary>A removal order is kept at least this long, because an item drop has no row while it is transferred between regions.</summary>
+    public static readonly TimeSpan RemovalsKeptFor = TimeSpan.FromHours(1);
+
+    /// <summary>Between two searches for transfers, structure events or removal orders that are old enough to be deleted.</summary>
+    public static readonly TimeSpan BetweenDeletions = TimeSpan.FromHours(1);
 
     /// <summary>Between two log lines about a database that does not answer.</summary>
     public static readonly TimeSpan BetweenWarnings = TimeSpan.FromSeconds(10);

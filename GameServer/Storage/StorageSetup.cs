@@ -18,10 +18,15 @@ internal static class StorageSetup
         builder.Services.AddSingleton<IWorldCheck>(services => ActivatorUtilities.CreateInstance<WorldCheck>(services, GameContent.Standard));
 
         builder.Services.AddSingleton<Leaderboard>();
+        builder.Services.AddSingleton<RemovalOrders>();
+        builder.Services.AddHostedService(services => services.GetRequiredService<RemovalOrders>());
         builder.Services.AddSingleton<PlayerStore>();
         builder.Services.AddHostedService(services => services.GetRequiredService<PlayerStore>());
         builder.Services.AddSingleton<TransferLog>();
         builder.Services.AddHostedService(services => services.GetRequiredService<TransferLog>());
+        builder.Services.AddOptions<HistoryOptions>().BindConfiguration(HistoryOptions.Section).ValidateDataAnnotations().ValidateOnStart();
+        builder.Services.AddSingleton<StructureHistory>();
+        builder.Services.AddHostedService(services => services.GetRequiredService<StructureHistory>());
         builder.Services.AddHostedService<PresenceCache>();
         builder.Services.AddHostedService<BoundaryCache>();
         builder.Services.AddHostedService<LeaseProlonging>();

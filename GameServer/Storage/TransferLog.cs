@@ -94,7 +94,7 @@ internal sealed partial class TransferLog(ServerIdentity identity, NpgsqlDataSou
         await using var command = database.Command(
             TransfersSql.DeleteOlder, time.GetUtcNow() - StorageLimits.TransfersKeptFor, (long)StorageLimits.TransfersBatchMax);
         if (await command.ExecuteNonQueryAsync(cancellation) < StorageLimits.TransfersBatchMax)
-            _deleteAt = time.GetUtcNow() + StorageLimits.BetweenTransferDeletions;
+            _deleteAt = time.GetUtcNow() + StorageLimits.BetweenDeletions;
     }
 
     private NpgsqlBatchCommand Insert(Entry entry) => Commands.ForBatch(

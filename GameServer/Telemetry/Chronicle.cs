@@ -1,5 +1,6 @@
 using PlanetarySurvival.GameServer.Runtime;
 using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.World.Content;
 
 namespace PlanetarySurvival.GameServer.Telemetry;
 
@@ -73,6 +74,14 @@ internal sealed partial class Chronicle(
                 Log.DependencyDropped(logger, dropped.Region.ToString(), dropped.Need.ToString());
                 break;
 
+            case StructureEvent { Kind: StructureEventKind.Destroyed } destroyed:
+                Log.StructureDestroyed(
+                    logger, destroyed.Player.ToString(), GameContent.Standard.FindStructure(destroyed.Type.Number)?.Name, $"{destroyed.Structure:x16}",
+                    destroyed.Owner.ToString(), destroyed.Place.ToString());
+                break;
+            case StructureEvent:
+                break;
+
             default:
                 throw new InvalidOperationException($"No handler is defined for the telemetry event {happening.GetType().Name}.");
         }
@@ -99,5 +108,8 @@ internal sealed partial class Chronicle(
             "Region {Region} has waited 15 s for a checkpoint with entry {Entry}, and saves without it. Until that region saves, a backup may " +
             "duplicate or lack what crossed between them.")]
         public static partial void DependencyDropped(ILogger logger, string region, string entry);
+
+        [LoggerMessage(2305, LogLevel.Information, "Player {Player} destroyed the {Type} {Structure} of player {Owner} at {Place}.")]
+        public static partial void StructureDestroyed(ILogger logger, string player, string? type, string structure, string owner, string place);
     }
 }

@@ -18,7 +18,7 @@ namespace PlanetarySurvival.GameServer.Ticking;
 internal sealed class ServerTick(
     Simulation.Simulation simulation, MeshInbox mesh, PeerLinks peers, PlayerStore storage, TransferLog transfers, ClientConnections connections,
     RegionReleases releases, Chronicle chronicle, ChunkWorker terrain, Journal journal, AnnouncementInbox announcements, KickInbox kicks,
-    StatusWatch watch, ServerMetrics metrics, TimeProvider time)
+    StructureHistory history, StatusWatch watch, ServerMetrics metrics, TimeProvider time)
 {
     /// <summary>The whole tick, in order.</summary>
     public void Run(long nowMicroseconds)
@@ -94,11 +94,11 @@ internal sealed class ServerTick(
             case LoadChunks load:
                 storage.Request(load);
                 break;
-            case LoadFriends load:
+            case LoadDirectives load:
                 storage.Request(load);
                 break;
-            case LoadDirectives load:
-                simulation.DirectivesLoaded(new DirectivesLoad(load, new Directives()));
+            case FinishTeleport finish:
+                storage.Request(finish);
                 break;
             case ProbeDatabase probe:
                 storage.Request(probe);
@@ -128,6 +128,8 @@ internal sealed class ServerTick(
     private void Tell(Happening happening)
     {
         chronicle.Add(happening);
+        if (happening is StructureEvent structure)
+            history.Add(structure);
         if (happening is CheckpointLost)
             metrics.CheckpointLost();
         if (happening is DependencyDropped)

@@ -1,37 +1,46 @@
 using System.Security.Claims;
+using Npgsql;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Gateway.Accounts;
 using PlanetarySurvival.Gateway.Admission;
 using PlanetarySurvival.Gateway.Tokens;
+using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.Gateway.Friends;
 
-/// <summary>Whom a player lets use what it has built.</summary>
+/// <summary>A player's two lists of other players: friends, who may use its structures, and blocked players, whose chat it does not receive.</summary>
 internal static class FriendsSetup
 {
-    public static void AddFriends(this WebApplicationBuilder builder) => builder.Services.AddSingleton<FriendStore>();
-
     public static void MapFriends(this WebApplication app)
     {
-        var friends = app.MapGroup("/v1/friends").RequireAuthorization().RequireRateLimiting(RateLimits.PerAddress);
-        friends.MapGet("", (ClaimsPrincipal user, FriendStore store, CancellationToken cancellation) => ForAsync(user, async player =>
-            Results.Json(new FriendsReply(await store.NamesAsync(player, cancellation)))))
-            .WithSummary("List the player's friends, who may use the player's structures").Produces<FriendsReply>();
-        friends.MapPut("{name}", (string name, ClaimsPrincipal user, FriendStore store, CancellationToken cancellation) => ForAsync(user, async player =>
+        app.MapList("/v1/friends", PlayerListSql.Friends, "friend", "who may use the player's structures", names => new FriendsReply(names));
+        app.MapList("/v1/blocks", PlayerListSql.Blocks, "blocked player", "whose chat the player does not receive", names => new BlocksReply(names));
+    }
+
+    private static void MapList<TReply>(
+        this WebApplication app, string path, PlayerListSql sql, string member, string meaning, Func<List<string>, TReply> reply)
+    {
+        var store = new PlayerListStore(app.Services.GetRequiredService<NpgsqlDataSource>(), sql);
+        var list = app.MapGroup(path).RequireAuthorization().RequireRateLimiting(RateLimits.PerAddress);
+        list.MapGet("", (ClaimsPrincipal user, CancellationToken cancellation) => ForAsync(user, async player =>
+            Results.Json(reply(await store.NamesAsync(player, cancellation)))))
+            .WithSummary($"List the player's {member}s, {meaning}").Produces<TReply>();
+        list.MapPut("{name}", (string name, ClaimsPrincipal user, CancellationToken cancellation) => ForAsync(user, async player =>
             await store.AddAsync(player, Credentials.KeyOf(name), cancellation) switch
             {
-                FriendAnswer.NobodyElse => Problems.Of(StatusCodes.Status404NotFound, "No other player has that name."),
-                FriendAnswer.TooMany => Problems.Of(StatusCodes.Status409Conflict, $"A player can have at most {FriendStore.FriendsMax} friends."),
+                ListAddition.NoAccount => Problems.Unauthorized("The account no longer exists."),
+                ListAddition.NobodyElse => Problems.Of(StatusCodes.Status404NotFound, "No other player has that name."),
+                ListAddition.TooMany => Problems.Of(StatusCodes.Status409Conflict, $"A player can have at most {PlayerListStore.PlayersMax} {member}s."),
                 _ => Results.NoContent(),
             }))
-            .WithSummary("Add a friend")
-            .WithDescription($"404: no other player has that name. 409: the player already has {FriendStore.FriendsMax} friends.")
+            .WithSummary($"Add a {member}")
+            .WithDescription($"404: no other player has that name. 409: the player already has {PlayerListStore.PlayersMax} {member}s.")
             .Produces(StatusCodes.Status204NoContent).ProducesProblem(StatusCodes.Status404NotFound).ProducesProblem(StatusCodes.Status409Conflict);
-        friends.MapDelete("{name}", (string name, ClaimsPrincipal user, FriendStore store, CancellationToken cancellation) => ForAsync(user, async player =>
+        list.MapDelete("{name}", (string name, ClaimsPrincipal user, CancellationToken cancellation) => ForAsync(user, async player =>
             await store.RemoveAsync(player, Credentials.KeyOf(name), cancellation)
                 ? Results.NoContent()
-                : Problems.Of(StatusCodes.Status404NotFound, "You have no friend of that name.")))
-            .WithSummary("Remove a friend").Produces(StatusCodes.Status204NoContent).ProducesProblem(StatusCodes.Status404NotFound);
+                : Problems.Of(StatusCodes.Status404NotFound, $"You have no {member} of that name.")))
+            .WithSummary($"Remove a {member}").Produces(StatusCodes.Status204NoContent).ProducesProblem(StatusCodes.Status404NotFound);
     }
 
     private static async Task<IResult> ForAsync(ClaimsPrincipal user, Func<PlayerId, Task<IResult>> answer) =>
@@ -40,3 +49,6 @@ internal static class FriendsSetup
 
 /// <summary>The names of a player's friends.</summary>
 internal sealed record FriendsReply(IReadOnlyList<string> Friends);
+
+/// <summary>The names of the players that a player has blocked.</summary>
+internal sealed record BlocksReply(IReadOnlyList<string> Blocks);

@@ -16,8 +16,6 @@ namespace PlanetarySurvival.Gateway.Operators;
 /// <summary>What operators do with players, and who may be one. All of it is written down first.</summary>
 internal static class OperatorsSetup
 {
-    private const int ReasonLengthMax = 200;
-
     // 79 random bits, without characters that look alike.
     private const string PasswordAlphabet = "abcdefghjkmnpqrstuvwxyz23456789";
     private const int PasswordLength = 16;
@@ -65,13 +63,13 @@ internal static class OperatorsSetup
     private static async Task<IResult> KickAsync(
         string name, HttpContext context, ClaimsPrincipal user, AccountStore accounts, AuditLog audit, GameServerCalls calls, CancellationToken cancellation)
     {
-        var (order, problem) = await ReadAsync(context);
+        var (order, problem) = await OperatorOrder.ReadAsync(context);
         if (order is null)
             return problem!;
         if (order.Until is not null)
             return Problems.Bad("'until' applies only to a ban. A kicked player may return at once.");
         if (await accounts.FindPlayerAsync(name, cancellation) is not { } player)
-            return Unknown(name);
+            return Problems.NoPlayer(name);
 
         await audit.NoteAsync(user, $"kick {name}", order.Reason!, cancellation);
         return Results.Json(new KickedReply(await calls.KickAsync(player, cancellation)));
@@ -82,15 +80,15 @@ internal static class OperatorsSetup
         string name, HttpContext context, ClaimsPrincipal user, AccountStore accounts, BanStore bans, AuditLog audit, GameServerCalls calls,
         TimeProvider time, CancellationToken cancellation)
     {
-        var (order, problem) = await ReadAsync(context);
+        var (order, problem) = await OperatorOrder.ReadAsync(context);
         if (order is null)
             return problem!;
         if (order.Until <= time.GetUtcNow())
             return Problems.Bad("'until' must be in the future.");
         if (await accounts.FindPlayerAsync(name, cancellation) is not { } player)
-            return Unknown(name);
+            return Problems.NoPlayer(name);
 
-        var until = order.Until ?? new DateTimeOffset(9999, 12, 31, 0, 0, 0, TimeSpan.Zero);
+        var until = order.Until ?? OperatorOrder.Forever;
         await audit.NoteAsync(user, $"ban {name}", $"until {until.UtcDateTime:u}: {order.Reason}", cancellation);
         await bans.BanAsync(player, until, order.Reason!, cancellation);
         return Results.Json(new KickedReply(await calls.KickAsync(player, cancellation)));
@@ -100,7 +98,7 @@ internal static class OperatorsSetup
         string name, ClaimsPrincipal user, AccountStore accounts, BanStore bans, AuditLog audit, CancellationToken cancellation)
     {
         if (await accounts.FindPlayerAsync(name, cancellation) is not { } player)
-            return Unknown(name);
+            return Problems.NoPlayer(name);
 
         await audit.NoteAsync(user, $"lift the ban of {name}", "", cancellation);
         return await bans.LiftAsync(player, cancellation) ? Results.NoContent() : Problems.Of(StatusCodes.Status404NotFound, $"{name} is not banned.");
@@ -111,7 +109,7 @@ internal static class OperatorsSetup
         CancellationToken cancellation)
     {
         if (await accounts.FindPlayerAsync(name, cancellation) is not { } player)
-            return Unknown(name);
+            return Problems.NoPlayer(name);
 
         var password = RandomNumberGenerator.GetString(PasswordAlphabet, PasswordLength);
         if (passwords.TryHash(password, cancellation) is not { } hashing)
@@ -170,22 +168,8 @@ internal static class OperatorsSetup
         return await ApiKeyRows.RemoveAsync(database, id, cancellation) ? Results.NoContent() : NoKey(id);
     }
 
-    private static async Task<(OperatorOrder? Order, IResult? Problem)> ReadAsync(HttpContext context)
-    {
-        var (order, problem) = await JsonBody.ReadAsync<OperatorOrder>(context);
-        return order is null || (order.Reason is { Length: > 0 and <= ReasonLengthMax } && !order.Reason.Any(char.IsControl))
-            ? (order, problem)
-            : (null, Problems.Bad($"'reason' must have 1 to {ReasonLengthMax} characters, without control characters. A banned player sees it."));
-    }
-
-    private static IResult Unknown(string name) => Problems.Of(StatusCodes.Status404NotFound, $"Player {name} does not exist.");
-
     private static IResult NoKey(string id) => Problems.Of(StatusCodes.Status404NotFound, $"API key {id} does not exist or has expired.");
 }
-
-/// <summary>The reason for a kick or ban, and the end of a ban. A ban without <c>until</c> is permanent.</summary>
-[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
-internal sealed record OperatorOrder(string? Reason, DateTimeOffset? Until);
 
 /// <summary>Whether the player was in the world.</summary>
 internal sealed record KickedReply(bool WasPlaying);

@@ -3,8 +3,11 @@ using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.Ops.Backups;
 
-/// <summary>A database's API keys, bans and audit log. A restore keeps the present ones, so that it neither revives a revoked key nor lifts a ban.</summary>
-internal sealed record AccessRules(List<object[]> Keys, List<object[]> Bans, List<object[]> Entries)
+/// <summary>
+/// A database's API keys, bans, mutes and audit log. A restore keeps the present ones, so that it neither revives a revoked key nor lifts a ban or mute.
+/// </summary>
+/// <remarks><see cref="Mutes"/> has the columns of <see cref="Bans"/>, and is null if the database is older than that table.</remarks>
+internal sealed record AccessRules(List<object[]> Keys, List<object[]> Bans, List<object[]>? Mutes, List<object[]> Entries)
 {
     private const int KeyId = 0;
     private const int KeyName = 1;
@@ -31,13 +34,17 @@ internal sealed record AccessRules(List<object[]> Keys, List<object[]> Bans, Lis
         }
 
         await using var source = restored.Source();
-        await source.RunSerializableAsync(now.WriteAsync, cancellation, TimeSpan.FromMinutes(1));
+        var kept = old.Mutes is null ? now with { Mutes = null } : now;
+        await source.RunSerializableAsync(kept.WriteAsync, cancellation, TimeSpan.FromMinutes(1));
         return
         [
             $"Kept the present API keys ({now.Keys.Count}), bans ({now.Bans.Count}) and audit log.",
             .. old.Keys.ExceptBy(now.Keys.Select(key => key[KeyId]), key => key[KeyId]).Select(key => $"Stays removed: API key {key[KeyId]} ({key[KeyName]})."),
             .. old.Bans.ExceptBy(now.Bans.Select(ban => ban[BanPlayer]), ban => ban[BanPlayer])
                 .Select(ban => $"Banned again, as in the backup: {ban[BanName]}. 'ops unban' lifts that."),
+            .. (old.Mutes ?? []).ExceptBy((now.Mutes ?? []).Select(mute => mute[BanPlayer]), mute => mute[BanPlayer])
+                .Select(mute => $"Muted again, as in the backup: {mute[BanName]}. 'ops unmute' lifts that."),
+            .. (old.Mutes is null ? now.Mutes ?? [] : []).Select(mute => $"No longer muted, because the backup has no table for mutes: {mute[BanName]}."),
         ];
     }
 
@@ -50,9 +57,13 @@ internal sealed record AccessRules(List<object[]> Keys, List<object[]> Bans, Lis
         await using var source = database?.Source();
         try
         {
-            return source is null
-                ? null
-                : new AccessRules(await RowsAsync(ApiKeyRows.Export), await RowsAsync(BansSql.All), await RowsAsync(AuditSql.ExportSince, since.UtcDateTime));
+            if (source is null)
+                return null;
+
+            var hasMutes = await source.RunSerializableAsync(SchemaStep.BlocksMutesAndTeleports.IsAppliedAsync, cancellation);
+            return new AccessRules(
+                await RowsAsync(ApiKeyRows.Export), await RowsAsync(BansSql.All), hasMutes ? await RowsAsync(MutesSql.All) : null,
+                await RowsAsync(AuditSql.ExportSince, since.UtcDateTime));
         }
         catch (PostgresException problem) when (problem.SqlState == PostgresErrorCodes.UndefinedTable)
         {
@@ -70,6 +81,7 @@ internal sealed record AccessRules(List<object[]> Keys, List<object[]> Bans, Lis
         Keys.ForEach(key => batch.BatchCommands.Add(Commands.ForBatch(ApiKeyRows.Import, key)));
         Entries.ForEach(entry => batch.BatchCommands.Add(Commands.ForBatch(AuditSql.Import, entry)));
         Bans.ForEach(ban => batch.BatchCommands.Add(Commands.ForBatch(BansSql.Save, ban[BanPlayer], ban[BanUntil], ban[BanReason])));
+        Mutes?.ForEach(mute => batch.BatchCommands.Add(Commands.ForBatch(MutesSql.Save, mute[BanPlayer], mute[BanUntil], mute[BanReason])));
         return await batch.ExecuteNonQueryAsync(cancellation);
     }
 }

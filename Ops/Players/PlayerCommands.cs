@@ -24,7 +24,8 @@ internal static class PlayerCommands
                 await using var database = Database.Of(parsed).Source();
                 var player = await FindAsync(parsed, cancellation);
                 var file = await PlayerRows.ReadAsync(database, player, cancellation) ?? throw Unknown(parsed);
-                output.Say((file with { Structures = await BuiltStructures.ReadAsync(database, player, cancellation) }).ToJson());
+                var structures = await StoredBody.StructuresOfAsync(database, player, cancellation);
+                output.Say((file with { Structures = structures.ConvertAll(body => new PlayerStructure(body.Kind, body.Place)) }).ToJson());
             }),
             delete.Running(errors, async (parsed, cancellation) =>
             {

@@ -1,3 +1,4 @@
+using System.Buffers.Binary;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 
@@ -16,6 +17,9 @@ public sealed record PlayerFile(string Player, string Name, DateTime CreatedAt, 
     /// <summary>The names of the player's friends, who may use the player's structures.</summary>
     public IReadOnlyList<string> Friends { get; init; } = [];
 
+    /// <summary>The names of the players whose chat the player has blocked.</summary>
+    public IReadOnlyList<string> Blocks { get; init; } = [];
+
     /// <summary>The accounts at other providers that sign in as this player.</summary>
     public IReadOnlyList<PlayerIdentity> Identities { get; init; } = [];
 
@@ -24,6 +28,15 @@ public sealed record PlayerFile(string Player, string Name, DateTime CreatedAt, 
 
     /// <summary>The most recent ban; null if there was none.</summary>
     public PlayerBan? Ban { get; init; }
+
+    /// <summary>The most recent mute; null if there was none.</summary>
+    public PlayerBan? Mute { get; init; }
+
+    /// <summary>The most recent teleport order; null if there was none.</summary>
+    public StoredTeleport? Teleport { get; init; }
+
+    /// <summary>What the player built, emptied, dismantled or destroyed while the history was kept, newest first.</summary>
+    public IReadOnlyList<PlayerStructureEvent> History { get; init; } = [];
 
     /// <summary>The player's structures; null if they were not searched for.</summary>
     public IReadOnlyList<PlayerStructure>? Structures { get; init; }
@@ -42,10 +55,25 @@ public sealed record PlayerState(
     PlayerPlace? Place, long Experience, IReadOnlyList<int> Technologies, IReadOnlyList<PlayerItem> Inventory, DateTime SavedAt);
 
 /// <summary>A position in metres from the planet's centre.</summary>
-public sealed record PlayerPlace(double X, double Y, double Z);
+public sealed record PlayerPlace(double X, double Y, double Z)
+{
+    /// <summary>The distance to another position.</summary>
+    public double DistanceMetres(PlayerPlace other) => double.Hypot(double.Hypot(X - other.X, Y - other.Y), Z - other.Z);
+
+    /// <summary>The form that <c>ops</c> accepts as a place, to a tenth of a metre.</summary>
+    public override string ToString() => FormattableString.Invariant($"{X:0.#},{Y:0.#},{Z:0.#}");
+}
 
 /// <summary>An item and its quantity.</summary>
-public sealed record PlayerItem(int Item, uint Units);
+public sealed record PlayerItem(int Item, uint Units)
+{
+    /// <summary>Reads a stored inventory, which has an unsigned 32-bit quantity for each item number.</summary>
+    internal static PlayerItem[] ReadAll(byte[] inventory) =>
+    [
+        .. Enumerable.Range(0, inventory.Length / 4)
+            .Select(i => new PlayerItem(i, BinaryPrimitives.ReadUInt32LittleEndian(inventory.AsSpan(4 * i)))).Where(item => item.Units > 0),
+    ];
+}
 
 /// <summary>A transfer from one server to another, and whether it succeeded.</summary>
 public sealed record PlayerTransfer(DateTime At, string From, string To, bool Arrived);
@@ -53,11 +81,14 @@ public sealed record PlayerTransfer(DateTime At, string From, string To, bool Ar
 /// <summary>A linked account: <c>oidc</c>, <c>steam</c> or <c>meta</c>, the OpenID Connect issuer or else an empty text, and the user's id there.</summary>
 public sealed record PlayerIdentity(string Provider, string Issuer, string Subject, DateTime LinkedAt);
 
-/// <summary>A ban imposed by an operator.</summary>
+/// <summary>A ban or mute imposed by an operator.</summary>
 public sealed record PlayerBan(DateTime Until, string Reason);
 
 /// <summary>A structure: the number of its kind, and its position.</summary>
 public sealed record PlayerStructure(int Kind, PlayerPlace Place);
+
+/// <summary>Something that the player did to a structure, and the items involved.</summary>
+public sealed record PlayerStructureEvent(DateTime At, string Action, PlayerStructure Structure, IReadOnlyList<PlayerItem> Items);
 
 [JsonSourceGenerationOptions(
     JsonSerializerDefaults.Web, WriteIndented = true, DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull)]

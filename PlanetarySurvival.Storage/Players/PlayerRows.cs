@@ -1,4 +1,3 @@
-using System.Buffers.Binary;
 using Npgsql;
 
 namespace PlanetarySurvival.Storage;
@@ -10,6 +9,7 @@ public static class PlayerRows
     public const string IsHere = "The player is in the world, or received a ticket within the last minute. Disconnect and retry in a minute.";
 
     private const double UnitsPerMetre = 1024;
+    private const int EventsMax = 10_000;
 
     /// <summary>
     /// Game servers save players by changing their rows. They make one only for who comes with a ticket, which is good for half a minute: what is deleted after
@@ -21,6 +21,7 @@ public static class PlayerRows
         UNION ALL SELECT player FROM players WHERE player = $1 AND online_incarnation IN (SELECT incarnation FROM region_fences)
         """;
 
+    // Foreign keys delete identities, blocks, mutes and teleports with the account.
     private static readonly string[] Deletion =
     [
         "DELETE FROM players WHERE player = $1",
@@ -46,15 +47,12 @@ public static class PlayerRows
             var transfers = await ReadAsync(
                 connection, "SELECT at, from_server, to_server, arrived FROM authority_transfers WHERE player = $1 ORDER BY at DESC LIMIT 10000", player,
                 row => new PlayerTransfer(row.GetDateTime(0), row.GetString(1), row.GetString(2), row.GetBoolean(3)), token);
-            var friends = await ReadAsync(connection, FriendsSql.Names, player,
+            var friends = await ReadAsync(connection, PlayerListSql.Friends.Names, player,
                 row => row.GetString(0), token);
-            var bans = await ReadAsync(
-                connection, "SELECT until, reason FROM bans WHERE player = $1", player, row => new PlayerBan(row.GetDateTime(0), row.GetString(1)), token);
+            var bans = await ReadAsync(connection, "SELECT until, reason FROM bans WHERE player = $1", player, Ban, token);
 
-            // ops may be newer than the gateways, which create this table.
-            await using var hasTable = connection.Command(IdentitiesSql.TableExists);
-            var linked = await hasTable.ExecuteScalarAsync(token) is null ? [] : await ReadIdentitiesAsync(connection, player, token);
-            return file with { State = states.FirstOrDefault(), Friends = friends, Identities = linked, Transfers = transfers, Ban = bans.FirstOrDefault() };
+            file = file with { State = states.FirstOrDefault(), Friends = friends, Transfers = transfers, Ban = bans.FirstOrDefault() };
+            return await AddNewerTablesAsync(file, connection, player, token);
         }, cancellation);
 
     /// <summary>Reads the identities that are linked to a player.</summary>
@@ -75,9 +73,41 @@ public static class PlayerRows
             await using var batch = new NpgsqlBatch(connection);
             foreach (var sql in Deletion)
                 batch.BatchCommands.Add(Commands.ForBatch(sql, player));
+            if (await SchemaStep.StructureEvents.IsAppliedAsync(connection, token))
+                batch.BatchCommands.Add(Commands.ForBatch(StructureEventsSql.ForgetPlayer, player));
             await batch.ExecuteNonQueryAsync(token);
             return true;
         }, cancellation);
+
+    // During a rolling upgrade, the program that creates a table may be older than this one.
+    private static async Task<PlayerFile> AddNewerTablesAsync(PlayerFile file, NpgsqlConnection connection, long player, CancellationToken cancellation)
+    {
+        if (await SchemaStep.Identities.IsAppliedAsync(connection, cancellation))
+            file = file with { Identities = await ReadIdentitiesAsync(connection, player, cancellation) };
+
+        if (await SchemaStep.BlocksMutesAndTeleports.IsAppliedAsync(connection, cancellation))
+        {
+            file = file with
+            {
+                Blocks = await ReadAsync(connection, PlayerListSql.Blocks.Names, player, row => row.GetString(0), cancellation),
+                Mute = (await ReadAsync(connection, MutesSql.Latest, player, Ban, cancellation)).FirstOrDefault(),
+                Teleport = (await ReadAsync(connection, TeleportsSql.Latest, player, StoredTeleport.Read, cancellation)).FirstOrDefault(),
+            };
+        }
+
+        if (await SchemaStep.StructureEvents.IsAppliedAsync(connection, cancellation))
+        {
+            var events = await new StructureEventSearch(EventsMax) { Player = player }.RunAsync(connection, cancellation);
+            file = file with { History = events.ConvertAll(Event) };
+        }
+
+        return file;
+    }
+
+    private static PlayerBan Ban(NpgsqlDataReader row) => new(row.GetDateTime(0), row.GetString(1));
+
+    private static PlayerStructureEvent Event(StoredStructureEvent stored) =>
+        new(stored.At, stored.Action.ToString().ToLowerInvariant(), new PlayerStructure(stored.StructureType, stored.Place), stored.Items);
 
     private static PlayerState State(NpgsqlDataReader row)
     {
@@ -86,8 +116,7 @@ public static class PlayerRows
             row.IsDBNull(0) ? null : new PlayerPlace(row.GetInt64(0) / UnitsPerMetre, row.GetInt64(1) / UnitsPerMetre, row.GetInt64(2) / UnitsPerMetre),
             row.GetInt64(3),
             [.. Enumerable.Range(0, 64).Where(i => (technologies >> i & 1) != 0)],
-            [.. Enumerable.Range(0, inventory.Length / 4)
-                .Select(i => new PlayerItem(i, BinaryPrimitives.ReadUInt32LittleEndian(inventory.AsSpan(4 * i)))).Where(item => item.Units > 0)],
+            PlayerItem.ReadAll(inventory),
             row.GetDateTime(6));
     }
 

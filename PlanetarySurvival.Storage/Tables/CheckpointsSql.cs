@@ -6,8 +6,13 @@ public static class CheckpointsSql
     public const string DeleteBodies = "DELETE FROM region_lumps WHERE region = ANY($1) AND lump = ANY($2)";
     public const string DeleteAllBodies = "DELETE FROM region_lumps WHERE region = ANY($1)";
 
-    public const string InsertBodies = "INSERT INTO region_lumps (region, lump, state) SELECT * FROM ROWS FROM (unnest($1), unnest($2), unnest($3))";
-    public const string ReadBodies = "SELECT lump, state, region FROM region_lumps WHERE region = ANY($1) ORDER BY lump";
+    public const string ReadBodies = "SELECT lump, state, region, coalesce(dropped_by, 0) FROM region_lumps WHERE region = ANY($1) ORDER BY lump";
+
+    public const string InsertBodies =
+        """
+        INSERT INTO region_lumps (region, lump, state, dropped_by)
+        SELECT * FROM ROWS FROM (unnest($1), unnest($2), unnest($3), unnest($4))
+        """;
 
     // Who owns the region by now has written nothing yet: it waits, perhaps for several that had its space. Of an open region the owner itself is asked, not an
     // operator; and the fence of one that is divided belongs to nobody. With journal = 1 the region still uses every journal that can be read.
@@ -61,8 +66,10 @@ public static class CheckpointsSql
         FROM region_journals WHERE region = ANY($1)
         """;
 
-    // A structure's owner is at byte offset 88 of its state.
-    public const string BodiesOfOwner = "SELECT state FROM region_lumps WHERE substring(state, 89, 8) = $1";
+    // A structure's owner is at byte offset 88 of its state; $1 is those bytes in hex. CockroachDB 19.2 has no substring of bytes.
+    public const string StructuresOfOwner = "SELECT lump, state FROM region_lumps WHERE substring(encode(state, 'hex'), 177, 16) = $1";
+    public const string BodiesDroppedBy = "SELECT lump, state FROM region_lumps WHERE dropped_by = $1";
+    public const string BodiesDroppedByNobody = "SELECT lump, state FROM region_lumps WHERE dropped_by IS NULL AND region = ANY($1)";
 
     public static readonly TableScan Bodies = new("region_lumps", ["region", "lump"], "state");
 }

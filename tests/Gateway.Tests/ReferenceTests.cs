@@ -32,13 +32,13 @@ public sealed class ReferenceTests
         Assert.NotEmpty(mapped);
         Assert.Equal(mapped.Order(), described.Select(operation => operation.Name).Order());
         Assert.Equal(
-            ["Accounts", "Friends", "Map", "Monitoring", "Operators", "Rankings", "Sessions", "Tickets"],
+            ["Accounts", "Friends", "Map", "Monitoring", "Operators", "Rankings", "Sessions", "Teleports", "Tickets"],
             description.GetProperty("tags").EnumerateArray().Select(group => group.GetProperty("name").GetString()).Order());
         Assert.All(described, operation =>
         {
             Assert.True(operation.Value.TryGetProperty("summary", out _), $"{operation.Name} says not what it does.");
             Assert.Contains(operation.Value.GetProperty("responses").EnumerateObject(), answer =>
-                answer.Name == "204" || (answer.Name is "200" or "201" && answer.Value.TryGetProperty("content", out _)));
+                answer.Name == "204" || (answer.Name is "200" or "201" or "202" && answer.Value.TryGetProperty("content", out _)));
         });
     }
 

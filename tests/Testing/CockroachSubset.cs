@@ -12,8 +12,8 @@ public static partial class CockroachSubset
     /// <summary>What a word before a bracket may be: a function, or one of the words after which brackets only group.</summary>
     private static readonly HashSet<string> Functions =
     [
-        "coalesce", "count", "gen_random_uuid", "generate_series", "greatest", "least", "length", "lower", "max", "md5", "min", "now", "pg_is_in_recovery",
-        "substring", "sum", "unnest", "upper", "version",
+        "coalesce", "count", "encode", "gen_random_uuid", "generate_series", "greatest", "least", "length", "lower", "max", "md5", "min", "now",
+        "pg_is_in_recovery", "substring", "sum", "unnest", "upper", "version",
 
         "all", "and", "any", "as", "by", "check", "conflict", "else", "exists", "from", "in", "key", "not", "on", "or", "select", "set", "then", "unique",
         "using", "values", "when", "where",

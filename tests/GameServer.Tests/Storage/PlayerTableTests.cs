@@ -40,15 +40,6 @@ public sealed class PlayerTableTests(WorldDatabase world) : IClassFixture<WorldD
     }
 
     [Fact]
-    public async Task Friends_are_those_whom_the_player_named()
-    {
-        await world.ExecuteAsync($"INSERT INTO friends (player, friend) VALUES ({_player.Value}, 7), ({_player.Value}, 8), (7, {_player.Value})");
-
-        Assert.Equal([new PlayerId(7), new PlayerId(8)], (await Server().Table.ReadFriendsAsync(_player, default)).Order());
-        Assert.Empty(await Server().Table.ReadFriendsAsync(new PlayerId(8), default));
-    }
-
-    [Fact]
     public async Task Of_two_servers_that_claim_at_once_whoever_owns_the_region_gets_the_player()
     {
         var (_, a) = Server();

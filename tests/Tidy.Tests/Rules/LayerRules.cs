@@ -8,8 +8,9 @@ public static partial class LayerRules
 {
     private static readonly string[] LayeredProjects = ["PlanetarySurvival.Simulation", "GameServer", "MeshCoordinator", "Gateway"];
 
-    // History, diagnostics and checks at start.
-    private static readonly string[] NeedNoIsolation = ["ContentUsage", "DatabaseReadiness", "OwnerStore", "RadiusCheck", "RevisionMirror", "TransferLog"];
+    // History, diagnostics, checks at start, and polls that write nothing of the world.
+    private static readonly string[] NeedNoIsolation =
+        ["ContentUsage", "DatabaseReadiness", "DirectiveTables", "OwnerStore", "RadiusCheck", "RemovalOrders", "RevisionMirror", "TransferLog"];
 
     /// <summary>
     /// A node is a project's top-level folder with its subfolders, or a file at its root. A folder is a namespace, so code can only reach it by a using

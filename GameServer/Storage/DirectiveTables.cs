@@ -1,0 +1,63 @@
+using Npgsql;
+using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Storage;
+
+namespace PlanetarySurvival.GameServer.Storage;
+
+/// <summary>Reads friend lists, block lists, mutes and teleports from the gateway's tables. Its methods throw what the database throws.</summary>
+/// <remarks>
+/// The poll is one batch without an explicit transaction, which is one round trip. Its results do not depend on each other, and no checkpoint writes these
+/// tables, so it never waits for a save.
+/// </remarks>
+internal sealed class DirectiveTables(NpgsqlDataSource database)
+{
+    private bool _hasAllTables;
+
+    /// <summary>Reads all but <see cref="Directives.Removals"/>. One call at a time.</summary>
+    public async Task<Directives> ReadAsync(LoadDirectives request, CancellationToken cancellation)
+    {
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        _hasAllTables = _hasAllTables || await SchemaStep.BlocksMutesAndTeleports.IsAppliedAsync(connection, cancellation);
+
+        await using var batch = new NpgsqlBatch(connection);
+        batch.BatchCommands.Add(Commands.ForBatch(PlayerListSql.Friends.OfPlayers, Ids(request.Owners)));
+        if (_hasAllTables)
+        {
+            var players = Ids(request.Players);
+            batch.BatchCommands.Add(Commands.ForBatch(PlayerListSql.Blocks.OfPlayers, players));
+            batch.BatchCommands.Add(Commands.ForBatch(MutesSql.MutedAmong, players));
+            batch.BatchCommands.Add(Commands.ForBatch(TeleportsSql.DueAmong, players));
+        }
+
+        await using var row = await batch.ExecuteReaderAsync(cancellation);
+        var directives = new Directives { Friends = await NextListsAsync() };
+        return _hasAllTables
+            ? directives with { Blocked = await NextListsAsync(), Muted = await NextAsync(() => Player(0)), Teleports = await NextAsync(Teleport) }
+            : directives;
+
+        PlayerId Player(int column) => new((ulong)row.GetInt64(column));
+
+        TeleportOrder Teleport() => new(
+            Player(0), (ulong)row.GetInt64(1), row.IsDBNull(2) ? null : WorldPosition.FromMetres(row.GetDouble(2), row.GetDouble(3), row.GetDouble(4)));
+
+        async Task<ILookup<PlayerId, PlayerId>> NextListsAsync() =>
+            (await NextAsync(() => (Of: Player(0), Listed: Player(1)))).ToLookup(pair => pair.Of, pair => pair.Listed);
+
+        async Task<List<T>> NextAsync<T>(Func<T> read)
+        {
+            var rows = new List<T>();
+            while (await row.ReadAsync(cancellation))
+                rows.Add(read());
+            await row.NextResultAsync(cancellation);
+            return rows;
+        }
+    }
+
+    /// <summary>Marks an order as carried out, unless a newer one has replaced it.</summary>
+    public Task FinishAsync(FinishTeleport request, CancellationToken cancellation) =>
+        database.ChangeRowsAsync(TeleportsSql.Finish, [(long)request.Player.Value, (long)request.Id], cancellation);
+
+    private static long[] Ids(IEnumerable<PlayerId> players) => [.. players.Select(player => (long)player.Value)];
+}

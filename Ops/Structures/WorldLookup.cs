@@ -1,0 +1,39 @@
+using Npgsql;
+using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Storage;
+
+namespace PlanetarySurvival.Ops.Structures;
+
+/// <summary>Translates between the numbers in a world's tables and the names that operators use.</summary>
+internal sealed class WorldLookup(NpgsqlDataSource database, Dictionary<int, string> content)
+{
+    /// <summary>Reads the names of the world's items and structures. Refuses a database that lacks the migration which the command needs.</summary>
+    public static async Task<WorldLookup> OpenAsync(NpgsqlDataSource database, SchemaStep needed, CancellationToken cancellation)
+    {
+        if (!await database.RunSerializableAsync(needed.IsAppliedAsync, cancellation))
+            throw new CommandException(ExitCode.Refused, "The database lacks the tables of this command. Upgrade the game servers first.");
+
+        var content = await database.ReadRowsAsync(
+            WorldSettingsSql.Content, [], row => (Kind: row.GetString(0), Number: row.GetInt32(1), Name: row.GetString(2)), cancellation);
+        return new WorldLookup(database, content.Where(entry => entry.Kind is "item" or "structure").ToDictionary(entry => entry.Number, entry => entry.Name));
+    }
+
+    /// <summary>The name of an item or structure type, or its number if the world no longer has it.</summary>
+    public string ContentName(int number) => content.GetValueOrDefault(number) ?? $"#{number}";
+
+    /// <summary>The player with a login name, or else with an id, which is all that is left of a deleted player. Null for no text.</summary>
+    public async Task<long?> FindPlayerAsync(string? nameOrId, CancellationToken cancellation)
+    {
+        if (nameOrId?.Trim().TrimStart('@') is not { } name)
+            return null;
+
+        return await database.ReadRowsAsync(AccountsSql.IdByName, [name.ToLowerInvariant()], row => row.GetInt64(0), cancellation) is [var found] ? found
+            : PlayerId.TryParse(name, out var id) ? (long)id.Value
+            : throw new CommandException(ExitCode.Refused, $"Player {string.Concat(name.Where(one => !char.IsControl(one)))} does not exist.");
+    }
+
+    /// <summary>The names of those players that exist.</summary>
+    public async Task<Dictionary<long, string>> PlayerNamesAsync(IEnumerable<long> players, CancellationToken cancellation) =>
+        (await database.ReadRowsAsync(AccountsSql.Names, [players.Distinct().ToArray()], row => (row.GetInt64(0), row.GetString(1)), cancellation))
+        .ToDictionary();
+}

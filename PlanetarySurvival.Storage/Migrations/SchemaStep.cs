@@ -1,0 +1,19 @@
+using Npgsql;
+
+namespace PlanetarySurvival.Storage;
+
+/// <summary>A migration that other programs depend on. During a rolling upgrade they may run before it has been applied.</summary>
+public sealed record SchemaStep(string Program, int Number)
+{
+    public static readonly SchemaStep Identities = new("Gateway", 8);
+    public static readonly SchemaStep BlocksMutesAndTeleports = new("Gateway", 9);
+    public static readonly SchemaStep Removals = new("GameServer", 12);
+    public static readonly SchemaStep StructureEvents = new("GameServer", 13);
+
+    /// <summary>Throws what the database throws.</summary>
+    public async Task<bool> IsAppliedAsync(NpgsqlConnection connection, CancellationToken cancellation)
+    {
+        await using var command = connection.Command("SELECT 1 FROM schema_migration WHERE program = $1 AND number = $2", Program, Number);
+        return await command.ExecuteScalarAsync(cancellation) is not null;
+    }
+}

@@ -1,0 +1,37 @@
+using PlanetarySurvival.Ops.Tests.Structures;
+using PlanetarySurvival.Storage;
+
+namespace PlanetarySurvival.Ops.Tests.Backups;
+
+public sealed class RestoredModerationTests(BackedUpWorld world) : IClassFixture<BackedUpWorld>
+{
+    [Fact]
+    public async Task A_restore_brings_back_orders_blocks_and_history_and_keeps_later_mutes()
+    {
+        var (database, place) = (await world.CreateAsync(), world.NewPlace());
+        await using var littered = await LitteredWorld.FillAsync(database);
+        await littered.RecordAsync(1, LitteredWorld.Ada, StructureAction.Built, LitteredWorld.Ada, 0, 0);
+        await BackedUpWorld.ExecuteAsync(
+            database,
+            """
+            INSERT INTO blocks VALUES (1, 2); INSERT INTO mutes VALUES (1, '2099-01-01', 'before'); INSERT INTO removal_orders VALUES (2, now());
+            INSERT INTO teleports (player, id, by_operator, due_at) VALUES (1, 1, true, now())
+            """);
+        await world.OpsAsync("backup", "--database", database, "--to", place);
+        await BackedUpWorld.ExecuteAsync(
+            database,
+            """
+            TRUNCATE blocks, mutes, removal_orders, teleports, structure_events;
+            INSERT INTO accounts (player, name, name_key, password) VALUES (3, 'Later', 'later', '');
+            INSERT INTO mutes VALUES (2, '2099-01-01', 'after'), (3, '2099-01-01', 'not in the backup')
+            """);
+
+        var restored = await world.RestoreAsync(database, place);
+
+        Assert.Equal((0, ""), (restored.Code, restored.Errors));
+        Assert.Contains("Muted again, as in the backup: Ada.", restored.Output, StringComparison.Ordinal);
+        Assert.Equal(["before", "after"], await BackedUpWorld.ScalarAsync<string[]>(database, "SELECT array_agg(reason ORDER BY player) FROM mutes"));
+        foreach (var table in (string[])["blocks", "teleports", "removal_orders", "structure_events"])
+            Assert.Equal(1, await BackedUpWorld.ScalarAsync<long>(database, $"SELECT count(*) FROM {table}"));
+    }
+}

@@ -1,0 +1,89 @@
+using System.Reflection;
+using Microsoft.Extensions.Options;
+using Npgsql;
+using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.GameServer.Storage;
+using PlanetarySurvival.Gateway.Friends;
+using PlanetarySurvival.Gateway.Teleports;
+using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Storage;
+using PlanetarySurvival.Testing;
+using static PlanetarySurvival.Ops.Tests.Structures.LitteredWorld;
+
+namespace PlanetarySurvival.Ops.Tests.Structures;
+
+/// <summary>The statements for blocks, mutes, teleports, removals and the history, on the database that deployments have.</summary>
+public sealed class CockroachModerationTests
+{
+    [Fact]
+    public async Task CockroachDB_runs_every_statement()
+    {
+        await using var cockroach = await CockroachServer.StartAsync();
+        await using var database = NpgsqlDataSource.Create(cockroach.ConnectionString);
+        foreach (var program in (string[])["MeshCoordinator", "GameServer", "Gateway"])
+            await new MigrationRun(database, program, Migration.ReadAll(Assembly.Load(program))).ApplyAsync(default);
+        await using var world = await FillAsync(cockroach.ConnectionString);
+
+        await DirectAsync(database);
+        await RemoveAsync(world);
+        await AssertPollsUseIndexesAsync(database);
+
+        await world.RecordAsync(1, Ben, StructureAction.Fetched, Ada, -30, 5);
+        await world.RecordAsync(1, Ben, StructureAction.Destroyed, Ada, -30, 5);
+        var history = await world.OpsAsync(
+            "history", "--near", "-30,7990,5", "--by", "ben", "--owner", "ada", "--action", "destroyed", "--before", "2099-01-01T00:00:00Z");
+        Assert.Contains("640 soil", history.Errors + history.Output, StringComparison.Ordinal);
+        Assert.Equal("", (await world.OpsAsync("player", "export", "Ben")).Errors);
+        Assert.Equal("", (await world.OpsAsync("player", "delete", "Ben", "--yes")).Errors);
+        Assert.Equal(0L, await world.ScalarAsync("SELECT (SELECT count(*) FROM blocks) + (SELECT count(*) FROM mutes)"));
+        Assert.Equal(1, await database.ChangeRowsAsync(StructureEventsSql.DeleteOlder, [DateTime.UtcNow.AddYears(99), 10L], default));
+    }
+
+    private static async Task DirectAsync(NpgsqlDataSource database)
+    {
+        var teleports = new TeleportStore(database, Options.Create(new ReturnOptions { Delay = TimeSpan.Zero }));
+        await new PlayerListStore(database, PlayerListSql.Blocks).AddAsync(Ada, "ben", default);
+        await database.ChangeRowsAsync(MutesSql.Save, [(long)Ben.Value, DateTime.UtcNow.AddYears(1), "spam"], default);
+        await teleports.ReturnAsync(Ada, default);
+        await teleports.OrderAsync(Ben, null, default);
+        await teleports.OrderAsync(Ben, new PlayerPlace(1, 8000, 3), default);
+
+        var tables = new DirectiveTables(database);
+        var directives = await tables.ReadAsync(new LoadDirectives([Ada, Ben], [], []), default);
+        await tables.FinishAsync(new FinishTeleport(Ada, directives.Teleports.Single(order => order.Player == Ada).Id), default);
+
+        Assert.Equal((Ben, Ben), (directives.Blocked[Ada].Single(), directives.Muted.Single()));
+        Assert.Equal(WorldPosition.FromMetres(1, 8000, 3), directives.Teleports.Single(order => order.Player == Ben).Place);
+        Assert.Equal(ReturnOutcome.CoolingDown, (await teleports.ReturnAsync(Ada, default)).Outcome);
+        Assert.Equal(8000, await teleports.ReadRadiusAsync(default));
+        Assert.Equal(["Ben"], await database.ReadRowsAsync(MutesSql.All, [], row => row.GetString(0), default));
+    }
+
+    private static async Task AssertPollsUseIndexesAsync(NpgsqlDataSource database)
+    {
+        string[] polls = [PlayerListSql.Friends.OfPlayers, PlayerListSql.Blocks.OfPlayers, MutesSql.MutedAmong, TeleportsSql.DueAmong];
+        foreach (var sql in polls)
+            Assert.Equal(0, await FullScansAsync(sql));
+
+        // A scan of removal_orders is harmless. The search by id alone, which is not polled by servers, shows that scans are recognised.
+        Assert.InRange(await FullScansAsync(RemovalsSql.InRegions), 0, 1);
+        Assert.Equal(1, await FullScansAsync(RemovalsSql.Waiting));
+
+        async Task<int> FullScansAsync(string sql)
+        {
+            var plan = await database.ReadRowsAsync($"EXPLAIN {sql}", [new long[] { 1, 7 }], row => row.GetString(row.FieldCount - 1), default);
+            return plan.Count(line => line == "ALL" || line.Contains("FULL SCAN", StringComparison.Ordinal));
+        }
+    }
+
+    private static async Task RemoveAsync(LitteredWorld world)
+    {
+        await world.ScalarAsync("INSERT INTO removal_orders VALUES (99, '2001-01-01')");
+
+        Assert.Equal("", (await world.OpsAsync("remove", "--owner", "ben", "--yes", "--wait", "0")).Errors);
+        Assert.Equal("", (await world.OpsAsync("remove", "--ownerless", "--near", "-35,7990,5", "--yes", "--wait", "0")).Errors);
+
+        Assert.Equal([1ul, 2, 5], await world.OrderedAsync());
+        Assert.Equal(3L, await world.ScalarAsync("SELECT count(*) FROM removal_orders"));
+    }
+}

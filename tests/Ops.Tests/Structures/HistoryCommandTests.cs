@@ -1,0 +1,63 @@
+using System.Text.Json;
+using PlanetarySurvival.Ops.Tests.Backups;
+using PlanetarySurvival.Storage;
+using static PlanetarySurvival.Ops.Tests.Structures.LitteredWorld;
+
+namespace PlanetarySurvival.Ops.Tests.Structures;
+
+public sealed class HistoryCommandTests(BackedUpWorld worlds) : IClassFixture<BackedUpWorld>
+{
+    [Theory]
+    [InlineData("4 3 2 1")]
+    [InlineData("4 3 2", "--by", "BEN")]
+    [InlineData("3 2 1", "--owner", "@ada")]
+    [InlineData("3", "--owner", "ada", "--action", "Destroyed")]
+    [InlineData("3 2 1", "--near", "-30,7990,5")]
+    [InlineData("4 3 2 1", "--near", "[-30,", "7990,", "5]", "--radius", "30")]
+    [InlineData("2", "--before", "2026-12-31 21:03+09:00", "--top", "1")]
+    public async Task It_finds_events_newest_first(string minutes, params string[] search)
+    {
+        await using var world = await CreateAsync();
+
+        var run = await world.OpsAsync(["history", .. search, "--json"]);
+
+        Assert.Equal(minutes, string.Join(' ', JsonElement.Parse(run.Output).EnumerateArray().Select(one => one.GetProperty("at").GetDateTime().Minute)));
+    }
+
+    [Fact]
+    public async Task It_names_players_structures_and_items_and_forgets_who_was_deleted()
+    {
+        await using var world = await CreateAsync();
+
+        var before = await world.OpsAsync("history");
+        await world.OpsAsync("player", "delete", "Ben", "--yes");
+        var after = await world.OpsAsync("history");
+
+        Assert.Equal((0, ""), (before.Code, before.Errors));
+        Assert.Matches(@"2026-12-31 12:03:00\W+Ben\W+destroyed\W+storage\W+Ada\W+-30,7990,5\W+640 soil", before.Output);
+        Assert.Matches(@"\(deleted\)\W+built\W+storage\W+0000000000000002", after.Output);
+    }
+
+    [Fact]
+    public async Task Before_the_game_servers_are_upgraded_it_says_so_and_players_are_still_exported_and_deleted()
+    {
+        await using var world = await CreateAsync();
+        await world.ScalarAsync("DROP TABLE structure_events, blocks, mutes, teleports");
+        await world.ScalarAsync("DELETE FROM schema_migration WHERE name IN ('structure-events', 'blocks-mutes-teleports')");
+
+        Assert.Contains("Upgrade the game servers first", (await world.OpsAsync("history")).Errors, StringComparison.Ordinal);
+        Assert.Equal("", (await world.OpsAsync("player", "export", "Ben")).Errors);
+        Assert.Equal("", (await world.OpsAsync("player", "delete", "Ben", "--yes")).Errors);
+    }
+
+    private async Task<LitteredWorld> CreateAsync()
+    {
+        var world = await FillAsync(await worlds.CreateAsync());
+        await world.RecordAsync(1, Ada, StructureAction.Built, Ada, -30, 5);
+        await world.RecordAsync(2, Ben, StructureAction.Fetched, Ada, -30, 5);
+        await world.RecordAsync(3, Ben, StructureAction.Destroyed, Ada, -30, 5);
+        // Within the box around the default sphere, but outside the sphere.
+        await world.RecordAsync(4, Ben, StructureAction.Built, Ben, -12, 23);
+        return world;
+    }
+}
