@@ -47,9 +47,10 @@ internal static class Checkpoints
     private static List<PlayerSave> PlayerRows(OwnedRegion region, ServerWorld world, bool all)
     {
         var isClosing = world.StopPhase == StopPhase.Closing;
-        var rows = new List<PlayerSave>(region.Players.Count);
-        if (region.Transfers.Outgoing.Count > 0)
-            rows.AddRange(region.Transfers.PlayersInTransit().Select(record => Row(record, online: !isClosing)));
+        PlayerRecord[] inTransit = region.Transfers.Outgoing.Count > 0 ? [.. region.Transfers.PlayersInTransit()] : [];
+        var rows = new List<PlayerSave>(region.Players.Count + inTransit.Length);
+        foreach (var record in inTransit)
+            rows.Add(Row(record, online: !isClosing));
         foreach (var player in region.Players)
         {
             var isOffline = isClosing || player.IsLeaving(world.Tick);

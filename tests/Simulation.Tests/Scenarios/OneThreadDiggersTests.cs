@@ -18,6 +18,11 @@ public class OneThreadDiggersTests
         mesh.Run(60);
         var before = mesh.Material();
         var clients = Enumerable.Range(1, 8).Select(i => Digger(mesh, (ulong)i)).ToArray();
+        mesh.Run(90);
+
+        // They mostly dig up what they have filled in, which earns nothing.
+        foreach (var player in mesh.Acting().SelectMany(owned => owned.Region.Players))
+            player.Progress = player.Progress.Gain(70);
         mesh.Run(90 * 60);
         Settle(mesh, clients);
 
