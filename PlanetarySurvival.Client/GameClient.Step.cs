@@ -4,6 +4,7 @@ using PlanetarySurvival.Client.Connections;
 using PlanetarySurvival.Client.Prediction;
 using PlanetarySurvival.Client.Sessions;
 using PlanetarySurvival.Client.Snapshots;
+using PlanetarySurvival.Client.Views;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Snapshots;
@@ -18,7 +19,7 @@ public sealed partial class GameClient
     private const float CorrectionMetresMin = 0.001f;
 
     // In one step; no server passes on more.
-    private const int HeardMax = 64;
+    private const int OffersMax = 64;
 
     // Who is not shown any more by the acting server, though no snapshot said so, is looked for about once a second.
     private const uint KeepEveryTicks = 64;
@@ -64,11 +65,13 @@ public sealed partial class GameClient
                 OnGround(connection, delta);
                 break;
             case MessageKind.ChatLine when ChatLine.TryRead(message, out var line):
-                if (connection == _session.Primary && _heard.Count < HeardMax)
-                    _heard.Enqueue(line);
+                _chat.Hear(line, Player, isFromPrimary: connection == _session.Primary, _clock.Now);
+                break;
+            case MessageKind.NumberedLine when NumberedLine.TryRead(message, out var line):
+                _chat.Hear(line, _clock.Now);
                 break;
             case MessageKind.TradeOffer when TradeOffer.TryRead(message, out var offer):
-                if (connection == _session.Primary && _offers.Count < HeardMax)
+                if (connection == _session.Primary && _offers.Count < OffersMax)
                     _offers.Enqueue(offer);
                 break;
             default:
@@ -89,6 +92,7 @@ public sealed partial class GameClient
             _ground.Clear();
         }
 
+        _chat.Follow();
         _actions.Resume(welcome.AppliedInput, connection);
         if (tookOver)
             GoOnFrom(welcome.AppliedInput);
@@ -148,6 +152,7 @@ public sealed partial class GameClient
             _predicted.ForgetHistory();
         }
 
+        _chat.Follow();
         _playback.Restart();
         _followedAt = _clock.Now;
         _session.Primary!.Send(_ground.Tell(Position, Field!), Delivery.Reliable);
@@ -185,7 +190,13 @@ public sealed partial class GameClient
         var correction = _predicted.Correct(snapshot, Field!);
         _ownView.Correct(correction);
         Statistics.Count(correction.Length(), CorrectionMetresMin);
+        if (correction.Length() > Glide.MetresMax)
+        {
+            _wasTeleported = true;
+            _chat.Restart();
+        }
 
+        _chat.OnSnapshot(_clock.Now);
         _session.Play();
         if (_inputs.IsFull)
             _session.StandStill(InputsNotSafe);
@@ -196,10 +207,12 @@ public sealed partial class GameClient
         if (State is not (ClientState.Playing or ClientState.Waiting or ClientState.Reconnecting))
             return false;
 
-        if (_session.Acts && _inputs.TryAdd(input))
+        if (_session.Acts && _inputs.TryAdd(_room.Steer(input, Position, Body.Flags)))
         {
             _yaw = input.Yaw;
-            _ownView.Step(_predicted.Predict(Field!));
+            var moved = _predicted.Predict(Field!);
+            _ownView.Step(moved);
+            _room.Step(moved);
             if (_actions.TryLeave(_inputs.Made, _session.Primary!, out var wish))
             {
                 _inputs.Attach(wish.From(Position));
@@ -210,6 +223,7 @@ public sealed partial class GameClient
         }
 
         _ownView.Step(Vector3.Zero);
+        _room.StandStill();
         Statistics.StepsStoodStill++;
         if (State == ClientState.Playing)
             _session.StandStill(InputsNotSafe);
@@ -253,11 +267,20 @@ public sealed partial class GameClient
                 (Warned ?? (warning => Console.Error.WriteLine(warning)))(Warning);
         }
 
+        if (_wasTeleported)
+        {
+            _wasTeleported = false;
+            var origin = Origin;
+            Teleported?.Invoke();
+            if (Origin != origin && !_isDisposed)
+                Frame(_framePart);
+        }
+
         while (_actions.TryTakeResult(out var result))
             ActionAnswered?.Invoke(result);
         while (_ground.TryTakeChanged(out var chunk))
             GroundChanged?.Invoke(chunk);
-        while (_heard.TryDequeue(out var line))
+        while (_chat.TryTakeHeard(out var line))
             Heard?.Invoke(line);
         while (_offers.TryDequeue(out var offer))
             TradeOffered?.Invoke(offer);

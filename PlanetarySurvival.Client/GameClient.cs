@@ -1,5 +1,7 @@
 using System.Numerics;
+using System.Text;
 using PlanetarySurvival.Client.Actions;
+using PlanetarySurvival.Client.Chat;
 using PlanetarySurvival.Client.Ground;
 using PlanetarySurvival.Client.Names;
 using PlanetarySurvival.Client.Pacing;
@@ -38,11 +40,12 @@ public sealed partial class GameClient : IDisposable
     private readonly OpenActions _actions = new();
     private readonly NetworkMeter _meter = new();
     private readonly KnownGround _ground = new();
-    private readonly Queue<ChatLine> _heard = [];
+    private readonly ChatChannel _chat;
     private readonly Queue<TradeOffer> _offers = [];
     private readonly PlaybackClock _playback = new();
     private readonly Surroundings _surroundings = new();
     private readonly OwnView _ownView = new();
+    private readonly RoomScale _room = new();
     private readonly FixedSteps _steps = new();
     private readonly StepRate _stepRate = new();
     private readonly NameCache _names;
@@ -53,6 +56,8 @@ public sealed partial class GameClient : IDisposable
     private TimeSpan _followedAt;
     private ushort _yaw;
     private double _framedAt;
+    private float _framePart = 1;
+    private bool _wasTeleported;
     private bool _isDisposed;
 
     /// <summary>Creates the client and its socket. Nothing is sent before <see cref="Connect"/>.</summary>
@@ -65,6 +70,7 @@ public sealed partial class GameClient : IDisposable
         options ??= new GameClientOptions();
         _clock = new AwakeClock(time ?? TimeProvider.System);
         _session = new Session(login, options, Statistics, OnMessage);
+        _chat = new ChatChannel(message => _session.Primary?.Send(message, Delivery.Reliable));
         _predicted = new PredictedPlayer(_inputs, _surroundings.Structures);
         _acknowledged = new AcknowledgedInventory(_inputs, _predicted);
         _sender = new InputSender(_inputs, options.PacketsPerStepMax);
@@ -84,7 +90,10 @@ public sealed partial class GameClient : IDisposable
     /// </summary>
     public event Action<ActionResult>? ActionAnswered;
 
-    /// <summary>Raised for a chat message from a nearby player, including this one, and for an operator's announcement, whose player id is 0.</summary>
+    /// <summary>
+    /// Raised for a chat message from a nearby player, including this one, once and in each speaker's order. The player id is 0 for an operator's announcement,
+    /// and for the notice that this player is muted.
+    /// </summary>
     public event Action<ChatLine>? Heard;
 
     /// <summary>
@@ -96,6 +105,12 @@ public sealed partial class GameClient : IDisposable
 
     /// <summary>Raised when a chunk must be remeshed because any player edited the terrain in it or next to it.</summary>
     public event Action<ChunkId>? GroundChanged;
+
+    /// <summary>
+    /// Raised when a server has moved the player by more than 5 m at once, as for a return to the spawn. <see cref="Me"/> jumps there. The handler may set
+    /// <see cref="Origin"/> to <see cref="Position"/>; the views of this frame then follow.
+    /// </summary>
+    public event Action? Teleported;
 
     /// <summary>The player's name.</summary>
     public string Name { get; }
@@ -142,6 +157,11 @@ public sealed partial class GameClient : IDisposable
 
     /// <summary>The player's own avatar for rendering: <see cref="Feet"/> with corrections smoothed out. Updated by <see cref="Frame"/>.</summary>
     public AvatarView Me { get; private set; }
+
+    /// <summary>
+    /// Where a game that calls <see cref="TrackInPlayArea"/> puts its play area (the XR origin) in this frame. Updated by <see cref="Frame"/>.
+    /// </summary>
+    public Placement PlayArea { get; private set; } = Placement.None;
 
     /// <summary>The nearby players, interpolated and therefore slightly in the past. Updated by <see cref="Frame"/> and valid until its next call.</summary>
     public ReadOnlySpan<AvatarView> Others => _surroundings.Avatars;
@@ -197,6 +217,7 @@ public sealed partial class GameClient : IDisposable
         if (Problem.Reason == ProblemReason.PlayedElsewhere)
             _acknowledged.Forget();
         _names.Restart();
+        _chat.Restart();
         _session.Connect();
     }
 
@@ -261,17 +282,35 @@ public sealed partial class GameClient : IDisposable
         if (!_predicted.IsKnown)
             return;
 
-        var body = new Placement(_ownView.Place(Feet, Math.Clamp(stepPart, 0, 1), passed), Upright.Facing(Position, _yaw));
+        _framePart = Math.Clamp(stepPart, 0, 1);
+        var body = new Placement(_ownView.Place(Feet, _framePart, passed), Upright.Facing(Position, _yaw));
         Me = AvatarView.Of(Player, body, Pose);
+        PlayArea = _room.PlayArea(body.Position, _framePart);
     }
 
     /// <summary>
     /// Sets <see cref="Pose"/> from the scene placements of the headset and controllers. Call it before <see cref="Update"/> or <see cref="Step"/>.
+    /// It never moves the body, and others see the head at most 0.6 m beside the feet. For room-scale VR, call <see cref="TrackInPlayArea"/> instead.
     /// </summary>
     public void Track(in Placement head, in Placement left, in Placement right, in FingerBends fingers = default)
     {
         var body = new Placement(Me.Body.Position, Upright.Facing(Position, _yaw));
         Pose = AvatarView.PoseOf(body, head, left, right, fingers);
+    }
+
+    /// <summary>
+    /// Like <see cref="Track"/>, for room-scale VR: the body walks after the head, through the movement axes of the next inputs. The game puts its play area at
+    /// <see cref="PlayArea"/> after each <see cref="Update"/>. Steps in the room do not move the play area, unless an obstacle stops the body.
+    /// </summary>
+    /// <param name="rotation">The play area's rotation in the scene, with y pointing away from the planet. A change turns it around the body.</param>
+    /// <param name="head">The headset, relative to the play area, whose floor is at y = 0.</param>
+    /// <param name="left">The left controller, relative to the play area.</param>
+    /// <param name="right">The right controller, relative to the play area.</param>
+    /// <param name="fingers">How far the fingers are bent.</param>
+    public void TrackInPlayArea(Quaternion rotation, in Placement head, in Placement left, in Placement right, in FingerBends fingers = default)
+    {
+        _room.Track(rotation, head.Position);
+        Pose = AvatarView.PoseOf(_room.Body(Upright.Facing(Position, _yaw)), head, left, right, fingers);
     }
 
     /// <summary>Converts a direction in the scene to the yaw and pitch of a <see cref="PlayerInput"/> that looks and walks that way.</summary>
@@ -429,12 +468,20 @@ public sealed partial class GameClient : IDisposable
 
     /// <summary>Sends a chat message to the players within 150 m.</summary>
     /// <param name="text">1 to 200 bytes of UTF-8 without control characters; any other text throws.</param>
-    /// <returns>False if the player is not in the game now, in which case nothing is sent.</returns>
+    /// <returns>False if nothing is sent: the player is not in the game now, or exceeds two messages a second after a burst of five.</returns>
     public bool Say(string text)
     {
         ObjectDisposedException.ThrowIf(_isDisposed, this);
         ArgumentNullException.ThrowIfNull(text);
-        return _session.Say(new Say(text));
+        if (!Contracts.Protocol.Say.IsSayable(text))
+        {
+            var length = Encoding.UTF8.GetByteCount(text);
+            throw new ArgumentException(
+                $"A chat message must be 1 to {ProtocolLimits.ChatBytesMax} bytes of UTF-8 without control characters; this one has {length} bytes.",
+                nameof(text));
+        }
+
+        return _session is { Acts: true, Primary.Connected: true } && _chat.Say(text, _clock.Now);
     }
 
     /// <summary>

@@ -255,7 +255,7 @@ public sealed class Simulation
             case PeerFrameKind.GroundWanted or PeerFrameKind.GroundGroupWanted:
                 _feeds.OnFrame(peer, frame);
                 break;
-            case PeerFrameKind.Chat:
+            case PeerFrameKind.Chat or PeerFrameKind.NumberedChat or PeerFrameKind.ChatHandOver:
                 _chat.OnFrame(frame);
                 break;
             default:

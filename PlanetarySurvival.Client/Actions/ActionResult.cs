@@ -7,7 +7,10 @@ namespace PlanetarySurvival.Client;
 /// <param name="Number">The action number that the call returned.</param>
 /// <param name="Kind">The action type.</param>
 /// <param name="Outcome">How the action ended.</param>
-/// <param name="Refusal">Why the server rejected the action, if it did. Never <see cref="ActionRefusal.Elsewhere"/>, which the client retries.</param>
+/// <param name="Refusal">
+/// Why the server rejected the action, if it did. The client retries after <see cref="ActionRefusal.TooSoon"/> and <see cref="ActionRefusal.Elsewhere"/>; if
+/// all attempts fail, the latter is reported as <see cref="ActionRefusal.Unreachable"/>.
+/// </param>
 /// <param name="Body">The id of the item drop that was picked up or created, or of the structure; 0 if none.</param>
 /// <param name="Spent">
 /// The units of the action's item that were used to fill, dropped, stored or given away. For a strike or repair, the structure's damage points; 0 if it was
@@ -20,12 +23,10 @@ public readonly record struct ActionResult(
     Inventory Gained = default, Inventory Contents = default)
 {
     internal static ActionResult Of(uint number, PlayerActionKind kind, in ActionAnswer answer) => new(
-        number, kind, answer.Refusal == ActionRefusal.None ? ActionOutcome.Done : ActionOutcome.Refused, Explain(kind, answer.Refusal), answer.Body,
+        number, kind, answer.Refusal == ActionRefusal.None ? ActionOutcome.Done : ActionOutcome.Refused, Explain(answer.Refusal), answer.Body,
         answer.Spent, answer.Gained, answer.Contents);
 
-    // All attempts ended at a border. A structure can be used only from within 2 m of its region; anything else would have worked with a transfer.
-    private static ActionRefusal Explain(PlayerActionKind kind, ActionRefusal refusal) => refusal != ActionRefusal.Elsewhere ? refusal
-        : kind is >= PlayerActionKind.Build and <= PlayerActionKind.Mend ? ActionRefusal.OutOfReach : ActionRefusal.Unreachable;
+    private static ActionRefusal Explain(ActionRefusal refusal) => refusal == ActionRefusal.Elsewhere ? ActionRefusal.Unreachable : refusal;
 }
 
 /// <summary>How an action ended.</summary>

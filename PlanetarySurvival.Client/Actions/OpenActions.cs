@@ -10,8 +10,9 @@ namespace PlanetarySurvival.Client.Actions;
 /// answer anew.
 /// </summary>
 /// <remarks>
-/// A server refuses an action beyond a border with <see cref="ActionRefusal.Elsewhere"/> and transfers the player. Such an action is sent again in a new input,
-/// but only once the refusal is final: before that, a failover could still apply the first input, and the action would take effect twice.
+/// A server refuses an action with <see cref="ActionRefusal.Elsewhere"/> while it transfers the player, and with <see cref="ActionRefusal.TooSoon"/> while it
+/// loads or catches up. Such an action is sent again in a new input, but only once the refusal is final: before that, a failover could still apply the first
+/// input, and the action would take effect twice.
 /// </remarks>
 internal sealed class OpenActions
 {
@@ -53,7 +54,7 @@ internal sealed class OpenActions
 
         foreach (ref var open in _open.AsSpan(0, _count))
         {
-            if (open.IsCrossing)
+            if (open.MayBeRepeated)
                 return false;
             if (open.Sequence != 0)
                 continue;
@@ -101,7 +102,7 @@ internal sealed class OpenActions
                 continue;
 
             open.SafeAt ??= now;
-            if (open.Answer is { Refusal: ActionRefusal.Elsewhere } && open.Attempts < AttemptsMax)
+            if (open.IsRefusedForNow && open.Attempts < AttemptsMax)
                 (open.Sequence, open.Answer, open.SafeAt) = (0, null, null);
             else if (open.Answer is { } answer)
                 Close(i--, ActionResult.Of(open.Number, open.Wish.Kind, answer));
@@ -145,6 +146,8 @@ internal sealed class OpenActions
         // The connection whose server applies the input.
         public ServerConnection? Server;
 
-        public readonly bool IsCrossing => Sequence != 0 && (Answer is { } answer ? answer.Refusal == ActionRefusal.Elsewhere : Attempts > 1);
+        public readonly bool IsRefusedForNow => Answer is { Refusal: ActionRefusal.Elsewhere or ActionRefusal.TooSoon };
+
+        public readonly bool MayBeRepeated => Sequence != 0 && (Answer is null ? Attempts > 1 : IsRefusedForNow);
     }
 }

@@ -6,21 +6,36 @@ using PlanetarySurvival.Contracts.Players;
 
 namespace PlanetarySurvival.Client;
 
-// Requests about players: friends, names, the leaderboard and the account. PlayerLogin supplies their session.
+// Requests about players: friends, blocks, the return to the spawn, names, the leaderboard and the account. PlayerLogin supplies their session.
 public sealed partial class GatewayClient
 {
     internal async Task<IReadOnlyList<string>> GetFriendsAsync(GatewaySession session, CancellationToken cancellation) =>
         await GetAsync(session, "v1/friends", GatewayJson.Default.FriendsAnswer, answer => answer.Friends, cancellation).ConfigureAwait(false);
 
-    /// <summary>Adds (PUT) or removes (DELETE) a friend. False if the name is not found.</summary>
-    internal async Task<bool> ChangeFriendAsync(GatewaySession session, HttpMethod method, string friend, CancellationToken cancellation)
+    internal async Task<IReadOnlyList<string>> GetBlocksAsync(GatewaySession session, CancellationToken cancellation) =>
+        await GetAsync(session, "v1/blocks", GatewayJson.Default.BlocksAnswer, answer => answer.Blocks, cancellation).ConfigureAwait(false);
+
+    /// <summary>Adds (PUT) or removes (DELETE) a name in the list <c>friends</c> or <c>blocks</c>. False if the name is not found.</summary>
+    internal async Task<bool> ChangeListAsync(GatewaySession session, HttpMethod method, string list, string name, CancellationToken cancellation)
     {
-        ArgumentException.ThrowIfNullOrWhiteSpace(friend);
-        using var request = Authorized(session, method, $"v1/friends/{Uri.EscapeDataString(friend)}");
+        ArgumentException.ThrowIfNullOrWhiteSpace(name);
+        using var request = Authorized(session, method, $"v1/{list}/{Uri.EscapeDataString(name)}");
         using var answer = await SendAsync(request, cancellation).ConfigureAwait(false);
         if (answer.StatusCode != HttpStatusCode.NotFound)
             await ThrowUnlessSuccessAsync(answer, cancellation).ConfigureAwait(false);
         return answer.IsSuccessStatusCode;
+    }
+
+    internal async Task<SpawnReturn> ReturnToSpawnAsync(GatewaySession session, CancellationToken cancellation)
+    {
+        using var request = Authorized(session, HttpMethod.Post, "v1/return-to-spawn");
+        request.Content = JsonContent.Create(new NoFields(), GatewayJson.Default.NoFields);
+        using var answer = await SendAsync(request, cancellation).ConfigureAwait(false);
+        if (answer.StatusCode != HttpStatusCode.Conflict)
+            await ThrowUnlessSuccessAsync(answer, cancellation).ConfigureAwait(false);
+        return await ReadAsync(answer, GatewayJson.Default.ReturnAnswer, cancellation).ConfigureAwait(false) is { SecondsLeft: >= 0 and var seconds }
+            ? new SpawnReturn(answer.IsSuccessStatusCode, TimeSpan.FromSeconds(seconds))
+            : throw Malformed(answer, "secondsLeft is missing or negative");
     }
 
     internal async Task<IReadOnlyList<RankedPlayer>> GetLeaderboardAsync(GatewaySession session, int top, CancellationToken cancellation) =>

@@ -30,6 +30,10 @@ internal sealed record RelayAnswer(string? Host, int Port, string? Pass);
 
 internal sealed record FriendsAnswer(string[]? Friends);
 
+internal sealed record BlocksAnswer(string[]? Blocks);
+
+internal sealed record ReturnAnswer(int? SecondsLeft);
+
 internal sealed record LeaderboardAnswer(RankedPlayer[]? Players);
 
 internal sealed record NamesAnswer(Dictionary<string, string>? Names);
@@ -47,6 +51,8 @@ internal sealed record ProblemAnswer(string? Title, string? Detail);
 [JsonSerializable(typeof(AccountChange))]
 [JsonSerializable(typeof(IdentitiesAnswer))]
 [JsonSerializable(typeof(FriendsAnswer))]
+[JsonSerializable(typeof(BlocksAnswer))]
+[JsonSerializable(typeof(ReturnAnswer))]
 [JsonSerializable(typeof(LeaderboardAnswer))]
 [JsonSerializable(typeof(NamesAnswer))]
 [JsonSerializable(typeof(ProblemAnswer))]

@@ -75,11 +75,30 @@ public sealed partial class PlayerLogin(GatewayClient gateway, string name, stri
 
     /// <summary>Adds a friend. Returns false if no other player has that name. More than 100 friends are <see cref="GatewayFailure.Refused"/>.</summary>
     public Task<bool> AddFriendAsync(string friend, CancellationToken cancellation = default) =>
-        AskAsync(session => gateway.ChangeFriendAsync(session, HttpMethod.Put, friend, cancellation), cancellation);
+        AskAsync(session => gateway.ChangeListAsync(session, HttpMethod.Put, "friends", friend, cancellation), cancellation);
 
     /// <summary>Removes a friend. Returns false if the player has no friend of that name.</summary>
     public Task<bool> RemoveFriendAsync(string friend, CancellationToken cancellation = default) =>
-        AskAsync(session => gateway.ChangeFriendAsync(session, HttpMethod.Delete, friend, cancellation), cancellation);
+        AskAsync(session => gateway.ChangeListAsync(session, HttpMethod.Delete, "friends", friend, cancellation), cancellation);
+
+    /// <summary>Returns the names of the players whose chat this player does not receive.</summary>
+    public Task<IReadOnlyList<string>> GetBlockedAsync(CancellationToken cancellation = default) =>
+        AskAsync(session => gateway.GetBlocksAsync(session, cancellation), cancellation);
+
+    /// <summary>Blocks a player's chat. Returns false if no other player has that name. A full list is <see cref="GatewayFailure.Refused"/>.</summary>
+    public Task<bool> BlockAsync(string player, CancellationToken cancellation = default) =>
+        AskAsync(session => gateway.ChangeListAsync(session, HttpMethod.Put, "blocks", player, cancellation), cancellation);
+
+    /// <summary>Ends a block. Returns false if no player of that name is blocked.</summary>
+    public Task<bool> UnblockAsync(string player, CancellationToken cancellation = default) =>
+        AskAsync(session => gateway.ChangeListAsync(session, HttpMethod.Delete, "blocks", player, cancellation), cancellation);
+
+    /// <summary>
+    /// Asks for the player to be moved to a spawn point after a delay; the move raises <see cref="GameClient.Teleported"/>. Asking again before the move
+    /// returns the time left. The cool-down afterwards is a result, not an exception.
+    /// </summary>
+    public Task<SpawnReturn> ReturnToSpawnAsync(CancellationToken cancellation = default) =>
+        AskAsync(session => gateway.ReturnToSpawnAsync(session, cancellation), cancellation);
 
     /// <summary>Returns the players with the most experience, highest first.</summary>
     /// <param name="top">How many, 1 to 100; other values are <see cref="GatewayFailure.Refused"/>.</param>

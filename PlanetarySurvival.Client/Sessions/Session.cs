@@ -1,4 +1,3 @@
-using System.Text;
 using PlanetarySurvival.Client.Connections;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
@@ -179,25 +178,6 @@ internal sealed class Session : IDisposable
     {
         if (State is ClientState.Playing or ClientState.Reconnecting or ClientState.Waiting)
             (State, Problem) = (ClientState.Waiting, problem);
-    }
-
-    /// <summary>Says something to those around. False if no server acts for the player. A text that cannot be said throws.</summary>
-    public bool Say(Say say)
-    {
-        var length = Encoding.UTF8.GetByteCount(say.Text);
-        if (length is 0 or > ProtocolLimits.ChatBytesMax || say.Text.Any(char.IsControl))
-        {
-            throw new ArgumentException(
-                $"A chat message must be 1 to {ProtocolLimits.ChatBytesMax} bytes of UTF-8 without control characters; this one has {length} bytes.",
-                nameof(say));
-        }
-
-        if (!Acts || Primary is not { Connected: true } primary)
-            return false;
-
-        Span<byte> message = stackalloc byte[Contracts.Protocol.Say.SizeMax];
-        primary.Send(message[..say.Write(message)], Delivery.Reliable);
-        return true;
     }
 
     /// <summary>A server lost its permission to act and waits for it.</summary>

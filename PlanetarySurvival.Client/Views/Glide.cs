@@ -5,6 +5,9 @@ namespace PlanetarySurvival.Client.Views;
 /// <summary>Hides a jump: what was shown before it fades into what is right after it, to a third in a tenth of a second.</summary>
 internal struct Glide
 {
+    /// <summary>A longer jump is a teleport, and is shown as one.</summary>
+    public const float MetresMax = 5;
+
     private const double FadeTicks = 9;
 
     private Vector3 _metres;

@@ -5,9 +5,6 @@ namespace PlanetarySurvival.Client.Views;
 /// <summary>Where the player is drawn: the prediction is exact and may jump when a server corrects it; what is drawn glides there.</summary>
 internal sealed class OwnView
 {
-    // Farther than this nobody was corrected but moved, by a lift or back to the pole.
-    private const float CorrectionMetresMax = 5;
-
     private Vector3 _stepped;
     private Glide _glide;
 
@@ -20,7 +17,7 @@ internal sealed class OwnView
     /// <summary>A server corrected the player.</summary>
     public void Correct(Vector3 metres)
     {
-        if (metres.Length() > CorrectionMetresMax)
+        if (metres.Length() > Glide.MetresMax)
             _glide = default;
         else if (metres != Vector3.Zero)
             _glide.Begin(new Placement(-metres, Quaternion.Identity), Placement.None);

@@ -52,7 +52,13 @@ internal sealed class Trail(int parts)
     public void Add(double time, WorldPosition place, ReadOnlySpan<Placement> placements, ulong fingers = 0)
     {
         if (_count > 0 && Leaps(time, place))
+        {
+            // A late snapshot from before a teleport.
+            if (time < _times[_count - 1])
+                return;
             Clear();
+        }
+
         if (_count == 0)
             _anchor = place;
         else if (time <= _times[0])
@@ -119,11 +125,13 @@ internal sealed class Trail(int parts)
         Array.Clear(_glides);
     }
 
-    // A player who comes back at the pole did not run there.
+    // A teleport: farther than anything moves in that time, or much farther than this thing's last speed explains.
     private bool Leaps(double time, WorldPosition place)
     {
         var metres = (place.RelativeTo(_anchor) - _placements[(_count - 1) * parts].Position).Length();
-        return !(metres <= MetresPerTickMax * (Math.Abs(time - _times[_count - 1]) + GapTicksFirst));
+        var ticks = Math.Abs(time - _times[_count - 1]);
+        var metresPerTick = _count > 1 ? Velocity(_count - 1, 0).Length() : ticks > GapTicksMax ? 0 : MetresPerTickMax;
+        return !(metres <= Math.Min(MetresPerTickMax * (ticks + GapTicksFirst), Glide.MetresMax + metresPerTick * Math.Min(ticks, GapTicksMax)));
     }
 
     // The shown moment has to lie before the newest that is known then, so it is later by the longest gap between two moments of late.

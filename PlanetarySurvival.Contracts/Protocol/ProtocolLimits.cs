@@ -66,6 +66,12 @@ public enum MessageKind : byte
     /// <summary><see cref="Protocol.GroundHeld"/>, reliable.</summary>
     GroundHeld = 4,
 
+    /// <summary><see cref="Protocol.ChatResume"/>, reliable.</summary>
+    ChatResume = 5,
+
+    /// <summary><see cref="Protocol.NumberedSay"/>, reliable.</summary>
+    NumberedSay = 6,
+
     /// <summary><see cref="Snapshots.Snapshot"/>, unreliable.</summary>
     Snapshot = 16,
 
@@ -89,6 +95,9 @@ public enum MessageKind : byte
 
     /// <summary><see cref="Protocol.TradeOffer"/>, reliable.</summary>
     TradeOffer = 23,
+
+    /// <summary><see cref="Protocol.NumberedLine"/>, reliable. Sent only after a <see cref="ChatResume"/>.</summary>
+    NumberedLine = 24,
 }
 
 /// <summary>Why a client connects.</summary>

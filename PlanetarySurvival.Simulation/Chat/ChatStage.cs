@@ -1,99 +1,135 @@
 using PlanetarySurvival.Contracts.Protocol;
-using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Simulation.State;
 
 namespace PlanetarySurvival.Simulation.Chat;
 
-/// <summary>What players say goes to those around, on this server and on the neighbours'; what operators say goes to all. Nothing of it is kept.</summary>
-/// <remarks>To a neighbour:
-/// <code>
-/// offset  size  field
-///      0     1  Kind     10
-///      1    24  X, Y, Z  where it is said, 1/1024 m, world
-///     25     n  Line     a ChatLine
-/// </code></remarks>
-internal sealed class ChatStage(ServerWorld world)
+/// <summary>Accepts chat from clients, peers and operators. <c>docs/netcode.md</c> explains why each line arrives once and in order.</summary>
+internal sealed class ChatStage
 {
-    private const int HeaderSize = 25;
+    private const string MutedNotice = "You are muted, so nobody received your message.";
 
-    /// <summary>Two lines a second are passed on, and so many at once; more are dropped.</summary>
+    /// <summary>The rate limit is two lines a second. Lines beyond the burst are dropped.</summary>
     private const uint TicksPerLine = ProtocolLimits.TickRate / 2;
-    private const uint LinesAtOnce = 5;
+    private const uint Burst = 5;
 
-    /// <summary>The newest mutes and block lists.</summary>
-    public DirectivesLoad? Rules { get; private set; }
+    /// <summary>The SDK keeps to <see cref="Burst"/>, but its lines of several seconds arrive together after a failover.</summary>
+    private const uint NumberedBurst = 15;
+
+    /// <summary>Repeats of known lines after a welcome, which the rate limit does not count.</summary>
+    private const int RepeatsMax = 32;
+
+    /// <summary>How long after a hand-over a line is still accepted: the client may have sent it before it knew.</summary>
+    private const uint LateTicksMax = 2 * ProtocolLimits.TickRate;
+
+    private readonly ServerWorld _world;
+    private readonly ChatHistory _history = new();
+    private readonly ChatFilters _filters;
+    private readonly ChatForwarding _forwarding;
+    private readonly ChatDelivery _delivery;
+
+    public ChatStage(ServerWorld world)
+    {
+        _world = world;
+        _filters = new ChatFilters(world);
+        _forwarding = new ChatForwarding(world);
+        _delivery = new ChatDelivery(world, _history, _filters);
+    }
+
+    /// <summary>Publishes what the client has said, and sends it what it can hear. Called for every connection in every tick.</summary>
+    public void Step(Client client)
+    {
+        var chat = client.Chat;
+        if (client.Player is not null)
+            chat.PresentTick = _world.Tick;
+        while (chat.Unsent.Count > 0 && _filters.IsReady(client))
+            Publish(client, chat.Speaker!, chat.Unsent.Dequeue());
+        _delivery.Step(client);
+    }
 
     /// <summary>Takes over mutes and block lists.</summary>
-    public void Follow(DirectivesLoad load) => Rules = load;
+    public void Follow(DirectivesLoad load) => _filters.Follow(load);
 
-    /// <summary>A client says something.</summary>
-    public void Say(Client client, ReadOnlySpan<byte> message)
+    public static void Welcomed(Client client)
     {
-        if (client.Player is not { IsVisible: true } player || !Contracts.Protocol.Say.TryRead(message, out var say))
-            return;
-
-        var paidOff = Math.Max(client.SaidUntilTick, world.Tick) + TicksPerLine;
-        if (paidOff - world.Tick > LinesAtOnce * TicksPerLine)
-            return;
-
-        client.SaidUntilTick = paidOff;
-        Span<byte> line = stackalloc byte[ChatLine.SizeMax];
-        line = line[..new ChatLine(player.Id, player.Name, say.Text).Write(line)];
-        Tell(player.Place, line);
-        TellNeighbours(player.Region, player.Place, line);
+        client.Chat.Speaker = client.Player;
+        client.Chat.RepeatsLeft = RepeatsMax;
+        client.Chat.MayResume = true;
     }
 
-    /// <summary>An operator says something to all players; they hear it from nobody.</summary>
-    public void Announce(string text)
+    public void OnMessage(Client client, ReadOnlySpan<byte> message)
     {
-        Span<byte> line = stackalloc byte[ChatLine.SizeMax];
-        line = line[..new ChatLine(default, "", text).Write(line)];
-        foreach (var player in world.Players.Values)
-            Tell(player, line);
-    }
-
-    /// <summary>Somebody near a border of ours said something.</summary>
-    public void OnFrame(ReadOnlySpan<byte> frame)
-    {
-        var reader = new WireReader(frame[1..]);
-        var place = new WorldPosition(reader.Int64(), reader.Int64(), reader.Int64());
-        var line = reader.Bytes(reader.Remaining);
-        if (!reader.Failed && ChatLine.TryRead(line, out _))
-            Tell(place, line);
-    }
-
-    private void Tell(WorldPosition place, ReadOnlySpan<byte> line)
-    {
-        foreach (var player in world.Players.Values)
+        var chat = client.Chat;
+        switch ((MessageKind)message[0])
         {
-            if (player.Place.DistanceMetres(place) <= ProtocolLimits.EarshotMetres)
-                Tell(player, line);
+            case MessageKind.ChatResume when ChatResume.TryRead(message, out var resume):
+                _delivery.Resume(chat, resume);
+                break;
+            case MessageKind.NumberedSay when chat.IsNumbered && NumberedSay.TryRead(message, out var say):
+                Accept(client, say);
+                break;
+            case MessageKind.Say when !chat.IsNumbered && Say.TryRead(message, out var say):
+                var stream = BitConverter.ToUInt32(_world.Incarnation.ToByteArray()) + (uint)client.Connection;
+                Accept(client, new NumberedSay(stream, ++chat.LinesNumbered, say.Text));
+                break;
         }
     }
 
-    private void Tell(Player player, ReadOnlySpan<byte> line)
+    public void OnFrame(ReadOnlySpan<byte> frame)
     {
-        if (player.Client is not { Welcomed: true } client)
-            return;
-
-        line.CopyTo(world.Output.Reserve(line.Length));
-        world.Output.CommitClient(client.Connection, line.Length, Delivery.Reliable, Deadline.None);
+        if ((PeerFrameKind)frame[0] != PeerFrameKind.ChatHandOver)
+        {
+            if (ChatForwarding.TryRead(frame, _world.Tick, out var line))
+                _history.Add(line);
+        }
+        else if (ChatHandOver.TryRead(frame, out var handOver))
+        {
+            _delivery.TakeOver(handOver);
+        }
     }
 
-    private void TellNeighbours(OwnedRegion region, WorldPosition place, ReadOnlySpan<byte> line)
+    /// <summary>Sends an operator's text to this server's players. It has no id, because each server is given it separately.</summary>
+    public void Announce(string text)
     {
-        foreach (var border in region.Borders)
+        foreach (var player in _world.Players.Values)
         {
-            if (!world.Peers.ContainsKey(border.Peer) || !border.IsWithin(ProtocolLimits.EarshotMetres, place))
-                continue;
+            if (player.Client is { Welcomed: true } client)
+                _delivery.Send(client, new NumberedLine(0, 0, new ChatLine(default, "", text)));
+        }
+    }
 
-            var writer = new WireWriter(world.Output.Reserve(HeaderSize + line.Length));
-            writer.Byte((byte)PeerFrameKind.Chat);
-            writer.Int64(place.X);
-            writer.Int64(place.Y);
-            writer.Int64(place.Z);
-            writer.Bytes(line);
-            world.Output.CommitPeer(border.Peer, writer.Length, Deadline.None);
+    private void Accept(Client client, in NumberedSay say)
+    {
+        var chat = client.Chat;
+        if (chat.Speaker is null || _world.Tick - chat.PresentTick > LateTicksMax)
+            return;
+
+        var saidUntil = Math.Max(chat.SaidUntilTick, _world.Tick) + TicksPerLine;
+        if (chat.RepeatsLeft > 0 && _history.Find(new ChatId(client.Id, say.Stream, say.Number)) is not null)
+            chat.RepeatsLeft--;
+        else if (saidUntil - _world.Tick <= (chat.IsNumbered ? NumberedBurst : Burst) * TicksPerLine)
+            chat.SaidUntilTick = saidUntil;
+        else
+            return;
+
+        chat.Unsent.Enqueue(say);
+    }
+
+    private void Publish(Client client, Player speaker, in NumberedSay say)
+    {
+        // A known line is forwarded again: on each link it must precede the speaker's next one, and its first server may have crashed.
+        if (_history.Find(new ChatId(speaker.Id, say.Stream, say.Number)) is { } known)
+        {
+            _forwarding.Send(known, speaker.Region.Id, isRepeat: true);
+        }
+        else if (_filters.Of(speaker.Id) is { IsMuted: true })
+        {
+            _delivery.Send(client, new NumberedLine(say.Stream, say.Number, new ChatLine(default, "", MutedNotice)));
+        }
+        else
+        {
+            var line = new SpokenLine(new NumberedLine(say.Stream, say.Number, new ChatLine(speaker.Id, speaker.Name, say.Text)), speaker.Place, _world.Tick);
+            _history.Add(line);
+            _forwarding.Send(line, speaker.Region.Id, isRepeat: false);
         }
     }
 }

@@ -47,6 +47,7 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
         var client = new Client(connection, ticket.Player, ticket.Session, ticket.Name, ticket.Standby, reason)
         {
             Join = ticket.Standby ? null : new JoinProgress(ticket.Nonce, ticket.Expires - Ticket.LifetimeMax, world.Tick),
+            Chat = new ClientChat(world.Tick),
         };
         if (_byPlayer.TryGetValue(client.Id, out var former))
         {
@@ -125,8 +126,8 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
                 GroundStage.Held(client, message);
                 break;
 
-            case MessageKind.Say:
-                chat.Say(client, message);
+            case MessageKind.Say or MessageKind.NumberedSay or MessageKind.ChatResume:
+                chat.OnMessage(client, message);
                 break;
 
             case MessageKind.Leave when message.Length == 1:
@@ -209,7 +210,7 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
             player.LingerUntilTick = world.Tick;
     }
 
-    /// <summary>Welcomes, snapshots' prerequisites and offers; once a tick for each region that acts.</summary>
+    /// <summary>Welcomes, snapshots' prerequisites, offers and chat; once a tick.</summary>
     public void Step()
     {
         // By the clock: just when this server leaves ticks out, honest clients send all that they may.
@@ -246,6 +247,9 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
                     Offer(region, player, client);
             }
         }
+
+        foreach (var client in _clients.Values)
+            chat.Step(client);
     }
 
     /// <summary>The map changed: a new backup or a new neighbour is offered at once, since a move may follow soon.</summary>
@@ -361,6 +365,8 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
     /// </summary>
     private void Leave(Client client, DenyReason reason)
     {
+        // Its last words may have arrived in this same tick.
+        chat.Step(client);
         if (client.Player is { } player)
             player.LingerUntilTick = world.Tick;
         if (client.Player is null or { IsFrozen: true })
@@ -400,6 +406,7 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
         client.Welcomed = true;
         client.ToldToWait = false;
         client.Offers.Clear();
+        ChatStage.Welcomed(client);
         Offer(region, player, client);
     }
 

@@ -63,6 +63,12 @@ internal enum PeerFrameKind : byte
     /// <summary>A checkpoint waits for one of the receiver's. Since link version 7; older servers ignore it.</summary>
     CheckpointWanted = 20,
 
+    /// <summary>A chat line with its id. It replaces <see cref="Chat"/> since link version 7.</summary>
+    NumberedChat = 21,
+
+    /// <summary>The chat lines that a player who was handed over has heard. Since link version 7.</summary>
+    ChatHandOver = 22,
+
     /// <summary>The sender needs a link to the receiver. No fields; the coordinator relays it. Since link version 7; older servers ignore it.</summary>
     LinkWanted = 23,
 }

@@ -203,6 +203,7 @@ internal sealed class ServerWorld(string server, Guid incarnation, VoxelField fi
 
             // What it has of the ground is that server's to change now; when it comes back, it says so anew.
             client.ToldGround &= to == Server;
+            client.Chat.MovedTo = to == Server ? null : to ?? "";
             if (client.Seen.Tick > 0)
                 HandedOver.Add((player.Id, Tick + HandedOverTicks));
         }

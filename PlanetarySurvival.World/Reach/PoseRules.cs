@@ -12,6 +12,9 @@ namespace PlanetarySurvival.World.Reach;
 /// </summary>
 public static class PoseRules
 {
+    // A clamped position stays this far inside its limit, so that it is still valid after rounding for the wire.
+    private const double RoundingMetres = 0.01;
+
     /// <summary>Checks a single pose: finite values, unit rotations, head height, lean and arm length.</summary>
     public static ReachAnswer Check(in AvatarPose pose)
     {
@@ -34,6 +37,21 @@ public static class PoseRules
     /// <summary>Returns the pose with each hand that is out of reach pulled in to arm's length in the same direction.</summary>
     public static AvatarPose WithHandsInReach(in AvatarPose pose) =>
         pose with { Left = InReach(pose.Head.Position, pose.Left), Right = InReach(pose.Head.Position, pose.Right) };
+
+    /// <summary>Returns the pose with the head moved to the nearest possible position. The hands move with it, so that gestures keep their shape.</summary>
+    /// <param name="pose">The pose in body space.</param>
+    /// <param name="leanMetres">How far the head may be beside the feet, at most <see cref="ReachLimits.LeanMetresMax"/>.</param>
+    public static AvatarPose WithHeadInReach(in AvatarPose pose, double leanMetres = ReachLimits.LeanMetresMax)
+    {
+        var head = pose.Head.Position;
+        var lean = Math.Sqrt((double)head.X * head.X + (double)head.Z * head.Z);
+        var scale = lean > leanMetres ? (float)(Math.Max(0, leanMetres - RoundingMetres) / lean) : 1;
+        var height = head.Y < ReachLimits.HeadMetresMin ? ReachLimits.HeadMetresMin + RoundingMetres
+            : head.Y > ReachLimits.HeadMetresMax ? ReachLimits.HeadMetresMax - RoundingMetres
+            : head.Y;
+        var shift = new Vector3(head.X * scale, (float)height, head.Z * scale) - head;
+        return new AvatarPose(Shifted(pose.Head, shift), Shifted(pose.Left, shift), Shifted(pose.Right, shift));
+    }
 
     /// <summary>Checks the motion between two poses that are each plausible.</summary>
     /// <param name="before">The earlier pose.</param>
@@ -89,12 +107,13 @@ public static class PoseRules
         if (IsInReach(head, hand.Position))
             return hand;
 
-        // A centimetre less, so that it is still in reach when it was rounded for the wire.
         var shoulders = Shoulders(head);
         var way = hand.Position - shoulders;
         var metres = Math.Sqrt((double)way.X * way.X + (double)way.Y * way.Y + (double)way.Z * way.Z);
-        return hand with { Position = shoulders + way * (float)((ReachLimits.ArmMetresMax - 0.01) / metres) };
+        return hand with { Position = shoulders + way * (float)((ReachLimits.ArmMetresMax - RoundingMetres) / metres) };
     }
+
+    private static TrackedPose Shifted(in TrackedPose part, Vector3 shift) => part with { Position = part.Position + shift };
 
     private static Vector3 Shoulders(Vector3 head) => head with { Y = head.Y - (float)ReachLimits.ShoulderMetres };
 

@@ -9,7 +9,7 @@ public static class ReachLimits
     /// <summary>How far below the eyes the shoulders are.</summary>
     public const double ShoulderMetres = 0.25;
 
-    /// <summary>The maximum horizontal distance from the feet to the head, as when leaning forward from the hips. Moving further moves the body.</summary>
+    /// <summary>The maximum horizontal distance from the feet to the head, as when leaning forward from the hips. Servers clamp the head to it.</summary>
     public const double LeanMetresMax = 0.6;
 
     /// <summary>The minimum eye height: crouching, or kneeling over something on the ground.</summary>

@@ -14,9 +14,8 @@ internal static class Axes
         return new Transform3D(new Basis(new Quaternion(-turn.X, -turn.Y, turn.Z, turn.W).Normalized()), placement.Position.ToGodot());
     }
 
-    public static Placement ToSdk(this Node3D node)
-    {
-        var turn = node.GlobalBasis.GetRotationQuaternion();
-        return new Placement(node.GlobalPosition.ToSdk(), new(-turn.X, -turn.Y, turn.Z, turn.W));
-    }
+    public static System.Numerics.Quaternion ToSdk(this Quaternion turn) => new(-turn.X, -turn.Y, turn.Z, turn.W);
+
+    /// <summary>The placement relative to the node's parent.</summary>
+    public static Placement ToSdk(this Node3D node) => new(node.Position.ToSdk(), node.Quaternion.ToSdk());
 }

@@ -50,14 +50,15 @@ public partial class Player : XROrigin3D
         _wasDigging = digs;
 
         var (yaw, pitch) = _client.Heading((-Head.GlobalBasis.Z).ToSdk());
-        _client.Track(Head.ToSdk(), Left.ToSdk(), Right.ToSdk());
+
+        // The play area tilts with the planet's surface, but does not turn with the head. The tracked nodes are its children.
+        var up = _client.Region.IsNone ? Vector3.Up : _client.Me.Body.ToGodot().Basis.Y.Normalized();
+        _client.TrackInPlayArea(new Quaternion(Vector3.Up, up).ToSdk(), Head.ToSdk(), Left.ToSdk(), Right.ToSdk());
         _client.Update(new PlayerInput((sbyte)(127 * stick.X), (sbyte)(127 * stick.Y), yaw, pitch, jumps ? PlayerButtons.Jump : PlayerButtons.None));
         if (_client.Region.IsNone)
             return;
 
-        // The play area tilts with the planet's surface, but does not turn with the head.
-        var body = _client.Me.Body.ToGodot();
-        GlobalTransform = new Transform3D(new Basis(new Quaternion(Vector3.Up, body.Basis.Y.Normalized())), body.Origin);
+        GlobalTransform = _client.PlayArea.ToGodot();
         Terrain.Draw();
         Avatars.Draw(_client);
     }

@@ -66,8 +66,7 @@ internal sealed class Client(int connection, PlayerId id, ulong session, string 
     /// <summary>Bytes of ground that may leave; grows with time, and may fall below 0 by one message.</summary>
     public int GroundCredit { get; set; }
 
-    /// <summary>The tick in which everything that it said so far is paid off.</summary>
-    public uint SaidUntilTick { get; set; }
+    public required ClientChat Chat { get; init; }
 }
 
 /// <summary>A client on its way in: with which ticket, since when, and when it had its player.</summary>

@@ -14,13 +14,13 @@ public enum Refusal : byte
     /// <summary>A packet of inputs was none.</summary>
     PacketUnreadable,
 
-    /// <summary>Nobody can hold head and hands like that: others see a hand at arm's length, or the former pose.</summary>
+    /// <summary>Nobody can hold head and hands like that: others see the nearest possible pose.</summary>
     PoseImpossible,
 
     /// <summary>Nobody moves head or hands so fast: others see the former pose until the way fits the time.</summary>
     PoseTooFast,
 
-    /// <summary>The head is in rock: others see the former pose.</summary>
+    /// <summary>The head is in rock: others see it above the feet, or the former pose if that is in rock too.</summary>
     PoseInRock,
 }
 

@@ -28,7 +28,7 @@ internal sealed class Stance(QuantisedPose pose)
     /// <summary>Another client, or the same anew, begins to count where it wants.</summary>
     public void Restart() => (_claimedInput, _takenInput) = (0, 0);
 
-    /// <summary>Takes over the newest pose. If a person could not hold it, says why; then a hand is held nearer, or all stays as it was.</summary>
+    /// <summary>Takes over the newest pose. If a person could not hold it, says why; then it is clamped, or all stays as it was.</summary>
     public Refusal? Take(in PlayerBody body, ushort yaw, VoxelField field, WorldPosition origin, uint tick)
     {
         if (_claimed == Pose)
@@ -37,13 +37,18 @@ internal sealed class Stance(QuantisedPose pose)
         // Packets come in bursts, so that the client's own count says better than ours how long a movement took.
         var ticks = (int)Math.Min(Math.Max(_claimedInput - (long)_takenInput, tick - _takenTick), int.MaxValue);
         var claimed = _claimed.ToPose();
-        var pose = PoseRules.WithHandsInReach(claimed);
+        var pose = PoseRules.WithHandsInReach(PoseRules.WithHeadInReach(claimed));
         if (PoseRules.Check(pose) != ReachAnswer.Plausible)
             return Refusal.PoseImpossible;
+
+        // Movement keeps the space above the feet free.
+        var isInRock = PoseRules.CheckPlace(pose, body, yaw, field, origin) != ReachAnswer.Plausible;
+        if (isInRock)
+            pose = PoseRules.WithHeadInReach(pose, leanMetres: 0);
+        if (isInRock && PoseRules.CheckPlace(pose, body, yaw, field, origin) != ReachAnswer.Plausible)
+            return Refusal.PoseInRock;
         if (PoseRules.CheckMotion(Pose.ToPose(), pose, ticks) != ReachAnswer.Plausible)
             return Refusal.PoseTooFast;
-        if (PoseRules.CheckPlace(pose, body, yaw, field, origin) != ReachAnswer.Plausible)
-            return Refusal.PoseInRock;
 
         (_takenInput, _takenTick) = (_claimedInput, tick);
         if (pose == claimed)
@@ -53,6 +58,6 @@ internal sealed class Stance(QuantisedPose pose)
         }
 
         Pose = QuantisedPose.Of(pose, _claimed.Fingers);
-        return Refusal.PoseImpossible;
+        return isInRock ? Refusal.PoseInRock : Refusal.PoseImpossible;
     }
 }

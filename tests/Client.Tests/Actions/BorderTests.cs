@@ -64,7 +64,7 @@ public sealed class BorderTests : IDisposable
         _stage.Client.Open(new BodyId(7));
         _stage.RunUntil(() => _results.Count == 2);
 
-        Assert.Equal([ActionRefusal.Unreachable, ActionRefusal.OutOfReach], _results.Select(result => result.Refusal));
+        Assert.Equal([ActionRefusal.Unreachable, ActionRefusal.Unreachable], _results.Select(result => result.Refusal));
         Assert.Equal(2 * OpenActions.AttemptsMax, Applied(first).Length);
     }
 

@@ -119,6 +119,9 @@ internal sealed class TestGameServer : IDisposable
     /// <summary>Which edited chunks the client said it has, each time that it began to follow this server.</summary>
     public List<GroundStamp[]> GroundTold { get; } = [];
 
+    /// <summary>The chat messages that the client sent.</summary>
+    public List<byte[]> Chat { get; } = [];
+
     /// <summary>The last message of each kind that left, to be spoilt.</summary>
     public Dictionary<MessageKind, byte[]> Sent { get; } = [];
 
@@ -222,6 +225,12 @@ internal sealed class TestGameServer : IDisposable
             if (ForgetsWhoLeaves)
                 Acting = null;
             Disconnect(DenyReason.Left);
+            return;
+        }
+
+        if ((MessageKind)message[0] is MessageKind.Say or MessageKind.NumberedSay or MessageKind.ChatResume)
+        {
+            Chat.Add(message);
             return;
         }
 

@@ -66,6 +66,9 @@ internal sealed class TestGateway : IDisposable
     /// <summary>Of the game servers, as tickets name it.</summary>
     public string Host { get; set; } = "127.0.0.1";
 
+    /// <summary>The answers on further routes, by method and path.</summary>
+    public ConcurrentDictionary<string, (int Status, string Body)> Answers { get; } = [];
+
     public int NameRequests => _nameRequests;
 
     public int Tickets => _tickets;
@@ -88,7 +91,7 @@ internal sealed class TestGateway : IDisposable
             "/v1/sessions/refresh" => body == $$"""{"refresh":"{{Refresh}}"}""" ? (200, SessionBody()) : (401, """{"title":"The login is over."}"""),
             "/v1/tickets" => Ticket(request),
             "/v1/names" => Names(request.Query["players"].ToString().Split(',')),
-            _ => (404, ""),
+            _ => Answers.GetValueOrDefault($"{request.Method} {request.Path}", (404, "")),
         };
 
         context.Response.StatusCode = status;

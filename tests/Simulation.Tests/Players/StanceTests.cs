@@ -57,10 +57,10 @@ public class StanceTests
     }
 
     [Fact]
-    public void An_impossible_head_leaves_the_former_pose()
+    public void An_impossible_head_is_clamped()
     {
         Assert.Equal(Refusal.PoseImpossible, Take(Standing(head: new Vector3(0, 20, 0)), 100));
-        Assert.Equal(QuantisedPose.Standing, _stance.Pose);
+        Assert.InRange(_stance.Pose.ToPose().Head.Position.Y, 2.1, ReachLimits.HeadMetresMax);
     }
 
     /// <summary>As after a tracker was lost, or the player has centred the view anew.</summary>

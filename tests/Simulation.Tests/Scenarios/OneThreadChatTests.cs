@@ -10,7 +10,7 @@ public class OneThreadChatTests
     {
         var mesh = new OneThreadMesh(servers: 3, seed: 20);
         var clients = Enumerable.Range(1, 6).Select(i => mesh.Join((ulong)i)).ToArray();
-        mesh.Run(90);
+        mesh.Run(180);
         clients[0].Say("one");
         clients[0].Say("two");
         mesh.Run(30);

@@ -1,3 +1,4 @@
+using PlanetarySurvival.Client.Chat;
 using PlanetarySurvival.Client.Snapshots;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
@@ -20,6 +21,7 @@ internal sealed class OneThreadClient(OneThreadMesh mesh, PlayerId id, Planet pl
     private uint _joinAfterTick;
     private SnapshotsSeen _seen;
     private uint _heardTick;
+    private ChatChannel? _chat;
 
     public PlayerId Id => id;
 
@@ -76,6 +78,8 @@ internal sealed class OneThreadClient(OneThreadMesh mesh, PlayerId id, Planet pl
 
     public void Step()
     {
+        while (_chat is not null && _chat.TryTakeHeard(out var line))
+            Heard.Add(line);
         if (_primary is null && mesh.Tick >= _joinAfterTick)
             Join();
         for (var i = 0; i < InputsPerTick && !Stopped && _inputs.Count - SafeMax < ProtocolLimits.InputsOutstandingMax - 1; i++)
@@ -113,18 +117,36 @@ internal sealed class OneThreadClient(OneThreadMesh mesh, PlayerId id, Planet pl
 
     public List<ChatLine> Heard { get; } = [];
 
-    public void Say(string text)
+    /// <summary>From now on it chats with the SDK's code. Otherwise it chats like a client without numbered chat.</summary>
+    public void UseSdkChat() => _chat = new ChatChannel(message => mesh.ToServer(_primary!.Value.Node, _primary.Value.Connection, message.ToArray()));
+
+    public bool Say(string text)
     {
+        if (_chat is not null)
+            return _chat.Say(text, Now);
+
         var buffer = new byte[Contracts.Protocol.Say.SizeMax];
         mesh.ToServer(_primary!.Value.Node, _primary.Value.Connection, buffer[..new Say(text).Write(buffer)]);
+        return true;
     }
+
+    private TimeSpan Now => TimeSpan.FromSeconds((double)mesh.Tick / ProtocolLimits.TickRate);
 
     public void Receive(OneThreadMesh.Node node, int connection, byte[] bytes)
     {
         if (!_connections.ContainsValue((node, connection)))
             return;
 
-        if (Welcome.TryRead(bytes, out var welcome))
+        if (NumberedLine.TryRead(bytes, out var numbered))
+        {
+            Assert.NotNull(_chat);
+            _chat.Hear(numbered, Now);
+        }
+        else if (_chat is not null && ChatLine.TryRead(bytes, out var plain))
+        {
+            _chat.Hear(plain, id, isFromPrimary: _primary == (node, connection), Now);
+        }
+        else if (Welcome.TryRead(bytes, out var welcome))
         {
             Follow(node, connection, welcome.PlayerEpoch, welcome.RegionEpoch, welcome.Region, welcome.AppliedInput, welcome.Tick, null);
         }
@@ -133,6 +155,7 @@ internal sealed class OneThreadClient(OneThreadMesh mesh, PlayerId id, Planet pl
         {
             EntitiesSeen = WorldOf(connection).Avatars.Length;
             _seen = _seen.With(snapshot.Tick);
+            _chat?.OnSnapshot(Now);
             _inventoryAt[snapshot.AppliedInput] = snapshot.Inventory;
             if (snapshot.SafeInput > SafeMax)
             {
@@ -236,6 +259,8 @@ internal sealed class OneThreadClient(OneThreadMesh mesh, PlayerId id, Planet pl
         if (snapshot is { } now && applied == SafeMax && SafeInventory is { } safe && !Trades)
             Assert.True(HoldsAll(now.Inventory, safe), $"{mesh.At}: {id} had {safe.Total} safely, and {node.Name} gives {now.Inventory.Total}");
 
+        if (snapshot is null || _primary != (node, connection))
+            _chat?.Follow();
         if (_primary != (node, connection))
         {
             Switches++;

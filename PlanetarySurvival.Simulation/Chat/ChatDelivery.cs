@@ -1,0 +1,143 @@
+using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Simulation.State;
+
+namespace PlanetarySurvival.Simulation.Chat;
+
+/// <summary>
+/// Sends each client the lines of the history that it can hear. When a player arrives, delivery starts in the past: a client with numbered chat says how
+/// far back and drops duplicates itself; for any other, the previous server lists the lines to leave out.
+/// </summary>
+internal sealed class ChatDelivery(ServerWorld world, ChatHistory history, ChatFilters filters)
+{
+    /// <summary>Without a <see cref="ChatResume"/> or a <see cref="ChatHandOver"/> by then, delivery starts at the arrival.</summary>
+    private const uint StartTicksMax = ProtocolLimits.TickRate;
+
+    /// <summary>How far back delivery starts after a <see cref="ChatHandOver"/>. Its list reaches twice as far.</summary>
+    private const uint HandOverTicks = 3 * ProtocolLimits.TickRate;
+
+    /// <summary>Half of what a connection's reliable stream can queue.</summary>
+    private const int ReplayLinesMax = 128;
+
+    private readonly Dictionary<PlayerId, (HashSet<ChatId> Heard, uint Tick)> _handedOver = [];
+
+    public void Resume(ClientChat chat, ChatResume resume)
+    {
+        chat.IsNumbered = true;
+        if (chat.MayResume)
+            chat.ReplayFromTick = Math.Min(chat.ReplayFromTick ?? long.MaxValue, world.Tick - resume.ReplayMilliseconds * ProtocolLimits.TickRate / 1000L);
+        chat.MayResume = false;
+    }
+
+    public void Step(Client client)
+    {
+        var chat = client.Chat;
+        if (chat.MovedTo is { } server)
+            HandOver(client, server);
+        if (client is not { Welcomed: true, Player: { } player })
+            return;
+
+        if (chat.ArrivedTick is null)
+        {
+            chat.ArrivedTick = world.Tick;
+            chat.ArrivedAt = history.End;
+        }
+
+        if (filters.IsReady(client))
+            Start(client, player);
+
+        // Such a client ignores this server as soon as the next one welcomes it.
+        if (chat.Next is not { } next || (!chat.IsNumbered && (player.IsFrozen || !player.Region.IsAuthoritative)))
+            return;
+
+        for (next = Math.Max(next, history.Start); next < history.End; next++)
+        {
+            if (Hears(client, player, next))
+                Send(client, history[next].Message);
+        }
+
+        chat.Next = next;
+    }
+
+    public void Send(Client client, in NumberedLine line)
+    {
+        var buffer = world.Output.Reserve(NumberedLine.SizeMax);
+        var length = client.Chat.IsNumbered && line.Number != 0 ? line.Write(buffer) : line.Line.Write(buffer);
+        world.Output.CommitClient(client.Connection, length, Delivery.Reliable, Deadline.None);
+    }
+
+    public void TakeOver(in ChatHandOver handOver)
+    {
+        foreach (var (player, (_, tick)) in _handedOver)
+        {
+            if (world.Tick - tick > HandOverTicks)
+                _handedOver.Remove(player);
+        }
+
+        _handedOver[handOver.Player] = (handOver.Heard, world.Tick);
+    }
+
+    private void Start(Client client, Player player)
+    {
+        var chat = client.Chat;
+        if (chat.ReplayFromTick is { } tick)
+        {
+            chat.Next = Rewind(client, player, tick);
+            chat.ReplayFromTick = null;
+        }
+        else if (chat.Next is null && _handedOver.Remove(client.Id, out var handOver) && world.Tick - handOver.Tick <= HandOverTicks)
+        {
+            chat.HeardElsewhere = handOver.Heard;
+            chat.Next = Rewind(client, player, (long)handOver.Tick - HandOverTicks);
+        }
+        else if (world.Tick - chat.ArrivedTick >= StartTicksMax)
+        {
+            chat.Next ??= chat.ArrivedAt;
+        }
+    }
+
+    private long Rewind(Client client, Player player, long tick)
+    {
+        // Lines without an id are left out of the part that is repeated.
+        var position = client.Chat.ArrivedAt = client.Chat.Next ?? client.Chat.ArrivedAt;
+        for (var lines = 0; position > history.Start && history[position - 1].Tick >= tick && lines < ReplayLinesMax; position--)
+            lines += Hears(client, player, position - 1) ? 1 : 0;
+        return position;
+    }
+
+    private bool Hears(Client client, Player player, long position)
+    {
+        ref readonly var line = ref history[position];
+        return player.Place.DistanceMetres(line.Place) <= ProtocolLimits.EarshotMetres &&
+            (line.HasId ? client.Chat.HeardElsewhere?.Contains(line.Id) != true : position >= client.Chat.ArrivedAt) &&
+            filters.Of(client.Id)?.Blocked.Contains(line.Id.Player) != true;
+    }
+
+    private void HandOver(Client client, string server)
+    {
+        var chat = client.Chat;
+        if (chat is { IsNumbered: false, Next: { } next } && world.Peers.ContainsKey(server) && !world.PeersWithoutDependencies.Contains(server))
+        {
+            var handOver = new ChatHandOver(client.Id, LinesBefore(next, chat));
+            world.Output.CommitPeer(server, handOver.Write(world.Output.Reserve(handOver.Size)), Deadline.None);
+        }
+
+        _handedOver.Remove(client.Id);
+        chat.MovedTo = null;
+        chat.ArrivedTick = null;
+        chat.Next = null;
+        chat.HeardElsewhere = null;
+    }
+
+    private HashSet<ChatId> LinesBefore(long next, ClientChat chat)
+    {
+        var lines = new HashSet<ChatId>();
+        for (var position = history.End - 1; position >= history.Start && world.Tick - history[position].Tick <= 2 * HandOverTicks; position--)
+        {
+            if (position < next || chat.HeardElsewhere?.Contains(history[position].Id) == true)
+                lines.Add(history[position].Id);
+        }
+
+        return lines;
+    }
+}
