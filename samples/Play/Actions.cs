@@ -1,10 +1,11 @@
 using PlanetarySurvival.Client;
 using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Content;
 
 namespace PlanetarySurvival.Play;
 
-/// <summary>Turns a key press into an action of the SDK.</summary>
+/// <summary>Turns a key press or a button into an action of the SDK.</summary>
 internal static class Actions
 {
     private const float BrushMetres = 1.25f;
@@ -13,12 +14,13 @@ internal static class Actions
     public static uint Do(GameClient client, ActionRequest action, Aim? aim)
     {
         var (content, item) = (GameContent.Standard, new Item(action.Number));
+        var units = action.Size * (int)item.UnitsPerSize;
         return action.Kind switch
         {
             PlayerActionKind.Dig => client.Dig(Ground().Place, BrushMetres),
             PlayerActionKind.Fill when content.Find(item) is { Item.IsMaterial: true } => client.Fill(Ground().Place, BrushMetres, (Material)item.Number),
             PlayerActionKind.Build when content.FindStructure(action.Number) is { } kind => client.Build(Ground().Place, kind),
-            PlayerActionKind.Drop when content.Find(item) is not null => client.Drop(Ground().Place + Ground().Normal * 0.6f, item, (int)item.UnitsPerSize),
+            PlayerActionKind.Drop when content.Find(item) is not null => client.Drop(Ground().Place + Ground().Normal * 0.6f, item, units),
             PlayerActionKind.Take => aim?.Body switch
             {
                 { Item.IsStructure: true } structure => client.Dismantle(structure.Id),
@@ -27,9 +29,23 @@ internal static class Actions
             },
             PlayerActionKind.Craft when content.FindRecipe(action.Number) is { } recipe => client.Craft(recipe),
             PlayerActionKind.Learn when content.FindTechnology(action.Number) is { } technology => client.Learn(technology),
+            PlayerActionKind.Store when action.Size == 0 => client.Open(Structure()),
+            PlayerActionKind.Store when content.Find(item) is not null => client.Store(Structure(), item, units),
+            PlayerActionKind.Fetch when content.Find(item) is not null => client.Fetch(Structure(), item, units),
+            PlayerActionKind.Instruct when content.FindRecipe(action.Number) is { } recipe => client.Instruct(Structure(), recipe),
+            PlayerActionKind.Strike => client.Strike(Structure()),
+            PlayerActionKind.Mend => client.Mend(Structure()),
+            PlayerActionKind.Trade when PlayerId.TryParse(action.Target, out var other) && content.Find(item) is not null &&
+                content.Find(new Item(action.Asked)) is not null =>
+                client.Trade(other, new Goods(item, action.Size), new Goods(new Item(action.Asked), action.AskedSize)),
             _ => throw new ArgumentException($"There is no action {action.Kind} with the number {action.Number}."),
         };
 
         Aim Ground() => aim is { Body: null } ? aim : throw new ArgumentException("Aim at the ground within 5 m.");
+
+        BodyId Structure() =>
+            ulong.TryParse(action.Target, out var id) ? new BodyId(id)
+            : aim?.Body is { Item.IsStructure: true } structure ? structure.Id
+            : throw new ArgumentException("Aim at a structure within 5 m.");
     }
 }

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Numerics;
 using PlanetarySurvival.Client;
 using PlanetarySurvival.Contracts.Players;
 
@@ -13,8 +14,10 @@ internal sealed class Game : IDisposable
     private readonly GameClient _client;
     private readonly TerrainMeshes _terrain;
     private readonly ServerChanges _changes;
+    private readonly Account _account;
     private readonly Action<object> _post;
     private readonly Dictionary<TerrainMesh, int> _meshIds = [];
+    private readonly HashSet<uint> _opens = [];
     private int _lastMeshId;
     private Controls? _controls;
     private Aim? _aim;
@@ -22,7 +25,9 @@ internal sealed class Game : IDisposable
     public Game(GatewayClient gateway, Login login, Action<object> post)
     {
         _post = post;
-        _client = new GameClient(new PlayerLogin(gateway, login.Name, login.Password));
+        var player = new PlayerLogin(gateway, login.Name, login.Password);
+        _account = new Account(player, post);
+        _client = new GameClient(player);
         try
         {
             _terrain = new TerrainMeshes(_client, login.DetailMetres, login.ViewMetres);
@@ -35,7 +40,14 @@ internal sealed class Game : IDisposable
 
         _changes = new ServerChanges(_client, post);
         _client.Heard += line => post(new { Type = "chat", line.Name, line.Text });
-        _client.ActionAnswered += result => post(new { Type = "result", result.Kind, result.Outcome, result.Refusal, Gained = Views.Items(result.Gained) });
+        _client.ActionAnswered += result => post(Views.Result(result, isOpen: _opens.Remove(result.Number)));
+        _client.TradeOffered += offer => post(Views.Offer(_client, offer));
+        _client.Teleported += () =>
+        {
+            // Floats lose precision far from the origin.
+            post(new { Type = "teleported", Shift = _client.Origin.RelativeTo(_client.Position) });
+            _client.Origin = _client.Position;
+        };
         _terrain.Added += mesh => post(new MeshMessage(_meshIds[mesh] = ++_lastMeshId, mesh, _client));
         _terrain.Removed += mesh =>
         {
@@ -78,14 +90,26 @@ internal sealed class Game : IDisposable
     {
         try
         {
-            if (request is Controls controls)
-                _controls = controls;
-            else if (request is ActionRequest action)
-                Actions.Do(_client, action, _aim);
-            else if (request is not Chat chat)
-                throw new ArgumentException("After the login, a message's type must be controls, action or chat.");
-            else if (!_client.Say(chat.Text))
-                throw new ArgumentException("The message was not sent, because you are not connected.");
+            switch (request)
+            {
+                case Controls controls:
+                    _controls = controls;
+                    break;
+                case ActionRequest { Kind: PlayerActionKind.Store, Size: 0 } open:
+                    _opens.Add(Actions.Do(_client, open, _aim));
+                    break;
+                case ActionRequest action:
+                    Actions.Do(_client, action, _aim);
+                    break;
+                case AccountRequest account:
+                    _ = _account.HandleAsync(account);
+                    break;
+                case Chat chat:
+                    _post(new { Type = "said", Problem = Say(chat.Text) });
+                    break;
+                default:
+                    throw new ArgumentException("After the login, a message's type must be controls, action, chat, blocked, block or return.");
+            }
         }
         catch (ArgumentException problem)
         {
@@ -93,17 +117,22 @@ internal sealed class Game : IDisposable
         }
     }
 
+    /// <summary>Returns why the line was not sent, or null.</summary>
+    private string? Say(string text) =>
+        !Contracts.Protocol.Say.IsSayable(text) ? "The message is too long or has control characters."
+        : _client.Say(text) ? null
+        : _client.State == ClientState.Playing ? "The message was not sent, because you write too fast."
+        : "The message was not sent, because you are not connected.";
+
     private void Update()
     {
         if (_controls is { } controls && !_client.Region.IsNone)
         {
-            var (yaw, pitch) = _client.Heading(controls.Heading);
+            var rotation = controls.PlayArea.Rotation;
+            var (yaw, pitch) = _client.Heading(Vector3.Transform(Vector3.UnitZ, rotation * controls.Head.Rotation));
+            _client.TrackInPlayArea(rotation, controls.Head, controls.LeftHand, controls.RightHand);
             _client.Update(new PlayerInput(controls.Right, controls.Forward, yaw, pitch, controls.Buttons));
-
-            // After the update, so that the body has turned to the heading that these poses are relative to.
-            var body = _client.Me.Body;
-            _client.Track(body.Of(controls.Head), body.Of(controls.LeftHand), body.Of(controls.RightHand));
-            _aim = Aim.Along(body.Of(controls.Aim), _client);
+            _aim = Aim.Along(_client.PlayArea.Of(controls.Aim), _client);
         }
         else
         {

@@ -11,16 +11,34 @@ namespace PlanetarySurvival.Play;
 [JsonDerivedType(typeof(Controls), "controls")]
 [JsonDerivedType(typeof(ActionRequest), "action")]
 [JsonDerivedType(typeof(Chat), "chat")]
+[JsonDerivedType(typeof(ListBlocked), "blocked")]
+[JsonDerivedType(typeof(Block), "block")]
+[JsonDerivedType(typeof(ReturnToSpawn), "return")]
 internal record Request;
 
 /// <summary>The first message. The distances are those of <see cref="TerrainMeshes"/>.</summary>
 internal sealed record Login(string Name, string Password, int DetailMetres, int ViewMetres) : Request;
 
-/// <summary>The controls, which hold until the next ones and are answered with a frame. Head, hands and the aim (along z) are in body space.</summary>
+/// <summary>
+/// The controls, which hold until the next ones and are answered with a frame. Of the play area only the rotation counts. Head, hands and the aim (along z) are
+/// relative to the play area.
+/// </summary>
 internal sealed record Controls(
-    sbyte Right, sbyte Forward, PlayerButtons Buttons, Vector3 Heading, Placement Head, Placement LeftHand, Placement RightHand, Placement Aim) : Request;
+    sbyte Right, sbyte Forward, PlayerButtons Buttons, Placement PlayArea, Placement Head, Placement LeftHand, Placement RightHand, Placement Aim) : Request;
 
-/// <summary>An action on what the player aims at. The number is that of its item, structure, recipe or technology, if it needs one.</summary>
-internal sealed record ActionRequest(PlayerActionKind Kind, byte Number = 0) : Request;
+/// <summary>
+/// An action. The number is that of its item, structure, recipe or technology, and sizes are those of <see cref="Goods"/>. The target is the id of a structure
+/// or player; without one, it is what the player aims at.
+/// </summary>
+internal sealed record ActionRequest(
+    PlayerActionKind Kind, byte Number = 0, byte Size = 1, string? Target = null, byte Asked = 0, byte AskedSize = 0) : Request;
 
 internal sealed record Chat(string Text) : Request;
+
+internal abstract record AccountRequest : Request;
+
+internal sealed record ListBlocked : AccountRequest;
+
+internal sealed record Block(string Name, bool IsBlocked) : AccountRequest;
+
+internal sealed record ReturnToSpawn : AccountRequest;

@@ -10,6 +10,11 @@ internal sealed record Spawn(WorldPosition Place, RegionId Region)
 {
     private static readonly Planet DefaultPlanet = new(20261123, 8000);
 
+    public Inventory Carried { get; init; }
+
+    /// <summary>One bit for each known technology.</summary>
+    public long Technologies { get; init; }
+
     /// <summary>One metre before the first border on the way of <see cref="Walker.AroundThePole"/>.</summary>
     public static Spawn BesideBorder => At(-1, 6);
 
@@ -28,10 +33,11 @@ internal sealed record Spawn(WorldPosition Place, RegionId Region)
     {
         await using var database = NpgsqlDataSource.Create(mesh.Database ?? (await mesh.App.GetConnectionStringAsync("world"))!);
         await using var insert = database.CreateCommand("""
-            INSERT INTO players (player, epoch, session, x, y, z, region, inventory, updated_at)
-            SELECT player, 1, 0, $1, $2, $3, $4, $5, now() FROM accounts WHERE name = $6
+            INSERT INTO players (player, epoch, session, x, y, z, region, inventory, technologies, updated_at)
+            SELECT player, 1, 0, $1, $2, $3, $4, $5, $6, now() FROM accounts WHERE name = $7
             """);
-        foreach (var value in (object[])[Place.X, Place.Y, Place.Z, (long)Region.Packed, new byte[4 * Inventory.ItemCount], name])
+        var carried = Enumerable.Range(0, Inventory.ItemCount).SelectMany(item => BitConverter.GetBytes(Carried[item])).ToArray();
+        foreach (var value in (object[])[Place.X, Place.Y, Place.Z, (long)Region.Packed, carried, Technologies, name])
             insert.Parameters.AddWithValue(value);
         Assert.Equal(1, await insert.ExecuteNonQueryAsync());
     }

@@ -1,24 +1,27 @@
 // The frame loop: it sends the controls to the program, and draws the newest frame that came back.
 import * as THREE from './three.module.js';
+import { confirmLine, openChat, restoreLines } from './chat.js';
 import { createHand, showFigures } from './figures.js';
 import { offerHeadset, readHeadset } from './headset.js';
-import { $, addLine, openChat, showResult, write } from './hud.js';
+import { $, addLine, showResult, write } from './hud.js';
 import { select, selected, showInventory, step } from './inventory.js';
 import { listen, readKeyboard } from './keyboard.js';
 import { keepName, name, receive, send } from './link.js';
+import { showMenu } from './menu.js';
 import { showChange, showOverlay } from './overlay.js';
+import { openPanel, showPanel, togglePanel } from './panels.js';
+import { endReturning, showPlayers, takeBlocked, takeOffer, takeReturning, takeSpeaker } from './players.js';
 import { updateSky } from './sky.js';
 import { camera, renderer, rig, scene, shared, standAt } from './stage.js';
-import { addMesh, clearMeshes, removeMesh } from './terrain.js';
+import { lookInside, showStructure, takeResult } from './structure.js';
+import { addMesh, clearMeshes, removeMesh, shiftMeshes } from './terrain.js';
 
 const [JUMP, RUN, JETPACK] = [1, 2, 8];
-const LEAN_METRES = 0.5;
-const [Y, Z] = [new THREE.Vector3(0, 1, 0), new THREE.Vector3(0, 0, 1)];
+const Z = new THREE.Vector3(0, 0, 1);
 
 const marker = new THREE.Mesh(new THREE.RingGeometry(0.13, 0.16, 32), new THREE.MeshBasicMaterial({ transparent: true, opacity: 0.7, depthTest: false }));
 scene.add(marker);
 
-const feet = new THREE.Vector3(); // in the room
 let content, frame;
 let [drawnAt, hasPlayed] = [0, false];
 
@@ -33,11 +36,26 @@ receive({
   mesh: addMesh,
   removed: ({ id }) => removeMesh(id),
   change: showChange,
-  chat: line => addLine(line.text, line.name || 'operator'),
+  teleported: ({ shift }) => {
+    shiftMeshes(shift);
+    endReturning();
+  },
+  chat: line => {
+    if (line.name) takeSpeaker(line.name);
+    addLine(line.text, line.name || 'operator');
+  },
+  said: confirmLine,
   notice: ({ text }) => addLine(text),
-  result: result => showResult(result, content),
+  result: result => {
+    showResult(result, content);
+    takeResult(result);
+  },
+  offer: offer => takeOffer(offer, content),
+  blocked: takeBlocked,
+  returning: takeReturning,
   closed: reason => {
     frame = undefined;
+    restoreLines();
     write('status', reason);
   },
 });
@@ -50,9 +68,21 @@ const commands = {
   take: () => action('Take'),
   use: () => (selected()?.use ? action(selected().use, selected().number) : addLine('Select a material or a structure. Digging yields materials.')),
   drop: () => (selected() && selected().use !== 'Build' ? action('Drop', selected().number) : addLine('Select an item to drop.')),
-  chat: () => openChat(text => send('chat', { text })),
+  open: () => (openPanel() === 'structure' ? showPanel() : lookInside()),
+  strike: () => action('Strike'),
+  mend: () => action('Mend'),
+  chat: openChat,
   help: () => $('help').querySelector('dl').toggleAttribute('hidden'),
-  crafting: () => $('crafting').toggleAttribute('hidden') || document.exitPointerLock(),
+  crafting: () => togglePanel('crafting'),
+  players: () => {
+    togglePanel('players');
+    if (openPanel()) send('blocked');
+  },
+  close: () => showPanel(),
+  nextPanel: () => {
+    const first = content?.structures[frame?.world?.aim?.item] ? commands.open : commands.players;
+    ({ structure: commands.players, players: commands.crafting, crafting: commands.close }[openPanel()] ?? first)();
+  },
 };
 listen(commands, () => renderer.xr.isPresenting || sendControls(readKeyboard(0)));
 offerHeadset($('vr'), commands, addLine);
@@ -77,22 +107,19 @@ renderer.setAnimationLoop(now => {
   renderer.render(scene, camera);
 });
 
-// The body faces where the head looks. A person in VR can lean away from it; beyond that limit the room slides, because only inputs move the body.
+// The rig is the play area. The SDK walks the body after the head, and says where in the play area the feet are.
 function sendControls({ right, forward, jump, run, fly, leftHand, rightHand, aim }) {
-  const yaw = new THREE.Quaternion().setFromAxisAngle(Y, new THREE.Euler().setFromQuaternion(camera.quaternion, 'YXZ').y);
-  const [underHead, back] = [camera.position.clone().setY(0), yaw.invert()];
-  feet.sub(underHead).clampLength(0, renderer.xr.isPresenting ? LEAN_METRES : 0).add(underHead);
-  const inBody = ({ position, quaternion }) => [...position.clone().sub(feet).applyQuaternion(back), ...back.clone().multiply(quaternion)];
-  rig.position.copy(feet).applyQuaternion(rig.quaternion).negate();
+  const pose = ({ position, quaternion }) => [...position, ...quaternion];
+  if (frame?.world) rig.position.fromArray(frame.world.feetInPlayArea).applyQuaternion(rig.quaternion).negate();
   send('controls', {
     right: Math.round(127 * right),
     forward: Math.round(127 * forward),
     buttons: jump * JUMP | run * RUN | fly * JETPACK,
-    heading: camera.getWorldDirection(new THREE.Vector3()).toArray(),
-    head: inBody(camera),
-    leftHand: inBody(leftHand),
-    rightHand: inBody(rightHand),
-    aim: inBody(aim),
+    playArea: [0, 0, 0, ...rig.getWorldQuaternion(new THREE.Quaternion())],
+    head: pose(camera),
+    leftHand: pose(leftHand),
+    rightHand: pose(rightHand),
+    aim: pose(aim),
   });
 }
 
@@ -101,6 +128,9 @@ function show({ world, isTerrainComplete }) {
   updateSky();
   showFigures(world, content);
   showInventory(world, content);
+  showStructure(world, content);
+  showPlayers(world, content, name);
+  showMenu(renderer.xr.isPresenting);
   showOverlay(frame);
   $('view').ariaBusy = !isTerrainComplete;
   Object.assign($('fuel'), { max: Math.max($('fuel').max, world.fuel), value: world.fuel, hidden: world.fuel >= $('fuel').max });

@@ -1,5 +1,7 @@
 // WebXR: the headset moves the camera, and the controllers are the hands.
 import { createHand } from './figures.js';
+import { moveFocus, pressFocused } from './menu.js';
+import { openPanel } from './panels.js';
 import { camera, renderer, rig } from './stage.js';
 
 const DEAD_ZONE = 0.15;
@@ -41,7 +43,11 @@ export function readHeadset() {
   const move = value => (Math.abs(value) > DEAD_ZONE ? value : 0);
 
   once('turn', Math.abs(stick(right, 2)) > 0.6, () => (rig.rotation.y -= Math.sign(stick(right, 2)) * SNAP_RADIANS));
-  once('dig', down(right, 0), commands.dig);
+  once('focus', Math.abs(stick(right, 3)) > 0.6, () => moveFocus(Math.sign(stick(right, 3))));
+  once('dig', down(right, 0), openPanel() ? pressFocused : commands.dig);
+  once('menu', down(left, 5), commands.nextPanel);
+  once('strike', down(right, 3), commands.strike);
+  once('mend', down(left, 3), commands.mend);
   once('use', down(right, 1), commands.use);
   once('take', down(left, 0), commands.take);
   once('step', down(left, 4), () => commands.step(1));

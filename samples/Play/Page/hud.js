@@ -4,18 +4,22 @@ const LINES_MAX = 8;
 // By the SDK's ActionRefusal and ActionOutcome.
 const REASONS = {
   Done: 'done',
-  TooSoon: 'too soon, try again',
+  Impossible: 'that is not possible here',
+  TooSoon: 'the server is not ready, try again',
   OutOfReach: 'it is out of reach',
   Blocked: 'something is in the way',
   NotCarried: 'you do not carry enough',
   Gone: 'it is gone',
+  Full: 'there is no room, or a limit is reached',
+  Unreachable: 'the server of that place does not answer',
   Nothing: 'it would change nothing',
   Overloaded: 'you carry too much',
   Unlearned: 'it needs another technology first',
   Inexperienced: 'you need more experience',
   NotOwner: 'it belongs to another player',
-  Unsupported: 'the ground is too uneven',
+  Unsupported: 'it cannot stand or connect there',
   NotPlaying: 'you are not connected',
+  TooMany: 'too many actions are waiting',
   Unknown: 'the answer was lost; your inventory shows what happened',
 };
 
@@ -32,23 +36,20 @@ export function write(id, text) {
 }
 
 export function addLine(text, speaker) {
-  $('lines').append(speaker ? element('li', {}, element('b', {}, `${speaker}: `), text) : element('li', { className: 'notice' }, text));
+  const line = speaker ? element('li', {}, element('b', {}, `${speaker}: `), text) : element('li', { className: 'notice' }, text);
+  line.dataset.shownAt = performance.now();
+  $('lines').append(line);
   if ($('lines').children.length > LINES_MAX) $('lines').firstChild.remove();
 }
 
+// Materials move in multiples of 64 units, crafted items one by one.
+export const unitsPerSize = item => (item < 16 ? 64 : 1);
+
 export const listItems = (items, content) => Object.entries(items).map(([item, units]) => `${units} ${content.items[item]}`).join(', ');
 
-export function showResult({ kind, outcome, refusal, gained }, content) {
+export function showResult({ kind, outcome, refusal, gained, spent }, content) {
   const [reason, items] = [outcome === 'Refused' ? refusal : outcome, listItems(gained, content)];
-  addLine(`${kind}: ${items ? `gained ${items}` : REASONS[reason] ?? reason}`);
-}
-
-export function openChat(say) {
-  const input = Object.assign($('say'), { hidden: false, value: '', onblur: () => (input.hidden = true) });
-  input.onkeydown = event => {
-    if (event.isComposing || (event.key !== 'Enter' && event.key !== 'Escape')) return;
-    if (event.key === 'Enter' && input.value.trim()) say(input.value.trim());
-    input.blur();
-  };
-  input.focus();
+  const details = { Strike: spent ? `the damage is ${spent}` : 'it is destroyed', Mend: `the damage is ${spent}`, Store: `stored ${spent}` };
+  if (kind === 'Open' && outcome === 'Done') return;
+  addLine(`${kind === 'Instruct' ? 'Recipe' : kind}: ${items ? `gained ${items}` : (outcome === 'Done' && details[kind]) || (REASONS[reason] ?? reason)}`);
 }

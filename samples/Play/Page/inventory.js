@@ -2,6 +2,7 @@
 import { colourOfItem } from './figures.js';
 import { $, element, listItems } from './hud.js';
 import { send } from './link.js';
+import { button, heading, row } from './panels.js';
 
 let [slots, chosen, shown] = [[], undefined, ''];
 
@@ -25,15 +26,14 @@ export function showInventory({ inventory, experience, learned }, content) {
     return item;
   }));
 
-  const row = (name, cost, ...more) => element('p', {}, element('span', {}, `${name} `, element('span', { className: 'dim' }, cost)), ...more);
-  const button = (kind, number, isPossible) => element('button', { disabled: !isPossible, onclick: () => send('action', { kind, number }) }, kind);
+  const action = (kind, number, isPossible) => button(kind, () => send('action', { kind, number }), isPossible);
   $('crafting').replaceChildren(
-    element('h2', {}, `Technologies (${experience} experience)`),
+    heading(`Technologies (${experience} experience)`),
     ...content.technologies.filter(({ number }) => !learned.includes(number))
-      .map(({ name, number, experience: cost }) => row(name, `${cost} experience`, button('Learn', number, experience >= cost))),
-    element('h2', {}, 'Recipes'),
+      .map(({ name, number, experience: cost }) => row(name, `${cost} experience`, action('Learn', number, experience >= cost))),
+    heading('Recipes'),
     ...content.recipes.filter(({ needs }) => needs === null || learned.includes(needs))
-      .map(recipe => row(recipe.name, listItems(recipe.takes, content), button('Craft', recipe.number, affords(recipe)))),
-    element('h2', {}, 'Structures, which appear in the belt once you carry their cost'),
+      .map(recipe => row(recipe.name, listItems(recipe.takes, content), action('Craft', recipe.number, affords(recipe)))),
+    heading('Structures, which appear in the belt once you carry their cost'),
     ...Object.values(content.structures).map(({ name, takes }) => row(name, listItems(takes, content))));
 }

@@ -12,15 +12,17 @@ let pitch = -0.08;
 
 const axis = (plus, minus) => held.has(plus) - held.has(minus);
 
-function turn(left, up) {
+export function turn(left, up) {
   rig.rotation.y += left;
   pitch = THREE.MathUtils.clamp(pitch + up, -1.5, 1.5);
 }
 
 // Calls changed when the held keys change, and an entry of commands for a key press or click.
 export function listen(commands, changed) {
-  const { dig, use, take, drop, select, step, chat, crafting, help } = commands;
-  const keys = { KeyX: dig, KeyC: use, KeyE: take, KeyQ: drop, Enter: chat, KeyI: crafting, KeyH: help };
+  const { dig, use, take, drop, select, step, chat, crafting, help, open, strike, mend, players, close } = commands;
+  const keys = {
+    KeyX: dig, KeyC: use, KeyE: take, KeyQ: drop, KeyR: open, KeyG: strike, KeyM: mend, Enter: chat, KeyI: crafting, KeyP: players, KeyH: help, Escape: close,
+  };
   const release = () => {
     held.clear();
     changed();

@@ -60,6 +60,9 @@ export function keepName() {
   localStorage.name = name;
 }
 
+// Returns false if the socket is not open.
 export function send(type, fields) {
-  if (socket?.readyState === WebSocket.OPEN) socket.send(JSON.stringify({ type, ...fields }));
+  if (socket?.readyState !== WebSocket.OPEN) return false;
+  socket.send(JSON.stringify({ type, ...fields }));
+  return true;
 }

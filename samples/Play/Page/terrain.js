@@ -62,6 +62,10 @@ export function removeMesh(id) {
   ground.getObjectByName(id).removeFromParent().traverse(part => part.geometry?.dispose());
 }
 
+export function shiftMeshes(shift) {
+  for (const mesh of ground.children) mesh.position.add(new THREE.Vector3(...shift));
+}
+
 export function clearMeshes() {
   for (const mesh of [...ground.children]) removeMesh(mesh.name);
 }

@@ -1,0 +1,161 @@
+using System.Text.Json;
+using System.Text.RegularExpressions;
+using Microsoft.Playwright;
+using PlanetarySurvival.Client;
+using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Integration.Tests.Browsers;
+using PlanetarySurvival.Testing;
+using PlanetarySurvival.World.Content;
+using static Microsoft.Playwright.Assertions;
+
+namespace PlanetarySurvival.Integration.Tests;
+
+/// <summary>The panels and the chat field of <c>samples/Play</c>, on a real mesh.</summary>
+[Collection(SharedMesh.Name)]
+[TestClass(DisableParallelization = true)]
+public sealed partial class PlayControlsTests(MeshApplication mesh, Chromium chromium)
+{
+    private const string Name = "tinker";
+
+    private IPage _page = null!;
+
+    [Fact]
+    public async Task A_player_operates_a_machine_trades_chats_blocks_and_returns_to_the_spawn()
+    {
+        await using var visit = await OpenAsync();
+        _page = visit.Page;
+        await new PlayPage(_page).UntilDrawnAsync();
+        await using (var partner = await Walker.EnterAsync(mesh, "partner", spawn: Spawn.At(81.2, 80)))
+        {
+            partner.Behaviour = _ => default;
+            await OperateAsync();
+            await TradeAsync(partner);
+            await ChatAsync(partner);
+            await BlockAsync();
+        }
+
+        await ReturnAsync();
+        await _page.GotoAsync("about:blank");
+        await mesh.UntilAsync(now => now.Players == 0, "the players left");
+    }
+
+    [GeneratedRegex(@"spawn in \d+ s")]
+    private static partial Regex Countdown();
+
+    private async Task<Visit> OpenAsync()
+    {
+        using var gateway = new GatewayClient(mesh.Gateway.BaseAddress!);
+        await gateway.CreateAccountAsync(Name, Walker.Password);
+        var carried = GameContent.Standard.Structures.Single(kind => kind.Name == "smelter").Takes;
+        carried[(int)Material.Sand] = 256;
+        await (Spawn.At(80, 80) with { Carried = carried, Technologies = (1L << GameContent.Standard.Technologies.Count) - 1 }).SaveAsync(mesh, Name);
+
+        var address = mesh.App.GetEndpoint("play", "http");
+        var stored = new { origin = address.GetLeftPart(UriPartial.Authority), localStorage = new[] { new { name = "password", value = Walker.Password } } };
+        return await Visit.OpenAsync(
+            await chromium.GetAsync(), new Uri(address, $"/?quality=low&name={Name}"),
+            new() { ViewportSize = new() { Width = 900, Height = 560 }, StorageState = JsonSerializer.Serialize(new { origins = new[] { stored } }) });
+    }
+
+    private async Task OperateAsync()
+    {
+        await PressAsync("r", "Aim at a structure within 5 m.");
+        await _page.EvaluateAsync("import('/keyboard.js').then(({ turn }) => turn(0, -0.4))");
+        var slots = await _page.Locator("#slots li", new() { HasText = "smelter" }).TextContentAsync();
+        await _page.Keyboard.PressAsync(slots![..1]);
+        await Expect(_page.Locator("#slots .selected")).ToContainTextAsync("smelter");
+        await PressAsync("c", "Build: done");
+        await Expect(_page.Locator("#target")).ToHaveTextAsync("smelter");
+        await PressAsync("g", "Strike: the damage is 1");
+        await PressAsync("m", "Mend: the damage is 0");
+        await PressAsync("m", "Mend: it would change nothing");
+
+        await _page.Keyboard.PressAsync("r");
+        await ClickAsync("#structure", "melt glass", "Set recipe", "Recipe: done");
+        await ClickAsync("#structure", "sand", "Store 64", "Store: stored");
+        await _page.ScreenshotAsync(new() { Path = Path.Combine(AppContext.BaseDirectory, "play-structure.png") });
+
+        // The headset's menu starts at the first button.
+        await _page.EvaluateAsync("import('/menu.js').then(({ pressFocused }) => pressFocused())");
+        await Expect(_page.Locator("#lines")).ToContainTextAsync("Fetch: gained");
+        await PressAsync("e", "Dismantle: gained");
+        await Expect(_page.Locator("#structure")).ToBeHiddenAsync();
+    }
+
+    private async Task TradeAsync(Walker partner)
+    {
+        var offers = new List<TradeOffer>();
+        partner.Read(client =>
+        {
+            client.TradeOffered += offers.Add;
+            return true;
+        });
+        await _page.Keyboard.PressAsync("p");
+        await ClickAsync("#players", "partner", "Give", "Trade: done");
+        await partner.UntilAsync(client => client.Inventory[(int)Material.Sand] == 64, "has the gift");
+        await ClickAsync("#players", "partner", "Offer", "Trade: done");
+        await partner.UntilAsync(_ => offers.Any(offer => offer is { IsDone: false, Asked.Size: 1 }), "gets the offer");
+
+        var brick = GameContent.Standard.Items.Single(kind => kind.Name == "brick").Item;
+        await partner.DoAsync(client => client.Trade(offers[0].Player, new Goods(Material.Sand, 1), new Goods(brick, 3)));
+        await ClickAsync("#players", "offers 64 sand for 3 brick", "Accept", "Trade: gained 64 sand");
+        await partner.UntilAsync(client => client.Inventory[brick.Number] == 3, "has the bricks");
+        await _page.ScreenshotAsync(new() { Path = Path.Combine(AppContext.BaseDirectory, "play-players.png") });
+        await _page.Keyboard.PressAsync("Escape");
+    }
+
+    private async Task ChatAsync(Walker partner)
+    {
+        var (text, heard) = (new string('好', 67), new List<string>());
+        partner.Read(client =>
+        {
+            client.Heard += line => heard.Add(line.Text);
+            return true;
+        });
+        await _page.Keyboard.PressAsync("Enter");
+        await _page.Keyboard.InsertTextAsync(text);
+        await Expect(_page.Locator("#bytes")).ToHaveTextAsync("201 / 200 bytes");
+        await PressAsync("Enter", "too long");
+        await Expect(_page.Locator("#say")).ToHaveValueAsync(text);
+        await _page.Keyboard.PressAsync("Backspace");
+        await _page.Keyboard.PressAsync("Enter");
+        await partner.UntilAsync(_ => heard.Contains(text[1..]), "hears the shortened line");
+
+        await _page.Keyboard.PressAsync("Enter");
+        await _page.Keyboard.InsertTextAsync("a\tb");
+        await PressAsync("Enter", "It is still in the chat field.");
+        await Expect(_page.Locator("#say")).ToHaveValueAsync("a\tb");
+    }
+
+    private async Task BlockAsync()
+    {
+        await _page.Keyboard.PressAsync("p");
+        await ClickAsync("#players", "partner", "Block", "partner is blocked.");
+        await ClickAsync("#players", "partner", "Unblock", "partner is no longer blocked.");
+    }
+
+    private async Task ReturnAsync()
+    {
+        var (player, button) = (new PlayPage(_page), _page.GetByRole(AriaRole.Button, new() { Name = "Return to spawn" }));
+        await button.ClickAsync();
+        await Expect(_page.Locator("#countdown")).ToContainTextAsync(Countdown());
+        await Wait.UntilAsync(async () => await player.FeetAsync() is [< 45, _, > -45], "the player is at the spawn", TimeSpan.FromMinutes(1));
+        var place = await player.RestAsync();
+        Assert.Equal(place[1], await player.DrawnGroundAsync(place), tolerance: 0.3);
+        await button.ClickAsync();
+        await Expect(_page.Locator("#players")).ToContainTextAsync("You can return again in");
+    }
+
+    private async Task PressAsync(string key, string notice)
+    {
+        await _page.Keyboard.PressAsync(key);
+        await Expect(_page.Locator("#lines")).ToContainTextAsync(notice);
+    }
+
+    private async Task ClickAsync(string panel, string row, string button, string notice)
+    {
+        await _page.Locator($"{panel} p", new() { HasText = row }).GetByRole(AriaRole.Button, new() { Name = button, Exact = true }).ClickAsync();
+        await Expect(_page.Locator("#lines")).ToContainTextAsync(notice);
+    }
+}
