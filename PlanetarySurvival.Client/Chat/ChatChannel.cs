@@ -96,7 +96,7 @@ internal sealed class ChatChannel(SendToPrimary send)
         Keep(line.Line);
     }
 
-    /// <summary>Takes a line without an id: an announcement, or one that passed a server without numbered chat. A repeat of it could not be recognised.</summary>
+    /// <summary>Takes a line without an id: an announcement, or one that passed a server without numbered chat.</summary>
     public void Hear(in ChatLine line, PlayerId self, bool isFromPrimary, TimeSpan now)
     {
         if (line.Player == self)

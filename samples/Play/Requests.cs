@@ -1,4 +1,3 @@
-using System.Numerics;
 using System.Text.Json.Serialization;
 using PlanetarySurvival.Client;
 using PlanetarySurvival.Contracts.Players;
