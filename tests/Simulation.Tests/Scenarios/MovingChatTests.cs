@@ -40,6 +40,7 @@ public class MovingChatTests
     {
         Begin(seed, _ => true);
         Talk(5 * Second);
+        _mesh.Clients.ForEach(Say);
         _mesh.Kill(_mesh.Servers.Values.MaxBy(node => node.Simulation.Status.Players)!.Name);
         Talk(10 * Second);
 
@@ -145,12 +146,15 @@ public class MovingChatTests
     private void Talk(int ticks) => _mesh.Run(ticks, () =>
     {
         foreach (var client in _mesh.Clients.Where(client => client.Playing && (_mesh.Tick + 17 * client.Id.Value) % 97 is 0 or 9))
-        {
-            var text = $"line {_said[client.Id].Count}";
-            if (client.Say(text))
-                _said[client.Id].Add(text);
-        }
+            Say(client);
     });
+
+    private void Say(OneThreadClient client)
+    {
+        var text = $"line {_said[client.Id].Count}";
+        if (client.Say(text))
+            _said[client.Id].Add(text);
+    }
 
     private void AssertHeard(Func<PlayerId, PlayerId, bool> mayHear)
     {
