@@ -1,4 +1,3 @@
-using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.World.Bodies;
 

@@ -54,7 +54,7 @@ internal sealed class MachineNetworks(ServerWorld world, KnownStructures structu
         return TryPrepare(part, ref jumps);
     }
 
-    /// <summary>Wakes a part and brings it towards the present. True if it can be used. A linked part can be at once, and catches up beside the others.</summary>
+    /// <summary>Wakes a part and brings it towards the present. True if it can be used. A linked part always can, and catches up while in use.</summary>
     public bool TryPrepare(RunningBase part, ref int jumps)
     {
         part.Wake(world.Time, world.Tick);

@@ -1,13 +1,10 @@
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
-using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.World.Automation;
 using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Content;
 using PlanetarySurvival.World.Crafting;
-using PlanetarySurvival.World.Queries;
-using PlanetarySurvival.World.Structures;
 
 namespace PlanetarySurvival.Simulation.Structures;
 
@@ -50,7 +47,8 @@ internal sealed class StructureActions(ServerWorld world, MachineNetworks networ
 
     /// <summary>Records something that a player did to a structure, for operators.</summary>
     public void Record(StructureEventKind kind, Player player, in Lump structure, in Inventory items) => world.Output.Requests.Add(new StructureEvent(
-        kind, player.Id, player.Epoch, player.Inputs.Applied, structure.Owner, structure.Body.Id.Value, structure.Item, structure.Body.Place, items, world.Date));
+        kind, player.Id, player.Epoch, player.Inputs.Applied, structure.Owner, structure.Body.Id.Value, structure.Item, structure.Body.Place, items,
+        world.Date));
 
     /// <summary>Removes a structure of a part, with all that is in it.</summary>
     public void Remove(RunningBase part, in BodyRecord structure)

@@ -82,7 +82,7 @@ internal sealed class RegionBodies(RegionId region, RegionLog log, UnsavedParts 
         return lump.Owner.IsNone || _owned.GetValueOrDefault((lump.Owner, isStructure)) < share;
     }
 
-    /// <summary>Adds and logs a frozen item drop that is about to leave. The caller has checked <see cref="RoomInTransit"/>. False if the id is taken.</summary>
+    /// <summary>Adds and logs a frozen item drop that is about to leave. The caller checks <see cref="RoomInTransit"/>. False if the id is taken.</summary>
     public bool TryAddInTransit(Lump drop)
     {
         if (TryGet(drop.Body.Id, out _))

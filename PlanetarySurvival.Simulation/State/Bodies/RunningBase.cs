@@ -120,7 +120,7 @@ internal sealed class RunningBase(OwnedRegion region, BaseMember[] members, Lump
     /// <summary>Takes units of an item out of a structure, and returns how many there were.</summary>
     public uint Take(BodyId structure, Item item, uint units) => _machines!.Take(RowOf(structure), item, units);
 
-    /// <summary>What one of the <see cref="Exports"/> has taken from its source. The caller must place it somewhere before the next <see cref="Keep"/>.</summary>
+    /// <summary>What one of the <see cref="Exports"/> has taken from its source. The caller must place it before the next <see cref="Keep"/>.</summary>
     public Inventory TakeExported(int row) => _machines!.TakeDelivered(row);
 
     /// <summary>Resets another region's structure to its newest copy. True if that differs from the last one.</summary>

@@ -21,7 +21,7 @@ internal readonly record struct LumpOrder(PlayerId Player, uint Sequence, byte S
     /// <summary>The structure at <see cref="Place"/> that a conveyor delivers it to. The commit's extension carries it.</summary>
     public BodyId Structure { get; init; }
 
-    /// <summary>Of what was dug for a player: the units that earn no experience. They travel in <see cref="Place"/>, which such an order does not use.</summary>
+    /// <summary>The units dug for a player that earn no experience. They travel in <see cref="Place"/>, which such an order does not use.</summary>
     public uint UnearnedUnits
     {
         get => (uint)Place.X;

@@ -10,7 +10,7 @@ using PlanetarySurvival.World.Structures;
 
 namespace PlanetarySurvival.Simulation.Tests.Scenarios;
 
-/// <summary>A player who knows every technology, carries plenty of everything, and steps beside whatever it works on. Places are metres from the pole.</summary>
+/// <summary>A player who knows every technology, carries plenty of everything, and steps beside what it works on. Places are metres from the pole.</summary>
 internal sealed class Settler
 {
     private readonly OneThreadMesh _mesh;
