@@ -8,7 +8,7 @@ namespace PlanetarySurvival.Integration.Tests;
 /// <summary>Where a new player starts, instead of a random place up to 42 m from the pole.</summary>
 internal sealed record Spawn(WorldPosition Place, RegionId Region)
 {
-    private static readonly Planet DefaultPlanet = new(20261123, 8000);
+    public static Planet DefaultPlanet { get; } = new(20261123, 8000);
 
     public Inventory Carried { get; init; }
 

@@ -22,10 +22,13 @@ internal sealed class Walker : IAsyncDisposable
     {
         _mesh = mesh;
         _gateway = gateway;
+        Login = login;
         Client = new GameClient(login, options);
         Client.ActionAnswered += answer => _answers[answer.Number] = answer;
         _thread = new Thread(Run) { IsBackground = true, Name = login.Name };
     }
+
+    public PlayerLogin Login { get; }
 
     public GameClient Client { get; }
 
