@@ -345,7 +345,7 @@ public sealed partial class GameClient : IDisposable
     /// <returns>The action number, which identifies the result in <see cref="ActionAnswered"/>.</returns>
     public uint Take(BodyId body, Hand hand = Hand.Right) => Act(new ActionWish(PlayerActionKind.Take, hand, default, 0, Position, body.Value));
 
-    /// <summary>Drops carried items, creating an item drop.</summary>
+    /// <summary>Drops carried items. The new item drop absorbs the player's own drop of that item within 1.5 m.</summary>
     /// <param name="place">The position, at most 6 m from the hand.</param>
     /// <param name="item">The item; a <see cref="Material"/> converts implicitly.</param>
     /// <param name="units">

@@ -61,7 +61,7 @@ public enum ActionRefusal : byte
     /// <summary>The action succeeded.</summary>
     None = 0,
 
-    /// <summary>The size, item, position, recipe, technology, trade or structure is invalid.</summary>
+    /// <summary>The size, item, position, recipe, technology, trade or structure is invalid, or a conveyor could never carry anything.</summary>
     Impossible = 1,
 
     /// <summary>
@@ -74,7 +74,7 @@ public enum ActionRefusal : byte
     OutOfReach = 3,
 
     /// <summary>
-    /// Terrain blocks the line from head to hand to target, the building site is occupied, or a structure stands on the terrain to be edited.
+    /// Terrain or a structure blocks the line from head to hand to target, the building site is occupied, or a structure stands on the terrain to be edited.
     /// </summary>
     Blocked = 4,
 
@@ -84,10 +84,13 @@ public enum ActionRefusal : byte
     /// <summary>The body or player does not exist, another player took the body first, or the trade partner no longer has the offered goods.</summary>
     Gone = 6,
 
-    /// <summary>The position, body or other player is in another region. A player within 2 m of that region is transferred there shortly: try again.</summary>
+    /// <summary>The position, body or other player is in another region. The player is transferred there shortly: try again.</summary>
     Elsewhere = 7,
 
-    /// <summary>The region has reached its limit of edits or bodies, an inventory count would overflow, or the structure has no room for the item.</summary>
+    /// <summary>
+    /// The region has reached its limit of edits or bodies, the player has used up its share of them, an inventory count would overflow, or the structure has
+    /// no room for the item.
+    /// </summary>
     Full = 8,
 
     /// <summary>The action would have no effect: there is nothing to dig, fetch or repair, no room to fill, or the technology is already unlocked.</summary>
@@ -108,7 +111,8 @@ public enum ActionRefusal : byte
     Inexperienced = 13,
 
     /// <summary>
-    /// Only the structure's owner may dismantle it, and only the owner and the owner's friends may fetch from it, repair it or set its recipe.
+    /// Only the structure's owner may dismantle it, and only the owner and the owner's friends may fetch from it, repair it, set its recipe, connect a
+    /// conveyor to it or build inside it.
     /// </summary>
     NotOwner = 14,
 
