@@ -1,4 +1,5 @@
 using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Simulation.State;
 
@@ -29,6 +30,26 @@ public class TeleportTests
         player.Client.Behaviour = _ => new PlayerInput(0, 127, 0, 0, 0);
         mesh.Run(270);
         Assert.True(Seen(player).DistanceMetres(surface) > 4);
+    }
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(3)]
+    public void A_player_is_sent_the_terrain_edits_at_the_destination(int servers)
+    {
+        var mesh = new OneThreadMesh(servers, seed: 95);
+        var (player, digger) = (new Settler(mesh, 1), new Settler(mesh, 2));
+        var hole = Settler.Ground(mesh, -202, -200);
+        player.Stand(200, 200);
+        digger.Stand(-200, -200);
+        Assert.Equal(ActionRefusal.None, digger.At(PlayerActionKind.Dig, hole, size: 16).Refusal);
+        mesh.Run(45);
+        Assert.Equal(0ul, player.Client.Ground.StampOf(ChunkId.At(hole)));
+
+        mesh.Teleports.Add(new TeleportOrder(player.Id, 1, Settler.Ground(mesh, -210, -200)));
+        mesh.Run(180);
+
+        Assert.NotEqual(0ul, player.Client.Ground.StampOf(ChunkId.At(hole)));
     }
 
     [Fact]
