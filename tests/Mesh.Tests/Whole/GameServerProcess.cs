@@ -7,6 +7,7 @@ using GameServer::PlanetarySurvival.GameServer.Storage;
 using Google.Protobuf;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Contracts.Tickets;
 using PlanetarySurvival.MeshCoordinator.Leadership;
 using PlanetarySurvival.MeshCoordinator.Leases;
@@ -44,6 +45,7 @@ internal sealed partial class GameServerProcess : Process
     private readonly Queue<Action> _arrived = new();
     private readonly Dictionary<string, PeerLink> _links = [];
     private readonly Dictionary<int, PlayerPath> _clients = [];
+    private readonly Dictionary<RegionId, long> _awaitedUntil = [];
     private int _coordinator;
     private int _underWay;
     private bool _isRegistered;
@@ -336,6 +338,9 @@ internal sealed partial class GameServerProcess : Process
             });
     }
 
+    /// <summary>As <c>AwaitedRegions</c>: has a region activated in which a player wants to log in.</summary>
+    public void Await(RegionId region) => _awaitedUntil[region] = Clock + 60 * Timeline.Second;
+
     private void Heartbeat()
     {
         _underWay++;
@@ -343,10 +348,12 @@ internal sealed partial class GameServerProcess : Process
         var ticks = Clock - _lastTick < TickSilenceMax;
         var held = (ticks ? status.Regions : []).Select(region => new HeldReport(
             region.Region, region.Epoch, (uint)region.Players, new IncarnationId(region.SyncedBackup), region.PreparedChange)).ToImmutableArray();
+        var awaited = _awaitedUntil.Where(region => Clock < region.Value).Select(region => region.Key);
         var report = new ServerReport(
             new IncarnationId(Incarnation), default, new ReportedLoad((uint)status.Players, 1, 0.1, 100),
             new ServerCounters(status.Transfers, status.Disconnects), held,
-            [.. status.Wanted.Where(region => region.Level == 0)], [.. status.Playing.Select(player => player.Value)], Drains || IsTerminating)
+            [.. status.Wanted.Union(awaited).Where(region => region.Level == 0)], [.. status.Playing.Select(player => player.Value)],
+            Drains || IsTerminating)
         {
             Expected = [.. (ticks ? status.Expected : []).Select(expected => new RegionEpochPair(expected.Region, expected.Epoch))],
             AppliedRevision = status.MapRevision,

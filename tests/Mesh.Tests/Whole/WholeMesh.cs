@@ -180,6 +180,8 @@ internal sealed partial class WholeMesh
 
         var cell = Database.Find(player.Id)!.Cell;
         var owner = known.Regions.Values.FirstOrDefault(region => region.Id.Overlaps(cell))?.Owner.Server;
+        if (owner is null)
+            Array.Find(asked, server => server.IsRunning)?.Await(cell.Around(0));
         return Array.Find(asked, server => server.Name == owner && server.IsRunning && IsMoving(server) != true);
 
         bool? IsMoving(GameServerProcess server) => server.Status.Present.TryGetValue(player.Id, out var presence) ? presence.Moving : null;
