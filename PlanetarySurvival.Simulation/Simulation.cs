@@ -91,7 +91,7 @@ public sealed class Simulation
         _bases = new BaseStage(_world, networks, links, _ghosts);
         _strays = new StrayStructures(_world, networks);
         _piles = new DropPiles(_world);
-        var structureActions = new StructureActions(_world, networks, _access);
+        var structureActions = new StructureActions(_world, networks, links, _access);
         _actions = new ActionStage(
             _world, edits, _errands, _lumps, new Trades(_world, _ghosts, _errands), structureActions, new Construction(_world, _structures, networks, _access),
             _piles);

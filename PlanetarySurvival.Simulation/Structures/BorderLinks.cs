@@ -19,6 +19,9 @@ internal sealed class BorderLinks(ServerWorld world, KnownStructures structures,
     /// </summary>
     private const long CatchUpTicksPerStep = 90;
 
+    /// <summary>A part that is at most a minute behind catches up in less time than a client spends on repeating an action.</summary>
+    private const long AwaitedLagMax = 60 * Base.TicksPerSecond;
+
     /// <summary>If nothing has changed in any part for so long, the network has run out of work, and the rest of its catching up is skipped.</summary>
     private const uint QuietTicks = 3 * ProtocolLimits.TickRate;
 
@@ -31,28 +34,17 @@ internal sealed class BorderLinks(ServerWorld world, KnownStructures structures,
     /// <summary>Advances a linked part that is awake.</summary>
     public void Step(RunningBase part, ref int jumps)
     {
-        if (world.Tick % TicksPerStep != 0)
-            return;
+        if (world.Tick % TicksPerStep == 0)
+            Advance(part, ref jumps);
+    }
 
-        var isActive = false;
-        for (var row = 0; row < part.Structures.Length; row++)
-        {
-            if (!part.IsOwn(row) && structures.Current(part.Structures[row].Body.Id) is { } copy)
-                isActive |= part.Follow(row, copy);
-        }
-
-        part.TryAdvance(Math.Min(world.Time, part.Time + CatchUpTicksPerStep), ref jumps);
-        var hasSent = false;
-        foreach (var (row, from, to) in part.Exports)
-            hasSent |= Send(part, part.TakeExported(row), part.Structures[from].Body, part.Structures[to].Body);
-
-        var (inContents, inProgress) = part.Differences();
-        if (hasSent || inContents || (inProgress && part.Time - part.KeptAt >= ProgressKeptFor))
-            part.Keep();
-        if (isActive || hasSent || inContents || inProgress)
-            part.ActiveTick = world.Tick;
-        else if (world.Tick - part.ActiveTick >= QuietTicks)
-            part.SkipTo(world.Time);
+    /// <summary>Brings a linked part to the present for an action. False if it will soon be there. One that is far behind is used as it is.</summary>
+    public bool TryCatchUp(RunningBase part)
+    {
+        var jumps = RunningBase.JumpsMax;
+        if (world.Time - part.Time is > 0 and <= CatchUpTicksPerStep)
+            Advance(part, ref jumps);
+        return world.Time - part.Time is <= 0 or > AwaitedLagMax;
     }
 
     /// <summary>Puts an arriving parcel into its destination. The sender saw room in a copy, so all of it is taken if any of it fits.</summary>
@@ -81,6 +73,29 @@ internal sealed class BorderLinks(ServerWorld world, KnownStructures structures,
         part.Force(drop.Body.Island, drop.Item, drop.Units);
         part.Keep();
         return region.Bodies.Remove(drop.Body.Id);
+    }
+
+    private void Advance(RunningBase part, ref int jumps)
+    {
+        var isActive = false;
+        for (var row = 0; row < part.Structures.Length; row++)
+        {
+            if (!part.IsOwn(row) && structures.Current(part.Structures[row].Body.Id) is { } copy)
+                isActive |= part.Follow(row, copy);
+        }
+
+        part.TryAdvance(Math.Min(world.Time, part.Time + CatchUpTicksPerStep), ref jumps);
+        var hasSent = false;
+        foreach (var (row, from, to) in part.Exports)
+            hasSent |= Send(part, part.TakeExported(row), part.Structures[from].Body, part.Structures[to].Body);
+
+        var (inContents, inProgress) = part.Differences();
+        if (hasSent || inContents || (inProgress && part.Time - part.KeptAt >= ProgressKeptFor))
+            part.Keep();
+        if (isActive || hasSent || inContents || inProgress)
+            part.ActiveTick = world.Tick;
+        else if (world.Tick - part.ActiveTick >= QuietTicks)
+            part.SkipTo(world.Time);
     }
 
     // False if nothing left.

@@ -21,7 +21,7 @@ internal sealed class MachineNetworks(ServerWorld world, KnownStructures structu
     private const int ChangesMax = 32;
 
     /// <summary>A network that is further behind waits until its surroundings are known: it would catch up without its neighbours' power and goods.</summary>
-    private const long HeldLagMin = 15 * 60 * Base.TicksPerSecond;
+    private const long HeldLagMin = Base.TicksPerSecond;
 
     private const uint HeldTicksMax = 5 * ProtocolLimits.TickRate;
 
@@ -54,7 +54,7 @@ internal sealed class MachineNetworks(ServerWorld world, KnownStructures structu
         return TryPrepare(part, ref jumps);
     }
 
-    /// <summary>Wakes a part and brings it towards the present. True if it can be used. A linked part always can, and catches up while in use.</summary>
+    /// <summary>Wakes a part and brings it towards the present. True if it can be used. A linked part is left to <c>BorderLinks</c>.</summary>
     public bool TryPrepare(RunningBase part, ref int jumps)
     {
         part.Wake(world.Time, world.Tick);

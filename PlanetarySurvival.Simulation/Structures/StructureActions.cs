@@ -12,7 +12,7 @@ namespace PlanetarySurvival.Simulation.Structures;
 /// What players do with the structures of their own region. What the inventory loses the structure gains, and both go into the region's log together. Who built
 /// one may do everything with it; its friends do all but take it apart; others look into it and put things in, or strike it until it falls apart.
 /// </summary>
-internal sealed class StructureActions(ServerWorld world, MachineNetworks networks, Access access)
+internal sealed class StructureActions(ServerWorld world, MachineNetworks networks, BorderLinks links, Access access)
 {
     private const long TicksOfLook = Base.TicksPerSecond;
 
@@ -31,7 +31,7 @@ internal sealed class StructureActions(ServerWorld world, MachineNetworks networ
             return ActionRefusal.NotOwner;
         if (action.Kind is not (PlayerActionKind.Store or PlayerActionKind.Strike) && isAllowed != true)
             return Access.Refusal(isAllowed);
-        if (networks.Of(player.Region, lump.Body.Id) is not { } its || !networks.TryPrepare(its))
+        if (networks.Of(player.Region, lump.Body.Id) is not { } its || !networks.TryPrepare(its) || (its.IsLinked && !links.TryCatchUp(its)))
             return ActionRefusal.TooSoon;
 
         return action.Kind switch

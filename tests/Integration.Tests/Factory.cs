@@ -3,9 +3,11 @@ using PlanetarySurvival.Bots.Behaviours;
 using PlanetarySurvival.Client;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.World.Automation;
 using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Content;
+using PlanetarySurvival.World.Voxels;
 
 namespace PlanetarySurvival.Integration.Tests;
 
@@ -28,24 +30,25 @@ internal sealed class Factory
     /// <summary>Where nothing of it stands.</summary>
     public Vector3 Ahead { get; }
 
-    /// <summary>All that its builder has to carry.</summary>
-    public static Inventory Takes
+    /// <summary>Where its builder starts, with all it needs. No border is near: across one, power starts and stops a moment later.</summary>
+    public static Spawn Site
     {
         get
         {
-            var takes = FactoryPlan.Takes;
+            var (terrain, takes) = (new VoxelField(Spawn.DefaultPlanet), FactoryPlan.Takes);
             takes[(int)Material.Coal] += PlayerAction.UnitsPerSize;
             takes[(int)Material.Iron] += PlayerAction.UnitsPerSize;
-            return takes;
+            var pole = Surroundings.Pole(terrain.Planet);
+            var site = Enumerable.Range(60, 150).Select(step => Spawn.At(-step, -step))
+                .First(spawn => spawn.Place.Y < pole.Y - 3 * WorldPosition.UnitsPerMetre && Fit(terrain, spawn.Place.RelativeTo(pole)) is not null);
+            return site with { Carried = takes, Technologies = long.MaxValue };
         }
     }
 
     /// <summary>Builds it where the player stands and sets it going.</summary>
     public static async Task<Factory> BuildAsync(Walker walker)
     {
-        var plan = walker.Read(client => Enumerable.Range(0, 16)
-            .Select(i => FactoryPlan.TryFit(client.Field!, client.Feet, new Vector3(MathF.Sin(i * MathF.Tau / 16), 0, MathF.Cos(i * MathF.Tau / 16))))
-            .First(plan => plan is not null)!);
+        var plan = walker.Read(client => Fit(client.Field!, client.Feet)!);
         var factory = new Factory(plan.Ahead);
         walker.Behaviour = _ => Legs.Face(default, plan.Ahead);
         foreach (var (kind, place) in plan.Parts)
@@ -82,6 +85,10 @@ internal sealed class Factory
         foreach (var kind in _structures.Keys.Except(["conveyor", "miner"]))
             await DoAsync(walker, client => client.Dismantle(_structures[kind]));
     }
+
+    private static FactoryPlan? Fit(VoxelField field, Vector3 feet) => Enumerable.Range(0, 16)
+        .Select(i => FactoryPlan.TryFit(field, feet, new Vector3(MathF.Sin(i * MathF.Tau / 16), 0, MathF.Cos(i * MathF.Tau / 16))))
+        .FirstOrDefault(plan => plan is not null);
 
     private static void AssertCycles(uint cycles, string kind, Span begun, Span now, uint most = uint.MaxValue)
     {

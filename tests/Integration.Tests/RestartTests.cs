@@ -42,8 +42,7 @@ public sealed class RestartTests(MeshApplication mesh)
     [Fact]
     public async Task A_stop_and_a_start_of_everything_bring_back_place_inventory_ground_and_machines_with_what_they_made_meanwhile()
     {
-        await EnrichAsync("founder", Factory.Takes);
-        var founder = await Walker.EnterAsync(mesh, "founder");
+        var founder = await Walker.EnterAsync(mesh, "founder", spawn: Factory.Site);
         Factory factory;
         Vector3 hole;
         await using (founder)
@@ -126,19 +125,4 @@ public sealed class RestartTests(MeshApplication mesh)
     }
 
     private static float Depth(GameClient client, Vector3 place) => GroundQueries.Depth(client.Field!, client.Origin, place);
-
-    /// <summary>Gives a player things to carry and all that can be learned, as if it had played for weeks.</summary>
-    private async Task EnrichAsync(string name, Inventory inventory)
-    {
-        var player = await Walker.EnterAsync(mesh, name);
-        await player.DisposeAsync();
-
-        await using var database = NpgsqlDataSource.Create((await mesh.App.GetConnectionStringAsync("world"))!);
-        await using var update = database.CreateCommand(
-            "UPDATE players SET inventory = $2, technologies = $3 WHERE player = $1 AND online_incarnation IS NULL");
-        update.Parameters.Add(new NpgsqlParameter<long> { TypedValue = (long)player.Client.Player.Value });
-        update.Parameters.Add(new NpgsqlParameter<byte[]> { TypedValue = Stored(inventory) });
-        update.Parameters.Add(new NpgsqlParameter<long> { TypedValue = long.MaxValue });
-        await Wait.UntilAsync(async () => await update.ExecuteNonQueryAsync() == 1, $"{name} is saved");
-    }
 }

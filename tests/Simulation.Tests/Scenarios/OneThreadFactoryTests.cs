@@ -1,4 +1,5 @@
 using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Simulation.State;
 
 namespace PlanetarySurvival.Simulation.Tests.Scenarios;
@@ -68,6 +69,48 @@ public class OneThreadFactoryTests
         mesh.Run(90 * 40);
 
         AssertMade(factory, iron: 6400, seconds: 60);
+    }
+
+    [Theory]
+    [InlineData(50)]
+    [InlineData(300)]
+    public void A_network_does_not_catch_up_without_the_generator_of_a_neighbour_that_is_late(int secondsBehind)
+    {
+        var mesh = new OneThreadMesh(servers: 3, seed: 55, hasDisks: true);
+        var factory = Build(mesh, "with a border before the generator");
+        factory.Put(100);
+        OneThreadJournalTests.KillAll(mesh);
+        mesh.Time += TimeSpan.FromSeconds(secondsBehind);
+        mesh.Carries = (_, _, frame) => (PeerFrameKind)frame[0] != PeerFrameKind.Lumps;
+        mesh.Run(90 * 4);
+
+        // A new link brings all copies again.
+        mesh.Carries = (_, _, _) => true;
+        Assert.NotEqual(ServerOf(factory.Smelter), ServerOf(factory.Generator));
+        mesh.Cut(ServerOf(factory.Smelter), ServerOf(factory.Generator), ticks: 1);
+        mesh.Run(90 * 11);
+
+        AssertMade(factory, iron: 6400, secondsBehind + 15);
+
+        string ServerOf(ulong structure) => mesh.Acting().Single(owned => owned.Region.Bodies.TryGet(new(structure), out _)).World.Server;
+    }
+
+    [Theory]
+    [InlineData(5, ActionRefusal.None)]
+    [InlineData(55, ActionRefusal.TooSoon)]
+    [InlineData(3600, ActionRefusal.None)]
+    public void A_network_across_a_border_catches_up_before_it_is_used_unless_that_takes_long(int secondsBehind, ActionRefusal refusal)
+    {
+        var mesh = new OneThreadMesh(servers: 3, seed: 56);
+        var factory = Build(mesh, "with a border before the generator");
+        factory.Put(100);
+        factory.Owner.Use(factory.Smelter, PlayerActionKind.Store);
+        var look = new PlayerAction(PlayerActionKind.Store, Hand.Right, default, 0, 0, 0, 0, factory.Smelter);
+
+        mesh.Time += TimeSpan.FromSeconds(secondsBehind);
+
+        Assert.Equal(refusal, OneThreadCraftersTests.Do(mesh, factory.Owner.Client, look).Refusal);
+        Assert.Equal(ActionRefusal.None, OneThreadCraftersTests.Do(mesh, factory.Owner.Client, look).Refusal);
     }
 
     [Theory]
