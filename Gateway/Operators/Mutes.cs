@@ -24,11 +24,9 @@ internal static class Mutes
         string name, HttpContext context, ClaimsPrincipal user, AccountStore accounts, NpgsqlDataSource database, AuditLog audit, TimeProvider time,
         CancellationToken cancellation)
     {
-        var (order, problem) = await OperatorOrder.ReadAsync(context);
+        var (order, problem) = await OperatorOrder.ReadWithEndAsync(context, time);
         if (order is null)
             return problem!;
-        if (order.Until <= time.GetUtcNow())
-            return Problems.Bad("'until' must be in the future.");
         if (await accounts.FindPlayerAsync(name, cancellation) is not { } player)
             return Problems.NoPlayer(name);
 

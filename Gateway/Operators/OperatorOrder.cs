@@ -19,4 +19,11 @@ internal sealed record OperatorOrder(string? Reason, DateTimeOffset? Until)
             ? (order, problem)
             : (null, Problems.Bad($"'reason' must have 1 to {ReasonLengthMax} characters, without control characters. A banned player sees it."));
     }
+
+    /// <summary>The same for a ban or mute, whose end must not have passed.</summary>
+    public static async Task<(OperatorOrder? Order, IResult? Problem)> ReadWithEndAsync(HttpContext context, TimeProvider time)
+    {
+        var (order, problem) = await ReadAsync(context);
+        return order?.Until <= time.GetUtcNow() ? (null, Problems.Bad("'until' must be in the future.")) : (order, problem);
+    }
 }

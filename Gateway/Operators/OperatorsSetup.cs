@@ -80,11 +80,9 @@ internal static class OperatorsSetup
         string name, HttpContext context, ClaimsPrincipal user, AccountStore accounts, BanStore bans, AuditLog audit, GameServerCalls calls,
         TimeProvider time, CancellationToken cancellation)
     {
-        var (order, problem) = await OperatorOrder.ReadAsync(context);
+        var (order, problem) = await OperatorOrder.ReadWithEndAsync(context, time);
         if (order is null)
             return problem!;
-        if (order.Until <= time.GetUtcNow())
-            return Problems.Bad("'until' must be in the future.");
         if (await accounts.FindPlayerAsync(name, cancellation) is not { } player)
             return Problems.NoPlayer(name);
 
