@@ -42,6 +42,7 @@ return args switch
     ["trials", var name] when Trial.Named(name) is { Count: > 0 } trials => await TrialFigures.RunAsync(trials, rounds: 10, bots: 24, servers: 3),
     ["trials", var name, var rounds, var bots, var servers] when Trial.Named(name) is { Count: > 0 } trials && IsNumber(rounds, out var number) &&
         IsNumber(bots, out var crowd) && IsNumber(servers, out var count) => await TrialFigures.RunAsync(trials, number, crowd, count),
+    ["moves", .. var phases] when phases.All(MoveFigures.Phases.Contains) => await MoveFigures.RunAsync(phases is [] ? MoveFigures.Phases : phases),
     ["transfers"] => await TransferFigures.RunAsync(100_000),
     ["transfers", var count] when IsNumber(count, out var number) => await TransferFigures.RunAsync(number),
     ["upgrade", var checkout] => await RollingUpgrade.RunAsync(checkout, rollsBack: false),
@@ -108,6 +109,9 @@ static int Help()
                            chaos experiments: recovery time, player pauses and data loss, while players keep crossing region boundaries
                            with 2 % packet loss (10 rounds, 24 bots, 3 servers); a calm round lasts a minute, injects no fault
                            and reports the CPU usage of a game server
+        moves [transfers] [drains] [restart] [vanish]
+                           the gap between applied inputs in transfers, drains, a rolling restart and the loss of a server's machine,
+                           on loopback and with a round trip of 60 ms (all four: four minutes)
         transfers [count]  the gap that players see at a transfer, and what is lost, while the leader is killed once a minute (100000, about an hour)
         upgrade <folder>   a rolling upgrade from the built checkout in <folder> to this build, while the old bots play; fails if a session or
                            acknowledged data is lost (three minutes)

@@ -86,6 +86,7 @@ internal sealed class RollingUpgrade : IDisposable
 
         var report = promises.Report;
         var isKept = promises.Print(Console.WriteLine);
+        Console.WriteLine($"{"longest pause in ms, if 250 or more",-70}{report.Pauses.Select(pause => pause.Milliseconds).DefaultIfEmpty().Max(),10:0}");
         Console.WriteLine($"{"sessions lost",-70}{report.Disconnects,10}");
         Console.WriteLine($"{"old clients that could not log in afterwards",-70}{Bots - returned,10}");
         return isKept && report is { Disconnects: 0, Failures: 0, Inputs.Lost: 0, Players: Bots } && returned == Bots;
@@ -104,16 +105,7 @@ internal sealed class RollingUpgrade : IDisposable
     private async Task ReplaceAsync(RunningMesh mesh, string resource, string program)
     {
         Link(resource, program);
-        await mesh.UntilReplacedAsync(resource, mesh.Signal(resource, "TERM"), Patience);
-
-        // Not Aspire's health status, which is the former process's for a moment.
-        using var http = mesh.Application.CreateHttpClient(resource, "http");
-        for (var since = Stopwatch.StartNew(); !await IsReadyAsync(http); await Task.Delay(100))
-        {
-            if (since.Elapsed > Patience)
-                throw new TimeoutException($"{resource} does not become ready with {program}.");
-        }
-
+        await mesh.RestartAsync(resource, Patience);
         RequireRuns(mesh, resource, program);
     }
 
@@ -122,19 +114,6 @@ internal sealed class RollingUpgrade : IDisposable
         var link = Path.Combine(_links.FullName, resource);
         File.Delete(link);
         return File.CreateSymbolicLink(link, program).FullName;
-    }
-
-    private static async Task<bool> IsReadyAsync(HttpClient http)
-    {
-        try
-        {
-            using var answer = await http.GetAsync("/ready");
-            return answer.IsSuccessStatusCode;
-        }
-        catch (HttpRequestException)
-        {
-            return false; // It does not listen yet.
-        }
     }
 
     // Otherwise a run could pass without two builds ever having met.

@@ -10,8 +10,8 @@ internal static class TransferFigures
     private const int SdkBots = 4;
     private const int LightBots = 44;
 
-    /// <summary>Three ticks. Bots look for snapshots once per tick, so gaps are multiples of 11.1 ms.</summary>
-    private const double GapMillisecondsGoal = 34;
+    /// <summary>Five ticks. Bots look for snapshots once per tick, so gaps are multiples of 11.1 ms.</summary>
+    private const double GapMillisecondsGoal = 58;
 
     private static readonly TimeSpan BetweenKills = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
@@ -42,7 +42,7 @@ internal static class TransferFigures
         Console.WriteLine(string.Create(CultureInfo.InvariantCulture, $"""
 
             {report.Transfers + light.Transfers} transfers in {report.Seconds:0} s, with {kills} leader kills
-            gap between snapshots at a transfer: p50 {gaps.P50:0} ms, p99 {gaps.P99:0} ms, worst {gaps.Max:0} ms
+            gap between applied inputs at a transfer: p50 {gaps.P50:0} ms, p99 {gaps.P99:0} ms, worst {gaps.Max:0} ms
             {report.Disconnects + light.Disconnects} sessions lost, {lost} inputs or items lost or doubled
             """));
         return lost == 0 && gaps.P99 <= GapMillisecondsGoal ? 0 : 1;

@@ -19,15 +19,15 @@ internal static class TrialFigures
     private static bool PrintTimes(FaultInjector.Run run)
     {
         // A pause belongs to the last hit before it ended.
-        var pauses = run.Promises.Report.Pauses.ToLookup(
+        var pauses = run.Promises.Report.LongestGaps.ToLookup(
             pause => run.Hits.FindLast(hit => hit.At <= pause.From.AddMilliseconds(pause.Milliseconds)), pause => pause.Milliseconds);
 
         var border = run.Promises.Report.TransferMilliseconds;
         Console.WriteLine();
         Console.WriteLine(string.Create(
-            CultureInfo.InvariantCulture, $"snapshot gap during a transfer: p50 {border.P50:0} ms, p99 {border.P99:0} ms"));
+            CultureInfo.InvariantCulture, $"gap between applied inputs at a transfer: p50 {border.P50:0} ms, p99 {border.P99:0} ms"));
         Console.WriteLine($"{"",-46}{"median",10}{"max",10}{"goal",14}");
-        var reached = run.Promises.Report.Pauses.Count < Bots.Reports.Measurements.PausesMax;
+        var reached = run.Promises.Report.LongestGaps.Count < Bots.Reports.Measurements.PausesMax;
         if (!reached)
             Console.WriteLine("The bots kept only their newest pauses: those of the earlier rounds are missing below.");
         foreach (var trial in run.Hits.GroupBy(hit => hit.Trial))

@@ -57,6 +57,8 @@ internal sealed class CrowdCount(int asked, Crew crew, LightCrowd light)
             Actions = m.Actions,
             SnapshotsMissedPerSecond = m.SnapshotsMissed.ToQuantiles(),
             Pauses = [.. m.Pauses],
+            LongestGaps = eachPlayer ? [.. m.LongestGaps] : [],
+            Moves = eachPlayer ? [.. m.Moves] : [],
             Malformed = Sum(s => s.Malformed),
             Refused = Sum(s => s.Refused),
             RoundTripMillisecondsMax = inGame.Select(bot => bot.Client.Statistics.RoundTrip.TotalMilliseconds).DefaultIfEmpty().Max(),

@@ -10,18 +10,14 @@ internal sealed class PlayerWatch(GameClient client, Measurements measurements)
 {
     private const int InputsMax = 2 * ProtocolLimits.InputsOutstandingMax;
     private const double CorrectionMetresMin = 0.001;
-    private const double PauseMillisecondsMin = 250;
 
     // When each input was made, by its number.
     private readonly (long Step, long Time)[] _made = new (long, long)[InputsMax];
+    private readonly InputGaps _gaps = new();
     private long _steps;
     private long _inputs;
     private long _snapshots;
     private double _corrected;
-    private string _server = "";
-    private long _heardAt;
-    private long _applied;
-    private long _appliedAt;
 
     // Since the last look at rates.
     private long _ratedAt;
@@ -34,8 +30,11 @@ internal sealed class PlayerWatch(GameClient client, Measurements measurements)
         if (statistics.InputsMade != _inputs)
             _made[(_inputs = statistics.InputsMade) % InputsMax] = (_steps, now);
 
-        if (statistics.InputsApplied != _applied)
-            GoOn(statistics.InputsApplied, now);
+        _gaps.Look(statistics.InputsApplied, client.Server, client.Region, Stopwatch.GetElapsedTime(0, now));
+        if (_gaps.Gap is { } gap)
+            measurements.AddGap(client.Name, gap);
+        if (_gaps.Move is var (longest, isTransfer))
+            measurements.AddMove(longest, isTransfer);
 
         if (statistics.Snapshots != _snapshots)
             Hear(statistics, now);
@@ -44,28 +43,12 @@ internal sealed class PlayerWatch(GameClient client, Measurements measurements)
             Rate(statistics, now);
     }
 
-    private void GoOn(long applied, long now)
-    {
-        var pause = Stopwatch.GetElapsedTime(_appliedAt, now);
-        if (_applied > 0 && pause.TotalMilliseconds >= PauseMillisecondsMin)
-            measurements.Add(new PauseReport(client.Name, DateTimeOffset.UtcNow - pause, Math.Round(pause.TotalMilliseconds, 1)));
-        (_applied, _appliedAt) = (applied, now);
-    }
-
     private void Hear(ClientStatistics statistics, long now)
     {
         _snapshots = statistics.Snapshots;
         if (client.State != ClientState.Playing)
             return;
 
-        if (client.Server != _server)
-        {
-            if (_server.Length > 0)
-                measurements.TransferMilliseconds.Add(Stopwatch.GetElapsedTime(_heardAt, now).TotalMilliseconds);
-            _server = client.Server;
-        }
-
-        _heardAt = now;
         var (step, time) = _made[statistics.InputsApplied % InputsMax];
         if (step > 0 && _inputs - statistics.InputsApplied < InputsMax)
         {

@@ -1,6 +1,7 @@
 using System.Numerics;
 using PlanetarySurvival.Bots.Behaviours;
 using PlanetarySurvival.Bots.Motion;
+using PlanetarySurvival.Bots.Reports;
 using PlanetarySurvival.Client;
 using PlanetarySurvival.Client.Connections;
 using PlanetarySurvival.Client.Prediction;
@@ -32,8 +33,7 @@ public sealed class LightBot : IDisposable
     private QuantisedPose _pose = QuantisedPose.Standing;
     private float _speed;
     private TimeSpan _failedAt;
-    private TimeSpan _now;
-    private (string? Server, TimeSpan At) _heard;
+    private RegionId _region;
 
     public LightBot(PlayerLogin login, GameClientOptions options, Orbit orbit, int seed)
     {
@@ -61,8 +61,7 @@ public sealed class LightBot : IDisposable
 
     public long Transfers => _statistics.Transfers;
 
-    /// <summary>If a new server's first snapshot came in the last step: the time since the last snapshot of the one before.</summary>
-    public TimeSpan? TransferGap { get; private set; }
+    public InputGaps Gaps { get; } = new();
 
     public long Disconnects => _statistics.SessionsLost;
 
@@ -72,8 +71,8 @@ public sealed class LightBot : IDisposable
     public string? Step(TimeSpan now)
     {
         var before = _session.State;
-        (_now, TransferGap) = (now, null);
         _session.Receive(now);
+        Gaps.Look(InputsApplied, _session.Server, _region, now);
         if (before == ClientState.Failed && now - _failedAt > PauseAfterFailure)
             _session.Connect();
         _session.Advance();
@@ -129,9 +128,7 @@ public sealed class LightBot : IDisposable
             return;
 
         Snapshots++;
-        if (_heard.Server is { } former && former != _session.Server)
-            TransferGap = _now - _heard.At;
-        _heard = (_session.Server, _now);
+        _region = snapshot.Region;
         _inputs.Acknowledge(snapshot.AppliedInput, snapshot.SafeInput);
         Feet = WorldPosition.From(snapshot.Region.Origin, snapshot.Body.Position).RelativeTo(Surroundings.Pole(planet));
         _speed = snapshot.Body.Velocity.Length();

@@ -36,7 +36,7 @@ internal sealed class LightCrowd(int asked, Action<string> say) : IDisposable
         {
             if (bot.Step(now) is { } problem)
                 say(problem);
-            if (bot.TransferGap is { } gap)
+            if (bot.Gaps.Move is (var gap, IsTransfer: true))
                 _transferMilliseconds.Add(gap.TotalMilliseconds);
         }
     }

@@ -36,7 +36,7 @@ public sealed record CrowdReport
     /// <summary>Times that a player moved to another server process without losing a connection.</summary>
     public required long Transfers { get; init; }
 
-    /// <summary>From one server's last snapshot to the next server's first.</summary>
+    /// <summary>The longest gap between applied inputs at each transfer to another server.</summary>
     public required Quantiles TransferMilliseconds { get; init; }
 
     /// <summary>Sessions that were lost, also those that were taken up again.</summary>
@@ -75,8 +75,14 @@ public sealed record CrowdReport
     /// <summary>Snapshots that one player did not get in a second, of 90.</summary>
     public required Quantiles SnapshotsMissedPerSecond { get; init; }
 
-    /// <summary>Each time that a player stood still against its will for a quarter of a second or more; the newest ten thousand.</summary>
+    /// <summary>Each time that a player stood still against its will for a quarter of a second or more.</summary>
     public IReadOnlyCollection<PauseReport> Pauses { get; init; } = [];
+
+    /// <summary>The longest gap between applied inputs of any player in each second; only in the file.</summary>
+    public IReadOnlyCollection<PauseReport> LongestGaps { get; init; } = [];
+
+    /// <summary>Each change of server; only in the file.</summary>
+    public IReadOnlyCollection<MoveReport> Moves { get; init; } = [];
 
     /// <summary>Messages that could not be read.</summary>
     public required long Malformed { get; init; }
@@ -133,6 +139,9 @@ public sealed record ItemReport(long Checks, long Lost, long Doubled);
 /// <param name="From">When it began, by this machine's clock.</param>
 /// <param name="Milliseconds">How long it lasted.</param>
 public sealed record PauseReport(string Player, DateTimeOffset From, double Milliseconds);
+
+/// <summary>A player changed servers, by a transfer or with its region, and this was its longest gap between applied inputs.</summary>
+public sealed record MoveReport(DateTimeOffset At, bool IsTransfer, double Milliseconds);
 
 /// <summary>Processor time of all bots, allocated bytes, and steps that the bots' own loop left out because it was late.</summary>
 public sealed record CostReport(double ProcessorPercent, double ProcessorPercentPerBot, double AllocatedKilobytesPerSecond, long StepsSkipped);

@@ -6,11 +6,16 @@ namespace PlanetarySurvival.Bots.Reports;
 /// <summary>What all bots of a crowd measured together, since everyone was in. For the thread that steps them.</summary>
 public sealed class Measurements
 {
-    /// <summary>Pauses that are kept; the oldest go first.</summary>
+    /// <summary>The length of each list of pauses, gaps and moves; the oldest go first.</summary>
     public const int PausesMax = 100_000;
+
+    private const double PauseMillisecondsMin = 250;
 
     private readonly Dictionary<(PlayerActionKind Kind, string Outcome), long> _actions = [];
     private readonly Queue<PauseReport> _pauses = [];
+    private readonly Queue<PauseReport> _longestGaps = [];
+    private readonly Queue<MoveReport> _moves = [];
+    private (long Second, string Player, DateTimeOffset Until, TimeSpan Gap)? _longest;
 
     /// <summary>From making an input to a snapshot that contains it, steps of the client.</summary>
     public Distribution AgeTicks { get; } = new();
@@ -21,7 +26,7 @@ public sealed class Measurements
     /// <summary>Corrections of a player's own movement by more than a millimetre, metres.</summary>
     public Distribution CorrectionMetres { get; } = new();
 
-    /// <summary>From one server's last snapshot to the next server's first, milliseconds.</summary>
+    /// <summary>The longest gap between applied inputs at each transfer to another server, milliseconds.</summary>
     public Distribution TransferMilliseconds { get; } = new();
 
     /// <summary>What one player received in a second, kbit/s of UDP payload.</summary>
@@ -45,6 +50,12 @@ public sealed class Measurements
     /// <summary>Times in which a player stood still against its will.</summary>
     public IReadOnlyCollection<PauseReport> Pauses => _pauses;
 
+    /// <summary>The longest gap between applied inputs of any player in each second, however short.</summary>
+    public IReadOnlyCollection<PauseReport> LongestGaps => _longestGaps;
+
+    /// <summary>Each change of server.</summary>
+    public IReadOnlyCollection<MoveReport> Moves => _moves;
+
     /// <summary>Answers to actions, by what was done and how it ended: a refusal by its reason.</summary>
     public IReadOnlyDictionary<string, IReadOnlyDictionary<string, long>> Actions => _actions
         .GroupBy(pair => pair.Key.Kind)
@@ -62,12 +73,26 @@ public sealed class Measurements
         _actions[key] = _actions.GetValueOrDefault(key) + 1;
     }
 
-    /// <summary>Keeps a pause.</summary>
-    public void Add(PauseReport pause)
+    /// <summary>Counts a gap between applied inputs that has just ended.</summary>
+    public void AddGap(string player, TimeSpan gap)
     {
-        if (_pauses.Count == PausesMax)
-            _pauses.Dequeue();
-        _pauses.Enqueue(pause);
+        var now = DateTimeOffset.UtcNow;
+        if (gap.TotalMilliseconds >= PauseMillisecondsMin)
+            Keep(_pauses, Pause(player, now, gap));
+
+        var second = now.ToUnixTimeSeconds();
+        if (_longest is { } past && past.Second != second)
+            Keep(_longestGaps, Pause(past.Player, past.Until, past.Gap));
+        if (_longest?.Second != second || gap > _longest.Value.Gap)
+            _longest = (second, player, now, gap);
+    }
+
+    /// <summary>Counts a change of server that has just ended.</summary>
+    public void AddMove(TimeSpan gap, bool isTransfer)
+    {
+        Keep(_moves, new MoveReport(DateTimeOffset.UtcNow, isTransfer, Math.Round(gap.TotalMilliseconds, 1)));
+        if (isTransfer)
+            TransferMilliseconds.Add(gap.TotalMilliseconds);
     }
 
     /// <summary>Begins anew.</summary>
@@ -75,6 +100,9 @@ public sealed class Measurements
     {
         _actions.Clear();
         _pauses.Clear();
+        _longestGaps.Clear();
+        _moves.Clear();
+        _longest = null;
         Span<Distribution> all =
         [
             AgeTicks, AgeMilliseconds, CorrectionMetres, TransferMilliseconds, DownKilobits, UpKilobits, SnapshotsMissed, HeadMetres, HandMetres,
@@ -82,6 +110,15 @@ public sealed class Measurements
         ];
         foreach (var distribution in all)
             distribution.Clear();
+    }
+
+    private static PauseReport Pause(string player, DateTimeOffset until, TimeSpan gap) => new(player, until - gap, Math.Round(gap.TotalMilliseconds, 1));
+
+    private static void Keep<T>(Queue<T> newest, T item)
+    {
+        if (newest.Count == PausesMax)
+            newest.Dequeue();
+        newest.Enqueue(item);
     }
 
     // As in the rest of the report.

@@ -16,6 +16,7 @@ internal sealed class RunningMesh : IAsyncDisposable
 
     private readonly DirectoryInfo _data;
     private DistributedApplication? _application;
+    private int _crowds;
 
     /// <summary>Wraps an application and its data folder. Do not dispose the wrapper of an application that has another owner.</summary>
     public RunningMesh(DirectoryInfo data, DistributedApplication? application = null)
@@ -71,7 +72,7 @@ internal sealed class RunningMesh : IAsyncDisposable
     /// <summary>The same with the bots' assembly of another build.</summary>
     public Crowd BeginWith(string assembly, int bots, string network, int seconds, params ReadOnlySpan<string> more)
     {
-        var report = new FileInfo(Path.Combine(_data.FullName, "play.json"));
+        var report = new FileInfo(Path.Combine(_data.FullName, $"play-{Text(++_crowds)}.json"));
         string[] arguments =
         [
             assembly, "--gateway", Application.GetEndpoint("gateway", "http").ToString(), "--network", network,
@@ -180,6 +181,20 @@ internal sealed class RunningMesh : IAsyncDisposable
     public Task UntilReplacedAsync(string resource, int process, TimeSpan patience) => Application.ResourceNotifications.WaitForResourceAsync(
         resource, update => update.Snapshot.State?.Text == KnownResourceStates.Running && ProcessOf(update) is { } now && now != process).WaitAsync(patience);
 
+    /// <summary>Sends SIGTERM to a service, and waits until its next process is ready.</summary>
+    public async Task RestartAsync(string resource, TimeSpan patience)
+    {
+        await UntilReplacedAsync(resource, Signal(resource, "TERM"), patience);
+
+        // Not Aspire's health status, which is the former process's for a moment.
+        using var http = Application.CreateHttpClient(resource, "http");
+        for (var since = Stopwatch.StartNew(); !await IsReadyAsync(http); await Task.Delay(100))
+        {
+            if (since.Elapsed > patience)
+                throw new TimeoutException($"{resource} does not become ready.");
+        }
+    }
+
     /// <summary>Sends a signal to a process.</summary>
     public static void Signal(int process, string signal)
     {
@@ -200,6 +215,19 @@ internal sealed class RunningMesh : IAsyncDisposable
 
         if (!KeepsFolder)
             _data.Delete(recursive: true);
+    }
+
+    private static async Task<bool> IsReadyAsync(HttpClient http)
+    {
+        try
+        {
+            using var answer = await http.GetAsync("/ready");
+            return answer.IsSuccessStatusCode;
+        }
+        catch (HttpRequestException)
+        {
+            return false; // It does not listen yet.
+        }
     }
 
     private int ProcessOf(string resource) =>
