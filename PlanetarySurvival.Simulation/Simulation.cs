@@ -28,6 +28,9 @@ namespace PlanetarySurvival.Simulation;
 /// </summary>
 public sealed class Simulation
 {
+    /// <summary>For this long after a player has come, ticks begin by looking whether its arrival is durable.</summary>
+    private const uint ArrivalTicks = 9;
+
     private readonly ServerWorld _world;
     private readonly ChatStage _chat;
     private readonly ClientSessions _sessions;
@@ -41,6 +44,9 @@ public sealed class Simulation
     private readonly CheckpointRequests _checkpointRequests;
     private readonly DatabaseWatch _database;
     private readonly RegionHandOver _handOver;
+    private readonly HandOvers _handOvers;
+    private readonly MigrationSource _migrationSource;
+    private readonly MigrationTarget _migrationTarget;
     private readonly Access _access;
     private readonly StrayStructures _strays;
     private readonly Teleports _teleports;
@@ -69,18 +75,22 @@ public sealed class Simulation
         _sessions = new ClientSessions(_world, _chat);
         _backups = new BackupProtocol(_world);
         _ghosts = new GhostExchange(_world);
+        _world.Left += _ghosts.Keep;
         _lumps = new LumpCopies(_world);
         _snapshots = new SnapshotStage(_world, _ghosts, _lumps);
         _saves = new SaveSchedule(_world);
         _checkpointRequests = new CheckpointRequests(_world, _saves);
         _database = new DatabaseWatch(_world, _saves);
         _handOver = new RegionHandOver(_world, _saves);
+        _handOvers = new HandOvers(_world);
+        _migrationSource = new MigrationSource(_world, _backups, _handOvers);
+        _migrationTarget = new MigrationTarget(_world, _backups, _sessions, _handOvers);
         _bodies = new BodyStage(_world);
         _copies = new GroundCopies(_world);
         _feeds = new GroundFeeds(_world);
         _paging = new TerrainPaging(_world, _copies, _feeds, _ghosts, terrain);
         _loading = new RegionLoading(_world, _paging);
-        _assignment = new RegionAssignment(_world, _backups, _loading, new RegionPromotion(_world, _loading, _sessions));
+        _assignment = new RegionAssignment(_world, _backups, _loading, new RegionPromotion(_world, _loading, _sessions, _handOvers));
         _ground = new GroundStage(_world, _copies, _feeds);
         _structures = new KnownStructures(_world, _lumps);
         var edits = new GroundEdits(_world, _ground, _ghosts, _structures);
@@ -101,7 +111,7 @@ public sealed class Simulation
         _transfers = new TransferProtocol(_world, _errands, links, _teleports, relay, _saves.Join);
         _terrain = new TerrainStage(_world, terrain);
         _directives = new DirectivePoll(_world, _sessions, _access, _chat, _teleports, networks, structureActions);
-        _board = new StatusBoard(_world, _sessions, _backups, _handOver, relay, _transferLinks);
+        _board = new StatusBoard(_world, _sessions, _backups, _handOver, _handOvers, _migrationTarget, relay, _transferLinks);
     }
 
     /// <summary>What the ticks want to happen outside; the caller hands it out after each and clears it.</summary>
@@ -137,6 +147,12 @@ public sealed class Simulation
         foreach (var region in _world.Regions)
             region.BeginTick(nowMicroseconds);
 
+        if (_world.Tick - _world.ArrivalTick <= ArrivalTicks)
+        {
+            NoteSafeStates();
+            _sessions.GreetArrivals();
+        }
+
         _paging.Step();
         _access.Step();
         _teleports.Step();
@@ -169,8 +185,31 @@ public sealed class Simulation
         _snapshots.Step(_sessions.HasClients);
         _ground.Step();
         _terrain.Step();
+        _migrationTarget.Step();
+        _migrationSource.Step();
+        FollowMap();
         _board.Step();
     }
+
+    /// <summary>
+    /// Between two ticks, does what waiting players depend on: it opens the regions that were handed over, and sends the log entries of arrivals. No time
+    /// passes in the world.
+    /// </summary>
+    /// <param name="nowMicroseconds">The lease clock.</param>
+    public void React(long nowMicroseconds)
+    {
+        _world.Now = nowMicroseconds;
+        if (_handOvers.ConcernUs)
+            _loading.Step(GroundArrival.BytesBetweenTicks);
+        foreach (var region in _world.Regions)
+            region.BeginTick(nowMicroseconds);
+
+        _backups.FlushAwaited();
+    }
+
+    /// <summary>Whether a peer's frame should be followed by <see cref="React"/> at once.</summary>
+    public static bool IsUrgent(ReadOnlySpan<byte> frame) =>
+        !frame.IsEmpty && (PeerFrameKind)frame[0] is PeerFrameKind.TransferCommit or PeerFrameKind.HandOver or PeerFrameKind.Hurry;
 
     /// <summary>A client connected and its ticket was good.</summary>
     public void ClientConnected(int connection, in Ticket ticket, ConnectReason reason) => _sessions.Connected(connection, ticket, reason);
@@ -240,6 +279,19 @@ public sealed class Simulation
                 _checkpointRequests.OnFrame(frame);
                 break;
 
+            case PeerFrameKind.SuccessorReady:
+                _migrationSource.OnReady(peerIncarnation, frame);
+                break;
+            case PeerFrameKind.HandOver:
+                _migrationTarget.OnHandOver(peerIncarnation, frame);
+                FollowMap();
+                break;
+            case PeerFrameKind.ForwardedInputs:
+                _sessions.OnForwardedInputs(frame);
+                break;
+            case PeerFrameKind.Hurry:
+                break;
+
             case PeerFrameKind.Ghosts:
                 _ghosts.OnFrame(frame);
                 break;
@@ -279,19 +331,18 @@ public sealed class Simulation
         if (map.Revision < _world.Map.Revision || (map.Revision == _world.Map.Revision && map.Advice.Equals(_world.Map.Advice)))
             return;
 
-        _assignment.Apply(map);
-        _backups.FollowMap();
-        _transfers.ForgetReplacedSources();
-        _ghosts.FollowMap();
-        _lumps.FollowMap();
-        _feeds.FollowMap();
-        _copies.FollowMap();
-        _sessions.FollowMap();
-        _board.Publish();
+        _handOvers.Follow(map);
+        FollowMap();
     }
 
     /// <summary>A coordinator answered this incarnation's own request.</summary>
-    public void LeaseAnswered(in LeaseGrant grant) => _world.Region(grant.Region)?.Lease.Apply(grant);
+    public void LeaseAnswered(in LeaseGrant grant)
+    {
+        if (grant.Answer == LeaseAnswer.Reserved)
+            _migrationTarget.Reserved(grant);
+        else
+            _world.Region(grant.Region)?.Lease.Apply(grant);
+    }
 
     /// <summary>A <see cref="LoadPlayer"/> ended.</summary>
     public void PlayerLoaded(PlayerLoad load) => _sessions.Loaded(load);
@@ -372,6 +423,23 @@ public sealed class Simulation
         from player in region.Players
         where !player.IsFrozen
         select (player.Id, region.Id);
+
+    private void FollowMap()
+    {
+        if (!_handOvers.HasChanged)
+            return;
+
+        _assignment.Apply(_handOvers.Map());
+        _migrationTarget.FollowMap();
+        _backups.FollowMap();
+        _transfers.ForgetReplacedSources();
+        _ghosts.FollowMap();
+        _lumps.FollowMap();
+        _feeds.FollowMap();
+        _copies.FollowMap();
+        _sessions.FollowMap();
+        _board.Publish();
+    }
 
     private void NoteSafeStates()
     {

@@ -42,6 +42,9 @@ internal sealed partial class MeshLink(
     private volatile bool _mapUnreadable;
     private long _lastAnswer;
 
+    /// <summary>How long this server's leases last.</summary>
+    public Lease Lease { get; } = new(mesh.Value.Lease);
+
     /// <summary>Whether a leader knows this incarnation.</summary>
     public bool IsRegistered => _registered;
 
@@ -205,7 +208,7 @@ internal sealed partial class MeshLink(
     }
 
     // Only answers to what this very request asked.
-    private static LeaseGrant[] Grants(Wire.HeartbeatRequest request, Wire.HeartbeatReply reply, long sent)
+    private LeaseGrant[] Grants(Wire.HeartbeatRequest request, Wire.HeartbeatReply reply, long sent)
     {
         if (reply.Leases.Count == 0)
             return [];
@@ -215,7 +218,7 @@ internal sealed partial class MeshLink(
         foreach (var lease in reply.Leases)
         {
             if (asked.Contains((lease.Region, lease.Epoch)) && RegionId.TryUnpack(lease.Region, out var region))
-                grants.Add(new LeaseGrant(region, lease.Epoch, Answer(lease.Answer), sent));
+                grants.Add(new LeaseGrant(region, lease.Epoch, Answer(lease.Answer), sent, Lease.HeldMicroseconds));
         }
 
         return [.. grants];
@@ -225,6 +228,7 @@ internal sealed partial class MeshLink(
     {
         Wire.LeaseAnswer.Granted => LeaseAnswer.Granted,
         Wire.LeaseAnswer.Refused => LeaseAnswer.Refused,
+        Wire.LeaseAnswer.Reserved => LeaseAnswer.Reserved,
         _ => LeaseAnswer.NotYet,
     };
 
@@ -245,12 +249,13 @@ internal sealed partial class MeshLink(
             Zone = mesh.Value.Zone,
             AppliedRevision = status.MapRevision,
             FollowsAdvice = true,
+            LeaseMilliseconds = (uint)Math.Ceiling(Lease.Length.TotalMilliseconds),
             Database = (Wire.DatabaseContact)status.Database,
             Unreachable = { status.Unreachable },
             Relay = { status.Relay.Select(frame => new Wire.RelayedFrame { Server = frame.Server, Payload = ByteString.CopyFrom(frame.Payload) }) },
         };
         // A server that does not tick must not keep its regions from one that would.
-        foreach (var region in Ticks ? status.Regions : [])
+        foreach (var region in Ticks ? status.Regions.Where(region => !region.IsProvisional) : [])
         {
             request.Regions.Add(new Wire.HeldRegion
             {

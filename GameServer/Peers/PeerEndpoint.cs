@@ -68,7 +68,7 @@ internal sealed class PeerEndpoint(
     public override Task<Wire.LookReply> Look(Wire.LookRequest request, ServerCallContext context)
     {
         var reply = new Wire.LookReply { TicksPerSecond = ticks.TicksPerSecond(MonotonicClock.NowMicroseconds), Degraded = { health.Degraded } };
-        foreach (var (player, presence) in simulation.Status.Present)
+        foreach (var (player, presence) in simulation.Status.Present.Where(player => !player.Value.HasLeft))
         {
             reply.Players.Add(player.Value);
             var place = presence.Place.RelativeTo(default);

@@ -30,6 +30,7 @@ internal sealed partial class PeerLinks : BackgroundService
     private readonly LinkPlan _plan;
     private readonly MeshInbox _mesh;
     private readonly Simulation.Simulation _simulation;
+    private readonly TickTimer _timer;
     private readonly ServerMetrics _metrics;
     private readonly ILogger<PeerLinks> _logger;
     private readonly string _secret;
@@ -46,11 +47,12 @@ internal sealed partial class PeerLinks : BackgroundService
 
     public PeerLinks(
         ServerIdentity identity, LinkVersions versions, Planet planet, MeshInbox mesh, IOptions<MeshSecretOptions> secret, ServerMetrics metrics,
-        Simulation.Simulation simulation, ILogger<PeerLinks> logger)
+        Simulation.Simulation simulation, TickTimer timer, ILogger<PeerLinks> logger)
     {
         _planet = FormattableString.Invariant($"seed {planet.Seed}, radius {planet.RadiusMetres}");
         (_identity, _versions, _mesh, _metrics, _logger) = (identity, versions, mesh, metrics, logger);
         _simulation = simulation;
+        _timer = timer;
         _secret = secret.Value.Secret;
         _plan = new LinkPlan(identity.Name);
     }
@@ -362,6 +364,8 @@ internal sealed partial class PeerLinks : BackgroundService
         var frames = Interlocked.Increment(ref link.InboundFrames);
         var bytes = Interlocked.Add(ref link.InboundBytes, payload.Length);
         _inbound.EnqueueAlways(new PeerEvent(link, PeerEventKind.Frame, payload));
+        if (Simulation.Simulation.IsUrgent(payload.Span[1..]))
+            _timer.Wake();
         if (frames <= PeerLimits.InboundFramesMax && bytes <= PeerLimits.InboundBytesMax)
             return true;
 

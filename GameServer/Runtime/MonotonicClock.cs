@@ -11,7 +11,7 @@ namespace PlanetarySurvival.GameServer.Runtime;
 public static partial class MonotonicClock
 {
     /// <summary>CLOCK_BOOTTIME of Linux.</summary>
-    internal const int Boottime = 7;
+    private const int Boottime = 7;
 
     /// <summary>CLOCK_MONOTONIC_RAW of macOS, where <see cref="Stopwatch"/> stands still during sleep. On Windows it does not.</summary>
     private const int ContinuousOnMac = 4;

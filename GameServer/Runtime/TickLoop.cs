@@ -8,16 +8,18 @@ namespace PlanetarySurvival.GameServer.Runtime;
 /// the backup has a whole one.
 /// </summary>
 /// <param name="tick">The tick; takes the clock.</param>
+/// <param name="react">Runs between two ticks when the timer is woken; takes the clock.</param>
 /// <param name="rehearse">Runs once on the thread before the first tick, so that it is compiled by then.</param>
 /// <param name="last">Runs once on the thread after the last tick.</param>
+/// <param name="timer">Sleeps between the ticks.</param>
 /// <param name="meter">Is told how the ticks went.</param>
 /// <param name="metrics">Likewise.</param>
 /// <param name="lifetime">Stops the process.</param>
 /// <param name="logger">Says how the thread runs, and why it ended.</param>
 [LogCategory("PlanetarySurvival.GameServer.Simulation.TickLoop")]
 internal sealed partial class TickLoop(
-    Action<long> tick, Action rehearse, Action last, TickMeter meter, ServerMetrics metrics, IHostApplicationLifetime lifetime,
-    ILogger<TickLoop> logger) : IHostedService
+    Action<long> tick, Action<long> react, Action rehearse, Action last, TickTimer timer, TickMeter meter, ServerMetrics metrics,
+    IHostApplicationLifetime lifetime, ILogger<TickLoop> logger) : IHostedService
 {
     private readonly TaskCompletionSource _warm = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly TaskCompletionSource _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -51,10 +53,10 @@ internal sealed partial class TickLoop(
         try
         {
             rehearse();
-            var timer = new TickTimer();
-            Log.Started(logger, ProtocolLimits.TickRate, timer.Priority);
+            var priority = TickTimer.Prepare();
+            Log.Started(logger, ProtocolLimits.TickRate, priority);
             _warm.TrySetResult();
-            RunTicks(timer);
+            RunTicks();
             last();
         }
         catch (Exception exception)
@@ -69,7 +71,7 @@ internal sealed partial class TickLoop(
         }
     }
 
-    private void RunTicks(TickTimer timer)
+    private void RunTicks()
     {
         var schedule = new TickSchedule(MonotonicClock.NowMicroseconds, ProtocolLimits.TickRate);
         while (!_stopping)
@@ -77,7 +79,8 @@ internal sealed partial class TickLoop(
             var now = MonotonicClock.NowMicroseconds;
             if (!schedule.TryBegin(now))
             {
-                timer.SleepUntil(schedule.DueMicroseconds);
+                if (timer.SleepUntil(schedule.DueMicroseconds))
+                    react(MonotonicClock.NowMicroseconds);
                 continue;
             }
 

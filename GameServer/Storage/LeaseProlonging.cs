@@ -8,18 +8,13 @@ namespace PlanetarySurvival.GameServer.Storage;
 
 /// <summary>
 /// While no coordinator leads, the database prolongs what a coordinator had permitted (rule L3): players go on playing without any coordinator, and a
-/// take-over, which raises the fence first, still ends it within a second.
+/// take-over, which raises the fence first, still ends it within a third of a lease.
 /// </summary>
 internal sealed partial class LeaseProlonging(
     ServerIdentity identity, NpgsqlDataSource database, MigrationGate migrations, MeshLink mesh, MeshInbox inbox, Simulation.Simulation simulation,
     ILogger<LeaseProlonging> logger) : BackgroundService
 {
-    /// <summary>Between two questions: four of them in the time that an answer lasts.</summary>
-    public static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(200);
-
-    /// <summary>A leader that did not answer for so long is not there. What it permitted lasts two seconds more.</summary>
-    public static readonly TimeSpan SilenceMin = TimeSpan.FromMilliseconds(700);
-
+    private readonly Lease _lease = mesh.Lease;
     private readonly FenceTable _fences = new(database, identity.Incarnation);
     private bool _isProlonging;
 
@@ -32,13 +27,14 @@ internal sealed partial class LeaseProlonging(
                 await ProlongAsync(stoppingToken);
             else if (_isProlonging)
                 EndProlonging();
-            var untilAlone = SilenceMin - TimeSpan.FromMicroseconds(MonotonicClock.NowMicroseconds - mesh.LastAnswerMicroseconds);
-            await Task.Delay(untilAlone > Interval ? untilAlone : Interval, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            var untilAlone = _lease.ProlongAfter - TimeSpan.FromMicroseconds(MonotonicClock.NowMicroseconds - mesh.LastAnswerMicroseconds);
+            var pause = untilAlone > _lease.ProlongEvery ? untilAlone : _lease.ProlongEvery;
+            await Task.Delay(pause, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 
     private bool IsAlone() => mesh.Ticks && migrations.IsOpen &&
-        mesh.LastAnswerMicroseconds is > 0 and var last && MonotonicClock.NowMicroseconds - last > SilenceMin.TotalMicroseconds;
+        mesh.LastAnswerMicroseconds is > 0 and var last && MonotonicClock.NowMicroseconds - last > _lease.ProlongAfter.TotalMicroseconds;
 
     private async Task ProlongAsync(CancellationToken cancellation)
     {
@@ -47,12 +43,12 @@ internal sealed partial class LeaseProlonging(
             return;
 
         using var patience = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        patience.CancelAfter(TimeSpan.FromMicroseconds(Lease.ProlongedMicroseconds));
+        patience.CancelAfter(TimeSpan.FromMicroseconds(_lease.ProlongedMicroseconds));
         try
         {
             var sent = MonotonicClock.NowMicroseconds;
             var answers = await _fences.AskAsync(pairs, patience.Token);
-            inbox.Add(map: null, [.. pairs.Select((pair, i) => new LeaseGrant(pair.Region, pair.Epoch, answers[i], sent, Lease.ProlongedMicroseconds))]);
+            inbox.Add(map: null, [.. pairs.Select((pair, i) => new LeaseGrant(pair.Region, pair.Epoch, answers[i], sent, _lease.ProlongedMicroseconds))]);
             if (!_isProlonging)
                 Log.Begun(logger, pairs.Length);
             _isProlonging = true;

@@ -99,6 +99,8 @@ internal sealed class Rehearsal
         var now = tick * MicrosecondsPerTick;
         foreach (var region in server.Status.Regions)
             server.LeaseAnswered(new LeaseGrant(region.Region, region.Epoch, LeaseAnswer.Granted, now));
+        foreach (var (region, epoch) in server.Status.Expected)
+            server.LeaseAnswered(new LeaseGrant(region, epoch, LeaseAnswer.Reserved, now));
 
         Span<byte> packet = stackalloc byte[Math.Max(InputPacket.SizeMax, GroundHeld.SizeMax)];
         foreach (var player in server.World.Players.Values)
@@ -114,6 +116,8 @@ internal sealed class Rehearsal
 
         server.Step(now, DateTimeOffset.UnixEpoch);
         Deliver(server);
+        Other(server).React(now);
+        Deliver(Other(server));
     }
 
     private static PlayerAction ActionOf(Player player, uint sequence) => (sequence % 100) switch

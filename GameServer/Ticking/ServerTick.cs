@@ -39,6 +39,15 @@ internal sealed class ServerTick(
             mesh.HeartbeatDue.Set();
     }
 
+    /// <summary>Between two ticks, when a peer has sent something that players are waiting for.</summary>
+    public void React(long nowMicroseconds)
+    {
+        mesh.DrainInto(simulation);
+        peers.DrainInto(simulation);
+        simulation.React(nowMicroseconds);
+        HandOut();
+    }
+
     /// <summary>After the last tick: peers and clients are told.</summary>
     public void RunLast()
     {

@@ -33,6 +33,7 @@ internal static class SimulationSetup
             };
         });
         builder.Services.AddSingleton<TickMeter>();
+        builder.Services.AddSingleton<TickTimer>();
         builder.Services.AddSingleton<StatusWatch>();
         builder.Services.AddSingleton<ServerTick>();
         builder.Services.AddSingleton(services =>
@@ -40,7 +41,7 @@ internal static class SimulationSetup
             var tick = services.GetRequiredService<ServerTick>();
             var planet = services.GetRequiredService<Planet>();
             return new TickLoop(
-                tick.Run, () => WarmUp.Run(planet), tick.RunLast, services.GetRequiredService<TickMeter>(),
+                tick.Run, tick.React, () => WarmUp.Run(planet), tick.RunLast, services.GetRequiredService<TickTimer>(), services.GetRequiredService<TickMeter>(),
                 services.GetRequiredService<ServerMetrics>(), services.GetRequiredService<IHostApplicationLifetime>(),
                 services.GetRequiredService<ILogger<TickLoop>>());
         });

@@ -147,7 +147,7 @@ internal sealed partial class FenceLoop(IMeshLog log, LeaderDesk desk, FenceStor
     private MeshCommand.TakeOver Overtake(RegionRecord region, FormerOwner row)
     {
         Log.Overtaken(logger, region.Id.ToString(), region.Epoch, row.Epoch);
-        return new MeshCommand.TakeOver(region.Id, row.Epoch + 1, region.Owner.Incarnation, row);
+        return new MeshCommand.TakeOver(region.Id, Math.Max(row.Epoch, region.Reservation?.Epoch ?? 0) + 1, region.Owner.Incarnation, row);
     }
 
     // A region without a row, or with one of this generation, was held by nobody whom this log has forgotten: there is nobody to wait for. A row

@@ -100,7 +100,7 @@ internal sealed class LeaderDesk(IMeshLog log, TimeProvider time, IOptions<Plann
         void Judge(RegionEpochPair asked)
         {
             var decision = LeaseRules.Judge(state, report.Incarnation, asked.Region, asked.Epoch);
-            if (decision == LeaseDecision.Granted)
+            if (decision is LeaseDecision.Granted or LeaseDecision.Reserved)
                 memory.Leases.Confirm(asked.Region, Now);
             leases.Add(new LeaseJudgement(asked, decision));
         }

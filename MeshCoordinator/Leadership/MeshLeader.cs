@@ -84,7 +84,7 @@ internal sealed partial class MeshLeader(
 
             foreach (var (_, region) in state.Regions)
             {
-                if (!region.Open && commands.Count < MeshLimits.CommandsPerEntryMax / 2 && memory.Leases.MayOpen(region, now))
+                if (!region.Open && commands.Count < MeshLimits.CommandsPerEntryMax / 2 && memory.Leases.MayOpen(region, now, memory.Reports.LeaseOf))
                     commands.Add(new MeshCommand.Open(region.Id, region.Epoch));
             }
 

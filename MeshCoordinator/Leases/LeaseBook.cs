@@ -32,7 +32,10 @@ internal sealed class LeaseBook(TimeSpan electedAt)
     public bool IsFenced(RegionRecord region) => Find(region) is { RaisedAt: not null };
 
     /// <summary>Whether the owner of the region's epoch may be granted its lease.</summary>
-    public bool MayOpen(RegionRecord region, TimeSpan now)
+    /// <param name="region">The region.</param>
+    /// <param name="now">This leader's clock.</param>
+    /// <param name="leaseOf">The length of a former owner's leases; the longest if not given.</param>
+    public bool MayOpen(RegionRecord region, TimeSpan now, Func<IncarnationId, TimeSpan>? leaseOf = null)
     {
         if (Find(region) is not { } fence)
             return false;
@@ -41,7 +44,8 @@ internal sealed class LeaseBook(TimeSpan electedAt)
         if (region.FormerOwners.IsEmpty)
             return fence.RaisedAt is not null || now - fence.AskedAt >= LeaseRules.FencePatience;
 
-        return fence.RaisedAt is { } raised && now >= raised + LeaseRules.FenceWait && now >= LastConfirmation(region.Id) + LeaseRules.ConfirmationWait;
+        var lease = region.FormerOwners.Max(former => leaseOf?.Invoke(former.Incarnation) ?? LeaseRules.LeaseMax);
+        return now >= fence.RaisedAt + LeaseRules.FenceWait(lease) && now >= LastConfirmation(region.Id) + LeaseRules.ConfirmationWait(lease);
     }
 
     // The leader before may have confirmed until this one was elected.

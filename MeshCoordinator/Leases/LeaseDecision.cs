@@ -11,4 +11,7 @@ internal enum LeaseDecision
 
     /// <summary>Region and epoch are dead for this incarnation, for good.</summary>
     Refused,
+
+    /// <summary>As granted, but only once the region's owner has handed it over to the asker (rule L8).</summary>
+    Reserved,
 }

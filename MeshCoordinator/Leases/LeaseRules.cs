@@ -3,21 +3,23 @@ using PlanetarySurvival.MeshCoordinator.Mesh;
 
 namespace PlanetarySurvival.MeshCoordinator.Leases;
 
-/// <summary>The times and the judgement of the lease rules. A server counts from its sending and stops at 2.7 s; coordinators wait longer
-/// than any clock may err.</summary>
+/// <summary>The times and the judgement of the lease rules. Each server names the length of its leases, and coordinators wait a tenth longer.</summary>
 internal static class LeaseRules
 {
-    /// <summary>From the last confirmation until nobody acts on it any more, by this clock: 3 s and a tenth.</summary>
-    public static readonly TimeSpan ConfirmationWait = TimeSpan.FromSeconds(3.3);
-
-    /// <summary>From the answer to the fence write until nobody acts on what the database said before it: 1 s and a tenth.</summary>
-    public static readonly TimeSpan FenceWait = TimeSpan.FromSeconds(1.1);
+    /// <summary>The longest lease, which is assumed for a server that has not named its own.</summary>
+    public static readonly TimeSpan LeaseMax = TimeSpan.FromSeconds(3);
 
     /// <summary>
     /// How long a region that nobody else can be acting for waits for its fence. After that it opens without, and the fence is raised
     /// when the database answers again: until then the database refuses the new owner's writes.
     /// </summary>
     public static readonly TimeSpan FencePatience = TimeSpan.FromMilliseconds(200);
+
+    /// <summary>From the last confirmation until nobody acts on it any more, by this clock.</summary>
+    public static TimeSpan ConfirmationWait(TimeSpan lease) => lease * 11 / 10;
+
+    /// <summary>From the answer to the fence write until nobody acts on a renewal by the database, which lasts a third of a lease.</summary>
+    public static TimeSpan FenceWait(TimeSpan lease) => lease * 11 / 30;
 
     /// <summary>
     /// Whether an incarnation may act for (region, epoch) by this committed state. Granted only to the owner of an open epoch; refused
@@ -27,6 +29,9 @@ internal static class LeaseRules
     {
         if (state.Regions.GetValueOrDefault(region) is not { } current)
             return epoch <= HighestEpochAround(state, region) ? LeaseDecision.Refused : LeaseDecision.NotYet;
+
+        if (current.Reservation == new FormerOwner(epoch, asker))
+            return LeaseDecision.Reserved;
 
         if (epoch != current.Epoch)
             return epoch < current.Epoch ? LeaseDecision.Refused : LeaseDecision.NotYet;

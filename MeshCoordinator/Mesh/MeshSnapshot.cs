@@ -16,11 +16,13 @@ namespace PlanetarySurvival.MeshCoordinator.Mesh;
 ///    1  BalancingPaused   from version 2 on, as what follows
 ///       Drained     count (2), names
 /// From version 3 on a region says whether it is Dividing, Uniting and Settled (1 each), after its former owners.
-/// From version 4 on it then says whether it is Cold (1). Version 3 is written while no region is, so that older coordinators can read it.
+/// From version 4 on it then says whether it is Cold (1).
+/// From version 5 on it then says whether it has a Reservation (1), and which. Before, only a region that is Moving has one.
+/// The lowest version that can hold the state is written, at least 3, so that older coordinators can read it.
 /// </code></remarks>
 internal static class MeshSnapshot
 {
-    private const byte Version = 4;
+    private const byte Version = 5;
     private const int HeaderBytes = 64;
     private const int NameBytes = 1 + MeshLimits.NameBytesMax;
     private const int ServerBytesMax = 1024;
@@ -30,10 +32,12 @@ internal static class MeshSnapshot
     public static byte[] Write(MeshState state)
     {
         var size = HeaderBytes + state.Retired.Count * IncarnationId.Size + state.Servers.Count * ServerBytesMax + state.Drained.Count * NameBytes +
-            state.Regions.Values.Sum(r => RegionBytesMax + r.FormerOwners.Length * FormerBytes);
+            state.Regions.Values.Sum(r => RegionBytesMax + (r.FormerOwners.Length + 1) * FormerBytes);
         var buffer = new byte[size];
         var w = new WireWriter(buffer);
-        var version = state.Regions.Values.Any(region => region.Cold) ? Version : (byte)3;
+        var version = state.Regions.Values.Any(region => region.Reservation != region.ReservationOfMove) ? Version
+            : state.Regions.Values.Any(region => region.Cold) ? (byte)4
+            : (byte)3;
         w.Byte(version);
         w.UInt64(state.Revision);
         w.UInt64(state.EpochFloor);
@@ -148,6 +152,10 @@ internal static class MeshSnapshot
         MeshFields.Write(ref w, region.Settled);
         if (version >= 4)
             MeshFields.Write(ref w, region.Cold);
+        if (version >= 5)
+            MeshFields.Write(ref w, region.Reservation is not null);
+        if (version >= 5 && region.Reservation is { } reserved)
+            MeshFields.Write(ref w, reserved);
     }
 
     private static RegionRecord ReadRegion(ref WireReader r, byte version)
@@ -170,13 +178,14 @@ internal static class MeshSnapshot
             former.Add(MeshFields.ReadFormer(ref r));
 
         region = region with { FormerOwners = former.ToImmutable() };
-        return version < 3 ? region : region with
+        region = version < 3 ? region : region with
         {
             Dividing = MeshFields.ReadBoolean(ref r),
             Uniting = MeshFields.ReadBoolean(ref r),
             Settled = MeshFields.ReadBoolean(ref r),
             Cold = version >= 4 && MeshFields.ReadBoolean(ref r),
         };
+        return region with { Reservation = version < 5 ? region.ReservationOfMove : MeshFields.ReadBoolean(ref r) ? MeshFields.ReadFormer(ref r) : null };
     }
 
     private static int Count(ref WireReader r, int max)

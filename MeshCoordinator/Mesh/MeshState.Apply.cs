@@ -21,8 +21,8 @@ internal sealed partial record MeshState
             MeshCommand.Open c => Change(c.Region, c.Epoch, r => r with { Open = true, FormerOwners = [] }),
             MeshCommand.SetBackup c => SetBackup(c),
             MeshCommand.SetSynced c => SetSynced(c),
-            MeshCommand.Move c => Change(c.Region, c.Epoch, r => r is { Open: true, BackupSynced: true, Retiring: false }
-                ? Unasked(r) with { Moving = true }
+            MeshCommand.Move c => Change(c.Region, c.Epoch, r => r is { Open: true, BackupSynced: true, Retiring: false, Backup: { } target }
+                ? Unasked(r) with { Moving = true, Reservation = new FormerOwner(r.Epoch + 1, target.Incarnation) }
                 : r),
             MeshCommand.Retire c => Change(c.Region, c.Epoch, r => r.Open
                 ? Unasked(r) with { Retiring = true, Backup = null, BackupSynced = false }
@@ -108,7 +108,7 @@ internal sealed partial record MeshState
             };
         }
 
-        return next.Retire(c.Incarnation).WithoutBackup(c.Incarnation)
+        return next.Retire(c.Incarnation).WithoutBackup(c.Incarnation).WithoutSuccessor(c.Incarnation)
             .ChangeAll(region => region.Owner.Incarnation == c.Incarnation ? region with { OwnerGone = true } : region)
             .ChangeAll(region => region.FormerOwners.Any(former => former.Incarnation == c.Incarnation)
                 ? region with { FormerOwners = region.FormerOwners.RemoveAll(former => former.Incarnation == c.Incarnation) }
@@ -137,7 +137,7 @@ internal sealed partial record MeshState
         if (leaving != server)
             next = next with { Servers = next.Servers.SetItem(server.Name, leaving) };
 
-        next = next.WithoutBackup(c.Incarnation);
+        next = next.WithoutBackup(c.Incarnation).WithoutSuccessor(c.Incarnation);
         return next.HasUnreleased(c.Incarnation) ? next : next.Remove(leaving, default);
     }
 
@@ -200,6 +200,7 @@ internal sealed partial record MeshState
             Settled = false,
             Cold = region.Owner == owner.Holder ? region.Cold : !(promoted && region.BackupSynced),
             FormerOwners = former,
+            Reservation = null,
         });
     }
 
@@ -216,8 +217,14 @@ internal sealed partial record MeshState
             : Unasked(r) with { Backup = backup.Holder, BackupSynced = false });
     }
 
+    // An owner that reports another replica has seen that the migration is off, and has not handed the region over.
     private MeshState SetSynced(MeshCommand.SetSynced c) => Change(c.Region, c.Epoch, r => r.Backup?.Incarnation == c.Backup && r.Open
-        ? (c.Synced ? r : Unasked(r)) with { BackupSynced = c.Synced, Cold = r.Cold && !c.Synced }
+        ? (c.Synced ? r : Unasked(r)) with
+        {
+            BackupSynced = c.Synced,
+            Cold = r.Cold && !c.Synced,
+            Reservation = c.Synced && r.Reservation?.Incarnation != c.Backup ? null : r.Reservation,
+        }
         : r);
 
     private MeshState Unite(MeshCommand.Unite c)
@@ -262,6 +269,7 @@ internal sealed partial record MeshState
         Dividing = false,
         Uniting = false,
         Settled = false,
+        Reservation = null,
     };
 
     private static bool CanBeReshaped(RegionRecord region) =>
@@ -344,6 +352,10 @@ internal sealed partial record MeshState
 
     private MeshState WithoutBackup(IncarnationId incarnation) => ChangeAll(region => region.Backup?.Incarnation == incarnation
         ? Unasked(region) with { Backup = null, BackupSynced = false }
+        : region);
+
+    private MeshState WithoutSuccessor(IncarnationId stopped) => ChangeAll(region => region.Reservation is { } reserved && reserved.Incarnation == stopped
+        ? region with { Reservation = reserved with { Incarnation = default } }
         : region);
 
     private MeshState ChangeAll(Func<RegionRecord, RegionRecord> change)

@@ -46,17 +46,30 @@ internal sealed record RegionRecord
     /// </summary>
     public bool Cold { get; init; }
 
+    /// <summary>
+    /// The next epoch, and the target of a migration that may already be simulating it (rule L8). Its incarnation is none once it has stopped for certain.
+    /// </summary>
+    public FormerOwner? Reservation { get; init; }
+
+    /// <summary>The reservation that a migration to the present replica makes; null if none is asked for.</summary>
+    public FormerOwner? ReservationOfMove => Moving && Backup is { } target ? new FormerOwner(Epoch + 1, target.Incarnation) : null;
+
     /// <summary>Whether something is planned with it that its owner has to do.</summary>
     public bool IsAsked => Moving || Retiring || Dividing || Uniting;
 
     /// <summary>Whoever held an epoch since the last opened one and has neither released nor been proven dead. Empty while open.</summary>
     public ImmutableArray<FormerOwner> FormerOwners { get; init; } = [];
 
+    /// <summary>The command that gives the region to a server. An epoch that is reserved for another one is skipped, and that one is waited for.</summary>
+    public MeshCommand.TakeOver TakeOverBy(IncarnationId next) => Reservation is { } reserved && reserved.Incarnation != next
+        ? new(Id, reserved.Epoch + 1, next, reserved.Incarnation.IsNone ? null : reserved)
+        : new(Id, Epoch + 1, next, Stranger: null);
+
     /// <summary>By value, the former owners included: a command that changes nothing must not make a new revision.</summary>
     public bool Equals(RegionRecord? other) =>
         ReferenceEquals(this, other) || (other is not null && Id == other.Id && Epoch == other.Epoch && Owner == other.Owner &&
         OwnerGone == other.OwnerGone && Backup == other.Backup && BackupSynced == other.BackupSynced && Open == other.Open &&
-        Moving == other.Moving && Retiring == other.Retiring && Cold == other.Cold &&
+        Moving == other.Moving && Retiring == other.Retiring && Cold == other.Cold && Reservation == other.Reservation &&
         Dividing == other.Dividing && Uniting == other.Uniting && Settled == other.Settled && FormerOwners.AsSpan().SequenceEqual(other.FormerOwners.AsSpan()));
 
 #pragma warning disable RS0030 // A hash code for collections.

@@ -88,7 +88,7 @@ internal sealed partial class MeshPlan(MeshState state, MeshReports reports, Pla
             if (region.Settled && TryReshape(region))
                 continue;
 
-            if (region is { Retiring: true, OwnerGone: true } && !IsNeeded(region.Id))
+            if (region is { Retiring: true, OwnerGone: true, Reservation: null } && !IsNeeded(region.Id))
             {
                 Do(new MeshCommand.Deactivate(region.Id, region.Epoch), region.Id, PlanReason.Quiet);
                 continue;
@@ -99,7 +99,7 @@ internal sealed partial class MeshPlan(MeshState state, MeshReports reports, Pla
                 continue;
 
             if (!IsBackupAwaited(region) && Successor(region) is { } successor && (region.OwnerGone || !IsAboutToExit(successor)))
-                Do(new MeshCommand.TakeOver(region.Id, region.Epoch + 1, successor.Server.Incarnation, Stranger: null), region.Id, PlanReason.OwnerGone);
+                Do(region.TakeOverBy(successor.Server.Incarnation), region.Id, PlanReason.OwnerGone);
         }
     }
 

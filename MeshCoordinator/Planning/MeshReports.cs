@@ -1,5 +1,6 @@
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Gossip;
+using PlanetarySurvival.MeshCoordinator.Leases;
 using PlanetarySurvival.MeshCoordinator.Mesh;
 
 namespace PlanetarySurvival.MeshCoordinator.Planning;
@@ -180,8 +181,13 @@ internal sealed class MeshReports(TimeSpan electedAt, int playersPerRegionMax = 
     public bool IsMissed(IncarnationId incarnation, PlanRules rules, TimeSpan now)
     {
         var answersOthers = Gossip.GetValueOrDefault(incarnation.Value) is { State: GossipState.Alive };
-        return SilenceOf(incarnation, now) > (answersOthers ? rules.SuspectAfter + PlanRules.HeardByOthersGrace : rules.SuspectAfter);
+        var lease = LeaseOf(incarnation);
+        var silenceMax = (rules.SuspectAfter ?? lease * PlanRules.SuspectAfterLeases) + lease * (answersOthers ? PlanRules.HeardByOthersGraceLeases : 0);
+        return SilenceOf(incarnation, now) > silenceMax;
     }
+
+    /// <summary>How long the leases of an incarnation last at most.</summary>
+    public TimeSpan LeaseOf(IncarnationId incarnation) => Of(incarnation)?.Lease ?? LeaseRules.LeaseMax;
 
     /// <summary>What the owner of a region said last about its current epoch.</summary>
     public HeldReport? Held(RegionRecord region)

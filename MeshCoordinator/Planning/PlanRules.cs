@@ -5,7 +5,7 @@ namespace PlanetarySurvival.MeshCoordinator.Planning;
 
 /// <summary>What a plan follows: the always active regions, and the options as values.</summary>
 internal sealed record PlanRules(
-    ImmutableSortedSet<RegionId> Spawn, TimeSpan SuspectAfter, TimeSpan QuietAfter, TimeSpan SettleFor, TimeSpan ForgetDeadAfter, int RegionsMax)
+    ImmutableSortedSet<RegionId> Spawn, TimeSpan? SuspectAfter, TimeSpan QuietAfter, TimeSpan SettleFor, TimeSpan ForgetDeadAfter, int RegionsMax)
 {
     /// <summary>A settling mesh gets its first regions at the latest after this.</summary>
     public static readonly TimeSpan SettleMax = TimeSpan.FromSeconds(5);
@@ -16,10 +16,11 @@ internal sealed record PlanRules(
     /// <summary>A heartbeat reaches the leader within its deadline of 2.7 s or not at all. The rest is margin.</summary>
     public static readonly TimeSpan HeartbeatDelayMax = TimeSpan.FromSeconds(3);
 
-    /// <summary>
-    /// A silent server that still answers others by gossip becomes suspect so much later: at 2.7 s, when it stops acting by itself (rule L1).
-    /// </summary>
-    public static readonly TimeSpan HeardByOthersGrace = TimeSpan.FromMilliseconds(700);
+    /// <summary>The part of its lease for which a server may be silent, unless <see cref="SuspectAfter"/> is set. The rest goes to the wait after fencing.</summary>
+    public const double SuspectAfterLeases = 2.0 / 3;
+
+    /// <summary>A silent server that still answers others by gossip becomes suspect this much later: when it stops acting by itself (rule L1).</summary>
+    public const double HeardByOthersGraceLeases = 0.9 - SuspectAfterLeases;
 
     /// <summary>A synced backup that is silent is waited for so long before a region without an owner goes to somebody else.</summary>
     public static readonly TimeSpan BackupBackWithin = TimeSpan.FromSeconds(10);

@@ -8,8 +8,8 @@ internal sealed class PlanningOptions
 {
     public const string Section = "Planning";
 
-    /// <summary>A server that has been silent for this long is suspect, and its regions are taken over.</summary>
-    public TimeSpan SuspectAfter { get; set; } = TimeSpan.FromSeconds(2);
+    /// <summary>A server that has been silent for this long is suspect, and its regions are taken over. Null for two thirds of its lease.</summary>
+    public TimeSpan? SuspectAfter { get; set; }
 
     /// <summary>A region that nobody wants for this long is retired.</summary>
     public TimeSpan QuietAfter { get; set; } = TimeSpan.FromSeconds(60);

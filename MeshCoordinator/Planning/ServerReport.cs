@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.MeshCoordinator.Leases;
 using PlanetarySurvival.MeshCoordinator.Mesh;
 
 namespace PlanetarySurvival.MeshCoordinator.Planning;
@@ -33,6 +34,9 @@ internal sealed record ServerReport(
 
     /// <summary>Whether it prepares a <see cref="ReplicaChange"/>. Older releases do not.</summary>
     public bool FollowsAdvice { get; init; }
+
+    /// <summary>How long its leases last. That never changes while it runs.</summary>
+    public TimeSpan Lease { get; init; } = LeaseRules.LeaseMax;
 
     public DatabaseContact Database { get; init; }
 

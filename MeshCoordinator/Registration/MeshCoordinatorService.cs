@@ -87,6 +87,7 @@ internal sealed partial class MeshCoordinatorService(
                 {
                     LeaseDecision.Granted => Wire.LeaseAnswer.Granted,
                     LeaseDecision.Refused => Wire.LeaseAnswer.Refused,
+                    LeaseDecision.Reserved => Wire.LeaseAnswer.Reserved,
                     _ => Wire.LeaseAnswer.NotYet,
                 },
             });

@@ -3,6 +3,7 @@ using System.Diagnostics.CodeAnalysis;
 using System.Text;
 using Grpc.Core;
 using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.MeshCoordinator.Leases;
 using PlanetarySurvival.MeshCoordinator.Mesh;
 using PlanetarySurvival.MeshCoordinator.Planning;
 using Wire = PlanetarySurvival.Contracts.Mesh;
@@ -62,6 +63,9 @@ internal static class MeshRequests
         {
             Expected = Pairs(request.Expected),
             AppliedRevision = request.AppliedRevision,
+            Lease = request.LeaseMilliseconds == 0 ? LeaseRules.LeaseMax
+                : request.LeaseMilliseconds <= LeaseRules.LeaseMax.TotalMilliseconds ? TimeSpan.FromMilliseconds(request.LeaseMilliseconds)
+                : Refuse<TimeSpan>($"A lease may last at most {LeaseRules.LeaseMax.TotalMilliseconds} ms."),
             FollowsAdvice = request.FollowsAdvice,
             Database = Enum.IsDefined(request.Database) ? (DatabaseContact)request.Database : DatabaseContact.Unknown,
             Unreachable = [.. request.Unreachable.Take(MeshLimits.ServersMax).Select(Name)],

@@ -23,7 +23,9 @@ internal static class InputStage
         {
             player.Time.Pass(world.Now);
             player.Conduct.Pass(world.Now);
-            if (!player.IsFrozen && !region.Paging.PagedOut.IsNear(player.Place))
+
+            // A client ignores the answers of a server that has not welcomed it.
+            if (player is { IsFrozen: false } and not { ArrivalUnconfirmed: true, Client.Welcomed: false } && !region.Paging.PagedOut.IsNear(player.Place))
                 Step(player, region, world, actions);
         }
     }

@@ -33,7 +33,8 @@ internal sealed class BodyStage(ServerWorld world)
         var count = 0;
         foreach (var player in world.Players.Values)
         {
-            if (count < _players.Length && (player.Region == region || region.Id.DistanceMetres(player.Place) < BodyWorld.MarginMetres))
+            if (count < _players.Length && !player.HasLeft &&
+                (player.Region == region || region.Id.DistanceMetres(player.Place) < BodyWorld.MarginMetres))
                 _players[count++] = KinematicCapsule.Of(player.Body, player.Region.Origin);
         }
 

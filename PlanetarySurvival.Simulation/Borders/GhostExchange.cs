@@ -40,6 +40,13 @@ internal sealed class GhostExchange(ServerWorld world)
     /// <summary>A player on the other side of a border; false if there is none.</summary>
     public bool TryGet(PlayerId player, out Ghost ghost) => _ghosts.TryGetValue(player, out ghost);
 
+    /// <summary>Shows a player who has left this server at its last place, until its new server sends ghosts.</summary>
+    public void Keep(Player player)
+    {
+        if (_ghosts.Count < GhostsMax)
+            _ghosts.TryAdd(player.Id, new Ghost(player.Id, player.Region.Id, player.Place, FrameOf(player), world.Tick));
+    }
+
     public void FollowMap()
     {
         // Regions have other owners now: everybody begins with everything.
@@ -98,7 +105,7 @@ internal sealed class GhostExchange(ServerWorld world)
         foreach (var player in region.Players)
         {
             if (player.IsVisible && !player.IsFrozen && border.IsWithin(RegionId.BorderZoneMetres, player.Place) && _near.Count < GhostList.CountMax)
-                _near.Add((player.Id, new EntityFrame(GridPlace.Of(player.Place), EntityFrame.Yaw(player.Yaw), IsGhost: true, player.Pose)));
+                _near.Add((player.Id, FrameOf(player)));
         }
 
         if (_near.Count == 0)
@@ -115,12 +122,14 @@ internal sealed class GhostExchange(ServerWorld world)
         world.Output.CommitPeer(border.Peer, length, region.Lease.Deadline);
     }
 
+    private static EntityFrame FrameOf(Player player) => new(GridPlace.Of(player.Place), EntityFrame.Yaw(player.Yaw), IsGhost: true, player.Pose);
+
     private void RemoveOld()
     {
         _old.Clear();
         foreach (var ghost in _ghosts.Values)
         {
-            if (world.Tick - ghost.Tick > GhostTicks || world.Players.ContainsKey(ghost.Id))
+            if (world.Tick - ghost.Tick > GhostTicks || world.Hosts(ghost.Id))
                 _old.Add(ghost.Id);
         }
 

@@ -81,7 +81,14 @@ internal sealed class RegionAssignment(ServerWorld world, BackupProtocol replica
         }
 
         for (var i = region.Players.Count - 1; i >= 0; i--)
-            world.HandOver(region.Players[i], (next ?? world.Map.RegionAt(region.Players[i].Place))?.Owner);
+        {
+            var player = region.Players[i];
+            var to = (next ?? world.Map.RegionAt(player.Place))?.Owner;
+            if (to is not null && !player.IsFrozen)
+                player.Client?.Forwarding = new InputForwarding(to, player.Session, player.Epoch, world.Tick);
+            world.HandOver(player, to);
+        }
+
         world.RemoveRegion(region);
     }
 
@@ -91,6 +98,6 @@ internal sealed class RegionAssignment(ServerWorld world, BackupProtocol replica
     /// </summary>
     private bool IsStateNeeded(OwnedRegion region, RegionView next) =>
         region.Lifecycle.IsLogClosed
-            ? IsOurs(next) || (next.BackupSynced && next.BackupIncarnation == world.Incarnation)
+            ? IsOurs(next) || ((next.BackupSynced || next.IsProvisional) && next.BackupIncarnation == world.Incarnation)
             : IsOurs(next) && next.Epoch == region.Epoch + 1;
 }

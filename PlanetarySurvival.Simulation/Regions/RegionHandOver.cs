@@ -7,7 +7,8 @@ namespace PlanetarySurvival.Simulation.Regions;
 
 /// <summary>
 /// Regions that are given up on purpose: one last entry in the log, and the release as soon as everything is safe elsewhere. What is to be divided or
-/// united is settled first: nobody is on the way out of it, and the database has all of it.
+/// united is settled first: nobody is on the way out of it, and the database has all of it. Most migrations go through
+/// <see cref="MigrationSource"/> instead.
 /// </summary>
 internal sealed class RegionHandOver(ServerWorld world, SaveSchedule saves)
 {
@@ -41,19 +42,14 @@ internal sealed class RegionHandOver(ServerWorld world, SaveSchedule saves)
     {
         var (lifecycle, durability) = (region.Lifecycle, region.Durability);
         lifecycle.EndQuiescing();
-
-        // A successor that the checkpoint does not name could acknowledge nothing until the database is back.
-        var wouldStall = durability is { IsDatabaseSlow: true, HasInSyncReplica: true, IsReplicaNamed: false } &&
-            !lifecycle.NeedsFinalCheckpoint && region.Log.JournalCounts && !world.IsAloneWithoutDatabase;
-        var moves = region.View.Moving && !wouldStall;
-
-        // The replica learns that it is the heir before it acknowledges the seal, so that it does not exit with the region on its way.
-        var isBeingNamed = durability is { HasInSyncReplica: true, AreJournalsUnsaved: true, IsDatabaseSlow: false };
+        var moves = MayMove(region, world);
         if (lifecycle.IsLogClosed && !moves)
             lifecycle.ReopenLog();
-        else if (!lifecycle.IsLogClosed && moves && region.IsAuthoritative && !isBeingNamed)
-            Seal(region);
+        if (MigrationSource.Applies(region, world))
+            return;
 
+        if (!lifecycle.IsLogClosed && moves && region.IsAuthoritative && !IsReplicaBeingNamed(region))
+            Seal(region);
         if (!lifecycle.IsLogClosed)
             return;
 
@@ -65,8 +61,17 @@ internal sealed class RegionHandOver(ServerWorld world, SaveSchedule saves)
         if (!isSaved && durability.PendingSave is null)
             saves.Prepare(region);
         else if (durability.HasInSyncReplica ? isReplicated && (isSaved || durability.IsDatabaseSlow) : isSaved)
-            Release(region, isSettled: false);
+            Release(region, world, isSettled: false);
     }
+
+    /// <summary>Not to a successor that the checkpoint does not name while the database is slow: it could acknowledge nothing.</summary>
+    public static bool MayMove(OwnedRegion region, ServerWorld world) => region.View.Moving &&
+        !(region is { Durability: { IsDatabaseSlow: true, HasInSyncReplica: true, IsReplicaNamed: false }, Lifecycle.NeedsFinalCheckpoint: false } &&
+            region.Log.JournalCounts && !world.IsAloneWithoutDatabase);
+
+    /// <summary>The replica must learn that it is the heir before it acknowledges the seal, so that it does not exit with the region on its way.</summary>
+    public static bool IsReplicaBeingNamed(OwnedRegion region) =>
+        region.Durability is { HasInSyncReplica: true, AreJournalsUnsaved: true, IsDatabaseSlow: false };
 
     /// <summary>
     /// Only after an ordinary checkpoint has shown that the database answers. While a final one is in doubt, neither this owner nor its replica could
@@ -159,13 +164,13 @@ internal sealed class RegionHandOver(ServerWorld world, SaveSchedule saves)
             return;
 
         foreach (var region in _group)
-            Release(region, isSettled: true);
+            Release(region, world, isSettled: true);
     }
 
     private static bool IsInDatabase(OwnedRegion region) =>
         region.Durability is { PendingSave: null, AreJournalsUnsaved: false } && region.Durability.DatabaseNumber >= region.Log.Number;
 
-    private void Release(OwnedRegion region, bool isSettled)
+    public static void Release(OwnedRegion region, ServerWorld world, bool isSettled)
     {
         region.Lease.End();
         world.Output.Requests.Add(new ReleaseRegion(region.Id, region.Epoch, isSettled));
@@ -176,7 +181,7 @@ internal sealed class RegionHandOver(ServerWorld world, SaveSchedule saves)
         }
     }
 
-    private static void Seal(OwnedRegion region)
+    public static void Seal(OwnedRegion region)
     {
         BackupProtocol.LogStates(region, evenWithoutAnswers: true);
         region.Bodies.LogMotion();

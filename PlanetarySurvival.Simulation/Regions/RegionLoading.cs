@@ -53,9 +53,9 @@ internal sealed class RegionLoading(ServerWorld world, TerrainPaging paging)
         return true;
     }
 
-    public void Step()
+    /// <param name="bytesLeft">Terrain edits that may be taken in.</param>
+    public void Step(int bytesLeft = GroundArrival.BytesPerTick)
     {
-        var bytesLeft = GroundArrival.BytesPerTick;
         foreach (var region in world.Regions)
         {
             if (region is { IsAuthoritative: true, Lifecycle.PreviousOwner: { } former })
@@ -156,11 +156,11 @@ internal sealed class RegionLoading(ServerWorld world, TerrainPaging paging)
         region.Lifecycle.FailLoad(new RegionClosure(ClosureReason.UnreadableData, cause.Message), TicksPerRetryOfUnreadable);
     }
 
-    // It acts since the tick before this one.
+    // It acts since the tick before this one, or since a handover after that.
     private void TellTakenOver(OwnedRegion region, in Inheritance former)
     {
         region.Lifecycle.PreviousOwner = null;
-        var acting = world.Tick - 1;
+        var acting = Math.Max(world.Tick - 1, former.GivenTick);
         world.Output.Requests.Add(new RegionTakenOver(
             region.Id, region.Epoch, former.Server, region.Players.Count, acting - former.GivenTick, acting - former.HeardTick));
     }

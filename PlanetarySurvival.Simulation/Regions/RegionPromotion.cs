@@ -4,7 +4,7 @@ using PlanetarySurvival.Simulation.State;
 namespace PlanetarySurvival.Simulation.Regions;
 
 /// <summary>Turns a replica, or a replayed journal, into the state of a region that this server now owns.</summary>
-internal sealed class RegionPromotion(ServerWorld world, RegionLoading loading, ClientSessions sessions)
+internal sealed class RegionPromotion(ServerWorld world, RegionLoading loading, ClientSessions sessions, HandOvers handOvers)
 {
     /// <summary>
     /// A replica also holds decisions on transfers that were not yet on any disk. They are safe with the first entry of the new log, which counts only as part
@@ -57,7 +57,7 @@ internal sealed class RegionPromotion(ServerWorld world, RegionLoading loading, 
 
         var player = Player.From(record, region, world);
         var arrival = new TransferDecision(Arrived: true, Traveller.Of(record.Id, record.Epoch - 1));
-        if (region.Transfers.Outcomes.Values.Any(outcome => outcome.Decision == arrival))
+        if (handOvers.Of(region.Id) is not { AreArrivalsDurable: true } && region.Transfers.Outcomes.Values.Any(outcome => outcome.Decision == arrival))
             player.ArrivalNumber = FirstEntry;
         player.LossCounted |= isLost;
         player.ArrivalUnconfirmed = onPurpose && !isOurs;

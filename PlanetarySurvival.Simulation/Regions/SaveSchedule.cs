@@ -49,7 +49,8 @@ internal sealed class SaveSchedule(ServerWorld world)
         var isDiskStalled = world.Tick - _diskAnsweredTick > JournalWaitTicksMax;
         foreach (var region in world.Regions)
         {
-            if (region.Lease.HasEnded)
+            // An unconfirmed handover may yet be undone, so nothing of it becomes durable (rule L8).
+            if (region.Lease.HasEnded || region.View.IsProvisional)
                 continue;
 
             var saves = region.Durability;

@@ -143,6 +143,9 @@ internal sealed class BackupProtocol(ServerWorld world)
         return !view.Cold || (replica.IsOurs && replica.Epoch + 1 == view.Epoch) ? replica : null;
     }
 
+    /// <summary>This server's complete copy of another's region at an epoch, or null.</summary>
+    public Replica? Copy(RegionId region, ulong epoch) => _replicas.TryGetValue(region, out var replica) && replica.Epoch == epoch ? replica : null;
+
     /// <summary>Whether the checkpoint of the epoch just before this one names this process as its heir.</summary>
     public bool IsHeirOf(RegionView view) => _heirOf.TryGetValue(view.Region, out var epoch) && epoch + 1 == view.Epoch;
 
@@ -182,17 +185,7 @@ internal sealed class BackupProtocol(ServerWorld world)
         {
             if (region.IsAuthoritative && world.Tick % TicksPerState == 0)
                 LogStates(region);
-            // Without permission nothing may leave, and what did not leave must not count as sent. Nor may a region that is not all here yet be taken for
-            // whole.
-            if (region.Lease.HasEnded || !region.Lifecycle.IsLoaded || world.Now >= region.Lease.Deadline.Microseconds)
-                continue;
-
-            var peer = (region.Log.NextReplica ?? region.Log.Replica)?.Replica.Server ?? world.Server;
-            var queued = Math.Max(_backlog.GetValueOrDefault(peer), _backlog.GetValueOrDefault(region.Log.Replica?.Replica.Server ?? peer));
-            var sent = region.Log.Flush(region, world.Ground, world.Output, world.Tick, BacklogBytesMax - queued);
-            _backlog[peer] = _backlog.GetValueOrDefault(peer) + sent;
-            if (region.Log is { NextReplica: not null, Replica.Replica.Server: var other })
-                _backlog[other] = _backlog.GetValueOrDefault(other) + sent;
+            Flush(region, BacklogBytesMax);
         }
 
         _backlog.Clear();
@@ -201,6 +194,38 @@ internal sealed class BackupProtocol(ServerWorld world)
 
         foreach (var (region, (peer, epoch, number)) in _delayed)
             Answer(peer, region, epoch, number, lost: false);
+    }
+
+    /// <summary>Hands out the entries that players are waiting for, outside the tick's regular flush.</summary>
+    public void FlushAwaited()
+    {
+        foreach (var region in world.Regions)
+        {
+            if (region.Log.HasUnsent && region.KeepsPlayersWaiting)
+                Flush(region, backlogMax: 0);
+        }
+    }
+
+    private void Flush(OwnedRegion region, int backlogMax)
+    {
+        // Without permission nothing may leave, and what did not leave must not count as sent. Nor may a region that is not all here yet be taken for whole.
+        if (region.Lease.HasEnded || !region.Lifecycle.IsLoaded || world.Now >= region.Lease.Deadline.Microseconds)
+            return;
+
+        var peer = (region.Log.NextReplica ?? region.Log.Replica)?.Replica.Server ?? world.Server;
+        var queued = Math.Max(_backlog.GetValueOrDefault(peer), _backlog.GetValueOrDefault(region.Log.Replica?.Replica.Server ?? peer));
+        var sent = region.Log.Flush(region, world.Ground, world.Output, world.Tick, backlogMax - queued);
+        _backlog[peer] = _backlog.GetValueOrDefault(peer) + sent;
+        if (region.Log is { NextReplica: not null, Replica.Replica.Server: var other })
+            _backlog[other] = _backlog.GetValueOrDefault(other) + sent;
+        if (sent == 0 || !region.KeepsPlayersWaiting)
+            return;
+
+        foreach (var stream in region.Log.Streams)
+        {
+            world.Output.Reserve(1)[0] = (byte)PeerFrameKind.Hurry;
+            world.Output.CommitPeer(stream.Replica.Server, 1, Deadline.None);
+        }
     }
 
     /// <summary>Before a tick: how much a link has queued.</summary>

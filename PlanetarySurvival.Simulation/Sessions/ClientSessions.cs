@@ -28,9 +28,14 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
     /// <summary>Packets of inputs that a client may send in a tick: as many as it needs to repeat everything.</summary>
     private const int PacketsPerTick = 4;
 
+    /// <summary>A planned move does not stop the client's prediction, unless it takes longer than a second.</summary>
+    private const uint PlannedMoveTicks = ProtocolLimits.TickRate;
+
     private readonly Dictionary<int, Client> _clients = [];
     private readonly Dictionary<PlayerId, Client> _byPlayer = [];
     private readonly Dictionary<PlayerId, (ulong Session, uint UntilTick)> _goodbyes = [];
+    private readonly ClientInputs _inputs = new(world);
+    private Action<Player>? _arrived;
     private long _ticksByClock;
 
     public bool HasClients => _clients.Count > 0;
@@ -38,9 +43,11 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
     /// <summary>The players whose clients are connected, standby connections included.</summary>
     public Dictionary<PlayerId, Client>.KeyCollection Connected() => _byPlayer.Keys;
 
+    public bool IsConnected(PlayerId player) => _byPlayer.ContainsKey(player);
+
     /// <summary>Whether the player's client proves to see what this server sends.</summary>
     public bool IsPlaying(Player player) =>
-        player.Client is { Seen.Tick: > 0 } client && world.Tick - client.Seen.Tick < SeenTicksMax;
+        player is { HasLeft: false, Client: { Seen.Tick: > 0 } client } && world.Tick - client.Seen.Tick < SeenTicksMax;
 
     public void Connected(int connection, in Ticket ticket, ConnectReason reason)
     {
@@ -119,7 +126,8 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
         switch ((MessageKind)message[0])
         {
             case MessageKind.Input:
-                OnInput(client, message);
+                if (_inputs.Take(client, message) is { } seen)
+                    Saw(client, client.Player!, seen);
                 break;
 
             case MessageKind.GroundHeld:
@@ -135,6 +143,8 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
                 break;
         }
     }
+
+    public void OnForwardedInputs(ReadOnlySpan<byte> frame) => _inputs.OnForwarded(frame, _arrived ??= Arrived);
 
     /// <summary>As if the player had said goodbye, but for the reason that its client is told.</summary>
     public void Kick(PlayerId id)
@@ -178,7 +188,7 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
             return;
         }
 
-        if (world.Players.Count >= world.Options.PlayersPerServerMax)
+        if (world.Population >= world.Options.PlayersPerServerMax)
         {
             Drop(client, DenyReason.Full);
             return;
@@ -236,13 +246,9 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
                     continue;
                 }
 
-                // A frozen player may have gone on elsewhere. A new login knows no higher epoch, even on a standby connection, and would take it for the
-                // newest state.
-                TakeSession(player, client);
-                if (!region.IsAuthoritative)
+                Greet(player, client);
+                if (!region.IsAuthoritative && !(region.Lifecycle.IsLogClosed && world.Tick - region.Lifecycle.LogClosedTick < PlannedMoveTicks))
                     TellToWait(client);
-                else if (!client.Welcomed && player.IsVisible && !(player.IsFrozen && (client.Join is not null || client.Session > player.Session)))
-                    Welcome(region, player, client);
                 if (region.IsAuthoritative && client.Welcomed && (world.Tick + (uint)client.Connection) % TicksPerOffer == 0)
                     Offer(region, player, client);
             }
@@ -250,6 +256,16 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
 
         foreach (var client in _clients.Values)
             chat.Step(client);
+    }
+
+    /// <summary>Welcomes those who have arrived, so that their inputs can be applied before the next <see cref="Step"/>.</summary>
+    public void GreetArrivals()
+    {
+        foreach (var player in world.Players.Values)
+        {
+            if (player is { ArrivalUnconfirmed: true, Client: { } client })
+                Greet(player, client);
+        }
     }
 
     /// <summary>The map changed: a new backup or a new neighbour is offered at once, since a move may follow soon.</summary>
@@ -287,7 +303,7 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
     // While a region has an open transfer of the player, the row may be older than the player at the transfer's target.
     private LoadPlayer Load(Client client) => new(
         client.Connection, client.Id, client.Session, RegionId.At(world.Options.SpawnPlace(world.Planet, client.Id), RegionId.LevelMax),
-        world.Regions.Where(region => region.IsAuthoritative && !region.Transfers.IsLeaving(client.Id))
+        world.Regions.Where(region => region is { IsAuthoritative: true, View.IsProvisional: false } && !region.Transfers.IsLeaving(client.Id))
             .ToDictionary(region => region.Id, region => region.Epoch))
     {
         Bases = [.. world.Regions.SelectMany(region => region.Unsaved.Bases.Values)],
@@ -320,29 +336,6 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
     {
         if (client.Session > player.Session && !player.IsFrozen)
             (player.Session, player.Changed, player.Unsaved) = (client.Session, true, true);
-    }
-
-    private void OnInput(Client client, ReadOnlySpan<byte> message)
-    {
-        if (client.Player is not { } player)
-            return;
-
-        Span<PlayerInput> inputs = stackalloc PlayerInput[ProtocolLimits.InputsPerPacketMax];
-        if (client.PacketsLeft == 0)
-        {
-            world.Refuse(player, Refusal.PacketTooMany);
-        }
-        else if (!InputPacket.TryRead(message, inputs, out var packet))
-        {
-            world.Refuse(player, Refusal.PacketUnreadable);
-        }
-        else
-        {
-            client.PacketsLeft--;
-            player.Inputs.Add(packet);
-            player.Stance.Claim(packet.Pose, packet.LastSequence);
-            Saw(client, player, packet.Seen);
-        }
     }
 
     private void Saw(Client client, Player player, SnapshotsSeen seen)
@@ -384,6 +377,15 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
 
         if (_goodbyes.Count < GoodbyesMax)
             _goodbyes[client.Id] = (client.Session, world.Tick + GoodbyeTicks);
+    }
+
+    // A frozen player may have gone on elsewhere. A new login knows no higher epoch, even on a standby connection, and would take it for the newest state.
+    private void Greet(Player player, Client client)
+    {
+        TakeSession(player, client);
+        if (player is { Region.IsAuthoritative: true, IsVisible: true, HasLeft: false } && !client.Welcomed &&
+            !(player.IsFrozen && (client.Join is not null || client.Session > player.Session)))
+            Welcome(player.Region, player, client);
     }
 
     private void TellToWait(Client client)

@@ -27,7 +27,7 @@ internal sealed class SnapshotStage(ServerWorld world, GhostExchange ghosts, Lum
 
             foreach (var player in region.Players)
             {
-                if (player is { IsVisible: true, Client.Welcomed: true })
+                if (player is { IsVisible: true, HasLeft: false, Client.Welcomed: true })
                     Send(player);
             }
         }
@@ -42,7 +42,7 @@ internal sealed class SnapshotStage(ServerWorld world, GhostExchange ghosts, Lum
 
             foreach (var player in region.Players)
             {
-                if (player.IsVisible)
+                if (player is { IsVisible: true, HasLeft: false })
                     _scene.Show(
                         EntityTraits.Avatar(player.Id), new EntityFrame(GridPlace.Of(player.Place), EntityFrame.Yaw(player.Yaw), false, player.Pose));
             }
@@ -55,7 +55,7 @@ internal sealed class SnapshotStage(ServerWorld world, GhostExchange ghosts, Lum
 
         foreach (var ghost in ghosts.Ghosts)
         {
-            if (!world.Players.ContainsKey(ghost.Id))
+            if (!world.Hosts(ghost.Id))
                 _scene.Show(EntityTraits.Avatar(ghost.Id), ghost.Frame);
         }
     }

@@ -71,4 +71,19 @@ internal enum PeerFrameKind : byte
 
     /// <summary>The sender needs a link to the receiver. No fields; the coordinator relays it. Since link version 7; older servers ignore it.</summary>
     LinkWanted = 23,
+
+    /// <summary>The target of a migration can take over: region (8), epoch (8). Since link version 7, like all that follow.</summary>
+    SuccessorReady = 24,
+
+    /// <summary>The owner has released a region to the target of its migration.</summary>
+    HandOver = 25,
+
+    /// <summary>Players wait for the answers to the preceding frames, so the receiver should not wait for its next tick. No fields.</summary>
+    Hurry = 26,
+
+    /// <summary>A player's arrival is durable, though the transfer is not answered yet.</summary>
+    TransferArrived = 27,
+
+    /// <summary>An input packet that a client sent to its former server.</summary>
+    ForwardedInputs = 28,
 }

@@ -60,6 +60,24 @@ internal sealed class ServerWorld(string server, Guid incarnation, VoxelField fi
     /// <summary>Players that this server has authority over.</summary>
     public Dictionary<PlayerId, Player> Players { get; } = [];
 
+    /// <summary>The number of <see cref="Players"/> without those that play on elsewhere.</summary>
+    public int Population
+    {
+        get
+        {
+            var count = 0;
+            foreach (var player in Players.Values)
+                count += player.HasLeft ? 0 : 1;
+            return count;
+        }
+    }
+
+    /// <summary>When a player last came to one of the regions.</summary>
+    public uint ArrivalTick { get; private set; }
+
+    /// <summary>Raised when a player's place in the views passes to its ghost.</summary>
+    public event Action<Player>? Left;
+
     /// <summary>Links that are up: name and incarnation at the other end.</summary>
     public Dictionary<string, Guid> Peers { get; } = new(StringComparer.Ordinal);
 
@@ -121,6 +139,9 @@ internal sealed class ServerWorld(string server, Guid incarnation, VoxelField fi
         foreach (var region in Regions)
             region.Bodies.WakeNear(place, radiusMetres);
     }
+
+    /// <summary>Whether this server has a player, other than a copy of one that plays on elsewhere.</summary>
+    public bool Hosts(PlayerId id) => Players.TryGetValue(id, out var player) && !player.HasLeft;
 
     public OwnedRegion? Region(RegionId id) => _regionsById.GetValueOrDefault(id);
 
@@ -186,29 +207,40 @@ internal sealed class ServerWorld(string server, Guid incarnation, VoxelField fi
     /// <summary>Adds a player that the region's log already holds.</summary>
     public void Restore(Player player)
     {
-        player.SinceTick = Tick;
+        player.SinceTick = ArrivalTick = Tick;
         Players.Add(player.Id, player);
         player.Region.Players.Add(player);
     }
 
-    /// <summary>
-    /// Gives a player up to another server, which will name it as soon as its client was seen there. The client is told where that is, in case it
-    /// does not stand by there yet.
-    /// </summary>
+    /// <summary>Gives a player up to another server, or to another region of this one.</summary>
     public void HandOver(Player player, string? to)
     {
+        if (!player.HasLeft)
+            NoteLeft(player, to);
         if (player.Client is { } client)
         {
-            Offer(player, client, to);
-
             // What it has of the ground is that server's to change now; when it comes back, it says so anew.
             client.ToldGround &= to == Server;
             client.Chat.MovedTo = to == Server ? null : to ?? "";
-            if (client.Seen.Tick > 0)
-                HandedOver.Add((player.Id, Tick + HandedOverTicks));
         }
 
         Remove(player);
+    }
+
+    /// <summary>
+    /// A player plays on at another server, which will name it as soon as its client was seen there. The client is told where that is, in case it does not
+    /// stand by there yet.
+    /// </summary>
+    public void NoteLeft(Player player, string? to)
+    {
+        if (player.IsVisible && to != Server)
+            Left?.Invoke(player);
+        if (player.Client is not { } client)
+            return;
+
+        Offer(player, client, to);
+        if (client.Seen.Tick > 0)
+            HandedOver.Add((player.Id, Tick + HandedOverTicks));
     }
 
     /// <summary>Has a client offered to stand by at another server that is alive.</summary>

@@ -94,6 +94,9 @@ public readonly record struct RegionStatus(RegionId Region, ulong Epoch, bool Ac
 
     /// <summary>The id of the <see cref="ReplicaChange"/> that the leader may now commit; 0 if none.</summary>
     public ulong PreparedChange { get; init; }
+
+    /// <summary>It was handed over and the coordinators do not know yet, so its lease is asked for as an expected one.</summary>
+    public bool IsProvisional { get; init; }
 }
 
 /// <summary>Where a player is.</summary>
@@ -106,4 +109,8 @@ public readonly record struct RegionStatus(RegionId Region, ulong Epoch, bool Ac
 /// <param name="RoundTripMilliseconds">To its client and back; 0 without one.</param>
 /// <param name="LossShare">Of the datagrams lately sent to its client, 0 to 1.</param>
 public readonly record struct PlayerPresence(
-    RegionId Region, WorldPosition Place, bool Moving, uint SinceTick, int InputsWaiting, uint TicksWithoutInput, float RoundTripMilliseconds, float LossShare);
+    RegionId Region, WorldPosition Place, bool Moving, uint SinceTick, int InputsWaiting, uint TicksWithoutInput, float RoundTripMilliseconds, float LossShare)
+{
+    /// <summary>Whether this is only the frozen copy of a player who plays on at another server.</summary>
+    public bool HasLeft { get; init; }
+}

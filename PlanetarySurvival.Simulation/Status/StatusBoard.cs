@@ -9,7 +9,8 @@ namespace PlanetarySurvival.Simulation.Status;
 
 /// <summary>Makes the <see cref="SimulationStatus"/> that the rest of the process reads.</summary>
 internal sealed class StatusBoard(
-    ServerWorld world, ClientSessions sessions, BackupProtocol backups, RegionHandOver handOver, TransferRelay relay, TransferLinks links)
+    ServerWorld world, ClientSessions sessions, BackupProtocol backups, RegionHandOver handOver, HandOvers handOvers, MigrationTarget migrations,
+    TransferRelay relay, TransferLinks links)
 {
     /// <summary>A region is wanted while something is within so many metres of it: a little more than the border zone.</summary>
     private const int WantedMetres = RegionId.BorderZoneMetres + 50;
@@ -58,7 +59,7 @@ internal sealed class StatusBoard(
 
                 draft.Present.Add(new(player.Id, new PlayerPresence(
                     region.Id, player.Place, player.IsFrozen || !region.IsAuthoritative, player.SinceTick, player.Inputs.Waiting, player.Inputs.TicksWithout,
-                    player.Client?.Path.RoundTripMilliseconds ?? 0, player.Client?.Path.LossShare ?? 0)));
+                    player.Client?.Path.RoundTripMilliseconds ?? 0, player.Client?.Path.LossShare ?? 0) { HasLeft = player.HasLeft }));
                 if (player.Conduct.WasRefused)
                     draft.Refused.Add(new(player.Id, player.Conduct.Counts));
                 if (region.Paging.PagedOut.IsNear(player.Place))
@@ -75,25 +76,28 @@ internal sealed class StatusBoard(
                 {
                     Closure = region.Lifecycle.Closure,
                     PreparedChange = PreparedChange(region),
+                    IsProvisional = region.View.IsProvisional,
                 });
                 WantCounterparts(region, draft.Wanted);
             }
         }
 
         IsRegionExpected = ExpectsRegion();
+        var isClosed = handOver.IsClosed && !backups.AwaitsMigration && !handOvers.ConcernUs && !migrations.IsCommitted;
         draft.Counts = new SimulationCounts(
             world.Tick, world.Map.Revision, draft.Playing.Count, world.Transfers, world.Disconnects, world.Field.Chunks, world.TicksWithoutInput,
-            world.Refusals, IsRegionExpected, handOver.IsClosed && !backups.AwaitsMigration, world.GroundRefused, world.Ground.Chunks.Count, pagedOut,
-            awaiting, world.Database);
+            world.Refusals, IsRegionExpected, isClosed, world.GroundRefused, world.Ground.Chunks.Count, pagedOut, awaiting, world.Database);
         for (var i = world.HandedOver.Count - 1; i >= 0; i--)
         {
-            if (world.Tick >= world.HandedOver[i].UntilTick || world.Players.ContainsKey(world.HandedOver[i].Player))
+            if (world.Tick >= world.HandedOver[i].UntilTick || world.Hosts(world.HandedOver[i].Player))
                 world.HandedOver.RemoveAt(i);
         }
 
         foreach (var (player, _) in world.HandedOver)
             draft.Playing.Add(player);
-        draft.Expected = IsRegionExpected ? [.. backups.Expected.Concat(Reshaped()).Select(region => (region, world.Map.Epochs.Of(region) + 1))] : [];
+        draft.Expected = IsRegionExpected || migrations.HasAny
+            ? [.. backups.Expected.Concat(Reshaped()).Select(region => (region, world.Map.Epochs.Of(region) + 1)).Union(migrations.Expected)]
+            : [];
         draft.Unreachable = _reachability.Unreachable();
         links.Collect(draft.Links);
         draft.Relay = relay.Current();
@@ -119,7 +123,9 @@ internal sealed class StatusBoard(
     }
 
     // One that was given up stays until a map says what came of it: its parts may be ours again.
-    private bool ExpectsRegion() => backups.ExpectsPromotion || world.Regions.Exists(region => region.Lease.HasEnded || !region.Lease.WasGranted);
+    private bool ExpectsRegion() =>
+        backups.ExpectsPromotion || handOvers.ConcernUs || migrations.AwaitsLease ||
+        world.Regions.Exists(region => region.Lease.HasEnded || !region.Lease.WasGranted);
 
     // What takes the place of regions that were given up to be divided or united.
     private IEnumerable<RegionId> Reshaped()

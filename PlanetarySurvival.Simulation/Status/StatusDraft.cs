@@ -52,8 +52,9 @@ internal sealed class StatusDraft
 
     /// <summary>An immutable copy, which shares the lists that are unchanged since the last one.</summary>
     public SimulationStatus ToStatus(SimulationStatus last) => new(
-        Counts.Tick, Counts.MapRevision, Counts.Players, Present.Count, Copy(Regions, last.Regions), [.. Wanted], Copy(Playing, last.Playing),
-        Counts.Transfers, Counts.Disconnects, Counts.Chunks, Counts.TicksWithoutInput, Counts.Refusals, new Dictionary<PlayerId, PlayerPresence>(Present))
+        Counts.Tick, Counts.MapRevision, Counts.Players, Present.Count(player => !player.Value.HasLeft), Copy(Regions, last.Regions), [.. Wanted],
+        Copy(Playing, last.Playing), Counts.Transfers, Counts.Disconnects, Counts.Chunks, Counts.TicksWithoutInput, Counts.Refusals,
+        new Dictionary<PlayerId, PlayerPresence>(Present))
     {
         Sequence = Sequence,
         ExpectsRegion = Counts.ExpectsRegion,

@@ -18,6 +18,7 @@ namespace PlanetarySurvival.Simulation.Transfers;
 ///           for a teleport then its id (8) and whether it leads to a spawn point (1)
 /// lump      target cell (8), Lump, LumpOrder (37): the commit of an item drop or a structure; for a parcel or an owned item drop then who
 ///           dropped it (8) and the structure that it goes into (8)
+/// arrived   nothing: a player's arrival is durable, and the answer waits for the database
 /// answer    arrived (1), Traveller (16)
 /// close     lowest open id of the source region (20)
 /// question  Traveller (16), target cell (8), epoch of the querying region (8)
@@ -80,6 +81,9 @@ internal sealed class TransferProtocol
                 break;
             case PeerFrameKind.LumpCommit:
                 _target.OnDropCommit(from, id, ref reader);
+                break;
+            case PeerFrameKind.TransferArrived when reader.Complete:
+                _source.OnArrived(from, id);
                 break;
             case PeerFrameKind.TransferAnswer:
                 _source.OnAnswer(from, id, ref reader);

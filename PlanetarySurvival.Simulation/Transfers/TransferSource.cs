@@ -18,6 +18,9 @@ internal sealed class TransferSource(
     /// <summary>An intent that could not be committed for two seconds is aborted (rule T5).</summary>
     private const uint IntentTicksMax = 180;
 
+    /// <summary>For a third of a second, a player walks on here rather than wait at a region that is changing owners.</summary>
+    private const uint MigrationTicksMax = 30;
+
     /// <summary>After a refusal or an abort, a player's next transfer waits for half a second.</summary>
     private const uint RetryTicks = 45;
 
@@ -111,11 +114,11 @@ internal sealed class TransferSource(
         _scratch.AddRange(region.Transfers.Outgoing.Values);
         foreach (var transfer in _scratch)
         {
-            if (transfer.State != TransferState.Intended && !IsRepeatDue(transfer))
-                continue;
-
             var target = world.Map.RegionAround(transfer.Target);
             var owner = target is { Open: true } ? target.Owner : null;
+            if (transfer.State != TransferState.Intended && owner == transfer.SentTo && !IsRepeatDue(transfer))
+                continue;
+
             var reachable = owner is not null && (transfer.Traveller.IsLump ? world.IsLinked(owner) : CanReach(region, owner)) &&
                 (!transfer.NeedsCurrentPeer || world.IsLinkedAndCurrent(owner));
             switch (transfer.State)
@@ -124,7 +127,8 @@ internal sealed class TransferSource(
                     ContinueDrop(region, transfer, reachable ? owner : null);
                     break;
                 case TransferState.Intended:
-                    ContinuePlayer(region, transfer, target?.Region ?? transfer.Target, reachable ? owner : null);
+                    var waits = target is { Moving: true } or { IsProvisional: true } && world.Tick - transfer.BeganTick < MigrationTicksMax;
+                    ContinuePlayer(region, transfer, target?.Region ?? transfer.Target, reachable && !waits ? owner : null);
                     break;
                 case TransferState.Committed when reachable:
                     SendCommit(region, transfer, owner!);
@@ -168,6 +172,7 @@ internal sealed class TransferSource(
             transfer.CauseNumber = Math.Max(1, Math.Max(player.ArrivalNumber, player.ExchangedNumber));
             transfer.Committed = player.Record();
             Commit(region, transfer, owner, WriteCommit(region, transfer, target, player));
+            player.Client?.Forwarding = new InputForwarding(owner, player.Session, player.Epoch + 1, world.Tick);
         }
         else if (world.Tick - transfer.BeganTick > IntentTicksMax || target.DistanceMetres(player.Place) > transfer.MetresMax)
         {
@@ -257,7 +262,7 @@ internal sealed class TransferSource(
 
     private void SendCommit(OwnedRegion region, OutgoingTransfer transfer, string owner)
     {
-        transfer.SentTick = world.Tick;
+        (transfer.SentTick, transfer.SentTo) = (world.Tick, owner);
         causes.Announce(region, transfer.Id, transfer.CauseNumber, owner);
         var frame = world.Output.Reserve(TransferChannel.FrameSizeMax);
         transfer.Commit.CopyTo(frame);
@@ -275,11 +280,21 @@ internal sealed class TransferSource(
 
     private void SendQuery(OwnedRegion region, OutgoingTransfer transfer, string owner)
     {
-        transfer.SentTick = world.Tick;
+        (transfer.SentTick, transfer.SentTo) = (world.Tick, owner);
         var writer = channel.Begin(PeerFrameKind.TransferQuestion, transfer.Id);
         transfer.Intent.Write(ref writer);
         writer.UInt64(region.Epoch);
         channel.Send(region, owner, writer.Length);
+    }
+
+    public void OnArrived(string from, TransferId id)
+    {
+        if (world.RegionAround(id.Source)?.Transfers.Outgoing.GetValueOrDefault(id) is not { State: not TransferState.Intended, HasArrived: false } transfer ||
+            world.Players.GetValueOrDefault(transfer.Traveller.Player) is not { } player || player.Transfer != transfer)
+            return;
+
+        transfer.HasArrived = true;
+        world.NoteLeft(player, from);
     }
 
     public void OnAnswer(string from, TransferId id, ref WireReader reader)

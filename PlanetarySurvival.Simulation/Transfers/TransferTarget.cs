@@ -15,6 +15,7 @@ internal sealed class TransferTarget(
     private const uint ReplacedTicks = 60 * ProtocolLimits.TickRate;
 
     private readonly List<(TransferId Id, string To)> _answered = [];
+    private readonly List<TransferId> _announced = [];
     private Dictionary<RegionId, uint> _replacedSince = [];
 
     /// <summary>Sends each answer as soon as its decision is durable, without waiting for the commit to be repeated (rule T6).</summary>
@@ -22,10 +23,18 @@ internal sealed class TransferTarget(
     {
         foreach (var (id, outcome) in region.Transfers.Outcomes)
         {
-            if (!outcome.IsAnswered && world.Map.Region(id.Source)?.Owner is { } source && AnswerIfDurable(region, id, outcome, source))
+            if (outcome.IsAnswered || world.Map.Region(id.Source)?.Owner is not { } source)
+                continue;
+
+            if (AnswerIfDurable(region, id, outcome, source))
                 _answered.Add((id, source));
+            else if (!outcome.IsAnnounced && AnnounceIfDurable(region, id, outcome, source))
+                _announced.Add(id);
         }
 
+        foreach (var id in _announced)
+            region.Transfers.Outcomes[id] = region.Transfers.Outcomes[id] with { IsAnnounced = true };
+        _announced.Clear();
         foreach (var (id, source) in _answered)
             NoteAnswered(region, id, source);
         _answered.Clear();
@@ -43,7 +52,7 @@ internal sealed class TransferTarget(
             return;
 
         causes.Accept(region, id, from);
-        var room = world.Players.Count < world.Options.PlayersPerServerMax || from == world.Server;
+        var room = world.Population < world.Options.PlayersPerServerMax || from == world.Server;
         if (!room || world.Players.GetValueOrDefault(record.Id) is { } present && present.Epoch > record.Epoch)
             Decide(region, id, arrived: false, Traveller.Of(record.Id, record.Epoch));
         else
@@ -95,6 +104,8 @@ internal sealed class TransferTarget(
 
         if (AnswerIfDurable(region, id, known, from))
             NoteAnswered(region, id, from);
+        else
+            AnnounceIfDurable(region, id, known, from);
         return null;
     }
 
@@ -157,6 +168,17 @@ internal sealed class TransferTarget(
         }
 
         Answer(region, id, outcome.Decision, to);
+        return true;
+    }
+
+    /// <summary>The answer waits for the database. Meanwhile the source would show and count its frozen copy of the player.</summary>
+    private bool AnnounceIfDurable(OwnedRegion region, TransferId id, in TransferOutcome outcome, string to)
+    {
+        if (outcome.Decision is not { Arrived: true, Traveller.IsLump: false } || region.Durability.DurableNumber < outcome.Number ||
+            to == world.Server || !world.IsLinkedAndCurrent(to))
+            return false;
+
+        channel.Send(region, to, channel.Begin(PeerFrameKind.TransferArrived, id).Length);
         return true;
     }
 
@@ -232,5 +254,7 @@ internal sealed class TransferTarget(
             Decide(region, id, arrived: false, entity);
         if (AnswerIfDurable(region, id, region.Transfers.Outcomes[id], from))
             NoteAnswered(region, id, from);
+        else
+            AnnounceIfDurable(region, id, region.Transfers.Outcomes[id], from);
     }
 }

@@ -26,9 +26,8 @@ internal sealed class RegionBodies(RegionId region, RegionLog log, UnsavedParts 
     private readonly HashSet<BodyId> _leavingStructures = [];
     private readonly Dictionary<(PlayerId Owner, bool IsStructure), int> _owned = [];
 
-    // 3 MB, so that a region without bodies has none.
+    // It takes 3 KB for each body that it has room for, and allocating megabytes takes several ticks, so it grows with the need.
     private BodyWorld? _world;
-    private bool _isEnlarged;
 
     /// <summary>How many there are.</summary>
     public int Count => FreeCount + _frozen.Count;
@@ -132,9 +131,10 @@ internal sealed class RegionBodies(RegionId region, RegionLog log, UnsavedParts 
             return BodyRefusal.None;
         }
 
-        _world ??= new BodyWorld(region, CountMax);
-        if (FreeCount == CountMax && !_isEnlarged)
-            Enlarge();
+        // Room for contacts is in proportion to the capacity, and a pile needs more of it than scattered bodies do.
+        _world ??= new BodyWorld(region, CountMax / 16);
+        if (_world.BodiesMax < CountMax ? FreeCount >= _world.BodiesMax / 2 : FreeCount == CountMax && _world.BodiesMax < RestoredMax)
+            Enlarge(Math.Min(4 * _world.BodiesMax, RestoredMax));
 
         var refusal = _world.Add(lump.Body);
         if (refusal != BodyRefusal.None)
@@ -293,16 +293,16 @@ internal sealed class RegionBodies(RegionId region, RegionLog log, UnsavedParts 
             _owned.Remove((owner, isStructure));
     }
 
-    private void Enlarge()
+    private void Enlarge(int bodiesMax)
     {
-        var larger = new BodyWorld(region, RestoredMax);
+        var larger = new BodyWorld(region, bodiesMax);
         for (var row = 0; row < FreeCount; row++)
         {
             if (larger.Add(_world![row]) != BodyRefusal.None)
                 return;
         }
 
-        (_world, _isEnlarged) = (larger, true);
+        _world = larger;
     }
 
     private bool TryGetFrozen(BodyId id, out Lump lump)

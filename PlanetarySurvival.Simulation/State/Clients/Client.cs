@@ -39,6 +39,12 @@ internal sealed class Client(int connection, PlayerId id, ulong session, string 
     /// <summary>Whether it was told to wait.</summary>
     public bool ToldToWait { get; set; }
 
+    /// <summary>Where its player went last; its inputs follow until it sends them there itself.</summary>
+    public InputForwarding? Forwarding { get; set; }
+
+    /// <summary>How many of its packets were to be forwarded in a tick.</summary>
+    public (uint Tick, int Packets) Forwarded { get; set; }
+
     /// <summary>The snapshots that it has.</summary>
     public SnapshotsSeen Seen { get; set; }
 
@@ -71,3 +77,6 @@ internal sealed class Client(int connection, PlayerId id, ulong session, string 
 
 /// <summary>A client on its way in: with which ticket, since when, and when it had its player.</summary>
 internal readonly record struct JoinProgress(Guid Ticket, DateTimeOffset TicketIssued, uint SinceTick, uint? PlayerTick = null);
+
+/// <summary>The server that a player went to, the session and epoch that it has there, and when it left.</summary>
+internal readonly record struct InputForwarding(string Server, ulong Session, ulong PlayerEpoch, uint SinceTick);

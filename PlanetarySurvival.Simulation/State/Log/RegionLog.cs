@@ -82,6 +82,12 @@ internal sealed class RegionLog
     /// <summary>False while a linked server cannot read <see cref="LogEntryKind.OwnedDrop"/>.</summary>
     public bool NamesDropOwners { get; set; }
 
+    /// <summary>Whether the replica has acknowledged the newest copy, so that it takes each entry as it comes.</summary>
+    public bool IsReplicaFollowing => Replica is { NeedsCopy: false } replica && _toCopy is null && replica.Acknowledged >= ResetNumber;
+
+    /// <summary>Whether entries wait for the next flush.</summary>
+    public bool HasUnsent => _pendingCount > 0;
+
     private ulong ResetNumber { get; set; }
 
     /// <summary>Sends the log to another replica from now on, or to none. Unless that was the next replica, it gets a complete copy first.</summary>

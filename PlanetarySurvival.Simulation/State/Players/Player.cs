@@ -118,6 +118,9 @@ internal sealed class Player(PlayerId id, string name, ulong session, ulong epoc
     /// <summary>Frozen: it may be somewhere else already (rules T1, T3).</summary>
     public bool IsFrozen => Transfer is { State: not TransferState.Intended };
 
+    /// <summary>It plays on at the target of its transfer. This copy is kept until the transfer ends, but neither shown nor counted.</summary>
+    public bool HasLeft => Transfer is { HasArrived: true };
+
     /// <summary>Whether its arrival is safe, so that others may hear of it; once true, it stays so.</summary>
     public bool IsVisible { get; private set; }
 

@@ -13,6 +13,9 @@ public enum LeaseAnswer
 
     /// <summary>Never act for this pair again.</summary>
     Refused,
+
+    /// <summary>As granted, but only once the region's owner has handed it over to this server (rule L8).</summary>
+    Reserved,
 }
 
 /// <summary>One answer, with the moment that permission is counted from.</summary>
@@ -22,4 +25,4 @@ public enum LeaseAnswer
 /// <param name="SentMicroseconds">The clock, read before the request was sent.</param>
 /// <param name="LastsMicroseconds">How long permission lasts from then.</param>
 public readonly record struct LeaseGrant(
-    RegionId Region, ulong Epoch, LeaseAnswer Answer, long SentMicroseconds, long LastsMicroseconds = Lease.HeldMicroseconds);
+    RegionId Region, ulong Epoch, LeaseAnswer Answer, long SentMicroseconds, long LastsMicroseconds = Lease.HeldMicrosecondsMax);

@@ -12,6 +12,7 @@ public sealed class MeshView
 
     private readonly FrozenDictionary<RegionId, RegionView> _regions;
     private readonly FrozenDictionary<string, ServerView> _servers;
+    private Dictionary<RegionId, RegionView>? _replaced;
 
     /// <summary>Takes over the lists of one revision.</summary>
     public MeshView(ulong revision, IEnumerable<ServerView> servers, IEnumerable<RegionView> regions)
@@ -35,7 +36,7 @@ public sealed class MeshView
     public LeaderAdvice Advice { get; private set; } = LeaderAdvice.None;
 
     /// <summary>All active regions.</summary>
-    public ImmutableArray<RegionView> Regions { get; }
+    public ImmutableArray<RegionView> Regions { get; private set; }
 
     /// <summary>The newest incarnation of every server.</summary>
     public ImmutableArray<ServerView> Servers { get; }
@@ -54,18 +55,27 @@ public sealed class MeshView
         return view;
     }
 
+    /// <summary>The same revision with other entries for some of its regions. <see cref="Epochs"/> stays as it is.</summary>
+    internal MeshView With(Dictionary<RegionId, RegionView> replaced)
+    {
+        var view = (MeshView)MemberwiseClone();
+        view._replaced = replaced;
+        view.Regions = ImmutableArray.CreateRange(Regions, region => replaced.GetValueOrDefault(region.Region, region));
+        return view;
+    }
+
     /// <summary>The server of that name, or null.</summary>
     public ServerView? Server(string? name) => name is not null && _servers.TryGetValue(name, out var server) ? server : null;
 
     /// <summary>The active region of that id, or null.</summary>
-    public RegionView? Region(RegionId region) => _regions.GetValueOrDefault(region);
+    public RegionView? Region(RegionId region) => _replaced?.GetValueOrDefault(region) ?? _regions.GetValueOrDefault(region);
 
     /// <summary>The active region that is this one or has it inside, or null.</summary>
     public RegionView? RegionAround(RegionId region)
     {
         for (; !region.IsNone; region = region.Parent)
         {
-            if (_regions.TryGetValue(region, out var active))
+            if (Region(region) is { } active)
                 return active;
         }
 
@@ -107,7 +117,7 @@ public sealed class MeshView
     {
         for (var level = 0; level <= RegionId.LevelMax; level++)
         {
-            if (_regions.TryGetValue(RegionId.At(place, level), out var region))
+            if (Region(RegionId.At(place, level)) is { } region)
                 return region;
         }
 
@@ -138,4 +148,7 @@ public sealed record RegionView(
 
     /// <summary>Its owner was not the in-sync replica of the previous epoch, so a copy that it holds may lack acknowledged writes.</summary>
     public bool Cold { get; init; }
+
+    /// <summary>The former owner has announced this entry, and no map of the coordinators has confirmed it yet (rule L8).</summary>
+    public bool IsProvisional { get; init; }
 }

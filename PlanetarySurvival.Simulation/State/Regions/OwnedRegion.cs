@@ -61,6 +61,9 @@ internal sealed class OwnedRegion
     /// <summary>Whether this tick may change the region. Stages check this; output is checked against the lease's deadline again when it is sent.</summary>
     public bool IsAuthoritative => Lease.IsValid && Lifecycle.IsRunning;
 
+    /// <summary>Whether players stand still until the log is acknowledged: it is closed, or someone has just arrived.</summary>
+    public bool KeepsPlayersWaiting => !Lease.HasEnded && (Lifecycle.IsLogClosed || Players.Exists(static player => !player.IsVisible));
+
     public void BeginTick(long nowMicroseconds)
     {
         Log.NamesDropOwners = _world.PeersWithoutDependencies.Count == 0;

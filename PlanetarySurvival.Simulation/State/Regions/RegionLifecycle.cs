@@ -39,6 +39,9 @@ internal sealed class RegionLifecycle(OwnedRegion region, ServerWorld world)
     /// <summary>The region may get no next owner, because the server stops or the region is split or merged: its checkpoint must need no journal.</summary>
     public bool NeedsFinalCheckpoint { get; set; }
 
+    /// <summary>When the target of its migration began to say that it is ready, and when it last did; null if it has not.</summary>
+    public (uint SinceTick, uint LastTick)? SuccessorReady { get; set; }
+
     public void BeginTick() => IsRunning = IsLoaded && !IsLogClosed;
 
     public void BeginLoad(GroundArrival terrain, Replica? replica = null) => (LoadingTerrain, LoadingReplica) = (terrain, replica ?? LoadingReplica);

@@ -18,6 +18,9 @@ internal sealed class GroundArrival
     /// <summary>Bytes of deltas that one tick takes in, for all regions together: about 2 ms.</summary>
     public const int BytesPerTick = 256 * 1024;
 
+    /// <summary>The same right after a handover, while players wait.</summary>
+    public const int BytesBetweenTicks = 4 * BytesPerTick;
+
     /// <summary>What a chunk counts beside its edits, so that many small ones do not make a tick long.</summary>
     private const int BytesPerChunk = 512;
 

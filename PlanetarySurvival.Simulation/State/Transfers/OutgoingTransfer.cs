@@ -55,6 +55,12 @@ internal sealed class OutgoingTransfer(TransferId id, TransferIntent intent, Tra
     /// <summary>When the commit or the question was last sent.</summary>
     public uint SentTick { get; set; }
 
+    /// <summary>The server that it was sent to.</summary>
+    public string? SentTo { get; set; }
+
+    /// <summary>The target has said that the arrival is durable. The answer follows when a checkpoint has it.</summary>
+    public bool HasArrived { get; set; }
+
     /// <summary>
     /// The player at the commit, or as it was inherited. An arrival on this same server takes it out of the source region before that arrival is durable.
     /// </summary>
@@ -69,4 +75,8 @@ internal sealed class OutgoingTransfer(TransferId id, TransferIntent intent, Tra
 /// <param name="Number">The log number that must be safe before the source is answered (rule T6).</param>
 /// <param name="DecidedTick">When it was decided here.</param>
 /// <param name="IsAnswered">Whether the source was told at least once; a repeated commit is answered again.</param>
-internal readonly record struct TransferOutcome(TransferDecision Decision, ulong Number, uint DecidedTick, bool IsAnswered = false);
+internal readonly record struct TransferOutcome(TransferDecision Decision, ulong Number, uint DecidedTick, bool IsAnswered = false)
+{
+    /// <summary>Whether the source was told that the arrival is durable.</summary>
+    public bool IsAnnounced { get; init; }
+}

@@ -43,6 +43,7 @@ internal static class CapacityFigures
             bare UDP        {plain,5:0.000}      1.00
             LiteNetLib      {liteNetLib,5:0.000}     {liteNetLib / plain,5:0.00}
             game servers    {load.Cores,5:0.000}     {load.Cores / plain,5:0.00}
+            coordinators    {load.CoordinatorCores,5:0.000}
             load generator  {report.Cost.ProcessorPercent / 100,5:0.000}
 
             game servers: {load.Cores / players * 1000:0.00} ms of CPU per player and second, {load.Megabytes:0} MB, tick p99 {load.TickMillisecondsP99:0.0} ms

@@ -12,6 +12,9 @@ internal sealed record ServerLoad(double Cores, IReadOnlyList<(string Name, doub
 {
     private const double ThreadCoresMin = 0.002;
 
+    /// <summary>CPU time per second of all coordinators.</summary>
+    public double CoordinatorCores { get; private init; }
+
     public static ServerLoad Of(IReadOnlyList<ServerSample> samples)
     {
         if (samples is not [var first, .., var last])
@@ -25,7 +28,10 @@ internal sealed record ServerLoad(double Cores, IReadOnlyList<(string Name, doub
             (last.ProcessorSeconds - first.ProcessorSeconds) / seconds,
             [.. threads.Where(thread => thread.Cores >= ThreadCoresMin).OrderByDescending(thread => thread.Cores)],
             samples.Max(sample => sample.Megabytes),
-            samples.Select(sample => sample.TickMillisecondsP99).Order().ElementAt(samples.Count / 2));
+            samples.Select(sample => sample.TickMillisecondsP99).Order().ElementAt(samples.Count / 2))
+        {
+            CoordinatorCores = (last.CoordinatorSeconds - first.CoordinatorSeconds) / seconds,
+        };
     }
 }
 
@@ -33,6 +39,8 @@ internal sealed record ServerLoad(double Cores, IReadOnlyList<(string Name, doub
 internal sealed record ServerSample(
     DateTimeOffset At, double ProcessorSeconds, IReadOnlyList<(string Id, string Name, double Seconds)> Threads, double Megabytes, double TickMillisecondsP99)
 {
+    public double CoordinatorSeconds { get; private init; }
+
     /// <summary>Also scrapes each server's metrics, as Prometheus would.</summary>
     public static async Task<ServerSample> TakeAsync(RunningMesh mesh, int servers)
     {
@@ -48,6 +56,9 @@ internal sealed record ServerSample(
 
         return new ServerSample(
             DateTimeOffset.UtcNow, names.Sum(name => mesh.ProcessorTime(name).TotalSeconds), [.. names.SelectMany(mesh.Threads)], names.Max(mesh.Megabytes),
-            tick);
+            tick)
+        {
+            CoordinatorSeconds = Enumerable.Range(0, 3).Sum(i => mesh.ProcessorTime(MeshMap.CoordinatorName(i)).TotalSeconds),
+        };
     }
 }

@@ -1,4 +1,5 @@
 using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.MeshCoordinator.Leases;
 using PlanetarySurvival.MeshCoordinator.Mesh;
 using PlanetarySurvival.MeshCoordinator.Planning;
 
@@ -86,7 +87,7 @@ internal sealed class LargeMesh
     public void Silence(int servers)
     {
         _silent.UnionWith(State.Servers.Values.TakeLast(servers).Select(server => server.Incarnation));
-        Now += Rules.SuspectAfter;
+        Now += LeaseRules.LeaseMax * PlanRules.SuspectAfterLeases;
         Hear();
     }
 

@@ -66,8 +66,10 @@ internal sealed class MoveFigures(RunningMesh mesh)
     {
         var from = DateTimeOffset.UtcNow;
         await step();
-        await MeshMap.UntilAsync(_coordinators, map => map.IsSettled, Patience);
+
+        // Polling for the map is not free, so it begins only when the moves should be over.
         await Task.Delay(Rest);
+        await MeshMap.UntilAsync(_coordinators, map => map.IsSettled, Patience);
         _steps.Add((name, from, DateTimeOffset.UtcNow));
     }
 
@@ -75,6 +77,7 @@ internal sealed class MoveFigures(RunningMesh mesh)
     {
         var server = await FullestAsync();
         await CommandAsync(server, "drain");
+        await Task.Delay(Rest);
         await MeshMap.UntilAsync(_coordinators, map => map.Regions.All(region => region.Owner != server), Patience);
         await CommandAsync(server, "undrain");
     }

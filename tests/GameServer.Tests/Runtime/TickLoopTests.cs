@@ -106,6 +106,7 @@ public class TickLoopTests
     }
 
     private static TickLoop Loop(IServiceProvider services, Action<long> tick, Action last) => new(
-        tick, rehearse: () => { }, last, new TickMeter(), new ServerMetrics(services.GetRequiredService<System.Diagnostics.Metrics.IMeterFactory>()),
+        tick, react: _ => { }, rehearse: () => { }, last, new TickTimer(), new TickMeter(),
+        new ServerMetrics(services.GetRequiredService<System.Diagnostics.Metrics.IMeterFactory>()),
         services.GetRequiredService<IHostApplicationLifetime>(), NullLogger<TickLoop>.Instance);
 }

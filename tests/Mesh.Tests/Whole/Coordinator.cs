@@ -150,6 +150,8 @@ internal sealed class Coordinator : Process
         var commands = _leader.Round();
         if (_mesh.Lacks(Rule.WaitBeforeOpening) && _log.Leading is not null)
             commands.AddRange(_log.Applied.Regions.Values.Where(region => !region.Open).Select(region => new MeshCommand.Open(region.Id, region.Epoch)));
+        if (_mesh.Lacks(Rule.ReservedEpochIsSkipped))
+            commands = commands.ConvertAll(command => command is MeshCommand.TakeOver next ? AtNextEpoch(next) : command);
         if (commands.Count == 0)
             return;
 
@@ -162,6 +164,8 @@ internal sealed class Coordinator : Process
             Wake();
         });
     }
+
+    private MeshCommand.TakeOver AtNextEpoch(MeshCommand.TakeOver command) => command with { Epoch = Known.Regions[command.Region].Epoch + 1, Stranger = null };
 
     private void FenceInTime()
     {

@@ -3,7 +3,6 @@ extern alias GameServer;
 using System.Collections.Immutable;
 using GameServer::PlanetarySurvival.GameServer.Mesh;
 using GameServer::PlanetarySurvival.GameServer.Runtime;
-using GameServer::PlanetarySurvival.GameServer.Storage;
 using Google.Protobuf;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
@@ -30,6 +29,7 @@ internal sealed partial class GameServerProcess : Process
 {
     private const long CallMax = 500 * Timeline.Millisecond;
     private const int HeartbeatsUnderWayMax = 2;
+    private const long WakeTakes = 50;
     private const long TickSilenceMax = Timeline.Second;
 
     private static readonly long HeartbeatEvery = (long)HeartbeatPace.Interval.TotalMicroseconds;
@@ -39,10 +39,12 @@ internal sealed partial class GameServerProcess : Process
     private readonly WholeMesh _mesh;
     private readonly Simulation.Simulation _simulation;
     private readonly TickSchedule _schedule;
+    private readonly Lease _lease;
     private readonly MeshInbox _inbox = new(Metrics);
     private readonly HeartbeatPace _pace = new();
     private readonly RegionReleases _releases = new();
     private readonly Queue<Action> _arrived = new();
+    private readonly Queue<Action> _fromPeers = new();
     private readonly Dictionary<string, PeerLink> _links = [];
     private readonly Dictionary<int, PlayerPath> _clients = [];
     private readonly Dictionary<RegionId, long> _awaitedUntil = [];
@@ -50,6 +52,7 @@ internal sealed partial class GameServerProcess : Process
     private int _underWay;
     private bool _isRegistered;
     private bool _releasing;
+    private bool _isWoken;
     private long _lastAnswer;
     private long _lastTick = long.MinValue / 2;
 
@@ -58,6 +61,7 @@ internal sealed partial class GameServerProcess : Process
         _mesh = mesh;
         Incarnation = incarnation;
         _simulation = new Simulation.Simulation(name, Incarnation, ThinWorld.Planet, mesh.OptionsOf(name), mesh.Terrain);
+        _lease = mesh.LeaseOf(name);
         _schedule = new TickSchedule(Clock, ProtocolLimits.TickRate);
         _coordinator = time.Pick(mesh.Coordinators.Length);
         _disk = mesh.DiskOf(name);
@@ -100,7 +104,7 @@ internal sealed partial class GameServerProcess : Process
     public void Kick(PlayerId player) => _arrived.Enqueue(() => _simulation.Kick(player));
 
     /// <summary>As <c>PeerLinks</c> does it, the simulation hears of the end of a link before it hears of the next.</summary>
-    public void PeerUp(PeerLink link, GameServerProcess peer) => _arrived.Enqueue(() =>
+    public void PeerUp(PeerLink link, GameServerProcess peer) => _fromPeers.Enqueue(() =>
     {
         if (_links.TryGetValue(peer.Name, out var former))
             _simulation.PeerDown(peer.Name, former.Other(this).Incarnation);
@@ -108,7 +112,7 @@ internal sealed partial class GameServerProcess : Process
         _simulation.PeerUp(peer.Name, peer.Incarnation);
     });
 
-    public void PeerDown(PeerLink link, GameServerProcess peer) => _arrived.Enqueue(() =>
+    public void PeerDown(PeerLink link, GameServerProcess peer) => _fromPeers.Enqueue(() =>
     {
         if (_links.GetValueOrDefault(peer.Name) != link)
             return;
@@ -117,11 +121,19 @@ internal sealed partial class GameServerProcess : Process
         _simulation.PeerDown(peer.Name, peer.Incarnation);
     });
 
-    public void PeerFrame(PeerLink link, GameServerProcess peer, byte[] frame) => _arrived.Enqueue(() =>
+    public void PeerFrame(PeerLink link, GameServerProcess peer, byte[] frame)
     {
-        if (_links.GetValueOrDefault(peer.Name) == link)
-            _simulation.PeerMessage(peer.Name, peer.Incarnation, frame);
-    });
+        _fromPeers.Enqueue(() =>
+        {
+            if (_links.GetValueOrDefault(peer.Name) == link)
+                _simulation.PeerMessage(peer.Name, peer.Incarnation, frame);
+        });
+        if (_isWoken || !Simulation.Simulation.IsUrgent(frame))
+            return;
+
+        _isWoken = true;
+        Later(WakeTakes, React);
+    }
 
     public void ClientUp(PlayerPath path, Ticket ticket, ConnectReason reason) => _arrived.Enqueue(() =>
     {
@@ -155,12 +167,10 @@ internal sealed partial class GameServerProcess : Process
     private void Tick(long now)
     {
         _inbox.DrainInto(_simulation);
-        for (var left = _arrived.Count; left > 0; left--)
-        {
-            _mesh.Ledger.NoteNewPlayers(this);
-            _arrived.Dequeue()();
-        }
-
+        Drain(_fromPeers);
+        Drain(_arrived);
+        if (_mesh.Lacks(Rule.HandOverIsConfirmed))
+            World.Regions.ForEach(region => region.View = region.View with { IsProvisional = false });
         _mesh.Ledger.Check(this);
         _simulation.Step(now, DateTimeOffset.UnixEpoch.AddMicroseconds(Time.Now));
         _mesh.Ledger.Check(this);
@@ -172,6 +182,29 @@ internal sealed partial class GameServerProcess : Process
         }
 
         Do(HandOut);
+    }
+
+    private void React()
+    {
+        _isWoken = false;
+        if (_hasLastTickRun || _simulation.Output.Entries.Count > 0)
+            return;
+
+        _inbox.DrainInto(_simulation);
+        Drain(_fromPeers);
+        _mesh.Ledger.Check(this);
+        _simulation.React(Clock);
+        _mesh.Ledger.Check(this);
+        HandOut();
+    }
+
+    private void Drain(Queue<Action> events)
+    {
+        for (var left = events.Count; left > 0; left--)
+        {
+            _mesh.Ledger.NoteNewPlayers(this);
+            events.Dequeue()();
+        }
     }
 
     private void HandOut()
@@ -203,6 +236,12 @@ internal sealed partial class GameServerProcess : Process
             {
                 _mesh.Observer.Sent(this, bytes);
                 link.Send(this, bytes);
+                if (bytes[0] == (byte)PeerFrameKind.HandOver && HandOver.Read(bytes)!.To == entry.Peer && _mesh.AtNextHandOver is { } strike)
+                {
+                    _mesh.AtNextHandOver = null;
+                    strike(this, link.Other(this));
+                }
+
                 if (Carelessness.Answer(_mesh, bytes) is { } answer)
                     PeerFrame(link, link.Other(this), answer);
             }
@@ -346,7 +385,7 @@ internal sealed partial class GameServerProcess : Process
         _underWay++;
         var status = Status;
         var ticks = Clock - _lastTick < TickSilenceMax;
-        var held = (ticks ? status.Regions : []).Select(region => new HeldReport(
+        var held = (ticks ? status.Regions : []).Where(region => !region.IsProvisional).Select(region => new HeldReport(
             region.Region, region.Epoch, (uint)region.Players, new IncarnationId(region.SyncedBackup), region.PreparedChange)).ToImmutableArray();
         var awaited = _awaitedUntil.Where(region => Clock < region.Value).Select(region => region.Key);
         var report = new ServerReport(
@@ -357,6 +396,7 @@ internal sealed partial class GameServerProcess : Process
         {
             Expected = [.. (ticks ? status.Expected : []).Select(expected => new RegionEpochPair(expected.Region, expected.Epoch))],
             AppliedRevision = status.MapRevision,
+            Lease = _mesh.Lacks(Rule.LeaseIsNamed) ? _lease.Length / 3 : _lease.Length,
             Zone = _mesh.ZoneOf(Name),
             FollowsAdvice = !_mesh.Lacks(Rule.ReplicaIsKept),
             Database = _mesh.Lacks(Rule.GiveWay) ? default : (MeshCoordinator.Planning.DatabaseContact)status.Database,
@@ -364,7 +404,7 @@ internal sealed partial class GameServerProcess : Process
             Relay = [.. status.Relay.Select(frame => new RelayFrame(frame.Server, frame.Payload))],
         };
         if (_mesh.OlderRelease.Contains(Name))
-            report = report with { AppliedRevision = 0, Unreachable = [], Relay = [], FollowsAdvice = false, Database = default };
+            report = report with { AppliedRevision = 0, Unreachable = [], Relay = [], FollowsAdvice = false, Database = default, Lease = LeaseRules.LeaseMax };
         var known = Map;
         var isUrgent = HeartbeatPace.IsUrgent(status, Drains || IsTerminating) || _mesh.OlderRelease.Contains(Name);
 
@@ -394,7 +434,7 @@ internal sealed partial class GameServerProcess : Process
     {
         foreach (var (asked, decision) in answer.Leases)
             _mesh.Check(this, asked, decision, askedAt);
-        var grants = answer.Leases.Select(lease => new LeaseGrant(lease.Asked.Region, lease.Asked.Epoch, Said(lease.Decision), sent));
+        var grants = answer.Leases.Select(lease => new LeaseGrant(lease.Asked.Region, lease.Asked.Epoch, Said(lease.Decision), sent, _lease.HeldMicroseconds));
         var relayed = answer.Relayed.Where(_ => !_mesh.OlderRelease.Contains(Name)).Select(frame => new RelayedFrame(frame.Server, frame.Payload.ToArray()));
         _lastAnswer = Clock;
         var advice = MeshMapReading.Advice(new()
@@ -403,27 +443,28 @@ internal sealed partial class GameServerProcess : Process
             Advises = true,
             OthersReachDatabase = answer.OthersReachDatabase,
         });
-        _inbox.Add(map is null ? null : _mesh.Read(map, known, answer.State), [.. grants], [.. relayed], new TimedAdvice(advice, sent, Clock));
+        _inbox.Add(map is null ? null : _mesh.Read(map, known, answer.State, Incarnation), [.. grants], [.. relayed], new TimedAdvice(advice, sent, Clock));
     }
 
     /// <summary>As <c>LeaseProlonging</c>: while no leader answers, the database renews the leases.</summary>
     private void ProlongInTime()
     {
-        Later((long)LeaseProlonging.Interval.TotalMicroseconds, ProlongInTime);
+        Later((long)_lease.ProlongEvery.TotalMicroseconds, ProlongInTime);
         var (sent, held) = (Clock, Status.Regions.Where(region => region.WasGranted).ToArray());
-        if (held.Length == 0 || sent - _lastTick >= TickSilenceMax || sent - _lastAnswer <= LeaseProlonging.SilenceMin.TotalMicroseconds)
+        if (held.Length == 0 || sent - _lastTick >= TickSilenceMax || sent - _lastAnswer <= _lease.ProlongAfter.TotalMicroseconds)
             return;
 
         _mesh.Database.Ask(this, () => held.Select(Ask).ToArray(), grants => _inbox.Add(map: null, grants ?? []));
 
         LeaseGrant Ask(RegionStatus region) =>
-            new(region.Region, region.Epoch, _mesh.Database.Prolong(region.Region, region.Epoch, Incarnation), sent, Lease.ProlongedMicroseconds);
+            new(region.Region, region.Epoch, _mesh.Database.Prolong(region.Region, region.Epoch, Incarnation), sent, _lease.ProlongedMicroseconds);
     }
 
     private static LeaseAnswer Said(LeaseDecision decision) => decision switch
     {
         LeaseDecision.Granted => LeaseAnswer.Granted,
         LeaseDecision.Refused => LeaseAnswer.Refused,
+        LeaseDecision.Reserved => LeaseAnswer.Reserved,
         _ => LeaseAnswer.NotYet,
     };
 

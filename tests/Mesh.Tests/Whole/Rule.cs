@@ -15,6 +15,9 @@ public enum Rule
     /// <summary>L1: the clock is read again before what a tick made leaves the process.</summary>
     DeadlineOfOutput,
 
+    /// <summary>L1: a server names the true length of its leases.</summary>
+    LeaseIsNamed,
+
     /// <summary>L2: a leader answers only after a quorum round.</summary>
     ReadBarrier,
 
@@ -32,6 +35,15 @@ public enum Rule
 
     /// <summary>L7: coordinators without a log begin above every epoch that was.</summary>
     NewGeneration,
+
+    /// <summary>L8: a reserved lease is used only after the owner has handed the region over.</summary>
+    HandOverIsAwaited,
+
+    /// <summary>L8: a reserved epoch goes to nobody else, and its holder is waited for.</summary>
+    ReservedEpochIsSkipped,
+
+    /// <summary>L8: nothing of a handed-over region is durable before the coordinators have confirmed its new owner.</summary>
+    HandOverIsConfirmed,
 
     /// <summary>T0: safe is what the backup has answered for.</summary>
     SafeAtTheBackup,

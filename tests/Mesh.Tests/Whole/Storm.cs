@@ -28,7 +28,7 @@ internal sealed partial class Storm(WholeMesh mesh, long end)
     {
         Action[] all =
         [
-            KillServer, KillServer, KillSeveral, FailJournal, SlowDisks, Terminate, LimitPlayers, UseOlderRelease, Drain,
+            KillServer, KillServer, KillSeveral, FailJournal, SlowDisks, Terminate, LimitPlayers, UseOlderRelease, Drain, BreakHandOver, BreakHandOver,
             HoldUp, StopLong, Part, CutServers, CutServers, CutServersForGood, BreakLinks, RefuseLinks, CutFromCoordinator, CutFromCoordinators,
             Elect, ElectNobody, LoseLeader, RestartCoordinator, LoseLogs, LoseDatabase, SlowDatabase, Reshape, Reshape,
             CutPlayer, LosePlayer, Relog, Relog, Kick, Ban, ChangeDevice, CutFromDatabase, Teleport, Teleport,
@@ -193,11 +193,15 @@ internal sealed partial class Storm(WholeMesh mesh, long end)
 
     public void CutFromCoordinator() => Cut(AnyServer().Name, AnyCoordinator().Name, Lasting(5 * Millisecond, 2 * Second));
 
-    public void CutFromCoordinators()
+    public void CutFromCoordinators() => CutFromCoordinators(AnyServer(), Lasting(2 * Second, 9 * Second));
+
+    /// <summary>A server reaches only its clients and peers, so nothing but the clock ends its leases.</summary>
+    public void Isolate()
     {
-        var (server, microseconds) = (AnyServer(), Lasting(2 * Second, 9 * Second));
-        foreach (var coordinator in _mesh.Coordinators)
-            Cut(server.Name, coordinator.Name, microseconds);
+        var server = AnyServer();
+        CutFromCoordinators(server, 3 * Second);
+        if (_mesh.Database.CutOff.Add(server.Name))
+            _time.After(Lasting(3 * Second, 4 * Second), () => _mesh.Database.CutOff.Remove(server.Name));
     }
 
     public void CutPlayer() => Cut(AnyPlayer().Name, AnyServer().Name, Lasting(50 * Millisecond, 6 * Second));
@@ -310,6 +314,12 @@ internal sealed partial class Storm(WholeMesh mesh, long end)
         _time.Tell("the database is slow: answers get lost, and commits land after their time-outs");
         (database.MicrosecondsMax, database.AnswersLost, database.LateCommits) = (_time.Between(10 * Millisecond, Second), 0.2, 0.1);
         _time.After(Lasting(200 * Millisecond, 4 * Second), () => (database.MicrosecondsMax, database.AnswersLost, database.LateCommits) = (usual, 0, 0));
+    }
+
+    private void CutFromCoordinators(GameServerProcess server, long microseconds)
+    {
+        foreach (var coordinator in _mesh.Coordinators)
+            Cut(server.Name, coordinator.Name, microseconds);
     }
 
     private void Kick(SimulatedPlayer player)

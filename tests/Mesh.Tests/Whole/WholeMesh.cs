@@ -101,6 +101,9 @@ internal sealed partial class WholeMesh
     /// <summary>The committed regions, each as its owner holds it; null where the owner does not.</summary>
     public IEnumerable<OwnedRegion?> Owned => Map.Regions.Values.Select(region => Servers[region.Owner.Server].World.Region(region.Id));
 
+    /// <summary>Called once, with source and target, when the next handover has been sent.</summary>
+    public Action<GameServerProcess, GameServerProcess>? AtNextHandOver { get; set; }
+
     public bool Lacks(Rule rule) => _without == rule;
 
     /// <summary>What a client may know of the committed map.</summary>
@@ -109,15 +112,16 @@ internal sealed partial class WholeMesh
     /// <summary>What a server is told of its regions was agreed at some moment since it asked.</summary>
     public void Check(GameServerProcess server, RegionEpochPair held, LeaseDecision decision, long askedAt)
     {
-        var isTrue = decision == LeaseDecision.NotYet || _log.WasEver(askedAt, state =>
-            (state.Regions.GetValueOrDefault(held.Region) is { OwnerGone: false } region && region.Epoch == held.Epoch &&
+        var isTrue = decision == LeaseDecision.NotYet || _log.WasEver(askedAt, state => decision == LeaseDecision.Reserved
+            ? state.Regions.GetValueOrDefault(held.Region)?.Reservation == new FormerOwner(held.Epoch, new IncarnationId(server.Incarnation))
+            : (state.Regions.GetValueOrDefault(held.Region) is { OwnerGone: false } region && region.Epoch == held.Epoch &&
                 region.Owner.Incarnation.Value == server.Incarnation) == (decision == LeaseDecision.Granted));
         if (!isTrue)
             Observer.Fail($"L2: {server.Name} is told {decision} of {held.Region} at epoch {held.Epoch}, and that was not so since it asked");
     }
 
     /// <summary>The map of a state as a game server reads it, which has another one already and is told what is new.</summary>
-    public MeshView Read(byte[] map, MeshView known, MeshState state)
+    public MeshView Read(byte[] map, MeshView known, MeshState state, Guid reader)
     {
         if (!MeshMapReading.TryRead(Wire.MeshMap.Parser.ParseFrom(map), known, out var read))
             throw new InvalidOperationException($"Revision {state.Revision} of the map cannot be read with revision {known.Revision}.");
@@ -126,10 +130,17 @@ internal sealed partial class WholeMesh
             !read.Regions.Select(region => (region.Region, region.Epoch, region.OwnerIncarnation, region.BackupIncarnation)).SequenceEqual(
                 state.Regions.Values.Select(region => (region.Id, region.Epoch, region.Owner.Incarnation.Value, region.Backup?.Incarnation.Value ?? default))))
             Observer.Fail($"the map of revision {state.Revision} is read as another one with what was known of revision {known.Revision}");
-        if (!Lacks(Rule.ReadWhenOpen) && !Lacks(Rule.ColdLoad))
+        if (_without is not (Rule.ReadWhenOpen or Rule.ColdLoad or Rule.HandOverIsAwaited))
             return read;
 
-        var regions = read.Regions.Select(region => Lacks(Rule.ColdLoad) ? region with { Cold = false } : region with { Open = true });
+        var regions = read.Regions.Select(region => _without switch
+        {
+            Rule.ColdLoad => region with { Cold = false },
+            Rule.ReadWhenOpen => region with { Open = true },
+            _ when region.Moving && region.BackupIncarnation == reader =>
+                new HandOver(region.Region, region.Epoch, 0, region.Backup!, reader, true).Next(region),
+            _ => region,
+        });
         return new MeshView(read.Revision, read.Servers, regions) { Mark = read.Mark };
     }
 
@@ -163,6 +174,10 @@ internal sealed partial class WholeMesh
     /// <summary>Snapshots get the least bandwidth allowed: encoding and decoding them is otherwise a third of a run.</summary>
     public SimulationOptions OptionsOf(string server) =>
         new() { LingerSeconds = _lingerSeconds, PlayersPerServerMax = PlayerLimits.GetValueOrDefault(server, 50), SnapshotBytesPerSecondMax = 8_000 };
+
+    /// <summary>Most servers have the default lease. In every third seed, their leases differ.</summary>
+    public Lease LeaseOf(string server) =>
+        new(_seed % 3 == 1 && _without == Rule.None ? TimeSpan.FromSeconds(1 + server[^1] % 3) : new MeshOptions().Lease);
 
     public PlayerPath Connect(SimulatedPlayer player, GameServerProcess server) => new(this, player, server, ++_connections);
 

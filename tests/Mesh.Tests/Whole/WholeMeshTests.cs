@@ -37,7 +37,6 @@ public sealed class WholeMeshTests(ITestOutputHelper output)
             Assert.True(mesh.Observer.Transfers >= 4, $"{mesh.Observer.Transfers} transfers");
             Assert.All(mesh.Servers.Values, server => Assert.Equal(0ul, server.Status.Disconnects));
 
-            // Who walks over a border notices nothing; who stands in a region that moves waits for a release, a commit and two heartbeats.
             output.WriteLine($"Pauses at a change of the server, in ticks: {string.Join(' ', mesh.Observer.Pauses.Order())}");
             Assert.All(mesh.Observer.Pauses, pause => Assert.InRange(pause, 0, 8));
         }
@@ -118,12 +117,16 @@ public sealed class WholeMeshTests(ITestOutputHelper output)
     [InlineData(Rule.NewIncarnation, "there is trouble left: RegionRecord")]
     [InlineData(Rule.CountFromSending, "I1:")]
     [InlineData(Rule.DeadlineOfOutput, "I1:")]
+    [InlineData(Rule.LeaseIsNamed, "I1:")]
     [InlineData(Rule.ReadBarrier, "L2:")]
     [InlineData(Rule.WaitBeforeOpening, "I1:")]
     [InlineData(Rule.ProofOfDeath, "I1:")]
     [InlineData(Rule.Fence, "I4:")]
     [InlineData(Rule.FenceBySpace, "I4:")]
     [InlineData(Rule.NewGeneration, "stalls at")]
+    [InlineData(Rule.HandOverIsAwaited, "I1:")]
+    [InlineData(Rule.ReservedEpochIsSkipped, "I1:")]
+    [InlineData(Rule.HandOverIsConfirmed, "I3:")]
     [InlineData(Rule.SafeAtTheBackup, "I3:")]
     [InlineData(Rule.SafeOnDisk, "I3:")]
     [InlineData(Rule.HeirIsAsked, "I3:")]
@@ -210,6 +213,9 @@ public sealed class WholeMeshTests(ITestOutputHelper output)
         {
             Rule.ProofOfDeath => [s.StopLong, s.Relog, s.Relog],
             Rule.CountFromSending or Rule.DeadlineOfOutput or Rule.ReadBarrier or Rule.WaitBeforeOpening or Rule.HeirIsAsked => [s.Relog],
+            Rule.LeaseIsNamed => [s.Isolate],
+            Rule.HandOverIsAwaited => [s.Drain],
+            Rule.ReservedEpochIsSkipped or Rule.HandOverIsConfirmed => [s.LoseSuccessor],
             Rule.Fence => [s.SlowDatabase, s.KillServer],
             Rule.IntentIsSafe or Rule.OpenTransfersAreAskedAbout or Rule.ArrivalIsSafe or Rule.TargetAnswers => [s.CutThenKill],
             Rule.FenceBySpace => [s.DivideWithLateCommits],

@@ -34,6 +34,7 @@ internal sealed class OneThreadMesh
     private readonly SortedDictionary<ChunkId, ChunkEdits> _chunks = [];
     private readonly SortedDictionary<(RegionId Region, ulong Lump), LumpSave> _lumps = [];
     private readonly Dictionary<RegionId, RegionView> _regions = [];
+    private readonly Dictionary<RegionId, (ulong Epoch, Guid Incarnation)> _reservations = [];
     private readonly HashSet<(RegionId Region, ulong Epoch)> _settled = [];
     private readonly Dictionary<RegionId, JournalNote> _notes = [];
     private readonly Dictionary<string, SimulatedDisk> _disks = [];
@@ -183,6 +184,7 @@ internal sealed class OneThreadMesh
     public void Move(RegionId region)
     {
         _regions[region] = Unasked(_regions[region]) with { Moving = true };
+        _reservations[region] = (_regions[region].Epoch + 1, _regions[region].BackupIncarnation);
         PublishMap();
     }
 
@@ -417,6 +419,12 @@ internal sealed class OneThreadMesh
                     _regions[region.Region] = (isSynced ? view : Unasked(view)) with { BackupSynced = isSynced, Cold = view.Cold && !isSynced };
                     PublishMap();
                 }
+            }
+
+            foreach (var (region, epoch) in node.Simulation.Status.Expected)
+            {
+                if (_reservations.GetValueOrDefault(region) == (epoch, node.Incarnation))
+                    node.Simulation.LeaseAnswered(new LeaseGrant(region, epoch, LeaseAnswer.Reserved, (Tick - 1) * MicrosecondsPerTick));
             }
         }
     }
@@ -723,7 +731,7 @@ internal sealed class OneThreadMesh
         if (release.Settled && TryReshape(release, view))
             return;
 
-        var next = Unasked(view) with { Epoch = view.Epoch + 1 };
+        var next = Unasked(view) with { Epoch = NextEpoch(view, view.BackupSynced ? view.BackupIncarnation : view.OwnerIncarnation) };
         _regions[release.Region] = !view.BackupSynced ? next : next with
         {
             Owner = view.Backup,
@@ -778,6 +786,9 @@ internal sealed class OneThreadMesh
         Reshaped?.Invoke(region);
     }
 
+    private ulong NextEpoch(RegionView view, Guid owner) =>
+        _reservations.Remove(view.Region, out var reserved) && reserved.Epoch > view.Epoch && reserved.Incarnation != owner ? view.Epoch + 2 : view.Epoch + 1;
+
     private bool IsAlive(Guid incarnation) => Servers.Values.Any(node => node.Alive && node.Incarnation == incarnation);
 
     private static RegionView Unasked(RegionView view) => view with { Moving = false, Dividing = false, Uniting = false };
@@ -796,7 +807,7 @@ internal sealed class OneThreadMesh
                 var owner = backup ?? alive[_random.Next(alive.Length)];
                 _regions[view.Region] = WithBackup(Unasked(view) with
                 {
-                    Epoch = view.Epoch + 1,
+                    Epoch = NextEpoch(view, owner.Incarnation),
                     Owner = owner.Name,
                     OwnerIncarnation = owner.Incarnation,
                     Cold = backup is null,

@@ -1,0 +1,78 @@
+using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Simulation.Replication;
+using PlanetarySurvival.Simulation.State;
+
+namespace PlanetarySurvival.Simulation.Regions;
+
+/// <summary>
+/// The owner's side of a migration that does not stop play (rule L8). Once the target is ready, the owner closes its log after a tick, and sends the
+/// handover right behind the last entry. It waits for neither the target, a disk, the database nor Raft.
+/// </summary>
+internal sealed class MigrationSource(ServerWorld world, BackupProtocol replication, HandOvers handOvers)
+{
+    /// <summary>The target repeats that it is ready. Without that it has stalled, or its lease has run out.</summary>
+    private const uint ReadyTicks = 2 * MigrationTarget.TicksPerReady;
+
+    /// <summary>A player who has just arrived would stay hidden at the target until Raft has confirmed the handover, so the owner waits a little for it.</summary>
+    private const uint ArrivalTicksMax = ProtocolLimits.TickRate / 3;
+
+    /// <summary>Whether a region migrates this way. A target or leader of an older release needs <see cref="RegionHandOver"/>.</summary>
+    public static bool Applies(OwnedRegion region, ServerWorld world) =>
+        region is { View: { Moving: true, Backup: { } target }, Durability.HasInSyncReplica: true, Lifecycle.IsLogClosed: false } &&
+        world.StopPhase != StopPhase.Closing && world.IsLinkedAndCurrent(target) && !world.Map.Advice.IsOfOlderRelease;
+
+    public void OnReady(Guid from, ReadOnlySpan<byte> frame)
+    {
+        var reader = new WireReader(frame[1..]);
+        var (packed, epoch) = (reader.UInt64(), reader.UInt64());
+        if (reader.Complete && RegionId.TryUnpack(packed, out var id) && world.Region(id) is { } region && region.Epoch == epoch &&
+            region.View.BackupIncarnation == from)
+            region.Lifecycle.SuccessorReady = (IsTargetReady(region) ? region.Lifecycle.SuccessorReady!.Value.SinceTick : world.Tick, world.Tick);
+    }
+
+    /// <summary>After the tick's snapshots, which would otherwise be lost.</summary>
+    public void Step()
+    {
+        foreach (var region in world.Regions)
+        {
+            if (region.IsAuthoritative && Applies(region, world) && IsTargetReady(region) && region.Log.IsReplicaFollowing &&
+                RegionHandOver.MayMove(region, world) && !RegionHandOver.IsReplicaBeingNamed(region) &&
+                (AreArrivalsDurable(region) || world.Tick - region.Lifecycle.SuccessorReady!.Value.SinceTick >= ArrivalTicksMax))
+                Migrate(region);
+        }
+    }
+
+    private void Migrate(OwnedRegion region)
+    {
+        AbortIntents(region);
+        RegionHandOver.Seal(region);
+        replication.FlushAwaited();
+        RegionHandOver.Release(region, world, isSettled: false);
+        var view = region.View;
+        var handOver = new HandOver(region.Id, region.Epoch, region.Log.Number, view.Backup!, view.BackupIncarnation, AreArrivalsDurable(region));
+        handOvers.Add(handOver, world.Incarnation);
+        foreach (var peer in world.Peers.Keys)
+        {
+            if (world.IsLinkedAndCurrent(peer))
+                world.Output.CommitPeer(peer, handOver.Write(world.Output.Reserve(HandOver.SizeMax)), Deadline.None);
+        }
+    }
+
+    private bool IsTargetReady(OwnedRegion region) => world.Tick - region.Lifecycle.SuccessorReady?.LastTick <= ReadyTicks;
+
+    private static bool AreArrivalsDurable(OwnedRegion region) => region.Players.TrueForAll(player => player.IsVisible);
+
+    /// <summary>The target would have to freeze these players and ask what became of them (rule T3). No commit was sent, so it can begin anew (rule T5).</summary>
+    private static void AbortIntents(OwnedRegion region)
+    {
+        foreach (var player in region.Players)
+        {
+            if (player.Transfer is not { State: TransferState.Intended } transfer)
+                continue;
+
+            region.Transfers.Close(transfer, null);
+            player.Transfer = null;
+        }
+    }
+}
