@@ -12,10 +12,10 @@ internal static class Problems
     public static IResult NoPlayer(string name) => Of(StatusCodes.Status404NotFound, $"Player {name} does not exist.");
 
     /// <summary>503 with Retry-After.</summary>
-    public static IResult ComeBack(HttpContext context, string detail, int seconds)
+    public static IResult ComeBack(HttpContext context, string detail, int seconds, Dictionary<string, object?>? extensions = null)
     {
         context.Response.Headers.RetryAfter = $"{seconds}";
-        return Results.Problem(detail, statusCode: StatusCodes.Status503ServiceUnavailable);
+        return Results.Problem(detail, statusCode: StatusCodes.Status503ServiceUnavailable, extensions: extensions);
     }
 
     /// <summary>429 with Retry-After.</summary>

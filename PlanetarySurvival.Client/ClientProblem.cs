@@ -71,4 +71,7 @@ public enum ProblemReason
 
     /// <summary>The account is banned. The text gives the reason and the end of the ban.</summary>
     Banned,
+
+    /// <summary>The player's server is full, and the player waits for its turn; see <see cref="GameClient.QueuePosition"/>.</summary>
+    Queued,
 }

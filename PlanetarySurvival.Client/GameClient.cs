@@ -73,7 +73,7 @@ public sealed partial class GameClient : IDisposable
         _chat = new ChatChannel(message => _session.Primary?.Send(message, Delivery.Reliable));
         _predicted = new PredictedPlayer(_inputs, _surroundings.Structures);
         _acknowledged = new AcknowledgedInventory(_inputs, _predicted);
-        _sender = new InputSender(_inputs, options.PacketsPerStepMax);
+        _sender = new InputSender(_inputs);
         _names = new NameCache(login);
         _openGround = options.OpenGround;
         Name = login.Name;
@@ -120,6 +120,9 @@ public sealed partial class GameClient : IDisposable
 
     /// <summary>Why the client is not playing: a reason code and a human-readable message.</summary>
     public ClientProblem Problem => _stepRate.Explain(_session.Problem);
+
+    /// <summary>The player's position in the login queue of a full server, from 1; null if it does not wait in one. It is updated every few seconds.</summary>
+    public int? QueuePosition => _session.QueuePosition;
 
     /// <summary>
     /// A problem that does not stop the client: <see cref="Step"/> has been called at a wrong rate for three seconds, or the gateway refuses the lookups of

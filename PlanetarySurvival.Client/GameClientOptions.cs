@@ -1,5 +1,4 @@
 using System.Net;
-using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.World;
 using PlanetarySurvival.World.Voxels;
 
@@ -20,7 +19,7 @@ public sealed class GameClientOptions
     /// <summary>How long a standby may take to welcome the player after the primary was lost, before the gateway is asked.</summary>
     internal TimeSpan StandbyGrace { get; init; } = TimeSpan.FromSeconds(3);
 
-    /// <summary>How long the client tries to connect or reconnect before it fails. The default is one minute.</summary>
+    /// <summary>How long the client tries to connect or reconnect before it fails, not counting time in a login queue. The default is one minute.</summary>
     public TimeSpan SearchMax { get; init; } = TimeSpan.FromMinutes(1);
 
     /// <summary>The first pause between two tries; each further one is twice as long.</summary>
@@ -43,11 +42,6 @@ public sealed class GameClientOptions
     /// least needed is closed for a new one.
     /// </summary>
     internal int StandbysMax { get; init; } = 8;
-
-    /// <summary>
-    /// Packets of <see cref="ProtocolLimits.InputsPerPacketMax"/> inputs in one step while the server has fallen behind.
-    /// </summary>
-    internal int PacketsPerStepMax { get; init; } = 4;
 
     /// <summary>Looks up the addresses of a host name.</summary>
     internal Func<string, CancellationToken, Task<IPAddress[]>> Resolve { get; init; } = Dns.GetHostAddressesAsync;

@@ -123,6 +123,16 @@ public sealed class Simulation
     /// <summary>The part of the last tick that moved players and item drops, applied actions and ran machines.</summary>
     public long PhysicsMicroseconds { get; private set; }
 
+    /// <summary>Ticks between two snapshots to a client; more than 1 on a busy server. For the thread that steps.</summary>
+    public int SnapshotInterval
+    {
+        get => _snapshots.Interval;
+        set => _snapshots.Interval = value;
+    }
+
+    /// <summary>The players in this server's regions. For the thread that steps.</summary>
+    public int PlayerCount => _world.Players.Count;
+
     /// <summary>What others in the process may know; replaced every few ticks, read by any thread.</summary>
     public SimulationStatus Status => _board.Status;
 

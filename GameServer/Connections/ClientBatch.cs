@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Simulation.State;
 
@@ -11,7 +12,10 @@ internal sealed class ClientBatch
     private int _used;
 
     /// <summary>In order.</summary>
-    public IReadOnlyList<Entry> Entries => _entries;
+    public ReadOnlySpan<Entry> Entries => CollectionsMarshal.AsSpan(_entries);
+
+    /// <summary>In clock microseconds.</summary>
+    public long HandedOverAt { get; set; }
 
     public ReadOnlySpan<byte> Bytes(in Entry entry) => _bytes.AsSpan(entry.Offset, entry.Length);
 

@@ -38,7 +38,7 @@ internal sealed class ClientConnections : IHostedService, IDisposable
         var relays = new RelaySeal(tickets.Value.Secret);
         _inbox = new ClientInbox(metrics);
         _admission = new ClientAdmission(handshake, _connections, connectionsMax, _inbox, metrics, time, logger);
-        _native = new NativeTransport(endpoints.Value, relays, _connections, _admission, _inbox, metrics, logger);
+        _native = new NativeTransport(endpoints.Value, relays, _connections, _admission, _inbox, () => _sender!.Connections, metrics, logger);
         _transports = [_native];
         if (endpoints.Value.LiteNetLibOffset is { } offset)
             _transports = [.. _transports, new LiteNetTransport(endpoints.Value, offset, relays, _connections, _admission, _inbox, metrics, logger)];
@@ -52,6 +52,9 @@ internal sealed class ClientConnections : IHostedService, IDisposable
 
     /// <summary>Messages of clients that wait for the next tick.</summary>
     public int Waiting => _inbox.Count;
+
+    /// <inheritdoc cref="ClientSender.Busy"/>
+    public double SenderBusy => _sender.Busy;
 
     /// <summary>UDP payload bytes that were received.</summary>
     public long BytesReceived => _transports.Sum(transport => transport.Traffic.BytesReceived);

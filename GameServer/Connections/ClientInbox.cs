@@ -27,10 +27,10 @@ internal sealed class ClientInbox(ServerMetrics metrics)
 
     /// <summary>
     /// Why the client's next datagram must be dropped; null if there is room. Ask before decrypting it: the datagram then stays unacknowledged, and the
-    /// client sends its reliable messages again.
+    /// client sends its reliable messages again. A client with nothing queued always has room, so that a full queue ends no session as silent.
     /// </summary>
     public DropReason? ReasonToDrop(ClientConnection connection) =>
-        connection.IsTooFast ? DropReason.ClientTooFast : _events.IsFull ? DropReason.QueueFull : null;
+        connection.IsTooFast ? DropReason.ClientTooFast : _events.IsFull && Volatile.Read(ref connection.Queued) > 0 ? DropReason.QueueFull : null;
 
     /// <summary>Queues a message even past the limits of <see cref="ReasonToDrop"/>, because the transport acknowledges it.</summary>
     public void Add(ClientConnection connection, ReadOnlySpan<byte> message)

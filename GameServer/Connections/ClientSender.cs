@@ -27,18 +27,28 @@ internal sealed class ClientSender(
     private const int RoundsPerReport = 9;
     private const int RoundsPerMetric = 10 * RoundsPerReport;
 
+    /// <summary>Snapshots that have waited for three ticks are dropped if newer ones follow.</summary>
+    private const long StaleMicroseconds = 3 * 1_000_000 / ProtocolLimits.TickRate;
+
     // A semaphore would spin first, in each tick.
     private readonly AutoResetEvent _handedOver = new(false);
     private readonly BoundedQueue<ClientBatch> _full = new(ConnectionLimits.TicksQueuedMax);
     private readonly BoundedQueue<ClientBatch> _empty = new(ConnectionLimits.TicksQueuedMax);
     private readonly byte[] _offer = new byte[StandbyOffer.SizeMax];
     private readonly Lock _sending = new();
+    private readonly BusyShare _busy = new();
     private ClientBatch _filling = new();
     private bool _fillingNeedsThread;
     private volatile bool _connectionsNeedThread;
     private long _sentAt;
     private int _round;
     private volatile bool _stopping;
+
+    /// <summary>The share of a tick's period that passes until its messages have left.</summary>
+    public double Busy => _busy.Value;
+
+    /// <summary>The connections that the last round found. Counting the dictionary would take its locks.</summary>
+    public int Connections { get; private set; }
 
     /// <summary>Runs until <see cref="Stop"/>; what was handed over before is sent.</summary>
     public void Run()
@@ -84,7 +94,8 @@ internal sealed class ClientSender(
     public void HandOver()
     {
         var maySend = native.IsPolled && !_connectionsNeedThread && !_fillingNeedsThread && _full.Count == 0;
-        var isHandedOver = _filling.Entries.Count > 0 && _full.TryEnqueue(_filling);
+        _filling.HandedOverAt = MonotonicClock.NowMicroseconds;
+        var isHandedOver = _filling.Entries.Length > 0 && _full.TryEnqueue(_filling);
         if (isHandedOver)
             (_filling, _fillingNeedsThread) = (_empty.TryDequeue(out var empty) ? empty : new ClientBatch(), false);
         if (!(maySend && TrySendOnTick()) && isHandedOver)
@@ -119,14 +130,11 @@ internal sealed class ClientSender(
     private void SendAll(bool isOnTick)
     {
         native.MayWait = !isOnTick;
+        if (_full.Count == 0)
+            _busy.Add(0);
         while (_full.TryDequeue(out var batch))
         {
-            foreach (var entry in batch.Entries)
-            {
-                lock (entry.Connection.Lock)
-                    Send(entry.Connection, entry, batch.Bytes(entry));
-            }
-
+            Send(batch);
             batch.Clear();
             _empty.TryEnqueue(batch);
         }
@@ -151,11 +159,30 @@ internal sealed class ClientSender(
                 transport.Flush();
         }
 
+        Connections = count;
         var neededThread = _connectionsNeedThread;
         _connectionsNeedThread = count > ConnectionsOnTickMax || !areAllNative;
         Volatile.Write(ref _sentAt, now);
         if (_connectionsNeedThread && !neededThread)
             _handedOver.Set();
+    }
+
+    private void Send(ClientBatch batch)
+    {
+        var isStale = _full.Count > 0 && MonotonicClock.NowMicroseconds - batch.HandedOverAt > StaleMicroseconds;
+        foreach (ref readonly var entry in batch.Entries)
+        {
+            if (isStale && entry.Delivery == Delivery.Unreliable)
+            {
+                metrics.PacketDropped(DropReason.SendingBehind);
+                continue;
+            }
+
+            lock (entry.Connection.Lock)
+                Send(entry.Connection, entry, batch.Bytes(entry));
+        }
+
+        _busy.Add(MonotonicClock.NowMicroseconds - batch.HandedOverAt);
     }
 
     private void Send(ClientConnection connection, in ClientBatch.Entry entry, ReadOnlySpan<byte> message)

@@ -12,14 +12,17 @@ namespace PlanetarySurvival.GameServer.Connections;
 /// </summary>
 internal sealed partial class NativeTransport(
     EndpointOptions endpoints, RelaySeal relays, ConcurrentDictionary<int, ClientConnection> connections, ClientAdmission admission, ClientInbox inbox,
-    ServerMetrics metrics, ILogger logger) : IClientTransport
+    Func<int> connectionCount, ServerMetrics metrics, ILogger logger) : IClientTransport
 {
     /// <summary>Waking the thread costs more than a datagram does. With this many in a millisecond, it lets them gather for one.</summary>
     private const int BusyDatagramsPerMillisecond = 2;
 
     private const int RateWindowMicroseconds = 100_000;
     private const int StallMicroseconds = 100_000;
-    private const int PollDatagramsMax = 512;
+    private const int PollDatagramsMin = 512;
+
+    /// <summary>Beyond that, the tick receives this many for each connection: those of a few ticks, if it was late.</summary>
+    private const int PollDatagramsPerConnection = 4;
 
     /// <summary>A small datagram takes about 1 KB of the socket's buffer, which should hold those of several ticks.</summary>
     private const int BufferBytesPerPolledDatagram = 4096;
@@ -27,12 +30,12 @@ internal sealed partial class NativeTransport(
     private readonly NativeSocket _socket = new(endpoints, relays, metrics);
     private readonly byte[] _answer = new byte[TransportLimits.DatagramBytesMax];
     private readonly byte[] _sent = new byte[TransportLimits.DatagramBytesMax];
-    private readonly BoundedQueue<(byte[] Buffer, int Length, NetworkAddress From)> _requests = new(PollDatagramsMax);
+    private readonly BoundedQueue<(byte[] Buffer, int Length, NetworkAddress From)> _requests = new(PollDatagramsMin);
     private readonly BufferPool _buffers = new();
     private readonly AutoResetEvent _wake = new(false);
     private readonly Lock _receiving = new();
     private Thread? _thread;
-    private int _pollMax;
+    private int _bufferedMax;
     private long _polledAt;
     private volatile bool _isFlooded;
     private volatile bool _isClosed;
@@ -45,12 +48,14 @@ internal sealed partial class NativeTransport(
     /// <inheritdoc cref="NativeSocket.MayWait"/>
     public bool MayWait { set => _socket.MayWait = value; }
 
+    private int PollMax => Math.Min(_bufferedMax, Math.Max(PollDatagramsMin, PollDatagramsPerConnection * connectionCount()));
+
     private bool MayTickReceive => !_isFlooded && MonotonicClock.NowMicroseconds - Volatile.Read(ref _polledAt) < StallMicroseconds;
 
     public void Start()
     {
         _socket.Bind(endpoints.Game);
-        _pollMax = _socket.IsBatched ? Math.Clamp(_socket.ReceiveBufferBytes / BufferBytesPerPolledDatagram, 1, PollDatagramsMax) : 0;
+        _bufferedMax = _socket.IsBatched ? Math.Max(_socket.ReceiveBufferBytes / BufferBytesPerPolledDatagram, 1) : 0;
         _thread = new Thread(Run) { Name = "Receive", IsBackground = true };
         _thread.Start();
         Log.Listening(logger, endpoints.Host, endpoints.Game);
@@ -59,7 +64,7 @@ internal sealed partial class NativeTransport(
     /// <summary>Receives a bounded number of the datagrams that wait, unless the thread is receiving. Called by the tick thread; never waits.</summary>
     public void Poll()
     {
-        if (_pollMax == 0)
+        if (_bufferedMax == 0)
             return;
 
         Volatile.Write(ref _polledAt, MonotonicClock.NowMicroseconds);
@@ -97,7 +102,7 @@ internal sealed partial class NativeTransport(
 
     private bool TryDrain()
     {
-        for (var i = 0; i < _pollMax; i++)
+        for (var left = PollMax; left > 0; left--)
         {
             if (!_socket.TryReceive(wait: false, out var datagram, out var from))
                 return true;
@@ -112,6 +117,9 @@ internal sealed partial class NativeTransport(
 
     private void Run()
     {
+        // Here it receives all inputs. Elsewhere it mostly receives floods, which must not starve the rest of the process.
+        if (!_socket.IsBatched)
+            HighPriority.Begin();
         while (!_isClosed)
         {
             AnswerRequests();
@@ -141,7 +149,7 @@ internal sealed partial class NativeTransport(
             {
                 var perSecond = 1_000_000 * count / (now - windowStart);
                 (windowStart, count, isBusy) = (now, 0, perSecond >= 1000 * BusyDatagramsPerMillisecond);
-                _isFlooded = perSecond > _pollMax * ProtocolLimits.TickRate / 2;
+                _isFlooded = perSecond > PollMax * ProtocolLimits.TickRate / 2;
             }
 
             if (isBusy && _socket.IsDrained)

@@ -3,6 +3,7 @@ using Grpc.Core;
 using Microsoft.Extensions.Options;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.GameServer.Connections;
 using PlanetarySurvival.GameServer.Journals;
 using PlanetarySurvival.GameServer.Mesh;
 using PlanetarySurvival.GameServer.Operators;
@@ -18,8 +19,8 @@ namespace PlanetarySurvival.GameServer.Peers;
 /// <summary>What a game server answers to the others and to the Gateway.</summary>
 internal sealed class PeerEndpoint(
     PeerLinks links, Simulation.Simulation simulation, PlayerStore store, RegionRecovery recovery, Planet planet, AwaitedRegions awaited,
-    KickInbox kicks, TickMeter ticks, HealthMetrics health, IOptions<SimulationOptions> options, IHostApplicationLifetime lifetime)
-    : Wire.GameServer.GameServerBase
+    KickInbox kicks, TickMeter ticks, LoadGovernor governor, LoginQueue logins, HealthMetrics health, IOptions<SimulationOptions> options,
+    IHostApplicationLifetime lifetime) : Wire.GameServer.GameServerBase
 {
     /// <inheritdoc/>
     public override Task Link(
@@ -34,10 +35,16 @@ internal sealed class PeerEndpoint(
             throw new RpcException(new Status(StatusCode.InvalidArgument, "The player id must not be 0."));
 
         var reply = new Wire.LocateReply();
-        if (simulation.Status.Present.TryGetValue(player, out var presence))
+        var status = simulation.Status;
+        if (status.Present.TryGetValue(player, out var presence))
         {
             reply.Presence = presence.Moving ? Wire.Presence.Moving : Wire.Presence.Here;
             reply.Region = presence.Region.Packed;
+        }
+        else if (request.WaitingSince > 0)
+        {
+            var room = Math.Min(options.Value.PlayersPerServerMax - status.Entities, governor.RoomBeside(status.Entities));
+            reply.QueuePosition = (uint)logins.Ask(player, request.WaitingSince, room, status.Present.ContainsKey);
         }
         else if (request.ReadRecord && await store.ReadPlaceAsync(player, context.CancellationToken) is { } record)
         {

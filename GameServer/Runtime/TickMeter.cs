@@ -12,6 +12,7 @@ public sealed class TickMeter
     private const int FpsTicks = 450;
     private readonly long[] _begun = new long[TicksKept];
     private readonly int[] _durations = new int[TicksKept];
+    private readonly BusyShare _busy = new();
     private long _ticks;
     private long _late;
     private long _skipped;
@@ -25,6 +26,9 @@ public sealed class TickMeter
     /// <summary>Ticks that were left out.</summary>
     public long Skipped => Volatile.Read(ref _skipped);
 
+    /// <summary>The share of their periods that the last ticks took, counted from when they were due.</summary>
+    public double Busy => _busy.Value;
+
     /// <summary>When the last tick began, in clock microseconds; null before the first.</summary>
     public long? LastMicroseconds => Ticks is > 0 and var ticks ? Volatile.Read(ref _begun[(ticks - 1) % TicksKept]) : null;
 
@@ -34,6 +38,7 @@ public sealed class TickMeter
         var slot = _ticks % TicksKept;
         Volatile.Write(ref _begun[slot], beganMicroseconds);
         _durations[slot] = (int)Math.Min(int.MaxValue, endedMicroseconds - beganMicroseconds);
+        _busy.Add(endedMicroseconds - schedule.BegunDueMicroseconds);
         Volatile.Write(ref _late, schedule.Late);
         Volatile.Write(ref _skipped, schedule.Skipped);
         Volatile.Write(ref _ticks, _ticks + 1);

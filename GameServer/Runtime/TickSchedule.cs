@@ -18,6 +18,9 @@ public sealed class TickSchedule(long startMicroseconds, int tickRate)
     /// <summary>When the next tick is due, in clock microseconds.</summary>
     public long DueMicroseconds => DueAt(_next);
 
+    /// <summary>When the tick that began last was due.</summary>
+    public long BegunDueMicroseconds => DueAt(_next - 1);
+
     /// <summary>Ticks that began a whole period or more after they were due.</summary>
     public long Late { get; private set; }
 

@@ -1,4 +1,5 @@
 using System.Diagnostics.Metrics;
+using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.GameServer.Connections;
 using PlanetarySurvival.GameServer.Journals;
 using PlanetarySurvival.GameServer.Mesh;
@@ -14,7 +15,7 @@ internal sealed class ServerGauges
 {
     public ServerGauges(
         IMeterFactory meters, TickMeter ticks, ProcessLoad load, Simulation.Simulation simulation, ClientConnections connections, PeerLinks peers,
-        Journal journal)
+        Journal journal, LoadGovernor governor, LoginQueue logins)
     {
         var meter = meters.Create(ServerMetrics.MeterName);
         meter.CreateObservableGauge(
@@ -53,6 +54,11 @@ internal sealed class ServerGauges
         meter.CreateObservableGauge("journal_backlog_bytes", () => journal.BytesQueued, description: "Bytes queued for the journal.");
         meter.CreateObservableCounter("ticks_late", () => ticks.Late, description: "Ticks that started at least one tick period late.");
         meter.CreateObservableCounter("ticks_skipped", () => ticks.Skipped, description: "Ticks that were skipped.");
+        meter.CreateObservableGauge(
+            "server_load", () => governor.Load, description: "The largest used share of the tick's period, the send thread's time and the cores.");
+        meter.CreateObservableGauge(
+            "snapshot_rate_hz", () => ProtocolLimits.TickRate / governor.SnapshotInterval, description: "Snapshots per second to each client: 90, 45 or 30.");
+        meter.CreateObservableGauge("login_queue_length", () => logins.Length, description: "Players who wait for room on this server.");
         meter.CreateObservableGauge("connected_clients", () => connections.Count, description: "Client connections, including standby connections.");
     }
 

@@ -34,6 +34,7 @@ internal static class SimulationSetup
         });
         builder.Services.AddSingleton<TickMeter>();
         builder.Services.AddSingleton<TickTimer>();
+        builder.Services.AddSingleton<LoadGovernor>();
         builder.Services.AddSingleton<StatusWatch>();
         builder.Services.AddSingleton<ServerTick>();
         builder.Services.AddSingleton(services =>
@@ -41,7 +42,8 @@ internal static class SimulationSetup
             var tick = services.GetRequiredService<ServerTick>();
             var planet = services.GetRequiredService<Planet>();
             return new TickLoop(
-                tick.Run, tick.React, () => WarmUp.Run(planet), tick.RunLast, services.GetRequiredService<TickTimer>(), services.GetRequiredService<TickMeter>(),
+                tick.Run, tick.React, () => WarmUp.Run(planet), tick.RunLast, services.GetRequiredService<TickTimer>(),
+                services.GetRequiredService<TickMeter>(),
                 services.GetRequiredService<ServerMetrics>(), services.GetRequiredService<IHostApplicationLifetime>(),
                 services.GetRequiredService<ILogger<TickLoop>>());
         });

@@ -21,9 +21,11 @@ internal sealed class RateLimits(IOptions<RateLimitOptions> options, SharedCache
         $"bucket:password:{account}", key => new SharedBucket(key, Bucket(options.Value.AccountPasswordsPerHour, TimeSpan.FromHours(1)), cache)));
 
     /// <summary>The bucket of the address that a request comes from.</summary>
-    public RateLimitPartition<string> OfAddress(HttpContext context) => RateLimitPartition.Get(
-        $"bucket:address:{Key(context.Connection.RemoteIpAddress)}",
-        key => new SharedBucket(key, Bucket(options.Value.AddressRequestsPerMinute, TimeSpan.FromMinutes(1), options.Value.AddressRequestsBurst), cache));
+    public RateLimitPartition<string> OfAddress(HttpContext context) =>
+        context.GetEndpoint()?.Metadata.GetMetadata<AddressLimitExemption>()?.Applies(context) == true
+            ? RateLimitPartition.GetNoLimiter("")
+            : RateLimitPartition.Get($"bucket:address:{Key(context.Connection.RemoteIpAddress)}", key => new SharedBucket(
+                key, Bucket(options.Value.AddressRequestsPerMinute, TimeSpan.FromMinutes(1), options.Value.AddressRequestsBurst), cache));
 
     /// <summary>The bucket of the API key that a request was let in with; none for other requests.</summary>
     public RateLimitPartition<string> OfKey(HttpContext context) => context.User.Identity is { AuthenticationType: ApiKeyHandler.Name, Name: var name }
@@ -71,3 +73,6 @@ internal sealed class RateLimits(IOptions<RateLimitOptions> options, SharedCache
         AutoReplenishment = false, // The library does it for all at once.
     };
 }
+
+/// <summary>Endpoint metadata: which of its requests do not count against their address.</summary>
+internal sealed record AddressLimitExemption(Func<HttpContext, bool> Applies);

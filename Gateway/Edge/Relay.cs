@@ -17,7 +17,7 @@ internal sealed partial class Relay : IHostedService, IDisposable
     /// <summary>So many may come at once, after they were held up on the way.</summary>
     public const int PlayerDatagramsAtOnce = 1000;
 
-    // The label is longer than the route that it replaces: received a little into the buffer, a datagram stays where it is.
+    // The label is longer than the route that it replaces.
     private const int Offset = RelayLabel.Size - RelayRoute.Size;
     private const int BudgetPlaces = 1 << 16;
 
@@ -32,6 +32,7 @@ internal sealed partial class Relay : IHostedService, IDisposable
     private readonly TimeSpan _lingerMax;
     private readonly RelaySeal _seal;
     private readonly TrafficBudget _budget = new((ulong)Random.Shared.NextInt64(), BudgetPlaces);
+    private readonly byte[] _labelled = new byte[Offset + TransportLimits.DatagramBytesMax + 1];
     private readonly DatagramPort _outside;
     private readonly DatagramPort _inside;
     private readonly Thread _toServers;
@@ -43,11 +44,13 @@ internal sealed partial class Relay : IHostedService, IDisposable
     {
         (_endpoints, _servers, _metrics, _time, _logger) = (endpoints.Value, servers, metrics, time, logger);
         (_perAddress, _lingerMax, _seal) = (edge.Value.AddressDatagramsPerSecond, edge.Value.LingerMax, new RelaySeal(tickets.Value.Secret));
-        _outside = new DatagramPort(_endpoints.Host, _ => metrics.Count(RelayFate.SocketError));
-        _inside = new DatagramPort(_endpoints.Host, _ => metrics.Count(RelayFate.SocketError));
+        _outside = new DatagramPort(_endpoints.Host, _ => metrics.Count(RelayFate.SocketError), _endpoints.BatchDatagrams);
+        _inside = new DatagramPort(_endpoints.Host, _ => metrics.Count(RelayFate.SocketError), _endpoints.BatchDatagrams);
         _toServers = new Thread(PassToServers) { Name = "To servers", IsBackground = true };
         _toPlayers = new Thread(PassToPlayers) { Name = "To players", IsBackground = true };
     }
+
+    private delegate RelayFate Passing(ReadOnlySpan<byte> datagram, SocketAddress from, SocketAddress to, DatagramWriter writer);
 
     /// <inheritdoc/>
     public Task StartAsync(CancellationToken cancellationToken)
@@ -102,20 +105,30 @@ internal sealed partial class Relay : IHostedService, IDisposable
         return true;
     }
 
-    private void PassToServers()
+    private void PassToServers() => Pass(_outside, _inside, TransportLimits.DatagramBytesMax + 1, PassToServer);
+
+    private void PassToPlayers() => Pass(_inside, _outside, RelayLabel.Size + TransportLimits.DatagramBytesMax, PassToPlayer);
+
+    /// <summary>What arrives together leaves together, so batches grow with the load and add no delay.</summary>
+    private void Pass(DatagramPort source, DatagramPort target, int bytesMax, Passing pass)
     {
-        var buffer = new byte[Offset + TransportLimits.DatagramBytesMax + 1];
-        var (from, to) = (_outside.NewAddress(), _inside.NewAddress());
-        while (_outside.Receive(buffer.AsSpan(Offset), from) is >= 0 and var length)
+        var (reader, writer, to) = (new DatagramReader(source, bytesMax), new DatagramWriter(target, Offset + bytesMax), target.NewAddress());
+        while (true)
         {
-            if (length > 0)
-                _metrics.Count(PassToServer(buffer.AsSpan(0, Offset + length), from, to));
+            var isReceived = reader.TryReceive(wait: writer.Count == 0, out var datagram);
+            if (!isReceived && writer.Count == 0)
+                return;
+
+            if (!datagram.IsEmpty)
+                _metrics.Count(pass(datagram, reader.From, to, writer));
+            if (writer.Count > 0 && (!isReceived || writer.IsFull || reader.IsDrained))
+                writer.Flush(wait: true);
         }
     }
 
-    private RelayFate PassToServer(Span<byte> buffer, SocketAddress from, SocketAddress to)
+    private RelayFate PassToServer(ReadOnlySpan<byte> datagram, SocketAddress from, SocketAddress to, DatagramWriter writer)
     {
-        if (!RelayRoute.TryRead(buffer[Offset..], out var route))
+        if (!RelayRoute.TryRead(datagram, out var route))
             return RelayFate.Malformed;
         if (!_seal.IsGenuine(route.Pass))
             return RelayFate.Forged;
@@ -129,8 +142,10 @@ internal sealed partial class Relay : IHostedService, IDisposable
             return RelayFate.UnknownServer;
 
         server.CopyTo(to);
-        _seal.Label(player, buffer);
-        _inside.Send(buffer, to);
+        var labelled = _labelled.AsSpan(0, Offset + datagram.Length);
+        datagram.CopyTo(labelled[Offset..]);
+        _seal.Label(player, labelled);
+        writer.Add(labelled, to);
         return RelayFate.ToServer;
     }
 
@@ -143,24 +158,13 @@ internal sealed partial class Relay : IHostedService, IDisposable
             _budget.TryTake((high, low), _perAddress, _perAddress, now);
     }
 
-    private void PassToPlayers()
-    {
-        var buffer = new byte[RelayLabel.Size + TransportLimits.DatagramBytesMax];
-        var (from, to) = (_inside.NewAddress(), _outside.NewAddress());
-        while (_inside.Receive(buffer, from) is >= 0 and var length)
-        {
-            if (length > 0)
-                _metrics.Count(PassToPlayer(buffer.AsSpan(0, length), to));
-        }
-    }
-
-    private RelayFate PassToPlayer(ReadOnlySpan<byte> datagram, SocketAddress to)
+    private RelayFate PassToPlayer(ReadOnlySpan<byte> datagram, SocketAddress from, SocketAddress to, DatagramWriter writer)
     {
         if (!_seal.TryRead(datagram, out var player) || !player.Fits(to.Family))
             return RelayFate.ForgedLabel;
 
         player.CopyTo(to);
-        _outside.Send(datagram[RelayLabel.Size..], to);
+        writer.Add(datagram[RelayLabel.Size..], to);
         return RelayFate.ToPlayer;
     }
 

@@ -28,6 +28,13 @@ internal sealed class GameServerCalls : IDisposable
     public Task<LocateReply?> LocateAsync(MeshServer server, PlayerId player, bool readRecord, CancellationToken cancellation) =>
         AskAsync(server, (client, options) => client.LocateAsync(new LocateRequest { Player = player.Value, ReadRecord = readRecord }, options), cancellation);
 
+    /// <summary>The same, and with <paramref name="since"/> a player that is not there gets a seat or a position in the server's login queue.</summary>
+    public Task<LocateReply?> LocateAsync(MeshServer server, PlayerId player, DateTimeOffset? since, CancellationToken cancellation)
+    {
+        var request = new LocateRequest { Player = player.Value, WaitingSince = since?.ToUnixTimeMilliseconds() ?? 0 };
+        return AskAsync(server, (client, options) => client.LocateAsync(request, options), cancellation);
+    }
+
     /// <summary>Has the player put out of the world, wherever it is. False if no server knows it.</summary>
     public async Task<bool> KickAsync(PlayerId player, CancellationToken cancellation)
     {

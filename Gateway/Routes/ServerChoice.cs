@@ -25,8 +25,8 @@ internal sealed class ServerChoice(MeshBoard board, AccountStore accounts, Where
         if (await accounts.FindPlayerAsync(name, context.RequestAborted) is not { } player)
             return (null, Problems.Of(StatusCodes.Status404NotFound, $"Player {name} does not exist."));
 
-        var (found, wait) = await whereabouts.FindAsync(player, context.RequestAborted);
-        return (found?.Name, found is null ? Problems.ComeBack(context, wait!, seconds: 1) : null);
+        var (found, wait) = await whereabouts.FindAsync(player, since: null, context.RequestAborted);
+        return (found?.Name, found is null ? Problems.ComeBack(context, wait!.Reason, seconds: 1) : null);
     }
 
     private (string? Server, IResult? Problem) OwnerOf(HttpContext context, string text)

@@ -24,11 +24,11 @@ internal sealed class TicketOffice(
     /// A ticket, or why there is none at the moment. Each ticket is a new session of the player, which ends the one before. Both are null if
     /// <see cref="AccountStore.RaiseSessionAsync"/> refuses the session.
     /// </summary>
-    public async Task<(TicketReply? Ticket, string? Wait)> IssueAsync(
-        PlayerId player, string name, Guid? client, long? resume, LoginTimes? login, CancellationToken cancellation)
+    public async Task<(TicketReply? Ticket, LoginDelay? Wait)> IssueAsync(
+        PlayerId player, string name, Guid? client, long? resume, LoginTimes? login, DateTimeOffset since, CancellationToken cancellation)
     {
         var began = time.GetUtcNow();
-        var (server, wait) = await whereabouts.FindAsync(player, cancellation);
+        var (server, wait) = await whereabouts.FindAsync(player, since, cancellation);
         if (server is null)
             return (null, wait);
         if (await accounts.RaiseSessionAsync(player, client, resume, cancellation) is not { } session)

@@ -12,6 +12,9 @@ internal static class TicketsSetup
 {
     private const int RetryAfterSeconds = 1;
 
+    /// <summary>Within the default limit of requests for an account.</summary>
+    private const int QueueRetryAfterSeconds = 4;
+
     public static void AddTickets(this WebApplicationBuilder builder)
     {
         builder.Services.AddOptions<TicketOptions>().BindConfiguration(TicketOptions.Section).ValidateDataAnnotations().ValidateOnStart();
@@ -20,38 +23,53 @@ internal static class TicketsSetup
         builder.Services.AddSingleton<GameServerCalls>();
         builder.Services.AddSingleton<JoinTraces>();
         builder.Services.AddSingleton<TicketQueue>();
+        builder.Services.AddSingleton<QueuePasses>();
         builder.Services.AddSingleton<TicketOffice>();
     }
 
     public static void MapTickets(this WebApplication app) =>
         app.MapPost("/v1/tickets", IssueAsync).RequireAuthorization().RequireRateLimiting(RateLimits.PerAddress)
+            .WithMetadata(new AddressLimitExemption(IsQueued))
             .WithSummary("Request a ticket for the player's game server")
             .WithDescription(
                 "A ticket takes the player over from other devices. An automatic reconnect must not: it sends the session of its last ticket as 'resume', " +
                 "and in every request the same random 'client'. 403: the player is banned. 409: another client has logged in since that session. " +
-                "503: no server can accept the player now; Retry-After gives the seconds to wait.")
+                "503: no server can accept the player now; Retry-After gives the seconds to wait. If the server is full, the problem also has " +
+                "the player's 'queuePosition', and a 'queuePass' to send as 'pass' with the next request.")
             .Produces<TicketReply>().ProducesProblem(StatusCodes.Status403Forbidden).ProducesProblem(StatusCodes.Status409Conflict)
             .ProducesProblem(StatusCodes.Status503ServiceUnavailable);
 
+    // Many players behind one address may wait at once. The limit of each account still applies.
+    private static bool IsQueued(HttpContext context) => PlayerTokens.TryRead(context.User, out var player, out _) &&
+        context.RequestServices.GetRequiredService<QueuePasses>().Read(player, context.Request.Query["pass"]) is not null;
+
     private static async Task<IResult> IssueAsync(
         HttpContext context, ClaimsPrincipal user, TicketQueue queue, TicketOffice office, BanStore bans, RelayDoor relays, RateLimits limits,
-        AccountStore accounts, CancellationToken cancellation, bool relay = false, Guid? client = null, long? resume = null)
+        AccountStore accounts, QueuePasses passes, TimeProvider time, CancellationToken cancellation, bool relay = false, Guid? client = null,
+        long? resume = null, string? pass = null)
     {
         if (!PlayerTokens.TryRead(user, out var player, out var name))
             return Problems.Unauthorized("The token does not identify a player.");
         if (await limits.TakeAsync(player.ToString(), cancellation) is { } retryAfter)
             return Problems.TooMany(context, retryAfter);
 
+        var since = passes.Read(player, pass) ?? time.GetUtcNow();
         var (isChecked, ban) = await queue.TryRunAsync(() => bans.FindAsync(player, cancellation), cancellation);
         if (!isChecked)
             return Problems.ComeBack(context, "Too many players are joining at once, or the database is slow.", RetryAfterSeconds);
         if (ban is not null)
             return Problems.Of(StatusCodes.Status403Forbidden, ban);
 
-        var (ticket, wait) = await office.IssueAsync(player, name, client, resume, PlayerTokens.LoginOf(user), cancellation);
+        var (ticket, wait) = await office.IssueAsync(player, name, client, resume, PlayerTokens.LoginOf(user), since, cancellation);
+        if (wait is { QueuePosition: > 0 })
+        {
+            var place = new Dictionary<string, object?> { ["queuePosition"] = wait.QueuePosition, ["queuePass"] = passes.Issue(player, since) };
+            return Problems.ComeBack(context, wait.Reason, QueueRetryAfterSeconds, place);
+        }
+
         return ticket is not null
             ? Results.Json(ticket with { Relay = relays.Open(player, context.Request.Host.Host, relay) })
-            : wait is not null ? Problems.ComeBack(context, wait, RetryAfterSeconds)
+            : wait is not null ? Problems.ComeBack(context, wait.Reason, RetryAfterSeconds)
             : (await accounts.NamesAsync([player], cancellation)).Count == 0 ? Problems.Unauthorized("The account no longer exists.")
             : Problems.Of(StatusCodes.Status409Conflict, "The account has logged in from another client.");
     }

@@ -16,11 +16,14 @@ internal sealed class Whereabouts(MeshBoard board, PlayerHints hints, GameServer
     private const int ReadersMax = 3;
 
     /// <summary>The server, or why there is none at the moment.</summary>
-    public async Task<(MeshServer? Server, string? Wait)> FindAsync(PlayerId player, CancellationToken cancellation)
+    /// <param name="player">Whom to find.</param>
+    /// <param name="since">Since when it has wanted to log in, which orders the login queue; null if it needs no room.</param>
+    /// <param name="cancellation">Gives up.</param>
+    public async Task<(MeshServer? Server, LoginDelay? Wait)> FindAsync(PlayerId player, DateTimeOffset? since, CancellationToken cancellation)
     {
         var mesh = board.Current;
         if (!mesh.ServersInService.Any())
-            return (null, "No game server is ready.");
+            return (null, new("No game server is ready."));
 
         var hint = await hints.FindAsync(player);
         var asked = mesh.ServersInService.FirstOrDefault(server => server.Name == hint);
@@ -32,22 +35,23 @@ internal sealed class Whereabouts(MeshBoard board, PlayerHints hints, GameServer
         if (region.IsNone || mesh.Region(region) is null)
         {
             // Any game server knows a new player's spawn point, and has an inactive region activated.
-            (asked, reply) = await AskAnyAsync(mesh, player, cancellation);
+            reply = await AskAnyAsync(mesh, player, cancellation);
             if (reply is null)
-                return (null, "The game servers are unreachable.");
+                return (null, new("The game servers are unreachable."));
             if (!RegionId.TryUnpack(reply.Region, out region))
-                return (null, "The player's last position cannot be read from the database.");
+                return (null, new("The player's last position cannot be read from the database."));
         }
 
         if (mesh.OwnerOf(region) is not { } owner)
-            return (null, "No game server is currently authoritative for the player's region.");
+            return (null, new("No game server is currently authoritative for the player's region."));
 
-        return (owner == asked ? reply : await calls.LocateAsync(owner, player, readRecord: false, cancellation)) switch
+        return await calls.LocateAsync(owner, player, since, cancellation) switch
         {
-            null => (null, "A game server that may be hosting the player is unreachable."),
-            { Presence: Presence.Moving } => (null, "The player is being transferred between servers."),
-            { Presence: not Presence.Here } when mesh.Region(region) is { IsFull: true } full =>
-                (null, $"The player's region is full ({full.Players} players). Joining succeeds as soon as there is room."),
+            null => (null, new("A game server that may be hosting the player is unreachable.")),
+            { Presence: Presence.Moving } => (null, new("The player is being transferred between servers.")),
+            { QueuePosition: > 0 and var position } => (null, new($"The player's server is full. The player is number {position} in the queue.", position)),
+            { Presence: not Presence.Here, HasQueuePosition: false } when mesh.Region(region) is { IsFull: true } full =>
+                (null, new($"The player's region is full ({full.Players} players). Joining succeeds as soon as there is room.")),
             _ => (owner, null),
         };
     }
@@ -57,14 +61,17 @@ internal sealed class Whereabouts(MeshBoard board, PlayerHints hints, GameServer
         await database.ReadRowsAsync(PlayersSql.Region, [(long)player.Value], row => row.GetInt64(0), cancellation) is [var packed] &&
         RegionId.TryUnpack((ulong)packed, out var region) ? region : default;
 
-    private async Task<(MeshServer? Server, LocateReply? Reply)> AskAnyAsync(MeshSnapshot mesh, PlayerId player, CancellationToken cancellation)
+    private async Task<LocateReply?> AskAnyAsync(MeshSnapshot mesh, PlayerId player, CancellationToken cancellation)
     {
         foreach (var server in mesh.ServersInService.Shuffle().Take(ReadersMax))
         {
             if (await calls.LocateAsync(server, player, readRecord: true, cancellation) is { } reply)
-                return (server, reply);
+                return reply;
         }
 
-        return default;
+        return null;
     }
 }
+
+/// <summary>Why a player gets no ticket now, and its position in the login queue; 0 if it does not wait for room.</summary>
+internal sealed record LoginDelay(string Reason, uint QueuePosition = 0);

@@ -16,7 +16,7 @@ internal sealed record PlanRules(
     /// <summary>A heartbeat reaches the leader within its deadline of 2.7 s or not at all. The rest is margin.</summary>
     public static readonly TimeSpan HeartbeatDelayMax = TimeSpan.FromSeconds(3);
 
-    /// <summary>The part of its lease for which a server may be silent, unless <see cref="SuspectAfter"/> is set. The rest goes to the wait after fencing.</summary>
+    /// <summary>The part of its lease for which a server may be silent by default. The rest goes to the wait after fencing.</summary>
     public const double SuspectAfterLeases = 2.0 / 3;
 
     /// <summary>A silent server that still answers others by gossip becomes suspect this much later: when it stops acting by itself (rule L1).</summary>

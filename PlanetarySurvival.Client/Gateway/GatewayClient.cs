@@ -206,28 +206,31 @@ public sealed partial class GatewayClient : IDisposable
             >= HttpStatusCode.InternalServerError => GatewayFailure.Unavailable,
             _ => GatewayFailure.Refused,
         };
-        var detail = await ReadProblemAsync(answer, cancellation).ConfigureAwait(false);
+        var problem = await ReadProblemAsync(answer, cancellation).ConfigureAwait(false);
+        var detail = problem?.Detail ?? problem?.Title ?? "";
         throw new GatewayException(
             failure, $"The gateway at {Address} returned {(int)answer.StatusCode}{(detail.Length == 0 ? "." : $": {detail}")}", RetryAfter(answer))
         {
             Status = answer.StatusCode,
+            Queue = failure == GatewayFailure.Unavailable && problem is { QueuePosition: > 0 and { } position, QueuePass: { Length: <= 256 } pass }
+                ? (position, pass)
+                : null,
         };
     }
 
-    private static async Task<string> ReadProblemAsync(HttpResponseMessage answer, CancellationToken cancellation)
+    private static async Task<ProblemAnswer?> ReadProblemAsync(HttpResponseMessage answer, CancellationToken cancellation)
     {
         if (answer.Content.Headers.ContentType?.MediaType is not ("application/problem+json" or "application/json"))
-            return "";
+            return null;
 
         try
         {
-            var problem = await answer.Content.ReadFromJsonAsync(GatewayJson.Default.ProblemAnswer, cancellation).ConfigureAwait(false);
-            return problem?.Detail ?? problem?.Title ?? "";
+            return await answer.Content.ReadFromJsonAsync(GatewayJson.Default.ProblemAnswer, cancellation).ConfigureAwait(false);
         }
         catch (JsonException)
         {
             // The status says enough; the body was only to explain it.
-            return "";
+            return null;
         }
     }
 

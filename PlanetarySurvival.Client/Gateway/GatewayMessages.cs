@@ -38,8 +38,8 @@ internal sealed record LeaderboardAnswer(RankedPlayer[]? Players);
 
 internal sealed record NamesAnswer(Dictionary<string, string>? Names);
 
-/// <summary>The fields of an RFC 9457 problem that are shown to people.</summary>
-internal sealed record ProblemAnswer(string? Title, string? Detail);
+/// <summary>The fields of an RFC 9457 problem that are shown to people, and the place in a login queue.</summary>
+internal sealed record ProblemAnswer(string? Title, string? Detail, int? QueuePosition, string? QueuePass);
 
 [JsonSourceGenerationOptions(JsonSerializerDefaults.Web, DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull)]
 [JsonSerializable(typeof(Credentials))]

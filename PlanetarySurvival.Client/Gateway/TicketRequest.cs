@@ -6,5 +6,9 @@ namespace PlanetarySurvival.Client;
 /// <param name="Resume">For a reconnect, the session of the last ticket received. Null for a deliberate login, which takes over from other devices.</param>
 internal sealed record TicketRequest(bool Relay, Guid Client, ulong? Resume = null)
 {
-    public string Path => $"v1/tickets?client={Client}{(Relay ? "&relay=true" : "")}{(Resume is null ? "" : $"&resume={Resume}")}";
+    /// <summary>The gateway's proof of how long the player has been in a login queue.</summary>
+    public string? QueuePass { get; init; }
+
+    public string Path => $"v1/tickets?client={Client}{(Relay ? "&relay=true" : "")}{(Resume is null ? "" : $"&resume={Resume}")}" +
+        (QueuePass is null ? "" : $"&pass={Uri.EscapeDataString(QueuePass)}");
 }

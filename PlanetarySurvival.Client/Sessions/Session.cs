@@ -51,6 +51,8 @@ internal sealed class Session : IDisposable
 
     public ServerConnections Connections => _connections;
 
+    public int? QueuePosition => _search.QueuePosition;
+
     public Task? PendingTicket => _search.PendingTicket;
 
     /// <summary>Whether a server acts for the player now, so that inputs can be made.</summary>

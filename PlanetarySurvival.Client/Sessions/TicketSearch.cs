@@ -22,6 +22,9 @@ internal sealed class TicketSearch(PlayerLogin login, GameClientOptions options)
 
     public Task? PendingTicket => _request;
 
+    /// <summary>As the gateway last said; null if the player is in no login queue.</summary>
+    public int? QueuePosition { get; private set; }
+
     /// <summary>Why the last try failed; empty before the first.</summary>
     public ClientProblem Problem { get; private set; } = ClientProblem.None;
 
@@ -39,12 +42,14 @@ internal sealed class TicketSearch(PlayerLogin login, GameClientOptions options)
     {
         Stop();
         Active = true;
+        _wanted = _wanted with { QueuePass = null };
         (_begunAt, _nextAt, _tries, Problem, Hopeless) = (now, now, 0, ClientProblem.None, false);
     }
 
     public void Stop()
     {
         Active = false;
+        QueuePosition = null;
         _request = null;
         _cancellation?.Cancel();
         _cancellation?.Dispose();
@@ -75,7 +80,11 @@ internal sealed class TicketSearch(PlayerLogin login, GameClientOptions options)
         var request = _request;
         _request = null;
         if (request.IsCompletedSuccessfully)
+        {
             _wanted = _wanted with { Resume = request.Result.Ticket.Session };
+            QueuePosition = null;
+        }
+
         if (request.IsCompletedSuccessfully && request.Result.Place is not null)
             return request.Result;
 
@@ -122,6 +131,13 @@ internal sealed class TicketSearch(PlayerLogin login, GameClientOptions options)
         {
             var ticket = request.Result.Ticket;
             Retry(new ClientProblem(ProblemReason.ServerGone, $"Cannot resolve host '{ticket.Relay?.Host ?? ticket.Host}' for {ticket.Server}."), now);
+        }
+        else if (request.Exception?.InnerException is GatewayException { Queue: { } place } full)
+        {
+            _wanted = _wanted with { QueuePass = place.Pass };
+            QueuePosition = place.Position;
+            _begunAt = now;
+            Retry(new ClientProblem(ProblemReason.Queued, $"The server is full. The player is number {place.Position} in the queue."), now, full.RetryAfter);
         }
         else if (request.Exception?.InnerException is GatewayException failure)
         {

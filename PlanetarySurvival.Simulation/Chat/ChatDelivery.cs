@@ -21,6 +21,9 @@ internal sealed class ChatDelivery(ServerWorld world, ChatHistory history, ChatF
 
     private readonly Dictionary<PlayerId, (HashSet<ChatId> Heard, uint Tick)> _handedOver = [];
 
+    // Players who left again before their list had come, and the server that it is passed on to.
+    private readonly Dictionary<PlayerId, (string Server, uint Tick)> _movedOn = [];
+
     public void Resume(ClientChat chat, ChatResume resume)
     {
         chat.IsNumbered = true;
@@ -41,6 +44,7 @@ internal sealed class ChatDelivery(ServerWorld world, ChatHistory history, ChatF
         {
             chat.ArrivedTick = world.Tick;
             chat.ArrivedAt = history.End;
+            _movedOn.Remove(client.Id);
         }
 
         if (filters.IsReady(client))
@@ -74,7 +78,10 @@ internal sealed class ChatDelivery(ServerWorld world, ChatHistory history, ChatF
                 _handedOver.Remove(player);
         }
 
-        _handedOver[handOver.Player] = (handOver.Heard, world.Tick);
+        if (_movedOn.Remove(handOver.Player, out var next) && world.Tick - next.Tick <= StartTicksMax)
+            Send(next.Server, handOver);
+        else
+            _handedOver[handOver.Player] = (handOver.Heard, world.Tick);
     }
 
     private void Start(Client client, Player player)
@@ -116,17 +123,35 @@ internal sealed class ChatDelivery(ServerWorld world, ChatHistory history, ChatF
     private void HandOver(Client client, string server)
     {
         var chat = client.Chat;
-        if (chat is { IsNumbered: false, Next: { } next } && world.Peers.ContainsKey(server) && !world.PeersWithoutDependencies.Contains(server))
-        {
-            var handOver = new ChatHandOver(client.Id, LinesBefore(next, chat));
-            world.Output.CommitPeer(server, handOver.Write(world.Output.Reserve(handOver.Size)), Deadline.None);
-        }
+        var hasList = _handedOver.Remove(client.Id, out var list) && world.Tick - list.Tick <= HandOverTicks;
+        if (chat is { IsNumbered: false, Next: { } next })
+            Send(server, new ChatHandOver(client.Id, LinesBefore(next, chat)));
+        else if (!chat.IsNumbered && hasList)
+            Send(server, new ChatHandOver(client.Id, list.Heard));
+        else if (!chat.IsNumbered)
+            NoteMovedOn(client.Id, server);
 
-        _handedOver.Remove(client.Id);
         chat.MovedTo = null;
         chat.ArrivedTick = null;
         chat.Next = null;
         chat.HeardElsewhere = null;
+    }
+
+    private void NoteMovedOn(PlayerId player, string server)
+    {
+        foreach (var (other, (_, tick)) in _movedOn)
+        {
+            if (world.Tick - tick > StartTicksMax)
+                _movedOn.Remove(other);
+        }
+
+        _movedOn[player] = (server, world.Tick);
+    }
+
+    private void Send(string server, in ChatHandOver handOver)
+    {
+        if (world.Peers.ContainsKey(server) && !world.PeersWithoutDependencies.Contains(server))
+            world.Output.CommitPeer(server, handOver.Write(world.Output.Reserve(handOver.Size)), Deadline.None);
     }
 
     private HashSet<ChatId> LinesBefore(long next, ClientChat chat)

@@ -14,7 +14,7 @@ internal sealed class MigrationSource(ServerWorld world, BackupProtocol replicat
     /// <summary>The target repeats that it is ready. Without that it has stalled, or its lease has run out.</summary>
     private const uint ReadyTicks = 2 * MigrationTarget.TicksPerReady;
 
-    /// <summary>A player who has just arrived would stay hidden at the target until Raft has confirmed the handover, so the owner waits a little for it.</summary>
+    /// <summary>A player who has just arrived would stay hidden at the target until Raft confirms the handover, so the owner waits a little.</summary>
     private const uint ArrivalTicksMax = ProtocolLimits.TickRate / 3;
 
     /// <summary>Whether a region migrates this way. A target or leader of an older release needs <see cref="RegionHandOver"/>.</summary>
@@ -63,7 +63,7 @@ internal sealed class MigrationSource(ServerWorld world, BackupProtocol replicat
 
     private static bool AreArrivalsDurable(OwnedRegion region) => region.Players.TrueForAll(player => player.IsVisible);
 
-    /// <summary>The target would have to freeze these players and ask what became of them (rule T3). No commit was sent, so it can begin anew (rule T5).</summary>
+    /// <summary>The target would have to freeze these players and ask what became of them (rule T3). No commit was sent, so rule T5 allows this.</summary>
     private static void AbortIntents(OwnedRegion region)
     {
         foreach (var player in region.Players)

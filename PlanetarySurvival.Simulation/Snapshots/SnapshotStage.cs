@@ -13,6 +13,9 @@ internal sealed class SnapshotStage(ServerWorld world, GhostExchange ghosts, Lum
 
     private RestingBodies Resting => field ??= new(_scene);
 
+    /// <summary>Ticks between two snapshots to a client. The clients take turns, so that all ticks cost the same.</summary>
+    public int Interval { get; set; } = 1;
+
     public void Step(bool hasClients)
     {
         _scene.Begin(world.Tick);
@@ -27,7 +30,7 @@ internal sealed class SnapshotStage(ServerWorld world, GhostExchange ghosts, Lum
 
             foreach (var player in region.Players)
             {
-                if (player is { IsVisible: true, HasLeft: false, Client.Welcomed: true })
+                if (player is { IsVisible: true, HasLeft: false, Client: { Welcomed: true } client } && (world.Tick + client.Connection) % Interval == 0)
                     Send(player);
             }
         }
@@ -101,7 +104,7 @@ internal sealed class SnapshotStage(ServerWorld world, GhostExchange ghosts, Lum
         var buffer = world.Output.Reserve(ProtocolLimits.DatagramBytesMax);
         var viewer = Viewer.Of(player.Id, player.Place, player.Yaw, player.Pose);
         client.View ??= new ClientView(world.Options.SnapshotBytesPerSecondMax);
-        var length = client.View.Write(buffer, _scene, own, viewer, client.Seen, client.Path);
+        var length = client.View.Write(buffer, _scene, own, viewer, client.Seen, client.Path, Interval);
         world.Output.CommitClient(client.Connection, length, Delivery.Unreliable, region.Lease.Deadline);
     }
 }

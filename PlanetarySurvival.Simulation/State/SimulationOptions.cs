@@ -28,9 +28,9 @@ public sealed class SimulationOptions : IValidatableObject
     [Range(0, 3600)]
     public int LingerSeconds { get; init; } = 30;
 
-    /// <summary>Bytes a second of snapshots for one client: 256 kbit/s. Where many are in view, those who matter less are told of less often.</summary>
+    /// <summary>Bytes a second of snapshots for one client: 224 kbit/s. Where many are in view, those who matter less are told of less often.</summary>
     [Range(8_000, 1_000_000)]
-    public int SnapshotBytesPerSecondMax { get; init; } = 32_000;
+    public int SnapshotBytesPerSecondMax { get; init; } = 28_000;
 
     /// <summary>Item drops that one player may have lying in one region, which holds 1024.</summary>
     [Range(1, RegionBodies.CountMax)]

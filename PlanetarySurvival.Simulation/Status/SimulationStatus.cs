@@ -9,7 +9,7 @@ namespace PlanetarySurvival.Simulation.Status;
 /// <param name="Tick">The last tick.</param>
 /// <param name="MapRevision">Of the map that the simulation acts by.</param>
 /// <param name="Players">Players that this server acts for and whose clients prove to see snapshots.</param>
-/// <param name="Entities">Players that this server simulates, with or without a client.</param>
+/// <param name="Entities">Players that this server simulates, with or without a client. Those who play on elsewhere do not count.</param>
 /// <param name="Regions">Regions to ask permission for.</param>
 /// <param name="Wanted">Regions that something is near or in.</param>
 /// <param name="Playing">Players with a client, and for a moment those that were handed over to another server.</param>

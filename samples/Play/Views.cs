@@ -30,6 +30,7 @@ internal static class Views
         Type = "frame",
         client.State,
         Problem = client.Problem.Text,
+        client.QueuePosition,
         client.Server,
         RoundTrip = client.Network.RoundTrip.TotalMilliseconds,
         IsTerrainComplete = isTerrainComplete,

@@ -31,6 +31,8 @@ return args switch
     ["capacity"] => await CapacityFigures.RunAsync(players: 200, servers: 1, seconds: 60),
     ["capacity", .. var more] when Numbers(more) is [var players, var servers] => await CapacityFigures.RunAsync(players, servers, seconds: 60),
     ["capacity", .. var more] when Numbers(more) is [var players, var servers, var seconds] => await CapacityFigures.RunAsync(players, servers, seconds),
+    ["overload"] => await OverloadFigures.RunAsync(players: 600, seconds: 150),
+    ["overload", .. var more] when Numbers(more) is [var players, var seconds] => await OverloadFigures.RunAsync(players, seconds),
     ["sdk"] => await SdkFigures.RunAsync(),
     ["sdk-client", var gateway] => await SdkFigures.PlayAsync(new Uri(gateway)),
     ["reconnect"] => await ReconnectFigures.RunAsync(players: 1000),
@@ -100,6 +102,8 @@ static int Help()
         capacity [players servers [seconds]]
                            CPU, memory and tick time of the game servers for a crowd with 50 players in view, beside bare UDP sockets and LiteNetLib;
                            fails below 88 inputs or snapshots per player and second (200 players, 1 server, 60 s)
+        overload [players seconds]
+                           one server is offered more players than it can carry; fails if a session is lost or nobody is queued (600, 150 s)
         sdk                CPU time of one SDK client with 50 players in view, and its longest steps while it joins
         reconnect [players]
                            seconds until a crowd is back in the world after gateway, coordinators and game servers were killed (1000 players)

@@ -1,4 +1,5 @@
 using System.Numerics;
+using System.Runtime.CompilerServices;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Snapshots;
 
@@ -8,6 +9,10 @@ namespace PlanetarySurvival.Simulation.State;
 /// What one client sees of a <see cref="Scene"/>: which entities, which of their states it has, and how long each has waited to be told of. Ticks are
 /// bits in masks: bit i stands for i ticks ago.
 /// </summary>
+/// <remarks>
+/// The hot methods bypass tiered compilation. A server that is busy from its start would otherwise run precompiled code at half the speed, and have no CPU
+/// time to replace it.
+/// </remarks>
 /// <param name="bytesPerSecondMax">Of snapshots.</param>
 internal sealed class ClientView(int bytesPerSecondMax)
 {
@@ -39,6 +44,7 @@ internal sealed class ClientView(int bytesPerSecondMax)
     private float _bits;
     private float _stretch = 1;
     private uint _lastTick;
+    private uint _lookedTick;
 
     private ReadOnlySpan<byte> UsedSlots => _used.AsSpan(0, _usedCount);
 
@@ -49,13 +55,18 @@ internal sealed class ClientView(int bytesPerSecondMax)
     /// <param name="viewer">Its eyes.</param>
     /// <param name="seen">The snapshots that the client says it has.</param>
     /// <param name="path">The way to it.</param>
-    public int Write(Span<byte> buffer, Scene scene, in Snapshot own, in Viewer viewer, SnapshotsSeen seen, in ClientPath path)
+    /// <param name="interval">Ticks between two snapshots. Each keeps its size, so a longer interval means fewer updates.</param>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    public int Write(Span<byte> buffer, Scene scene, in Snapshot own, in Viewer viewer, SnapshotsSeen seen, in ClientPath path, int interval = 1)
     {
         var ticks = Math.Min(own.Tick - _lastTick, 64);
         Advance(own, seen, ticks);
         _budget.Follow(own.Tick, path);
-        if (_lastTick == 0 || (own.Tick + viewer.Player.Value) % LookTicks == 0)
-            Look(scene, viewer);
+        if (_lastTick == 0 || (own.Tick + viewer.Player.Value) % LookTicks < own.Tick - _lookedTick)
+        {
+            Look(scene, viewer, interval);
+            _lookedTick = own.Tick;
+        }
 
         var writer = new SnapshotWriter(buffer, own, Known(own.Tick));
         Span<Update> updates = stackalloc Update[_usedCount];
@@ -84,7 +95,8 @@ internal sealed class ClientView(int bytesPerSecondMax)
         : default;
 
     /// <summary>Lets go of what is gone or far away, takes in what is near, and says how often each is told of.</summary>
-    private void Look(Scene scene, in Viewer viewer)
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private void Look(Scene scene, in Viewer viewer, int interval)
     {
         // All intervals are stretched by as much as makes them fit the budget; it is found by what was spent since the last look.
         var wanted = 0f;
@@ -98,8 +110,8 @@ internal sealed class ClientView(int bytesPerSecondMax)
             seen.IsFar = !viewer.Sees(entity.Now.Place, Urgency.ForgetSteps);
             // Spare bandwidth goes to what moves. Repeating what rests would only cost CPU time on both sides.
             var stretch = entity.IsAtRest ? Math.Max(_stretch, 1) : _stretch;
-            seen.Ticks = (byte)Math.Clamp(MathF.Round(Urgency.Ticks(viewer, entity) * stretch), 1, TicksMax);
-            wanted += (float)seen.Bits / seen.Ticks;
+            seen.Ticks = Interval(Urgency.Ticks(viewer, entity) * stretch);
+            wanted += (float)seen.Bits * interval / Math.Max(seen.Ticks, interval);
         }
 
         _stretch = Math.Clamp(_stretch * (0.5f + 0.5f * wanted / (0.95f * _budget.BitsPerTick - OwnBits)), 0.05f, 20);
@@ -118,10 +130,14 @@ internal sealed class ClientView(int bytesPerSecondMax)
         }
     }
 
+    /// <summary>The nearest power of two, or the longest interval.</summary>
+    private static byte Interval(float ticks) => (byte)(ticks >= 20 ? TicksMax : 1 << BitOperations.Log2((uint)(ticks * MathF.Sqrt(2))));
+
     private static bool IsOwn(SceneEntity entity, in Viewer viewer) =>
         entity.Traits.Id == viewer.Player.Value && entity.Traits.Kind == EntityKind.Avatar;
 
     /// <summary>Gives a slot to everything within the distance of its kind. False if the slots run out.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private bool TryTakeIn(Scene scene, in Viewer viewer, long solidSteps, long dropSteps)
     {
         var places = scene.Places;
@@ -148,6 +164,7 @@ internal sealed class ClientView(int bytesPerSecondMax)
 
     /// <summary>Lists what this snapshot tells of, by slot: what is due, and if that is too much, what has waited longest for its interval.</summary>
     /// <returns>The length of the list, including the entries that were put off.</returns>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private int Choose(Scene scene, uint ticks, int used, Span<Update> updates)
     {
         // What begins to move does not wait for the next look.
@@ -172,7 +189,7 @@ internal sealed class ClientView(int bytesPerSecondMax)
 
                 updates[count++] = new Update { Slot = slot, Change = EntityChange.Vanishes };
             }
-            else if (IsDue(ref seen))
+            else if (IsDue(ref seen, scene.Tick, ticks))
             {
                 updates[count++] = Encode(scene, slot, ref seen);
                 needed += seen.Bits;
@@ -190,9 +207,20 @@ internal sealed class ClientView(int bytesPerSecondMax)
 
     private static bool IsThere(Scene scene, in Slot seen) => scene[seen.Row].IsPresent && scene[seen.Row].Serial == seen.Serial;
 
-    /// <summary>What is not known yet is told again soon, what is known at its interval.</summary>
-    private bool IsDue(ref Slot seen) => ++seen.Waited >= ((_received & seen.Sent) == 0 ? AppearTicks : seen.Ticks);
+    /// <summary>
+    /// What is not known yet is told again soon, what is known at its interval. All clients count an entity's intervals from the same tick, so that they
+    /// have the same baselines and share its encodings.
+    /// </summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private bool IsDue(ref Slot seen, uint tick, uint ticks)
+    {
+        seen.Waited += ticks;
+        var phase = tick + seen.Row;
+        return (_received & seen.Sent) == 0 ? seen.Waited >= AppearTicks
+            : seen.Waited > (seen.Ticks == TicksMax ? phase % TicksMax : phase & (seen.Ticks - 1u));
+    }
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private Update Encode(Scene scene, byte slot, ref Slot seen)
     {
         var known = _received & seen.Sent;
@@ -204,6 +232,7 @@ internal sealed class ClientView(int bytesPerSecondMax)
         return new Update { Slot = slot, Change = change, Age = (byte)age, Code = code };
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private void PutOff(Span<Update> updates, int room)
     {
         // Positive floats order like their bits, and integer keys sort several times faster than tuples.
@@ -211,7 +240,7 @@ internal sealed class ClientView(int bytesPerSecondMax)
         for (var i = 0; i < updates.Length; i++)
         {
             ref var seen = ref _slots[updates[i].Slot];
-            keys[i] = (~BitConverter.SingleToUInt32Bits(seen.Waited / seen.Ticks) & ~0xFFu) | (uint)i;
+            keys[i] = (~BitConverter.SingleToUInt32Bits((float)seen.Waited / seen.Ticks) & ~0xFFu) | (uint)i;
         }
 
         keys.Sort();
@@ -241,6 +270,7 @@ internal sealed class ClientView(int bytesPerSecondMax)
         return (_received & seen.Sent) != 0;
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private void WriteOthers(ref SnapshotWriter writer, Scene scene, scoped ReadOnlySpan<Update> updates)
     {
         foreach (ref readonly var update in updates)
@@ -268,7 +298,7 @@ internal sealed class ClientView(int bytesPerSecondMax)
         public uint Serial;
 
         /// <summary>Ticks since the last update.</summary>
-        public float Waited;
+        public uint Waited;
 
         public ushort Row;
 

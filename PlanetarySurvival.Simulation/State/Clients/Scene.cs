@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using PlanetarySurvival.Contracts.Snapshots;
 using PlanetarySurvival.World.Bodies;
 
@@ -101,12 +102,20 @@ internal sealed class Scene
     /// <param name="entity">One that is there.</param>
     /// <param name="age">Ticks since the state that it is to differ from; 0 for all of it.</param>
     /// <param name="goesOn">Whether its motion from the state before that, as much older again, is to be continued.</param>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public EntityCodeBits Encoded(SceneEntity entity, int age, bool goesOn)
     {
         ref var code = ref entity.CodeOf(age, goesOn);
-        if (code.Tick == Tick)
-            return code;
+        if (code.Tick != Tick)
+            code = Encode(entity, age, goesOn);
+        return code;
+    }
 
+    /// <summary>The bytes of what was encoded in this tick.</summary>
+    public ReadOnlySpan<byte> Bytes(EntityCodeBits code) => _codes.AsSpan(code.Offset, (code.Bits + 7) / 8);
+
+    private EntityCodeBits Encode(SceneEntity entity, int age, bool goesOn)
+    {
         if (_codesUsed + EntityCode.BytesMax > _codes.Length)
             Array.Resize(ref _codes, _codes.Length * 2);
         var bits = new BitWriter(_codes.AsSpan(_codesUsed));
@@ -114,13 +123,10 @@ internal sealed class Scene
             EntityCode.WriteWhole(ref bits, entity.Traits, entity.Now);
         else
             EntityCode.WriteChange(ref bits, entity.Traits.Kind, entity.Before(age), entity.Before(goesOn ? 2 * age : age), entity.Now);
-        code = new EntityCodeBits(Tick, _codesUsed, bits.Bits);
+        var code = new EntityCodeBits(Tick, _codesUsed, bits.Bits);
         _codesUsed += bits.Finish();
         return code;
     }
-
-    /// <summary>The bytes of what was encoded in this tick.</summary>
-    public ReadOnlySpan<byte> Bytes(EntityCodeBits code) => _codes.AsSpan(code.Offset, (code.Bits + 7) / 8);
 
     private bool TryTakeRow(out int row)
     {

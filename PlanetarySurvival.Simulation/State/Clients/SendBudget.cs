@@ -23,15 +23,18 @@ internal struct SendBudget(int bytesPerSecondMax)
 
     private float _bytesPerSecond = bytesPerSecondMax;
     private float _roundTripMin = float.MaxValue;
+    private uint _look;
 
-    /// <summary>Bits for one tick, on average.</summary>
+    /// <summary>Bits for one snapshot, on average.</summary>
     public readonly int BitsPerTick => (int)(_bytesPerSecond * 8 / ProtocolLimits.TickRate);
 
     /// <summary>Follows what the transport measured.</summary>
     public void Follow(uint tick, in ClientPath path)
     {
-        if (tick % TicksPerLook != 0)
+        if (tick / TicksPerLook == _look)
             return;
+
+        _look = tick / TicksPerLook;
 
         // The shortest time is forgotten slowly: a route can change for good.
         _roundTripMin = Math.Min(_roundTripMin * 1.002f, path.RoundTripMilliseconds);

@@ -94,10 +94,15 @@ camera.add(speck.translateZ(-1));
 renderer.render(scene, camera);
 speck.removeFromParent();
 
+function statusOf({ state, problem, queuePosition }) {
+  if (queuePosition) return `The server is full. You are number ${queuePosition} in the queue.`;
+  return state === 'Playing' ? '' : `${state} … ${problem}`;
+}
+
 renderer.setAnimationLoop(now => {
   sendControls(renderer.xr.isPresenting ? readHeadset() : readKeyboard(Math.min((now - drawnAt) / 1000, 0.25)));
   drawnAt = now;
-  if (frame) write('status', frame.state === 'Playing' ? '' : `${frame.state} … ${frame.problem}`);
+  if (frame) write('status', statusOf(frame));
   if (!frame?.world) return;
 
   if (!hasPlayed) keepName();

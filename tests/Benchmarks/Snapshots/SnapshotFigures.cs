@@ -18,8 +18,9 @@ internal static class SnapshotFigures
     private const int Ticks = 1350;
     private const int WarmTicks = 180;
     private const float RadiusMetres = 12;
-    private const int TiersBytesPerSecond = 32_000;
     private const int AllBytesPerSecond = 125_000;
+
+    private static readonly int TiersBytesPerSecond = new SimulationOptions().SnapshotBytesPerSecondMax;
 
     public static int Run()
     {
@@ -202,7 +203,7 @@ internal static class SnapshotFigures
         }
 
         Console.WriteLine(FormattableString.Invariant(
-            $"{network} ({conditions}), 256 kbit/s: remote head error {Millimetres(heads, 0.5)} mm p50, {Millimetres(heads, 0.99)} mm p99; ") +
+            $"{network} ({conditions}), default budget: remote head error {Millimetres(heads, 0.5)} mm p50, {Millimetres(heads, 0.99)} mm p99; ") +
             FormattableString.Invariant($"hands {Millimetres(hands, 0.5)} and {Millimetres(hands, 0.99)} mm; shown {late.Average():0} ms late; ") +
             FormattableString.Invariant($"{unread} snapshots not decoded"));
     }

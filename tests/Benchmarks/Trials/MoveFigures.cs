@@ -44,7 +44,8 @@ internal sealed class MoveFigures(RunningMesh mesh)
         return reports.Sum(report => report.Inputs.Lost + report.Inputs.SafeBroken) == 0 ? 0 : 1;
 
         RunningMesh.Crowd Begin(string prefix, int delay) => mesh.Begin(
-            BotsPerCrowd, "good", more: ["--prefix", prefix, "--seed", $"{delay}", "--delay", $"{delay}", "--relay", "0", "--behaviours", "cross=6,dig=1,fight=1"]);
+            BotsPerCrowd, "good",
+            more: ["--prefix", prefix, "--seed", $"{delay}", "--delay", $"{delay}", "--relay", "0", "--behaviours", "cross=6,dig=1,fight=1"]);
     }
 
     private async Task PlayAsync(string[] phases)

@@ -38,7 +38,7 @@ public sealed class LightBot : IDisposable
     public LightBot(PlayerLogin login, GameClientOptions options, Orbit orbit, int seed)
     {
         (_name, _orbit, _tracked) = (login.Name, orbit, new TrackedMotion((ulong)(uint)seed));
-        _sender = new InputSender(_inputs, options.PacketsPerStepMax);
+        _sender = new InputSender(_inputs);
         _session = new Session(login, options, _statistics, OnMessage);
         _session.Connect();
     }
@@ -47,6 +47,8 @@ public sealed class LightBot : IDisposable
     public Vector3 Feet { get; private set; }
 
     public bool InGame => _session.State is ClientState.Playing or ClientState.Waiting;
+
+    public bool IsQueued => _session.QueuePosition is not null;
 
     public bool IsGone => _session.State is ClientState.Left or ClientState.Failed;
 

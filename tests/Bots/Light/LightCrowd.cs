@@ -56,7 +56,10 @@ internal sealed class LightCrowd(int asked, Action<string> say) : IDisposable
         return new LightReport(
             asked, playing.Length, Math.Round((totals.Inputs - _measuredFrom.Inputs) / playerSeconds, 1),
             Math.Round((totals.Snapshots - _measuredFrom.Snapshots) / playerSeconds, 1), Math.Round(inView.DefaultIfEmpty().Average(), 1),
-            _bots.Sum(bot => bot.Transfers), _bots.Sum(bot => bot.Disconnects), _bots.Sum(bot => bot.InputsLost), _transferMilliseconds.ToQuantiles());
+            _bots.Sum(bot => bot.Transfers), _bots.Sum(bot => bot.Disconnects), _bots.Sum(bot => bot.InputsLost), _transferMilliseconds.ToQuantiles())
+        {
+            Queued = _bots.Count(bot => bot.IsQueued),
+        };
     }
 
     public void Leave()

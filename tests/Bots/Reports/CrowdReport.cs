@@ -117,7 +117,11 @@ public sealed record CrowdReport
 /// <summary>The load from light bots. Rates are per bot over the measured time; <paramref name="InView"/> is the mean number of others within 150 m.</summary>
 public sealed record LightReport(
     int Bots, int Players, double InputsAppliedPerSecond, double SnapshotsPerSecond, double InView, long Transfers, long Disconnects, long InputsLost,
-    Quantiles TransferMilliseconds);
+    Quantiles TransferMilliseconds)
+{
+    /// <summary>Those who wait in a login queue.</summary>
+    public int Queued { get; init; }
+}
 
 /// <summary>Kilobits of UDP payload that one player received and sent in a second.</summary>
 public sealed record BandwidthReport(Quantiles Down, Quantiles Up);

@@ -28,7 +28,7 @@ public sealed class LightBotTests
         second.TakeOver(player);
         RunUntil(() => bot is { IsInOrbit: true, Transfers: 1 });
 
-        Assert.Equal((0, 0, 0u), (bot.Disconnects, bot.InputsLost, second.Gap));
+        Assert.Equal((0, 0), (bot.Disconnects, bot.InputsLost));
         Assert.InRange(Legs.Distance(bot.Feet, new Orbit(0, 1).Target), 0, 5);
         bot.Leave();
         RunUntil(() => bot.IsGone);

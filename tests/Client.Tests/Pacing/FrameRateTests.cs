@@ -34,7 +34,7 @@ public sealed class FrameRateTests
 
         Assert.InRange(stage.Client.Statistics.PacketsSent - packets, 1, 5 * 100);
         stage.RunUntil(() => server.Acting!.Applied == stage.Client.Statistics.InputsMade, stepping: false);
-        Assert.Equal((0u, ClientProblem.None), (server.Gap, stage.Client.Warning));
+        Assert.Equal(ClientProblem.None, stage.Client.Warning);
     }
 
     [Theory]

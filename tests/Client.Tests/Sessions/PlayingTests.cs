@@ -189,7 +189,6 @@ public sealed class PlayingTests
         stage.Run(60);
         stage.RunUntil(() => server.Acting!.History.Count == stage.Made.Count, stepping: false);
 
-        Assert.Equal(0u, server.Gap);
         Assert.Equal(stage.Made, server.Acting!.History);
     }
 

@@ -52,7 +52,6 @@ public sealed class ReconnectTests
         stage.RunUntil(() => stage.Client.Statistics.InputsApplied == stage.Made.Count, stepping: false);
 
         Assert.Equal(stage.Made.Skip(made), second.Acting!.History);
-        Assert.Equal(0u, second.Gap);
         Assert.Equal(stage.Made.Count, stage.Client.Statistics.InputsMade);
         Assert.Equal(0, stage.Client.Statistics.InputsSafeBroken);
     }

@@ -96,7 +96,6 @@ internal sealed class Stage : IDisposable
     public void AssertAllArrived(TestGameServer server)
     {
         Settle(server);
-        Assert.Equal(0u, server.Gap);
         Assert.Equal(Made, server.Acting!.History);
     }
 

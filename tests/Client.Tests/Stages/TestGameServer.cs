@@ -130,9 +130,6 @@ internal sealed class TestGameServer : IDisposable
 
     public uint SnapshotTickSeen { get; private set; }
 
-    /// <summary>Sequence that was missing when a later one had to be applied; stays 0.</summary>
-    public uint Gap { get; private set; }
-
     public static TestPlayer AtSpawn(PlayerId player)
     {
         var place = Planet.SpawnPlace(player);
@@ -256,12 +253,13 @@ internal sealed class TestGameServer : IDisposable
         for (var count = 0; count < 8 && _waiting.Count > 0; count++)
         {
             var (sequence, input) = _waiting.First();
+            if (sequence > player.Applied + 1)
+                return;
+
             _waiting.Remove(sequence);
             if (sequence <= player.Applied)
                 continue;
 
-            if (sequence != player.Applied + 1)
-                Gap = player.Applied + 1;
             PlayerStep.Apply(ref player.Body, ref player.Inventory, ref player.Progress, input, _field, player.Region.Origin);
             player.History.Add(input);
             player.Applied = sequence;

@@ -39,6 +39,12 @@ internal sealed class TestGateway : IDisposable
     /// <summary>Where the next ticket leads; null answers 503.</summary>
     public volatile TestGameServer? Target;
 
+    /// <summary>While above 0, ticket requests get this position in a login queue.</summary>
+    public volatile int QueuePosition;
+
+    /// <summary>The pass in the last ticket request.</summary>
+    public volatile string? LastPass;
+
     /// <summary>Tokens of this generation are good.</summary>
     public volatile string Token = "token-1";
 
@@ -133,6 +139,10 @@ internal sealed class TestGateway : IDisposable
 
         if (int.TryParse(request.Query["resume"], out var resume) && resume < Session && request.Query["client"] != LastClient)
             return (409, """{"title":"The account has logged in from another client."}""");
+
+        LastPass = request.Query["pass"];
+        if (QueuePosition > 0)
+            return (503, $$"""{"detail":"The server is full.","queuePosition":{{QueuePosition}},"queuePass":"pass {{QueuePosition}}&"}""");
 
         if (Target is not { } target)
             return (503, """{"title":"The player is moving."}""");

@@ -19,7 +19,7 @@ public class FullInboxTests
         using var client = UdpClient.Standby(server.GamePort);
         Assert.Null(await client.OutcomeAsync());
 
-        await AssertLogoutArrivesAsync(server, () => client.Send(Leave, Delivery.Reliable));
+        await AssertLogoutArrivesAsync(server, message => client.Send(message, Delivery.Reliable));
     }
 
     [Fact]
@@ -29,17 +29,21 @@ public class FullInboxTests
         using var client = LiteNetClient.Standby(server.LiteNetLibPort);
         Assert.Null(await client.OutcomeAsync());
 
-        await AssertLogoutArrivesAsync(server, () => client.Peer.Send(Leave, DeliveryMethod.ReliableOrdered));
+        await AssertLogoutArrivesAsync(server, message => client.Peer.Send(message, DeliveryMethod.ReliableOrdered));
     }
 
-    private static async Task AssertLogoutArrivesAsync(TestServer server, Action logOut)
+    private static async Task AssertLogoutArrivesAsync(TestServer server, Action<byte[]> send)
     {
         var (connections, metrics, simulation) = (server.Get<ClientConnections>(), server.Get<ServerMetrics>(), server.Get<Simulation.Simulation>());
         for (var player = 100; connections.Waiting < ConnectionLimits.MessagesQueuedMax; player++)
             await FillShareAsync(server, player);
 
+        // Each client still gets one message in, which is its sign of life.
+        send([(byte)MessageKind.Input]);
+        await Wait.UntilAsync(() => connections.Waiting > ConnectionLimits.MessagesQueuedMax, "the first message to pass");
+
         var dropped = metrics.PacketsDropped(DropReason.QueueFull);
-        logOut();
+        send(Leave);
         await Wait.UntilAsync(() => metrics.PacketsDropped(DropReason.QueueFull) > dropped, "the full queue to refuse a datagram");
 
         await Wait.UntilAsync(HasLeft, "the logout to reach the simulation");

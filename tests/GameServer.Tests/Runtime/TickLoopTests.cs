@@ -105,6 +105,26 @@ public class TickLoopTests
         Assert.Equal(count, events.Count);
     }
 
+    [Fact]
+    public async Task The_timer_is_woken_once_however_often_that_is_asked_for()
+    {
+        using var timer = new TickTimer();
+        var sleep = Task.Run(() =>
+        {
+            // A signal may end a sleep early.
+            var until = MonotonicClock.NowMicroseconds + 60_000_000;
+            while (!timer.SleepUntil(until))
+                Assert.True(MonotonicClock.NowMicroseconds < until, "The timer was not woken.");
+        });
+        timer.Wake();
+        await sleep;
+
+        timer.Wake();
+        timer.Wake();
+
+        Assert.Equal((true, false), (timer.SleepUntil(0), timer.SleepUntil(0)));
+    }
+
     private static TickLoop Loop(IServiceProvider services, Action<long> tick, Action last) => new(
         tick, react: _ => { }, rehearse: () => { }, last, new TickTimer(), new TickMeter(),
         new ServerMetrics(services.GetRequiredService<System.Diagnostics.Metrics.IMeterFactory>()),

@@ -25,6 +25,27 @@ public class RelayTests
         Assert.Equal([4, 5], relay.Receive(relay.Player).Datagram);
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void A_burst_passes_both_ways_whole_and_in_order_with_forged_datagrams_in_between(bool batches)
+    {
+        using var relay = new RelayUnderTest(batches: batches);
+        var numbers = Enumerable.Range(0, 70).Select(number => (byte)number).ToArray();
+
+        foreach (var number in numbers)
+        {
+            relay.Post(relay.Routed([number]));
+            relay.Post([number]);
+        }
+
+        var passed = Array.ConvertAll(numbers, _ => relay.Receive(relay.Server));
+        foreach (var (labelled, from) in passed)
+            relay.Server.SendTo(labelled, from);
+
+        Assert.Equal(numbers, numbers.SelectMany(_ => relay.Receive(relay.Player).Datagram));
+    }
+
     [Fact]
     public void Another_relay_passes_an_answer_on_as_well()
     {

@@ -26,13 +26,13 @@ internal sealed class RelayUnderTest : IDisposable
     private readonly byte[] _buffer = new byte[2048];
     private long _sent;
 
-    public RelayUnderTest(string host = "127.0.0.1", int perAddress = 100_000, TimeSpan lingerMax = default)
+    public RelayUnderTest(string host = "127.0.0.1", int perAddress = 100_000, TimeSpan lingerMax = default, bool batches = true)
     {
         var board = new MeshBoard(1);
         _servers = new RelayServers(board, Options.Create(new EndpointOptions()));
         _relay = new Relay(
             Options.Create(new EdgeOptions { AddressDatagramsPerSecond = perAddress, LingerMax = lingerMax }),
-            Options.Create(new EndpointOptions { Host = host, Edge = _address.Port }),
+            Options.Create(new EndpointOptions { Host = host, Edge = _address.Port, BatchDatagrams = batches }),
             Options.Create(new TicketOptions { Secret = GatewayUnderTest.TicketSecret }), _servers,
             Metrics = new RelayMetrics(_services.GetRequiredService<IMeterFactory>()), Clock, new LoggerFactory([Logs]).CreateLogger<Relay>());
         board.Post(0, new CoordinatorView(new Leadership(), Map(), null));
@@ -66,6 +66,9 @@ internal sealed class RelayUnderTest : IDisposable
         datagram.CopyTo(routed, RelayRoute.Size);
         return routed;
     }
+
+    /// <summary>Sends without waiting for the relay.</summary>
+    public void Post(byte[] datagram) => Player.SendTo(datagram, _address);
 
     /// <summary>Sends, and waits until the relay has decided about it: nothing is lost in a queue.</summary>
     public void Send(byte[] datagram, Socket? from = null)

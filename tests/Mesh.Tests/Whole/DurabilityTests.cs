@@ -107,11 +107,12 @@ public sealed class DurabilityTests
 
     /// <summary>Flushes of about a second are not yet a stalled disk, or only for a moment.</summary>
     [Theory]
-    [InlineData(950)]
-    [InlineData(1020)]
-    public void A_migration_waits_only_half_a_second_for_a_slow_disk(int flushMilliseconds)
+    [InlineData(950, true)]
+    [InlineData(1020, true)]
+    [InlineData(950, false)]
+    public void A_migration_waits_for_a_slow_disk_only_under_an_older_leader_and_only_half_a_second(int flushMilliseconds, bool isLeaderOlder)
     {
-        var mesh = new WholeMesh(1, servers: 2);
+        var mesh = new WholeMesh(1, servers: 2) { IsLeaderOlder = isLeaderOlder };
         var closedTicksMax = 0u;
 
         Assert.Null(mesh.Run(6 * Second, _ =>
@@ -131,7 +132,7 @@ public sealed class DurabilityTests
             }
         }));
 
-        Assert.InRange(closedTicksMax, 1u, 2u * ProtocolLimits.TickRate / 3);
+        Assert.InRange(closedTicksMax, isLeaderOlder ? 1u : 0, isLeaderOlder ? 2u * ProtocolLimits.TickRate / 3 : 0);
     }
 
     /// <summary>The journal is bypassed after a second, and these flushes end before the checkpoint that bypasses it has been sent.</summary>
@@ -352,10 +353,12 @@ public sealed class DurabilityTests
     }
 
     /// <summary>The owner is not stopping yet when it releases the region, so its checkpoint still names both journals.</summary>
-    [Fact]
-    public void A_stop_of_all_servers_during_a_migration_leaves_final_checkpoints()
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_stop_of_all_servers_during_a_migration_leaves_final_checkpoints(bool isLeaderOlder)
     {
-        var mesh = new WholeMesh(1, servers: 2);
+        var mesh = new WholeMesh(1, servers: 2) { IsLeaderOlder = isLeaderOlder };
         var wasChecked = false;
 
         Assert.Null(mesh.Run(6 * Second, _ =>
@@ -367,7 +370,8 @@ public sealed class DurabilityTests
 
         void StopOnceReleased()
         {
-            if (!mesh.Servers["game-server-0"].World.Regions.Exists(region => region.Lease.HasEnded))
+            if (!mesh.Servers["game-server-0"].World.Regions.Exists(region => region.Lease.HasEnded) &&
+                !mesh.Servers["game-server-0"].World.Map.Regions.Any(region => region.IsProvisional))
             {
                 mesh.Time.After(Timeline.Millisecond, StopOnceReleased);
                 return;

@@ -440,7 +440,7 @@ internal sealed partial class GameServerProcess : Process
         var advice = MeshMapReading.Advice(new()
         {
             ReplicaChanges = { answer.ReplicaChanges.Select(change => Wire.ReplicaChange.Parser.ParseFrom(MeshMapView.Entry(change).ToByteArray())) },
-            Advises = true,
+            Advises = !_mesh.IsLeaderOlder,
             OthersReachDatabase = answer.OthersReachDatabase,
         });
         _inbox.Add(map is null ? null : _mesh.Read(map, known, answer.State, Incarnation), [.. grants], [.. relayed], new TimedAdvice(advice, sent, Clock));

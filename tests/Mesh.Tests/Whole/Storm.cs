@@ -28,7 +28,8 @@ internal sealed partial class Storm(WholeMesh mesh, long end)
     {
         Action[] all =
         [
-            KillServer, KillServer, KillSeveral, FailJournal, SlowDisks, Terminate, LimitPlayers, UseOlderRelease, Drain, BreakHandOver, BreakHandOver,
+            KillServer, KillServer, KillSeveral, FailJournal, SlowDisks, Terminate, LimitPlayers, UseOlderRelease, UseOlderLeader, Drain,
+            BreakHandOver, BreakHandOver,
             HoldUp, StopLong, Part, CutServers, CutServers, CutServersForGood, BreakLinks, RefuseLinks, CutFromCoordinator, CutFromCoordinators,
             Elect, ElectNobody, LoseLeader, RestartCoordinator, LoseLogs, LoseDatabase, SlowDatabase, Reshape, Reshape,
             CutPlayer, LosePlayer, Relog, Relog, Kick, Ban, ChangeDevice, CutFromDatabase, Teleport, Teleport,
@@ -93,6 +94,14 @@ internal sealed partial class Storm(WholeMesh mesh, long end)
         _time.Tell($"{name} sends the heartbeats of an older release");
         _mesh.OlderRelease.Add(name);
         _time.At(_end, () => _mesh.OlderRelease.Remove(name));
+    }
+
+    /// <summary>For a while, so that migrations change between their two ways.</summary>
+    public void UseOlderLeader()
+    {
+        _time.Tell("the leader is taken for one of an older release");
+        _mesh.IsLeaderOlder = true;
+        _time.After(Lasting(50 * Millisecond, 4 * Second), () => _mesh.IsLeaderOlder = false);
     }
 
     public void Drain()

@@ -61,6 +61,20 @@ public sealed class LeaseRulesTests
         Assert.Equal(LeaseDecision.NotYet, LeaseRules.Judge(state, Given.Incarnation(0), Given.Region, 1));
     }
 
+    [Theory]
+    [InlineData(10.5, 11.65)]
+    [InlineData(12, 12.55)]
+    public void Both_waits_follow_the_lease_that_the_former_owner_named(double fencedAt, double opensAt)
+    {
+        var book = new LeaseBook(electedAt: TimeSpan.Zero);
+        book.Confirm(Given.Region, 10 * Second);
+        book.AskFence(Given.Region, 2, fencedAt * Second);
+        book.RaiseFence(Given.Region, 2, fencedAt * Second);
+
+        Assert.False(book.MayOpen(TakenOver(), (opensAt - 0.01) * Second, _ => 1.5 * Second));
+        Assert.True(book.MayOpen(TakenOver(), opensAt * Second, _ => 1.5 * Second));
+    }
+
     [Fact]
     public void A_region_taken_over_without_proof_waits_for_the_last_confirmation_and_the_fence()
     {

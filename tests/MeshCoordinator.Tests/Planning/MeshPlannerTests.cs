@@ -434,7 +434,9 @@ public sealed class MeshPlannerTests
         mesh.Pass(TimeSpan.FromSeconds(0.1));
 
         Assert.Equal(Given.Holder(0), mesh.State.Regions[Given.Region].Owner);
-        Assert.Equal(2UL, mesh.State.Regions[Given.Region].Epoch);
+
+        // The backup may have simulated epoch 2 (rule L8).
+        Assert.Equal(3UL, mesh.State.Regions[Given.Region].Epoch);
     }
 
     [Fact]

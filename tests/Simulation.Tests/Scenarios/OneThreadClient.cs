@@ -21,6 +21,7 @@ internal sealed class OneThreadClient(OneThreadMesh mesh, PlayerId id, Planet pl
     private uint _joinAfterTick;
     private SnapshotsSeen _seen;
     private uint _heardTick;
+    private (uint Input, uint Tick) _applied;
     private ChatChannel? _chat;
 
     public PlayerId Id => id;
@@ -31,7 +32,7 @@ internal sealed class OneThreadClient(OneThreadMesh mesh, PlayerId id, Planet pl
     /// <summary>One for whoever plays by the rules.</summary>
     public int InputsPerTick { get; set; } = 1;
 
-    /// <summary>The SDK sends four while its server is behind.</summary>
+    /// <summary>Released SDKs send four while their server is behind.</summary>
     public int PacketsPerTick { get; set; } = 1;
 
     /// <summary>Why the server ended the connection, if it did.</summary>
@@ -60,6 +61,16 @@ internal sealed class OneThreadClient(OneThreadMesh mesh, PlayerId id, Planet pl
 
     /// <summary>The edits that the server told of.</summary>
     public GroundLedger Ground { get; } = new(new VoxelField(planet, chunksMax: 1));
+
+    /// <summary>The most ticks between two snapshots with more applied inputs. A test may reset it.</summary>
+    public uint LongestGap { get; set; }
+
+    public int Snapshots { get; private set; }
+
+    public bool WasToldToWait { get; private set; }
+
+    /// <summary>The other players that the server shows.</summary>
+    public IEnumerable<AvatarState> AvatarsSeen => _primary is { } primary ? WorldOf(primary.Connection).Avatars.ToArray() : [];
 
     public int Switches { get; private set; }
 
@@ -137,6 +148,7 @@ internal sealed class OneThreadClient(OneThreadMesh mesh, PlayerId id, Planet pl
         if (!_connections.ContainsValue((node, connection)))
             return;
 
+        WasToldToWait |= bytes is [(byte)MessageKind.Wait];
         if (NumberedLine.TryRead(bytes, out var numbered))
         {
             Assert.NotNull(_chat);
@@ -153,6 +165,9 @@ internal sealed class OneThreadClient(OneThreadMesh mesh, PlayerId id, Planet pl
         else if (WorldOf(connection).TryRead(bytes, out var snapshot) &&
             Follow(node, connection, snapshot.PlayerEpoch, snapshot.RegionEpoch, snapshot.Region, snapshot.AppliedInput, snapshot.Tick, snapshot))
         {
+            Snapshots++;
+            if (snapshot.AppliedInput > _applied.Input)
+                (LongestGap, _applied) = (Math.Max(LongestGap, mesh.Tick - _applied.Tick), (snapshot.AppliedInput, mesh.Tick));
             EntitiesSeen = WorldOf(connection).Avatars.Length;
             _seen = _seen.With(snapshot.Tick);
             _chat?.OnSnapshot(Now);

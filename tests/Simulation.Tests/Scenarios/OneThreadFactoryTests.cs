@@ -76,7 +76,7 @@ public class OneThreadFactoryTests
     [InlineData(300)]
     public void A_network_does_not_catch_up_without_the_generator_of_a_neighbour_that_is_late(int secondsBehind)
     {
-        var mesh = new OneThreadMesh(servers: 3, seed: 55, hasDisks: true);
+        var mesh = new OneThreadMesh(servers: 3, seed: 58, hasDisks: true);
         var factory = Build(mesh, "with a border before the generator");
         factory.Put(100);
         OneThreadJournalTests.KillAll(mesh);

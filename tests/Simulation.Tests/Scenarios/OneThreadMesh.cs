@@ -96,6 +96,12 @@ internal sealed class OneThreadMesh
 
     public int LinkTicksMax { get; set; } = 1;
 
+    /// <summary>Between a client and a server, each way.</summary>
+    public int ClientTicks { get; set; } = 1;
+
+    /// <summary>Until the coordinators have committed a release and the next epoch.</summary>
+    public int ReleaseTicks { get; set; } = 2;
+
     /// <summary>A flush of a disk takes so long at most.</summary>
     public int DiskTicksMax { get; set; } = 2;
 
@@ -263,7 +269,7 @@ internal sealed class OneThreadMesh
         return connection;
     }
 
-    public void ToServer(Node node, int connection, byte[] message) => After(1, () =>
+    public void ToServer(Node node, int connection, byte[] message) => After(ClientTicks, () =>
     {
         if (node.Alive)
             node.Simulation.ClientMessage(connection, message);
@@ -406,7 +412,7 @@ internal sealed class OneThreadMesh
         {
             foreach (var region in node.Simulation.Status.Regions)
             {
-                if (!_regions.TryGetValue(region.Region, out var view))
+                if (region.IsProvisional || !_regions.TryGetValue(region.Region, out var view))
                     continue;
 
                 var isGranted = view.Open && view.OwnerIncarnation == node.Incarnation && view.Epoch == region.Epoch;
@@ -446,7 +452,7 @@ internal sealed class OneThreadMesh
             else if (entry.Peer is not null)
                 ToPeer(node, entry.Peer!, bytes);
             else if (node.Connections.TryGetValue(entry.Connection, out var client))
-                After(1, () => client.Receive(node, entry.Connection, bytes));
+                After(ClientTicks, () => client.Receive(node, entry.Connection, bytes));
         }
 
         foreach (var request in output.Requests)
@@ -565,7 +571,7 @@ internal sealed class OneThreadMesh
                 break;
 
             case ReleaseRegion release:
-                After(2, () => Release(release));
+                After(ReleaseTicks, () => Release(release));
                 break;
 
             // Within one server too: the source's region may move on before it hears of the arrival, and its next owner asks from elsewhere.

@@ -1,0 +1,69 @@
+using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.GameServer.Runtime;
+
+namespace PlanetarySurvival.GameServer.Tests.Runtime;
+
+/// <summary>The governor on a modelled server, on which a player costs 0.1 % of a tick, and as much again for snapshots at the full rate.</summary>
+public sealed class LoadGovernorTests
+{
+    private readonly LoadGovernor _governor = new();
+    private readonly BusyShare _busy = new();
+
+    [Theory]
+    [InlineData(300, 1)]
+    [InlineData(450, 2)]
+    [InlineData(550, 3)]
+    [InlineData(2000, 3)]
+    public void The_snapshot_rate_settles_at_the_highest_that_the_server_carries_and_returns_when_the_crowd_has_gone(int players, int interval)
+    {
+        Run(players, seconds: 10);
+
+        Assert.Equal([interval], Run(players, seconds: 60));
+        Run(players: 100, seconds: 15);
+        Assert.Equal(1, _governor.SnapshotInterval);
+    }
+
+    [Fact]
+    public void Logins_stop_before_snapshots_have_to_be_rarer()
+    {
+        var players = 0;
+        for (var round = 0; round < 10; round++)
+        {
+            players += _governor.RoomBeside(players);
+            Assert.Equal([1], Run(players, seconds: 4));
+        }
+
+        Assert.InRange(players, 260, 280);
+    }
+
+    [Fact]
+    public void One_long_stall_changes_nothing()
+    {
+        Run(players: 250, seconds: 5);
+        _busy.Add(microseconds: 2_000_000);
+
+        Assert.Equal([1], Run(players: 250, seconds: 5));
+    }
+
+    [Fact]
+    public void A_server_that_is_busy_with_something_else_still_takes_a_few_players_at_the_full_rate()
+    {
+        for (var tick = 0; tick < 10 * ProtocolLimits.TickRate; tick++)
+            _governor.Step(load: 1.5, players: 5);
+
+        Assert.Equal((1, LoadGovernor.PlayersMin - 5), (_governor.SnapshotInterval, _governor.RoomBeside(5)));
+    }
+
+    private HashSet<int> Run(int players, int seconds)
+    {
+        var intervals = new HashSet<int>();
+        for (var tick = 0; tick < seconds * ProtocolLimits.TickRate; tick++)
+        {
+            _busy.Add((long)(players * 11.1 * (1 + 1.0 / _governor.SnapshotInterval)));
+            _governor.Step(_busy.Value, players);
+            intervals.Add(_governor.SnapshotInterval);
+        }
+
+        return intervals;
+    }
+}

@@ -1,0 +1,146 @@
+using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Simulation.State;
+
+namespace PlanetarySurvival.Simulation.Tests.Scenarios;
+
+/// <summary>What players feel of transfers and migrations (rules L8, T6), in ticks between applied inputs.</summary>
+public class SeamlessMoveTests
+{
+    [Theory]
+    [InlineData(1)]
+    [InlineData(9)]
+    public void A_migration_waits_for_neither_the_coordinators_nor_the_database_nor_a_round_trip_of_the_client(int clientTicks)
+    {
+        var (mesh, client) = Playing(clientTicks);
+        mesh.ReleaseTicks = 60;
+        mesh.DatabaseTicksMax = 30;
+        var region = client.Last.Region;
+
+        Migrate(mesh, client);
+        mesh.Run(20);
+        var safe = client.SafeMax;
+        mesh.Run(20);
+
+        Assert.Equal(1ul, mesh.Regions.Single(view => view.Region == region).Epoch);
+        Assert.Equal(safe, client.SafeMax);
+        mesh.Run(120);
+        Assert.True(client.SafeMax > safe + 90, $"input {client.SafeMax} is durable, after {safe} at the handover");
+        Assert.Equal((2u, false, 0), (client.LongestGap, client.WasToldToWait, client.Losses));
+    }
+
+    [Fact]
+    public void A_region_whose_new_owner_crashes_before_the_confirmation_returns_with_all_that_was_acknowledged()
+    {
+        var (mesh, client) = Playing(clientTicks: 1);
+        mesh.ReleaseTicks = 60;
+        var before = mesh.Regions.Single(view => view.Region == client.Last.Region);
+
+        Migrate(mesh, client);
+        mesh.Kill(before.Backup!);
+        mesh.Run(270);
+
+        var after = mesh.Regions.Single(view => view.Region == before.Region);
+        Assert.Equal((before.Owner, 3ul, 3ul), (after.Owner, after.Epoch, client.Last.RegionEpoch));
+        Assert.InRange(client.Made - client.SafeMax, 0, 45);
+    }
+
+    [Fact]
+    public void A_target_that_missed_the_end_of_the_log_takes_over_only_when_the_coordinators_say_so()
+    {
+        var (mesh, client) = Playing(clientTicks: 1);
+        mesh.ReleaseTicks = 30;
+        var region = client.Last.Region;
+        mesh.Carries = (from, _, frame) => (PeerFrameKind)frame[0] != PeerFrameKind.Replica || from.Simulation.World.Region(region) is not null;
+
+        Migrate(mesh, client);
+
+        Assert.Equal(2ul, mesh.Regions.Single(view => view.Region == region).Epoch);
+    }
+
+    [Fact]
+    public void A_split_does_not_stop_the_prediction_of_clients()
+    {
+        var (mesh, client) = Playing(clientTicks: 1);
+
+        mesh.Divide(client.Last.Region);
+        mesh.Run(180);
+
+        Assert.Equal((1, false), (client.Last.Region.Level, client.WasToldToWait));
+    }
+
+    [Fact]
+    public void The_pause_of_a_transfer_does_not_grow_with_the_round_trip_of_the_client()
+    {
+        var gaps = Array.ConvertAll([1, 9], clientTicks =>
+        {
+            var (mesh, client) = Playing(clientTicks, walks: true);
+            RunUntil(mesh, () => mesh.TransfersBetweenServers >= 2);
+            mesh.Run(45);
+            return client.LongestGap;
+        });
+
+        Assert.All(gaps, gap => Assert.InRange(gap, 2u, 4u));
+    }
+
+    [Fact]
+    public void While_the_database_is_away_a_player_who_has_left_is_shown_where_it_is_and_not_counted_twice()
+    {
+        var (mesh, walker) = Playing(clientTicks: 1, walks: true);
+        var watchers = Enumerable.Range(2, 8).Select(id => mesh.Join((ulong)id)).ToArray();
+        RunUntil(mesh, () => watchers.All(client => client.Playing));
+        mesh.DatabaseAnswers = false;
+
+        RunUntil(mesh, () => mesh.Servers.Values.Count(node => node.Simulation.World.Players.ContainsKey(walker.Id)) == 2);
+        mesh.Run(90);
+
+        Assert.Equal(2, mesh.Servers.Values.Count(node => node.Simulation.World.Players.ContainsKey(walker.Id)));
+        Assert.Equal(9, mesh.Servers.Values.Sum(node => node.Simulation.Status.Entities));
+        var place = WorldPosition.From(walker.Last.Region.Origin, walker.Last.Body.Position);
+        Assert.All(watchers, client => Assert.InRange(client.AvatarsSeen.Single(avatar => avatar.Id == walker.Id).Place.DistanceMetres(place), 0, 1.5));
+    }
+
+    [Fact]
+    public void A_busy_server_sends_fewer_snapshots_and_applies_every_input()
+    {
+        var (mesh, client) = Playing(clientTicks: 1);
+        var other = OneThreadMeshTests.Walker(mesh, 2);
+        mesh.Run(90);
+        foreach (var node in mesh.Servers.Values)
+            node.Simulation.SnapshotInterval = 3;
+        mesh.Run(9);
+        var (snapshots, applied) = (client.Snapshots, client.Last.AppliedInput);
+
+        mesh.Run(270);
+
+        Assert.Equal((90, 270u), (client.Snapshots - snapshots, client.Last.AppliedInput - applied));
+        var place = WorldPosition.From(other.Last.Region.Origin, other.Last.Body.Position);
+        Assert.InRange(client.AvatarsSeen.Single().Place.DistanceMetres(place), 0, 1.5);
+    }
+
+    private static (OneThreadMesh Mesh, OneThreadClient Client) Playing(int clientTicks, bool walks = false)
+    {
+        var mesh = new OneThreadMesh(servers: 3, seed: 11, hasDisks: true) { ClientTicks = clientTicks, LinkTicksMax = 0, DiskTicksMax = 1 };
+        var client = walks ? OneThreadMeshTests.Walker(mesh, 1) : mesh.Join(1);
+        if (!walks)
+            client.Behaviour = _ => new PlayerInput(0, 0, 0, 0, PlayerButtons.Gather);
+        mesh.Run(walks ? 180 : 450);
+        client.LongestGap = 0;
+        return (mesh, client);
+    }
+
+    private static void Migrate(OneThreadMesh mesh, OneThreadClient client)
+    {
+        mesh.Move(client.Last.Region);
+        RunUntil(mesh, () => client.Last.RegionEpoch == 2);
+    }
+
+    private static void RunUntil(OneThreadMesh mesh, Func<bool> condition)
+    {
+        for (var left = 90 * 60; !condition(); left--)
+        {
+            Assert.True(left > 0, mesh.At);
+            mesh.Run(1);
+        }
+    }
+}
