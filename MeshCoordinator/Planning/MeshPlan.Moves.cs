@@ -82,7 +82,7 @@ internal sealed partial class MeshPlan
         foreach (var candidate in regions)
         {
             // A server that came back is given something at once: it is not ready before.
-            var hasRested = reports.HasRestedSince(candidate.Id, now - rules.RestFor);
+            var hasRested = reports.HasRestedSince(candidate.Id, now - (reports.WasDisplaced(candidate.Id) ? PlanRules.RestAfterDrain : rules.RestFor));
             if (!hasRested && calmest is not { Regions: 0 })
                 continue;
 

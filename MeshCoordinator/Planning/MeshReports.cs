@@ -241,6 +241,9 @@ internal sealed class MeshReports(TimeSpan electedAt, int playersPerRegionMax = 
     /// <summary>Whether the region has had the same owner since a moment.</summary>
     public bool HasRestedSince(RegionId region, TimeSpan moment) => !_regions.TryGetValue(region, out var heard) || heard.MovedAt <= moment;
 
+    /// <summary>Whether its last move took the region off a stopping server, to wherever its replica was.</summary>
+    public bool WasDisplaced(RegionId region) => _regions.GetValueOrDefault(region).WasDisplaced;
+
     /// <summary>Regions that got another owner at or after a moment, for whatever reason.</summary>
     public int MovedSince(TimeSpan moment)
     {
@@ -279,7 +282,8 @@ internal sealed class MeshReports(TimeSpan electedAt, int playersPerRegionMax = 
         }
         else if (held.Epoch > heard.Epoch)
         {
-            _regions[held.Region] = heard with { Epoch = held.Epoch, Owner = owner, Players = held.Players, MovedAt = at };
+            var wasDisplaced = Of(heard.Owner) is { Draining: true };
+            _regions[held.Region] = heard with { Epoch = held.Epoch, Owner = owner, Players = held.Players, MovedAt = at, WasDisplaced = wasDisplaced };
             _changedAt[heard.Owner] = _changedAt[owner] = at;
         }
 
@@ -299,5 +303,5 @@ internal sealed class MeshReports(TimeSpan electedAt, int playersPerRegionMax = 
     }
 
     /// <summary>What the owner of the newest epoch said.</summary>
-    private readonly record struct HeardRegion(ulong Epoch, IncarnationId Owner, uint Players, TimeSpan MovedAt, TimeSpan BeganAt);
+    private readonly record struct HeardRegion(ulong Epoch, IncarnationId Owner, uint Players, TimeSpan MovedAt, TimeSpan BeganAt, bool WasDisplaced = false);
 }

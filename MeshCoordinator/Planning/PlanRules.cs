@@ -34,6 +34,9 @@ internal sealed record PlanRules(
     /// <summary>Each turn other servers of a large mesh are looked at.</summary>
     public static readonly TimeSpan Turn = TimeSpan.FromMilliseconds(50);
 
+    /// <summary>A region from a stopping server rests only this long, or a rolling update would pile the players up on a few servers.</summary>
+    public static readonly TimeSpan RestAfterDrain = TimeSpan.FromSeconds(3);
+
     /// <summary>What <see cref="MovesPerMinute"/> counts.</summary>
     public static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);
 

@@ -440,6 +440,31 @@ public sealed class MeshPlannerTests
     }
 
     [Fact]
+    public void Players_are_spread_again_soon_after_a_rolling_update()
+    {
+        var mesh = new PlannedMesh(Given.Servers(3));
+        for (var x = 0; x < 9; x++)
+        {
+            mesh.Wanted.Add(new RegionId(0, 2 * x + 4, 0, 0));
+            mesh.Players[new RegionId(0, 2 * x + 4, 0, 0)] = 10;
+        }
+
+        mesh.Pass(TimeSpan.FromMinutes(3));
+        for (var server = 2; server >= 0; server--)
+        {
+            mesh.Draining.Add(Given.Incarnation(server));
+            mesh.Pass(TimeSpan.FromSeconds(5));
+            mesh.Apply(new MeshCommand.DeclareDead(Given.Incarnation(server), default));
+            mesh.Apply(Given.Registration(server, start: 2));
+            mesh.Pass(TimeSpan.FromSeconds(1));
+        }
+
+        mesh.Pass(TimeSpan.FromSeconds(10));
+
+        Assert.All(mesh.Wanted.CountBy(region => mesh.State.Regions[region].Owner), owned => Assert.InRange(owned.Value, 2, 4));
+    }
+
+    [Fact]
     public void A_draining_server_stays_the_backup_of_what_it_handed_over_until_the_new_owner_is_heard()
     {
         var state = Given.OwnedRegion().Apply((MeshCommand[])
