@@ -16,9 +16,6 @@ internal sealed class ProcessLoad(TickMeter meter, ClientConnections connections
     /// <summary>Cores that were busy with this process.</summary>
     public double CpuCores { get; private set; }
 
-    /// <summary>The same as a share of the cores that it may use, averaged over a few seconds.</summary>
-    public double CpuShare { get; private set; }
-
     /// <summary>Memory in megabytes (working set).</summary>
     public double MemoryMegabytes { get; private set; } = Environment.WorkingSet / 1e6;
 
@@ -56,7 +53,6 @@ internal sealed class ProcessLoad(TickMeter meter, ClientConnections connections
 
         var cpu = Environment.CpuUsage.TotalTime;
         CpuCores = (cpu - _cpu) / passed;
-        CpuShare += (CpuCores / Environment.ProcessorCount - CpuShare) / 3;
         MemoryMegabytes = Environment.WorkingSet / 1e6;
         _tickMilliseconds = meter.DurationMilliseconds(0.99);
         var bytes = (Sent: connections.BytesSent, Received: connections.BytesReceived);

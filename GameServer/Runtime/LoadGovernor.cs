@@ -30,7 +30,7 @@ internal sealed class LoadGovernor
     private int _ticksSinceChange;
     private int _calmTicks;
 
-    /// <summary>The share that is used of the scarcest of: a tick's period, the send thread's time, the process's cores.</summary>
+    /// <summary>The share of a tick's period that the tick or the send thread needs, whichever is more.</summary>
     public double Load => Volatile.Read(ref _load);
 
     /// <summary>Ticks between two snapshots to a client.</summary>
@@ -41,9 +41,7 @@ internal sealed class LoadGovernor
     {
         Volatile.Write(ref _load, load);
         _ticksSinceChange = Math.Min(_ticksSinceChange + 1, SettlingTicks);
-
-        // At worst the whole load is snapshots, and grows with their rate.
-        var isCalm = _interval > 1 && (players <= PlayersMin || load * _interval / (_interval - 1) < SheddingLoad);
+        var isCalm = _interval > 1 && (players <= PlayersMin || load < AdmissionLoad);
         _calmTicks = isCalm ? _calmTicks + 1 : 0;
         if (load > SheddingLoad && players > PlayersMin && _interval < IntervalMax && _ticksSinceChange == SettlingTicks)
             Change(_interval + 1);

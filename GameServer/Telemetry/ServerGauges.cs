@@ -55,7 +55,7 @@ internal sealed class ServerGauges
         meter.CreateObservableCounter("ticks_late", () => ticks.Late, description: "Ticks that started at least one tick period late.");
         meter.CreateObservableCounter("ticks_skipped", () => ticks.Skipped, description: "Ticks that were skipped.");
         meter.CreateObservableGauge(
-            "server_load", () => governor.Load, description: "The largest used share of the tick's period, the send thread's time and the cores.");
+            "server_load", () => governor.Load, description: "Median share of a tick's period that the tick or the send thread needs.");
         meter.CreateObservableGauge(
             "snapshot_rate_hz", () => ProtocolLimits.TickRate / governor.SnapshotInterval, description: "Snapshots per second to each client: 90, 45 or 30.");
         meter.CreateObservableGauge("login_queue_length", () => logins.Length, description: "Players who wait for room on this server.");

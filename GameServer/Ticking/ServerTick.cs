@@ -18,7 +18,7 @@ namespace PlanetarySurvival.GameServer.Ticking;
 internal sealed class ServerTick(
     Simulation.Simulation simulation, MeshInbox mesh, PeerLinks peers, PlayerStore storage, TransferLog transfers, ClientConnections connections,
     RegionReleases releases, Chronicle chronicle, ChunkWorker terrain, Journal journal, AnnouncementInbox announcements, KickInbox kicks,
-    StructureHistory history, StatusWatch watch, LoadGovernor governor, TickMeter meter, ProcessLoad process, ServerMetrics metrics, TimeProvider time)
+    StructureHistory history, StatusWatch watch, LoadGovernor governor, TickMeter meter, ServerMetrics metrics, TimeProvider time)
 {
     /// <summary>The whole tick, in order.</summary>
     public void Run(long nowMicroseconds)
@@ -31,7 +31,7 @@ internal sealed class ServerTick(
         connections.DrainInto(simulation);
         announcements.DrainInto(simulation);
         kicks.DrainInto(simulation);
-        governor.Step(Math.Max(Math.Max(meter.Busy, connections.SenderBusy), process.CpuShare), simulation.PlayerCount);
+        governor.Step(Math.Max(meter.Busy, connections.SenderBusy), simulation.PlayerCount);
         simulation.SnapshotInterval = governor.SnapshotInterval;
         simulation.Step(nowMicroseconds, time.GetUtcNow());
         metrics.PhysicsTook(simulation.PhysicsMicroseconds);

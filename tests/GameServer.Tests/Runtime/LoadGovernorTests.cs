@@ -37,12 +37,26 @@ public sealed class LoadGovernorTests
     }
 
     [Fact]
-    public void One_long_stall_changes_nothing()
+    public void Stalls_in_every_third_tick_change_nothing()
     {
-        Run(players: 250, seconds: 5);
-        _busy.Add(microseconds: 2_000_000);
+        for (var tick = 0; tick < 10 * ProtocolLimits.TickRate; tick++)
+        {
+            _busy.Add(microseconds: tick % 3 == 0 ? 50_000 : 3_000);
+            _governor.Step(_busy.Value, players: 100);
+        }
 
-        Assert.Equal([1], Run(players: 250, seconds: 5));
+        Assert.Equal(1, _governor.SnapshotInterval);
+        Assert.InRange(_governor.RoomBeside(100), 90, 100);
+    }
+
+    [Fact]
+    public void A_full_server_returns_to_the_full_rate_after_a_busy_spell()
+    {
+        Assert.Contains(3, Run(players: 2000, seconds: 5));
+
+        Run(players: 275, seconds: 15);
+
+        Assert.Equal([1], Run(players: 275, seconds: 10));
     }
 
     [Fact]
