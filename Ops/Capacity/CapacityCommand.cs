@@ -46,6 +46,8 @@ internal static class CapacityCommand
         .AddRow("nodes", $"{plan.Nodes}", $"${prices.NodeHour} per hour", $"${plan.Dollars.Nodes:N0}")
         .AddRow("storage", $"{plan.StorageGibibytes} GiB", $"${prices.StorageMonth} per GiB", $"${plan.Dollars.Storage:N0}")
         .AddRow("traffic", $"{plan.MegabitsOut:N0} Mbit/s, {plan.TerabytesOut} TB", $"${prices.Gigabyte} per GB", $"${plan.Dollars.Traffic:N0}")
+        .AddRow("traffic between servers", $"{plan.MegabitsBetweenServers:N0} Mbit/s")
+        .AddRow("database writes", $"{plan.DatabaseRows:N0} rows a second")
         .AddRow("load balancers", "2", $"${prices.BalancerMonth} each", $"${plan.Dollars.Balancers:N0}")
         .AddRow("total", "", "", $"${plan.Dollars.Total:N0}");
 }

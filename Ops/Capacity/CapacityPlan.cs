@@ -11,9 +11,11 @@ namespace PlanetarySurvival.Ops.Capacity;
 /// <param name="MegabitsOut">A second, when all are there.</param>
 /// <param name="TerabytesOut">A month.</param>
 /// <param name="Dollars">A month.</param>
+/// <param name="MegabitsBetweenServers">A second, to replicas and neighbours.</param>
+/// <param name="DatabaseRows">Written in a second.</param>
 internal sealed record CapacityPlan(
     int GameServers, int Gateways, double Cores, double CoresBusy, double MemoryGibibytes, int StorageGibibytes, int Nodes, double MegabitsOut,
-    double TerabytesOut, MonthlyCost Dollars)
+    double TerabytesOut, MonthlyCost Dollars, double MegabitsBetweenServers, double DatabaseRows)
 {
     // Measured (docs/benchmarks.md: capacity, seeing, edge, play). The first two give an upper bound of all runs from 10 to 200 players on a server.
     private const double CoresPerServer = 0.1;
@@ -22,6 +24,10 @@ internal sealed record CapacityPlan(
 
     // The payload, and 28 bytes of IP and UDP 90 times a second.
     private const double KilobitsPerPlayer = 268 + 20;
+
+    // The busiest phase of the run with 1,000 players on 25 servers (docs/benchmarks.md).
+    private const double PeerKilobitsPerPlayer = 45;
+    private const double RowsPerPlayer = 0.9;
 
     // Three each of coordinators, CockroachDB and Redis; Prometheus and Grafana.
     private const double OtherCores = 3 * (1 + 2 + 0.5) + 1 + 0.5;
@@ -52,7 +58,7 @@ internal sealed record CapacityPlan(
 
         return new CapacityPlan(servers, gateways, cores, Math.Round(busy, 1), memory, storage, nodes, megabits, Math.Round(gigabytes / 1000, 1), new(
             Math.Round(nodes * HoursPerMonth * prices.NodeHour), Math.Round(storage * prices.StorageMonth), Math.Round(gigabytes * prices.Gigabyte),
-            Math.Round(2 * prices.BalancerMonth)));
+            Math.Round(2 * prices.BalancerMonth)), players * PeerKilobitsPerPlayer / 1000, Math.Round(players * RowsPerPlayer));
     }
 
     private static int WithSpare(double needed, int least) => Math.Max(least, (int)Math.Ceiling(needed) + 1);

@@ -59,7 +59,10 @@ internal sealed class StatusBoard(
 
                 draft.Present.Add(new(player.Id, new PlayerPresence(
                     region.Id, player.Place, player.IsFrozen || !region.IsAuthoritative, player.SinceTick, player.Inputs.Waiting, player.Inputs.TicksWithout,
-                    player.Client?.Path.RoundTripMilliseconds ?? 0, player.Client?.Path.LossShare ?? 0) { HasLeft = player.HasLeft }));
+                    player.Client?.Path.RoundTripMilliseconds ?? 0, player.Client?.Path.LossShare ?? 0)
+                {
+                    HasLeft = player.HasLeft,
+                }));
                 if (player.Conduct.WasRefused)
                     draft.Refused.Add(new(player.Id, player.Conduct.Counts));
                 if (region.Paging.PagedOut.IsNear(player.Place))

@@ -14,6 +14,9 @@ internal enum Role
 
     /// <summary>Stays near a border with another builder: crafts, trades, builds, feeds and empties machines, and takes them apart.</summary>
     Builder,
+
+    /// <summary>Walks in circles, with tracked head and hands. Every tenth digs.</summary>
+    Settler,
 }
 
 /// <summary>What players do.</summary>
@@ -37,6 +40,7 @@ internal static class Behaviours
     {
         Role.Gatherer => new(0, 127, Heading(player), 0, PlayerButtons.Gather),
         Role.Digger => Dig(player, sequence),
+        Role.Settler => Settle(player, sequence),
         _ => new(0, (sbyte)(sequence % 200 < 40 ? 127 : 0), (ushort)(sequence / 200 * 32768 + 16384), 0, 0, Build(player, sequence)),
     };
 
@@ -64,6 +68,14 @@ internal static class Behaviours
         PlayerAction Use(PlayerActionKind action, string? name, Item item, byte size) => new(
             action, Hand.Right, item, size, 0, 0, 0,
             player.NearestBody(body => GameContent.Standard.FindStructure(body.Item.Number) is { } found && (name ?? found.Name) == found.Name));
+    }
+
+    // A round takes 25 to 45 s.
+    private static PlayerInput Settle(SimulatedPlayer player, uint sequence)
+    {
+        var (id, digs) = (player.Id.Value, player.Id.Value % 10 == 0 && sequence % 180 == 0);
+        var action = digs ? new PlayerAction(PlayerActionKind.Dig, Hand.Right, default, 6, 1400, -300, 0, 0) : default;
+        return new PlayerInput(0, 127, (ushort)(id * 7919 + sequence * (16 + id % 14)), 0, 0, action);
     }
 
     private static PlayerInput Dig(SimulatedPlayer player, uint sequence)

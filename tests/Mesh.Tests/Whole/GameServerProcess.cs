@@ -40,6 +40,7 @@ internal sealed partial class GameServerProcess : Process
     private readonly Simulation.Simulation _simulation;
     private readonly TickSchedule _schedule;
     private readonly Lease _lease;
+    private readonly ServerUsage? _usage;
     private readonly MeshInbox _inbox = new(Metrics);
     private readonly HeartbeatPace _pace = new();
     private readonly RegionReleases _releases = new();
@@ -62,6 +63,7 @@ internal sealed partial class GameServerProcess : Process
         Incarnation = incarnation;
         _simulation = new Simulation.Simulation(name, Incarnation, ThinWorld.Planet, mesh.OptionsOf(name), mesh.Terrain);
         _lease = mesh.LeaseOf(name);
+        _usage = mesh.Usage.GetValueOrDefault(name);
         _schedule = new TickSchedule(Clock, ProtocolLimits.TickRate);
         _coordinator = time.Pick(mesh.Coordinators.Length);
         _disk = mesh.DiskOf(name);
@@ -166,14 +168,18 @@ internal sealed partial class GameServerProcess : Process
 
     private void Tick(long now)
     {
+        var began = ServerUsage.Clock;
         _inbox.DrainInto(_simulation);
         Drain(_fromPeers);
         Drain(_arrived);
         if (_mesh.Lacks(Rule.HandOverIsConfirmed))
             World.Regions.ForEach(region => region.View = region.View with { IsProvisional = false });
         _mesh.Ledger.Check(this);
+        var regions = World.Regions.ToArray();
         _simulation.Step(now, DateTimeOffset.UnixEpoch.AddMicroseconds(Time.Now));
+        _mesh.Ledger.NoteCommits(regions, World.Tick);
         _mesh.Ledger.Check(this);
+        _usage?.Ticks.Add(ServerUsage.Clock - began);
         _lastTick = now;
         if (StopsInTickFor > 0)
         {
@@ -210,6 +216,7 @@ internal sealed partial class GameServerProcess : Process
     private void HandOut()
     {
         var output = _simulation.Output;
+        _usage?.Count(output);
         var now = Clock;
         var last = DiesInTick ? Time.Pick(output.Entries.Count + 1) : int.MaxValue;
         for (var i = 0; i < output.Entries.Count; i++)

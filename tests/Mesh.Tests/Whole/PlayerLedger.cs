@@ -9,7 +9,7 @@ namespace PlanetarySurvival.Mesh_Tests.Whole;
 /// Records every state of every player on every server. Whenever a player goes on under a new authority (transfer, promotion, replay or login), it must go on
 /// from a state that it really had, item by item, and not from one before its last acknowledged input.
 /// </summary>
-internal sealed class PlayerLedger(Observer observer)
+internal sealed class PlayerLedger(Observer observer, bool isOn)
 {
     private readonly Dictionary<PlayerId, Account> _accounts = [];
     private readonly ConditionalWeakTable<Player, Copy> _copies = [];
@@ -27,6 +27,9 @@ internal sealed class PlayerLedger(Observer observer)
     /// <summary>A trade is logged in the middle of a tick, so the log has states that <see cref="Check"/> does not see.</summary>
     public void Logged(ReadOnlySpan<byte> entries)
     {
+        if (!isOn)
+            return;
+
         foreach (var (player, account) in _accounts)
         {
             ReadOnlySpan<byte> start = [(byte)LogEntryKind.Player, (byte)player.Value, 0, 0, 0, 0, 0, 0, 0];
@@ -42,22 +45,30 @@ internal sealed class PlayerLedger(Observer observer)
     /// <summary>Called before each message, which may give an item to a player that the previous one has admitted.</summary>
     public void NoteNewPlayers(GameServerProcess server)
     {
+        if (!isOn)
+            return;
+
         foreach (var player in server.World.Players.Values)
             CopyOf(player);
+    }
+
+    /// <summary>A transfer within one server replaces the player in the same tick that applies its last input.</summary>
+    /// <param name="regions">Those before the tick: it may have handed one over.</param>
+    /// <param name="tick">That has just run.</param>
+    public void NoteCommits(OwnedRegion[] regions, uint tick)
+    {
+        foreach (var transfer in isOn ? regions.SelectMany(region => region.Transfers.Outgoing.Values) : [])
+        {
+            if (transfer is { State: TransferState.Committed, Committed: { } sent } && transfer.CommittedTick == tick)
+                _accounts[sent.Id].States.Add(State.Of(sent));
+        }
     }
 
     /// <summary>Called before and after each tick.</summary>
     public void Check(GameServerProcess server)
     {
-        // A transfer within one server replaces the player in the same tick that applies its last input.
-        foreach (var region in server.World.Regions)
-        {
-            foreach (var transfer in region.Transfers.Outgoing.Values)
-            {
-                if (transfer is { State: TransferState.Committed, Committed: { } sent } && transfer.CommittedTick == server.World.Tick)
-                    _accounts[sent.Id].States.Add(State.Of(sent));
-            }
-        }
+        if (!isOn)
+            return;
 
         foreach (var player in server.World.Players.Values)
         {

@@ -6,7 +6,7 @@ namespace PlanetarySurvival.Mesh_Tests.Whole;
 /// </summary>
 internal abstract class Process(Timeline time, string name)
 {
-    private readonly double _rate = time.Between(0.9, 1.1);
+    private readonly double _rate = time.Between(1 - time.ClockError, 1 + time.ClockError);
     private readonly long _offset = time.Between(1_000 * Timeline.Second, 2_000 * Timeline.Second);
     private readonly Queue<Action> _waiting = new();
 

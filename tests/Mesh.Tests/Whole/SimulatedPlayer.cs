@@ -1,3 +1,4 @@
+using PlanetarySurvival.Bots.Motion;
 using PlanetarySurvival.Client.Snapshots;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
@@ -21,6 +22,8 @@ internal sealed class SimulatedPlayer
     private readonly WholeMesh _mesh;
     private readonly List<PlayerInput> _inputs = [];
     private readonly Dictionary<string, PlayerPath> _paths = [];
+    private readonly TrackedMotion? _motion;
+    private QuantisedPose _pose = QuantisedPose.Standing;
     private PlayerPath? _primary;
     private Snapshot _last;
     private long _lastLeftAt;
@@ -33,6 +36,7 @@ internal sealed class SimulatedPlayer
     public SimulatedPlayer(WholeMesh mesh, ulong id, Role role)
     {
         (_mesh, Role, Id, Name) = (mesh, role, new PlayerId(id), $"player-{id}");
+        _motion = role == Role.Settler ? new TrackedMotion(id) : null;
         StepInTime();
     }
 
@@ -144,7 +148,7 @@ internal sealed class SimulatedPlayer
             _olderSession = _primary is null ? _olderSession ?? _session : null;
             Follow(path, leftAt, new Snapshot(0, welcome.Region, welcome.RegionEpoch, welcome.PlayerEpoch, welcome.AppliedInput, 0, default, default));
         }
-        else if (path.World.TryRead(message, out var snapshot))
+        else if (Role == Role.Settler ? path.World.TryReadOwn(message, out var snapshot) : path.World.TryRead(message, out snapshot))
         {
             path.Seen = path.Seen.With(snapshot.Tick);
             _mesh.Observer.Shown(this, path.Server, leftAt, snapshot);
@@ -204,7 +208,11 @@ internal sealed class SimulatedPlayer
 
         var plays = !IsDone && _logsOutFor is null && _last.Tick > 0;
         for (var i = 0; i < InputsPerStep && plays && _inputs.Count - _last.SafeInput < ProtocolLimits.InputsOutstandingMax - 1; i++)
+        {
             _inputs.Add(Behaviours.Input(this, (uint)_inputs.Count + 1));
+            _pose = _motion?.Next(_last.Body.Velocity.Length()) ?? _pose;
+        }
+
         if (_primary is not { } primary || _inputs.Count == 0)
             return;
 
@@ -214,7 +222,7 @@ internal sealed class SimulatedPlayer
         {
             var waiting = _inputs.Skip((int)first - 1).Take(ProtocolLimits.InputsPerPacketMax).ToArray();
             var buffer = new byte[InputPacket.SizeMax];
-            primary.Send(buffer[..new InputPacket(primary.Seen, QuantisedPose.Standing, first, waiting).Write(buffer)]);
+            primary.Send(buffer[..new InputPacket(primary.Seen, _pose, first, waiting).Write(buffer)]);
             first += (uint)waiting.Length;
         }
     }

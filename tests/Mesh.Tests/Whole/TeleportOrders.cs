@@ -25,6 +25,12 @@ internal sealed class TeleportOrders(WholeMesh mesh)
         var place = player.Role == Role.Digger ? ThinWorld.Beside(player.Place.X > 0 ? -3 : 3, mesh.Time.Between(50.0, 70.0))
             : player.Place.Y > 0 ? ThinWorld.Planet.Surface(WorldPosition.FromMetres(mesh.Time.Between(-3.0, 3.0), -ThinWorld.RadiusMetres, 10))
             : default(WorldPosition?);
+        Order(player, place);
+    }
+
+    /// <summary>To a place, or to the player's spawn point.</summary>
+    public void Order(SimulatedPlayer player, WorldPosition? place)
+    {
         mesh.Time.Tell($"{player.Name} is to be teleported to {place?.ToString() ?? "its spawn point"}");
         _open[player.Id] = new TeleportOrder(player.Id, ++_count, place);
         mesh.Observer.Destinations.Remove(player.Id);

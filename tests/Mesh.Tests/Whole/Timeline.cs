@@ -15,6 +15,9 @@ internal sealed class Timeline(int seed, TextWriter? trace)
     /// <summary>True time; every process has a clock of its own.</summary>
     public long Now { get; private set; }
 
+    /// <summary>By what share the clock of a process may run fast or slow.</summary>
+    public double ClockError { get; init; }
+
     /// <summary>Where the story is written, if anybody wants to read it.</summary>
     public TextWriter? Story { get; } = trace;
 

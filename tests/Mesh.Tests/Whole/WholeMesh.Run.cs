@@ -38,6 +38,12 @@ internal sealed partial class WholeMesh
         RunStorm(duration, faults);
         if (Observer is { IsForfeited: true, Violation: null })
             RunStormAfterForfeit();
+        return Finish();
+    }
+
+    /// <summary>Lets every input become durable, stops the mesh and checks the database. Null, or what has gone wrong and when.</summary>
+    public string? Finish()
+    {
         foreach (var player in Players)
             player.IsDone = true;
         RunUntil(Settling, Unsettled, "not everything was settled");
@@ -117,9 +123,9 @@ internal sealed partial class WholeMesh
         (closure.Reason == ClosureReason.JournalDamaged ? _damagedDisks : ForfeitsLostMachines ? _gone : [])
             .Any(name => closure.Detail.Contains($"{name} ", StringComparison.Ordinal));
 
-    private void RunFor(long microseconds) => Time.RunUntil(Time.Now + microseconds, () => Observer.Violation is not null);
+    public void RunFor(long microseconds) => Time.RunUntil(Time.Now + microseconds, () => Observer.Violation is not null);
 
-    private void RunUntil(long most, Func<IEnumerable<string>> problems, string complaint)
+    public void RunUntil(long most, Func<IEnumerable<string>> problems, string complaint)
     {
         for (var left = most / LookEvery; left > 0 && problems().Any(); left--)
             RunFor(LookEvery);
@@ -162,7 +168,7 @@ internal sealed partial class WholeMesh
     private IEnumerable<string> Unsettled() =>
         from player in Players where !player.IsSettled select $"{player.Name} has input {player.Last.AppliedInput} applied and {player.Last.SafeInput} safe";
 
-    private IEnumerable<string> Troubles()
+    public IEnumerable<string> Troubles()
     {
         if (Map.Regions.Count < 4)
             yield return $"only {Map.Regions.Count} regions are active";

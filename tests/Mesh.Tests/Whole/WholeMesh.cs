@@ -35,18 +35,18 @@ internal sealed partial class WholeMesh
     private readonly Rule _without;
     private int _connections;
 
-    public WholeMesh(int seed, Rule without = Rule.None, TextWriter? story = null, int servers = 3, int zones = 0)
+    public WholeMesh(int seed, Rule without = Rule.None, TextWriter? story = null, int servers = 3, int zones = 0, bool isMeasured = false)
     {
-        _zones = zones;
+        (_zones, IsMeasured) = (zones, isMeasured);
         (_seed, _without) = (seed, without);
 
         // Every fourth seed pages out as much terrain as it can.
         var pages = seed % 4 == 3;
-        Terrain = new TerrainOptions { RadiusMetres = 0, ChunksMax = 64, EditedChunksKept = pages ? 0 : new TerrainOptions().EditedChunksKept };
-        Time = new Timeline(seed, story);
+        Terrain = isMeasured ? new() : new() { RadiusMetres = 0, ChunksMax = 64, EditedChunksKept = pages ? 0 : new TerrainOptions().EditedChunksKept };
+        Time = new Timeline(seed, story) { ClockError = isMeasured ? 0 : 0.1 };
         Network = new Network(Time);
         Observer = new Observer(Time);
-        Ledger = new PlayerLedger(Observer);
+        Ledger = new PlayerLedger(Observer, isOn: !isMeasured);
         Matter = new Matter(this);
         Teleports = new TeleportOrders(this);
         _liveness = new Liveness(this);
@@ -57,12 +57,24 @@ internal sealed partial class WholeMesh
         for (var i = 0; i < servers; i++)
             Start($"game-server-{i}");
         _log.Elect(Coordinators[0].Log);
-        Database.Committed += CheckCut;
         TendInTime();
+        if (isMeasured)
+            return;
+
+        Database.Committed += CheckCut;
         CountInTime();
         if (pages)
             EvictInTime();
     }
+
+    /// <summary>
+    /// Whether this is a <see cref="LargeRun"/>. Its servers have the product's settings and exact clocks, and the oracles that cost time for each state of
+    /// a player or the database are off.
+    /// </summary>
+    public bool IsMeasured { get; }
+
+    /// <summary>What each server has used, by name, in a measured run.</summary>
+    public Dictionary<string, ServerUsage> Usage { get; } = [];
 
     public Timeline Time { get; }
 
@@ -175,8 +187,8 @@ internal sealed partial class WholeMesh
     }
 
     /// <summary>Snapshots get the least bandwidth allowed: encoding and decoding them is otherwise a third of a run.</summary>
-    public SimulationOptions OptionsOf(string server) =>
-        new() { LingerSeconds = _lingerSeconds, PlayersPerServerMax = PlayerLimits.GetValueOrDefault(server, 50), SnapshotBytesPerSecondMax = 8_000 };
+    public SimulationOptions OptionsOf(string server) => IsMeasured ? new() { PlayersPerServerMax = LargeRun.PlayersPerServerMax }
+        : new() { LingerSeconds = _lingerSeconds, PlayersPerServerMax = PlayerLimits.GetValueOrDefault(server, 50), SnapshotBytesPerSecondMax = 8_000 };
 
     /// <summary>Most servers have the default lease. In every third seed, their leases differ.</summary>
     public Lease LeaseOf(string server) =>
@@ -348,6 +360,8 @@ internal sealed partial class WholeMesh
     private void Start(string name)
     {
         var incarnation = Lacks(Rule.NewIncarnation) && Servers.TryGetValue(name, out var former) ? former.Incarnation : Time.Id();
+        if (IsMeasured)
+            Usage.TryAdd(name, new ServerUsage());
         Servers[name] = new GameServerProcess(this, Time, name, incarnation);
         Time.Tell($"{name} starts as {new IncarnationId(Servers[name].Incarnation)}");
     }
@@ -359,6 +373,11 @@ internal sealed partial class WholeMesh
         var place = role == Role.Builder
             ? ThinWorld.Beside(Time.Between(0.0, 2.0), Time.Between(-61.0, -60.0))
             : ThinWorld.Beside(Time.Between(-3.0, 3.0), Time.Between(-12.0, 12.0) + (role != Role.Digger ? 0 : id > 6 ? 4.0 * id + 50 : 60));
+        Join(id, role, place);
+    }
+
+    public void Join(ulong id, Role role, WorldPosition place)
+    {
         var (player, kit, progress) = (new PlayerId(id), Behaviours.Kit(role), new Progress(0, ulong.MaxValue));
         Database.Add(player, new Database.PlayerRow(0, 0, RegionId.At(place, RegionId.LevelMax), place, kit, progress));
         Ledger.Open(player, kit, progress);
