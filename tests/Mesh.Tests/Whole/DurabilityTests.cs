@@ -271,7 +271,8 @@ public sealed class DurabilityTests
     {
         var violations = Enumerable.Range(1, without == Rule.None ? Soak.Or(2, 60) : 60).Select(seed =>
         {
-            var mesh = new WholeMesh(seed, without);
+            // The longest lease lets them go on until the new owners have read the journals.
+            var mesh = new WholeMesh(seed, without, lease: TimeSpan.FromSeconds(3));
             return mesh.Run(5 * Second, storm =>
             {
                 // After a failover, the new log gives regions to other servers than those that have them.

@@ -32,12 +32,14 @@ internal sealed partial class WholeMesh
     private readonly Liveness _liveness;
     private readonly int _lingerSeconds;
     private readonly int _seed;
+    private readonly TimeSpan? _lease;
     private readonly Rule _without;
     private int _connections;
 
-    public WholeMesh(int seed, Rule without = Rule.None, TextWriter? story = null, int servers = 3, int zones = 0, bool isMeasured = false)
+    public WholeMesh(
+        int seed, Rule without = Rule.None, TextWriter? story = null, int servers = 3, int zones = 0, bool isMeasured = false, TimeSpan? lease = null)
     {
-        (_zones, IsMeasured) = (zones, isMeasured);
+        (_zones, IsMeasured, _lease) = (zones, isMeasured, lease);
         (_seed, _without) = (seed, without);
 
         // Every fourth seed pages out as much terrain as it can.
@@ -192,7 +194,7 @@ internal sealed partial class WholeMesh
 
     /// <summary>Most servers have the default lease. In every third seed, their leases differ.</summary>
     public Lease LeaseOf(string server) =>
-        new(_seed % 3 == 1 && _without == Rule.None ? TimeSpan.FromSeconds(1 + server[^1] % 3) : new MeshOptions().Lease);
+        new(_lease ?? (_seed % 3 == 1 && _without == Rule.None ? TimeSpan.FromSeconds(1 + server[^1] % 3) : new MeshOptions().Lease));
 
     public PlayerPath Connect(SimulatedPlayer player, GameServerProcess server) => new(this, player, server, ++_connections);
 
