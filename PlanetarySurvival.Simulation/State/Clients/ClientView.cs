@@ -114,7 +114,7 @@ internal sealed class ClientView(int bytesPerSecondMax)
             wanted += (float)seen.Bits * interval / Math.Max(seen.Ticks, interval);
         }
 
-        _stretch = Math.Clamp(_stretch * (0.5f + 0.5f * wanted / (0.95f * _budget.BitsPerTick - OwnBits)), 0.05f, 20);
+        _stretch = Math.Clamp(_stretch * (0.5f + 0.5f * wanted / (0.95f * _budget.BitsPerSnapshot - OwnBits)), 0.05f, 20);
         var (solids, drops) = ViewRange.Of(scene, viewer);
         if (solids.NearSteps == 0 || TryTakeIn(scene, viewer, solids.NearSteps, drops.NearSteps))
         {
@@ -174,7 +174,7 @@ internal sealed class ClientView(int bytesPerSecondMax)
                 _slots[woken - 1].Ticks = 1;
         }
 
-        _bits = Math.Min(_bits + _budget.BitsPerTick, 8 * ProtocolLimits.DatagramBytesMax);
+        _bits = Math.Min(_bits + _budget.BitsPerSnapshot, 8 * ProtocolLimits.DatagramBytesMax);
         var room = 8 * ProtocolLimits.DatagramBytesMax - used;
         var (count, kept, needed, someGone) = (0, 0, 0, scene.GoneTick > _lastTick);
         foreach (var slot in UsedSlots)

@@ -25,8 +25,8 @@ internal struct SendBudget(int bytesPerSecondMax)
     private float _roundTripMin = float.MaxValue;
     private uint _look;
 
-    /// <summary>Bits for one snapshot, on average.</summary>
-    public readonly int BitsPerTick => (int)(_bytesPerSecond * 8 / ProtocolLimits.TickRate);
+    /// <summary>On average. It does not grow when a busy server sends fewer snapshots.</summary>
+    public readonly int BitsPerSnapshot => (int)(_bytesPerSecond * 8 / ProtocolLimits.TickRate);
 
     /// <summary>Follows what the transport measured.</summary>
     public void Follow(uint tick, in ClientPath path)

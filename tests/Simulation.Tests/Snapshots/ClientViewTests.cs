@@ -142,19 +142,19 @@ public class ClientViewTests
     public void Random_loss_costs_no_budget_but_a_queue_does()
     {
         var budget = new SendBudget(32_000);
-        var whole = budget.BitsPerTick;
+        var whole = budget.BitsPerSnapshot;
         Follow(ref budget, Wide with { LossShare = 0.05f });
-        Assert.Equal(whole, budget.BitsPerTick);
+        Assert.Equal(whole, budget.BitsPerSnapshot);
 
         Follow(ref budget, Wide with { LossShare = 0.05f, RoundTripMilliseconds = 150 });
-        Assert.InRange(budget.BitsPerTick, SendBudget.BytesPerSecondMin * 8 / 90, whole / 2);
+        Assert.InRange(budget.BitsPerSnapshot, SendBudget.BytesPerSecondMin * 8 / 90, whole / 2);
 
         for (var i = 0; i < 10; i++)
             Follow(ref budget, Wide);
-        Assert.Equal(whole, budget.BitsPerTick);
+        Assert.Equal(whole, budget.BitsPerSnapshot);
 
         Follow(ref budget, Wide with { BytesPerSecondMax = 20_000 });
-        Assert.Equal(16_000 * 8 / 90, budget.BitsPerTick);
+        Assert.Equal(16_000 * 8 / 90, budget.BitsPerSnapshot);
 
         static void Follow(ref SendBudget budget, ClientPath path)
         {
