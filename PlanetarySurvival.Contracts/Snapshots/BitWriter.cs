@@ -41,18 +41,15 @@ public ref struct BitWriter(Span<byte> buffer)
     /// Writes a usually small number in an exponential-Golomb code: a 1 for each bit of <c>value + 1</c> below its leading bit, a 0, and then those bits. 0
     /// takes one bit; 1 and 2 take three.
     /// </summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public void Number(uint value)
     {
         var one = value + 1UL;
         var more = BitOperations.Log2(one);
         if (more < 32)
-        {
             Write(((1UL << more) - 1) | ((one - (1UL << more)) << (more + 1)), 2 * more + 1);
-            return;
-        }
-
-        Write((1UL << more) - 1, more + 1);
-        Write(one - (1UL << more), more);
+        else
+            WriteLargestNumber();
     }
 
     /// <summary>Writes a signed number: zigzag-encoded by <see cref="Folded"/>, then as by <see cref="Number"/>.</summary>
@@ -67,10 +64,10 @@ public ref struct BitWriter(Span<byte> buffer)
         for (; bits >= 64; bits -= 64, source = source[8..])
             Write(BinaryPrimitives.ReadUInt64LittleEndian(source), 64);
 
-        var rest = 0UL;
-        for (var i = 0; 8 * i < bits; i++)
+        var rest = source.Length >= 8 ? BinaryPrimitives.ReadUInt64LittleEndian(source) : 0;
+        for (var i = 0; source.Length < 8 && 8 * i < bits; i++)
             rest |= (ulong)source[i] << (8 * i);
-        Write(rest, bits);
+        Write(rest & ((1UL << bits) - 1), bits);
     }
 
     /// <summary>Pads the last byte with zeros and returns the length in bytes.</summary>
@@ -81,5 +78,12 @@ public ref struct BitWriter(Span<byte> buffer)
 
         _openBits = 0;
         return _bytes;
+    }
+
+    // Its 65 bits do not fit into one write.
+    private void WriteLargestNumber()
+    {
+        Write(uint.MaxValue, 33);
+        Write(0, 32);
     }
 }

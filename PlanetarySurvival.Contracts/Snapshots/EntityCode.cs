@@ -73,20 +73,19 @@ public static class EntityCode
     {
         var place = GoneOn(then.Place, earlier.Place);
         var isAvatar = kind == EntityKind.Avatar;
-        (isAvatar ? Feet : Places).Write(ref bits, [now.Place.X - place.X, now.Place.Y - place.Y, now.Place.Z - place.Z]);
+        (isAvatar ? Feet : Places).Write(ref bits, count: 3, now.Place.X - place.X, now.Place.Y - place.Y, now.Place.Z - place.Z);
         if (!isAvatar)
         {
-            Rest.Write(ref bits, [Largest(now.Turn) - Largest(then.Turn)]);
+            Rest.Write(ref bits, count: 1, Largest(now.Turn) - Largest(then.Turn));
             WriteTurn(ref bits, new WholeRotation(then.Turn).GoOn(new WholeRotation(earlier.Turn)), now.Turn);
             return;
         }
 
         var (before, pose) = (then.Pose, now.Pose);
-        Yaw.Write(ref bits, [ShortWay(now.Turn - (2 * then.Turn - earlier.Turn))]);
-        Rest.Write(ref bits, [
-            (now.IsGhost ? 1 : 0) - (then.IsGhost ? 1 : 0), Largest(pose.Head.Rotation) - Largest(before.Head.Rotation),
-            Largest(pose.Left.Rotation) - Largest(before.Left.Rotation), Largest(pose.Right.Rotation) - Largest(before.Right.Rotation),
-        ]);
+        Yaw.Write(ref bits, count: 1, ShortWay(now.Turn - (2 * then.Turn - earlier.Turn)));
+        Rest.Write(
+            ref bits, count: 4, (now.IsGhost ? 1 : 0) - (then.IsGhost ? 1 : 0), Largest(pose.Head.Rotation) - Largest(before.Head.Rotation),
+            Largest(pose.Left.Rotation) - Largest(before.Left.Rotation), Largest(pose.Right.Rotation) - Largest(before.Right.Rotation));
         WritePart(ref bits, before.Head, pose.Head);
         WritePart(ref bits, before.Left, pose.Left);
         WritePart(ref bits, before.Right, pose.Right);
@@ -132,7 +131,7 @@ public static class EntityCode
 
     private static void WritePart(ref BitWriter bits, in QuantisedPart then, in QuantisedPart now)
     {
-        Places.Write(ref bits, [now.X - then.X, now.Y - then.Y, now.Z - then.Z]);
+        Places.Write(ref bits, count: 3, now.X - then.X, now.Y - then.Y, now.Z - then.Z);
         if (Largest(then.Rotation) != Largest(now.Rotation))
             WriteTurn(ref bits, new WholeRotation(then.Rotation), now.Rotation);
         else
@@ -153,7 +152,7 @@ public static class EntityCode
     private static void WriteTurn(ref BitWriter bits, (int A, int B, int C) expected, uint now)
     {
         var (a, b, c) = Three(now);
-        Turns.Write(ref bits, [a - expected.A, b - expected.B, c - expected.C]);
+        Turns.Write(ref bits, count: 3, a - expected.A, b - expected.B, c - expected.C);
     }
 
     private static (int A, int B, int C) Three(uint rotation) =>
@@ -169,10 +168,9 @@ public static class EntityCode
     }
 
     private static void WriteFingers(ref BitWriter bits, ulong then, ulong now) =>
-        Rest.Write(ref bits, [
-            Bend(now, 0) - Bend(then, 0), Bend(now, 1) - Bend(then, 1), Bend(now, 2) - Bend(then, 2), Bend(now, 3) - Bend(then, 3),
-            Bend(now, 4) - Bend(then, 4),
-        ]);
+        Rest.Write(
+            ref bits, count: 5, Bend(now, 0) - Bend(then, 0), Bend(now, 1) - Bend(then, 1), Bend(now, 2) - Bend(then, 2), Bend(now, 3) - Bend(then, 3),
+            Bend(now, 4) - Bend(then, 4));
 
     private static ulong ReadFingers(ref BitReader bits, ulong then)
     {

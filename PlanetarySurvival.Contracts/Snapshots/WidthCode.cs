@@ -1,4 +1,5 @@
 using System.Numerics;
+using System.Runtime.CompilerServices;
 
 namespace PlanetarySurvival.Contracts.Snapshots;
 
@@ -45,24 +46,24 @@ public sealed class WidthCode(ReadOnlySpan<byte> lengths)
             bits.Write((uint)width, WidthBits);
         }
 
-        if (width == 0)
-            return;
-
-        // Most groups fit into one word, and one write is one unpredictable branch instead of several.
-        var (word, used) = (0UL, 0);
         foreach (var number in numbers)
-        {
-            if (used + width > 64)
-            {
-                bits.Write(word, used);
-                (word, used) = (0, 0);
-            }
+            bits.Write(BitWriter.Folded(number), width);
+    }
 
-            word |= (ulong)BitWriter.Folded(number) << used;
-            used += width;
+    /// <summary>Writes a group of the first <paramref name="count"/> of these numbers, of which the others are 0. It nearly always takes one write.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    internal void Write(ref BitWriter bits, int count, int a, int b = 0, int c = 0, int d = 0, int e = 0)
+    {
+        ulong v = BitWriter.Folded(a), w = BitWriter.Folded(b), x = BitWriter.Folded(c), y = BitWriter.Folded(d), z = BitWriter.Folded(e);
+        var width = 64 - BitOperations.LeadingZeroCount(v | w | x | y | z);
+        if (width >= Escape || count * width > 64 - LengthMax)
+        {
+            WriteWide(ref bits, count, a, b, c, d, e);
+            return;
         }
 
-        bits.Write(word, used);
+        var length = _lengths[width];
+        bits.Write(_codes[width] | (v | (w | (x | (y | z << width) << width) << width) << width) << length, length + count * width);
     }
 
     /// <summary>Reads a group. Malformed data sets <see cref="BitReader.Failed"/> and yields zeros.</summary>
@@ -77,6 +78,9 @@ public sealed class WidthCode(ReadOnlySpan<byte> lengths)
         foreach (ref var number in numbers)
             number = BitReader.Unfolded((uint)bits.Read(width));
     }
+
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private void WriteWide(ref BitWriter bits, int count, int a, int b, int c, int d, int e) => Write(ref bits, ((ReadOnlySpan<int>)[a, b, c, d, e])[..count]);
 
     // Shorter codes first, equally long ones by width, each the former plus one; turned round, since the first bit is the lowest.
     private static byte[] Codes(ReadOnlySpan<byte> lengths)

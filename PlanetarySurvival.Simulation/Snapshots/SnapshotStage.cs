@@ -102,9 +102,10 @@ internal sealed class SnapshotStage(ServerWorld world, GhostExchange ghosts, Lum
             world.Tick, region.Id, region.Epoch, player.Epoch, player.Inputs.Applied, player.SafeInput, player.Body, player.Inventory,
             player.Progress);
         var buffer = world.Output.Reserve(ProtocolLimits.DatagramBytesMax);
-        var viewer = Viewer.Of(player.Id, player.Place, player.Yaw, player.Pose);
-        client.View ??= new ClientView(world.Options.SnapshotBytesPerSecondMax);
-        var length = client.View.Write(buffer, _scene, own, viewer, client.Seen, client.Path, Interval);
+        var view = client.View ??= new ClientView(world.Options.SnapshotBytesPerSecondMax);
+        if (view.IsLookDue(world.Tick, player.Id))
+            view.Look(_scene, Viewer.Of(player.Id, player.Place, player.Yaw, player.Pose), Interval);
+        var length = view.Write(buffer, _scene, own, client.Seen, client.Path);
         world.Output.CommitClient(client.Connection, length, Delivery.Unreliable, region.Lease.Deadline);
     }
 }

@@ -31,15 +31,16 @@ public sealed class VoxelField
     /// <summary>The maximum number of chunk buffers pooled for reuse. Further ones are left to the garbage collector.</summary>
     public const int SparesMax = 64;
 
+    private const int NearChunks = 1024;
+
     // A chunk of one density is read like any other.
     private static readonly sbyte[] Air = Filled(VoxelDensity.Min);
     private static readonly sbyte[] Rock = Filled(VoxelDensity.Max);
 
     private static readonly ChunkDelta NoEdits = new();
 
-    // The chunks that were read last, one for each parity of the chunk's three coordinates: the eight chunks around any corner all fit, so that a
-    // body that stands there searches for none of them.
-    private readonly NearChunk[] _near = new NearChunk[8];
+    // A direct-mapped cache of the chunks that were read last, with room for those of a few hundred players. The eight around any corner all fit.
+    private readonly NearChunk[] _near = new NearChunk[NearChunks];
     private readonly ChunkTable<HeldChunk> _chunks = new();
     private readonly (ChunkId Chunk, int Index, sbyte Density)[] _generated = new (ChunkId, int, sbyte)[4096];
     private readonly KnownKinds _kinds;
@@ -485,7 +486,7 @@ public sealed class VoxelField
             near = new NearChunk(int.MinValue, int.MinValue, int.MinValue, Air);
     }
 
-    private static int NearSlot(int x, int y, int z) => ((x >> 5) & 1) | ((y >> 4) & 2) | ((z >> 3) & 4);
+    private static int NearSlot(int x, int y, int z) => ((x >> 5) + 331 * (y >> 5) + 37 * (z >> 5)) & (NearChunks - 1);
 
     private static double Blend(double from, double to, double t) => from + (to - from) * t;
 

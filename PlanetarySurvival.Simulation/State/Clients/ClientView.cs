@@ -1,13 +1,14 @@
 using System.Numerics;
 using System.Runtime.CompilerServices;
+using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Snapshots;
 
 namespace PlanetarySurvival.Simulation.State;
 
 /// <summary>
-/// What one client sees of a <see cref="Scene"/>: which entities, which of their states it has, and how long each has waited to be told of. Ticks are
-/// bits in masks: bit i stands for i ticks ago.
+/// What one client sees of a <see cref="Scene"/>: which entities, which of their states it has, and when each gets its next update. Ticks are bits in masks:
+/// bit i stands for i ticks ago.
 /// </summary>
 /// <remarks>
 /// The hot methods bypass tiered compilation. A server that is busy from its start would otherwise run precompiled code at half the speed, and have no CPU
@@ -19,26 +20,28 @@ internal sealed class ClientView(int bytesPerSecondMax)
     /// <summary>Ticks between looks at who is near and how urgent it is.</summary>
     private const uint LookTicks = 8;
 
-    /// <summary>Ticks after which what appears is told again, unless the client has heard.</summary>
+    /// <summary>Ticks after which a new entity is sent again, unless the client has acknowledged it.</summary>
     private const int AppearTicks = 5;
 
-    /// <summary>Nothing waits longer than this for its turn, so that a state to differ from is always at hand.</summary>
+    /// <summary>The longest interval, so that a baseline is always at hand.</summary>
     private const int TicksMax = 24;
 
     /// <summary>About what the player's own state takes.</summary>
     private const int OwnBits = 300;
 
+    /// <summary>About what an entity's full state takes.</summary>
+    private const int AppearBits = 320;
+
     /// <summary>About what slot, kind of change and age of an entity take.</summary>
     private const int PrefixBits = 6;
+
+    private const int DatagramBits = 8 * ProtocolLimits.DatagramBytesMax;
 
     private readonly Slot[] _slots = new Slot[SnapshotLimits.SlotsMax];
     private readonly byte[] _slotOf = new byte[Scene.EntitiesMax];
     private readonly Snapshot[] _own = new Snapshot[SnapshotLimits.TicksKept];
-
-    // The numbers of the slots in use, ascending. After a crowd has dispersed they are few and far apart.
-    private readonly byte[] _used = new byte[SnapshotLimits.SlotsMax];
+    private SlotSchedule _schedule;
     private SendBudget _budget = new(bytesPerSecondMax);
-    private int _usedCount;
     private ulong _received;
     private ulong _sent;
     private float _bits;
@@ -46,75 +49,86 @@ internal sealed class ClientView(int bytesPerSecondMax)
     private uint _lastTick;
     private uint _lookedTick;
 
-    private ReadOnlySpan<byte> UsedSlots => _used.AsSpan(0, _usedCount);
+    /// <summary>Whether <see cref="Look"/> must precede this tick's snapshot. The players take turns.</summary>
+    public bool IsLookDue(uint tick, PlayerId player) => _lastTick == 0 || (tick + player.Value) % LookTicks < tick - _lookedTick;
 
-    /// <summary>Writes what the client is told in this tick and returns its length.</summary>
-    /// <param name="buffer">At least <see cref="ProtocolLimits.DatagramBytesMax"/>.</param>
+    /// <summary>Lets go of what is far away, takes in what is near, and sets each entity's interval.</summary>
     /// <param name="scene">Everything there is.</param>
-    /// <param name="own">The client's player.</param>
-    /// <param name="viewer">Its eyes.</param>
-    /// <param name="seen">The snapshots that the client says it has.</param>
-    /// <param name="path">The way to it.</param>
+    /// <param name="viewer">The client's eyes.</param>
     /// <param name="interval">Ticks between two snapshots. Each keeps its size, so a longer interval means fewer updates.</param>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    public int Write(Span<byte> buffer, Scene scene, in Snapshot own, in Viewer viewer, SnapshotsSeen seen, in ClientPath path, int interval = 1)
+    public void Look(Scene scene, in Viewer viewer, int interval = 1)
     {
-        var ticks = Math.Min(own.Tick - _lastTick, 64);
-        Advance(own, seen, ticks);
-        _budget.Follow(own.Tick, path);
-        if (_lastTick == 0 || (own.Tick + viewer.Player.Value) % LookTicks < own.Tick - _lookedTick)
-        {
-            Look(scene, viewer, interval);
-            _lookedTick = own.Tick;
-        }
-
-        var writer = new SnapshotWriter(buffer, own, Known(own.Tick));
-        Span<Update> updates = stackalloc Update[_usedCount];
-        WriteOthers(ref writer, scene, updates[..Choose(scene, ticks, writer.Bits, updates)]);
-        _bits -= writer.Bits;
-        _own[own.Tick % SnapshotLimits.TicksKept] = own;
-        _sent |= 1;
-        _lastTick = own.Tick;
-        return writer.Finish();
-    }
-
-    /// <summary>Moves the masks on to this tick, and notes what has arrived. Those of the slots follow in <see cref="Choose"/>.</summary>
-    private void Advance(in Snapshot own, SnapshotsSeen seen, uint ticks)
-    {
-        _received = Older(_received, ticks);
-        _sent = own.HasAuthorityOf(_own[_lastTick % SnapshotLimits.TicksKept]) ? Older(_sent, ticks) : 0;
-        if (seen.Tick != 0 && own.Tick - seen.Tick is > 0 and < SnapshotLimits.TicksKept and var age)
-            _received |= 1UL << (int)age | Older(seen.Mask, age + 1);
-    }
-
-    private static ulong Older(ulong mask, uint ticks) => ticks < 64 ? mask << (int)ticks : 0;
-
-    /// <summary>The newest snapshot that the client has of the same authority; tick 0 if there is none.</summary>
-    private Snapshot Known(uint tick) => (_received & _sent) is > 0 and var known
-        ? _own[(tick - (uint)BitOperations.TrailingZeroCount(known)) % SnapshotLimits.TicksKept]
-        : default;
-
-    /// <summary>Lets go of what is gone or far away, takes in what is near, and says how often each is told of.</summary>
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    private void Look(Scene scene, in Viewer viewer, int interval)
-    {
-        // All intervals are stretched by as much as makes them fit the budget; it is found by what was spent since the last look.
+        _lookedTick = scene.Tick;
+        var entities = scene.Entities;
         var wanted = 0f;
-        foreach (var slot in UsedSlots)
+        foreach (var slot in _schedule.Used(stackalloc byte[SlotSchedule.Capacity]))
         {
             ref var seen = ref _slots[slot];
             if (seen.IsLeaving)
                 continue;
 
-            var entity = scene[seen.Row];
-            seen.IsFar = !viewer.Sees(entity.Now.Place, Urgency.ForgetSteps);
             // Spare bandwidth goes to what moves. Repeating what rests would only cost CPU time on both sides.
-            var stretch = entity.IsAtRest ? Math.Max(_stretch, 1) : _stretch;
-            seen.Ticks = Interval(Urgency.Ticks(viewer, entity) * stretch);
-            wanted += (float)seen.Bits * interval / Math.Max(seen.Ticks, interval);
+            ref readonly var entity = ref entities[seen.Row];
+            var ticks = Interval(Urgency.Ticks(viewer, entity) * (entity.IsAtRest ? Math.Max(_stretch, 1) : _stretch));
+            if (ticks != seen.Ticks)
+                _schedule.Set(slot, 0);
+            seen.Ticks = ticks;
+            wanted += (float)seen.Bits * interval / Math.Max(ticks, interval);
+            if (!viewer.Sees(entity.Place, Urgency.ForgetSteps))
+                Leave(slot);
         }
 
+        // All intervals are stretched by as much as makes them fit the budget.
         _stretch = Math.Clamp(_stretch * (0.5f + 0.5f * wanted / (0.95f * _budget.BitsPerSnapshot - OwnBits)), 0.05f, 20);
+        if (FindNew(scene, viewer, 0, Urgency.ViewSteps, Urgency.ViewSteps) >= 0)
+            TakeIn(scene, viewer);
+    }
+
+    /// <summary>Writes this tick's snapshot and returns its length.</summary>
+    /// <param name="buffer">At least <see cref="ProtocolLimits.DatagramBytesMax"/>.</param>
+    /// <param name="scene">Everything there is.</param>
+    /// <param name="own">The client's player.</param>
+    /// <param name="seen">The snapshots that the client says it has.</param>
+    /// <param name="path">The way to it.</param>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    public int Write(Span<byte> buffer, Scene scene, in Snapshot own, SnapshotsSeen seen, in ClientPath path)
+    {
+        var ticks = Math.Min(own.Tick - _lastTick, 64);
+        _received = Older(_received, ticks);
+        _sent = own.HasAuthorityOf(Own(_lastTick)) ? Older(_sent, ticks) : 0;
+        if (seen.Tick != 0 && own.Tick - seen.Tick is > 0 and < SnapshotLimits.TicksKept and var age)
+            _received |= 1UL << (int)age | Older(seen.Mask, age + 1);
+        _budget.Follow(own.Tick, path);
+        _bits = Math.Min(_bits + _budget.BitsPerSnapshot, DatagramBits);
+
+        // The baseline is the newest snapshot that the client has of the same authority.
+        var writer = (_received & _sent) is > 0 and var known
+            ? new SnapshotWriter(buffer, own, Own(own.Tick - (uint)BitOperations.TrailingZeroCount(known)))
+            : new SnapshotWriter(buffer, own, default);
+        FollowScene(scene);
+        foreach (var slot in Choose(_schedule.Advance(ticks, stackalloc byte[SlotSchedule.Capacity]), scene.Tick, writer.Bits))
+            WriteUpdate(ref writer, scene, slot);
+
+        _bits -= writer.Bits;
+        Own(own.Tick) = own;
+        _sent |= 1;
+        _lastTick = own.Tick;
+        return writer.Finish();
+    }
+
+    private static ulong Older(ulong mask, uint ticks) => ticks < 64 ? mask << (int)ticks : 0;
+
+    /// <summary>The nearest power of two, or the longest interval.</summary>
+    private static byte Interval(float ticks) => (byte)(ticks >= 20 ? TicksMax : 1 << BitOperations.Log2((uint)(ticks * MathF.Sqrt(2))));
+
+    private ref Snapshot Own(uint tick) => ref _own[tick % SnapshotLimits.TicksKept];
+
+    /// <summary>The ticks whose updates of an entity the client has.</summary>
+    private ulong Known(in Slot seen, uint tick) => _received & Older(seen.Sent, tick - seen.SentTick);
+
+    private void TakeIn(Scene scene, in Viewer viewer)
+    {
         var (solids, drops) = ViewRange.Of(scene, viewer);
         if (solids.NearSteps == 0 || TryTakeIn(scene, viewer, solids.NearSteps, drops.NearSteps))
         {
@@ -122,184 +136,159 @@ internal sealed class ClientView(int bytesPerSecondMax)
             return;
         }
 
-        // The slots are free once the client has heard of it, in time for one of the next looks.
-        foreach (var slot in UsedSlots)
+        // The slots are free once the client has acknowledged that, in time for one of the next looks.
+        foreach (var slot in _schedule.Used(stackalloc byte[SlotSchedule.Capacity]))
         {
-            var row = _slots[slot].Row;
-            _slots[slot].IsFar |= !viewer.Sees(scene.Places[row], (scene[row].IsDrop ? drops : solids).FarSteps);
+            ref readonly var entity = ref scene.Entities[_slots[slot].Row];
+            if (!viewer.Sees(entity.Place, (entity.IsDrop ? drops : solids).FarSteps))
+                Leave(slot);
         }
     }
 
-    /// <summary>The nearest power of two, or the longest interval.</summary>
-    private static byte Interval(float ticks) => (byte)(ticks >= 20 ? TicksMax : 1 << BitOperations.Log2((uint)(ticks * MathF.Sqrt(2))));
-
-    private static bool IsOwn(SceneEntity entity, in Viewer viewer) =>
-        entity.Traits.Id == viewer.Player.Value && entity.Traits.Kind == EntityKind.Avatar;
-
     /// <summary>Gives a slot to everything within the distance of its kind. False if the slots run out.</summary>
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private bool TryTakeIn(Scene scene, in Viewer viewer, long solidSteps, long dropSteps)
     {
-        var places = scene.Places;
-        var steps = Math.Max(solidSteps, dropSteps);
-        for (int row = 0, free = 0; row < places.Length; row++)
+        for (var row = 0; (row = FindNew(scene, viewer, row, solidSteps, dropSteps)) >= 0; row++)
         {
-            if (_slotOf[row] != 0 || !viewer.Sees(places[row], steps) || !scene[row].IsPresent || IsOwn(scene[row], viewer) ||
-                !viewer.Sees(places[row], scene[row].IsDrop ? dropSteps : solidSteps))
-                continue;
-
-            while (free < _usedCount && _used[free] == free)
-                free++;
-            if (free == _slots.Length)
+            if (!_schedule.TryAdd(out var slot))
                 return false;
 
-            Array.Copy(_used, free, _used, free + 1, _usedCount++ - free);
-            _used[free] = (byte)free;
-            _slots[free] = new Slot { Row = (ushort)row, Serial = scene[row].Serial, Ticks = 1, Waited = TicksMax };
-            _slotOf[row] = (byte)(free + 1);
+            _slots[slot] = new Slot { Row = (ushort)row, Serial = scene.Entities[row].Serial, Ticks = 1, SentTick = scene.Tick - TicksMax, Bits = AppearBits };
+            _slotOf[row] = (byte)(slot + 1);
         }
 
         return true;
     }
 
-    /// <summary>Lists what this snapshot tells of, by slot: what is due, and if that is too much, what has waited longest for its interval.</summary>
-    /// <returns>The length of the list, including the entries that were put off.</returns>
+    /// <summary>The first row from this one on whose entity is within the distance of its kind and has no slot; -1 if there is none.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    private int Choose(Scene scene, uint ticks, int used, Span<Update> updates)
+    private int FindNew(Scene scene, in Viewer viewer, int row, long solidSteps, long dropSteps)
     {
-        // What begins to move does not wait for the next look.
+        for (var entities = scene.Entities; row < entities.Length; row++)
+        {
+            ref readonly var entity = ref entities[row];
+            if ((viewer.Sees(entity.Place, entity.IsDrop ? dropSteps : solidSteps) & (_slotOf[row] == 0) & entity.IsPresent) &&
+                (entity.Kind != EntityKind.Avatar || scene.TraitsOf(row).Id != viewer.Player.Value))
+                return row;
+        }
+
+        return -1;
+    }
+
+    /// <summary>What begins to move, or is gone, does not wait for the next look.</summary>
+    private void FollowScene(Scene scene)
+    {
         foreach (var row in scene.Woken)
         {
             if (_slotOf[row] is > 0 and var woken)
+            {
                 _slots[woken - 1].Ticks = 1;
+                _schedule.Set((byte)(woken - 1), 0);
+            }
         }
 
-        _bits = Math.Min(_bits + _budget.BitsPerSnapshot, 8 * ProtocolLimits.DatagramBytesMax);
-        var room = 8 * ProtocolLimits.DatagramBytesMax - used;
-        var (count, kept, needed, someGone) = (0, 0, 0, scene.GoneTick > _lastTick);
-        foreach (var slot in UsedSlots)
+        if (scene.GoneTick > _lastTick)
+            LeaveGone(scene.Entities);
+    }
+
+    private void LeaveGone(ReadOnlySpan<SceneEntity> entities)
+    {
+        foreach (var slot in _schedule.Used(stackalloc byte[SlotSchedule.Capacity]))
+        {
+            ref readonly var entity = ref entities[_slots[slot].Row];
+            if (!entity.IsPresent || entity.Serial != _slots[slot].Serial)
+                Leave(slot);
+        }
+    }
+
+    /// <summary>The client is told in each snapshot until it acknowledges one. Then the slot is free.</summary>
+    private void Leave(byte slot)
+    {
+        ref var seen = ref _slots[slot];
+        if (seen.IsLeaving)
+            return;
+
+        (seen.IsLeaving, seen.Sent, seen.Bits, _slotOf[seen.Row]) = (true, 0, PrefixBits, 0);
+        _schedule.Set(slot, 0);
+    }
+
+    /// <summary>Narrows the slots that need attention to those that this snapshot updates. Sizes are those of their last updates, which saves encoding.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private Span<byte> Choose(Span<byte> slots, uint tick, int usedBits)
+    {
+        var (count, needed) = (0, 0);
+        foreach (var slot in slots)
         {
             ref var seen = ref _slots[slot];
-            seen.Sent = Older(seen.Sent, ticks);
-            if (seen.IsLeaving || seen.IsFar || (someGone && !IsThere(scene, seen)))
-            {
-                room -= PrefixBits;
-                if (TryLeave(ref seen))
-                    continue;
-
-                updates[count++] = new Update { Slot = slot, Change = EntityChange.Vanishes };
-            }
-            else if (IsDue(ref seen, scene.Tick, ticks))
-            {
-                updates[count++] = Encode(scene, slot, ref seen);
-                needed += seen.Bits;
-            }
-
-            _used[kept++] = slot;
+            var (isKnown, waited) = (Known(seen, tick) != 0, tick - seen.SentTick);
+            if (seen.IsLeaving ? !isKnown : isKnown ? waited > seen.Phase(tick) : waited >= AppearTicks)
+                (slots[count++], needed) = (slot, needed + seen.Bits);
+            else if (seen.IsLeaving)
+                _schedule.Remove(slot);
+            else if (isKnown)
+                _schedule.Set(slot, seen.Ticks - seen.Phase(tick));
         }
 
-        _usedCount = kept;
-        room = Math.Min(room, (int)_bits - used);
-        if (needed > room)
-            PutOff(updates[..count], room);
-        return count;
+        var room = (int)_bits - usedBits;
+        return needed <= room ? slots[..count] : MostOverdue(slots[..count], tick, room);
     }
 
-    private static bool IsThere(Scene scene, in Slot seen) => scene[seen.Row].IsPresent && scene[seen.Row].Serial == seen.Serial;
-
-    /// <summary>
-    /// What is not known yet is told again soon, what is known at its interval. All clients count an entity's intervals from the same tick, so that they
-    /// have the same baselines and share its encodings.
-    /// </summary>
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private bool IsDue(ref Slot seen, uint tick, uint ticks)
-    {
-        seen.Waited += ticks;
-        var phase = tick + seen.Row;
-        return (_received & seen.Sent) == 0 ? seen.Waited >= AppearTicks
-            : seen.Waited > (seen.Ticks == TicksMax ? phase % TicksMax : phase & (seen.Ticks - 1u));
-    }
-
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private Update Encode(Scene scene, byte slot, ref Slot seen)
-    {
-        var known = _received & seen.Sent;
-        var age = known == 0 ? 0 : BitOperations.TrailingZeroCount(known);
-        var goesOn = age is > 0 and < 32 && (known >> (2 * age) & 1) != 0;
-        var code = scene.Encoded(scene[seen.Row], age, goesOn);
-        seen.Bits = (ushort)(PrefixBits + code.Bits);
-        var change = age == 0 ? EntityChange.Appears : goesOn ? EntityChange.GoesOn : EntityChange.Changes;
-        return new Update { Slot = slot, Change = change, Age = (byte)age, Code = code };
-    }
-
+    /// <summary>Keeps the entities that leave, and as many as fit of those that have waited longest for their intervals.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    private void PutOff(Span<Update> updates, int room)
+    private Span<byte> MostOverdue(Span<byte> slots, uint tick, int room)
     {
         // Positive floats order like their bits, and integer keys sort several times faster than tuples.
-        Span<uint> keys = stackalloc uint[updates.Length];
-        for (var i = 0; i < updates.Length; i++)
+        Span<uint> keys = stackalloc uint[slots.Length];
+        for (var i = 0; i < slots.Length; i++)
         {
-            ref var seen = ref _slots[updates[i].Slot];
-            keys[i] = (~BitConverter.SingleToUInt32Bits((float)seen.Waited / seen.Ticks) & ~0xFFu) | (uint)i;
+            ref var seen = ref _slots[slots[i]];
+            keys[i] = (seen.IsLeaving ? 0 : ~BitConverter.SingleToUInt32Bits((float)(tick - seen.SentTick) / seen.Ticks) & ~0xFFu) | slots[i];
         }
 
         keys.Sort();
+        var count = 0;
         foreach (var key in keys)
         {
-            ref var update = ref updates[(byte)key];
-            if (update.Change == EntityChange.Vanishes)
-                continue;
-
-            update.IsPutOff = _slots[update.Slot].Bits > room;
-            if (!update.IsPutOff)
-                room -= _slots[update.Slot].Bits;
+            ref var seen = ref _slots[(byte)key];
+            if (seen.IsLeaving || seen.Bits <= room)
+                (slots[count++], room) = ((byte)key, room - seen.Bits);
         }
+
+        slots[..count].Sort();
+        return slots[..count];
     }
 
-    /// <summary>The client is told until it has heard. Then the slot is free, and the result is true.</summary>
-    private bool TryLeave(ref Slot seen)
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private void WriteUpdate(ref SnapshotWriter writer, Scene scene, byte slot)
     {
-        if (!seen.IsLeaving)
-        {
-            seen.IsLeaving = true;
-            seen.Sent = 0;
-            if (_slotOf[seen.Row] is > 0 and var slot && _slots[slot - 1].Serial == seen.Serial)
-                _slotOf[seen.Row] = 0;
-        }
+        ref var seen = ref _slots[slot];
+        var (known, bits) = (Known(seen, scene.Tick), 0);
+        var age = known == 0 ? 0 : BitOperations.TrailingZeroCount(known);
+        var goesOn = age is > 0 and < 32 && (known >> (2 * age) & 1) != 0;
+        var code = seen.IsLeaving ? default : scene.Encoded(seen.Row, age, goesOn, out bits);
+        seen.Bits = (ushort)(PrefixBits + bits);
 
-        return (_received & seen.Sent) != 0;
-    }
+        // Sizes were estimates, so in a full datagram the last may have to wait.
+        if (writer.Bits + SnapshotLimits.PrefixBitsMax + bits > DatagramBits)
+            return;
 
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    private void WriteOthers(ref SnapshotWriter writer, Scene scene, scoped ReadOnlySpan<Update> updates)
-    {
-        foreach (ref readonly var update in updates)
-        {
-            // What a slot takes before its code was only guessed; in a full datagram the last may have to wait.
-            if (update.IsPutOff || writer.Bits + SnapshotLimits.PrefixBitsMax + update.Code.Bits > 8 * ProtocolLimits.DatagramBytesMax)
-                continue;
-
-            ref var seen = ref _slots[update.Slot];
-            seen.Sent |= 1;
-            seen.Waited = 0;
-            if (update.Change == EntityChange.Vanishes)
-                writer.Vanish(update.Slot);
-            else
-                writer.Copy(update.Slot, update.Change, update.Age, scene.Bytes(update.Code), update.Code.Bits);
-        }
+        if (seen.IsLeaving)
+            writer.Vanish(slot);
+        else
+            writer.Copy(slot, age == 0 ? EntityChange.Appears : goesOn ? EntityChange.GoesOn : EntityChange.Changes, age, code, bits);
+        (seen.Sent, seen.SentTick) = (Older(seen.Sent, scene.Tick - seen.SentTick) | 1, scene.Tick);
+        if (age > 0)
+            _schedule.Set(slot, seen.Ticks - seen.Phase(scene.Tick));
     }
 
     /// <summary>An entity that the client knows, or is about to. It has 24 bytes, because reading the slots of all clients is bound by cache misses.</summary>
     private struct Slot
     {
-        /// <summary>In which ticks it was told of.</summary>
+        /// <summary>The ticks of its updates, counted back from <see cref="SentTick"/>.</summary>
         public ulong Sent;
 
+        public uint SentTick;
         public uint Serial;
-
-        /// <summary>Ticks since the last update.</summary>
-        public uint Waited;
-
         public ushort Row;
 
         /// <summary>What the last update took.</summary>
@@ -308,20 +297,9 @@ internal sealed class ClientView(int bytesPerSecondMax)
         /// <summary>Ticks between two updates.</summary>
         public byte Ticks;
 
-        public bool IsFar;
         public bool IsLeaving;
-    }
 
-    /// <summary>What a snapshot would say of one slot.</summary>
-    private struct Update
-    {
-        public EntityCodeBits Code;
-        public EntityChange Change;
-        public byte Slot;
-
-        /// <summary>Ticks since the newest state that the client has; 0 if it has none.</summary>
-        public byte Age;
-
-        public bool IsPutOff;
+        /// <summary>Ticks since its interval began. All clients count from the same tick, so that they have the same baselines and share encodings.</summary>
+        public readonly uint Phase(uint tick) => Ticks == TicksMax ? (tick + Row) % TicksMax : (tick + Row) & (Ticks - 1u);
     }
 }

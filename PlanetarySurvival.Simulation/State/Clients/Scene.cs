@@ -1,12 +1,13 @@
 using System.Runtime.CompilerServices;
+using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Snapshots;
 using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Simulation.State;
 
 /// <summary>
-/// Everything that clients may be shown: how it is in this tick, and how it was in the last 64. An entity keeps its row for as long as it is shown.
-/// What differs between two ticks is encoded once a tick, and copied for everybody who has the older one.
+/// Everything that clients may be shown: its state in this tick and in the last 64. An entity keeps its row for as long as it is shown. A delta between two
+/// ticks is encoded once a tick, and copied for every client that has the older state.
 /// </summary>
 internal sealed class Scene
 {
@@ -16,20 +17,25 @@ internal sealed class Scene
     /// <summary>Rows that item drops leave to structures, and structures to players.</summary>
     private const int ReservedRows = 512;
 
+    /// <summary>The states of this many rows lie side by side for each tick, so that one tick's work touches few memory pages.</summary>
+    private const int BlockRows = 32;
+
+    private const uint SpeedTicks = 8;
+
     private readonly Dictionary<(bool IsBody, ulong Id), int> _rows = [];
     private readonly List<int> _free = [];
     private readonly SceneEntity[] _entities = new SceneEntity[EntitiesMax];
+    private readonly EntityTraits[] _traits = new EntityTraits[EntitiesMax];
+    private readonly EntityFrame[][] _blocks = new EntityFrame[EntitiesMax / BlockRows][];
     private readonly List<int> _woken = new(EntitiesMax);
-    private readonly GridPlace[] _places = new GridPlace[EntitiesMax];
-    private readonly Presence[] _presence = new Presence[EntitiesMax];
-    private byte[] _codes = new byte[64 * 1024];
+    private Code[] _codes = new Code[4096];
+    private byte[] _bytes = new byte[64 * 1024];
     private int _codesUsed;
+    private int _bytesUsed;
+    private int _rowsEnd;
 
     /// <summary>The present tick.</summary>
     public uint Tick { get; private set; }
-
-    /// <summary>Rows below this are in use, or were.</summary>
-    public int RowsEnd { get; private set; }
 
     /// <summary>The last tick in which something went.</summary>
     public uint GoneTick { get; private set; }
@@ -37,114 +43,137 @@ internal sealed class Scene
     /// <summary>Rows of what began to move in this tick, after a rest.</summary>
     public List<int> Woken => _woken;
 
-    /// <summary>Where everything is, by row: what is looked through for each client. Rows that are not in use keep their last place.</summary>
-    public ReadOnlySpan<GridPlace> Places => _places.AsSpan(0, RowsEnd);
+    /// <summary>What is, or was, in each row.</summary>
+    public ReadOnlySpan<SceneEntity> Entities => _entities.AsSpan(0, _rowsEnd);
 
-    /// <summary>What is, or was, in a row.</summary>
-    public SceneEntity this[int row] => _entities[row];
+    public ref readonly EntityTraits TraitsOf(int row) => ref _traits[row];
+
+    /// <summary>The state of a present entity so many ticks ago, at most 63.</summary>
+    public ref readonly EntityFrame Before(int row, int ticks) => ref Frame(row, Tick - (uint)ticks);
 
     /// <summary>Begins a tick. Then everything that is there is shown.</summary>
     public void Begin(uint tick)
     {
-        Tick = tick;
-        _codesUsed = 0;
+        (Tick, _codesUsed, _bytesUsed) = (tick, 0, 0);
         _woken.Clear();
     }
 
     /// <summary>An entity as it is in this tick. Returns its row; null if the scene is full.</summary>
     public int? Show(in EntityTraits traits, in EntityFrame frame)
     {
-        var key = (traits.Kind != EntityKind.Avatar, traits.Id);
-        if (!_rows.TryGetValue(key, out var row))
-        {
-            var reserved = traits.Kind == EntityKind.Avatar ? 0 : traits.Item.IsStructure ? ReservedRows : 2 * ReservedRows;
-            if (_rows.Count + reserved >= EntitiesMax || !TryTakeRow(out row))
-                return null;
+        if (!_rows.TryGetValue(KeyOf(traits), out var row) && !TryAdd(traits, frame, out row))
+            return null;
 
-            _rows.Add(key, row);
-            _entities[row].Begin(traits, Tick, frame);
+        ref var entity = ref _entities[row];
+        if (frame != Frame(row, entity.Tick))
+        {
+            if (entity.IsAtRest)
+                _woken.Add(row);
+            entity.ChangedTick = Tick;
         }
 
-        if (_entities[row].Show(Tick, frame))
-            _woken.Add(row);
-        _places[row] = frame.Place;
-        _presence[row] = new Presence(Tick, _entities[row].HasOneState);
+        (entity.Place, entity.Tick, entity.LastCode) = (frame.Place, Tick, 0);
+        Frame(row, Tick) = frame;
+        if (Tick % SpeedTicks == 0)
+            entity.Speed = frame.Place.MetresTo(Frame(row, Tick - SpeedTicks).Place) * (ProtocolLimits.TickRate / (float)SpeedTicks);
         return row;
     }
 
     /// <summary>Shows an entity of the last tick unchanged, without touching its history. False if that history is not yet all the same.</summary>
     public bool TryKeep(int row)
     {
-        if (_presence[row].HasOneState)
-            _presence[row] = new Presence(Tick, HasOneState: true);
-        return _presence[row].HasOneState;
+        ref var entity = ref _entities[row];
+        if (entity.HasOneState)
+            (entity.Tick, entity.LastCode) = (Tick, 0);
+        return entity.HasOneState;
     }
 
     /// <summary>Whether a body was shown in this tick.</summary>
-    public bool Shows(BodyId body) => _rows.TryGetValue((true, body.Value), out var row) && _presence[row].Tick == Tick;
+    public bool Shows(BodyId body) => _rows.TryGetValue((true, body.Value), out var row) && _entities[row].Tick == Tick;
 
     /// <summary>Ends the collection: what was not shown is gone.</summary>
     public void End()
     {
-        for (var row = 0; row < RowsEnd; row++)
+        for (var row = 0; row < _rowsEnd; row++)
         {
-            if (_presence[row].Tick == Tick || _entities[row] is not { IsPresent: true } entity)
+            ref var entity = ref _entities[row];
+            if (entity.Tick == Tick || !entity.IsPresent)
                 continue;
 
-            GoneTick = Tick;
-            entity.End();
-            _rows.Remove((entity.Traits.Kind != EntityKind.Avatar, entity.Traits.Id));
+            (GoneTick, entity.IsPresent) = (Tick, false);
+            _rows.Remove(KeyOf(_traits[row]));
             _free.Add(row);
         }
     }
 
-    /// <summary>An entity's bits, encoded at the first question in a tick.</summary>
-    /// <param name="entity">One that is there.</param>
-    /// <param name="age">Ticks since the state that it is to differ from; 0 for all of it.</param>
-    /// <param name="goesOn">Whether its motion from the state before that, as much older again, is to be continued.</param>
+    /// <summary>An entity's encoding, which is made on the first call in a tick. It is valid until the next call, and is followed by other bytes.</summary>
+    /// <param name="row">Of a present entity.</param>
+    /// <param name="age">Ticks since the baseline; 0 for the full state.</param>
+    /// <param name="goesOn">Whether the motion from the state of twice that age is extrapolated.</param>
+    /// <param name="bits">The length.</param>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public EntityCodeBits Encoded(SceneEntity entity, int age, bool goesOn)
+    public ReadOnlySpan<byte> Encoded(int row, int age, bool goesOn, out int bits)
     {
-        ref var code = ref entity.CodeOf(age, goesOn);
-        if (code.Tick != Tick)
-            code = Encode(entity, age, goesOn);
-        return code;
+        var (variant, number) = (goesOn ? -age : age, _entities[row].LastCode);
+        while (number != 0 && _codes[number].Variant != variant)
+            number = _codes[number].Previous;
+        if (number == 0)
+            number = Encode(row, variant);
+        bits = _codes[number].Bits;
+        return _bytes.AsSpan(_codes[number].Offset);
     }
 
-    /// <summary>The bytes of what was encoded in this tick.</summary>
-    public ReadOnlySpan<byte> Bytes(EntityCodeBits code) => _codes.AsSpan(code.Offset, (code.Bits + 7) / 8);
+    private static (bool IsBody, ulong Id) KeyOf(in EntityTraits traits) => (traits.Kind != EntityKind.Avatar, traits.Id);
 
-    private EntityCodeBits Encode(SceneEntity entity, int age, bool goesOn)
+    private ref EntityFrame Frame(int row, uint tick) =>
+        ref _blocks[(uint)row / BlockRows][tick % SnapshotLimits.TicksKept * BlockRows + (uint)row % BlockRows];
+
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private int Encode(int row, int variant)
     {
-        if (_codesUsed + EntityCode.BytesMax > _codes.Length)
-            Array.Resize(ref _codes, _codes.Length * 2);
-        var bits = new BitWriter(_codes.AsSpan(_codesUsed));
+        if (_bytesUsed + EntityCode.BytesMax > _bytes.Length)
+            Array.Resize(ref _bytes, 2 * _bytes.Length);
+        if (++_codesUsed == _codes.Length)
+            Array.Resize(ref _codes, 2 * _codes.Length);
+
+        ref var entity = ref _entities[row];
+        var bits = new BitWriter(_bytes.AsSpan(_bytesUsed));
+        var age = Math.Abs(variant);
         if (age == 0)
-            EntityCode.WriteWhole(ref bits, entity.Traits, entity.Now);
+            EntityCode.WriteWhole(ref bits, _traits[row], Before(row, 0));
         else
-            EntityCode.WriteChange(ref bits, entity.Traits.Kind, entity.Before(age), entity.Before(goesOn ? 2 * age : age), entity.Now);
-        var code = new EntityCodeBits(Tick, _codesUsed, bits.Bits);
-        _codesUsed += bits.Finish();
-        return code;
+            EntityCode.WriteChange(ref bits, entity.Kind, Before(row, age), Before(row, variant < 0 ? 2 * age : age), Before(row, 0));
+        _codes[_codesUsed] = new Code(_bytesUsed, entity.LastCode, (short)bits.Bits, (short)variant);
+        _bytesUsed += bits.Finish();
+        return entity.LastCode = _codesUsed;
     }
 
-    private bool TryTakeRow(out int row)
+    private bool TryAdd(in EntityTraits traits, in EntityFrame frame, out int row)
     {
-        row = RowsEnd;
-        if (_free.Count > 0)
-        {
-            row = _free[^1];
-            _free.RemoveAt(_free.Count - 1);
-        }
-        else if (row < EntitiesMax)
-        {
-            _entities[row] = new SceneEntity();
-            RowsEnd++;
-        }
+        var isDrop = traits.Kind != EntityKind.Avatar && !traits.Item.IsStructure;
+        row = _free.Count > 0 ? _free[^1] : _rowsEnd;
+        if (_rows.Count + (isDrop ? 2 * ReservedRows : traits.Kind == EntityKind.Avatar ? 0 : ReservedRows) >= EntitiesMax)
+            return false;
 
-        return row < EntitiesMax;
+        if (_free.Count > 0)
+            _free.RemoveAt(_free.Count - 1);
+        else if (_rowsEnd++ % BlockRows == 0)
+            _blocks[row / BlockRows] = new EntityFrame[SnapshotLimits.TicksKept * BlockRows];
+
+        _rows.Add(KeyOf(traits), row);
+        _traits[row] = traits;
+        _entities[row] = new SceneEntity
+        {
+            Serial = _entities[row].Serial + 1, Tick = Tick, ChangedTick = Tick, Kind = traits.Kind, IsDrop = isDrop, IsPresent = true,
+        };
+        for (var tick = 0u; tick < SnapshotLimits.TicksKept; tick++)
+            Frame(row, tick) = frame;
+        return true;
     }
 
-    // Stored outside SceneEntity, so that a tick does not touch the memory of resting entities.
-    private readonly record struct Presence(uint Tick, bool HasOneState);
+    /// <param name="Offset">Of its bytes.</param>
+    /// <param name="Previous">The entity's previous encoding in this tick; 0 if there is none.</param>
+    /// <param name="Bits">Its length.</param>
+    /// <param name="Variant">The age of the baseline, negative if motion is extrapolated.</param>
+    private readonly record struct Code(int Offset, int Previous, short Bits, short Variant);
 }

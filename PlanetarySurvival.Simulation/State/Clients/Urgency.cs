@@ -23,17 +23,18 @@ internal static class Urgency
     private const float BehindFactor = 3;
 
     /// <summary>Ticks between two updates, before the way to the client is considered.</summary>
-    public static float Ticks(in Viewer viewer, SceneEntity entity)
+    public static float Ticks(in Viewer viewer, in SceneEntity entity)
     {
-        var offset = viewer.To(entity.Now.Place);
-        var metres = offset.Length();
-        if (metres <= NearMetres)
-            return entity.IsAtRest ? RestTicks : 1;
         if (entity.IsAtRest)
             return RestTicks;
 
+        var offset = viewer.To(entity.Place);
+        var metres = offset.Length();
+        if (metres <= NearMetres)
+            return 1;
+
         // What is twice as far moves half as much in the picture, and so does what is half as fast; a hand waves even where the feet stand.
-        var ticks = MathF.Sqrt(metres / NearMetres) * (entity.Traits.Kind == EntityKind.Avatar ? 1 : 1.5f) / (0.8f + 0.05f * entity.Speed);
+        var ticks = MathF.Sqrt(metres / NearMetres) * (entity.Kind == EntityKind.Avatar ? 1 : 1.5f) / (0.8f + 0.05f * entity.Speed);
         return Vector3.Dot(offset, viewer.Gaze) < ConeCosine * metres ? ticks * BehindFactor : ticks;
     }
 }

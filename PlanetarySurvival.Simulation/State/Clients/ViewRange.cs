@@ -21,22 +21,22 @@ internal readonly record struct ViewRange(long NearSteps, long FarSteps)
     /// <summary>The ranges of players and structures, and of item drops, which get the slots that those leave.</summary>
     public static (ViewRange Solids, ViewRange Drops) Of(Scene scene, in Viewer viewer)
     {
-        var places = scene.Places;
-        if (places.Length <= SnapshotLimits.SlotsMax)
+        var entities = scene.Entities;
+        if (entities.Length <= SnapshotLimits.SlotsMax)
             return (Full, Full);
 
         // Histograms by distance. The viewer's own avatar is in them, but takes no slot.
         Span<ushort> solids = stackalloc ushort[Rings];
         Span<ushort> drops = stackalloc ushort[Rings];
         var (solidCount, dropCount) = (-1, 0);
-        for (var row = 0; row < places.Length; row++)
+        foreach (ref readonly var entity in entities)
         {
-            if (!viewer.Sees(places[row], Urgency.ForgetSteps) || !scene[row].IsPresent)
+            if (!viewer.Sees(entity.Place, Urgency.ForgetSteps) || !entity.IsPresent)
                 continue;
 
-            var ring = (int)(viewer.To(places[row]).Length() * (GridPlace.StepsPerMetre / RingSteps));
-            (scene[row].IsDrop ? drops : solids)[ring]++;
-            (scene[row].IsDrop ? ref dropCount : ref solidCount)++;
+            var ring = (int)(viewer.To(entity.Place).Length() * (GridPlace.StepsPerMetre / RingSteps));
+            (entity.IsDrop ? drops : solids)[ring]++;
+            (entity.IsDrop ? ref dropCount : ref solidCount)++;
         }
 
         if (solidCount + dropCount < SnapshotLimits.SlotsMax)

@@ -32,11 +32,11 @@ internal readonly record struct Viewer(PlayerId Player, GridPlace Eyes, Vector3 
             right * look.X + up * look.Y + forward * look.Z);
     }
 
-    /// <summary>Whether a place is within so many steps of the eyes; cheap, since most are not.</summary>
+    /// <summary>Whether a place is within so many steps of the eyes. It has no branch, which would be unpredictable.</summary>
     public bool Sees(in GridPlace place, long steps)
     {
-        long x = place.X - (long)Eyes.X, y = place.Y - (long)Eyes.Y, z = place.Z - (long)Eyes.Z;
-        return Math.Abs(x) < steps && Math.Abs(z) < steps && x * x + y * y + z * z < steps * steps;
+        double x = place.X - (long)Eyes.X, y = place.Y - (long)Eyes.Y, z = place.Z - (long)Eyes.Z;
+        return x * x + y * y + z * z < steps * steps;
     }
 
     /// <summary>Metres from the eyes to a place, along the world's axes.</summary>

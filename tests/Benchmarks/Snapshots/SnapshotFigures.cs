@@ -117,10 +117,9 @@ internal static class SnapshotFigures
             for (var i = 0; i < Clients; i++)
             {
                 var player = i / (Players - 1) * Players + i % (Players - 1);
-                var frame = FrameOf(player, tick);
-                var viewer = Viewer.Of(new PlayerId((ulong)player + 1), frame.Place.ToWorld(), (ushort)(frame.Turn * 16), frame.Pose);
+                LookIfDue(views[i], scene, new PlayerId((ulong)player + 1), FrameOf(player, tick));
                 var seen = tick > 12 ? new SnapshotsSeen((uint)(tick - roundTrips[i] - random.Next(2)), 0xfffffeff) : default;
-                views[i].Write(buffer, scene, Own(crowd, player % Players, tick), viewer, seen, path);
+                views[i].Write(buffer, scene, Own(crowd, player % Players, tick), seen, path);
             }
 
             if (tick < 300)
@@ -232,6 +231,12 @@ internal static class SnapshotFigures
     private static int Millimetres(List<float> metres, double share) =>
         (int)MathF.Round(1000 * metres.Order().ElementAt((int)(metres.Count * share)));
 
+    private static void LookIfDue(ClientView view, Scene scene, PlayerId player, in EntityFrame frame)
+    {
+        if (view.IsLookDue(scene.Tick, player))
+            view.Look(scene, Viewer.Of(player, frame.Place.ToWorld(), (ushort)(frame.Turn * 16), frame.Pose));
+    }
+
     private static Snapshot Own(RecordedCrowd crowd, int player, int tick) =>
         new((uint)tick + 1, RecordedCrowd.Region, 1, 1, (uint)tick, (uint)Math.Max(0, tick - 5), crowd.Players[player][tick], default);
 
@@ -251,10 +256,9 @@ internal static class SnapshotFigures
                 _scene.Show(new EntityTraits(EntityKind.Box, (ulong)body + 1), crowd.Bodies[body][tick]);
             _scene.End();
 
-            var frame = crowd.Avatars[0][tick];
-            var viewer = Viewer.Of(new PlayerId(1), frame.Place.ToWorld(), (ushort)(frame.Turn * 16), frame.Pose);
+            LookIfDue(_view, _scene, new PlayerId(1), crowd.Avatars[0][tick]);
             var path = ClientPath.Unknown with { BytesPerSecondMax = 2 * AllBytesPerSecond };
-            return _buffer.AsSpan(0, _view.Write(_buffer, _scene, Own(crowd, 0, tick), viewer, seen, path));
+            return _buffer.AsSpan(0, _view.Write(_buffer, _scene, Own(crowd, 0, tick), seen, path));
         }
     }
 }

@@ -65,6 +65,7 @@ public sealed class RestingBodiesTests
 
     private static BodyRecord NewBody(int id) => BodyRecord.AtRest(new BodyId((ulong)id), BodyShape.Sphere(0.1f), 1, id, 8_000, 0);
 
-    private static IEnumerable<object> RowsOf(Scene scene, int age) => Enumerable.Range(0, scene.RowsEnd).Select(row => scene[row])
-        .Select(entity => entity.IsPresent ? (object)(entity.Traits, entity.Serial, entity.Now, entity.Before(age), entity.IsAtRest, entity.Speed) : "gone");
+    private static IEnumerable<object> RowsOf(Scene scene, int age) => scene.Entities.ToArray().Select((entity, row) => entity.IsPresent
+        ? (object)(scene.TraitsOf(row), entity.Serial, scene.Before(row, 0), scene.Before(row, age), entity.IsAtRest, entity.Speed)
+        : "gone");
 }
