@@ -22,6 +22,9 @@ internal abstract class ClientConnection(int id) : IDisposable
     /// <summary>Messages that wait for the tick.</summary>
     public int Queued;
 
+    /// <summary>The last round of the <see cref="ClientSender"/> that had a message for it.</summary>
+    public int SentRound { get; set; }
+
     /// <summary>Whether the simulation knows the connection, or will with its next tick.</summary>
     public bool IsPresent => Volatile.Read(ref _isPresent) != 0;
 

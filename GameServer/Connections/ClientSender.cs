@@ -8,14 +8,17 @@ namespace PlanetarySurvival.GameServer.Connections;
 
 /// <summary>
 /// Seals and sends what a tick hands over in one batch, and what is due by itself, such as acknowledgements, repeated pieces and signs of life. It also finds
-/// out who is silent. A thread of its own does that, except for a few native connections: sending to those costs the tick less than waking the thread.
+/// out who is silent. A thread of its own does that for a crowd and for LiteNetLib. Otherwise the tick does, which saves a wake-up and cache misses.
 /// </summary>
 internal sealed class ClientSender(
     NativeTransport native, IClientTransport[] transports, ConcurrentDictionary<int, ClientConnection> connections, ClientInbox inbox, TicketSeal seal,
     ServerMetrics metrics, TimeProvider time) : IDisposable
 {
-    /// <summary>The most connections that the tick sends to by itself.</summary>
-    public const int ConnectionsOnTickMax = 16;
+    /// <summary>The most messages that the tick sends by itself. That takes it about half a millisecond.</summary>
+    public const int MessagesOnTickMax = 64;
+
+    // Most of a server's connections only stand by. While ticks send, a connection that got no message is looked at in every third round.
+    private const int RoundsPerUpdate = 3;
 
     // Without snapshots to send it wakes by itself. This is well over a tick, so that it does not also wake just before each one.
     private static readonly TimeSpan Patience = TimeSpan.FromMilliseconds(25);
@@ -93,7 +96,7 @@ internal sealed class ClientSender(
     /// <summary>Sends all that was kept, or gives it to the thread. Called by the tick thread, once a tick.</summary>
     public void HandOver()
     {
-        var maySend = native.IsPolled && !_connectionsNeedThread && !_fillingNeedsThread && _full.Count == 0;
+        var maySend = native.IsPolled && !_connectionsNeedThread && !_fillingNeedsThread && _full.Count == 0 && _filling.Entries.Length <= MessagesOnTickMax;
         _filling.HandedOverAt = MonotonicClock.NowMicroseconds;
         var isHandedOver = _filling.Entries.Length > 0 && _full.TryEnqueue(_filling);
         if (isHandedOver)
@@ -130,6 +133,8 @@ internal sealed class ClientSender(
     private void SendAll(bool isOnTick)
     {
         native.MayWait = !isOnTick;
+        var isTicking = isOnTick || _full.Count > 0;
+        _round++;
         if (_full.Count == 0)
             _busy.Add(0);
         while (_full.TryDequeue(out var batch))
@@ -139,14 +144,14 @@ internal sealed class ClientSender(
             _empty.TryEnqueue(batch);
         }
 
-        _round++;
         var now = MonotonicClock.NowMicroseconds;
         var (count, areAllNative) = (0, true);
         foreach (var (_, connection) in connections)
         {
             count++;
             areAllNative &= connection is NativeConnection;
-            if (isOnTick && connection is not NativeConnection)
+            var mayWait = isTicking && connection.SentRound != _round && connection.Id % RoundsPerUpdate != _round % RoundsPerUpdate;
+            if (connection is NativeConnection ? mayWait : isOnTick)
                 continue;
 
             lock (connection.Lock)
@@ -161,7 +166,7 @@ internal sealed class ClientSender(
 
         Connections = count;
         var neededThread = _connectionsNeedThread;
-        _connectionsNeedThread = count > ConnectionsOnTickMax || !areAllNative;
+        _connectionsNeedThread = !areAllNative;
         Volatile.Write(ref _sentAt, now);
         if (_connectionsNeedThread && !neededThread)
             _handedOver.Set();
@@ -189,6 +194,8 @@ internal sealed class ClientSender(
     {
         if (connection.IsOver)
             return;
+
+        connection.SentRound = _round;
 
         // The process may have been paused since the tick, for longer than its permission lasts (invariant I1).
         var now = MonotonicClock.NowMicroseconds;

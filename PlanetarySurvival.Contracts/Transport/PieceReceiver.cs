@@ -9,6 +9,7 @@ internal sealed class PieceReceiver(int window, int messageBytesMax)
     private byte[] _bytes = [];
     private byte[] _message = [];
     private int _messageLength;
+    private int _held;
     private uint _next;
 
     /// <summary>Whether a message was longer than is allowed; nothing more comes then.</summary>
@@ -30,6 +31,7 @@ internal sealed class PieceReceiver(int window, int messageBytesMax)
         if (length != 0)
             return;
 
+        _held++;
         length = (ushort)(piece.Content.Length << 1 | (piece.More ? 1 : 0));
         piece.Content.CopyTo(_bytes.AsSpan(Slot(number) * TransportLimits.PieceBytesMax));
     }
@@ -38,11 +40,12 @@ internal sealed class PieceReceiver(int window, int messageBytesMax)
     public bool TryTake(out ReadOnlySpan<byte> message)
     {
         message = default;
-        while (_lengths.Length > 0 && !IsBroken && _lengths[Slot(_next)] is not 0 and var length)
+        while (_held > 0 && !IsBroken && _lengths[Slot(_next)] is not 0 and var length)
         {
             var content = _bytes.AsSpan(Slot(_next) * TransportLimits.PieceBytesMax, length >> 1);
             var more = (length & 1) != 0;
             _lengths[Slot(_next++)] = 0;
+            _held--;
             if (!more && _messageLength == 0)
             {
                 message = content;

@@ -424,7 +424,7 @@ public sealed class SealedConnection : IDisposable
         if (isNews && opened[6] < 255 && _sent.Age(newest, now) is >= 0 and var age)
             _budget.Measured(age - opened[6] * 1000L);
 
-        var mask = BinaryPrimitives.ReadUInt32LittleEndian(opened[2..]);
+        var mask = BinaryPrimitives.ReadUInt32LittleEndian(opened[2..]) & ~_sent.ArrivedBefore(newest);
         for (var sequence = newest - 1; mask != 0 && sequence != 0; sequence--, mask >>= 1)
         {
             if ((mask & 1) != 0)

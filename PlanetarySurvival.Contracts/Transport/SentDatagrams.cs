@@ -7,6 +7,9 @@ internal sealed class SentDatagrams
     private readonly Sent[] _ring = new Sent[Size];
     private ulong _judged;
 
+    // Bit i: NewestArrived - i has arrived. Every acknowledgement repeats the last 32, and this spares the ring those reads.
+    private ulong _arrived;
+
     /// <summary>The newest sequence that was sent.</summary>
     public ulong Newest { get; private set; }
 
@@ -19,7 +22,10 @@ internal sealed class SentDatagrams
     /// <summary>Notes that one came. True if that is news.</summary>
     public bool TryArrive(ulong sequence, PathBudget budget)
     {
-        NewestArrived = Math.Max(NewestArrived, sequence);
+        if (sequence > NewestArrived)
+            (_arrived, NewestArrived) = (sequence - NewestArrived < 64 ? _arrived << (int)(sequence - NewestArrived) : 0, sequence);
+        if (NewestArrived - sequence < 64)
+            _arrived |= 1UL << (int)(NewestArrived - sequence);
         if (Newest - sequence >= Size)
             return true;
 
@@ -31,6 +37,9 @@ internal sealed class SentDatagrams
         budget.Arrived(sent.Bytes);
         return true;
     }
+
+    /// <summary>Bit i says that the i + 1st datagram before an arrived one is known to have arrived too.</summary>
+    public uint ArrivedBefore(ulong sequence) => NewestArrived - sequence < 63 ? (uint)(_arrived >> (int)(NewestArrived - sequence + 1)) : 0;
 
     /// <summary>Microseconds since one of the newest was sent; -1 if that is not known any more.</summary>
     public long Age(ulong sequence, long now) => Newest - sequence < Size ? (uint)now - _ring[sequence % Size].At : -1;

@@ -41,7 +41,7 @@ internal sealed class ChatStage
         var chat = client.Chat;
         if (client.Player is not null)
             chat.PresentTick = _world.Tick;
-        while (chat.Unsent.Count > 0 && _filters.IsReady(client))
+        while (chat.Unsent?.Count > 0 && _filters.IsReady(client))
             Publish(client, chat.Speaker!, chat.Unsent.Dequeue());
         _delivery.Step(client);
     }
@@ -111,7 +111,7 @@ internal sealed class ChatStage
         else
             return;
 
-        chat.Unsent.Enqueue(say);
+        (chat.Unsent ??= []).Enqueue(say);
     }
 
     private void Publish(Client client, Player speaker, in NumberedSay say)

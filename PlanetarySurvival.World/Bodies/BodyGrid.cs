@@ -1,3 +1,5 @@
+using PlanetarySurvival.World.Space;
+
 namespace PlanetarySurvival.World.Bodies;
 
 /// <summary>
@@ -19,6 +21,9 @@ internal sealed class BodyGrid(int capacity)
     private readonly Level _middle = new(capacity, MiddleCellMetres, MiddleHalfMetresMax);
     private readonly Level _coarse = new(capacity, CoarseCellMetres, CoarseHalfMetresMax);
 
+    // Around all bodies. Most players are far from a region's few.
+    private BodyBounds _all;
+
     public int Count => _fine.Count + _middle.Count + _coarse.Count;
 
     /// <summary>Forgets what was, and takes these bodies: their bounds lie at the given rows.</summary>
@@ -27,9 +32,13 @@ internal sealed class BodyGrid(int capacity)
         _fine.Begin();
         _middle.Begin();
         _coarse.Begin();
+        _all = rows.IsEmpty ? default : bounds[rows[0]];
         foreach (var row in rows)
         {
             ref readonly var box = ref bounds[row];
+            _all = new BodyBounds(
+                new FloatVector(Math.Min(_all.Low.X, box.Low.X), Math.Min(_all.Low.Y, box.Low.Y), Math.Min(_all.Low.Z, box.Low.Z)),
+                new FloatVector(Math.Max(_all.High.X, box.High.X), Math.Max(_all.High.Y, box.High.Y), Math.Max(_all.High.Z, box.High.Z)));
             var half = Math.Max(box.High.X - box.Low.X, Math.Max(box.High.Y - box.Low.Y, box.High.Z - box.Low.Z)) * 0.5f;
             (half <= FineHalfMetresMax ? _fine : half <= MiddleHalfMetresMax ? _middle : _coarse).Note(row, box);
         }
@@ -43,6 +52,9 @@ internal sealed class BodyGrid(int capacity)
     /// <returns>How many of <paramref name="found"/> are filled; further ones are left out.</returns>
     public int Find(in BodyBounds bounds, int above, Span<int> found)
     {
+        if (!_all.Overlaps(bounds))
+            return 0;
+
         var count = _fine.Find(bounds, above, found, 0);
         count = _middle.Find(bounds, above, found, count);
         count = _coarse.Find(bounds, above, found, count);

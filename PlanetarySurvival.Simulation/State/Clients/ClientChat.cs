@@ -26,8 +26,8 @@ internal sealed class ClientChat(uint connectedTick)
     /// <summary>How many known lines the client may still repeat after its last welcome.</summary>
     public int RepeatsLeft { get; set; }
 
-    /// <summary>Accepted lines that wait until it is known whether the player is muted.</summary>
-    public Queue<NumberedSay> Unsent { get; } = [];
+    /// <summary>Accepted lines that wait until it is known whether the player is muted; null before the first.</summary>
+    public Queue<NumberedSay>? Unsent { get; set; }
 
     /// <summary>When the player came to this server; null while it is elsewhere.</summary>
     public uint? ArrivedTick { get; set; }

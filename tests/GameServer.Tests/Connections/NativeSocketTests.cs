@@ -13,7 +13,7 @@ public sealed class NativeSocketTests
 {
     [Theory]
     [InlineData(true, 1)]
-    [InlineData(true, ClientSender.ConnectionsOnTickMax + 4)]
+    [InlineData(true, ClientSender.MessagesOnTickMax + 4)]
     [InlineData(false, 2)]
     public async Task Clients_are_served_whichever_thread_receives_and_sends(bool batches, int count)
     {
@@ -24,8 +24,10 @@ public sealed class NativeSocketTests
             Assert.Null(await client.OutcomeAsync());
 
         foreach (var client in clients)
-        {
             client.Send([(byte)MessageKind.Leave], Delivery.Reliable);
+
+        foreach (var client in clients)
+        {
             await Wait.UntilAsync(() => client.Denied is not null, "the goodbye");
             client.Dispose();
             Assert.Equal(DenyReason.Left, client.Denied);
