@@ -168,7 +168,7 @@ internal sealed partial class MeshPlan(MeshState state, MeshReports reports, Pla
                 continue;
 
             var current = region.Backup is { } backup && reports.AreConnected(region.Owner, backup) ? ShareOf(backup) : null;
-            if (current is { IsReady: true } || (current is { Server.Leaving: false } && IsHandedOver(region)))
+            if (current is { IsReady: true } || (current is { Server.Leaving: false } && (IsHandedOver(region) || MustFinishMove(region))))
                 continue;
 
             if (current is null && reports.Changes.Of(region.Id) is { IsProposed: false } change)
@@ -182,6 +182,9 @@ internal sealed partial class MeshPlan(MeshState state, MeshReports reports, Pla
 
     // The former owner that drains is all that the new one has to lean on until it acts: only then does somebody else become the backup.
     private bool IsHandedOver(RegionRecord region) => region.BackupSynced && (!region.Open || reports.Held(region) is null);
+
+    // An owner of an older release may be releasing already. With another replica, the region would then wait for the target's reserved lease (rule L8).
+    private bool MustFinishMove(RegionRecord region) => region.Moving && !CanPrepare(region);
 
     private void Activate(RegionId region)
     {
