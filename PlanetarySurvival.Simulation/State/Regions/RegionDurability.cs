@@ -95,9 +95,10 @@ internal sealed class RegionDurability(OwnedRegion region, ServerWorld world)
 
     /// <summary>
     /// Whether a bypassed journal stays bypassed when its disk answers. Going back to it costs another checkpoint and another flush: that would delay a
-    /// handover, and a disk that always answers just after the bypass would keep every checkpoint from being sent.
+    /// handover, and a disk that always answers just after the bypass would keep every checkpoint from being sent. One that is held for a
+    /// neighbour would be replaced by one that waits for the same neighbour, and for the disk too.
     /// </summary>
-    public bool KeepsJournalBypassed => PrefersDatabase || (PendingSave is { Journal: JournalUse.None } && !WasSaveSent && !IsDatabaseSlow);
+    public bool KeepsJournalBypassed => PrefersDatabase || (PendingSave is { Journal: JournalUse.None } && (!IsDatabaseSlow || HeldSinceTick is not null));
 
     /// <summary>Whether recovery is sure to read this server's journal, whatever becomes of the pending save.</summary>
     private bool IsJournalNamed =>

@@ -80,6 +80,30 @@ public sealed class DurabilityTests
     }
 
     [Fact]
+    public void A_checkpoint_that_waits_for_a_neighbour_is_not_given_up_for_a_slow_disk()
+    {
+        var mesh = new WholeMesh(1, servers: 3);
+        var (waiting, seen) = (new HashSet<OwnedRegion>(), 0);
+
+        Assert.Null(mesh.Run(12 * Second, _ =>
+        {
+            (mesh.DiskMicrosecondsMin, mesh.DiskMicrosecondsMax) = (200 * Timeline.Millisecond, 1500 * Timeline.Millisecond);
+            mesh.Time.After(12 * Second, () => (mesh.DiskMicrosecondsMin, mesh.DiskMicrosecondsMax) = (0, WholeMesh.DiskMicrosecondsUsually));
+            for (var at = 0L; at < 12 * Second; at += 5 * Timeline.Millisecond)
+                mesh.Time.After(at, Look);
+        }));
+        Assert.NotEqual(0, seen);
+
+        void Look()
+        {
+            var held = mesh.Owned.OfType<OwnedRegion>().Where(region => region.Durability is { HeldSinceTick: not null, PendingSave: not null }).ToArray();
+            Assert.DoesNotContain(held, region => waiting.Contains(region) && region.Log.JournalCounts);
+            waiting = [.. held.Where(region => region.Durability.PendingSave!.Journal == JournalUse.None)];
+            seen += waiting.Count;
+        }
+    }
+
+    [Fact]
     public void The_parts_of_a_split_region_do_not_wait_again_for_a_disk_that_has_stalled()
     {
         var mesh = new WholeMesh(1, servers: 2);

@@ -146,6 +146,9 @@ internal sealed partial class WholeMesh
             Array.ForEach(Coordinators, coordinator => coordinator.Die());
         }
 
+        // After the coordinators have lost their logs, a region recovers only when somebody wants it again. That may be just now.
+        var unrecovered = Database.Notes.Where(note => note.Value.Epoch >> MeshLimits.GenerationShift < Map.Generation &&
+            !Owned.Any(region => region is { IsAuthoritative: true } && region.Id.Overlaps(note.Key))).ToHashSet();
         foreach (var server in Servers.Values)
             Time.After(Time.Between(0, 200 * Timeline.Millisecond), server.Terminate);
         RunUntil(Recovery, () => Servers.Values.Where(server => server.IsAlive).Select(server => server.Name), "servers do not stop");
@@ -154,7 +157,7 @@ internal sealed partial class WholeMesh
             return;
 
         var needed = Map.Regions.Keys.SelectMany(region => JournalNote.SpeakingFor(region, Database.Notes)).Where(note => note.Value.Use == JournalUse.Needed);
-        foreach (var (region, note) in needed)
+        foreach (var (region, note) in needed.Except(unrecovered))
             Observer.Fail($"after an orderly stop {region} needs the journal of {note.Server}");
         Matter.CheckRows();
     }
