@@ -1,5 +1,3 @@
-using PlanetarySurvival.World.Space;
-
 namespace PlanetarySurvival.World.Bodies;
 
 /// <summary>

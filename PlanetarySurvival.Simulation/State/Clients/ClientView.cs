@@ -212,7 +212,7 @@ internal sealed class ClientView(int bytesPerSecondMax)
         _schedule.Set(slot, 0);
     }
 
-    /// <summary>Narrows the slots that need attention to those that this snapshot updates. Sizes are those of their last updates, which saves encoding.</summary>
+    /// <summary>Narrows the slots that need attention to those that this snapshot updates. Their last updates stand in for their sizes.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private Span<byte> Choose(Span<byte> slots, uint tick, int usedBits)
     {

@@ -164,7 +164,12 @@ internal sealed class Scene
         _traits[row] = traits;
         _entities[row] = new SceneEntity
         {
-            Serial = _entities[row].Serial + 1, Tick = Tick, ChangedTick = Tick, Kind = traits.Kind, IsDrop = isDrop, IsPresent = true,
+            Serial = _entities[row].Serial + 1,
+            Tick = Tick,
+            ChangedTick = Tick,
+            Kind = traits.Kind,
+            IsDrop = isDrop,
+            IsPresent = true,
         };
         for (var tick = 0u; tick < SnapshotLimits.TicksKept; tick++)
             Frame(row, tick) = frame;
