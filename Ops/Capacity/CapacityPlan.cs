@@ -23,7 +23,7 @@ internal sealed record CapacityPlan(
     private const double RelayCoresPerPlayer = 2 * 90 / 112_000.0;
 
     // The payload, and 28 bytes of IP and UDP 90 times a second.
-    private const double KilobitsPerPlayer = 268 + 20;
+    private const double KilobitsPerPlayer = 226 + 20;
 
     // The busiest phase of the run with 1,000 players on 25 servers (docs/benchmarks.md).
     private const double PeerKilobitsPerPlayer = 45;

@@ -17,10 +17,10 @@ public sealed class CapacityCommandTests
         Assert.Equal(servers, JsonSerializer.Deserialize(run.Output, OpsJson.Default.CapacityPlan)!.GameServers);
     }
 
-    /// <summary>Half of 288 Mbit/s for 720 hours are 46,656 GB.</summary>
+    /// <summary>Half of 246 Mbit/s for 720 hours are 39,852 GB.</summary>
     [Fact]
     public async Task Traffic_is_paid_for_those_who_are_there() =>
-        Assert.Contains("$46,656", (await RunAsync("--presence", "0.5", "--traffic-price", "1")).Output, StringComparison.Ordinal);
+        Assert.Contains("$39,852", (await RunAsync("--presence", "0.5", "--traffic-price", "1")).Output, StringComparison.Ordinal);
 
     [Theory]
     [InlineData("--players", "-1")]
