@@ -265,8 +265,8 @@ internal sealed class SimulatedPlayer
                 $"{Name} follows {path.Server.Name} at its epoch {shown.PlayerEpoch} into {shown.Region}@{shown.RegionEpoch}, from input {shown.AppliedInput}");
         }
 
-        // It was loaded from its row: numbering starts again, and inputs that were not acknowledged are dropped.
-        if (shown.AppliedInput == 0 && shown.PlayerEpoch > _last.PlayerEpoch)
+        // It was loaded from its row: numbering starts again, and inputs that were not acknowledged are dropped. After a forfeit its epoch can be the same.
+        if (shown.AppliedInput == 0 && (shown.PlayerEpoch > _last.PlayerEpoch || (_primary is null && _last.SafeInput > 0)))
             Forget();
 
         // A new client goes on from the input that it is told. After a failover it may have to repeat those of its predecessor.
