@@ -77,6 +77,9 @@ internal sealed partial class WholeMesh
     private void RunStormAfterForfeit()
     {
         Count("forfeits");
+
+        // After the coordinators have lost their logs, a damaged region may be activated only now.
+        _isOperatorPresent = true;
         Players.ForEach(player => player.LogOut(() => Quiet, waits: false));
         RunFor(Quiet - 1);
         Ledger.Rebase();
@@ -88,7 +91,7 @@ internal sealed partial class WholeMesh
         Matter.Rebase();
         Ledger.Rebase();
         Observer.Rebase();
-        Observer.IsForfeited = _isCutGivenUp = ForfeitsLostMachines = false;
+        Observer.IsForfeited = _isCutGivenUp = _isOperatorPresent = ForfeitsLostMachines = false;
         RunStorm(2 * AfterForfeit, storm => storm.Swarm(withDisasters: false));
     }
 
