@@ -17,7 +17,7 @@ internal sealed record CapacityPlan(
     int GameServers, int Gateways, double Cores, double CoresBusy, double MemoryGibibytes, int StorageGibibytes, int Nodes, double MegabitsOut,
     double TerabytesOut, MonthlyCost Dollars, double MegabitsBetweenServers, double DatabaseRows)
 {
-    // Measured (docs/benchmarks.md: capacity, seeing, edge, play). The first two give an upper bound of all runs from 10 to 200 players on a server.
+    // Measured (docs/benchmarks.md: capacity, seeing, edge, play). The first two are an upper bound on an EPYC core; a 2.0 GHz Xeon needs an eighth more.
     private const double CoresPerServer = 0.1;
     private const double CoresPerPlayer = 0.003;
     private const double RelayCoresPerPlayer = 2 * 90 / 112_000.0;
