@@ -15,10 +15,10 @@ internal sealed class BodyStage(ServerWorld world)
     {
         foreach (var region in world.Regions)
         {
-            if (!region.IsAuthoritative || region.Bodies.Count == 0 || region.Bodies.IsAwakeNear(region.Paging.PagedOut))
+            if (!region.IsAuthoritative || region.Bodies.FreeCount == 0 || region.Bodies.IsAwakeNear(region.Paging.PagedOut))
                 continue;
 
-            var players = _players.AsSpan(0, Players(region));
+            var players = _players.AsSpan(0, PlayersIn(region.Bodies.Extent));
             if (players.IsEmpty && region.Bodies.IsAtRest)
                 continue;
 
@@ -28,13 +28,12 @@ internal sealed class BodyStage(ServerWorld world)
         }
     }
 
-    private int Players(OwnedRegion region)
+    private int PlayersIn(in BodyExtent extent)
     {
         var count = 0;
         foreach (var player in world.Players.Values)
         {
-            if (count < _players.Length && !player.HasLeft &&
-                (player.Region == region || region.Id.DistanceMetres(player.Place) < BodyWorld.MarginMetres))
+            if (count < _players.Length && !player.HasLeft && extent.Contains(player.Place))
                 _players[count++] = KinematicCapsule.Of(player.Body, player.Region.Origin);
         }
 

@@ -28,6 +28,7 @@ internal sealed class RegionBodies(RegionId region, RegionLog log, UnsavedParts 
 
     // It takes 3 KB for each body that it has room for, and allocating megabytes takes several ticks, so it grows with the need.
     private BodyWorld? _world;
+    private BodyExtent? _extent;
 
     /// <summary>How many there are.</summary>
     public int Count => FreeCount + _frozen.Count;
@@ -50,6 +51,9 @@ internal sealed class RegionBodies(RegionId region, RegionLog log, UnsavedParts 
 
     /// <summary>Whether all bodies sleep, and the log has their final places.</summary>
     public bool IsAtRest => _moving.Count == 0 && _world is not { AwakeCount: > 0 };
+
+    /// <summary>Where players can push one of the item drops.</summary>
+    public BodyExtent Extent => _extent ??= BodyExtent.Of(_world);
 
     /// <summary>Grows whenever a structure came or went, or began or ceased to leave.</summary>
     public uint StructuresChanged { get; private set; }
@@ -140,6 +144,7 @@ internal sealed class RegionBodies(RegionId region, RegionLog log, UnsavedParts 
         if (refusal != BodyRefusal.None)
             return refusal;
 
+        _extent = null;
         _contents.Add(lump.Body.Id, (lump.Item, lump.Units, lump.DroppedBy));
         CountOwned(lump.DroppedBy, isStructure: false, 1);
         return refusal;
@@ -245,8 +250,12 @@ internal sealed class RegionBodies(RegionId region, RegionLog log, UnsavedParts 
     /// <summary>Advances by a tick.</summary>
     public void Step(VoxelField field, SolidStructures structures, ReadOnlySpan<KinematicCapsule> players)
     {
-        if (FreeCount > 0)
-            _world!.Step(field, players, structures);
+        if (FreeCount == 0)
+            return;
+
+        _world!.Step(field, players, structures);
+        if (!IsAtRest)
+            _extent = null;
     }
 
     private void Log(in Lump lump) => unsaved.Lumps[lump.Body.Id] = log.Lump(lump);
