@@ -17,9 +17,9 @@ internal sealed record CapacityPlan(
     int GameServers, int Gateways, double Cores, double CoresBusy, double MemoryGibibytes, int StorageGibibytes, int Nodes, double MegabitsOut,
     double TerabytesOut, MonthlyCost Dollars, double MegabitsBetweenServers, double DatabaseRows)
 {
-    // Measured (docs/benchmarks.md: capacity, seeing, edge, play). The first two are an upper bound on an EPYC core; a 2.0 GHz Xeon needs an eighth more.
-    private const double CoresPerServer = 0.1;
-    private const double CoresPerPlayer = 0.003;
+    // Measured (docs/benchmarks.md: capacity, seeing, edge, play). The first two are an upper bound on a 2.0 GHz Xeon, with replicas.
+    private const double CoresPerServer = 0.12;
+    private const double CoresPerPlayer = 0.0034;
     private const double RelayCoresPerPlayer = 2 * 90 / 112_000.0;
 
     // The payload, and 28 bytes of IP and UDP 90 times a second.
