@@ -3,7 +3,7 @@ using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Simulation.State;
 
-/// <summary>The axis-aligned box outside of which no player can touch one of some rigid bodies within a tick. The default is empty.</summary>
+/// <summary>A bounding box of rigid bodies, with a margin: a player outside it cannot touch any of them in the next tick. The default is empty.</summary>
 internal readonly record struct BodyExtent(WorldPosition Low, WorldPosition High)
 {
     // Half the diagonal of the largest body, a player's height, and what both can move in a tick.

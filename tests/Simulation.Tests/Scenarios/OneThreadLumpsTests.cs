@@ -51,6 +51,31 @@ public class OneThreadLumpsTests
     }
 
     [Fact]
+    public void A_player_who_walks_up_to_a_sleeping_item_drop_pushes_it()
+    {
+        var mesh = new OneThreadMesh(servers: 1, seed: 21);
+        var client = mesh.Join(1);
+        mesh.Run(300);
+        var start = Feet();
+        client.Behaviour = _ => new PlayerInput(0, Forward: 127, 0, 0, PlayerButtons.None);
+        mesh.Run(300);
+        client.Behaviour = _ => default;
+        var place = start.Offset(0, WorldPosition.UnitsPerMetre, 0);
+        mesh.Lay(mesh.RegionAt(place)!.Region, Lump.AtRest(new BodyId(77), Material.Iron, 2048, place));
+        mesh.Run(400);
+        var resting = Drop();
+        Assert.True(resting.IsAsleep);
+
+        client.Behaviour = _ => new PlayerInput(0, Forward: -127, 0, 0, PlayerButtons.None);
+        mesh.Run(400);
+
+        Assert.True(Drop().Place.DistanceMetres(resting.Place) > 0.2);
+
+        WorldPosition Feet() => WorldPosition.From(client.Last.Region.Origin, client.Last.Body.Position);
+        BodyRecord Drop() => mesh.AllLumps().First(lump => lump.Body.Id.Value == 77).Body;
+    }
+
+    [Fact]
     public void Lumps_that_lie_on_each_other_go_together()
     {
         var mesh = new OneThreadMesh(servers: 2, seed: 22);
