@@ -23,8 +23,7 @@ internal sealed class ServerTick(
     /// <summary>The whole tick, in order.</summary>
     public void Run(long nowMicroseconds)
     {
-        mesh.DrainInto(simulation);
-        peers.DrainInto(simulation);
+        DrainMesh();
         storage.DrainInto(simulation);
         journal.DrainInto(simulation);
         terrain.DrainInto(simulation);
@@ -44,8 +43,7 @@ internal sealed class ServerTick(
     /// <summary>Between two ticks, when a peer has sent something that players are waiting for.</summary>
     public void React(long nowMicroseconds)
     {
-        mesh.DrainInto(simulation);
-        peers.DrainInto(simulation);
+        DrainMesh();
         simulation.React(nowMicroseconds);
         HandOut();
     }
@@ -55,6 +53,13 @@ internal sealed class ServerTick(
     {
         simulation.Shutdown();
         HandOut();
+    }
+
+    /// <summary>Peers first: after a pause, the end of a migrating region's log waits together with the map that would make it outdated.</summary>
+    private void DrainMesh()
+    {
+        peers.DrainInto(simulation);
+        mesh.DrainInto(simulation);
     }
 
     private void HandOut()

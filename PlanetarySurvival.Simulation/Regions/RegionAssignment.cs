@@ -25,7 +25,7 @@ internal sealed class RegionAssignment(ServerWorld world, BackupProtocol replica
         foreach (var view in map.Regions)
         {
             if (IsOurs(view) && world.Region(view.Region) is null)
-                Open(view, previous.Region(view.Region)?.Owner);
+                Open(view, previous.Region(view.Region));
         }
 
         foreach (var region in world.Regions)
@@ -47,20 +47,25 @@ internal sealed class RegionAssignment(ServerWorld world, BackupProtocol replica
 
     private bool IsOurs(RegionView view) => view.OwnerIncarnation == world.Incarnation && view.Owner == world.Server;
 
-    private void Open(RegionView view, string? previousOwner)
+    private void Open(RegionView view, RegionView? previous)
     {
         var region = new OwnedRegion(view, world) { Lifecycle = { LoadAtTick = world.Tick } };
         world.AddRegion(region);
         if (world.HasJournal)
             region.Log.BeginJournal();
         var replica = replication.Take(view);
-        region.Lifecycle.PreviousOwner = previousOwner is null ? null : new Inheritance(previousOwner, world.Tick, replica?.HeardTick);
+        if (previous?.Owner is { } previousOwner)
+            region.Lifecycle.PreviousOwner = new Inheritance(previousOwner, world.Tick, replica?.HeardTick, WasReleased(previous, view));
         if (replica is null)
             return;
 
         region.Durability.IsHeir = replication.IsHeirOf(view);
         promotion.Run(region, replica);
     }
+
+    /// <summary>A region that was to migrate opens at once, and its former owner lives. Such a map can overtake the end of that owner's log.</summary>
+    private bool WasReleased(RegionView previous, RegionView view) =>
+        previous.Moving && view.Open && world.Map.Server(previous.Owner) is { Alive: true } owner && owner.Incarnation == previous.OwnerIncarnation;
 
     /// <summary>The map gave the region to another process or epoch, or retired it.</summary>
     private void Drop(OwnedRegion region)

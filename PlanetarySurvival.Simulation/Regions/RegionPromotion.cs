@@ -23,7 +23,7 @@ internal sealed class RegionPromotion(ServerWorld world, RegionLoading loading, 
             region.Transfers.Watermarks.Add(source, mark);
 
         // A sealed state of an older epoch than the last: the owner that it was handed over to has died since.
-        var onPurpose = replica.Sealed && replica.Epoch + 1 == region.Epoch;
+        var onPurpose = (replica.Sealed || region.Lifecycle.PreviousOwner is { HasReleased: true }) && replica.Epoch + 1 == region.Epoch;
         foreach (var record in replica.Players.Values)
             Promote(region, record, onPurpose, replica.IsOurs);
 

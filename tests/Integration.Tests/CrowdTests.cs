@@ -150,7 +150,11 @@ public sealed class CrowdTests(Chromium chromium, ITestOutputHelper output) : IA
     private async Task<Mesh> UntilMoreTransfersAsync(Mesh before)
     {
         var later = await _mesh.UntilAsync(now => now.Players == Bots && now.Transfers >= before.Transfers + 5, "transfers that keep growing, and all players");
-        Assert.True(later.Disconnects == 0, $"{later.Disconnects} disconnects:\n{File.ReadAllText(Path.Combine(_mesh.Folder, "logs", "bots.log"))}");
+        Assert.True(later.Disconnects == 0, $"{later.Disconnects} disconnects:\n{string.Join('\n', LastEvents())}");
         return later;
     }
+
+    // The newest come first, because CI shortens long messages.
+    private IEnumerable<string> LastEvents() => Directory.GetFiles(Path.Combine(_mesh.Folder, "logs"))
+        .SelectMany(file => File.ReadLines(file).TakeLast(10).Select(line => $"{line} ({Path.GetFileName(file)})")).OrderDescending(StringComparer.Ordinal);
 }

@@ -74,5 +74,8 @@ internal sealed class RegionLifecycle(OwnedRegion region, ServerWorld world)
     }
 }
 
-/// <summary>A region's previous owner, the tick at which the map reassigned the region, and the tick of that owner's last log frame.</summary>
-internal readonly record struct Inheritance(string Server, uint GivenTick, uint? HeardTick);
+/// <summary>
+/// A region's previous owner, the tick at which the map reassigned the region, the tick of that owner's last log frame, and whether it gave the region up
+/// for a migration.
+/// </summary>
+internal readonly record struct Inheritance(string Server, uint GivenTick, uint? HeardTick, bool HasReleased);

@@ -169,8 +169,8 @@ internal sealed partial class GameServerProcess : Process
     private void Tick(long now)
     {
         var began = ServerUsage.Clock;
-        _inbox.DrainInto(_simulation);
         Drain(_fromPeers);
+        _inbox.DrainInto(_simulation);
         Drain(_arrived);
         if (_mesh.Lacks(Rule.HandOverIsConfirmed))
             World.Regions.ForEach(region => region.View = region.View with { IsProvisional = false });
@@ -196,8 +196,8 @@ internal sealed partial class GameServerProcess : Process
         if (_hasLastTickRun || _simulation.Output.Entries.Count > 0)
             return;
 
-        _inbox.DrainInto(_simulation);
         Drain(_fromPeers);
+        _inbox.DrainInto(_simulation);
         _mesh.Ledger.Check(this);
         _simulation.React(Clock);
         _mesh.Ledger.Check(this);

@@ -8,6 +8,9 @@ internal sealed class Network(Timeline time)
     /// <summary>Whether some messages, those of Raft included, are held up for tens of milliseconds.</summary>
     public bool HasSpikes { get; set; } = true;
 
+    /// <summary>Added to the time that each frame between two game servers takes.</summary>
+    public long PeerDelay { get; set; }
+
     /// <summary>Between machines of one place: mostly well under a millisecond, now and then held up.</summary>
     public long Near() => IsSpike(0.01) ? time.Between(5 * Timeline.Millisecond, 80 * Timeline.Millisecond) : time.Between(50L, 600);
 

@@ -93,7 +93,7 @@ internal sealed class PeerLink(Timeline time, Network network, GameServerProcess
 
     private void Carry(Side side, byte[] frame)
     {
-        side.LastArrival = Math.Max(side.LastArrival + 1, time.Now + network.Near());
+        side.LastArrival = Math.Max(side.LastArrival + 1, time.Now + network.Near() + network.PeerDelay);
         time.At(side.LastArrival, () =>
         {
             if (!IsBroken)

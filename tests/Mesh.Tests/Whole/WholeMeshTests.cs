@@ -64,6 +64,30 @@ public sealed class WholeMeshTests(ITestOutputHelper output)
         Assert.True(pauses.Count > 20 && pauses[^1] < ProtocolLimits.TickRate, string.Join(' ', pauses));
     }
 
+    /// <summary>Over a slow link, the end of a region's log arrives after the map that confirms its migration.</summary>
+    [Fact]
+    public void A_migration_that_the_map_overtakes_loses_no_session()
+    {
+        var mesh = new WholeMesh(seed: 6);
+        var (lost, regionsLeft) = (-1, -1);
+        mesh.Network.HasSpikes = false;
+
+        Assert.Null(mesh.Run(3 * Timeline.Second, _ =>
+        {
+            var drained = mesh.Servers.Values.MaxBy(server => server.Status.Players)!;
+            drained.Drains = true;
+            mesh.Network.PeerDelay = 40 * Timeline.Millisecond;
+            mesh.Time.After(3 * Timeline.Second, () =>
+            {
+                lost = mesh.Servers.Values.Sum(server => (int)server.Status.Disconnects);
+                regionsLeft = drained.Status.Regions.Count;
+                drained.Drains = false;
+            });
+        }));
+
+        Assert.Equal((0, 0), (lost, regionsLeft));
+    }
+
     [Fact]
     public void No_trouble_breaks_the_mesh()
     {
