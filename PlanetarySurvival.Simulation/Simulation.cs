@@ -37,7 +37,7 @@ public sealed class Simulation
     private readonly TransferProtocol _transfers;
     private readonly BackupProtocol _backups;
     private readonly GhostExchange _ghosts;
-    private readonly LumpCopies _lumps;
+    private readonly EntityCopies _entities;
     private readonly KnownStructures _structures;
     private readonly SnapshotStage _snapshots;
     private readonly SaveSchedule _saves;
@@ -76,8 +76,8 @@ public sealed class Simulation
         _backups = new BackupProtocol(_world);
         _ghosts = new GhostExchange(_world);
         _world.Left += _ghosts.Keep;
-        _lumps = new LumpCopies(_world);
-        _snapshots = new SnapshotStage(_world, _ghosts, _lumps);
+        _entities = new EntityCopies(_world);
+        _snapshots = new SnapshotStage(_world, _ghosts, _entities);
         _saves = new SaveSchedule(_world);
         _checkpointRequests = new CheckpointRequests(_world, _saves);
         _database = new DatabaseWatch(_world, _saves);
@@ -92,7 +92,7 @@ public sealed class Simulation
         _loading = new RegionLoading(_world, _paging);
         _assignment = new RegionAssignment(_world, _backups, _loading, new RegionPromotion(_world, _loading, _sessions, _handOvers));
         _ground = new GroundStage(_world, _copies, _feeds);
-        _structures = new KnownStructures(_world, _lumps);
+        _structures = new KnownStructures(_world, _entities);
         var edits = new GroundEdits(_world, _ground, _ghosts, _structures);
         _errands = new Errands(_world, edits);
         _access = new Access(_world);
@@ -103,7 +103,8 @@ public sealed class Simulation
         _piles = new DropPiles(_world);
         var structureActions = new StructureActions(_world, networks, links, _access);
         _actions = new ActionStage(
-            _world, edits, _errands, _lumps, new Trades(_world, _ghosts, _errands), structureActions, new Construction(_world, _structures, networks, _access),
+            _world, edits, _errands, _entities, new Trades(_world, _ghosts, _errands), structureActions,
+            new Construction(_world, _structures, networks, _access),
             _piles);
         var relay = new TransferRelay(_world);
         _teleports = new Teleports(_world, _structures);
@@ -189,7 +190,7 @@ public sealed class Simulation
         NoteSafeStates();
         _transfers.SendDurableCloses();
         _ghosts.Step();
-        _lumps.Step();
+        _entities.Step();
         _feeds.Step();
         _sessions.Step();
         _snapshots.Step(_sessions.HasClients);
@@ -248,7 +249,7 @@ public sealed class Simulation
         _backups.PeerUp(peer);
         _feeds.PeerUp(peer);
         _ghosts.PeerUp();
-        _lumps.PeerUp();
+        _entities.PeerUp();
     }
 
     /// <summary>Before a tick: the bytes that a link has not sent yet. Copies to replicas wait for a slow link.</summary>
@@ -305,8 +306,8 @@ public sealed class Simulation
             case PeerFrameKind.Ghosts:
                 _ghosts.OnFrame(frame);
                 break;
-            case PeerFrameKind.Lumps:
-                _lumps.OnFrame(frame);
+            case PeerFrameKind.Entities:
+                _entities.OnFrame(frame);
                 break;
             case PeerFrameKind.Errand or PeerFrameKind.ErrandAnswer:
                 _errands.OnFrame(peer, frame);
@@ -444,7 +445,7 @@ public sealed class Simulation
         _backups.FollowMap();
         _transfers.ForgetReplacedSources();
         _ghosts.FollowMap();
-        _lumps.FollowMap();
+        _entities.FollowMap();
         _feeds.FollowMap();
         _copies.FollowMap();
         _sessions.FollowMap();

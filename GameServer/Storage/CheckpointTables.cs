@@ -11,7 +11,7 @@ namespace PlanetarySurvival.GameServer.Storage;
 internal sealed class CheckpointTables(NpgsqlConnection connection, CancellationToken cancellation) : ICheckpointTables
 {
     /// <summary>A save is repeated unchanged, so with a fixed time-out one that has grown during an outage would fail for ever.</summary>
-    public static TimeSpan ExtraTime(SaveRegion save) => StorageLimits.SaveTimePerRow * (save.Players.Count + save.Chunks.Count + save.Lumps.Count);
+    public static TimeSpan ExtraTime(SaveRegion save) => StorageLimits.SaveTimePerRow * (save.Players.Count + save.Chunks.Count + save.Entities.Count);
 
     public async Task<List<LogPosition>> ReadCommittedAsync(IReadOnlyCollection<RegionId> regions)
     {

@@ -11,9 +11,9 @@ namespace PlanetarySurvival.GameServer.Storage;
 /// <summary>Finds the content that stored players, item drops and structures refer to, including numbers that this build does not know.</summary>
 internal sealed class ContentUsage(NpgsqlDataSource database, GameContent content)
 {
-    // See the layout of Lump.
+    // See the layout of EntityRecord.
     private const int ItemOffset = 8;
-    private const int StructureOffset = Lump.SizeMax - Structure.SizeMax;
+    private const int StructureOffset = EntityRecord.SizeMax - Structure.SizeMax;
 
     private readonly HashSet<ContentId> _used = [];
 
@@ -21,7 +21,7 @@ internal sealed class ContentUsage(NpgsqlDataSource database, GameContent conten
     public async Task<HashSet<ContentId>> ScanAsync(CancellationToken cancellation)
     {
         await ScanAsync(PlayersSql.Contents, row => AddPlayer(row.GetFieldValue<byte[]>(1), row.GetInt64(2)), cancellation);
-        await ScanAsync(CheckpointsSql.Bodies, row => AddLump(row.GetFieldValue<byte[]>(2)), cancellation);
+        await ScanAsync(CheckpointsSql.Bodies, row => AddEntity(row.GetFieldValue<byte[]>(2)), cancellation);
         return _used;
     }
 
@@ -56,8 +56,8 @@ internal sealed class ContentUsage(NpgsqlDataSource database, GameContent conten
         }
     }
 
-    // Lump.Read cannot be used: it fails on the very numbers that are looked for. A malformed row is reported when its region is loaded.
-    private void AddLump(ReadOnlySpan<byte> state)
+    // EntityRecord.Read cannot be used: it fails on the very numbers that are looked for. A malformed row is reported when its region is loaded.
+    private void AddEntity(ReadOnlySpan<byte> state)
     {
         if (state.Length < StructureOffset)
             return;

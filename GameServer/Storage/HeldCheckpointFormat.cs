@@ -11,7 +11,7 @@ namespace PlanetarySurvival.GameServer.Storage;
 /// need    LogPosition (24)
 /// player  id, epoch, session, cell, x, y, z (8 each), Inventory (4 for each item), experience (4), technologies (8), online (1)
 /// chunk   id (8), stamp (8), delta (bytes)
-/// lump    id (8), cell (8), state (bytes), dropped by (8)
+/// entity    id (8), cell (8), state (bytes), dropped by (8)
 /// </code>Lists and bytes begin with their length (4); bytes of length -1 are null.</remarks>
 internal static class HeldCheckpointFormat
 {
@@ -19,13 +19,13 @@ internal static class HeldCheckpointFormat
     private const int HeaderBytesMax = 512;
     private const int PlayerBytes = 7 * 8 + 4 * Inventory.ItemCount + 13;
     private const int ChunkBytes = 20;
-    private const int LumpBytes = 28;
+    private const int EntityBytes = 28;
 
     public static byte[] Write(SaveRegion save)
     {
         var buffer = new byte[
             HeaderBytesMax + save.Transfers.Length + save.Needs.Count * LogPosition.Size + save.Players.Count * PlayerBytes +
-            save.Chunks.Sum(chunk => ChunkBytes + (chunk.Delta?.Length ?? 0)) + save.Lumps.Sum(lump => LumpBytes + (lump.State?.Length ?? 0))];
+            save.Chunks.Sum(chunk => ChunkBytes + (chunk.Delta?.Length ?? 0)) + save.Entities.Sum(entity => EntityBytes + (entity.State?.Length ?? 0))];
         var writer = new WireWriter(buffer);
         writer.Byte(Version);
         save.Position.Write(ref writer);
@@ -43,11 +43,11 @@ internal static class HeldCheckpointFormat
         writer.Int32(save.Chunks.Count);
         foreach (var chunk in save.Chunks)
             Write(ref writer, chunk.Chunk.Packed, chunk.Stamp, chunk.Delta);
-        writer.Int32(save.Lumps.Count);
-        foreach (var lump in save.Lumps)
+        writer.Int32(save.Entities.Count);
+        foreach (var entity in save.Entities)
         {
-            Write(ref writer, lump.Id, lump.Cell.Packed, lump.State);
-            writer.UInt64(lump.DroppedBy.Value);
+            Write(ref writer, entity.Id, entity.Cell.Packed, entity.State);
+            writer.UInt64(entity.DroppedBy.Value);
         }
 
         return buffer[..writer.Length];
@@ -73,7 +73,7 @@ internal static class HeldCheckpointFormat
             Transfers = transfers ?? [],
             Needs = needs,
             Chunks = ReadList(ref reader, ReadChunk),
-            Lumps = ReadList(ref reader, ReadLump),
+            Entities = ReadList(ref reader, ReadEntity),
         };
         return reader.Complete ? save : null;
     }
@@ -124,10 +124,10 @@ internal static class HeldCheckpointFormat
         return new ChunkEdits(chunk, reader.UInt64(), ReadBytes(ref reader));
     }
 
-    private static LumpSave ReadLump(ref WireReader reader) =>
+    private static EntitySave ReadEntity(ref WireReader reader) =>
         new(Id: reader.UInt64(), Cell: ReadCell(ref reader), State: ReadBytes(ref reader)) { DroppedBy = new PlayerId(reader.UInt64()) };
 
-    // A lump that is gone has none.
+    // An entity that is gone has none.
     private static RegionId ReadCell(ref WireReader reader) => RegionId.TryUnpack(reader.UInt64(), out var cell) ? cell : default;
 
     private static byte[]? ReadBytes(ref WireReader reader) => reader.Int32() is >= 0 and var length ? reader.Bytes(length).ToArray() : null;

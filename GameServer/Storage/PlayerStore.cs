@@ -51,7 +51,7 @@ internal sealed partial class PlayerStore(
             _results.EnqueueAlways(Failed(request));
     }
 
-    /// <summary>Asks for a region's ground and lumps. Called by the tick thread.</summary>
+    /// <summary>Asks for a region's ground and entities. Called by the tick thread.</summary>
     public void Request(LoadRegion request)
     {
         if (_regionLoads.TryEnqueue(request))

@@ -34,7 +34,9 @@ internal sealed class PlayerTable(NpgsqlDataSource database, string server, Guid
     public async Task<DatabaseProbed> ProbeAsync(ProbeDatabase request, CancellationToken cancellation) => new(await database.RunSerializableAsync(
         (connection, token) => CheckpointCommit.FindLostAsync(request.Checkpoints, new CheckpointTables(connection, token)), cancellation));
 
-    /// <summary>Reads a region's ground and lumps, after raising its fence: a former owner writes nothing any more. Throws what the database throws.</summary>
+    /// <summary>
+    /// Reads a region's ground and entities, after raising its fence: a former owner writes nothing any more. Throws what the database throws.
+    /// </summary>
     public Task<RegionLoad> LoadAsync(LoadRegion request, CancellationToken cancellation) => database.RunSerializableAsync(
         async (connection, token) => await HoldsFenceAsync(connection, request.Region, request.Epoch, token)
             ? await RegionTable.ReadAsync(connection, request, token)

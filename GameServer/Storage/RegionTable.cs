@@ -9,8 +9,8 @@ namespace PlanetarySurvival.GameServer.Storage;
 
 /// <summary>The statements on <c>region_chunks</c>, <c>region_lumps</c> and <c>regions_made</c>. Whoever runs them holds the region's fence.</summary>
 /// <remarks>
-/// However a region is divided or united later, whoever has its space finds its rows: those of chunks go by the largest region there, and those of lumps, which
-/// roll about, by the smallest. (A lump that was saved before regions could be divided goes by the largest; a division writes all of them anew.)
+/// However a region is divided or united later, whoever has its space finds its rows: those of chunks go by the largest region there, and those of entities,
+/// which roll about, by the smallest. (An entity that was saved before regions could be divided goes by the largest; a division writes all of them anew.)
 /// </remarks>
 internal static class RegionTable
 {
@@ -18,7 +18,7 @@ internal static class RegionTable
     public static void AddTo(NpgsqlBatch batch, SaveRegion save)
     {
         var region = (long)save.Region.Around(0).Packed;
-        if (save.Chunks.Count + save.Lumps.Count > 0)
+        if (save.Chunks.Count + save.Entities.Count > 0)
             batch.BatchCommands.Add(Commands.ForBatch("INSERT INTO regions_made (region) VALUES ($1) ON CONFLICT (region) DO NOTHING", region));
 
         foreach (var chunk in save.Chunks)
@@ -35,17 +35,18 @@ internal static class RegionTable
 
         if (save.IsRewrite)
             batch.BatchCommands.Add(Commands.ForBatch(CheckpointsSql.DeleteAllBodies, Inside(save.Region)));
-        if (save.Lumps.Count == 0)
+        if (save.Entities.Count == 0)
             return;
 
         // One that rolled on within the region has its row under another part of it.
-        batch.BatchCommands.Add(Commands.ForBatch(CheckpointsSql.DeleteBodies, Inside(save.Region), save.Lumps.Select(lump => (long)lump.Id).ToArray()));
-        var there = save.Lumps.Where(lump => lump.State is not null).ToArray();
+        batch.BatchCommands.Add(Commands.ForBatch(CheckpointsSql.DeleteBodies, Inside(save.Region), save.Entities.Select(entity => (long)entity.Id).ToArray()));
+        var there = save.Entities.Where(entity => entity.State is not null).ToArray();
         if (there.Length > 0)
         {
             batch.BatchCommands.Add(Commands.ForBatch(
-                CheckpointsSql.InsertBodies, there.Select(lump => (long)lump.Cell.Packed).ToArray(), there.Select(lump => (long)lump.Id).ToArray(),
-                there.Select(lump => lump.State!).ToArray(), there.Select(lump => lump.DroppedBy.IsNone ? null : (long?)lump.DroppedBy.Value).ToArray()));
+                CheckpointsSql.InsertBodies, there.Select(entity => (long)entity.Cell.Packed).ToArray(), there.Select(entity => (long)entity.Id).ToArray(),
+                there.Select(entity => entity.State!).ToArray(),
+                there.Select(entity => entity.DroppedBy.IsNone ? null : (long?)entity.DroppedBy.Value).ToArray()));
         }
     }
 
@@ -62,9 +63,9 @@ internal static class RegionTable
         if (ids.Count > request.ChunksMax)
             ids.RemoveAll(id => TryAdd(pagedOut, id));
         var chunks = ids.Count == 0 ? [] : await ReadChunksAsync(connection, request.Region, ids, cancellation);
-        var lumps = await ReadAsync(connection, CheckpointsSql.ReadBodies, [Inside(request.Region)], Lump, cancellation);
+        var entities = await ReadAsync(connection, CheckpointsSql.ReadBodies, [Inside(request.Region)], Entity, cancellation);
         var notes = await JournalTable.ReadAsync(connection, [.. SharedSpace.Of(request.Region)], cancellation);
-        return new RegionLoad(request.Region, request.Epoch, SaveOutcome.Committed, !isMade, chunks, lumps)
+        return new RegionLoad(request.Region, request.Epoch, SaveOutcome.Committed, !isMade, chunks, entities)
         {
             PagedOut = pagedOut,
             Notes = JournalNote.SpeakingFor(request.Region, notes),
@@ -90,7 +91,7 @@ internal static class RegionTable
     public static long[] Inside(RegionId region) => [.. SharedSpace.Of(region).Where(id => id.Level >= region.Level).Select(id => (long)id.Packed)];
 
     // The statement selects by valid ids only.
-    private static LumpSave Lump(NpgsqlDataReader row) =>
+    private static EntitySave Entity(NpgsqlDataReader row) =>
         new((ulong)row.GetInt64(0), row.GetFieldValue<byte[]>(1), RegionId.TryUnpack((ulong)row.GetInt64(2), out var cell) ? cell : default)
         {
             DroppedBy = new PlayerId((ulong)row.GetInt64(3)),

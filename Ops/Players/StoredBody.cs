@@ -12,7 +12,7 @@ namespace PlanetarySurvival.Ops.Players;
 /// <param name="Place">Its centre.</param>
 internal sealed record StoredBody(long Id, int Kind, PlayerPlace Place)
 {
-    // Offsets in a Lump, as the simulation writes it.
+    // Offsets in a EntityRecord, as the simulation writes it.
     private const int KindOffset = 8;
     private const int PlaceOffset = 13;
 

@@ -19,7 +19,7 @@ namespace PlanetarySurvival.Simulation.Actions;
 /// into the region's log together, so that no crash comes between them.
 /// </summary>
 internal sealed class ActionStage(
-    ServerWorld world, GroundEdits edits, Errands errands, LumpCopies lumps, Trades trades, StructureActions structures, Construction construction,
+    ServerWorld world, GroundEdits edits, Errands errands, EntityCopies entities, Trades trades, StructureActions structures, Construction construction,
     DropPiles piles)
 {
     /// <summary>An inventory that holds more of a material takes no more: a dig gives at most 10,000 units.</summary>
@@ -87,15 +87,15 @@ internal sealed class ActionStage(
     private (ActionRefusal Refusal, BodyId Body) Take(Player player, in PlayerAction action)
     {
         var (region, id) = (player.Region, new BodyId(action.Target));
-        if (!region.Bodies.TryGet(id, out var lump))
+        if (!region.Entities.TryGet(id, out var entity))
             return (TakeElsewhere(player, action, id), default);
-        if (Reaches(player, action, lump.Body.Place) is not ActionRefusal.None and var refusal)
+        if (Reaches(player, action, entity.Body.Place) is not ActionRefusal.None and var refusal)
             return (refusal, default);
-        if (region.Bodies.IsFrozen(id))
-            return (lump.Structure is null ? ActionRefusal.Elsewhere : ActionRefusal.Impossible, default);
+        if (region.Entities.IsFrozen(id))
+            return (entity.Structure is null ? ActionRefusal.Elsewhere : ActionRefusal.Impossible, default);
 
-        region.Bodies.Remove(id);
-        player.Inventory[lump.Item.Number] += lump.Units;
+        region.Entities.Remove(id);
+        player.Inventory[entity.Item.Number] += entity.Units;
         return (ActionRefusal.None, id);
     }
 
@@ -113,12 +113,12 @@ internal sealed class ActionStage(
         (holder, place) = (default, default);
         foreach (var region in world.Regions)
         {
-            if (region.Bodies.TryGet(id, out var lump))
-                (holder, place) = (region.Id, lump.Body.Place);
+            if (region.Entities.TryGet(id, out var entity))
+                (holder, place) = (region.Id, entity.Body.Place);
         }
 
-        if (holder.IsNone && lumps.TryGet(id, out var copy))
-            (holder, place) = (copy.Region, copy.Lump.Body.Place);
+        if (holder.IsNone && entities.TryGet(id, out var copy))
+            (holder, place) = (copy.Region, copy.Entity.Body.Place);
         return !holder.IsNone;
     }
 
@@ -143,8 +143,8 @@ internal sealed class ActionStage(
     private (ActionRefusal Refusal, BodyId Body) Use(Player player, in PlayerAction action)
     {
         var id = new BodyId(action.Target);
-        var isHere = player.Region.Bodies.TryGet(id, out var lump);
-        var (holder, place) = (player.Region.Id, lump.Body.Place);
+        var isHere = player.Region.Entities.TryGet(id, out var entity);
+        var (holder, place) = (player.Region.Id, entity.Body.Place);
         if (!isHere && !TryFind(id, out holder, out place))
             return (ActionRefusal.Gone, default);
         if (Reaches(player, action, place) is not ActionRefusal.None and var unreached)
@@ -153,7 +153,7 @@ internal sealed class ActionStage(
             return (Draw(player, world.Map.Region(holder) ?? world.Map.RegionAt(place)), default);
 
         player.Visit();
-        var refusal = structures.Apply(player, action, lump);
+        var refusal = structures.Apply(player, action, entity);
         return (refusal, refusal == ActionRefusal.None ? id : default);
     }
 
@@ -181,7 +181,7 @@ internal sealed class ActionStage(
         if (units == 0)
             return (ActionRefusal.NotCarried, default);
 
-        if (!piles.TryDrop(region, Lump.AtRest(region.NextBody(), action.Item, units, place) with { DroppedBy = player.Id }, out var id))
+        if (!piles.TryDrop(region, EntityRecord.AtRest(region.NextBody(), action.Item, units, place) with { DroppedBy = player.Id }, out var id))
             return (ActionRefusal.Full, default);
 
         player.Inventory[action.Item.Number] -= units;
@@ -222,9 +222,9 @@ internal sealed class ActionStage(
             gained[i] = player.Inventory[i] > carried[i] ? player.Inventory[i] - carried[i] : 0;
         var (before, after) = (carried[action.Item.Number], player.Inventory[action.Item.Number]);
         var spent = before > after && !CraftRules.AreFor(action.Kind) ? before - after : 0;
-        var contents = player.Region.Bodies.TryGet(body, out var lump) ? lump.Structure?.Contents ?? default : default;
+        var contents = player.Region.Entities.TryGet(body, out var entity) ? entity.Structure?.Contents ?? default : default;
         if (action.Kind is PlayerActionKind.Strike or PlayerActionKind.Mend)
-            spent = lump.Blows;
+            spent = entity.Blows;
         Tell(world, player, new ActionAnswer(player.Inputs.Applied, refusal, body.Value, spent, gained, contents));
     }
 

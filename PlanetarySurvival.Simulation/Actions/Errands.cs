@@ -9,9 +9,9 @@ using PlanetarySurvival.World.Edits;
 namespace PlanetarySurvival.Simulation.Actions;
 
 /// <summary>
-/// What players do beyond a face with their hands: the owner there does it. Material crosses only as lumps, by the transfer rules, so that it is never lost and
-/// never there twice: what was dug or taken comes into the player's hands as lumps, and what is filled goes there as one. If nobody can take a lump, it lies
-/// where it came from. Who is to trade beyond a face is called over.
+/// What players do beyond a face with their hands: the owner there does it. Material crosses only as item drops, by the transfer rules, so that it is never
+/// lost and never there twice: what was dug or taken comes into the player's hands as item drops, and what is filled goes there as one. If nobody can take an
+/// item drop, it lies where it came from. Who is to trade beyond a face is called over.
 /// </summary>
 /// <remarks>Two frames. The request of a dig, take or trade, once the input that asks is safe:
 /// <code>
@@ -31,7 +31,7 @@ namespace PlanetarySurvival.Simulation.Actions;
 /// offset  size  field
 ///      0     1  Kind          14
 ///      1     8  Player
-///      9     1  Lumps         that come after it
+///      9     1  Entities         that come after it
 ///     10     n  ActionAnswer  for the player
 /// </code></remarks>
 internal sealed class Errands(ServerWorld world, GroundEdits edits)
@@ -66,11 +66,11 @@ internal sealed class Errands(ServerWorld world, GroundEdits edits)
             var units = Math.Min(player.Inventory[action.Item.Number], UnitsOf(action.Size));
             if (units == 0)
                 return ActionRefusal.NotCarried;
-            if (region.Bodies.RoomInTransit <= 0)
+            if (region.Entities.RoomInTransit <= 0)
                 return ActionRefusal.Full;
 
             player.Inventory[action.Item.Number] -= units;
-            region.Transfers.Send((action.Item, units), Above(player.Place), target, new LumpOrder(player.Id, errand.Sequence, action.Size, place));
+            region.Transfers.Send((action.Item, units), Above(player.Place), target, new DropOrder(player.Id, errand.Sequence, action.Size, place));
             (errand.IsSent, errand.Awaited) = (true, 1);
         }
 
@@ -100,27 +100,27 @@ internal sealed class Errands(ServerWorld world, GroundEdits edits)
             OnAnswer(frame);
     }
 
-    /// <summary>A lump arrives to be filled in, or for a player. False if that cannot be: then it stays where it was.</summary>
-    public bool TryTake(OwnedRegion region, string from, RegionId source, in Lump lump, in LumpOrder order) =>
-        order.Fills ? TryFill(region, from, source, lump, order) : TryGive(region, lump, order);
+    /// <summary>An item drop arrives to be filled in, or for a player. False if that cannot be: then it stays where it was.</summary>
+    public bool TryTake(OwnedRegion region, string from, RegionId source, in EntityRecord drop, in DropOrder order) =>
+        order.Fills ? TryFill(region, from, source, drop, order) : TryGive(region, drop, order);
 
-    /// <summary>A lump that was sent has arrived.</summary>
-    public void Arrived(in LumpOrder order)
+    /// <summary>An item drop that was sent has arrived.</summary>
+    public void Arrived(in DropOrder order)
     {
         if (order.Fills)
             CountDown(order);
     }
 
-    /// <summary>A lump that was sent has not arrived. False if it stays and lies here.</summary>
-    public bool TryPutBack(OwnedRegion region, in Lump lump, in LumpOrder order)
+    /// <summary>An item drop that was sent has not arrived. False if it stays and lies here.</summary>
+    public bool TryPutBack(OwnedRegion region, in EntityRecord drop, in DropOrder order)
     {
-        if (!order.Fills || !TryGive(region, lump, order))
+        if (!order.Fills || !TryGive(region, drop, order))
             return false;
 
         // Without an answer it was never sent.
         if (Find(order.Player, order.Sequence) is { } errand)
             End(errand, new ActionAnswer(errand.Sequence, ActionRefusal.Unreachable, 0, 0, default));
-        region.Bodies.Remove(lump.Body.Id);
+        region.Entities.Remove(drop.Body.Id);
         return true;
     }
 
@@ -184,12 +184,12 @@ internal sealed class Errands(ServerWorld world, GroundEdits edits)
             (world.Players.TryGetValue(player, out var present) && present.Epoch > playerEpoch))
             return;
 
-        var order = new LumpOrder(player, sequence, 0, default);
+        var order = new DropOrder(player, sequence, 0, default);
         var answer = new ActionAnswer(sequence, ActionRefusal.Unreachable, 0, 0, default);
-        var lumps = 0;
+        var drops = 0;
         if (world.Region(target) is { IsAuthoritative: true } region)
         {
-            (answer, lumps) = action.Kind switch
+            (answer, drops) = action.Kind switch
             {
                 PlayerActionKind.Take => Take(region, source, new BodyId(action.Target), order),
                 PlayerActionKind.Trade => (Call(region, source, new PlayerId(action.Target), sequence), 0),
@@ -197,17 +197,17 @@ internal sealed class Errands(ServerWorld world, GroundEdits edits)
             };
         }
 
-        Answer(from, player, answer, lumps);
+        Answer(from, player, answer, drops);
     }
 
-    private static (ActionAnswer Answer, int Lumps) Take(OwnedRegion region, RegionId source, BodyId id, in LumpOrder order)
+    private static (ActionAnswer Answer, int Entities) Take(OwnedRegion region, RegionId source, BodyId id, in DropOrder order)
     {
-        if (!region.Bodies.TryGet(id, out var lump) || region.Bodies.IsFrozen(id) || region.Transfers.IsLeaving(id))
+        if (!region.Entities.TryGet(id, out var drop) || region.Entities.IsFrozen(id) || region.Transfers.IsLeaving(id))
             return (new ActionAnswer(order.Sequence, ActionRefusal.Gone, 0, 0, default), 0);
 
         region.Transfers.Queue(id, source, order);
         var gained = new Inventory();
-        gained[lump.Item.Number] = lump.Units;
+        gained[drop.Item.Number] = drop.Units;
         return (new ActionAnswer(order.Sequence, ActionRefusal.None, id.Value, 0, gained), 1);
     }
 
@@ -220,7 +220,7 @@ internal sealed class Errands(ServerWorld world, GroundEdits edits)
         return new ActionAnswer(sequence, isHere ? ActionRefusal.Elsewhere : ActionRefusal.Gone, 0, 0, default);
     }
 
-    private (ActionAnswer Answer, int Lumps) Dig(OwnedRegion region, RegionId source, in PlayerAction action, WorldPosition place, in LumpOrder order)
+    private (ActionAnswer Answer, int Entities) Dig(OwnedRegion region, RegionId source, in PlayerAction action, WorldPosition place, in DropOrder order)
     {
         var (amounts, unearned) = (new MaterialAmounts(), 0L);
         var refusal = action.Kind != PlayerActionKind.Dig || !region.Id.Contains(place) || !GroundEdits.TryBall(place, action.Size, out var ball)
@@ -237,11 +237,11 @@ internal sealed class Errands(ServerWorld world, GroundEdits edits)
         return gained;
     }
 
-    /// <summary>Makes a lump of each material and sends them. There is room.</summary>
+    /// <summary>Makes an item drop of each material and sends them. There is room.</summary>
     /// <returns>How many.</returns>
-    private static int Send(OwnedRegion region, in MaterialAmounts amounts, WorldPosition place, RegionId target, in LumpOrder order, long unearned = 0)
+    private static int Send(OwnedRegion region, in MaterialAmounts amounts, WorldPosition place, RegionId target, in DropOrder order, long unearned = 0)
     {
-        var lumps = 0;
+        var drops = 0;
         for (var i = 0; i < Inventory.MaterialCount; i++)
         {
             if (amounts[i] == 0)
@@ -250,36 +250,36 @@ internal sealed class Errands(ServerWorld world, GroundEdits edits)
             var part = Math.Min(unearned, amounts[i]);
             unearned -= part;
             region.Transfers.Send(((Material)i, (uint)amounts[i]), place, target, order with { UnearnedUnits = (uint)part });
-            lumps++;
+            drops++;
         }
 
-        return lumps;
+        return drops;
     }
 
     /// <summary>More than a ball of that size holds: what a cube around it does.</summary>
     private static uint UnitsOf(byte size)
     {
         var edge = size / 8.0 / VoxelMetres;
-        return Math.Min((uint)(edge * edge * edge * PlayerAction.UnitsPerSize), Lump.UnitsMax);
+        return Math.Min((uint)(edge * edge * edge * PlayerAction.UnitsPerSize), EntityRecord.UnitsMax);
     }
 
-    /// <summary>A metre above a place, where nothing is in the way of a lump that has to stay.</summary>
+    /// <summary>A metre above a place, where nothing is in the way of an item drop that has to stay.</summary>
     private static WorldPosition Above(WorldPosition place)
     {
         var metres = Math.Max(1, place.DistanceMetres(default));
         return place.Offset((long)(place.X / metres), (long)(place.Y / metres), (long)(place.Z / metres));
     }
 
-    /// <summary>Whether there may be no room for a lump of each material.</summary>
-    private static bool IsCrowded(OwnedRegion region) => region.Bodies.RoomInTransit < Inventory.MaterialCount;
+    /// <summary>Whether there may be no room for an item drop of each material.</summary>
+    private static bool IsCrowded(OwnedRegion region) => region.Entities.RoomInTransit < Inventory.MaterialCount;
 
-    private void Answer(string to, PlayerId player, in ActionAnswer answer, int lumps)
+    private void Answer(string to, PlayerId player, in ActionAnswer answer, int drops)
     {
         var frame = world.Output.Reserve(AnswerHeaderSize + ActionAnswer.SizeMax);
         var writer = new WireWriter(frame);
         writer.Byte((byte)PeerFrameKind.ErrandAnswer);
         writer.UInt64(player.Value);
-        writer.Byte((byte)lumps);
+        writer.Byte((byte)drops);
         Send(to, frame[..(AnswerHeaderSize + answer.Write(frame[AnswerHeaderSize..]))], Deadline.None);
     }
 
@@ -296,7 +296,7 @@ internal sealed class Errands(ServerWorld world, GroundEdits edits)
         End(errand, answer);
     }
 
-    private void CountDown(in LumpOrder order)
+    private void CountDown(in DropOrder order)
     {
         if (Find(order.Player, order.Sequence) is not { } errand)
             return;
@@ -318,30 +318,30 @@ internal sealed class Errands(ServerWorld world, GroundEdits edits)
             ActionStage.Tell(world, player, answer);
     }
 
-    private bool TryGive(OwnedRegion region, in Lump lump, in LumpOrder order)
+    private bool TryGive(OwnedRegion region, in EntityRecord drop, in DropOrder order)
     {
         if (!world.Players.TryGetValue(order.Player, out var player) || player.Region != region || player.IsFrozen || ActionStage.IsFull(player.Inventory))
             return false;
 
-        player.Inventory[lump.Item.Number] += lump.Units;
+        player.Inventory[drop.Item.Number] += drop.Units;
         if (Find(order.Player, order.Sequence)?.Action.Kind == PlayerActionKind.Dig)
-            player.Progress = player.Progress.Gain(Lessons.Digging(lump.Units - Math.Min(lump.Units, order.UnearnedUnits)));
+            player.Progress = player.Progress.Gain(Lessons.Digging(drop.Units - Math.Min(drop.Units, order.UnearnedUnits)));
         player.Unsaved = true;
         player.LogExchange();
         CountDown(order);
         return true;
     }
 
-    private bool TryFill(OwnedRegion region, string from, RegionId source, in Lump lump, in LumpOrder order)
+    private bool TryFill(OwnedRegion region, string from, RegionId source, in EntityRecord drop, in DropOrder order)
     {
-        if (!lump.Item.IsMaterial)
+        if (!drop.Item.IsMaterial)
             return false;
 
         var carried = new MaterialAmounts();
-        carried[lump.Item.Number] = lump.Units;
+        carried[drop.Item.Number] = drop.Units;
         var refusal = !region.Id.Contains(order.Place) || !GroundEdits.TryBall(order.Place, order.Size, out var ball)
             ? ActionRefusal.Impossible
-            : IsCrowded(region) ? ActionRefusal.Full : edits.Fill(region, ball, (Material)lump.Item.Number, ref carried);
+            : IsCrowded(region) ? ActionRefusal.Full : edits.Fill(region, ball, (Material)drop.Item.Number, ref carried);
         if (refusal != ActionRefusal.None)
         {
             Answer(from, order.Player, new ActionAnswer(order.Sequence, refusal, 0, 0, default), 0);
@@ -349,10 +349,10 @@ internal sealed class Errands(ServerWorld world, GroundEdits edits)
         }
 
         // What is left comes back, and with it whatever gave way.
-        var lumps = Send(region, carried, order.Place, source, order with { Size = 0 });
-        var spent = lump.Units - (uint)carried[lump.Item.Number];
-        carried[lump.Item.Number] = 0;
-        Answer(from, order.Player, new ActionAnswer(order.Sequence, refusal, 0, spent, Gained(carried)), lumps);
+        var drops = Send(region, carried, order.Place, source, order with { Size = 0 });
+        var spent = drop.Units - (uint)carried[drop.Item.Number];
+        carried[drop.Item.Number] = 0;
+        Answer(from, order.Player, new ActionAnswer(order.Sequence, refusal, 0, spent, Gained(carried)), drops);
         return true;
     }
 

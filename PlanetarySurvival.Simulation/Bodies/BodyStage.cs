@@ -15,16 +15,16 @@ internal sealed class BodyStage(ServerWorld world)
     {
         foreach (var region in world.Regions)
         {
-            if (!region.IsAuthoritative || region.Bodies.FreeCount == 0 || region.Bodies.IsAwakeNear(region.Paging.PagedOut))
+            if (!region.IsAuthoritative || region.Entities.FreeCount == 0 || region.Entities.IsAwakeNear(region.Paging.PagedOut))
                 continue;
 
-            var players = _players.AsSpan(0, PlayersIn(region.Bodies.Extent));
-            if (players.IsEmpty && region.Bodies.IsAtRest)
+            var players = _players.AsSpan(0, PlayersIn(region.Entities.Extent));
+            if (players.IsEmpty && region.Entities.IsAtRest)
                 continue;
 
-            region.Bodies.Step(world.Field, world.Structures, players);
-            if (world.Tick % TicksPerState == 0 && !region.Bodies.IsAtRest)
-                region.Bodies.LogMotion();
+            region.Entities.Step(world.Field, world.Structures, players);
+            if (world.Tick % TicksPerState == 0 && !region.Entities.IsAtRest)
+                region.Entities.LogMotion();
         }
     }
 

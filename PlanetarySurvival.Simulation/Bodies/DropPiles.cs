@@ -16,10 +16,10 @@ internal sealed class DropPiles(ServerWorld world)
     /// <param name="region">The player's region.</param>
     /// <param name="drop">The new item drop.</param>
     /// <param name="id">The body that holds it now.</param>
-    public bool TryDrop(OwnedRegion region, in Lump drop, out BodyId id)
+    public bool TryDrop(OwnedRegion region, in EntityRecord drop, out BodyId id)
     {
         id = drop.Body.Id;
-        return TryMerge(region, drop, ref id) || (region.Bodies.IsWithinShare(drop, world.Options) && region.Bodies.Add(drop) == BodyRefusal.None);
+        return TryMerge(region, drop, ref id) || (region.Entities.IsWithinShare(drop, world.Options) && region.Entities.Add(drop) == BodyRefusal.None);
     }
 
     /// <summary>In each crowded region with players, tries to merge one item drop. That clears litter which has no owner and thus no share.</summary>
@@ -27,31 +27,31 @@ internal sealed class DropPiles(ServerWorld world)
     {
         foreach (var region in world.Regions)
         {
-            if (!region.IsAuthoritative || region.Players.Count == 0 || region.Bodies.FreeCount <= RegionBodies.CountMax / 2)
+            if (!region.IsAuthoritative || region.Players.Count == 0 || region.Entities.FreeCount <= RegionEntities.CountMax / 2)
                 continue;
 
-            var drop = region.Bodies[(int)(world.Tick % region.Bodies.FreeCount)];
+            var drop = region.Entities[(int)(world.Tick % region.Entities.FreeCount)];
             var id = drop.Body.Id;
             if (!region.Transfers.IsLeaving(id) && TryMerge(region, drop, ref id))
-                region.Bodies.Remove(drop.Body.Id);
+                region.Entities.Remove(drop.Body.Id);
         }
     }
 
-    private bool TryMerge(OwnedRegion region, in Lump drop, ref BodyId id)
+    private bool TryMerge(OwnedRegion region, in EntityRecord drop, ref BodyId id)
     {
         // No pile is larger than what one action can drop.
         var room = (long)byte.MaxValue * drop.Item.UnitsPerSize - drop.Units;
         var place = drop.Body.Place;
-        for (var row = 0; row < region.Bodies.FreeCount && room > 0; row++)
+        for (var row = 0; row < region.Entities.FreeCount && room > 0; row++)
         {
-            var pile = region.Bodies[row];
+            var pile = region.Entities[row];
             if (pile.Item != drop.Item || pile.DroppedBy != drop.DroppedBy || pile.Units > room || pile.Body.Id == drop.Body.Id ||
                 pile.Body.Place.DistanceMetres(place) > MergeMetres || region.Transfers.IsLeaving(pile.Body.Id) ||
                 world.Structures.IsWallBetween(place, pile.Body.Place))
                 continue;
 
             var merged = Grown(pile, drop, region.NextBody());
-            if (!region.Bodies.TryReplace(pile.Body.Id, merged))
+            if (!region.Entities.TryReplace(pile.Body.Id, merged))
                 return false;
 
             id = merged.Body.Id;
@@ -62,9 +62,9 @@ internal sealed class DropPiles(ServerWorld world)
     }
 
     // Raised by as much as it grows, so that it does not begin inside the ground.
-    private static Lump Grown(in Lump pile, in Lump drop, BodyId id)
+    private static EntityRecord Grown(in EntityRecord pile, in EntityRecord drop, BodyId id)
     {
-        var (body, grown) = (pile.Body, Lump.AtRest(id, pile.Item, pile.Units + drop.Units, pile.Body.Place));
+        var (body, grown) = (pile.Body, EntityRecord.AtRest(id, pile.Item, pile.Units + drop.Units, pile.Body.Place));
         var lift = 1 + (grown.Body.Shape.HalfY - body.Shape.HalfY) / body.Place.DistanceMetres(default);
         return grown with
         {

@@ -71,7 +71,7 @@ internal sealed class DirectivePoll(
         _regions.Clear();
         foreach (var region in world.Regions)
         {
-            if (region.Bodies.Count > 0)
+            if (region.Entities.Count > 0)
                 _regions.Add(region.Id);
         }
 
@@ -96,14 +96,14 @@ internal sealed class DirectivePoll(
             where region.IsAuthoritative
             from id in ids.Distinct().Select(id => new BodyId(id))
             let part = networks.Of(region, id)
-            where part is not null || (region.Bodies.TryGet(id, out _) && !region.Bodies.IsFrozen(id))
+            where part is not null || (region.Entities.TryGet(id, out _) && !region.Entities.IsFrozen(id))
             select (region, id, part)).Take(RemovalsMax).ToArray();
         foreach (var (region, id, part) in removed)
         {
-            if (part is not null && region.Bodies.TryGet(id, out var structure))
+            if (part is not null && region.Entities.TryGet(id, out var structure))
                 structures.Remove(part, structure.Body);
             else
-                region.Bodies.Remove(id);
+                region.Entities.Remove(id);
         }
     }
 }

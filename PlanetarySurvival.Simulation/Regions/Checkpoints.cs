@@ -36,7 +36,7 @@ internal static class Checkpoints
             Journal = use,
             Heir = heir,
             Chunks = [.. unsaved.Chunks.Keys.Select(chunk => Row(world.Ground, chunk))],
-            Lumps = [.. unsaved.Lumps.Keys.Select(lump => Row(region, lump))],
+            Entities = [.. unsaved.Entities.Keys.Select(entity => Row(region, entity))],
             Transfers = transfers,
             Bases = isRewrite ? [] : [.. unsaved.Bases.Values],
             Needs = unsaved.Needs.Count == 0 ? [] : [.. unsaved.Needs.Values.Select(need => need.Position)],
@@ -69,8 +69,8 @@ internal static class Checkpoints
         rows.AddRange([.. former.ExceptBy(rows.Select(row => row.Player), row => row.Player)]);
         foreach (var chunk in world.Ground.Of(region.Id).Concat(region.RecentSaves.Chunks.Keys).Where(chunk => !region.Paging.PagedOut.Contains(chunk)))
             region.Unsaved.Chunks.TryAdd(chunk, region.Log.Number);
-        for (var row = 0; row < region.Bodies.Count; row++)
-            region.Unsaved.Lumps.TryAdd(region.Bodies[row].Body.Id, region.Log.Number);
+        for (var row = 0; row < region.Entities.Count; row++)
+            region.Unsaved.Entities.TryAdd(region.Entities[row].Body.Id, region.Log.Number);
     }
 
     public static PlayerSave Row(in PlayerRecord player, bool online)
@@ -85,14 +85,15 @@ internal static class Checkpoints
         return new ChunkEdits(chunk, stamp, stamp == 0 ? null : ground.Encode(chunk).ToArray());
     }
 
-    private static LumpSave Row(OwnedRegion region, BodyId id)
+    private static EntitySave Row(OwnedRegion region, BodyId id)
     {
-        if (!region.Bodies.TryGet(id, out var lump))
-            return new LumpSave(id.Value, null, default);
+        if (!region.Entities.TryGet(id, out var entity))
+            return new EntitySave(id.Value, null, default);
 
-        Span<byte> state = stackalloc byte[Lump.SizeMax];
+        Span<byte> state = stackalloc byte[EntityRecord.SizeMax];
         var writer = new WireWriter(state);
-        lump.Write(ref writer);
-        return new LumpSave(id.Value, state[..writer.Length].ToArray(), region.Id.PartAt(lump.Body.Place, RegionId.LevelMax)) { DroppedBy = lump.DroppedBy };
+        entity.Write(ref writer);
+        return new EntitySave(id.Value, state[..writer.Length].ToArray(),
+            region.Id.PartAt(entity.Body.Place, RegionId.LevelMax)) { DroppedBy = entity.DroppedBy };
     }
 }

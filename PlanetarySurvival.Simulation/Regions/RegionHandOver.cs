@@ -115,7 +115,7 @@ internal sealed class RegionHandOver(ServerWorld world, SaveSchedule saves)
         else if (world.Tick - _group[0].Lifecycle.QuiescingSinceTick > SettleTicksMax)
             GiveUp();
         else if (!_group[0].Lifecycle.IsLogClosed && _group.TrueForAll(CanBeSealed) &&
-            (isWhole || Math.Max(_group.Sum(part => part.Bodies.DropCount), _group.Sum(part => part.Bodies.StructureCount)) <= RegionBodies.CountMax))
+            (isWhole || Math.Max(_group.Sum(part => part.Entities.DropCount), _group.Sum(part => part.Entities.StructureCount)) <= RegionEntities.CountMax))
             _group.ForEach(SealWhole);
         else if (_group[0].Lifecycle.IsLogClosed)
             Finish();
@@ -145,9 +145,9 @@ internal sealed class RegionHandOver(ServerWorld world, SaveSchedule saves)
     {
         Seal(region);
 
-        // The row of a lump says in which part it lies, as it is at this moment.
-        for (var row = 0; row < region.Bodies.Count; row++)
-            region.Unsaved.Lumps.TryAdd(region.Bodies[row].Body.Id, region.Log.Number);
+        // The row of an entity says in which part it lies, as it is at this moment.
+        for (var row = 0; row < region.Entities.Count; row++)
+            region.Unsaved.Entities.TryAdd(region.Entities[row].Body.Id, region.Log.Number);
         saves.Prepare(region);
     }
 
@@ -184,7 +184,7 @@ internal sealed class RegionHandOver(ServerWorld world, SaveSchedule saves)
     public static void Seal(OwnedRegion region)
     {
         BackupProtocol.LogStates(region, evenWithoutAnswers: true);
-        region.Bodies.LogMotion();
+        region.Entities.LogMotion();
         region.Lifecycle.CloseLog();
     }
 }

@@ -9,7 +9,7 @@ using PlanetarySurvival.World.Bodies;
 namespace PlanetarySurvival.Simulation.Regions;
 
 /// <summary>
-/// Brings the edited ground and the lumps of a region that opens: from the replica that was kept here, else from the database. The region does not act
+/// Brings the edited ground and the entities of a region that opens: from the replica that was kept here, else from the database. The region does not act
 /// before it has them; the tick goes on meanwhile.
 /// </summary>
 internal sealed class RegionLoading(ServerWorld world, TerrainPaging paging)
@@ -24,13 +24,13 @@ internal sealed class RegionLoading(ServerWorld world, TerrainPaging paging)
     public bool TryBegin(OwnedRegion region, Replica replica)
     {
         Invariant.AtMost(replica.Epoch + 1, region.Epoch, "a region continues from an earlier epoch");
-        if (TryDivide(region, replica.Lumps.Count))
+        if (TryDivide(region, replica.Entities.Count))
             return false;
 
         try
         {
-            foreach (var lump in replica.Lumps.Values.OrderBy(lump => lump.Body.Id))
-                Take(region, lump);
+            foreach (var entity in replica.Entities.Values.OrderBy(entity => entity.Body.Id))
+                Take(region, entity);
         }
         catch (InvalidDataException exception)
         {
@@ -45,8 +45,8 @@ internal sealed class RegionLoading(ServerWorld world, TerrainPaging paging)
         // The log begins anew with the epoch, and so do its numbers.
         foreach (var chunk in replica.Unsaved.Chunks.Keys)
             region.Unsaved.Chunks[chunk] = 0;
-        foreach (var lump in replica.Unsaved.Lumps.Keys)
-            region.Unsaved.Lumps[lump] = 0;
+        foreach (var entity in replica.Unsaved.Entities.Keys)
+            region.Unsaved.Entities[entity] = 0;
         region.Unsaved.Inherit(region.Id, replica.Unsaved);
         foreach (var player in replica.RecentSaves.FormerPlayers)
             region.RecentSaves.Add(player, world.Tick);
@@ -107,13 +107,13 @@ internal sealed class RegionLoading(ServerWorld world, TerrainPaging paging)
 
     private void TakeRows(OwnedRegion region, RegionLoad load)
     {
-        if (TryDivide(region, load.Lumps.Count))
+        if (TryDivide(region, load.Entities.Count))
             return;
 
         try
         {
-            foreach (var row in load.Lumps)
-                Take(region, StoredRows.ReadLump(row));
+            foreach (var row in load.Entities)
+                Take(region, StoredRows.ReadEntity(row));
             foreach (var (source, note) in load.Notes)
             {
                 if (!OpenTransfers.TryRestore(note.Transfers, region, world.Tick))
@@ -136,7 +136,7 @@ internal sealed class RegionLoading(ServerWorld world, TerrainPaging paging)
     /// <summary>The database may be from a time when the region was divided, and its parts may hold more together than it can.</summary>
     private bool TryDivide(OwnedRegion region, int bodies)
     {
-        if (bodies <= RegionBodies.RestoredMax || region.Id.Level == RegionId.LevelMax)
+        if (bodies <= RegionEntities.RestoredMax || region.Id.Level == RegionId.LevelMax)
             return false;
 
         Release(region, isOverfull: true);
@@ -167,13 +167,13 @@ internal sealed class RegionLoading(ServerWorld world, TerrainPaging paging)
 
     private void Seed(OwnedRegion region)
     {
-        foreach (var lump in SpawnLumps.In(region.Id, world.Planet))
-            region.Bodies.Add(lump);
+        foreach (var entity in SpawnDrops.In(region.Id, world.Planet))
+            region.Entities.Add(entity);
     }
 
-    private static void Take(OwnedRegion region, in Lump lump)
+    private static void Take(OwnedRegion region, in EntityRecord entity)
     {
-        if (region.Bodies.Restore(lump) is not BodyRefusal.None and var refusal)
-            throw new InvalidDataException($"Item drop or structure {(long)lump.Body.Id.Value} (table region_lumps) cannot be placed: {refusal}.");
+        if (region.Entities.Restore(entity) is not BodyRefusal.None and var refusal)
+            throw new InvalidDataException($"Item drop or structure {(long)entity.Body.Id.Value} (table region_lumps) cannot be placed: {refusal}.");
     }
 }

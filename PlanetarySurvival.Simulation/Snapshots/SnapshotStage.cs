@@ -7,7 +7,7 @@ using PlanetarySurvival.World.Bodies;
 namespace PlanetarySurvival.Simulation.Snapshots;
 
 /// <summary>Sends each client what it is to see of this tick: its own player exactly, and what is around it as far as the way to it bears.</summary>
-internal sealed class SnapshotStage(ServerWorld world, GhostExchange ghosts, LumpCopies lumps)
+internal sealed class SnapshotStage(ServerWorld world, GhostExchange ghosts, EntityCopies entities)
 {
     private readonly Scene _scene = new();
 
@@ -50,11 +50,11 @@ internal sealed class SnapshotStage(ServerWorld world, GhostExchange ghosts, Lum
                         EntityTraits.Avatar(player.Id), new EntityFrame(GridPlace.Of(player.Place), EntityFrame.Yaw(player.Yaw), false, player.Pose));
             }
 
-            for (var row = 0; row < region.Bodies.FreeCount; row++)
-                Show(region.Bodies[row], isCopy: false);
+            for (var row = 0; row < region.Entities.FreeCount; row++)
+                Show(region.Entities[row], isCopy: false);
         }
 
-        ShowLumpsOfOthers();
+        ShowEntitiesOfOthers();
 
         foreach (var ghost in ghosts.Ghosts)
         {
@@ -63,32 +63,33 @@ internal sealed class SnapshotStage(ServerWorld world, GhostExchange ghosts, Lum
         }
     }
 
-    /// <summary>A lump that changes its region is in both for a moment: it is shown where it moves.</summary>
-    private void ShowLumpsOfOthers()
+    /// <summary>An entity that changes its region is in both for a moment: it is shown where it moves.</summary>
+    private void ShowEntitiesOfOthers()
     {
-        foreach (var copy in lumps.Copies)
-            Show(copy.Lump, isCopy: true);
+        foreach (var copy in entities.Copies)
+            Show(copy.Entity, isCopy: true);
 
         foreach (var region in world.Regions)
         {
-            for (var row = region.Bodies.FreeCount; region.IsAuthoritative && row < region.Bodies.Count; row++)
+            for (var row = region.Entities.FreeCount; region.IsAuthoritative && row < region.Entities.Count; row++)
             {
-                var lump = region.Bodies[row];
-                if (!region.Bodies.IsParcel(lump))
-                    Show(lump, isCopy: true);
+                var entity = region.Entities[row];
+                if (!region.Entities.IsParcel(entity))
+                    Show(entity, isCopy: true);
             }
         }
     }
 
-    private void Show(in Lump lump, bool isCopy)
+    private void Show(in EntityRecord entity, bool isCopy)
     {
-        var (body, shape) = (lump.Body, lump.Body.Shape);
+        var (body, shape) = (entity.Body, entity.Body.Shape);
         if (Resting.TryKeep(body) || (isCopy && _scene.Shows(body.Id)))
             return;
 
         var kind = shape.Kind == BodyShapeKind.Sphere ? EntityKind.Ball : EntityKind.Box;
-        EntityTraits traits = new(kind, body.Id.Value, lump.Item, Half(shape.HalfX), Half(shape.HalfY), Half(shape.HalfZ), lump.Structure?.Owner ?? default);
-        if (_scene.Show(traits, lump.Frame()) is { } row)
+        EntityTraits traits = new(kind, body.Id.Value, entity.Item, Half(shape.HalfX), Half(shape.HalfY), Half(shape.HalfZ),
+            entity.Structure?.Owner ?? default);
+        if (_scene.Show(traits, entity.Frame()) is { } row)
             Resting.Shown(body, row);
     }
 

@@ -33,11 +33,11 @@ internal enum PeerFrameKind : byte
     /// <summary>What a player says within earshot of a neighbour's.</summary>
     Chat = 10,
 
-    /// <summary>A lump changes hands.</summary>
-    LumpCommit = 11,
+    /// <summary>An entity changes hands.</summary>
+    EntityCommit = 11,
 
-    /// <summary>Lumps near a border.</summary>
-    Lumps = 12,
+    /// <summary>Entities near a border.</summary>
+    Entities = 12,
 
     /// <summary>A player's hand reaches over a face.</summary>
     Errand = 13,

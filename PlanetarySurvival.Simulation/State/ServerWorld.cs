@@ -137,7 +137,7 @@ internal sealed class ServerWorld(string server, Guid incarnation, VoxelField fi
     public void WakeNear(WorldPosition place, double radiusMetres)
     {
         foreach (var region in Regions)
-            region.Bodies.WakeNear(place, radiusMetres);
+            region.Entities.WakeNear(place, radiusMetres);
     }
 
     /// <summary>Whether this server has a player, other than a copy of one that plays on elsewhere.</summary>

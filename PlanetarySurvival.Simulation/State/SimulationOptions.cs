@@ -33,11 +33,11 @@ public sealed class SimulationOptions : IValidatableObject
     public int SnapshotBytesPerSecondMax { get; init; } = 28_000;
 
     /// <summary>Item drops that one player may have lying in one region, which holds 1024.</summary>
-    [Range(1, RegionBodies.CountMax)]
+    [Range(1, RegionEntities.CountMax)]
     public int DropsPerOwnerMax { get; init; } = 64;
 
     /// <summary>Structures that one player may have in one region, which holds 1024.</summary>
-    [Range(1, RegionBodies.CountMax)]
+    [Range(1, RegionEntities.CountMax)]
     public int StructuresPerOwnerMax { get; init; } = 200;
 
     /// <summary>Where new players begin, each as "x,y,z" in metres from the planet's centre; the north pole if there are none.</summary>

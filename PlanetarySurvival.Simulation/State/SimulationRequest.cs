@@ -42,7 +42,7 @@ public sealed record LoadPlayer(int Connection, PlayerId Player, ulong Session, 
     }
 }
 
-/// <summary>Read the edited ground and the lumps of a region, once its fence is ours; answered with <see cref="RegionLoad"/>.</summary>
+/// <summary>Read the edited ground and the entities of a region, once its fence is ours; answered with <see cref="RegionLoad"/>.</summary>
 public sealed record LoadRegion(RegionId Region, ulong Epoch) : SimulationRequest
 {
     /// <summary>If the region has more edited chunks than this, only their ids are read.</summary>
@@ -78,8 +78,8 @@ public sealed record SaveRegion(RegionId Region, ulong Epoch, ulong Number, IRea
     /// <summary>Edited chunks; those without a delta are deleted.</summary>
     public IReadOnlyList<ChunkEdits> Chunks { get; init; } = [];
 
-    /// <summary>Lumps; those without a state are deleted.</summary>
-    public IReadOnlyList<LumpSave> Lumps { get; init; } = [];
+    /// <summary>Entities; those without a state are deleted.</summary>
+    public IReadOnlyList<EntitySave> Entities { get; init; } = [];
 
     /// <summary>Its open transfers.</summary>
     public byte[] Transfers { get; init; } = [];
@@ -208,11 +208,11 @@ public sealed record RegionTakenOver(RegionId Region, ulong Epoch, string From, 
 public readonly record struct PlayerSave(
     PlayerId Player, ulong Epoch, ulong Session, RegionId Region, WorldPosition Place, Inventory Inventory, Progress Progress, bool Online);
 
-/// <summary>A lump's row as it is written.</summary>
-/// <param name="Id">Which lump.</param>
+/// <summary>An entity's row as it is written.</summary>
+/// <param name="Id">Which entity.</param>
 /// <param name="State">Its bytes; null if it is gone.</param>
 /// <param name="Cell">Where it belongs, as <see cref="PlayerSave"/> says it; none if it is gone.</param>
-public readonly record struct LumpSave(ulong Id, byte[]? State, RegionId Cell)
+public readonly record struct EntitySave(ulong Id, byte[]? State, RegionId Cell)
 {
     /// <summary>Who dropped an item drop; none if that is not known. A structure's owner is in its state.</summary>
     public PlayerId DroppedBy { get; init; }
@@ -224,9 +224,9 @@ public readonly record struct LumpSave(ulong Id, byte[]? State, RegionId Cell)
 /// <param name="Outcome">As of a save: read, refused by the fence, or failed.</param>
 /// <param name="IsNew">Nothing of it was ever written.</param>
 /// <param name="Chunks">Its edited chunks.</param>
-/// <param name="Lumps">Rows of its item drops and structures.</param>
+/// <param name="Entities">Rows of its item drops and structures.</param>
 public sealed record RegionLoad(
-    RegionId Region, ulong Epoch, SaveOutcome Outcome, bool IsNew, IReadOnlyList<ChunkEdits> Chunks, IReadOnlyList<LumpSave> Lumps)
+    RegionId Region, ulong Epoch, SaveOutcome Outcome, bool IsNew, IReadOnlyList<ChunkEdits> Chunks, IReadOnlyList<EntitySave> Entities)
 {
     /// <summary>The edited chunks that were not read, because there are more than <see cref="LoadRegion.ChunksMax"/>.</summary>
     internal ChunkSet PagedOut { get; init; } = new();

@@ -45,10 +45,10 @@ internal sealed class BoundarySurvey(ServerWorld world)
 
         foreach (var region in world.Regions)
         {
-            for (var row = 0; row < region.Bodies.Count && region.Borders.Length > 0; row++)
+            for (var row = 0; row < region.Entities.Count && region.Borders.Length > 0; row++)
             {
-                var lump = region.Bodies[row];
-                Add(region, lump.Structure is null ? BoundaryEntityKind.Drop : BoundaryEntityKind.Structure, lump.Body.Id.Value, lump.Body.Place);
+                var entity = region.Entities[row];
+                Add(region, entity.Structure is null ? BoundaryEntityKind.Drop : BoundaryEntityKind.Structure, entity.Body.Id.Value, entity.Body.Place);
             }
         }
     }

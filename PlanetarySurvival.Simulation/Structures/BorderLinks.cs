@@ -48,7 +48,7 @@ internal sealed class BorderLinks(ServerWorld world, KnownStructures structures,
     }
 
     /// <summary>Puts an arriving parcel into its destination. The sender saw room in a copy, so all of it is taken if any of it fits.</summary>
-    public bool TryDeliver(OwnedRegion region, in Lump parcel, BodyId destination)
+    public bool TryDeliver(OwnedRegion region, in EntityRecord parcel, BodyId destination)
     {
         if (networks.Of(region, destination) is not { } part)
             return false;
@@ -64,15 +64,15 @@ internal sealed class BorderLinks(ServerWorld world, KnownStructures structures,
     }
 
     /// <summary>Puts a parcel that did not arrive back into its source. False if it is no parcel, or its source is gone.</summary>
-    public bool TryPutBack(OwnedRegion region, in Lump drop)
+    public bool TryPutBack(OwnedRegion region, in EntityRecord drop)
     {
-        if (!region.Bodies.IsParcel(drop) || networks.Of(region, drop.Body.Island) is not { } part)
+        if (!region.Entities.IsParcel(drop) || networks.Of(region, drop.Body.Island) is not { } part)
             return false;
 
         part.Wake(world.Time, world.Tick);
         part.Force(drop.Body.Island, drop.Item, drop.Units);
         part.Keep();
-        return region.Bodies.Remove(drop.Body.Id);
+        return region.Entities.Remove(drop.Body.Id);
     }
 
     private void Advance(RunningBase part, ref int jumps)
@@ -109,7 +109,7 @@ internal sealed class BorderLinks(ServerWorld world, KnownStructures structures,
 
             if (TargetOf(part.Region, destination) is { } target)
             {
-                var order = new LumpOrder(default, 0, 0, destination.Place) { Structure = destination.Id };
+                var order = new DropOrder(default, 0, 0, destination.Place) { Structure = destination.Id };
                 part.Region.Transfers.Send((new Item(item), load[item]), source.Place, target.Region, order, source.Id);
                 hasSent = true;
             }
@@ -129,7 +129,7 @@ internal sealed class BorderLinks(ServerWorld world, KnownStructures structures,
         foreach (var transfer in region.Transfers.Outgoing.Values)
             underWay += transfer.Order.Structure == destination.Id ? 1 : 0;
 
-        return underWay < ParcelsMax && !region.Lifecycle.IsQuiescing && region.Bodies.RoomInTransit > 0 &&
+        return underWay < ParcelsMax && !region.Lifecycle.IsQuiescing && region.Entities.RoomInTransit > 0 &&
             world.Map.RegionAt(destination.Place) is { Open: true, Owner: { } owner } target && target.Region != region.Id && world.IsLinkedAndCurrent(owner)
             ? target
             : null;

@@ -18,7 +18,7 @@ internal sealed class Construction(ServerWorld world, KnownStructures structures
     /// <param name="number">The type of structure.</param>
     /// <param name="place">Where it is to stand; it is set onto the ground there.</param>
     /// <param name="built">The structure. With <see cref="ActionRefusal.Elsewhere"/>, the one that another region would hold.</param>
-    public ActionRefusal TryBuild(Player player, ulong number, WorldPosition place, out Lump built)
+    public ActionRefusal TryBuild(Player player, ulong number, WorldPosition place, out EntityRecord built)
     {
         built = default;
         if (GameContent.Standard.FindStructure(number) is not { } kind)
@@ -37,17 +37,17 @@ internal sealed class Construction(ServerWorld world, KnownStructures structures
 
         var region = player.Region;
         var body = BuildRules.Standing(kind, region.NextBody(), floor, player.Yaw);
-        built = new Lump(body, kind.Item, 1, New(kind, player.Id, body));
+        built = new EntityRecord(body, kind.Item, 1, New(kind, player.Id, body));
         var refusal = BuildRules.Check(world.Field, body);
         if (refusal == ActionRefusal.None)
             refusal = CheckSite(built);
         if (refusal == ActionRefusal.None && !region.Id.Contains(body.Place))
             refusal = ActionRefusal.Elsewhere;
-        if (refusal == ActionRefusal.None && !region.Bodies.IsWithinShare(built, world.Options))
+        if (refusal == ActionRefusal.None && !region.Entities.IsWithinShare(built, world.Options))
             refusal = ActionRefusal.Full;
         if (refusal == ActionRefusal.None)
             refusal = Join(region, ref built);
-        if (refusal == ActionRefusal.None && region.Bodies.Add(built) != BodyRefusal.None)
+        if (refusal == ActionRefusal.None && region.Entities.Add(built) != BodyRefusal.None)
             refusal = ActionRefusal.Full;
         if (refusal != ActionRefusal.None)
             return refusal;
@@ -68,7 +68,7 @@ internal sealed class Construction(ServerWorld world, KnownStructures structures
     private Structure New(PlayerId owner, ushort recipe) => new(owner, new MachineState(recipe, 0, default), world.Time, world.Time);
 
     /// <summary>No player or solid part may be in the way. Building inside a hollow structure, or one around another structure, needs access to that.</summary>
-    private ActionRefusal CheckSite(in Lump built)
+    private ActionRefusal CheckSite(in EntityRecord built)
     {
         foreach (var player in world.Players.Values)
         {
@@ -78,7 +78,7 @@ internal sealed class Construction(ServerWorld world, KnownStructures structures
 
         structures.Update();
         var refusal = ActionRefusal.None;
-        foreach (var other in structures.All.Values.Select(known => known.Lump))
+        foreach (var other in structures.All.Values.Select(known => known.Entity))
         {
             if (!BuildRules.Overlap(built.Body, other.Body))
                 continue;
@@ -92,7 +92,7 @@ internal sealed class Construction(ServerWorld world, KnownStructures structures
     }
 
     /// <summary>Checks the new structure's connections, and logs the parts that it joins at their present time, which becomes its own.</summary>
-    private ActionRefusal Join(OwnedRegion region, ref Lump built)
+    private ActionRefusal Join(OwnedRegion region, ref EntityRecord built)
     {
         var (id, all, isUnknown) = (built.Body.Id, networks.Around(built), false);
         var members = NetworkOf(id, all, (index, player) =>
@@ -121,15 +121,15 @@ internal sealed class Construction(ServerWorld world, KnownStructures structures
         return ActionRefusal.None;
     }
 
-    private static BaseMember[] NetworkOf(BodyId id, Lump[] all, Func<int, PlayerId, bool> hasAccess) =>
-        BaseLayout.Connect(all.Select(lump => (lump.Kind, lump.Body, lump.Owner)), hasAccess)
+    private static BaseMember[] NetworkOf(BodyId id, EntityRecord[] all, Func<int, PlayerId, bool> hasAccess) =>
+        BaseLayout.Connect(all.Select(entity => (entity.Kind, entity.Body, entity.Owner)), hasAccess)
             .First(members => members.Any(member => all[member.Structure].Body.Id == id));
 
     /// <summary>The builder's connected conveyors that the new structure is, or is an end of, and the work of the machines at their ends.</summary>
-    private static IEnumerable<(BodyId Id, MachineWork? From, MachineWork? To)> Conveyors(Lump built, Lump[] all, BaseMember[] members) =>
+    private static IEnumerable<(BodyId Id, MachineWork? From, MachineWork? To)> Conveyors(EntityRecord built, EntityRecord[] all, BaseMember[] members) =>
         from member in members
         where member.From != member.To
         let ends = new[] { member, members[member.From], members[member.To] }.Select(one => all[one.Structure]).ToArray()
-        where ends[0].Owner == built.Owner && ends.Any(lump => lump.Body.Id == built.Body.Id)
+        where ends[0].Owner == built.Owner && ends.Any(entity => entity.Body.Id == built.Body.Id)
         select (ends[0].Body.Id, ends[1].Kind.Machine?.Work, ends[2].Kind.Machine?.Work);
 }

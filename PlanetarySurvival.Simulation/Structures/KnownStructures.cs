@@ -8,7 +8,7 @@ using PlanetarySurvival.World.Bodies;
 namespace PlanetarySurvival.Simulation.Structures;
 
 /// <summary>All structures that this server knows of: those of its regions, and copies of those beyond their borders.</summary>
-internal sealed class KnownStructures(ServerWorld world, LumpCopies copies)
+internal sealed class KnownStructures(ServerWorld world, EntityCopies copies)
 {
     private readonly List<(RegionId Region, ulong Epoch, bool IsLoaded, uint Changes)> _versions = [];
     private readonly List<BodyId> _staleSolids = [];
@@ -18,7 +18,7 @@ internal sealed class KnownStructures(ServerWorld world, LumpCopies copies)
     public Dictionary<BodyId, KnownStructure> All { get; } = [];
 
     /// <summary>The structures that came, went or changed their holder, until the caller clears it.</summary>
-    public List<Lump> Changed { get; } = [];
+    public List<EntityRecord> Changed { get; } = [];
 
     /// <summary>From here on, players and item drops collide with the structures that exist now, at the places that clients are sent.</summary>
     public void Step()
@@ -26,8 +26,8 @@ internal sealed class KnownStructures(ServerWorld world, LumpCopies copies)
         Update();
         foreach (var id in _staleSolids)
         {
-            if (All.GetValueOrDefault(id)?.Lump is { } lump)
-                world.Structures.Stand(id, lump.Kind, lump.Frame().Place.ToWorld(), SmallestThree.Unpack(lump.Frame().Turn));
+            if (All.GetValueOrDefault(id)?.Entity is { } entity)
+                world.Structures.Stand(id, entity.Kind, entity.Frame().Place.ToWorld(), SmallestThree.Unpack(entity.Frame().Turn));
             else
                 world.Structures.Remove(id);
         }
@@ -36,21 +36,21 @@ internal sealed class KnownStructures(ServerWorld world, LumpCopies copies)
     }
 
     /// <summary>Whether something is true of any of them.</summary>
-    public bool Any(Func<Lump, bool> condition)
+    public bool Any(Func<EntityRecord, bool> condition)
     {
         Update();
-        return All.Values.Any(known => condition(known.Lump));
+        return All.Values.Any(known => condition(known.Entity));
     }
 
     /// <summary>The newest state of a structure; null if it is gone.</summary>
-    public Lump? Current(BodyId id)
+    public EntityRecord? Current(BodyId id)
     {
         if (!All.TryGetValue(id, out var known))
             return null;
 
-        return known.Holder is { } holder && holder.Bodies.TryGet(id, out var own) ? own
-            : known.Holder is null && copies.TryGet(id, out var copy) ? copy.Lump
-            : known.Lump;
+        return known.Holder is { } holder && holder.Entities.TryGet(id, out var own) ? own
+            : known.Holder is null && copies.TryGet(id, out var copy) ? copy.Entity
+            : known.Entity;
     }
 
     /// <summary>Whether this server knows the structures of the region around a place, as far as they are near.</summary>
@@ -70,41 +70,41 @@ internal sealed class KnownStructures(ServerWorld world, LumpCopies copies)
         foreach (var region in world.Regions)
             Note(region, isHeld: false);
         foreach (var copy in copies.Copies)
-            Note(copy.Lump, holder: null);
+            Note(copy.Entity, holder: null);
         foreach (var (id, known) in All)
         {
             if (known.Round != _round && All.Remove(id))
-                NoteChange(known.Lump);
+                NoteChange(known.Entity);
         }
     }
 
     private void Note(OwnedRegion region, bool isHeld)
     {
-        foreach (ref readonly var lump in region.Bodies.Frozen)
+        foreach (ref readonly var entity in region.Entities.Frozen)
         {
-            if (isHeld == (region.Lifecycle.IsLoaded && !region.Bodies.IsLeaving(lump.Body.Id)))
-                Note(lump, isHeld ? region : null);
+            if (isHeld == (region.Lifecycle.IsLoaded && !region.Entities.IsLeaving(entity.Body.Id)))
+                Note(entity, isHeld ? region : null);
         }
     }
 
-    private void Note(in Lump lump, OwnedRegion? holder)
+    private void Note(in EntityRecord entity, OwnedRegion? holder)
     {
-        if (lump.Structure is null)
+        if (entity.Structure is null)
             return;
 
-        if (!All.TryGetValue(lump.Body.Id, out var known) || (known.Round != _round && known.Holder != holder))
+        if (!All.TryGetValue(entity.Body.Id, out var known) || (known.Round != _round && known.Holder != holder))
         {
-            known = All[lump.Body.Id] = new KnownStructure(lump, holder);
-            NoteChange(lump);
+            known = All[entity.Body.Id] = new KnownStructure(entity, holder);
+            NoteChange(entity);
         }
 
         known.Round = _round;
     }
 
-    private void NoteChange(in Lump lump)
+    private void NoteChange(in EntityRecord entity)
     {
-        Changed.Add(lump);
-        _staleSolids.Add(lump.Body.Id);
+        Changed.Add(entity);
+        _staleSolids.Add(entity.Body.Id);
     }
 
     // False if nothing has changed.
@@ -115,7 +115,7 @@ internal sealed class KnownStructures(ServerWorld world, LumpCopies copies)
         for (var i = 0; i < _versions.Count; i++)
         {
             var version = i < world.Regions.Count && world.Regions[i] is var region
-                ? (region.Id, region.Epoch, region.Lifecycle.IsLoaded, region.Bodies.StructuresChanged)
+                ? (region.Id, region.Epoch, region.Lifecycle.IsLoaded, region.Entities.StructuresChanged)
                 : (default, 0, true, copies.StructuresChanged);
             hasChanged |= _versions[i] != version;
             _versions[i] = version;
@@ -126,15 +126,15 @@ internal sealed class KnownStructures(ServerWorld world, LumpCopies copies)
 }
 
 /// <summary>A structure that this server knows of.</summary>
-internal sealed class KnownStructure(Lump lump, OwnedRegion? holder)
+internal sealed class KnownStructure(EntityRecord entity, OwnedRegion? holder)
 {
     /// <summary>Its type, owner and place. Its state may be outdated.</summary>
-    public Lump Lump { get; } = lump;
+    public EntityRecord Entity { get; } = entity;
 
     /// <summary>The region of this server that may change it; null if there is none.</summary>
     public OwnedRegion? Holder { get; } = holder;
 
-    public WorldPosition Place { get; } = lump.Body.Place;
+    public WorldPosition Place { get; } = entity.Body.Place;
 
     /// <summary>The last update that found it.</summary>
     public uint Round { get; set; }

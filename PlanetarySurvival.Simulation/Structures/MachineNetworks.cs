@@ -44,7 +44,7 @@ internal sealed class MachineNetworks(ServerWorld world, KnownStructures structu
     public void WantFriendLists()
     {
         foreach (var shared in _shared.Values)
-            access.Want(shared.Lump.Owner);
+            access.Want(shared.Entity.Owner);
     }
 
     /// <inheritdoc cref="TryPrepare(RunningBase, ref int)"/>
@@ -65,10 +65,10 @@ internal sealed class MachineNetworks(ServerWorld world, KnownStructures structu
     }
 
     /// <summary>The structures that a new one could connect to, directly or through others, and the new one itself; in service order.</summary>
-    public Lump[] Around(in Lump structure)
+    public EntityRecord[] Around(in EntityRecord structure)
     {
         Update();
-        return InServiceOrder(Affected([structure], out _).Select(known => known.Lump).Append(structure));
+        return InServiceOrder(Affected([structure], out _).Select(known => known.Entity).Append(structure));
     }
 
     /// <summary>Follows the structures and permissions that have changed.</summary>
@@ -76,7 +76,7 @@ internal sealed class MachineNetworks(ServerWorld world, KnownStructures structu
     {
         structures.Update();
         if (access.Changed.Count > 0)
-            structures.Changed.AddRange(_shared.Values.Select(shared => shared.Lump).Where(lump => access.Changed.Contains(lump.Owner)));
+            structures.Changed.AddRange(_shared.Values.Select(shared => shared.Entity).Where(entity => access.Changed.Contains(entity.Owner)));
         access.Changed.Clear();
         if (structures.Changed.Count > 0)
             LayOut();
@@ -84,17 +84,18 @@ internal sealed class MachineNetworks(ServerWorld world, KnownStructures structu
 
     private void LayOut()
     {
-        var all = InServiceOrder(Affected(structures.Changed, out var stale).Select(known => known.Lump));
-        foreach (var gone in structures.Changed.Where(lump => !structures.All.ContainsKey(lump.Body.Id)))
+        var all = InServiceOrder(Affected(structures.Changed, out var stale).Select(known => known.Entity));
+        foreach (var gone in structures.Changed.Where(entity => !structures.All.ContainsKey(entity.Body.Id)))
             _shared.Remove(gone.Body.Id);
         structures.Changed.Clear();
 
         var added = new List<Network>();
-        foreach (var members in BaseLayout.Connect(all.Select(lump => (lump.Kind, lump.Body, lump.Owner)), (index, player) => HasAccess(all[index], player)))
+        foreach (var members in BaseLayout.Connect(all.Select(entity => (entity.Kind, entity.Body, entity.Owner)),
+            (index, player) => HasAccess(all[index], player)))
         {
             var network = new Network(
                 [.. members.Select(member => structures.All[all[member.Structure].Body.Id])], [.. members.Select(member => member with { Structure = 0 })]);
-            if (_networkOf.GetValueOrDefault(network.Structures[0].Lump.Body.Id) is { } same && same.IsLike(network))
+            if (_networkOf.GetValueOrDefault(network.Structures[0].Entity.Body.Id) is { } same && same.IsLike(network))
                 stale.Remove(same);
             else
                 added.Add(network);
@@ -109,18 +110,18 @@ internal sealed class MachineNetworks(ServerWorld world, KnownStructures structu
 
     // The structures whose connections a change can affect, those that they may choose instead, and all that any of these are connected to. Only a pole
     // affects structures at the full length of a connection.
-    private List<KnownStructure> Affected(List<Lump> changes, out HashSet<Network> networks)
+    private List<KnownStructure> Affected(List<EntityRecord> changes, out HashSet<Network> networks)
     {
-        (WorldPosition Place, long Metres)[] areas = [.. changes.Select(lump => (lump.Body.Place, LinkMetresMax * (lump.Kind.ReachMetres > 0 ? 2 : 1)))];
+        (WorldPosition Place, long Metres)[] areas = [.. changes.Select(entity => (entity.Body.Place, LinkMetresMax * (entity.Kind.ReachMetres > 0 ? 2 : 1)))];
         var near = structures.All.Values
             .Where(known => areas.Length > ChangesMax || Array.Exists(areas, area => area.Place.DistanceMetres(known.Place) < area.Metres)).ToList();
-        var ids = near.Select(known => known.Lump).Concat(changes).Select(lump => lump.Body.Id);
+        var ids = near.Select(known => known.Entity).Concat(changes).Select(entity => entity.Body.Id);
         networks = [.. ids.Select(id => _networkOf.GetValueOrDefault(id)).OfType<Network>()];
-        var members = networks.SelectMany(network => network.Structures).Select(former => structures.All.GetValueOrDefault(former.Lump.Body.Id));
+        var members = networks.SelectMany(network => network.Structures).Select(former => structures.All.GetValueOrDefault(former.Entity.Body.Id));
         return [.. near.Union(members.OfType<KnownStructure>())];
     }
 
-    private bool HasAccess(in Lump structure, PlayerId player)
+    private bool HasAccess(in EntityRecord structure, PlayerId player)
     {
         _shared[structure.Body.Id] = structures.All[structure.Body.Id];
         return access.Allows(structure.Owner, player) == true;
@@ -134,7 +135,7 @@ internal sealed class MachineNetworks(ServerWorld world, KnownStructures structu
             Parts.Remove(part);
         }
 
-        foreach (var id in network.Structures.Select(known => known.Lump.Body.Id))
+        foreach (var id in network.Structures.Select(known => known.Entity.Body.Id))
         {
             _networkOf.Remove(id);
             world.LinkedStructures.Remove(id);
@@ -147,35 +148,35 @@ internal sealed class MachineNetworks(ServerWorld world, KnownStructures structu
         Parts.UnionWith(network.Parts.Where(part => part.HasMachines));
         foreach (var known in network.Structures)
         {
-            _networkOf.Add(known.Lump.Body.Id, network);
+            _networkOf.Add(known.Entity.Body.Id, network);
             if (known.Holder is not null && network.Parts[0].IsLinked)
-                world.LinkedStructures.Add(known.Lump.Body.Id);
+                world.LinkedStructures.Add(known.Entity.Body.Id);
         }
     }
 
     private bool AreSurroundingsKnown(RunningBase part)
     {
         var reach = LinkMetresMax * WorldPosition.UnitsPerMetre;
-        foreach (var lump in part.Structures)
+        foreach (var entity in part.Structures)
         {
             for (var i = 0; i < 8; i++)
             {
-                if (!structures.IsKnown(lump.Body.Place.Offset((i & 1) * 2 * reach - reach, (i & 2) * reach - reach, (i & 4) * reach / 2 - reach)))
+                if (!structures.IsKnown(entity.Body.Place.Offset((i & 1) * 2 * reach - reach, (i & 2) * reach - reach, (i & 4) * reach / 2 - reach)))
                     return false;
             }
         }
 
         foreach (var shared in _shared.Values)
         {
-            if (access.Want(shared.Lump.Owner).Friends is null && part.IsWithin(LinkMetresMax, shared.Place))
+            if (access.Want(shared.Entity.Owner).Friends is null && part.IsWithin(LinkMetresMax, shared.Place))
                 return false;
         }
 
         return true;
     }
 
-    private static Lump[] InServiceOrder(IEnumerable<Lump> structures) =>
-        [.. structures.OrderBy(lump => lump.Structure!.BuiltAt).ThenBy(lump => lump.Body.Id)];
+    private static EntityRecord[] InServiceOrder(IEnumerable<EntityRecord> structures) =>
+        [.. structures.OrderBy(entity => entity.Structure!.BuiltAt).ThenBy(entity => entity.Body.Id)];
 
     private sealed class Network(KnownStructure[] structures, BaseMember[] members)
     {
@@ -191,7 +192,8 @@ internal sealed class MachineNetworks(ServerWorld world, KnownStructures structu
         public void Divide(KnownStructures known) => Parts =
         [
             .. Structures.Select(one => one.Holder).OfType<OwnedRegion>().Distinct().Select(region => new RunningBase(
-                region, _members, [.. Structures.Select(one => known.Current(one.Lump.Body.Id)!.Value)], [.. Structures.Select(one => one.Holder == region)])),
+                region, _members, [.. Structures.Select(one => known.Current(one.Entity.Body.Id)!.Value)],
+                [.. Structures.Select(one => one.Holder == region)])),
         ];
     }
 }

@@ -5,13 +5,13 @@ using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Simulation.Structures;
 
-/// <summary>What is left of a structure that fell apart: lumps of all that it was made of and that was in it.</summary>
+/// <summary>What is left of a structure that fell apart: item drops of all that it was made of and that was in it.</summary>
 internal static class Ruins
 {
     private const int Piles = 4;
 
-    /// <summary>One lump of each item, or more if one cannot hold all of it. They lie in four piles where the structure stood.</summary>
-    public static IEnumerable<Lump> Of(BodyRecord structure, Inventory items, Func<BodyId> nextId)
+    /// <summary>One item drop of each item, or more if one cannot hold all of it. They lie in four piles where the structure stood.</summary>
+    public static IEnumerable<EntityRecord> Of(BodyRecord structure, Inventory items, Func<BodyId> nextId)
     {
         var turn = new Quaternion(structure.Rotation.X, structure.Rotation.Y, structure.Rotation.Z, structure.Rotation.W);
         var (heights, count) = (new float[Piles], 0);
@@ -19,19 +19,19 @@ internal static class Ruins
         {
             for (var left = items[item]; left > 0;)
             {
-                var units = Math.Min(left, Lump.UnitsMax);
-                var lump = Lump.AtRest(nextId(), new Item(item), units, structure.X, structure.Y, structure.Z);
+                var units = Math.Min(left, EntityRecord.UnitsMax);
+                var drop = EntityRecord.AtRest(nextId(), new Item(item), units, structure.X, structure.Y, structure.Z);
                 var pile = count++ % Piles;
-                var half = lump.Body.Shape.HalfY;
+                var half = drop.Body.Shape.HalfY;
                 var middle = Vector3.Transform(
                     new Vector3(
                         structure.Shape.HalfX * (pile % 2 - 0.5f), heights[pile] + half - structure.Shape.HalfY, structure.Shape.HalfZ * (pile / 2 - 0.5f)),
                     turn);
                 heights[pile] += 2 * half;
                 left -= units;
-                yield return lump with
+                yield return drop with
                 {
-                    Body = lump.Body with { X = structure.X + middle.X, Y = structure.Y + middle.Y, Z = structure.Z + middle.Z },
+                    Body = drop.Body with { X = structure.X + middle.X, Y = structure.Y + middle.Y, Z = structure.Z + middle.Z },
                 };
             }
         }

@@ -26,22 +26,22 @@ internal sealed class StrayStructures(ServerWorld world, MachineNetworks network
 
     private void Send(OwnedRegion region)
     {
-        var leaving = default(List<(RunningBase Part, Lump Lump, RegionView Home)>);
-        for (var row = 0; row < region.Bodies.Frozen.Length && leaving is not { Count: TransfersMax }; row++)
+        var leaving = default(List<(RunningBase Part, EntityRecord Entity, RegionView Home)>);
+        for (var row = 0; row < region.Entities.Frozen.Length && leaving is not { Count: TransfersMax }; row++)
         {
-            if (region.Bodies.Frozen[row] is { Structure: not null } lump && !region.Id.Contains(lump.Body.Place) &&
-                world.Map.RegionAt(lump.Body.Place) is { Open: true, Owner: { } owner } home && world.IsLinked(owner) &&
-                networks.Of(region, lump.Body.Id) is { } part)
-                (leaving ??= []).Add((part, lump, home));
+            if (region.Entities.Frozen[row] is { Structure: not null } entity && !region.Id.Contains(entity.Body.Place) &&
+                world.Map.RegionAt(entity.Body.Place) is { Open: true, Owner: { } owner } home && world.IsLinked(owner) &&
+                networks.Of(region, entity.Body.Id) is { } part)
+                (leaving ??= []).Add((part, entity, home));
         }
 
         if (leaving is null)
             return;
 
-        foreach (var (part, lump, home) in leaving)
+        foreach (var (part, entity, home) in leaving)
         {
             part.Sleep();
-            region.Transfers.Queue(lump.Body.Id, home.Region, default);
+            region.Transfers.Queue(entity.Body.Id, home.Region, default);
         }
     }
 }

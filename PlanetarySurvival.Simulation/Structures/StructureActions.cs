@@ -20,18 +20,18 @@ internal sealed class StructureActions(ServerWorld world, MachineNetworks networ
     private const uint BlowsPerMend = 5;
 
     /// <summary>Uses a body of the player's region that the player reaches, or says why not: then nothing has changed.</summary>
-    public ActionRefusal Apply(Player player, in PlayerAction action, in Lump lump)
+    public ActionRefusal Apply(Player player, in PlayerAction action, in EntityRecord entity)
     {
-        if (lump.Structure is null)
+        if (entity.Structure is null)
             return ActionRefusal.Impossible;
 
         // Asked at the first look already, so that the answer is there when a friend reaches in.
-        var isAllowed = access.Allows(lump.Owner, player.Id);
-        if (action.Kind == PlayerActionKind.Dismantle && lump.Owner != player.Id)
+        var isAllowed = access.Allows(entity.Owner, player.Id);
+        if (action.Kind == PlayerActionKind.Dismantle && entity.Owner != player.Id)
             return ActionRefusal.NotOwner;
         if (action.Kind is not (PlayerActionKind.Store or PlayerActionKind.Strike) && isAllowed != true)
             return Access.Refusal(isAllowed);
-        if (networks.Of(player.Region, lump.Body.Id) is not { } its || !networks.TryPrepare(its) || (its.IsLinked && !links.TryCatchUp(its)))
+        if (networks.Of(player.Region, entity.Body.Id) is not { } its || !networks.TryPrepare(its) || (its.IsLinked && !links.TryCatchUp(its)))
             return ActionRefusal.TooSoon;
 
         return action.Kind switch
@@ -46,7 +46,7 @@ internal sealed class StructureActions(ServerWorld world, MachineNetworks networ
     }
 
     /// <summary>Records something that a player did to a structure, for operators.</summary>
-    public void Record(StructureEventKind kind, Player player, in Lump structure, in Inventory items) => world.Output.Requests.Add(new StructureEvent(
+    public void Record(StructureEventKind kind, Player player, in EntityRecord structure, in Inventory items) => world.Output.Requests.Add(new StructureEvent(
         kind, player.Id, player.Epoch, player.Inputs.Applied, structure.Owner, structure.Body.Id.Value, structure.Item, structure.Body.Place, items,
         world.Date));
 
@@ -54,12 +54,12 @@ internal sealed class StructureActions(ServerWorld world, MachineNetworks networ
     public void Remove(RunningBase part, in BodyRecord structure)
     {
         part.Sleep();
-        part.Region.Bodies.Remove(structure.Id);
+        part.Region.Entities.Remove(structure.Id);
         world.WakeNear(structure.Place, Structure.MetresMax);
     }
 
-    private static Lump Logged(RunningBase its, in PlayerAction action) =>
-        its.Region.Bodies.TryGet(new BodyId(action.Target), out var lump) ? lump : throw new InvalidOperationException($"No structure {action.Target}.");
+    private static EntityRecord Logged(RunningBase its, in PlayerAction action) =>
+        its.Region.Entities.TryGet(new BodyId(action.Target), out var entity) ? entity : throw new InvalidOperationException($"No structure {action.Target}.");
 
     private ActionRefusal Store(Player player, in PlayerAction action, RunningBase its)
     {
@@ -107,40 +107,40 @@ internal sealed class StructureActions(ServerWorld world, MachineNetworks networ
             return ActionRefusal.Unlearned;
 
         its.Sleep();
-        var lump = Logged(its, action);
-        its.Change(lump with { Structure = lump.Structure! with { State = lump.Structure.State with { Recipe = number, Progress = 0 } } });
+        var entity = Logged(its, action);
+        its.Change(entity with { Structure = entity.Structure! with { State = entity.Structure.State with { Recipe = number, Progress = 0 } } });
         return ActionRefusal.None;
     }
 
-    private ActionRefusal Strike(Player player, in Lump lump, RunningBase its)
+    private ActionRefusal Strike(Player player, in EntityRecord entity, RunningBase its)
     {
-        var strength = lump.Kind.Strength;
+        var strength = entity.Kind.Strength;
         if (strength == 0)
             return ActionRefusal.Impossible;
-        if (lump.Blows + 1 >= strength)
-            return Destroy(player, lump.Body.Id, its);
+        if (entity.Blows + 1 >= strength)
+            return Destroy(player, entity.Body.Id, its);
 
-        its.Change(lump with { Units = lump.Units + 1 });
+        its.Change(entity with { Units = entity.Units + 1 });
         return ActionRefusal.None;
     }
 
-    private static ActionRefusal Mend(in Lump lump, RunningBase its)
+    private static ActionRefusal Mend(in EntityRecord entity, RunningBase its)
     {
-        if (lump.Blows == 0)
+        if (entity.Blows == 0)
             return ActionRefusal.Nothing;
 
-        its.Change(lump with { Units = lump.Units - Math.Min(lump.Blows, BlowsPerMend) });
+        its.Change(entity with { Units = entity.Units - Math.Min(entity.Blows, BlowsPerMend) });
         return ActionRefusal.None;
     }
 
     /// <summary>It falls apart into what it was made of and what is in it. What exceeds the player's share of item drops goes into its inventory.</summary>
     private ActionRefusal Destroy(Player player, BodyId id, RunningBase its)
     {
-        var (lump, items) = TakeStock(id, its);
-        Record(StructureEventKind.Destroyed, player, lump, lump.Structure!.Contents);
-        Remove(its, lump.Body);
-        var bodies = player.Region.Bodies;
-        foreach (var piece in Ruins.Of(lump.Body, items, player.Region.NextBody).Select(piece => piece with { DroppedBy = player.Id }))
+        var (entity, items) = TakeStock(id, its);
+        Record(StructureEventKind.Destroyed, player, entity, entity.Structure!.Contents);
+        Remove(its, entity.Body);
+        var bodies = player.Region.Entities;
+        foreach (var piece in Ruins.Of(entity.Body, items, player.Region.NextBody).Select(piece => piece with { DroppedBy = player.Id }))
         {
             if (!bodies.IsWithinShare(piece, world.Options) || bodies.Add(piece) != BodyRefusal.None)
                 player.Inventory[piece.Item.Number] += piece.Units;
@@ -151,7 +151,7 @@ internal sealed class StructureActions(ServerWorld world, MachineNetworks networ
 
     private ActionRefusal Dismantle(Player player, in PlayerAction action, RunningBase its)
     {
-        var (lump, items) = TakeStock(new BodyId(action.Target), its);
+        var (entity, items) = TakeStock(new BodyId(action.Target), its);
         var carried = player.Inventory;
         for (var i = 0; i < Inventory.ItemCount; i++)
             carried[i] += items[i];
@@ -159,19 +159,19 @@ internal sealed class StructureActions(ServerWorld world, MachineNetworks networ
             return ActionRefusal.Overloaded;
 
         player.Inventory = carried;
-        Record(StructureEventKind.Dismantled, player, lump, lump.Structure!.Contents);
-        Remove(its, lump.Body);
+        Record(StructureEventKind.Dismantled, player, entity, entity.Structure!.Contents);
+        Remove(its, entity.Body);
         return ActionRefusal.None;
     }
 
     /// <summary>A structure at the present time, and all that it was made of and that is in it.</summary>
-    private static (Lump Lump, Inventory Items) TakeStock(BodyId id, RunningBase its)
+    private static (EntityRecord Entity, Inventory Items) TakeStock(BodyId id, RunningBase its)
     {
         its.Keep();
-        its.Region.Bodies.TryGet(id, out var lump);
-        var (items, takes) = (lump.Structure!.Contents, lump.Kind.Takes);
+        its.Region.Entities.TryGet(id, out var entity);
+        var (items, takes) = (entity.Structure!.Contents, entity.Kind.Takes);
         for (var i = 0; i < Inventory.ItemCount; i++)
             items[i] += takes[i];
-        return (lump, items);
+        return (entity, items);
     }
 }

@@ -184,7 +184,7 @@ internal sealed class TerrainPaging(ServerWorld world, GroundCopies copies, Grou
 
         _centres.Clear();
         foreach (var region in world.Regions)
-            region.Bodies.AddAwakeChunks(_centres);
+            region.Entities.AddAwakeChunks(_centres);
         NeedAroundCentres(BodyRadiusChunks);
 
         foreach (var corner in feeds.Requested)

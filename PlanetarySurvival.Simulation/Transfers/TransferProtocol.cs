@@ -16,7 +16,7 @@ namespace PlanetarySurvival.Simulation.Transfers;
 /// <code>
 /// commit    target cell (8), the player's packed TimeBudget (4), PlayerRecord with the source's epoch and the body relative to the target region;
 ///           for a teleport then its id (8) and whether it leads to a spawn point (1)
-/// lump      target cell (8), Lump, LumpOrder (37): the commit of an item drop or a structure; for a parcel or an owned item drop then who
+/// entity      target cell (8), EntityRecord, DropOrder (37): the commit of an item drop or a structure; for a parcel or an owned item drop then who
 ///           dropped it (8) and the structure that it goes into (8)
 /// arrived   nothing: a player's arrival is durable, and the answer waits for the database
 /// answer    arrived (1), Traveller (16)
@@ -79,7 +79,7 @@ internal sealed class TransferProtocol
             case PeerFrameKind.TransferCommit:
                 _target.OnPlayerCommit(from, id, ref reader);
                 break;
-            case PeerFrameKind.LumpCommit:
+            case PeerFrameKind.EntityCommit:
                 _target.OnDropCommit(from, id, ref reader);
                 break;
             case PeerFrameKind.TransferArrived when reader.Complete:

@@ -31,7 +31,7 @@ internal sealed class TransferSource(
 
     private readonly List<OutgoingTransfer> _scratch = [];
     private readonly List<Player> _crossing = [];
-    private readonly LeavingLumps _leavingDrops = new(world);
+    private readonly LeavingEntities _leavingDrops = new(world);
 
     public void Step(OwnedRegion region)
     {
@@ -61,17 +61,17 @@ internal sealed class TransferSource(
 
         foreach (var (drop, target) in _leavingDrops.Of(region))
         {
-            if (world.Map.Region(target)?.Owner is { } owner && world.IsLinked(owner) && region.Bodies.TryGet(drop, out var rolling))
+            if (world.Map.Region(target)?.Owner is { } owner && world.IsLinked(owner) && region.Entities.TryGet(drop, out var rolling))
                 Begin(region, Traveller.Of(drop), target, rolling.Body.Place);
         }
     }
 
     private void BeginCrossing(OwnedRegion region, Player player)
     {
-        var entity = Traveller.Of(player.Id, player.Epoch);
+        var traveller = Traveller.Of(player.Id, player.Epoch);
         if (teleports.DueTarget(player) is { Owner: { } far } destination && CanReach(region, far))
         {
-            player.Transfer = Begin(region, entity, destination.Region, player.Teleport!.Place);
+            player.Transfer = Begin(region, traveller, destination.Region, player.Teleport!.Place);
             player.Transfer.Teleport = player.Teleport;
             player.Transfer.NeedsCurrentPeer = true;
             return;
@@ -85,7 +85,7 @@ internal sealed class TransferSource(
             : null;
         if (target is { Owner: { } owner, Open: true } && target.Region != region.Id && CanReach(region, owner))
         {
-            player.Transfer = Begin(region, entity, target.Region, player.Place);
+            player.Transfer = Begin(region, traveller, target.Region, player.Place);
             player.Transfer.MetresMax = target == drawnTo ? Player.DrawnMetresMax : world.Options.TransferHysteresisMetres;
         }
     }
@@ -94,7 +94,7 @@ internal sealed class TransferSource(
     {
         foreach (var (drop, target, order) in region.Transfers.QueuedDrops)
         {
-            if (!region.Bodies.TryGet(drop, out var sent))
+            if (!region.Entities.TryGet(drop, out var sent))
                 continue;
 
             var isParcel = order.Structure != default;
@@ -105,8 +105,8 @@ internal sealed class TransferSource(
         region.Transfers.QueuedDrops.Clear();
     }
 
-    private OutgoingTransfer Begin(OwnedRegion region, Traveller entity, RegionId target, WorldPosition place, in LumpOrder order = default) =>
-        region.Transfers.Begin(new TransferIntent(entity, target.PartAt(place, RegionId.LevelMax)), order, world.Tick);
+    private OutgoingTransfer Begin(OwnedRegion region, Traveller traveller, RegionId target, WorldPosition place, in DropOrder order = default) =>
+        region.Transfers.Begin(new TransferIntent(traveller, target.PartAt(place, RegionId.LevelMax)), order, world.Tick);
 
     private void Continue(OwnedRegion region)
     {
@@ -119,11 +119,11 @@ internal sealed class TransferSource(
             if (transfer.State != TransferState.Intended && owner == transfer.SentTo && !IsRepeatDue(transfer))
                 continue;
 
-            var reachable = owner is not null && (transfer.Traveller.IsLump ? world.IsLinked(owner) : CanReach(region, owner)) &&
+            var reachable = owner is not null && (transfer.Traveller.IsEntity ? world.IsLinked(owner) : CanReach(region, owner)) &&
                 (!transfer.NeedsCurrentPeer || world.IsLinkedAndCurrent(owner));
             switch (transfer.State)
             {
-                case TransferState.Intended when transfer.Traveller.IsLump:
+                case TransferState.Intended when transfer.Traveller.IsEntity:
                     ContinueDrop(region, transfer, reachable ? owner : null);
                     break;
                 case TransferState.Intended:
@@ -147,7 +147,7 @@ internal sealed class TransferSource(
     private bool IsRepeatDue(OutgoingTransfer transfer)
     {
         var silence = world.Tick - transfer.SentTick;
-        if (silence < TicksPerRepeat || transfer.State != TransferState.Committed || transfer.Traveller.IsLump)
+        if (silence < TicksPerRepeat || transfer.State != TransferState.Committed || transfer.Traveller.IsEntity)
             return silence >= TicksPerRepeat;
 
         var age = world.Tick - transfer.CommittedTick;
@@ -182,7 +182,7 @@ internal sealed class TransferSource(
 
     private void ContinueDrop(OwnedRegion region, OutgoingTransfer transfer, string? owner)
     {
-        if (!region.Bodies.TryGet(transfer.Traveller.Lump, out var drop))
+        if (!region.Entities.TryGet(transfer.Traveller.Entity, out var drop))
         {
             Abort(region, transfer, null);
         }
@@ -190,7 +190,7 @@ internal sealed class TransferSource(
         {
             transfer.CauseNumber = transfer.Number;
             transfer.NeedsCurrentPeer |= !drop.DroppedBy.IsNone && world.IsLinkedAndCurrent(owner);
-            region.Bodies.Freeze(drop.Body.Id);
+            region.Entities.Freeze(drop.Body.Id);
             Commit(region, transfer, owner, WriteCommit(transfer, drop));
         }
         else if (world.Tick - transfer.BeganTick > IntentTicksMax)
@@ -242,11 +242,11 @@ internal sealed class TransferSource(
         return buffer[..writer.Length].ToArray();
     }
 
-    private static byte[] WriteCommit(OutgoingTransfer transfer, in Lump drop)
+    private static byte[] WriteCommit(OutgoingTransfer transfer, in EntityRecord drop)
     {
         Span<byte> buffer = stackalloc byte[TransferChannel.FrameSizeMax];
         var writer = new WireWriter(buffer);
-        writer.Byte((byte)PeerFrameKind.LumpCommit);
+        writer.Byte((byte)PeerFrameKind.EntityCommit);
         transfer.Id.Write(ref writer);
         writer.UInt64(transfer.Target.Packed);
         drop.Write(ref writer);
@@ -269,7 +269,7 @@ internal sealed class TransferSource(
 
         // The client keeps sending inputs while the player is frozen, and needs that time to catch up at the target. If the player went to a
         // region that this server has lost since, its budget is unknown, as after a failover.
-        if (!transfer.Traveller.IsLump)
+        if (!transfer.Traveller.IsEntity)
         {
             var left = world.Players.GetValueOrDefault(transfer.Traveller.Player)?.Time ?? TimeBudget.Full(world.Now);
             BinaryPrimitives.WriteUInt32LittleEndian(frame[CommitTimeOffset..], left.Pack(world.Date));
@@ -331,7 +331,7 @@ internal sealed class TransferSource(
     /// <summary>Applies the target's decision.</summary>
     public void End(OwnedRegion region, OutgoingTransfer transfer, string from, bool arrived)
     {
-        if (transfer.Traveller.IsLump)
+        if (transfer.Traveller.IsEntity)
             EndDrop(region, transfer, arrived);
         else
             EndPlayer(region, transfer, from, arrived);
@@ -348,15 +348,15 @@ internal sealed class TransferSource(
             return;
         }
 
-        region.Bodies.Remove(transfer.Traveller.Lump);
+        region.Entities.Remove(transfer.Traveller.Entity);
         errands.Arrived(transfer.Order);
     }
 
     private void KeepDrop(OwnedRegion region, OutgoingTransfer transfer)
     {
-        if (region.Bodies.TryGet(transfer.Traveller.Lump, out var drop) && !errands.TryPutBack(region, drop, transfer.Order) &&
+        if (region.Entities.TryGet(transfer.Traveller.Entity, out var drop) && !errands.TryPutBack(region, drop, transfer.Order) &&
             !links.TryPutBack(region, drop))
-            region.Bodies.Thaw(drop.Body.Id);
+            region.Entities.Thaw(drop.Body.Id);
     }
 
     private void EndPlayer(OwnedRegion region, OutgoingTransfer transfer, string from, bool arrived)

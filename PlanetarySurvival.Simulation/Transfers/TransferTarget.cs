@@ -62,8 +62,8 @@ internal sealed class TransferTarget(
     public void OnDropCommit(string from, TransferId id, ref WireReader reader)
     {
         var packed = reader.UInt64();
-        var drop = Lump.Read(ref reader);
-        var order = LumpOrder.Read(ref reader);
+        var drop = EntityRecord.Read(ref reader);
+        var order = DropOrder.Read(ref reader);
         if (reader.Remaining > 0)
         {
             drop = drop with { DroppedBy = new PlayerId(reader.UInt64()) };
@@ -76,20 +76,21 @@ internal sealed class TransferTarget(
         causes.Accept(region, id, from);
 
         // An item drop that returns before its departure was answered proves that it arrived.
-        var entity = Traveller.Of(drop.Body.Id);
-        if (region.Transfers.Outgoing.Values.FirstOrDefault(transfer => transfer.Traveller == entity && transfer.State != TransferState.Intended) is { } left)
+        var traveller = Traveller.Of(drop.Body.Id);
+        if (region.Transfers.Outgoing.Values.FirstOrDefault(transfer => transfer.Traveller == traveller &&
+            transfer.State != TransferState.Intended) is { } left)
             outgoing.End(region, left, from, arrived: true);
 
         var arrived = order.IsNone ? TryAdd(region, drop)
             : order.Structure != default ? links.TryDeliver(region, drop, order.Structure)
             : errands.TryTake(region, from, id.Source, drop, order);
-        Decide(region, id, arrived, entity);
+        Decide(region, id, arrived, traveller);
     }
 
     /// <summary>An item drop counts against its owner's share here too. A structure exists already, whatever its owner's share.</summary>
-    private bool TryAdd(OwnedRegion region, in Lump lump) => lump.Structure is null
-        ? region.Bodies.IsWithinShare(lump, world.Options) && region.Bodies.Add(lump, wakes: true) == BodyRefusal.None
-        : region.Id.Contains(lump.Body.Place) && region.Bodies.Add(lump) == BodyRefusal.None;
+    private bool TryAdd(OwnedRegion region, in EntityRecord traveller) => traveller.Structure is null
+        ? region.Entities.IsWithinShare(traveller, world.Options) && region.Entities.Add(traveller, wakes: true) == BodyRefusal.None
+        : region.Id.Contains(traveller.Body.Place) && region.Entities.Add(traveller) == BodyRefusal.None;
 
     /// <summary>The region that has to decide on a commit, or null. A commit that is already decided is answered again.</summary>
     private OwnedRegion? Undecided(string from, TransferId id, ulong packed)
@@ -130,8 +131,8 @@ internal sealed class TransferTarget(
         return player;
     }
 
-    private void Decide(OwnedRegion region, TransferId id, bool arrived, Traveller entity) =>
-        region.Transfers.Decide(id, new TransferDecision(arrived, entity), world.Tick);
+    private void Decide(OwnedRegion region, TransferId id, bool arrived, Traveller traveller) =>
+        region.Transfers.Decide(id, new TransferDecision(arrived, traveller), world.Tick);
 
     private void NoteAnswered(OwnedRegion region, TransferId id, string source)
     {
@@ -140,7 +141,7 @@ internal sealed class TransferTarget(
             return;
 
         region.Transfers.Outcomes[id] = outcome with { IsAnswered = true };
-        if (outcome.Decision.Traveller.IsLump)
+        if (outcome.Decision.Traveller.IsEntity)
             return;
 
         // A commit is decided before the tick counter advances, and answered during a tick.
@@ -154,12 +155,12 @@ internal sealed class TransferTarget(
             return false;
 
         // A join reads the row: until it says k + 1, the source keeps its record and answers "moving".
-        var (arrived, entity) = outcome.Decision;
-        if (arrived && !entity.IsLump && (region.Durability.SavedJournals is null || region.Durability.DatabaseNumber < outcome.Number))
+        var (arrived, traveller) = outcome.Decision;
+        if (arrived && !traveller.IsEntity && (region.Durability.SavedJournals is null || region.Durability.DatabaseNumber < outcome.Number))
             return false;
 
         // The source removes an item drop on this answer. The relay would not deliver the cause before it.
-        if (arrived && entity.IsLump)
+        if (arrived && traveller.IsEntity)
         {
             if (region.Dependencies.Send(outcome.Number) && !world.IsLinked(to))
                 return false;
@@ -174,7 +175,7 @@ internal sealed class TransferTarget(
     /// <summary>The answer waits for the database. Meanwhile the source would show and count its frozen copy of the player.</summary>
     private bool AnnounceIfDurable(OwnedRegion region, TransferId id, in TransferOutcome outcome, string to)
     {
-        if (outcome.Decision is not { Arrived: true, Traveller.IsLump: false } || region.Durability.DurableNumber < outcome.Number ||
+        if (outcome.Decision is not { Arrived: true, Traveller.IsEntity: false } || region.Durability.DurableNumber < outcome.Number ||
             to == world.Server || !world.IsLinkedAndCurrent(to))
             return false;
 
@@ -232,7 +233,7 @@ internal sealed class TransferTarget(
 
     public void OnQuery(string from, TransferId id, ref WireReader reader)
     {
-        var (entity, target) = TransferIntent.Read(ref reader);
+        var (traveller, target) = TransferIntent.Read(ref reader);
         var senderEpoch = reader.UInt64();
 
         // The query makes its sender's epoch known, so the previous owner's commit is ignored from now on (rule T2).
@@ -246,12 +247,12 @@ internal sealed class TransferTarget(
         {
             // The source closed this transfer, so it only asks if a forfeit has rolled it back. It keeps what it has; a player's row then decides.
             if (senderEpoch > id.Epoch)
-                Answer(region, id, new TransferDecision(Arrived: false, entity), from);
+                Answer(region, id, new TransferDecision(Arrived: false, traveller), from);
             return;
         }
 
         if (!region.Transfers.Outcomes.ContainsKey(id))
-            Decide(region, id, arrived: false, entity);
+            Decide(region, id, arrived: false, traveller);
         if (AnswerIfDurable(region, id, region.Transfers.Outcomes[id], from))
             NoteAnswered(region, id, from);
         else

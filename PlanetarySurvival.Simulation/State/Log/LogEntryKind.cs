@@ -27,11 +27,11 @@ internal enum LogEntryKind : byte
     /// <summary>Edits of a chunk, all or a change.</summary>
     Ground = 8,
 
-    /// <summary>A lump is there, or moved.</summary>
-    Lump = 9,
+    /// <summary>An entity is there, or moved.</summary>
+    Entity = 9,
 
-    /// <summary>A lump is gone.</summary>
-    LumpGone = 10,
+    /// <summary>An entity is gone.</summary>
+    EntityGone = 10,
 
     /// <summary>The database holds everything up to a number.</summary>
     Saved = 11,
@@ -51,6 +51,6 @@ internal enum LogEntryKind : byte
     /// <summary>A <see cref="State.FormerPlayer"/>: its last <see cref="PlayerRecord"/>, then one byte (1 if transferred). Since link version 7.</summary>
     FormerPlayer = 15,
 
-    /// <summary>Like <see cref="Lump"/>, followed by the player who dropped it (8). Since link version 7.</summary>
+    /// <summary>Like <see cref="EntityRecord"/>, followed by the player who dropped it (8). Since link version 7.</summary>
     OwnedDrop = 16,
 }

@@ -238,21 +238,21 @@ internal sealed class RegionLog
         return End(writer.Length);
     }
 
-    public ulong Lump(in Lump lump, bool isSaved = false)
+    public ulong Entity(in EntityRecord entity, bool isSaved = false)
     {
-        var isOwned = NamesDropOwners && !lump.DroppedBy.IsNone;
-        var writer = Begin(isOwned ? LogEntryKind.OwnedDrop : LogEntryKind.Lump);
+        var isOwned = NamesDropOwners && !entity.DroppedBy.IsNone;
+        var writer = Begin(isOwned ? LogEntryKind.OwnedDrop : LogEntryKind.Entity);
         writer.Byte(isSaved ? (byte)1 : (byte)0);
-        lump.Write(ref writer);
+        entity.Write(ref writer);
         if (isOwned)
-            writer.UInt64(lump.DroppedBy.Value);
+            writer.UInt64(entity.DroppedBy.Value);
         return End(writer.Length);
     }
 
-    public ulong LumpGone(BodyId lump)
+    public ulong EntityGone(BodyId entity)
     {
-        var writer = Begin(LogEntryKind.LumpGone);
-        writer.UInt64(lump.Value);
+        var writer = Begin(LogEntryKind.EntityGone);
+        writer.UInt64(entity.Value);
         return End(writer.Length);
     }
 
@@ -347,15 +347,15 @@ internal sealed class RegionLog
         foreach (var lowestOpen in region.Transfers.Watermarks.Values)
             Watermark(lowestOpen);
         region.Dependencies.LogAll();
-        for (var row = 0; row < region.Bodies.Count; row++)
+        for (var row = 0; row < region.Entities.Count; row++)
         {
-            var lump = region.Bodies[row];
-            Lump(lump, isSaved: !region.Unsaved.Lumps.ContainsKey(lump.Body.Id));
+            var entity = region.Entities[row];
+            Entity(entity, isSaved: !region.Unsaved.Entities.ContainsKey(entity.Body.Id));
         }
 
         // What is gone here may still be in the database.
-        foreach (var lump in region.Unsaved.Lumps.Keys.Where(lump => !region.Bodies.TryGet(lump, out _)))
-            LumpGone(lump);
+        foreach (var entity in region.Unsaved.Entities.Keys.Where(entity => !region.Entities.TryGet(entity, out _)))
+            EntityGone(entity);
         _toCopy = new Queue<(ChunkId, bool)>(region.Paging.PagedOut.Groups.Select(group => (group.Corner, true))
             .Concat(ground.Of(region.Id).Union(region.Unsaved.Chunks.Keys).Select(chunk => (chunk, false))));
     }

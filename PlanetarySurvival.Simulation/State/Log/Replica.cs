@@ -29,7 +29,7 @@ internal sealed class Replica(RegionId region, ulong epoch, Planet planet)
 
     public Dictionary<RegionId, TransferId> Watermarks { get; } = [];
 
-    public Dictionary<BodyId, Lump> Lumps { get; } = [];
+    public Dictionary<BodyId, EntityRecord> Entities { get; } = [];
 
     /// <summary>The edits of its ground, apart from the field of this server: they count only together with the rest.</summary>
     public GroundLedger Ground => field ??= new GroundLedger(new VoxelField(planet, chunksMax: 1) { TakesAllDeltas = true });
@@ -73,15 +73,15 @@ internal sealed class Replica(RegionId region, ulong epoch, Planet planet)
             replica.Outcomes.Add(id, outcome.Decision);
         foreach (var (source, mark) in region.Transfers.Watermarks)
             replica.Watermarks.Add(source, mark);
-        for (var row = 0; row < region.Bodies.Count; row++)
-            replica.Lumps.Add(region.Bodies[row].Body.Id, region.Bodies[row]);
+        for (var row = 0; row < region.Entities.Count; row++)
+            replica.Entities.Add(region.Entities[row].Body.Id, region.Entities[row]);
         foreach (var chunk in ground.Of(region.Id))
             replica.Ground.TryTake(chunk, ground.StampOf(chunk), isChange: false, ground.Encode(chunk));
         replica.PagedOut.AddRange(region.Paging.PagedOut.Groups);
         foreach (var (chunk, number) in region.Unsaved.Chunks)
             replica.Unsaved.Chunks.Add(chunk, number);
-        foreach (var (lump, number) in region.Unsaved.Lumps)
-            replica.Unsaved.Lumps.Add(lump, number);
+        foreach (var (entity, number) in region.Unsaved.Entities)
+            replica.Unsaved.Entities.Add(entity, number);
         replica.Unsaved.Inherit(region.Id, region.Unsaved);
         foreach (var player in region.RecentSaves.FormerPlayers)
             replica.RecentSaves.Add(player, tick: 0);
@@ -122,11 +122,11 @@ internal sealed class Replica(RegionId region, ulong epoch, Planet planet)
         replica.PagedOut.AddRange(rows.PagedOut.Groups.Where(group => !IsReplayed(group.Cell)));
 
         // A journal holds all item drops of its region. The row's cell says whose a drop is: it may lie beyond a boundary.
-        var copies = rows.Lumps.Where(row => !IsReplayed(row.Cell)).Select(row => (Lump: StoredRows.ReadLump(row), Holder: row.Cell)).Concat(
+        var copies = rows.Entities.Where(row => !IsReplayed(row.Cell)).Select(row => (Entity: StoredRows.ReadEntity(row), Holder: row.Cell)).Concat(
             from one in replayed
-            from lump in one.Lumps.Values
-            where Speaker(one.Region.PartAt(lump.Body.Place, RegionId.LevelMax)) == one.Region
-            select (Lump: lump, Holder: one.Region)).ToArray();
+            from entity in one.Entities.Values
+            where Speaker(one.Region.PartAt(entity.Body.Place, RegionId.LevelMax)) == one.Region
+            select (Entity: entity, Holder: one.Region)).ToArray();
 
         foreach (var (region, note) in rows.Notes.Where(note => !replayed.Any(one => one.Region == note.Key)))
         {
@@ -145,13 +145,13 @@ internal sealed class Replica(RegionId region, ulong epoch, Planet planet)
                 replica.Intents.TryAdd(id, intent);
             foreach (var (chunk, number) in one.Unsaved.Chunks.Where(unsaved => Speaker(unsaved.Key.Region(RegionId.LevelMax)) == one.Region))
                 replica.Unsaved.Chunks.TryAdd(chunk, number);
-            foreach (var (lump, number) in one.Unsaved.Lumps)
-                replica.Unsaved.Lumps.TryAdd(lump, number);
+            foreach (var (entity, number) in one.Unsaved.Entities)
+                replica.Unsaved.Entities.TryAdd(entity, number);
         }
 
         // A structure moves only into the region that contains it, and may have changed there.
-        foreach (var same in copies.GroupBy(copy => copy.Lump.Body.Id))
-            replica.Merge(same.OrderBy(copy => copy.Holder.Contains(copy.Lump.Body.Place)).Last().Lump, same.Count());
+        foreach (var same in copies.GroupBy(copy => copy.Entity.Body.Id))
+            replica.Merge(same.OrderBy(copy => copy.Holder.Contains(copy.Entity.Body.Place)).Last().Entity, same.Count());
         return replica;
 
         RegionId Speaker(RegionId cell) => rows.Region.Overlaps(cell) ? JournalNote.Speaker(cell, rows.Notes) : default;
@@ -161,12 +161,12 @@ internal sealed class Replica(RegionId region, ulong epoch, Planet planet)
     /// <summary>
     /// An item drop that several parts hold has arrived in one and not yet left the other. Those transfers end here: their answers would remove the only copy.
     /// </summary>
-    private void Merge(in Lump lump, int copies)
+    private void Merge(in EntityRecord entity, int copies)
     {
-        var traveller = Traveller.Of(lump.Body.Id);
-        Lumps[lump.Body.Id] = lump;
+        var traveller = Traveller.Of(entity.Body.Id);
+        Entities[entity.Body.Id] = entity;
         if (copies > 1)
-            Unsaved.Lumps[lump.Body.Id] = 0;
+            Unsaved.Entities[entity.Body.Id] = 0;
         foreach (var id in Intents.Keys.Where(id => Intents[id].Traveller == traveller && Outcomes.GetValueOrDefault(id).Arrived).Take(copies - 1).ToArray())
             Intents.Remove(id);
     }
@@ -181,10 +181,10 @@ internal sealed class Replica(RegionId region, ulong epoch, Planet planet)
                 Players[player.Id] = player.In(Region);
         }
 
-        foreach (var lump in other.Lumps.Values)
+        foreach (var entity in other.Entities.Values)
         {
-            if (isTaken(CellOf(lump.Body.Place)))
-                Lumps.TryAdd(lump.Body.Id, lump);
+            if (isTaken(CellOf(entity.Body.Place)))
+                Entities.TryAdd(entity.Body.Id, entity);
         }
 
         foreach (var chunk in other.Ground.Chunks)
@@ -233,7 +233,7 @@ internal sealed class Replica(RegionId region, ulong epoch, Planet planet)
     private bool TryApplyOne(ulong number, ref WireReader reader)
     {
         var kind = (LogEntryKind)reader.Byte();
-        WasRoutine &= kind is LogEntryKind.Player or LogEntryKind.Lump or LogEntryKind.OwnedDrop;
+        WasRoutine &= kind is LogEntryKind.Player or LogEntryKind.Entity or LogEntryKind.OwnedDrop;
         switch (kind)
         {
             case LogEntryKind.Player:
@@ -270,18 +270,18 @@ internal sealed class Replica(RegionId region, ulong epoch, Planet planet)
             case LogEntryKind.PagedOut:
                 return TryApplyPagedOut(ref reader);
 
-            case LogEntryKind.Lump or LogEntryKind.OwnedDrop:
+            case LogEntryKind.Entity or LogEntryKind.OwnedDrop:
                 var isSaved = reader.Byte() != 0;
-                var lump = Lump.Read(ref reader) with { DroppedBy = kind == LogEntryKind.OwnedDrop ? new PlayerId(reader.UInt64()) : default };
-                Lumps[lump.Body.Id] = lump;
+                var entity = EntityRecord.Read(ref reader) with { DroppedBy = kind == LogEntryKind.OwnedDrop ? new PlayerId(reader.UInt64()) : default };
+                Entities[entity.Body.Id] = entity;
                 if (!isSaved)
-                    Unsaved.Lumps[lump.Body.Id] = number;
+                    Unsaved.Entities[entity.Body.Id] = number;
                 break;
 
-            case LogEntryKind.LumpGone:
+            case LogEntryKind.EntityGone:
                 var gone = new BodyId(reader.UInt64());
-                Lumps.Remove(gone);
-                Unsaved.Lumps[gone] = number;
+                Entities.Remove(gone);
+                Unsaved.Entities[gone] = number;
                 break;
 
             case LogEntryKind.Saved:
@@ -308,7 +308,7 @@ internal sealed class Replica(RegionId region, ulong epoch, Planet planet)
                 return false;
         }
 
-        return !reader.Failed && Players.Count <= PlayersMax && Lumps.Count <= RegionBodies.RestoredMax;
+        return !reader.Failed && Players.Count <= PlayersMax && Entities.Count <= RegionEntities.RestoredMax;
     }
 
     private bool TryApplyGround(ulong number, ref WireReader reader)

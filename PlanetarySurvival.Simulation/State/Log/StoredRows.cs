@@ -7,11 +7,11 @@ namespace PlanetarySurvival.Simulation.State;
 internal static class StoredRows
 {
     /// <exception cref="InvalidDataException">The row is malformed, or holds an item or structure that the content does not define.</exception>
-    public static Lump ReadLump(LumpSave row)
+    public static EntityRecord ReadEntity(EntitySave row)
     {
         var reader = new WireReader(row.State);
-        var lump = Lump.Read(ref reader) with { DroppedBy = row.DroppedBy };
-        return reader.Complete ? lump : throw new InvalidDataException(
+        var entity = EntityRecord.Read(ref reader) with { DroppedBy = row.DroppedBy };
+        return reader.Complete ? entity : throw new InvalidDataException(
             $"Row {(long)row.Id} of region_lumps is malformed, or holds an item or structure that the content does not define.");
     }
 

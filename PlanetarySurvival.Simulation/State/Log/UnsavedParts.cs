@@ -4,17 +4,17 @@ using PlanetarySurvival.World.Bodies;
 namespace PlanetarySurvival.Simulation.State;
 
 /// <summary>
-/// Which chunks and lumps of a region the database does not have as they are, and the number of the log entry that last changed each. The backup keeps
+/// Which chunks and entities of a region the database does not have as they are, and the number of the log entry that last changed each. The backup keeps
 /// the same account, so that whoever is promoted writes what is missing, and no more.
 /// </summary>
 internal sealed class UnsavedParts
 {
     private readonly List<ChunkId> _savedChunks = [];
-    private readonly List<BodyId> _savedLumps = [];
+    private readonly List<BodyId> _savedEntities = [];
 
     public Dictionary<ChunkId, ulong> Chunks { get; } = [];
 
-    public Dictionary<BodyId, ulong> Lumps { get; } = [];
+    public Dictionary<BodyId, ulong> Entities { get; } = [];
 
     /// <summary>By region, the checkpoints that these changes build on: the region's own, or those of the regions that it was made from (rule C2).</summary>
     public Dictionary<RegionId, LogPosition> Bases { get; } = [];
@@ -22,7 +22,7 @@ internal sealed class UnsavedParts
     /// <summary>By other region, the newest entry that these changes depend on, and the own entry at which that began (rule C1).</summary>
     public Dictionary<RegionId, (LogPosition Position, ulong Number)> Needs { get; } = [];
 
-    public bool Any => Chunks.Count + Lumps.Count > 0;
+    public bool Any => Chunks.Count + Entities.Count > 0;
 
     /// <summary>Records a <see cref="LogEntryKind.Dependency"/> of a region.</summary>
     public void Depend(RegionId region, LogPosition position, ulong number)
@@ -65,10 +65,10 @@ internal sealed class UnsavedParts
                 _savedChunks.Add(chunk);
         }
 
-        foreach (var (lump, changed) in Lumps)
+        foreach (var (entity, changed) in Entities)
         {
             if (changed <= number)
-                _savedLumps.Add(lump);
+                _savedEntities.Add(entity);
         }
 
         foreach (var (region, need) in Needs)
@@ -79,9 +79,9 @@ internal sealed class UnsavedParts
 
         foreach (var chunk in _savedChunks)
             Chunks.Remove(chunk);
-        foreach (var lump in _savedLumps)
-            Lumps.Remove(lump);
+        foreach (var entity in _savedEntities)
+            Entities.Remove(entity);
         _savedChunks.Clear();
-        _savedLumps.Clear();
+        _savedEntities.Clear();
     }
 }

@@ -13,7 +13,7 @@ internal sealed class OwnedRegion
     {
         (Id, Epoch, Origin, View) = (view.Region, view.Epoch, view.Region.Origin, view);
         _world = world;
-        Bodies = new RegionBodies(Id, Log, Unsaved);
+        Entities = new RegionEntities(Id, Log, Unsaved);
         Lease = new RegionLease(Epoch);
         Lifecycle = new RegionLifecycle(this, world);
         Durability = new RegionDurability(this, world);
@@ -35,7 +35,7 @@ internal sealed class OwnedRegion
 
     public List<Player> Players { get; } = [];
 
-    public RegionBodies Bodies { get; private set; }
+    public RegionEntities Entities { get; private set; }
 
     public RegionLog Log { get; } = new();
 
@@ -84,7 +84,7 @@ internal sealed class OwnedRegion
     /// <summary>Discards the bodies, transfers and terrain edits of a failed load. None of them was saved, replicated or shown.</summary>
     public void DiscardLoad()
     {
-        Bodies = new RegionBodies(Id, Log, Unsaved);
+        Entities = new RegionEntities(Id, Log, Unsaved);
         Transfers.Clear();
         Paging.PagedOut.Clear();
         Lifecycle.DiscardTerrain();

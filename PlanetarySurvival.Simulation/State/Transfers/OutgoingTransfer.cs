@@ -28,8 +28,8 @@ internal sealed class OutgoingTransfer(TransferId id, TransferIntent intent, Tra
     /// <summary>The cell that it goes to; the region around it is asked.</summary>
     public RegionId Target => Intent.Target;
 
-    /// <summary>What a lump goes there for.</summary>
-    public LumpOrder Order { get; init; }
+    /// <summary>What an entity goes there for.</summary>
+    public DropOrder Order { get; init; }
 
     /// <summary>Where a player is put; null if it keeps its place.</summary>
     public Teleport? Teleport { get; set; }

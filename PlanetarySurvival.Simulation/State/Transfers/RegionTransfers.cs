@@ -19,7 +19,7 @@ internal sealed class RegionTransfers(OwnedRegion region)
     public ulong DropClosedNumber { get; private set; } = 1;
 
     /// <summary>Item drops whose transfers begin in this tick.</summary>
-    public List<(BodyId Lump, RegionId Target, LumpOrder Order)> QueuedDrops { get; } = [];
+    public List<(BodyId Entity, RegionId Target, DropOrder Order)> QueuedDrops { get; } = [];
 
     /// <summary>The earliest tick at which item drops roll out again, after a neighbour had no room for one.</summary>
     public uint DropsLeaveAtTick { get; set; }
@@ -31,33 +31,33 @@ internal sealed class RegionTransfers(OwnedRegion region)
     public Dictionary<RegionId, TransferId> Watermarks { get; } = [];
 
     /// <summary>Queues an item drop for another region and freezes it, so that nobody picks it up here.</summary>
-    public void Queue(BodyId drop, RegionId target, in LumpOrder order)
+    public void Queue(BodyId drop, RegionId target, in DropOrder order)
     {
-        region.Bodies.Freeze(drop);
+        region.Entities.Freeze(drop);
         QueuedDrops.Add((drop, target, order));
     }
 
-    /// <summary>Creates an item drop that leaves at once. The caller has checked <see cref="RegionBodies.RoomInTransit"/>.</summary>
+    /// <summary>Creates an item drop that leaves at once. The caller has checked <see cref="RegionEntities.RoomInTransit"/>.</summary>
     /// <param name="goods">What it holds.</param>
     /// <param name="place">Where it lies if it stays.</param>
     /// <param name="target">The region that it goes to.</param>
     /// <param name="order">What it goes there for.</param>
     /// <param name="source">The structure that a conveyor took it from, if any.</param>
-    public void Send((Item Item, uint Units) goods, WorldPosition place, RegionId target, in LumpOrder order, BodyId source = default)
+    public void Send((Item Item, uint Units) goods, WorldPosition place, RegionId target, in DropOrder order, BodyId source = default)
     {
-        Lump drop;
+        EntityRecord drop;
         do
         {
-            drop = Lump.AtRest(region.NextBody(), goods.Item, goods.Units, place) with { DroppedBy = order.Player };
+            drop = EntityRecord.AtRest(region.NextBody(), goods.Item, goods.Units, place) with { DroppedBy = order.Player };
             if (source != default)
                 drop = drop with { Body = drop.Body with { Island = source } };
         }
-        while (!region.Bodies.TryAddInTransit(drop));
+        while (!region.Entities.TryAddInTransit(drop));
 
         Queue(drop.Body.Id, target, order);
     }
 
-    public OutgoingTransfer Begin(in TransferIntent intent, in LumpOrder order, uint tick)
+    public OutgoingTransfer Begin(in TransferIntent intent, in DropOrder order, uint tick)
     {
         var id = new TransferId(region.Id, region.Epoch, ++_count);
         var transfer = new OutgoingTransfer(id, intent, TransferState.Intended) { Number = region.Log.Intent(id, intent), BeganTick = tick, Order = order };
@@ -69,7 +69,7 @@ internal sealed class RegionTransfers(OwnedRegion region)
     {
         Outgoing.Remove(transfer.Id);
         Closing.Enqueue((transfer.Id, to, region.Log.IntentClosed(transfer.Id)));
-        if (transfer.Traveller.IsLump && to is not null)
+        if (transfer.Traveller.IsEntity && to is not null)
             DropClosedNumber = region.Log.Number;
     }
 
@@ -88,7 +88,7 @@ internal sealed class RegionTransfers(OwnedRegion region)
     public void Decide(TransferId id, in TransferDecision decision, uint tick)
     {
         var number = region.Log.Outcome(id, decision);
-        Outcomes[id] = new TransferOutcome(decision, decision.Arrived && !decision.Traveller.IsLump ? number + 1 : number, tick);
+        Outcomes[id] = new TransferOutcome(decision, decision.Arrived && !decision.Traveller.IsEntity ? number + 1 : number, tick);
     }
 
     /// <summary>Forgets a source's decisions below an id, and raises its watermark.</summary>
@@ -121,7 +121,7 @@ internal sealed class RegionTransfers(OwnedRegion region)
         return false;
     }
 
-    public bool IsLeaving(PlayerId player) => Outgoing.Values.Any(transfer => !transfer.Traveller.IsLump && transfer.Traveller.Player == player);
+    public bool IsLeaving(PlayerId player) => Outgoing.Values.Any(transfer => !transfer.Traveller.IsEntity && transfer.Traveller.Player == player);
 
     /// <summary>Players that left for another region of this server, and whose transfers are still open.</summary>
     public IEnumerable<PlayerRecord> PlayersInTransit() => Outgoing.Values
@@ -145,12 +145,12 @@ internal sealed class RegionTransfers(OwnedRegion region)
     {
         foreach (var (id, transfer) in Outgoing)
         {
-            if (!transfer.Traveller.IsLump)
+            if (!transfer.Traveller.IsEntity)
                 continue;
 
-            if (id.Source.Level < region.Id.Level && !region.Bodies.TryGet(transfer.Traveller.Lump, out _))
+            if (id.Source.Level < region.Id.Level && !region.Entities.TryGet(transfer.Traveller.Entity, out _))
                 Outgoing.Remove(id);
-            region.Bodies.Freeze(transfer.Traveller.Lump);
+            region.Entities.Freeze(transfer.Traveller.Entity);
         }
     }
 

@@ -5,20 +5,20 @@ using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Simulation.State;
 
-/// <summary>Who or what goes from region to region: a player, or a lump of material.</summary>
+/// <summary>Who or what goes from region to region: a player, or an entity of material.</summary>
 /// <param name="Id">Of the player or the body.</param>
-/// <param name="Epoch">A player's epoch k at the source; the target makes it k + 1. A lump has none: 0.</param>
+/// <param name="Epoch">A player's epoch k at the source; the target makes it k + 1. An entity has none: 0.</param>
 internal readonly record struct Traveller(ulong Id, ulong Epoch)
 {
     public static Traveller Of(PlayerId player, ulong epoch) => new(player.Value, epoch);
 
-    public static Traveller Of(BodyId lump) => new(lump.Value, 0);
+    public static Traveller Of(BodyId entity) => new(entity.Value, 0);
 
-    public bool IsLump => Epoch == 0;
+    public bool IsEntity => Epoch == 0;
 
     public PlayerId Player => new(Id);
 
-    public BodyId Lump => new(Id);
+    public BodyId Entity => new(Id);
 
     public void Write(ref WireWriter writer)
     {

@@ -119,13 +119,13 @@ internal sealed class ScaleFigures
         return new ChunkEdits(ChunkId.At(_busy.Origin.Offset(i % 5 * edge, i / 500 * edge, i / 5 % 100 * edge)), 1, OneBlock);
     }
 
-    private LumpSave Drop(int i)
+    private EntitySave Drop(int i)
     {
         const long metre = WorldPosition.UnitsPerMetre;
-        var drop = Lump.AtRest(new BodyId((ulong)i + 1), Material.Stone, 64, _busy.Origin.Offset(10 * metre, 500 * metre, (i + 200) * metre));
-        var row = new byte[Lump.SizeMax];
+        var drop = EntityRecord.AtRest(new BodyId((ulong)i + 1), Material.Stone, 64, _busy.Origin.Offset(10 * metre, 500 * metre, (i + 200) * metre));
+        var row = new byte[EntityRecord.SizeMax];
         var writer = new WireWriter(row);
         (drop with { Body = drop.Body with { IsAsleep = true } }).Write(ref writer);
-        return new LumpSave(drop.Body.Id.Value, row[..writer.Length], RegionId.At(drop.Body.Place, RegionId.LevelMax));
+        return new EntitySave(drop.Body.Id.Value, row[..writer.Length], RegionId.At(drop.Body.Place, RegionId.LevelMax));
     }
 }

@@ -42,7 +42,7 @@ public sealed class Fighter(int seed) : IBehaviour
         if (_carryTicks > 0)
             return Carry(here);
 
-        if (Nearest(here.Lumps) is { } lump)
+        if (Nearest(here.Entities) is { } lump)
             return Race(here, lump);
 
         // It was there a moment ago, and this bot had its hand on it.

@@ -41,7 +41,7 @@ public readonly ref struct Surroundings(
     public Inventory Inventory { get; } = inventory;
 
     /// <summary>Bodies that it sees.</summary>
-    public ReadOnlySpan<SeenLump> Lumps { get; } = lumps;
+    public ReadOnlySpan<SeenLump> Entities { get; } = lumps;
 
     /// <summary>Those around that it has built.</summary>
     public ReadOnlySpan<SeenStructure> Structures { get; } = structures;

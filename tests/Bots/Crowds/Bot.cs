@@ -160,7 +160,7 @@ internal sealed class Bot : IDisposable
             return default;
 
         var bodies = Client.Bodies;
-        var lumps = _crew.Lumps;
+        var lumps = _crew.Entities;
         var count = 0;
         for (var i = 0; i < bodies.Length && count < lumps.Length; i++)
         {

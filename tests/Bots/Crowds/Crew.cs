@@ -21,7 +21,7 @@ internal sealed class Crew(NetworkConditions network, Action<string> say)
     public SharedGround Ground { get; } = new();
 
     /// <summary>Where a bot notes the bodies that it sees, for the time of one step. Further ones it does not care about.</summary>
-    public SeenLump[] Lumps { get; } = new SeenLump[64];
+    public SeenLump[] Entities { get; } = new SeenLump[64];
 
     /// <summary>Where it notes the structures of its own that it sees, likewise.</summary>
     public SeenStructure[] Structures { get; } = new SeenStructure[32];

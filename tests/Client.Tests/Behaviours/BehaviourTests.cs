@@ -109,7 +109,7 @@ public sealed class BehaviourTests
         var takers = ground.Players.Where(player => player.Deeds.Exists(deed => deed.Kind == PlayerActionKind.Take)).ToArray();
         Assert.InRange(takers.Length, 2, 4);
         Assert.InRange(ground.Players.Sum(player => player.Deeds.Count(deed => deed.Kind == PlayerActionKind.Drop)), 4, 100);
-        Assert.InRange(ground.Lumps, 0, 8);
+        Assert.InRange(ground.Entities, 0, 8);
     }
 
     [Theory]

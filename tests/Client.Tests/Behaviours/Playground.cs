@@ -27,7 +27,7 @@ internal sealed class Playground
 
     public List<Player> Players { get; } = [];
 
-    public int Lumps => _lumps.Count;
+    public int Entities => _lumps.Count;
 
     public Player Add(IBehaviour behaviour, Vector3 place)
     {

@@ -115,7 +115,7 @@ public sealed class CheckpointCommitTests(WorldDatabase world) : IClassFixture<W
     private static SaveRegion Save(RegionId region, ulong number, params LogPosition[] needs) => new(region, 1, number, [])
     {
         Needs = needs,
-        Lumps = [new LumpSave(number, [1], region.PartAt(region.Origin, RegionId.LevelMax)), new LumpSave(number - 1, null, default)],
+        Entities = [new EntitySave(number, [1], region.PartAt(region.Origin, RegionId.LevelMax)), new EntitySave(number - 1, null, default)],
     };
 
     private PlayerTable Table(RegionId region) =>

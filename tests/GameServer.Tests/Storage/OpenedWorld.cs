@@ -84,7 +84,7 @@ internal static class OpenedWorld
         foreach (var chunk in world.Ground.Of(region.Id))
             yield return $"chunk {chunk.X} {chunk.Y} {chunk.Z}: voxels {HashVoxels(world, planet, chunk)}";
 
-        foreach (var lump in Enumerable.Range(0, region.Bodies.Count).Select(row => region.Bodies[row]))
+        foreach (var lump in Enumerable.Range(0, region.Entities.Count).Select(row => region.Entities[row]))
         {
             yield return lump.Structure is { } built
                 ? $"structure {lump.Body.Id.Value}: kind {lump.Item.Number} of {built.Owner.Value}, recipe {built.State.Recipe}, {Describe(built.Contents)}"

@@ -213,7 +213,7 @@ public sealed class PlayerTableTests(WorldDatabase world) : IClassFixture<WorldD
             CREATE TRIGGER slow BEFORE UPDATE ON players FOR EACH ROW WHEN (NEW.player = {_player.Value}) EXECUTE FUNCTION slow();
             """);
         await slowDown.ExecuteNonQueryAsync();
-        var save = Save(1, 1, online: true) with { Lumps = [.. Enumerable.Range(1, 2000).Select(id => new LumpSave((ulong)id, null, default))] };
+        var save = Save(1, 1, online: true) with { Entities = [.. Enumerable.Range(1, 2000).Select(id => new EntitySave((ulong)id, null, default))] };
 
         Assert.Equal(SaveOutcome.Committed, (await table.SaveAsync(save, default)).Outcome);
     }

@@ -18,13 +18,13 @@ public sealed class RegionTableTests(WorldDatabase world) : IClassFixture<WorldD
         var table = Table();
 
         var first = await table.LoadAsync(new LoadRegion(_region, 1), default);
-        await table.SaveAsync(new SaveRegion(_region, 1, 5, []) { Lumps = [new LumpSave(7, [1, 2], Cell(0))] }, default);
-        await table.SaveAsync(new SaveRegion(_region, 1, 6, []) { Lumps = [new LumpSave(7, null, default)] }, default);
+        await table.SaveAsync(new SaveRegion(_region, 1, 5, []) { Entities = [new EntitySave(7, [1, 2], Cell(0))] }, default);
+        await table.SaveAsync(new SaveRegion(_region, 1, 6, []) { Entities = [new EntitySave(7, null, default)] }, default);
         var second = await table.LoadAsync(new LoadRegion(_region, 2), default);
 
         Assert.Equal((SaveOutcome.Committed, true), (first.Outcome, first.IsNew));
         Assert.Equal((SaveOutcome.Committed, false), (second.Outcome, second.IsNew));
-        Assert.Empty(second.Lumps);
+        Assert.Empty(second.Entities);
     }
 
     [Fact]
@@ -37,18 +37,18 @@ public sealed class RegionTableTests(WorldDatabase world) : IClassFixture<WorldD
             new SaveRegion(_region, 1, 5, [])
             {
                 Chunks = [new ChunkEdits(_chunk, 3, [1]), new ChunkEdits(other, ulong.MaxValue, [2])],
-                Lumps = [new LumpSave(ulong.MaxValue, [3], Cell(0)), new LumpSave(4, [4], Cell(1))],
+                Entities = [new EntitySave(ulong.MaxValue, [3], Cell(0)), new EntitySave(4, [4], Cell(1))],
             },
             default);
         await table.SaveAsync(
-            new SaveRegion(_region, 1, 6, []) { Chunks = [new ChunkEdits(_chunk, 9, [1, 1])], Lumps = [new LumpSave(4, null, default)] }, default);
+            new SaveRegion(_region, 1, 6, []) { Chunks = [new ChunkEdits(_chunk, 9, [1, 1])], Entities = [new EntitySave(4, null, default)] }, default);
         await table.SaveAsync(new SaveRegion(_region, 1, 7, []) { Chunks = [new ChunkEdits(other, 0, null)], Transfers = [5, 6] }, default);
         var load = await table.LoadAsync(new LoadRegion(_region, 1), default);
 
         var chunk = Assert.Single(load.Chunks);
         Assert.Equal((_chunk, 9ul), (chunk.Chunk, chunk.Stamp));
         Assert.Equal([1, 1], chunk.Delta!);
-        Assert.Equal([3], Assert.Single(load.Lumps).State!);
+        Assert.Equal([3], Assert.Single(load.Entities).State!);
         Assert.Equal([5, 6], load.Notes[_region].Transfers);
     }
 
@@ -109,7 +109,7 @@ public sealed class RegionTableTests(WorldDatabase world) : IClassFixture<WorldD
             new SaveRegion(_region, 1, 5, [])
             {
                 Chunks = [.. chunks.Select(chunk => new ChunkEdits(chunk, 3, [1]))],
-                Lumps = [new LumpSave(1, [1], low.Child(3)), new LumpSave(2, [2], high.Child(3))],
+                Entities = [new EntitySave(1, [1], low.Child(3)), new EntitySave(2, [2], high.Child(3))],
             },
             default);
 
@@ -118,18 +118,18 @@ public sealed class RegionTableTests(WorldDatabase world) : IClassFixture<WorldD
             new SaveRegion(high, 2, 1, [])
             {
                 Chunks = [new ChunkEdits(chunks[1], 4, [2])],
-                Lumps = [new LumpSave(2, [3], high.Child(4)), new LumpSave(1, null, default)],
+                Entities = [new EntitySave(2, [3], high.Child(4)), new EntitySave(1, null, default)],
             },
             default);
         var whole = await table.LoadAsync(new LoadRegion(_region, 3), default);
 
         Assert.False(part.IsNew);
         Assert.Equal(chunks[1], Assert.Single(part.Chunks).Chunk);
-        Assert.Equal([2], Assert.Single(part.Lumps).State!);
+        Assert.Equal([2], Assert.Single(part.Entities).State!);
         Assert.Equal([(chunks[0], 3ul), (chunks[1], 4ul)], whole.Chunks.Select(chunk => (chunk.Chunk, chunk.Stamp)).Order());
 
         // The part had no say over what lies in another one.
-        Assert.Equal([[1], [3]], whole.Lumps.Select(row => row.State!));
+        Assert.Equal([[1], [3]], whole.Entities.Select(row => row.State!));
     }
 
     [Fact]

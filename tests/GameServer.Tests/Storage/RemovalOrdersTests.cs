@@ -26,7 +26,7 @@ public sealed class RemovalOrdersTests(WorldDatabase world) : IClassFixture<Worl
         var load = await table.LoadAsync(new LoadRegion(_here, 1), default);
 
         Assert.Equal(SaveOutcome.Held, held.Outcome);
-        Assert.Equal([ada, default], load.Lumps.Select(lump => lump.DroppedBy));
+        Assert.Equal([ada, default], load.Entities.Select(lump => lump.DroppedBy));
         Assert.Equal(1, await world.ScalarAsync<long>("SELECT count(*) FROM region_lumps WHERE lump = 2 AND dropped_by IS NULL"));
     }
 
@@ -71,9 +71,9 @@ public sealed class RemovalOrdersTests(WorldDatabase world) : IClassFixture<Worl
 
     private PlayerTable Table() => new(world.Source, "game-server-0", Guid.NewGuid());
 
-    private static SaveRegion Save(RegionId region, ulong number, params LumpSave[] lumps) => new(region, 1, number, []) { Lumps = lumps };
+    private static SaveRegion Save(RegionId region, ulong number, params EntitySave[] lumps) => new(region, 1, number, []) { Entities = lumps };
 
-    private static LumpSave Row(ulong id, RegionId region) => new(id, [1], region.Child(0).Child(0));
+    private static EntitySave Row(ulong id, RegionId region) => new(id, [1], region.Child(0).Child(0));
 
-    private static LumpSave Gone(ulong id) => new(id, null, default);
+    private static EntitySave Gone(ulong id) => new(id, null, default);
 }

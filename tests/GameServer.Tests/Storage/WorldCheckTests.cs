@@ -86,7 +86,7 @@ public sealed class WorldCheckTests(WorldDatabase world) : IClassFixture<WorldDa
         await (use switch
         {
             "a structure" => StoreAsync(Built(32, default)),
-            "an item drop" => StoreAsync(Lump.AtRest(new BodyId(1), new Item(21), 1, 0, 0, 0)),
+            "an item drop" => StoreAsync(EntityRecord.AtRest(new BodyId(1), new Item(21), 1, 0, 0, 0)),
             "an inventory" => StorePlayerAsync([.. new byte[21 * 4], 3, 0, 0, 0], technologies: 0),
             "the contents of a structure" => StoreAsync(Built(33, new MachineState(0, 0, frames))),
             "the contents of a machine" => StoreAsync(Built(40, new MachineState(0, 0, frames))),
@@ -178,9 +178,9 @@ public sealed class WorldCheckTests(WorldDatabase world) : IClassFixture<WorldDa
         INSERT INTO region_lumps SELECT 1, -n, '' FROM generate_series(0, {TableScan.PageRows}) AS n
         """);
 
-    private async Task StoreAsync(Lump lump)
+    private async Task StoreAsync(EntityRecord lump)
     {
-        var state = new byte[Lump.SizeMax];
+        var state = new byte[EntityRecord.SizeMax];
         var writer = new WireWriter(state);
         lump.Write(ref writer);
         await world.ExecuteAsync($"INSERT INTO region_lumps VALUES (1, 1, '\\x{Convert.ToHexString(state, 0, writer.Length)}')");
@@ -190,7 +190,7 @@ public sealed class WorldCheckTests(WorldDatabase world) : IClassFixture<WorldDa
         "INSERT INTO players (player, epoch, session, inventory, technologies, updated_at) " +
         $"VALUES (1, 1, 1, '\\x{Convert.ToHexString(inventory)}', {technologies}, now())");
 
-    private static Lump Built(byte kind, MachineState state) => new(
+    private static EntityRecord Built(byte kind, MachineState state) => new(
         BodyRecord.AtRest(new BodyId(1), GameContent.Standard.FindStructure(kind)!.Shape, 0, 0, 0, 0), new Item(kind), 1,
         new Structure(new PlayerId(1), state));
 

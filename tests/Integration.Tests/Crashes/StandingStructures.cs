@@ -24,7 +24,7 @@ internal static class StandingStructures
         }
     }
 
-    private static EstateCheck Compare(EstateReport estate, IEnumerable<Lump> lumps)
+    private static EstateCheck Compare(EstateReport estate, IEnumerable<EntityRecord> lumps)
     {
         var there = new MaterialAmounts();
         var (found, strange) = (new HashSet<ulong>(), 0);
@@ -39,9 +39,9 @@ internal static class StandingStructures
         return estate.Compare(there, DateTimeOffset.UtcNow) + new EstateCheck(0, estate.Standing.Count - found.Count, estate.HasStrays ? 0 : strange, 0, 0);
     }
 
-    private static async Task<IReadOnlyList<Lump>> ReadAsync(NpgsqlDataSource database)
+    private static async Task<IReadOnlyList<EntityRecord>> ReadAsync(NpgsqlDataSource database)
     {
-        var lumps = new List<Lump>();
+        var lumps = new List<EntityRecord>();
         await using var command = database.CreateCommand("SELECT state FROM region_lumps");
         await using var reader = await command.ExecuteReaderAsync();
         while (await reader.ReadAsync())
@@ -49,10 +49,10 @@ internal static class StandingStructures
         return lumps;
     }
 
-    private static Lump Read(byte[] state)
+    private static EntityRecord Read(byte[] state)
     {
         var reader = new WireReader(state);
-        var lump = Lump.Read(ref reader);
+        var lump = EntityRecord.Read(ref reader);
         return reader.Complete ? lump : throw new InvalidDataException($"A lump of {state.Length} bytes cannot be read.");
     }
 }

@@ -77,7 +77,7 @@ internal sealed partial class Database : ICheckpointTables
         if (_held.TryGetValue(save.Region, out var held) && save.Position.Includes(held.Checkpoint.Save.Position))
             _held.Remove(save.Region);
 
-        if (save.Chunks.Count + save.Lumps.Count > 0)
+        if (save.Chunks.Count + save.Entities.Count > 0)
             _made.Add(save.Region.Around(0));
         foreach (var chunk in save.Chunks)
         {
@@ -86,10 +86,10 @@ internal sealed partial class Database : ICheckpointTables
                 _chunks.Add(chunk.Chunk, chunk);
         }
 
-        var ids = save.Lumps.Select(lump => lump.Id).ToHashSet();
-        foreach (var row in _lumps.Keys.Where(row => (save.IsRewrite || ids.Contains(row.Lump)) && row.Cell.Overlaps(save.Region)).ToArray())
+        var ids = save.Entities.Select(lump => lump.Id).ToHashSet();
+        foreach (var row in _lumps.Keys.Where(row => (save.IsRewrite || ids.Contains(row.Entity)) && row.Cell.Overlaps(save.Region)).ToArray())
             _lumps.Remove(row);
-        foreach (var lump in save.Lumps.Where(lump => lump.State is not null))
+        foreach (var lump in save.Entities.Where(lump => lump.State is not null))
             _lumps.Add((lump.Cell, lump.Id), lump);
     }
 }

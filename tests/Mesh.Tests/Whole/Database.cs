@@ -18,7 +18,7 @@ internal sealed partial class Database(Timeline time, Observer observer, Rule wi
     private readonly Dictionary<RegionId, JournalNote> _notes = [];
     private readonly HashSet<RegionId> _made = [];
     private readonly SortedDictionary<ChunkId, ChunkEdits> _chunks = [];
-    private readonly SortedDictionary<(RegionId Cell, ulong Lump), LumpSave> _lumps = [];
+    private readonly SortedDictionary<(RegionId Cell, ulong Entity), EntitySave> _lumps = [];
 
     /// <summary>Whether it can be reached at all.</summary>
     public bool Answers { get; set; } = true;
@@ -38,7 +38,7 @@ internal sealed partial class Database(Timeline time, Observer observer, Rule wi
 
     public IEnumerable<ChunkEdits> Chunks => _chunks.Values;
 
-    public IEnumerable<(RegionId Cell, byte[] State)> Lumps => _lumps.Select(row => (row.Key.Cell, row.Value.State!));
+    public IEnumerable<(RegionId Cell, byte[] State)> Entities => _lumps.Select(row => (row.Key.Cell, row.Value.State!));
 
     /// <summary>What the regions' rows say of themselves.</summary>
     public IReadOnlyDictionary<RegionId, JournalNote> Notes => _notes;
@@ -52,11 +52,11 @@ internal sealed partial class Database(Timeline time, Observer observer, Rule wi
     public void Add(ChunkEdits chunk) => _chunks[chunk.Chunk] = chunk;
 
     /// <summary>Writes or deletes the row of an item drop or structure.</summary>
-    public void SetLump(RegionId cell, ulong lump, byte[]? state)
+    public void SetEntity(RegionId cell, ulong lump, byte[]? state)
     {
         _lumps.Remove((cell, lump));
         if (state is not null)
-            _lumps.Add((cell, lump), new LumpSave(lump, state, cell));
+            _lumps.Add((cell, lump), new EntitySave(lump, state, cell));
     }
 
     /// <summary>As <c>JournalStore.ForfeitAsync</c>.</summary>

@@ -449,12 +449,12 @@ public sealed class DurabilityTests
     public void A_region_with_more_item_drops_than_players_can_place_opens_and_fails_over()
     {
         var mesh = new WholeMesh(7);
-        OldWorld.FillRegion(mesh, RegionBodies.RestoredMax);
+        OldWorld.FillRegion(mesh, RegionEntities.RestoredMax);
 
         Assert.Null(mesh.Run(Second, _ =>
         {
             var full = Assert.Single(
-                mesh.Owned, region => region is { IsAuthoritative: true, Durability.HasInSyncReplica: true, Bodies.Count: > RegionBodies.CountMax })!;
+                mesh.Owned, region => region is { IsAuthoritative: true, Durability.HasInSyncReplica: true, Entities.Count: > RegionEntities.CountMax })!;
             mesh.Kill(mesh.Servers[full.View.Owner!], isReported: true, inTick: false, restartAfter: Second);
         }));
     }
@@ -482,14 +482,14 @@ public sealed class DurabilityTests
         var mesh = new WholeMesh(5);
         var cell = RegionId.At(ThinWorld.Beside(5, 5), RegionId.LevelMax);
         byte[] unknown = [7, 0, 0, 0, 0, 0, 0, 0, 63, 1, .. new byte[90]];
-        mesh.Database.SetLump(cell, 7, unknown);
+        mesh.Database.SetEntity(cell, 7, unknown);
 
         Assert.Null(mesh.Run(Second, _ =>
         {
             var closed = Assert.Single(mesh.Owned, region => !region!.IsAuthoritative)!;
             Assert.Equal((cell.Around(0), ClosureReason.UnreadableData), (closed.Id, closed.Lifecycle.Closure?.Reason));
-            Assert.Contains((cell, unknown), mesh.Database.Lumps);
-            mesh.Database.SetLump(cell, 7, null);
+            Assert.Contains((cell, unknown), mesh.Database.Entities);
+            mesh.Database.SetEntity(cell, 7, null);
         }));
     }
 

@@ -16,7 +16,7 @@ namespace PlanetarySurvival.Mesh_Tests.Whole;
 /// </summary>
 internal sealed class Matter(WholeMesh mesh)
 {
-    private static readonly Lump[] Spawned = [.. ThinWorld.Regions.SelectMany(region => SpawnLumps.In(region, ThinWorld.Planet))];
+    private static readonly EntityRecord[] Spawned = [.. ThinWorld.Regions.SelectMany(region => SpawnDrops.In(region, ThinWorld.Planet))];
 
     private readonly Dictionary<(ChunkId Chunk, ulong Stamp), MaterialAmounts> _chunks = [];
     private MaterialAmounts _given;
@@ -30,7 +30,7 @@ internal sealed class Matter(WholeMesh mesh)
     public int OldChunks { get; set; }
 
     /// <summary>The world starts with this.</summary>
-    public void Give(in Lump drop) => drop.AddMaterials(ref _given);
+    public void Give(in EntityRecord drop) => drop.AddMaterials(ref _given);
 
     /// <summary>A player starts with this.</summary>
     public void Give(in Inventory inventory) => GameContent.Standard.AddMaterials(ref _given, inventory);
@@ -78,10 +78,10 @@ internal sealed class Matter(WholeMesh mesh)
 
         var regions = SavedRegions();
         var unsaved = Spawned.Where(lump => !mesh.Database.IsMade(RegionId.At(lump.Body.Place, 0))).ToList();
-        foreach (var (cell, state) in mesh.Database.Lumps)
+        foreach (var (cell, state) in mesh.Database.Entities)
         {
             var reader = new WireReader(state);
-            var lump = Lump.Read(ref reader);
+            var lump = EntityRecord.Read(ref reader);
             unsaved.RemoveAll(spawned => spawned.Body.Id == lump.Body.Id);
             if (!regions.Any(region => region.Id.Overlaps(cell) && HasArrived(lump, region, regions)))
                 lump.AddMaterials(ref sum);
@@ -104,7 +104,7 @@ internal sealed class Matter(WholeMesh mesh)
     private IEnumerable<PlayerId> Carriers() => mesh.Players.Where(player => player.Role != Role.Gatherer).Select(player => player.Id);
 
     // The source keeps an item drop until it hears the answer, and it counts at the target from the arrival on.
-    private static bool HasArrived(Lump lump, OwnedRegion source, OwnedRegion[] all) => source.Transfers.Outgoing.Values.Any(transfer =>
+    private static bool HasArrived(EntityRecord lump, OwnedRegion source, OwnedRegion[] all) => source.Transfers.Outgoing.Values.Any(transfer =>
         transfer.Traveller == Traveller.Of(lump.Body.Id) &&
         all.Any(target => target.Id.Overlaps(transfer.Target) && target.Transfers.Outcomes.GetValueOrDefault(transfer.Id).Decision.Arrived));
 
@@ -134,10 +134,10 @@ internal sealed class Matter(WholeMesh mesh)
 
     private void Add(ref MaterialAmounts sum, OwnedRegion region, OwnedRegion[] all)
     {
-        for (var row = 0; row < region.Bodies.Count; row++)
+        for (var row = 0; row < region.Entities.Count; row++)
         {
-            if (!HasArrived(region.Bodies[row], region, all))
-                region.Bodies[row].AddMaterials(ref sum);
+            if (!HasArrived(region.Entities[row], region, all))
+                region.Entities[row].AddMaterials(ref sum);
         }
 
         var ground = mesh.Servers[region.View.Owner!].World.Ground;

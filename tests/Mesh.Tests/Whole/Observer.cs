@@ -53,13 +53,13 @@ internal sealed class Observer(Timeline time)
                 reader.Byte();
                 Acts(server, Region(ref reader), reader.UInt64(), time.Now);
                 break;
-            case PeerFrameKind.Ghosts or PeerFrameKind.Lumps:
+            case PeerFrameKind.Ghosts or PeerFrameKind.Entities:
                 Acts(server, Region(ref reader), reader.UInt64(), time.Now);
                 break;
-            case PeerFrameKind.TransferCommit or PeerFrameKind.LumpCommit:
+            case PeerFrameKind.TransferCommit or PeerFrameKind.EntityCommit:
                 var commit = TransferId.Read(ref reader);
                 Acts(server, commit.Source, commit.Epoch, time.Now);
-                Parcels += frame[0] == (byte)PeerFrameKind.LumpCommit && OldWorld.IsStorage(BitConverter.ToUInt64(frame[^8..])) ? 1 : 0;
+                Parcels += frame[0] == (byte)PeerFrameKind.EntityCommit && OldWorld.IsStorage(BitConverter.ToUInt64(frame[^8..])) ? 1 : 0;
                 break;
             case PeerFrameKind.ReplicaAnswer:
                 Took(server, Region(ref reader), reader.UInt64(), reader.UInt64());

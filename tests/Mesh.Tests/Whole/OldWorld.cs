@@ -31,11 +31,11 @@ internal static class OldWorld
     public static void FillRegion(WholeMesh mesh, int count)
     {
         var (x, z) = (mesh.Time.Chance(0.5) ? 1 : -1, mesh.Time.Chance(0.5) ? 1 : -1);
-        var spawned = SpawnLumps.In(RegionId.At(ThinWorld.Beside(x, z), 0), ThinWorld.Planet).ToList();
+        var spawned = SpawnDrops.In(RegionId.At(ThinWorld.Beside(x, z), 0), ThinWorld.Planet).ToList();
         spawned.ForEach(drop => Save(mesh, drop));
         for (var i = spawned.Count; i < count; i++)
         {
-            var drop = Lump.AtRest(new BodyId((ulong)i + 1), Material.Stone, 64, ThinWorld.Beside(x * (500 + i % 32), z * (500 + i / 32)));
+            var drop = EntityRecord.AtRest(new BodyId((ulong)i + 1), Material.Stone, 64, ThinWorld.Beside(x * (500 + i % 32), z * (500 + i / 32)));
             Save(mesh, drop with { Body = drop.Body with { IsAsleep = true } });
             mesh.Matter.Give(drop);
         }
@@ -45,10 +45,10 @@ internal static class OldWorld
     public static RegionId FillParts(WholeMesh mesh)
     {
         var whole = RegionId.At(ThinWorld.Beside(1, 1), 0);
-        for (var i = 0; i < 4 * RegionBodies.CountMax - 100; i++)
+        for (var i = 0; i < 4 * RegionEntities.CountMax - 100; i++)
         {
             var place = WorldPosition.FromMetres(400 + i % 2 * 1000 + i / 4 % 32, 8100, 400 + i / 2 % 2 * 1000 + i / 128);
-            var drop = Lump.AtRest(new BodyId((ulong)i + 1), Material.Stone, 64, place);
+            var drop = EntityRecord.AtRest(new BodyId((ulong)i + 1), Material.Stone, 64, place);
             Save(mesh, drop with { Body = drop.Body with { IsAsleep = true } });
             mesh.Matter.Give(drop);
         }
@@ -76,7 +76,7 @@ internal static class OldWorld
         {
             var kind = GameContent.Standard.Structures.Single(kind => kind.Name == name);
             var time = kind.Machine is null ? 0 : 1;
-            var lump = new Lump(
+            var lump = new EntityRecord(
                 BuildRules.Standing(kind, new BodyId(id++), ThinWorld.Beside(x, z), yaw), kind.Item, 1, new Structure(new PlayerId(5), state, time, time));
             Save(mesh, lump, mesh.Time.Chance(0.2) ? ThinWorld.Beside(-x, z) : null);
             mesh.Matter.Give(lump);
@@ -86,11 +86,11 @@ internal static class OldWorld
     /// <summary>Whether <see cref="AddConveyors"/> made a body.</summary>
     public static bool IsStorage(ulong id) => id - FirstStructure < Structures;
 
-    private static void Save(WholeMesh mesh, in Lump lump, WorldPosition? cell = null)
+    private static void Save(WholeMesh mesh, in EntityRecord lump, WorldPosition? cell = null)
     {
-        var row = new byte[Lump.SizeMax];
+        var row = new byte[EntityRecord.SizeMax];
         var writer = new WireWriter(row);
         lump.Write(ref writer);
-        mesh.Database.SetLump(RegionId.At(cell ?? lump.Body.Place, RegionId.LevelMax), lump.Body.Id.Value, row[..writer.Length]);
+        mesh.Database.SetEntity(RegionId.At(cell ?? lump.Body.Place, RegionId.LevelMax), lump.Body.Id.Value, row[..writer.Length]);
     }
 }

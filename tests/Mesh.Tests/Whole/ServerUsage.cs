@@ -41,7 +41,7 @@ internal sealed class ServerUsage
             if (request is SaveRegion or LoadRegion or LoadPlayer or LoadChunks or LoadDirectives or ProbeDatabase or FinishTeleport)
                 Requests[request.GetType().Name] = Requests.GetValueOrDefault(request.GetType().Name) + 1;
             if (request is SaveRegion save)
-                Rows += 1 + save.Players.Count + save.Chunks.Count + save.Lumps.Count;
+                Rows += 1 + save.Players.Count + save.Chunks.Count + save.Entities.Count;
         }
     }
 

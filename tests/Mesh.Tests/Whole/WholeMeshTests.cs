@@ -219,7 +219,7 @@ public sealed class WholeMeshTests(ITestOutputHelper output)
             if (seed % 19 == 17)
                 OldWorld.AddEdits(mesh, perRegion: 1 + mesh.Time.Pick(VoxelField.EditedChunksMax / 3));
             if (seed % 19 == 18)
-                OldWorld.FillRegion(mesh, RegionBodies.CountMax - 4 + mesh.Time.Pick(6));
+                OldWorld.FillRegion(mesh, RegionEntities.CountMax - 4 + mesh.Time.Pick(6));
             if (isMixed && seed % 3 != 0)
                 OldWorld.AddConveyors(mesh);
             return mesh.Run(seed % 5 == 4 ? 2 * Storm : Storm, storm => Begin(storm, faultsFor ?? without));

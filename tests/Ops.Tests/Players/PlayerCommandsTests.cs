@@ -70,7 +70,7 @@ public sealed class PlayerCommandsTests(BackedUpWorld world) : IClassFixture<Bac
         var kind = GameContent.Standard.Structures.First(structure => structure.Machine is null);
         var save = Save(1, 1, online: false) with
         {
-            Lumps = [Built(kind, 1, Ada, 8), Built(kind, 2, new PlayerId(5), 16), Row(Lump.AtRest(new BodyId(3), Material.Stone, 64, 1, 2, 3))],
+            Entities = [Built(kind, 1, Ada, 8), Built(kind, 2, new PlayerId(5), 16), Row(EntityRecord.AtRest(new BodyId(3), Material.Stone, 64, 1, 2, 3))],
         };
         await new PlayerTable(source, "game-server-0", Guid.NewGuid()).SaveAsync(save, default);
 
@@ -123,15 +123,15 @@ public sealed class PlayerCommandsTests(BackedUpWorld world) : IClassFixture<Bac
     private static SaveRegion Save(ulong number, ulong epoch, bool online) =>
         new(Region, 1, number, [new PlayerSave(Ada, epoch, 1, Region, default, default, default, online)]);
 
-    private static LumpSave Built(StructureKind kind, ulong id, PlayerId owner, double x) => Row(
-        new Lump(BodyRecord.AtRest(new BodyId(id), kind.Shape, 0, x, 0, 0), kind.Item, 1, new Structure(owner)));
+    private static EntitySave Built(StructureKind kind, ulong id, PlayerId owner, double x) => Row(
+        new EntityRecord(BodyRecord.AtRest(new BodyId(id), kind.Shape, 0, x, 0, 0), kind.Item, 1, new Structure(owner)));
 
-    private static LumpSave Row(Lump lump)
+    private static EntitySave Row(EntityRecord lump)
     {
-        var state = new byte[Lump.SizeMax];
+        var state = new byte[EntityRecord.SizeMax];
         var writer = new WireWriter(state);
         lump.Write(ref writer);
-        return new LumpSave(lump.Body.Id.Value, state[..writer.Length], Region.Child(0).Child(0));
+        return new EntitySave(lump.Body.Id.Value, state[..writer.Length], Region.Child(0).Child(0));
     }
 
     private static Task<long> CountAsync(string database, string rows) => BackedUpWorld.ScalarAsync<long>(database, $"SELECT count(*) FROM {rows}");

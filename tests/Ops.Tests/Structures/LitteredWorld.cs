@@ -46,8 +46,8 @@ internal sealed class LitteredWorld(string address) : IAsyncDisposable
         return [.. orders.Follow([Region]).Order()];
     }
 
-    public Task SaveAsync(LumpSave[] lumps) =>
-        new PlayerTable(Source, "game-server-0", _incarnation).SaveAsync(new SaveRegion(Region, 1, ++_checkpoint, []) { Lumps = lumps }, default);
+    public Task SaveAsync(EntitySave[] lumps) =>
+        new PlayerTable(Source, "game-server-0", _incarnation).SaveAsync(new SaveRegion(Region, 1, ++_checkpoint, []) { Entities = lumps }, default);
 
     /// <summary>Stores an event with 640 soil, <paramref name="minute"/> minutes after noon.</summary>
     public Task RecordAsync(int minute, PlayerId player, StructureAction action, PlayerId owner, double x, double z)
@@ -69,20 +69,20 @@ internal sealed class LitteredWorld(string address) : IAsyncDisposable
 
     public ValueTask DisposeAsync() => Source.DisposeAsync();
 
-    private static LumpSave Storage(ulong id, PlayerId owner)
+    private static EntitySave Storage(ulong id, PlayerId owner)
     {
         var kind = GameContent.Standard.FindStructure(32)!;
-        return Row(new Lump(BodyRecord.AtRest(new BodyId(id), kind.Shape, 0, -10.0 * id, 7990, 5), kind.Item, 1, new Structure(owner)));
+        return Row(new EntityRecord(BodyRecord.AtRest(new BodyId(id), kind.Shape, 0, -10.0 * id, 7990, 5), kind.Item, 1, new Structure(owner)));
     }
 
-    private static LumpSave Drop(ulong id, PlayerId owner) =>
-        Row(Lump.AtRest(new BodyId(id), Material.Stone, 64, -10.0 * id, 7990, 5)) with { DroppedBy = owner };
+    private static EntitySave Drop(ulong id, PlayerId owner) =>
+        Row(EntityRecord.AtRest(new BodyId(id), Material.Stone, 64, -10.0 * id, 7990, 5)) with { DroppedBy = owner };
 
-    private static LumpSave Row(Lump lump)
+    private static EntitySave Row(EntityRecord lump)
     {
-        var state = new byte[Lump.SizeMax];
+        var state = new byte[EntityRecord.SizeMax];
         var writer = new WireWriter(state);
         lump.Write(ref writer);
-        return new LumpSave(lump.Body.Id.Value, state[..writer.Length], RegionId.At(lump.Body.Place, RegionId.LevelMax));
+        return new EntitySave(lump.Body.Id.Value, state[..writer.Length], RegionId.At(lump.Body.Place, RegionId.LevelMax));
     }
 }

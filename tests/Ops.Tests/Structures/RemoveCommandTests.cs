@@ -46,7 +46,7 @@ public sealed class RemoveCommandTests(BackedUpWorld worlds) : IClassFixture<Bac
 
         var running = world.OpsAsync("remove", "--owner", "Ben", "--yes", "--wait", "600");
         await Wait.UntilAsync(async () => await world.OrderedAsync() is [1, 2], "the orders");
-        await world.SaveAsync([new LumpSave(1, null, default), new LumpSave(2, null, default)]);
+        await world.SaveAsync([new EntitySave(1, null, default), new EntitySave(2, null, default)]);
 
         Assert.EndsWith("Gone: 1 structure and 1 item drop.\n", (await running).Output, StringComparison.Ordinal);
         Assert.Equal("Found nothing to remove.\n", (await world.OpsAsync("remove", "--owner", "Ben")).Output);

@@ -12,7 +12,7 @@ public sealed class BodyExtentTests
 {
     private static readonly WorldPosition Sky = WorldPosition.FromMetres(1000, 9500, 1000);
 
-    private readonly RegionBodies _bodies = new(RegionId.At(Sky, 0), new RegionLog(), new UnsavedParts());
+    private readonly RegionEntities _bodies = new(RegionId.At(Sky, 0), new RegionLog(), new UnsavedParts());
 
     [Fact]
     public void The_extent_covers_a_player_beside_each_item_drop_and_none_far_from_them()
@@ -44,5 +44,5 @@ public sealed class BodyExtentTests
 
     private static WorldPosition East(int metres) => Sky.Offset(metres * WorldPosition.UnitsPerMetre, 0, 0);
 
-    private static Lump Drop(ulong id, WorldPosition place) => Lump.AtRest(new BodyId(id), Material.Stone, 64, place);
+    private static EntityRecord Drop(ulong id, WorldPosition place) => EntityRecord.AtRest(new BodyId(id), Material.Stone, 64, place);
 }

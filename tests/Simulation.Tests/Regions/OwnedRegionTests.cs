@@ -32,19 +32,19 @@ public class OwnedRegionTests
     public void Item_drops_and_structures_have_separate_limits()
     {
         var region = Region();
-        Lump Drop() => Lump.AtRest(region.NextBody(), Material.Stone, 64, Id.Centre);
-        Lump Wall() => Drop() with { Item = GameContent.Standard.Structures[0].Item, Units = 1, Structure = new Structure(new PlayerId(1)) };
+        EntityRecord Drop() => EntityRecord.AtRest(region.NextBody(), Material.Stone, 64, Id.Centre);
+        EntityRecord Wall() => Drop() with { Item = GameContent.Standard.Structures[0].Item, Units = 1, Structure = new Structure(new PlayerId(1)) };
 
-        for (var i = 0; i < RegionBodies.CountMax; i++)
-            Assert.Equal(BodyRefusal.None, region.Bodies.Add(Drop()));
-        Assert.Equal(BodyRefusal.RegionFull, region.Bodies.Add(Drop()));
-        for (var i = 0; i < RegionBodies.CountMax; i++)
-            Assert.Equal(BodyRefusal.None, region.Bodies.Add(Wall()));
-        Assert.Equal(BodyRefusal.RegionFull, region.Bodies.Add(Wall()));
+        for (var i = 0; i < RegionEntities.CountMax; i++)
+            Assert.Equal(BodyRefusal.None, region.Entities.Add(Drop()));
+        Assert.Equal(BodyRefusal.RegionFull, region.Entities.Add(Drop()));
+        for (var i = 0; i < RegionEntities.CountMax; i++)
+            Assert.Equal(BodyRefusal.None, region.Entities.Add(Wall()));
+        Assert.Equal(BodyRefusal.RegionFull, region.Entities.Add(Wall()));
 
-        region.Bodies.Freeze(region.Bodies[0].Body.Id);
-        region.Bodies.Remove(region.Bodies[RegionBodies.CountMax].Body.Id);
-        Assert.Equal((BodyRefusal.RegionFull, BodyRefusal.None), (region.Bodies.Add(Drop()), region.Bodies.Add(Wall())));
+        region.Entities.Freeze(region.Entities[0].Body.Id);
+        region.Entities.Remove(region.Entities[RegionEntities.CountMax].Body.Id);
+        Assert.Equal((BodyRefusal.RegionFull, BodyRefusal.None), (region.Entities.Add(Drop()), region.Entities.Add(Wall())));
     }
 
     [Fact]

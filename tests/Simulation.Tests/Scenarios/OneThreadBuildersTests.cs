@@ -248,11 +248,11 @@ public class OneThreadBuildersTests
 
         var frame = new byte[400];
         var writer = new WireWriter(frame);
-        writer.Byte((byte)PeerFrameKind.LumpCommit);
+        writer.Byte((byte)PeerFrameKind.EntityCommit);
         new TransferId(mesh.Regions.First(view => view.Owner == sender.Name).Region, 1, 1).Write(ref writer);
         writer.UInt64(here.Region.PartAt(here.Region.Origin, RegionId.LevelMax).Packed);
         built.Write(ref writer);
-        new LumpOrder(client.Id, 1, 0, default).Write(ref writer);
+        new DropOrder(client.Id, 1, 0, default).Write(ref writer);
         mesh.Servers[here.Owner!].Simulation.PeerMessage(sender.Name, sender.Incarnation, frame.AsSpan(0, writer.Length));
         mesh.Run(10);
 

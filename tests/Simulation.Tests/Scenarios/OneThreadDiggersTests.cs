@@ -119,7 +119,7 @@ public class OneThreadDiggersTests
         mesh.Run(30);
         foreach (var (world, region) in mesh.Acting())
         {
-            if (!region.Bodies.TryGet(lump.Body.Id, out _))
+            if (!region.Entities.TryGet(lump.Body.Id, out _))
                 continue;
 
             // All stand beside it, in its region.

@@ -32,7 +32,7 @@ public class OneThreadErrandsTests
         Assert.Equal(carried - filled.Spent, client.Last.Inventory[(int)most]);
 
         var place = WorldPosition.From(home.Origin, client.Last.Body.Position).Offset(way, 1024, 0);
-        mesh.Lay(mesh.RegionAt(place)!.Region, Lump.AtRest(new World.Bodies.BodyId(77), Material.Iron, 640, place));
+        mesh.Lay(mesh.RegionAt(place)!.Region, EntityRecord.AtRest(new World.Bodies.BodyId(77), Material.Iron, 640, place));
         before[(int)Material.Iron] += 640;
         mesh.Run(60);
         var taken = Do(mesh, client, new PlayerAction(PlayerActionKind.Take, Hand.Right, default, 0, 0, 0, 0, 77));

@@ -64,7 +64,7 @@ public class OneThreadFactoryTests
         factory.Put(100);
         mesh.Run(90 * 20);
 
-        var region = mesh.Acting().Single(owned => owned.Region.Bodies.TryGet(new(factory.Smelter), out _)).Region.Id;
+        var region = mesh.Acting().Single(owned => owned.Region.Entities.TryGet(new(factory.Smelter), out _)).Region.Id;
         OneThreadBuildersTests.Afflict(mesh, region, what);
         mesh.Run(90 * 40);
 
@@ -81,7 +81,7 @@ public class OneThreadFactoryTests
         factory.Put(100);
         OneThreadJournalTests.KillAll(mesh);
         mesh.Time += TimeSpan.FromSeconds(secondsBehind);
-        mesh.Carries = (_, _, frame) => (PeerFrameKind)frame[0] != PeerFrameKind.Lumps;
+        mesh.Carries = (_, _, frame) => (PeerFrameKind)frame[0] != PeerFrameKind.Entities;
         mesh.Run(90 * 4);
 
         // A new link brings all copies again.
@@ -92,7 +92,7 @@ public class OneThreadFactoryTests
 
         AssertMade(factory, iron: 6400, secondsBehind + 15);
 
-        string ServerOf(ulong structure) => mesh.Acting().Single(owned => owned.Region.Bodies.TryGet(new(structure), out _)).World.Server;
+        string ServerOf(ulong structure) => mesh.Acting().Single(owned => owned.Region.Entities.TryGet(new(structure), out _)).World.Server;
     }
 
     [Theory]
@@ -122,7 +122,7 @@ public class OneThreadFactoryTests
         var factory = Build(mesh, "with a border before the smelter");
         factory.Put(10);
         var isAway = true;
-        mesh.Carries = (_, _, frame) => !(isAway && isCutOff && (PeerFrameKind)frame[0] == PeerFrameKind.LumpCommit);
+        mesh.Carries = (_, _, frame) => !(isAway && isCutOff && (PeerFrameKind)frame[0] == PeerFrameKind.EntityCommit);
         Announce(isCurrent: isCutOff);
 
         mesh.Run(90 * 60);
@@ -150,13 +150,13 @@ public class OneThreadFactoryTests
             "with a border before the generator" => i => (-2, 30 + i),
             _ => i => (-1 - i % 10 * 0.3, -1.5 + i / 10 * 0.1),
         });
-        var regions = mesh.Acting().Select(owned => owned.Region).Where(region => region.Bodies.StructureCount > 0).ToArray();
+        var regions = mesh.Acting().Select(owned => owned.Region).Where(region => region.Entities.StructureCount > 0).ToArray();
         Assert.Equal(site == "in one region", regions.Length == 1);
         Assert.All(regions, region => Assert.All(Structures(region), lump => Assert.True(region.Id.Contains(lump.Body.Place))));
         return factory;
 
-        static IEnumerable<Lump> Structures(OwnedRegion region) =>
-            Enumerable.Range(0, region.Bodies.Count).Select(row => region.Bodies[row]).Where(lump => lump.Structure is not null);
+        static IEnumerable<EntityRecord> Structures(OwnedRegion region) =>
+            Enumerable.Range(0, region.Entities.Count).Select(row => region.Entities[row]).Where(lump => lump.Structure is not null);
     }
 
     /// <summary>A cycle more or less, and those of the seconds in which somebody walks about and looks.</summary>

@@ -7,7 +7,7 @@ using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Simulation.Tests.Scenarios;
 
-/// <summary>Lumps that lie or roll beyond their region's faces, at the pole, where eight regions of three servers meet.</summary>
+/// <summary>Entities that lie or roll beyond their region's faces, at the pole, where eight regions of three servers meet.</summary>
 public class OneThreadLumpsTests
 {
     [Theory]
@@ -19,7 +19,7 @@ public class OneThreadLumpsTests
         var clients = Enumerable.Range(1, 4).Select(i => mesh.Join((ulong)i)).ToArray();
         mesh.Run(200);
         var from = mesh.RegionAt(Above(-1.5, 1))!.Region;
-        var lump = Lump.AtRest(new BodyId(77), Material.Iron, 640, -1.5, Above(0, 0).Y / 1024.0, 1);
+        var lump = EntityRecord.AtRest(new BodyId(77), Material.Iron, 640, -1.5, Above(0, 0).Y / 1024.0, 1);
         mesh.Lay(from, lump with { Body = lump.Body with { Velocity = new Vector3(12, 0, 0) } });
         mesh.Run(30);
 
@@ -41,7 +41,8 @@ public class OneThreadLumpsTests
         mesh.Join(1);
         mesh.Run(200);
         foreach (var (id, place) in new[] { (77ul, Above(-1.5, 1)), (78ul, Above(-700, 700).Offset(0, -300 * WorldPosition.UnitsPerMetre, 0)) })
-            mesh.Lay(mesh.RegionAt(place)!.Region, Lump.AtRest(new BodyId(id), Material.Iron, 640, place.X / 1024.0, place.Y / 1024.0, place.Z / 1024.0));
+            mesh.Lay(mesh.RegionAt(place)!.Region,
+                EntityRecord.AtRest(new BodyId(id), Material.Iron, 640, place.X / 1024.0, place.Y / 1024.0, place.Z / 1024.0));
         mesh.Run(100);
 
         // The drops that a region starts with have large ids.
@@ -61,7 +62,7 @@ public class OneThreadLumpsTests
         mesh.Run(300);
         client.Behaviour = _ => default;
         var place = start.Offset(0, WorldPosition.UnitsPerMetre, 0);
-        mesh.Lay(mesh.RegionAt(place)!.Region, Lump.AtRest(new BodyId(77), Material.Iron, 2048, place));
+        mesh.Lay(mesh.RegionAt(place)!.Region, EntityRecord.AtRest(new BodyId(77), Material.Iron, 2048, place));
         mesh.Run(400);
         var resting = Drop();
         Assert.True(resting.IsAsleep);
@@ -82,7 +83,7 @@ public class OneThreadLumpsTests
         mesh.Run(100);
         var region = mesh.RegionAt(Above(-5, 1))!.Region;
         for (var i = 0; i < 4; i++)
-            mesh.Lay(region, Lump.AtRest(new BodyId((ulong)(70 + i)), Material.Iron, 640, 2.5, Above(0, 0).Y / 1024.0 + i * 0.5, 1));
+            mesh.Lay(region, EntityRecord.AtRest(new BodyId((ulong)(70 + i)), Material.Iron, 640, 2.5, Above(0, 0).Y / 1024.0 + i * 0.5, 1));
         var held = new HashSet<int>();
         mesh.Run(600, () => held.Add(Enumerable.Range(70, 4).Count(id => Holders(mesh, (ulong)id).Contains(region))));
 
@@ -99,7 +100,7 @@ public class OneThreadLumpsTests
             var random = new Random(seed);
             var mesh = new OneThreadMesh(servers: 3, seed) { LinkTicksMax = random.Next(0, 6), DatabaseTicksMax = random.Next(1, 10) };
             mesh.Run(60);
-            var before = Lumps(mesh);
+            var before = Entities(mesh);
             for (var round = 0; round < 8; round++)
             {
                 mesh.Kick(lump => ToThePole(lump) + new Vector3(random.Next(-9, 10), 3, random.Next(-9, 10)));
@@ -108,20 +109,20 @@ public class OneThreadLumpsTests
             }
 
             mesh.Run(90 * 12);
-            Assert.True(before.SequenceEqual(Lumps(mesh)), $"{mesh.At}: {before.Length} lumps became {Lumps(mesh).Length}");
+            Assert.True(before.SequenceEqual(Entities(mesh)), $"{mesh.At}: {before.Length} lumps became {Entities(mesh).Length}");
             Assert.All(mesh.Acting(), owned => Assert.All(
-                Enumerable.Range(0, owned.Region.Bodies.Count).Select(row => owned.Region.Bodies[row]),
+                Enumerable.Range(0, owned.Region.Entities.Count).Select(row => owned.Region.Entities[row]),
                 lump => Assert.True(owned.Region.Id.DistanceMetres(lump.Body.Place) < 5, $"{mesh.At}: {owned.Region.Id} has a lump at {lump.Body.Place}")));
         }
     }
 
-    private static (BodyId, byte, uint)[] Lumps(OneThreadMesh mesh) =>
+    private static (BodyId, byte, uint)[] Entities(OneThreadMesh mesh) =>
         [.. mesh.AllLumps().Select(lump => (lump.Body.Id, lump.Item.Number, lump.Units)).Order()];
 
     private static IEnumerable<RegionId> Holders(OneThreadMesh mesh, ulong lump) =>
-        mesh.Acting().Where(owned => owned.Region.Bodies.TryGet(new BodyId(lump), out _)).Select(owned => owned.Region.Id);
+        mesh.Acting().Where(owned => owned.Region.Entities.TryGet(new BodyId(lump), out _)).Select(owned => owned.Region.Id);
 
-    private static Vector3 ToThePole(in Lump lump) => new((float)Math.Clamp(-lump.Body.X, -8, 8), 0, (float)Math.Clamp(-lump.Body.Z, -8, 8));
+    private static Vector3 ToThePole(in EntityRecord lump) => new((float)Math.Clamp(-lump.Body.X, -8, 8), 0, (float)Math.Clamp(-lump.Body.Z, -8, 8));
 
     private static WorldPosition Above(double x, double z) =>
         new World.Planet(7, 8000).SpawnPlace(new PlayerId(1)) is var place

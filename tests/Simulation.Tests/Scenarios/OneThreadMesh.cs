@@ -32,7 +32,7 @@ internal sealed class OneThreadMesh
     private readonly Dictionary<RegionId, (ulong Epoch, Guid Incarnation)> _fences = [];
     private readonly HashSet<RegionId> _made = [];
     private readonly SortedDictionary<ChunkId, ChunkEdits> _chunks = [];
-    private readonly SortedDictionary<(RegionId Region, ulong Lump), LumpSave> _lumps = [];
+    private readonly SortedDictionary<(RegionId Region, ulong Entity), EntitySave> _lumps = [];
     private readonly Dictionary<RegionId, RegionView> _regions = [];
     private readonly Dictionary<RegionId, (ulong Epoch, Guid Incarnation)> _reservations = [];
     private readonly HashSet<(RegionId Region, ulong Epoch)> _settled = [];
@@ -297,7 +297,7 @@ internal sealed class OneThreadMesh
     public ulong StructureNear(WorldPosition place, ulong owner = 0) =>
         Nearest(place, lump => lump.Structure is { } structure && (owner == 0 || structure.Owner.Value == owner));
 
-    private ulong Nearest(WorldPosition place, Func<Lump, bool> isMeant) =>
+    private ulong Nearest(WorldPosition place, Func<EntityRecord, bool> isMeant) =>
         AllLumps().Where(isMeant).OrderBy(lump => lump.Body.Place.DistanceMetres(place)).FirstOrDefault().Body.Id.Value;
 
     /// <summary>What owners that act have of each region.</summary>
@@ -308,28 +308,28 @@ internal sealed class OneThreadMesh
         where region.IsAuthoritative && _regions.GetValueOrDefault(region.Id)?.Epoch == region.Epoch
         select (node.Simulation.World, region);
 
-    public IEnumerable<Lump> AllLumps() =>
+    public IEnumerable<EntityRecord> AllLumps() =>
         from owned in Acting()
-        from row in Enumerable.Range(0, owned.Region.Bodies.Count)
-        select owned.Region.Bodies[row];
+        from row in Enumerable.Range(0, owned.Region.Entities.Count)
+        select owned.Region.Entities[row];
 
     /// <summary>Lays a lump down, in whichever region.</summary>
-    public void Lay(RegionId region, in Lump lump)
+    public void Lay(RegionId region, in EntityRecord lump)
     {
         var owned = Acting().Single(owned => owned.Region.Id == region).Region;
-        Assert.Equal(BodyRefusal.None, owned.Bodies.Add(lump));
-        owned.Unsaved.Lumps[lump.Body.Id] = owned.Log.Lump(lump);
+        Assert.Equal(BodyRefusal.None, owned.Entities.Add(lump));
+        owned.Unsaved.Entities[lump.Body.Id] = owned.Log.Entity(lump);
     }
 
     /// <summary>Gives every lump that can move another velocity.</summary>
-    public void Kick(Func<Lump, System.Numerics.Vector3> velocity)
+    public void Kick(Func<EntityRecord, System.Numerics.Vector3> velocity)
     {
         foreach (var (_, region) in Acting().ToArray())
         {
-            foreach (var lump in Enumerable.Range(0, region.Bodies.FreeCount).Select(row => region.Bodies[row]).ToArray())
+            foreach (var lump in Enumerable.Range(0, region.Entities.FreeCount).Select(row => region.Entities[row]).ToArray())
             {
-                region.Bodies.Remove(lump.Body.Id);
-                region.Bodies.Add(lump.Awake() with { Body = lump.Awake().Body with { Velocity = velocity(lump) } });
+                region.Entities.Remove(lump.Body.Id);
+                region.Entities.Add(lump.Awake() with { Body = lump.Awake().Body with { Velocity = velocity(lump) } });
             }
         }
     }
@@ -684,7 +684,7 @@ internal sealed class OneThreadMesh
             return new SaveResult(save.Region, save.Epoch, save.Number, SaveOutcome.Fenced, []);
 
         _notes[save.Region] = new JournalNote(save.Epoch, save.Number, node.Name, save.Journal) { Transfers = save.Transfers, Heir = save.Heir };
-        if (save.Chunks.Count + save.Lumps.Count > 0)
+        if (save.Chunks.Count + save.Entities.Count > 0)
             _made.Add(save.Region.Around(0));
         foreach (var chunk in save.Chunks)
         {
@@ -693,7 +693,7 @@ internal sealed class OneThreadMesh
                 _chunks.Add(chunk.Chunk, chunk);
         }
 
-        foreach (var lump in save.Lumps)
+        foreach (var lump in save.Entities)
         {
             _lumps.Remove((save.Region.Around(0), lump.Id));
             if (lump.State is not null)

@@ -38,7 +38,7 @@ public class OneThreadPagingTests
         var (mesh, diggers) = Dug(seed: 22, servers: 1);
         var (world, region) = mesh.Acting().First(owned => owned.Region.Players.Count > 0);
         var (player, material) = (region.Players[0], mesh.Material());
-        var drop = Lump.AtRest(new BodyId(77), Material.Stone, 1, player.Place.Offset(0, 5 * WorldPosition.UnitsPerMetre, 0)).Awake();
+        var drop = EntityRecord.AtRest(new BodyId(77), Material.Stone, 1, player.Place.Offset(0, 5 * WorldPosition.UnitsPerMetre, 0)).Awake();
 
         mesh.DatabaseAnswers = false;
         mesh.EvictTerrain();

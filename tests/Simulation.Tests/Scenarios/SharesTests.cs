@@ -66,7 +66,7 @@ public class SharesTests
         litterer.At(PlayerActionKind.Drop, Settler.Ground(mesh, 201, -3).Offset(0, 500, 0), Material.Coal, 1);
         mesh.Run(180);
 
-        var bodies = mesh.Acting().Single(owned => owned.Region.Id == neighbour).Region.Bodies;
+        var bodies = mesh.Acting().Single(owned => owned.Region.Id == neighbour).Region.Entities;
         Assert.Equal(Defaults.DropsPerOwnerMax, Enumerable.Range(0, bodies.Count).Count(row => bodies[row].DroppedBy == litterer.Id));
         Assert.Equal(Defaults.DropsPerOwnerMax + 1, mesh.AllLumps().Count(lump => lump.DroppedBy == litterer.Id));
     }
@@ -78,7 +78,7 @@ public class SharesTests
         var newcomer = new Settler(mesh, 1);
         var (x, z) = Settler.Site(mesh, i => (200 + i, 180), ("storage", 0, 0), ("storage", 0, 3));
         newcomer.Stand(x - 3, z);
-        var (bodies, kind, count) = (newcomer.Player.Region.Bodies, Settler.Kind("storage"), 0ul);
+        var (bodies, kind, count) = (newcomer.Player.Region.Entities, Settler.Kind("storage"), 0ul);
         for (var account = 2ul; account < 10; account++)
         {
             var first = count;
@@ -92,7 +92,7 @@ public class SharesTests
         var last = new Settler(mesh, 2);
         Assert.Equal(ActionRefusal.Full, last.TryBuild("storage", Settler.Site(mesh, i => (x + 5 + i, z), ("storage", 0, 0)).X, z).Refusal);
 
-        Lump Storage(ulong i, ulong owner) => new(
+        EntityRecord Storage(ulong i, ulong owner) => new(
             BuildRules.Standing(kind, new BodyId(i + 1), Settler.Ground(mesh, 300 + i % 32 * 2, 300 + i / 32 * 2), 0), kind.Item, 1, new Structure(new(owner)));
     }
 
@@ -105,7 +105,7 @@ public class SharesTests
         var storage = player.Build("storage", x, z);
         player.Use(storage, PlayerActionKind.Store, Material.Iron, 3);
         var region = player.Player.Region;
-        Litter(mesh, region.Id, region.Bodies.RoomForDrops, default);
+        Litter(mesh, region.Id, region.Entities.RoomForDrops, default);
 
         ActionAnswer last;
         do
@@ -127,12 +127,12 @@ public class SharesTests
         var player = new Settler(mesh, 1);
         player.Stand(200, 200);
         var region = player.Player.Region;
-        Litter(mesh, region.Id, region.Bodies.RoomForDrops, default, metresApart: 0.4);
+        Litter(mesh, region.Id, region.Entities.RoomForDrops, default, metresApart: 0.4);
         var material = mesh.Material();
 
         mesh.Run(90 * 15);
 
-        Assert.InRange(region.Bodies.DropCount, 1, RegionBodies.CountMax / 2);
+        Assert.InRange(region.Entities.DropCount, 1, RegionEntities.CountMax / 2);
         Assert.Equal(material, mesh.Material());
         Assert.Equal(ActionRefusal.None, Drop(mesh, player, Material.Iron));
     }
@@ -209,7 +209,7 @@ public class SharesTests
         for (var i = 0; i < count; i++)
         {
             var place = Settler.Ground(mesh, 250 + i % 32 * metresApart, z + i / 32 * metresApart).Offset(0, 60, 0);
-            var brick = Lump.AtRest(new BodyId((ulong)i + 1), Brick, 1, place);
+            var brick = EntityRecord.AtRest(new BodyId((ulong)i + 1), Brick, 1, place);
             mesh.Lay(region, brick with { Body = brick.Body with { IsAsleep = true }, DroppedBy = owner });
         }
     }

@@ -30,7 +30,7 @@ public class StrayStructuresTests
 
             Assert.Equal(3, mesh.AllLumps().Count(lump => lump.Structure is not null));
             Assert.All(mesh.Acting(), owned => Assert.All(
-                Enumerable.Range(0, owned.Region.Bodies.Count).Select(row => owned.Region.Bodies[row]).Where(lump => lump.Structure is not null),
+                Enumerable.Range(0, owned.Region.Entities.Count).Select(row => owned.Region.Entities[row]).Where(lump => lump.Structure is not null),
                 lump => Assert.True(owned.Region.Id.Contains(lump.Body.Place), $"{mesh.At}: {lump.Body.Id} is in {owned.Region.Id}")));
             Assert.Equal((0u, 64u), (owner.Units(1, Material.Iron), owner.Units(3, Material.Iron)));
             Assert.Equal(material, mesh.Material());
@@ -48,7 +48,7 @@ public class StrayStructuresTests
 
         mesh.Run(90 * 25);
 
-        Assert.Equal(3, mesh.Acting().Single(owned => owned.Region.Id == region).Region.Bodies.StructureCount);
+        Assert.Equal(3, mesh.Acting().Single(owned => owned.Region.Id == region).Region.Entities.StructureCount);
         Assert.Equal(64u, owner.Units(3, Material.Iron));
     }
 
@@ -65,7 +65,7 @@ public class StrayStructuresTests
         Lay(3, "storage", 2.6, new Structure(owner.Id));
         return region;
 
-        void Lay(ulong id, string name, double z, Structure structure) => mesh.Lay(region, new Lump(
+        void Lay(ulong id, string name, double z, Structure structure) => mesh.Lay(region, new EntityRecord(
             BuildRules.Standing(Settler.Kind(name), new BodyId(id), Settler.Ground(mesh, 200, z), 0), Settler.Kind(name).Item, 1, structure));
     }
 }

@@ -32,7 +32,7 @@ public class RunningBaseTests
         one.Keep();
 
         Assert.InRange(looks, 1, 1 + (int)(Base.SleepTicksMax / CycleTicks / RunningBase.JumpsMax * 2));
-        Assert.True(one.Region.Bodies.TryGet(Conveyor, out var kept));
+        Assert.True(one.Region.Entities.TryGet(Conveyor, out var kept));
         Assert.Equal((progress, Begun + ticks), (kept.Structure!.State.Progress, kept.Structure.StateAt));
     }
 
@@ -59,7 +59,7 @@ public class RunningBaseTests
         Assert.True(TryCatchUp(one, Begun - 1000));
         one.Keep();
 
-        Assert.True(one.Region.Bodies.TryGet(Conveyor, out var kept));
+        Assert.True(one.Region.Entities.TryGet(Conveyor, out var kept));
         Assert.Equal((7u, Begun), (kept.Structure!.State.Progress, kept.Structure.StateAt));
     }
 
@@ -79,7 +79,7 @@ public class RunningBaseTests
         Build(2, "storage", -2.9, 0, new MachineState(0, 0, Units(Material.Iron, 1000)));
         Build(3, "conveyor", 0, 0, new MachineState(0, 7, default));
         Build(4, "conveyor", 0, 32768, new MachineState(0, 7, default));
-        Lump[] all = [.. Enumerable.Range(0, 4).Select(row => region.Bodies[row])];
+        EntityRecord[] all = [.. Enumerable.Range(0, 4).Select(row => region.Entities[row])];
         var members = BaseLayout.Connect(all.Select(lump => (lump.Kind, lump.Body, lump.Owner)), (_, _) => false).Single();
         return new RunningBase(region, members, all, [true, true, true, true]);
 
@@ -91,7 +91,7 @@ public class RunningBaseTests
                 System.Numerics.Vector3.UnitZ, new System.Numerics.Quaternion(body.Rotation.X, body.Rotation.Y, body.Rotation.Z, body.Rotation.W));
             body = body with { X = body.X + way.X * ahead, Y = body.Y + way.Y * ahead, Z = body.Z + way.Z * ahead };
             var times = kind.Machine is null ? 0 : Begun;
-            Assert.Equal(BodyRefusal.None, region.Bodies.Add(new Lump(body, kind.Item, 1, new Structure(new PlayerId(1), state, times, times))));
+            Assert.Equal(BodyRefusal.None, region.Entities.Add(new EntityRecord(body, kind.Item, 1, new Structure(new PlayerId(1), state, times, times))));
         }
     }
 

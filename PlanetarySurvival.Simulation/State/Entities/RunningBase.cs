@@ -18,7 +18,7 @@ namespace PlanetarySurvival.Simulation.State;
 /// <param name="members">How the network is connected.</param>
 /// <param name="structures">Its structures as they are logged, or copied.</param>
 /// <param name="isOwn">Which of them the region holds.</param>
-internal sealed class RunningBase(OwnedRegion region, BaseMember[] members, Lump[] structures, bool[] isOwn)
+internal sealed class RunningBase(OwnedRegion region, BaseMember[] members, EntityRecord[] structures, bool[] isOwn)
 {
     /// <summary>In one go it jumps over so many events at most. With a hundred machines that takes a third of a millisecond.</summary>
     public const int JumpsMax = 500;
@@ -33,10 +33,10 @@ internal sealed class RunningBase(OwnedRegion region, BaseMember[] members, Lump
     public OwnedRegion Region => region;
 
     /// <summary>All structures of the network, by row.</summary>
-    public ReadOnlySpan<Lump> Structures => structures;
+    public ReadOnlySpan<EntityRecord> Structures => structures;
 
     /// <summary>Whether anything happens in it by itself.</summary>
-    public bool HasMachines { get; } = structures.Any(lump => lump.Structure!.BuiltAt > 0);
+    public bool HasMachines { get; } = structures.Any(entity => entity.Structure!.BuiltAt > 0);
 
     /// <summary>Whether the network reaches into another region.</summary>
     public bool IsLinked { get; } = isOwn.Contains(false);
@@ -50,9 +50,9 @@ internal sealed class RunningBase(OwnedRegion region, BaseMember[] members, Lump
 
     /// <summary>When it was logged. Storages have no time, so a part without machines takes that of the others.</summary>
     public long KeptAt { get; private set; } =
-        structures.Where((_, row) => isOwn[row]).Max(lump => lump.Structure!.StateAt) is > 0 and var own
+        structures.Where((_, row) => isOwn[row]).Max(entity => entity.Structure!.StateAt) is > 0 and var own
             ? own
-            : structures.Max(lump => lump.Structure!.StateAt);
+            : structures.Max(entity => entity.Structure!.StateAt);
 
     /// <summary>How far it has been simulated, while it is awake.</summary>
     public long Time { get; private set; }
@@ -67,9 +67,9 @@ internal sealed class RunningBase(OwnedRegion region, BaseMember[] members, Lump
 
     public bool IsWithin(double metres, WorldPosition place)
     {
-        foreach (ref readonly var lump in structures.AsSpan())
+        foreach (ref readonly var entity in structures.AsSpan())
         {
-            if (lump.Body.Place.DistanceMetres(place) < metres)
+            if (entity.Body.Place.DistanceMetres(place) < metres)
                 return true;
         }
 
@@ -124,7 +124,7 @@ internal sealed class RunningBase(OwnedRegion region, BaseMember[] members, Lump
     public Inventory TakeExported(int row) => _machines!.TakeDelivered(row);
 
     /// <summary>Resets another region's structure to its newest copy. True if that differs from the last one.</summary>
-    public bool Follow(int row, in Lump copy)
+    public bool Follow(int row, in EntityRecord copy)
     {
         var differs = structures[row].Structure!.State != copy.Structure!.State;
         structures[row] = copy;
@@ -163,7 +163,7 @@ internal sealed class RunningBase(OwnedRegion region, BaseMember[] members, Lump
     }
 
     /// <summary>Replaces and logs a structure. While the network is awake, only its damage may differ.</summary>
-    public void Change(in Lump structure) => Change(RowOf(structure.Body.Id), structure);
+    public void Change(in EntityRecord structure) => Change(RowOf(structure.Body.Id), structure);
 
     /// <summary>Logs its state, if the region may still change, and discards the simulation.</summary>
     public void Sleep()
@@ -173,13 +173,13 @@ internal sealed class RunningBase(OwnedRegion region, BaseMember[] members, Lump
         _machines = null;
     }
 
-    private void Change(int row, in Lump structure)
+    private void Change(int row, in EntityRecord structure)
     {
         structures[row] = structure;
-        region.Bodies.Change(structure);
+        region.Entities.Change(structure);
     }
 
-    private int RowOf(BodyId structure) => Array.FindIndex(structures, lump => lump.Body.Id == structure);
+    private int RowOf(BodyId structure) => Array.FindIndex(structures, entity => entity.Body.Id == structure);
 
     private Machine Machine(BaseMember member, int row)
     {

@@ -8,7 +8,7 @@ using PlanetarySurvival.World.Voxels;
 namespace PlanetarySurvival.Simulation.State;
 
 /// <summary>A region's item drops and structures. Adding, changing and removing one also writes its log entry and marks it as unsaved.</summary>
-internal sealed class RegionBodies(RegionId region, RegionLog log, UnsavedParts unsaved)
+internal sealed class RegionEntities(RegionId region, RegionLog log, UnsavedParts unsaved)
 {
     /// <summary>The most item drops in one region, and the most structures. Each has its own limit, so that litter cannot block building.</summary>
     public const int CountMax = 1024;
@@ -21,7 +21,7 @@ internal sealed class RegionBodies(RegionId region, RegionLog log, UnsavedParts 
 
     private readonly Dictionary<BodyId, (Item Item, uint Units, PlayerId DroppedBy)> _contents = [];
     private readonly HashSet<BodyId> _moving = [];
-    private readonly List<Lump> _frozen = [];
+    private readonly List<EntityRecord> _frozen = [];
     private readonly Dictionary<BodyId, int> _frozenRows = [];
     private readonly HashSet<BodyId> _leavingStructures = [];
     private readonly Dictionary<(PlayerId Owner, bool IsStructure), int> _owned = [];
@@ -58,19 +58,19 @@ internal sealed class RegionBodies(RegionId region, RegionLog log, UnsavedParts 
     /// <summary>Grows whenever a structure came or went, or began or ceased to leave.</summary>
     public uint StructuresChanged { get; private set; }
 
-    /// <summary>The lump at a row: 0 to <see cref="Count"/>. Rows move when lumps come and go.</summary>
-    public Lump this[int row] => row < FreeCount ? Filled(_world![row]) : _frozen[row - FreeCount];
+    /// <summary>The entity at a row: 0 to <see cref="Count"/>. Rows move when entities come and go.</summary>
+    public EntityRecord this[int row] => row < FreeCount ? Filled(_world![row]) : _frozen[row - FreeCount];
 
     /// <summary>The structures, and the item drops that are leaving.</summary>
-    public ReadOnlySpan<Lump> Frozen => CollectionsMarshal.AsSpan(_frozen);
+    public ReadOnlySpan<EntityRecord> Frozen => CollectionsMarshal.AsSpan(_frozen);
 
-    /// <summary>Finds a lump.</summary>
-    public bool TryGet(BodyId id, out Lump lump)
+    /// <summary>Finds an entity.</summary>
+    public bool TryGet(BodyId id, out EntityRecord entity)
     {
         if (_world is null || !_world.TryGet(id, out var body))
-            return TryGetFrozen(id, out lump);
+            return TryGetFrozen(id, out entity);
 
-        lump = Filled(body);
+        entity = Filled(body);
         return true;
     }
 
@@ -78,15 +78,15 @@ internal sealed class RegionBodies(RegionId region, RegionLog log, UnsavedParts 
     /// Whether a body's owner may have one more of its kind here. Nobody gets more than is left for all others, so a crowded region still has room for
     /// those who have little.
     /// </summary>
-    public bool IsWithinShare(in Lump lump, SimulationOptions options)
+    public bool IsWithinShare(in EntityRecord entity, SimulationOptions options)
     {
-        var isStructure = lump.Structure is not null;
+        var isStructure = entity.Structure is not null;
         var share = isStructure ? Math.Min(options.StructuresPerOwnerMax, CountMax - StructureCount) : Math.Min(options.DropsPerOwnerMax, RoomForDrops);
-        return lump.Owner.IsNone || _owned.GetValueOrDefault((lump.Owner, isStructure)) < share;
+        return entity.Owner.IsNone || _owned.GetValueOrDefault((entity.Owner, isStructure)) < share;
     }
 
     /// <summary>Adds and logs a frozen item drop that is about to leave. The caller checks <see cref="RoomInTransit"/>. False if the id is taken.</summary>
-    public bool TryAddInTransit(Lump drop)
+    public bool TryAddInTransit(EntityRecord drop)
     {
         if (TryGet(drop.Body.Id, out _))
             return false;
@@ -100,36 +100,36 @@ internal sealed class RegionBodies(RegionId region, RegionLog log, UnsavedParts 
     /// <summary>
     /// Whether an item drop is a conveyor's load on its way to another region. Its <see cref="BodyRecord.Island"/> names the structure that it came from.
     /// </summary>
-    public bool IsParcel(in Lump lump) =>
-        lump.Body.Island != lump.Body.Id && TryGetFrozen(lump.Body.Island, out var source) && source.Structure is not null && IsFrozen(lump.Body.Id);
+    public bool IsParcel(in EntityRecord entity) =>
+        entity.Body.Island != entity.Body.Id && TryGetFrozen(entity.Body.Island, out var source) && source.Structure is not null && IsFrozen(entity.Body.Id);
 
     /// <summary>Whether a structure may be in another region already, and must not change.</summary>
     public bool IsLeaving(BodyId structure) => _leavingStructures.Contains(structure);
 
     /// <summary>Adds a body and logs it as given, or returns why not and changes nothing.</summary>
-    public BodyRefusal Add(in Lump lump, bool wakes = false)
+    public BodyRefusal Add(in EntityRecord entity, bool wakes = false)
     {
-        var isFull = lump.Structure is null ? RoomForDrops <= 0 : StructureCount >= CountMax;
-        var refusal = isFull && !TryGet(lump.Body.Id, out _) ? BodyRefusal.RegionFull : Restore(wakes ? lump.Awake() : lump);
+        var isFull = entity.Structure is null ? RoomForDrops <= 0 : StructureCount >= CountMax;
+        var refusal = isFull && !TryGet(entity.Body.Id, out _) ? BodyRefusal.RegionFull : Restore(wakes ? entity.Awake() : entity);
         if (refusal == BodyRefusal.None)
-            Log(lump);
+            Log(entity);
         return refusal;
     }
 
     /// <summary>Adds a body that is loaded or thawed, up to <see cref="RestoredMax"/>. The log or the checkpoint has it already.</summary>
-    public BodyRefusal Restore(in Lump lump)
+    public BodyRefusal Restore(in EntityRecord entity)
     {
-        if (TryGet(lump.Body.Id, out _))
+        if (TryGet(entity.Body.Id, out _))
             return BodyRefusal.IdTaken;
         if (Count >= RestoredMax)
             return BodyRefusal.RegionFull;
 
-        if (lump.Structure is not null)
+        if (entity.Structure is not null)
         {
-            if (!lump.Body.IsFinite || region.DistanceMetres(lump.Body.Place) > BodyWorld.MarginMetres)
+            if (!entity.Body.IsFinite || region.DistanceMetres(entity.Body.Place) > BodyWorld.MarginMetres)
                 return BodyRefusal.OutsideRegion;
 
-            AddFrozen(lump);
+            AddFrozen(entity);
             StructureCount++;
             StructuresChanged++;
             return BodyRefusal.None;
@@ -140,18 +140,18 @@ internal sealed class RegionBodies(RegionId region, RegionLog log, UnsavedParts 
         if (_world.BodiesMax < CountMax ? FreeCount >= _world.BodiesMax / 2 : FreeCount == CountMax && _world.BodiesMax < RestoredMax)
             Enlarge(Math.Min(4 * _world.BodiesMax, RestoredMax));
 
-        var refusal = _world.Add(lump.Body);
+        var refusal = _world.Add(entity.Body);
         if (refusal != BodyRefusal.None)
             return refusal;
 
         _extent = null;
-        _contents.Add(lump.Body.Id, (lump.Item, lump.Units, lump.DroppedBy));
-        CountOwned(lump.DroppedBy, isStructure: false, 1);
+        _contents.Add(entity.Body.Id, (entity.Item, entity.Units, entity.DroppedBy));
+        CountOwned(entity.DroppedBy, isStructure: false, 1);
         return refusal;
     }
 
     /// <summary>Has a structure be as it is said. It stands where it stood.</summary>
-    public void Change(in Lump structure)
+    public void Change(in EntityRecord structure)
     {
         _frozen[_frozenRows[structure.Body.Id]] = structure;
         ChangedStructures.Add(structure.Body.Id);
@@ -159,7 +159,7 @@ internal sealed class RegionBodies(RegionId region, RegionLog log, UnsavedParts 
     }
 
     /// <summary>Puts an item drop in the place of another, however full the region is. False if it cannot be placed: then nothing has changed.</summary>
-    public bool TryReplace(BodyId former, in Lump drop)
+    public bool TryReplace(BodyId former, in EntityRecord drop)
     {
         if (!TryGet(former, out var replaced) || !Detach(former))
             return false;
@@ -170,43 +170,43 @@ internal sealed class RegionBodies(RegionId region, RegionLog log, UnsavedParts 
             return false;
         }
 
-        unsaved.Lumps[former] = log.LumpGone(former);
+        unsaved.Entities[former] = log.EntityGone(former);
         Log(drop);
         return true;
     }
 
-    /// <summary>Takes a lump out. False if it is not here.</summary>
+    /// <summary>Takes an entity out. False if it is not here.</summary>
     public bool Remove(BodyId id)
     {
         if (!Detach(id))
             return false;
 
-        unsaved.Lumps[id] = log.LumpGone(id);
+        unsaved.Entities[id] = log.EntityGone(id);
         return true;
     }
 
-    /// <summary>Whether a lump is neither moved nor taken: it may be in another region already, or is a structure.</summary>
+    /// <summary>Whether an entity is neither moved nor taken: it may be in another region already, or is a structure.</summary>
     public bool IsFrozen(BodyId id) => _frozenRows.ContainsKey(id);
 
-    /// <summary>From now on the lump may be in another region: it is kept as it is.</summary>
+    /// <summary>From now on the entity may be in another region: it is kept as it is.</summary>
     public void Freeze(BodyId id)
     {
-        if (!TryGet(id, out var lump))
+        if (!TryGet(id, out var entity))
             return;
 
-        if (lump.Structure is not null && _leavingStructures.Add(id))
+        if (entity.Structure is not null && _leavingStructures.Add(id))
             StructuresChanged++;
         if (!IsFrozen(id) && Detach(id))
-            AddFrozen(lump with { Body = lump.Body with { IsAsleep = true } });
+            AddFrozen(entity with { Body = entity.Body with { IsAsleep = true } });
     }
 
-    /// <summary>The lump did not leave.</summary>
+    /// <summary>The entity did not leave.</summary>
     public void Thaw(BodyId id)
     {
         if (_leavingStructures.Remove(id))
             StructuresChanged++;
-        if (TryGetFrozen(id, out var lump) && lump.Structure is null && Detach(id))
-            Restore(lump.Awake());
+        if (TryGetFrozen(id, out var entity) && entity.Structure is null && Detach(id))
+            Restore(entity.Awake());
     }
 
     /// <summary>Logs each body that is awake, and once more after it has fallen asleep.</summary>
@@ -214,11 +214,11 @@ internal sealed class RegionBodies(RegionId region, RegionLog log, UnsavedParts 
     {
         for (var row = 0; row < Count; row++)
         {
-            var lump = this[row];
-            if (!lump.Body.IsAsleep)
-                _moving.Add(lump.Body.Id);
-            if (!lump.Body.IsAsleep || _moving.Remove(lump.Body.Id))
-                Log(lump);
+            var entity = this[row];
+            if (!entity.Body.IsAsleep)
+                _moving.Add(entity.Body.Id);
+            if (!entity.Body.IsAsleep || _moving.Remove(entity.Body.Id))
+                Log(entity);
         }
     }
 
@@ -258,7 +258,7 @@ internal sealed class RegionBodies(RegionId region, RegionLog log, UnsavedParts 
             _extent = null;
     }
 
-    private void Log(in Lump lump) => unsaved.Lumps[lump.Body.Id] = log.Lump(lump);
+    private void Log(in EntityRecord entity) => unsaved.Entities[entity.Body.Id] = log.Entity(entity);
 
     private bool Detach(BodyId id)
     {
@@ -272,9 +272,9 @@ internal sealed class RegionBodies(RegionId region, RegionLog log, UnsavedParts 
         if (!_frozenRows.Remove(id, out var row))
             return false;
 
-        var lump = _frozen[row];
-        CountOwned(lump.Owner, lump.Structure is not null, -1);
-        if (lump.Structure is not null)
+        var entity = _frozen[row];
+        CountOwned(entity.Owner, entity.Structure is not null, -1);
+        if (entity.Structure is not null)
         {
             _leavingStructures.Remove(id);
             StructureCount--;
@@ -288,11 +288,11 @@ internal sealed class RegionBodies(RegionId region, RegionLog log, UnsavedParts 
         return true;
     }
 
-    private void AddFrozen(in Lump lump)
+    private void AddFrozen(in EntityRecord entity)
     {
-        _frozenRows.Add(lump.Body.Id, _frozen.Count);
-        _frozen.Add(lump);
-        CountOwned(lump.Owner, lump.Structure is not null, 1);
+        _frozenRows.Add(entity.Body.Id, _frozen.Count);
+        _frozen.Add(entity);
+        CountOwned(entity.Owner, entity.Structure is not null, 1);
     }
 
     private void CountOwned(PlayerId owner, bool isStructure, int change)
@@ -314,16 +314,16 @@ internal sealed class RegionBodies(RegionId region, RegionLog log, UnsavedParts 
         _world = larger;
     }
 
-    private bool TryGetFrozen(BodyId id, out Lump lump)
+    private bool TryGetFrozen(BodyId id, out EntityRecord entity)
     {
         var isFrozen = _frozenRows.TryGetValue(id, out var row);
-        lump = isFrozen ? _frozen[row] : default;
+        entity = isFrozen ? _frozen[row] : default;
         return isFrozen;
     }
 
-    private Lump Filled(in BodyRecord body)
+    private EntityRecord Filled(in BodyRecord body)
     {
         var (item, units, droppedBy) = _contents[body.Id];
-        return new Lump(body, item, units) { DroppedBy = droppedBy };
+        return new EntityRecord(body, item, units) { DroppedBy = droppedBy };
     }
 }

@@ -5,30 +5,30 @@ using PlanetarySurvival.World.Bodies;
 namespace PlanetarySurvival.Simulation.Transfers;
 
 /// <summary>
-/// Finds the lumps that lie or roll beyond their region's faces. Those that touch each other go together, when their centre of mass is far enough outside
+/// Finds the entities that lie or roll beyond their region's faces. Those that touch each other go together, when their centre of mass is far enough outside
 /// (<see cref="IslandOwner"/>).
 /// </summary>
-internal sealed class LeavingLumps(ServerWorld world)
+internal sealed class LeavingEntities(ServerWorld world)
 {
     /// <summary>Between two looks: what rolls at 10 m/s gets 0.7 m further.</summary>
     private const uint TicksPerLook = 6;
 
-    private readonly IslandBody[] _island = new IslandBody[RegionBodies.RestoredMax];
+    private readonly IslandBody[] _island = new IslandBody[RegionEntities.RestoredMax];
     private readonly HashSet<BodyId> _decided = [];
     private readonly List<RegionId> _regions = [];
-    private readonly List<(BodyId Lump, RegionId Target)> _leaving = [];
+    private readonly List<(BodyId Entity, RegionId Target)> _leaving = [];
 
     /// <summary>Those that leave a region now, and where to. The list is valid until the next call.</summary>
-    public List<(BodyId Lump, RegionId Target)> Of(OwnedRegion region)
+    public List<(BodyId Entity, RegionId Target)> Of(OwnedRegion region)
     {
         _leaving.Clear();
         if (world.Tick % TicksPerLook != 0 || world.Tick < region.Transfers.DropsLeaveAtTick)
             return _leaving;
 
         _decided.Clear();
-        for (var row = 0; row < region.Bodies.FreeCount; row++)
+        for (var row = 0; row < region.Entities.FreeCount; row++)
         {
-            var body = region.Bodies[row].Body;
+            var body = region.Entities[row].Body;
             if (!region.Id.Contains(body.Place) && _decided.Add(body.Island))
                 Decide(region, body.Island);
         }
@@ -41,9 +41,9 @@ internal sealed class LeavingLumps(ServerWorld world)
         var count = 0;
         _regions.Clear();
         _regions.Add(region.Id);
-        for (var row = 0; row < region.Bodies.FreeCount; row++)
+        for (var row = 0; row < region.Entities.FreeCount; row++)
         {
-            var body = region.Bodies[row].Body;
+            var body = region.Entities[row].Body;
             if (body.Island != island)
                 continue;
 

@@ -6,8 +6,8 @@ using PlanetarySurvival.World.Bodies;
 namespace PlanetarySurvival.Simulation.Borders;
 
 /// <summary>
-/// Read-only copies of the lumps near a border, for the servers on the other side: those that move or change 30 times a second, all when one came or went, and
-/// once a second.
+/// Read-only copies of the entities near a border, for the servers on the other side: those that move or change 30 times a second, all when one came or went,
+/// and once a second.
 /// </summary>
 /// <remarks><code>
 /// offset  size  field
@@ -15,33 +15,33 @@ namespace PlanetarySurvival.Simulation.Borders;
 ///      1     8  Region  the sender's
 ///      9     8  Epoch
 ///     17     1  All     1: the receiver forgets the others of this region
-///     18     n  Lumps   see Lump
+///     18     n  Entities   see EntityRecord
 /// </code></remarks>
-internal sealed class LumpCopies(ServerWorld world)
+internal sealed class EntityCopies(ServerWorld world)
 {
     private const uint TicksPerBatch = 3;
     private const uint TicksPerList = ProtocolLimits.TickRate;
     private const int HeaderSize = 18;
 
     /// <summary>Copies kept; further ones are not taken in until some go.</summary>
-    private const int CopiesMax = 8 * RegionBodies.CountMax;
+    private const int CopiesMax = 8 * RegionEntities.CountMax;
 
     /// <summary>A copy that is not repeated goes after three seconds.</summary>
     private const uint CopyTicks = 3 * TicksPerList;
 
-    private readonly Dictionary<BodyId, LumpCopy> _copies = [];
+    private readonly Dictionary<BodyId, EntityCopy> _copies = [];
     private readonly Dictionary<(string Peer, RegionId Region), (ulong Ids, uint Tick)> _told = [];
     private readonly Dictionary<RegionId, ulong> _listedEpochs = [];
     private readonly List<BodyId> _old = [];
 
     /// <summary>What lies on the other side of our borders.</summary>
-    public Dictionary<BodyId, LumpCopy>.ValueCollection Copies => _copies.Values;
+    public Dictionary<BodyId, EntityCopy>.ValueCollection Copies => _copies.Values;
 
     /// <summary>Grows whenever a structure came or went.</summary>
     public uint StructuresChanged { get; private set; }
 
-    /// <summary>Finds the copy of a lump.</summary>
-    public bool TryGet(BodyId id, out LumpCopy copy) => _copies.TryGetValue(id, out copy);
+    /// <summary>Finds the copy of an entity.</summary>
+    public bool TryGet(BodyId id, out EntityCopy copy) => _copies.TryGetValue(id, out copy);
 
     /// <summary>Whether the present owner of a region has sent all that is near.</summary>
     public bool IsListed(RegionView region) => _listedEpochs.GetValueOrDefault(region.Region) == region.Epoch;
@@ -75,7 +75,7 @@ internal sealed class LumpCopies(ServerWorld world)
                     Tell(region, border);
             }
 
-            region.Bodies.ChangedStructures.Clear();
+            region.Entities.ChangedStructures.Clear();
         }
 
         Forget(default, world.Tick - Math.Min(CopyTicks, world.Tick));
@@ -88,7 +88,7 @@ internal sealed class LumpCopies(ServerWorld world)
         var epoch = reader.UInt64();
         var isAll = reader.Byte() != 0;
         if (reader.Failed || !RegionId.TryUnpack(packed, out var region) || !world.IsCurrent(region, epoch) || world.Region(region) is not null ||
-            reader.Remaining > Lump.SizeMax * RegionBodies.RestoredMax)
+            reader.Remaining > EntityRecord.SizeMax * RegionEntities.RestoredMax)
             return;
 
         // What is told now is newer than all of this region that is not.
@@ -96,9 +96,9 @@ internal sealed class LumpCopies(ServerWorld world)
             Age(region);
         while (reader.Remaining > 0 && !reader.Failed)
         {
-            var lump = Lump.Read(ref reader);
-            if (!reader.Failed && lump.Body.IsFinite)
-                Take(region, lump);
+            var entity = EntityRecord.Read(ref reader);
+            if (!reader.Failed && entity.Body.IsFinite)
+                Take(region, entity);
         }
 
         if (!isAll)
@@ -108,18 +108,18 @@ internal sealed class LumpCopies(ServerWorld world)
         _listedEpochs[region] = epoch;
     }
 
-    private void Take(RegionId region, in Lump lump)
+    private void Take(RegionId region, in EntityRecord entity)
     {
-        var isKnown = _copies.TryGetValue(lump.Body.Id, out var known);
+        var isKnown = _copies.TryGetValue(entity.Body.Id, out var known);
 
         // An item drop on its way from region to region rests in the one and moves in the other. A structure goes to the region that contains it.
-        var isAtHome = lump.Structure is null ? !lump.Body.IsAsleep : region.Contains(lump.Body.Place);
+        var isAtHome = entity.Structure is null ? !entity.Body.IsAsleep : region.Contains(entity.Body.Place);
         if (isKnown ? !known.Region.Overlaps(region) && !isAtHome : _copies.Count == CopiesMax)
             return;
 
-        if (!isKnown && lump.Structure is not null)
+        if (!isKnown && entity.Structure is not null)
             StructuresChanged++;
-        _copies[lump.Body.Id] = new LumpCopy(lump, region, world.Tick);
+        _copies[entity.Body.Id] = new EntityCopy(entity, region, world.Tick);
     }
 
     private void Age(RegionId region)
@@ -146,7 +146,7 @@ internal sealed class LumpCopies(ServerWorld world)
 
         foreach (var id in _old)
         {
-            if (_copies.Remove(id, out var copy) && copy.Lump.Structure is not null)
+            if (_copies.Remove(id, out var copy) && copy.Entity.Structure is not null)
                 StructuresChanged++;
         }
     }
@@ -155,15 +155,15 @@ internal sealed class LumpCopies(ServerWorld world)
     {
         // With the epoch in the sum, even an empty region sends one list.
         var (ids, count, moving) = (region.Epoch, 0, 0);
-        for (var row = 0; row < region.Bodies.Count; row++)
+        for (var row = 0; row < region.Entities.Count; row++)
         {
-            var lump = region.Bodies[row];
-            if (!IsCopied(region, lump, border))
+            var entity = region.Entities[row];
+            if (!IsCopied(region, entity, border))
                 continue;
 
-            ids += lump.Body.Id.Value;
+            ids += entity.Body.Id.Value;
             count++;
-            moving += HasChanged(region, lump) ? 1 : 0;
+            moving += HasChanged(region, entity) ? 1 : 0;
         }
 
         var told = _told.GetValueOrDefault((border.Peer, region.Id));
@@ -176,26 +176,27 @@ internal sealed class LumpCopies(ServerWorld world)
 
     private void Send(OwnedRegion region, Border border, bool isAll, int count)
     {
-        var writer = new WireWriter(world.Output.Reserve(HeaderSize + count * Lump.SizeMax));
-        writer.Byte((byte)PeerFrameKind.Lumps);
+        var writer = new WireWriter(world.Output.Reserve(HeaderSize + count * EntityRecord.SizeMax));
+        writer.Byte((byte)PeerFrameKind.Entities);
         writer.UInt64(region.Id.Packed);
         writer.UInt64(region.Epoch);
         writer.Byte(isAll ? (byte)1 : (byte)0);
-        for (var row = 0; row < region.Bodies.Count; row++)
+        for (var row = 0; row < region.Entities.Count; row++)
         {
-            var lump = region.Bodies[row];
-            if ((isAll || HasChanged(region, lump)) && IsCopied(region, lump, border))
-                lump.Write(ref writer);
+            var entity = region.Entities[row];
+            if ((isAll || HasChanged(region, entity)) && IsCopied(region, entity, border))
+                entity.Write(ref writer);
         }
 
         world.Output.CommitPeer(border.Peer, writer.Length, region.Lease.Deadline);
     }
 
-    private static bool HasChanged(OwnedRegion region, in Lump lump) => !lump.Body.IsAsleep || region.Bodies.ChangedStructures.Contains(lump.Body.Id);
+    private static bool HasChanged(OwnedRegion region, in EntityRecord entity) =>
+        !entity.Body.IsAsleep || region.Entities.ChangedStructures.Contains(entity.Body.Id);
 
-    private bool IsCopied(OwnedRegion region, in Lump lump, Border border) => lump.Structure is null
-        ? IsNear(region, lump.Body.Place, border) && !region.Bodies.IsParcel(lump)
-        : IsNear(region, lump.Body.Place, border) || world.LinkedStructures.Contains(lump.Body.Id);
+    private bool IsCopied(OwnedRegion region, in EntityRecord entity, Border border) => entity.Structure is null
+        ? IsNear(region, entity.Body.Place, border) && !region.Entities.IsParcel(entity)
+        : IsNear(region, entity.Body.Place, border) || world.LinkedStructures.Contains(entity.Body.Id);
 
     private static bool IsNear(OwnedRegion region, WorldPosition place, Border border)
     {
@@ -207,5 +208,5 @@ internal sealed class LumpCopies(ServerWorld world)
     }
 }
 
-/// <summary>A read-only copy of a neighbour's lump.</summary>
-internal readonly record struct LumpCopy(Lump Lump, RegionId Region, uint Tick);
+/// <summary>A read-only copy of a neighbour's entity.</summary>
+internal readonly record struct EntityCopy(EntityRecord Entity, RegionId Region, uint Tick);

@@ -6,16 +6,16 @@ using PlanetarySurvival.World;
 namespace PlanetarySurvival.Simulation.Bodies;
 
 /// <summary>
-/// Some lumps lie about where players begin, so that there is something to pick up and to fight over. They are made once, when a region opens of which
+/// Some item drops lie about where players begin, so that there is something to pick up and to fight over. They are made once, when a region opens of which
 /// nothing was ever written.
 /// </summary>
-internal static class SpawnLumps
+internal static class SpawnDrops
 {
     /// <summary>In all regions around the pole together.</summary>
     public const int Count = 32;
 
     /// <summary>Those that lie in a region.</summary>
-    public static IEnumerable<Lump> In(RegionId region, Planet planet)
+    public static IEnumerable<EntityRecord> In(RegionId region, Planet planet)
     {
         for (var i = 1u; i <= Count; i++)
         {
@@ -25,7 +25,7 @@ internal static class SpawnLumps
             if (!region.Contains(place))
                 continue;
 
-            yield return Lump.AtRest(id, (Material)(i % Inventory.MaterialCount), 64 * (1 + i % 10), place);
+            yield return EntityRecord.AtRest(id, (Material)(i % Inventory.MaterialCount), 64 * (1 + i % 10), place);
         }
     }
 }

@@ -6,14 +6,14 @@ using PlanetarySurvival.World.Bodies;
 namespace PlanetarySurvival.Simulation.State;
 
 /// <summary>
-/// What a lump crosses a face for, if it does not just roll: it goes into a player's hands, or into the ground. Only the commit says so. Whoever acts next for
-/// its region does not know it: the lump then has arrived already, or stays and lies there.
+/// What an item drop crosses a face for, if it does not just roll: it goes into a player's hands, or into the ground. Only the commit says so. Whoever acts
+/// next for its region does not know it: the item drop then has arrived already, or stays and lies there.
 /// </summary>
 /// <param name="Player">Who gets it, or fills with it; none if it rolls.</param>
 /// <param name="Sequence">Of the input that asked for it.</param>
 /// <param name="Size">Radius of the ball that it fills, in 1/16 m; 0 if the player gets it.</param>
 /// <param name="Place">The middle of that ball.</param>
-internal readonly record struct LumpOrder(PlayerId Player, uint Sequence, byte Size, WorldPosition Place)
+internal readonly record struct DropOrder(PlayerId Player, uint Sequence, byte Size, WorldPosition Place)
 {
     /// <summary>Bytes on the wire.</summary>
     public const int Bytes = 37;
@@ -43,6 +43,6 @@ internal readonly record struct LumpOrder(PlayerId Player, uint Sequence, byte S
         writer.Int64(Place.Z);
     }
 
-    public static LumpOrder Read(ref WireReader reader) =>
+    public static DropOrder Read(ref WireReader reader) =>
         new(new PlayerId(reader.UInt64()), reader.UInt32(), reader.Byte(), new WorldPosition(reader.Int64(), reader.Int64(), reader.Int64()));
 }

@@ -29,7 +29,7 @@ namespace PlanetarySurvival.Simulation.State;
 ///     87     1  IsAsleep   0 or 1
 ///     88     n  Structure  only if Item is a structure
 /// </code></remarks>
-internal readonly record struct Lump(BodyRecord Body, Item Item, uint Units, Structure? Structure = null)
+internal readonly record struct EntityRecord(BodyRecord Body, Item Item, uint Units, Structure? Structure = null)
 {
     /// <summary>The most bytes that one takes, in the log and in the database.</summary>
     public const int SizeMax = 88 + Structure.SizeMax;
@@ -43,12 +43,12 @@ internal readonly record struct Lump(BodyRecord Body, Item Item, uint Units, Str
     private const float Friction = 0.8f;
     private const float Restitution = 0.1f;
 
-    /// <summary>A lump at rest, not turned. Its size and weight follow from what it holds. A cube, since a ball would roll to the lowest valley.</summary>
-    public static Lump AtRest(BodyId id, Item item, uint units, double x, double y, double z)
+    /// <summary>An entity at rest, not turned. Its size and weight follow from what it holds. A cube, since a ball would roll to the lowest valley.</summary>
+    public static EntityRecord AtRest(BodyId id, Item item, uint units, double x, double y, double z)
     {
         var grams = (double)units * (GameContent.Standard.Find(item)?.Grams ?? 0);
         var half = Math.Max(BodyShape.HalfMetresMin, (float)(Math.Cbrt(grams / GramsOfCube) * MetresOfCube / 2));
-        return new Lump(
+        return new EntityRecord(
             new BodyRecord(
                 id, BodyShape.Box(half, half, half), (float)(grams / 1000), Friction, Restitution, x, y, z, new Vector4(0, 0, 0, 1), default,
                 default, id, 0, false),
@@ -56,7 +56,7 @@ internal readonly record struct Lump(BodyRecord Body, Item Item, uint Units, Str
     }
 
     /// <inheritdoc cref="AtRest(BodyId, Item, uint, double, double, double)"/>
-    public static Lump AtRest(BodyId id, Item item, uint units, WorldPosition place)
+    public static EntityRecord AtRest(BodyId id, Item item, uint units, WorldPosition place)
     {
         const double metresPerUnit = 1.0 / WorldPosition.UnitsPerMetre;
         return AtRest(id, item, units, place.X * metresPerUnit, place.Y * metresPerUnit, place.Z * metresPerUnit);
@@ -99,7 +99,7 @@ internal readonly record struct Lump(BodyRecord Body, Item Item, uint Units, Str
     }
 
     /// <summary>The same, awake: it finds out anew what it lies on.</summary>
-    public Lump Awake() => this with { Body = Body with { IsAsleep = false, RestTicks = 0, Island = Body.Id } };
+    public EntityRecord Awake() => this with { Body = Body with { IsAsleep = false, RestTicks = 0, Island = Body.Id } };
 
     public void Write(ref WireWriter writer)
     {
@@ -119,8 +119,8 @@ internal readonly record struct Lump(BodyRecord Body, Item Item, uint Units, Str
         Structure?.Write(ref writer, GameContent.Standard.FindStructure(Item.Number)!);
     }
 
-    /// <summary>Reads a lump; whether there can be such a one, <see cref="RegionBodies.Add"/> says.</summary>
-    public static Lump Read(ref WireReader reader)
+    /// <summary>Reads an entity; whether there can be such a one, <see cref="RegionEntities.Add"/> says.</summary>
+    public static EntityRecord Read(ref WireReader reader)
     {
         var id = new BodyId(reader.UInt64());
         var (item, units) = (new Item(reader.Byte()), reader.UInt32());
@@ -129,11 +129,11 @@ internal readonly record struct Lump(BodyRecord Body, Item Item, uint Units, Str
             reader.Fail();
 
         var (x, y, z) = (Double(ref reader), Double(ref reader), Double(ref reader));
-        var lump = kind is null ? AtRest(id, item, units, x, y, z) : new Lump(BodyRecord.AtRest(id, kind.Shape, 0, x, y, z), item, units);
+        var entity = kind is null ? AtRest(id, item, units, x, y, z) : new EntityRecord(BodyRecord.AtRest(id, kind.Shape, 0, x, y, z), item, units);
         var turned = reader.Vector3();
-        lump = lump with
+        entity = entity with
         {
-            Body = lump.Body with
+            Body = entity.Body with
             {
                 Rotation = new Vector4(turned, reader.Single()),
                 Velocity = reader.Vector3(),
@@ -143,7 +143,7 @@ internal readonly record struct Lump(BodyRecord Body, Item Item, uint Units, Str
                 IsAsleep = reader.Byte() != 0,
             },
         };
-        return kind is null ? lump : lump with { Structure = Structure.Read(ref reader, kind) };
+        return kind is null ? entity : entity with { Structure = Structure.Read(ref reader, kind) };
     }
 
     private static double Double(ref WireReader reader) => BitConverter.UInt64BitsToDouble(reader.UInt64());

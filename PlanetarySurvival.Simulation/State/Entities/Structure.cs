@@ -6,12 +6,12 @@ using PlanetarySurvival.World.Content;
 
 namespace PlanetarySurvival.Simulation.State;
 
-/// <summary>What a lump is besides if it is a structure. Times are counted in ticks of a <see cref="Base"/> since 1970.</summary>
+/// <summary>What an entity is besides if it is a structure. Times are counted in ticks of a <see cref="Base"/> since 1970.</summary>
 /// <param name="Owner">Who built it.</param>
 /// <param name="State">What is in it, and how far its work had come if it is a machine.</param>
 /// <param name="BuiltAt">Of a machine: when it was built. Whoever was there first is served first.</param>
 /// <param name="StateAt">Of a machine: when that was its state. What it did since follows from it.</param>
-/// <remarks>In the log and the database, after the lump itself:
+/// <remarks>In the log and the database, after the entity itself:
 /// <code>
 /// offset  size  field
 ///      0     8  Owner
