@@ -1,3 +1,4 @@
+using PlanetarySurvival.Game;
 using PlanetarySurvival.GameServer.Connections;
 using PlanetarySurvival.GameServer.Journals;
 using PlanetarySurvival.GameServer.Operators;
@@ -13,14 +14,14 @@ namespace PlanetarySurvival.GameServer;
 /// <summary>Composes the game server, for the program and for tests that host it in their own process.</summary>
 internal static class GameServerApp
 {
-    public static WebApplication Build(string[] args, Action<IServiceCollection>? configure = null)
+    public static WebApplication Build(string[] args, Action<IServiceCollection>? configure = null, GameDefinition? game = null)
     {
         var builder = WebApplication.CreateBuilder(args);
 
         builder.AddServiceDefaults();
         builder.AddEndpoints();
         builder.AddTelemetry();
-        builder.AddStorage();
+        builder.AddStorage(game);
         builder.AddJournal();
         builder.AddConnections();
         builder.AddSimulation();

@@ -1,5 +1,4 @@
 using PlanetarySurvival.GameServer;
-using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.Samples;
 
-BatchScheduling.Begin();
-return await ServerProcess.RunAsync(() => GameServerApp.Build(args));
+return await GameServerHost.RunAsync<Survival>(args);

@@ -17,7 +17,7 @@ internal static class ServerProcess
     /// <summary>The coordinators no longer accept this incarnation. A restart helps.</summary>
     public const int Retired = 75;
 
-    private const string Name = "game server";
+    public const string Name = "game server";
 
     /// <summary>Builds, runs, and returns the exit code.</summary>
     public static async Task<int> RunAsync(Func<WebApplication> build)

@@ -3,6 +3,7 @@ using PlanetarySurvival.Gateway.Admission;
 using PlanetarySurvival.Gateway.Certificates;
 using PlanetarySurvival.Gateway.Edge;
 using PlanetarySurvival.Gateway.Friends;
+using PlanetarySurvival.Gateway.Games;
 using PlanetarySurvival.Gateway.Home;
 using PlanetarySurvival.Gateway.Map;
 using PlanetarySurvival.Gateway.MissionControl;
@@ -43,6 +44,7 @@ internal static class GatewayApp
         builder.AddTickets();
         builder.AddEdge();
         builder.AddTeleports();
+        builder.AddGames();
         builder.AddRankings();
         builder.AddRoutes();
         builder.AddMonitoring();
@@ -66,6 +68,7 @@ internal static class GatewayApp
         app.MapTickets();
         app.MapFriends();
         app.MapTeleports();
+        app.MapGames();
         app.MapMesh();
         app.MapRankings();
         app.MapMonitoring();

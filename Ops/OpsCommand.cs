@@ -33,12 +33,14 @@ internal static partial class OpsCommand
             SayCommand.Create(output, errors),
             .. ModerationCommands.Create(output, errors, TimeProvider.System),
             TeleportCommand.Create(output, errors),
+            GiveCommand.Create(output, errors),
             HistoryCommand.Create(output, errors),
             RemoveCommand.Create(output, errors),
             .. PlayerCommands.Create(output, errors),
             KeyCommands.Create(output, errors),
             .. BackupCommands.Create(output, errors, TimeProvider.System),
             ContentCommands.Create(output, errors),
+            GameCommands.Create(output, errors),
             TraceCommands.Create(output, errors),
             CapacityCommand.Create(output, errors),
             CompletionCommand.Create(output),
@@ -47,7 +49,8 @@ internal static partial class OpsCommand
 
         // @everyone in free text, or @Ben as a name, is not the name of a response file.
         var parsing = new ParserConfiguration();
-        if (args is not ["key", ..] && args.Any(word => word is "say" or "ban" or "kick" or "mute" or "unmute" or "teleport" or "history" or "remove"))
+        if (args is not ["key", ..] &&
+            args.Any(word => word is "say" or "ban" or "kick" or "mute" or "unmute" or "teleport" or "give" or "history" or "remove"))
             parsing.ResponseFileTokenReplacer = null;
 
         var parsed = ops.Parse(args, parsing);

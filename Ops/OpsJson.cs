@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using PlanetarySurvival.Ops.Capacity;
+using PlanetarySurvival.Ops.Content;
 using PlanetarySurvival.Ops.Coordinators;
 using PlanetarySurvival.Ops.Mesh;
 using PlanetarySurvival.Ops.Players;
@@ -37,5 +38,9 @@ namespace PlanetarySurvival.Ops;
 [JsonSerializable(typeof(PasswordReply))]
 [JsonSerializable(typeof(IReadOnlyList<ApiKeyRow>))]
 [JsonSerializable(typeof(IReadOnlyList<TransferStep>))]
+[JsonSerializable(typeof(MailRequest))]
+[JsonSerializable(typeof(MailReply[]))]
+[JsonSerializable(typeof(ActivationRequest))]
+[JsonSerializable(typeof(GameReply))]
 [JsonSerializable(typeof(IReadOnlyList<string>))]
 internal sealed partial class OpsJson : JsonSerializerContext;

@@ -70,6 +70,10 @@ public sealed partial class GameClient
             case MessageKind.NumberedLine when NumberedLine.TryRead(message, out var line):
                 _chat.Hear(line, _clock.Now);
                 break;
+            case MessageKind.ComponentUpdates:
+                if (connection == _session.Primary)
+                    OnComponents(message);
+                break;
             case MessageKind.TradeOffer when TradeOffer.TryRead(message, out var offer):
                 if (connection == _session.Primary && _offers.Count < OffersMax)
                     _offers.Enqueue(offer);
@@ -141,7 +145,10 @@ public sealed partial class GameClient
 
     private void GoOnFrom(uint applied)
     {
-        if (applied == 0)
+        // A game's rules change the inventory without an input, so any inventory may come back.
+        if (applied == 0 && IsGameActive)
+            _acknowledged.Forget();
+        else if (applied == 0)
             _acknowledged.Restart();
 
         var numbering = _inputs.CountOffset;
@@ -155,7 +162,8 @@ public sealed partial class GameClient
         _chat.Follow();
         _playback.Restart();
         _followedAt = _clock.Now;
-        _session.Primary!.Send(_ground.Tell(Position, Field!), Delivery.Reliable);
+        _session.Primary!.HasSaidHello = false;
+        _session.Primary.Send(_ground.Tell(Position, Field!), Delivery.Reliable);
     }
 
     private void Hear(uint tick, SeenWorld world)
@@ -173,7 +181,11 @@ public sealed partial class GameClient
 
         // A server that took over has shown all it sees by then.
         if (tick % KeepEveryTicks == 0 && _clock.Now - _followedAt > KeepAfter)
+        {
             isBuilt |= _surroundings.KeepOnly(world.Avatars, world.Bodies);
+            ForgetComponentsOutOfView();
+        }
+
         if (isBuilt)
             _ownView.Correct(_predicted.PredictAgain(Field!));
     }
@@ -213,7 +225,8 @@ public sealed partial class GameClient
             var moved = _predicted.Predict(Field!);
             _ownView.Step(moved);
             _room.Step(moved);
-            if (_actions.TryLeave(_inputs.Made, _session.Primary!, out var wish))
+            RefuseActionsWithoutGame();
+            if (_actions.TryLeave(_inputs.Made, _session.Primary!, out var wish, IsGameActive))
             {
                 _inputs.Attach(wish.From(Position));
                 _predicted.PredictAction();
@@ -242,6 +255,7 @@ public sealed partial class GameClient
 
     private void Send()
     {
+        SayHello();
         if (_session.Primary is { Connected: true } primary && State != ClientState.Leaving)
             _sender.Send(primary, Pose);
         _session.Send();

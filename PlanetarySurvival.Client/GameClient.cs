@@ -2,6 +2,7 @@ using System.Numerics;
 using System.Text;
 using PlanetarySurvival.Client.Actions;
 using PlanetarySurvival.Client.Chat;
+using PlanetarySurvival.Client.Components;
 using PlanetarySurvival.Client.Ground;
 using PlanetarySurvival.Client.Names;
 using PlanetarySurvival.Client.Pacing;
@@ -43,7 +44,8 @@ public sealed partial class GameClient : IDisposable
     private readonly ChatChannel _chat;
     private readonly Queue<TradeOffer> _offers = [];
     private readonly PlaybackClock _playback = new();
-    private readonly Surroundings _surroundings = new();
+    private readonly KnownComponents _components;
+    private readonly Surroundings _surroundings;
     private readonly OwnView _ownView = new();
     private readonly RoomScale _room = new();
     private readonly FixedSteps _steps = new();
@@ -71,7 +73,9 @@ public sealed partial class GameClient : IDisposable
         _clock = new AwakeClock(time ?? TimeProvider.System);
         _session = new Session(login, options, Statistics, OnMessage);
         _chat = new ChatChannel(message => _session.Primary?.Send(message, Delivery.Reliable));
-        _predicted = new PredictedPlayer(_inputs, _surroundings.Structures);
+        _components = new KnownComponents(options.Game);
+        _surroundings = new Surroundings(_components);
+        _predicted = new PredictedPlayer(_inputs, _surroundings.Structures, _components);
         _acknowledged = new AcknowledgedInventory(_inputs, _predicted);
         _sender = new InputSender(_inputs);
         _names = new NameCache(login);
@@ -170,7 +174,8 @@ public sealed partial class GameClient : IDisposable
     public ReadOnlySpan<AvatarView> Others => _surroundings.Avatars;
 
     /// <summary>
-    /// The nearby item drops and structures, interpolated like <see cref="Others"/>. Updated by <see cref="Frame"/> and valid until its next call.
+    /// The nearby item drops, structures and entities of the game, interpolated like <see cref="Others"/>. Updated by <see cref="Frame"/> and valid until its
+    /// next call.
     /// </summary>
     public ReadOnlySpan<BodyView> Bodies => _surroundings.Bodies;
 
@@ -219,6 +224,7 @@ public sealed partial class GameClient : IDisposable
 
         if (Problem.Reason == ProblemReason.PlayedElsewhere)
             _acknowledged.Forget();
+        _components.Clear();
         _names.Restart();
         _chat.Restart();
         _session.Connect();
@@ -363,7 +369,7 @@ public sealed partial class GameClient : IDisposable
     /// <summary>
     /// Crafts a recipe from carried items. The result is predicted: if it succeeds, <see cref="Inventory"/> shows it from the step that sends the action.
     /// </summary>
-    /// <param name="recipe">One of <see cref="GameContent.Recipes"/> of <see cref="GameContent.Standard"/>.</param>
+    /// <param name="recipe">One of <see cref="GameContent.Recipes"/> of <see cref="Content"/>.</param>
     /// <param name="times">How many times to craft, 1 to 255; other values throw. Either all succeed or none.</param>
     /// <returns>The action number, which identifies the result in <see cref="ActionAnswered"/>.</returns>
     public uint Craft(Recipe recipe, int times = 1)
@@ -375,7 +381,7 @@ public sealed partial class GameClient : IDisposable
     /// <summary>
     /// Spends experience to unlock a technology. The result is predicted: if it succeeds, <see cref="Progress"/> shows it from the step that sends the action.
     /// </summary>
-    /// <param name="technology">One of <see cref="GameContent.Technologies"/> of <see cref="GameContent.Standard"/>.</param>
+    /// <param name="technology">One of <see cref="GameContent.Technologies"/> of <see cref="Content"/>.</param>
     /// <returns>The action number, which identifies the result in <see cref="ActionAnswered"/>.</returns>
     public uint Learn(Technology technology)
     {
@@ -392,11 +398,11 @@ public sealed partial class GameClient : IDisposable
     /// <param name="asked">The goods asked in return; none for a gift.</param>
     /// <returns>The action number, which identifies the result in <see cref="ActionAnswered"/>.</returns>
     public uint Trade(PlayerId other, Goods given, Goods asked = default) =>
-        Act(new ActionWish(PlayerActionKind.Trade, Hand.Right, given.Item, given.Size, Position, other.Value) { Asked = asked });
+        Act(ActionWish.Of(PlayerActionKind.Trade, Hand.Right, given, Position, other.Value) with { Asked = asked });
 
     /// <summary>Builds a structure that faces the player. It then appears in <see cref="Bodies"/> and never moves.</summary>
     /// <param name="place">The position of its base, on fairly even terrain and at most 6 m from the hand.</param>
-    /// <param name="kind">One of <see cref="GameContent.Structures"/> of <see cref="GameContent.Standard"/>.</param>
+    /// <param name="kind">One of <see cref="GameContent.Structures"/> of <see cref="Content"/>.</param>
     /// <param name="hand">The hand that holds the tool.</param>
     /// <returns>The action number, which identifies the result in <see cref="ActionAnswered"/>.</returns>
     public uint Build(Vector3 place, StructureKind kind, Hand hand = Hand.Right)
@@ -466,7 +472,8 @@ public sealed partial class GameClient : IDisposable
     public uint Instruct(BodyId machine, Recipe recipe, Hand hand = Hand.Right)
     {
         ArgumentNullException.ThrowIfNull(recipe);
-        return Act(new ActionWish(PlayerActionKind.Instruct, hand, default, (byte)recipe.Number, Position, machine.Value));
+        var wish = new ActionWish(PlayerActionKind.Instruct, hand, default, (byte)recipe.Number, Position, machine.Value);
+        return Act(recipe.Number > byte.MaxValue ? wish with { WideNumber = (ushort)recipe.Number } : wish);
     }
 
     /// <summary>Sends a chat message to the players within 150 m.</summary>

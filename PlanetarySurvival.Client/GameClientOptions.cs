@@ -1,4 +1,6 @@
+using System.Diagnostics.CodeAnalysis;
 using System.Net;
+using PlanetarySurvival.Game;
 using PlanetarySurvival.World;
 using PlanetarySurvival.World.Voxels;
 
@@ -48,6 +50,13 @@ public sealed class GameClientOptions
 
     /// <summary>The transport of the game traffic. The default is <see cref="GameTransport.Native"/>.</summary>
     public GameTransport Transport { get; init; }
+
+    /// <summary>
+    /// The game that this client shows. Without one, or in a world that runs another, the client sees none of the game's entities and items, and the game's
+    /// rules leave its player alone.
+    /// </summary>
+    [Experimental("PSGAME")]
+    public GameDefinition? Game { get; init; }
 
     /// <summary>
     /// Whether to request the gateway's UDP relay, for networks that cannot reach the game servers directly. A gateway may also assign it unrequested.

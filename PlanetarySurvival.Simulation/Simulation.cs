@@ -2,6 +2,7 @@ using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Contracts.Tickets;
+using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.Actions;
 using PlanetarySurvival.Simulation.Bodies;
 using PlanetarySurvival.Simulation.Borders;
@@ -9,6 +10,7 @@ using PlanetarySurvival.Simulation.Chat;
 using PlanetarySurvival.Simulation.Directing;
 using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.Simulation.Replication;
+using PlanetarySurvival.Simulation.Rules;
 using PlanetarySurvival.Simulation.Sessions;
 using PlanetarySurvival.Simulation.Snapshots;
 using PlanetarySurvival.Simulation.State;
@@ -54,6 +56,7 @@ public sealed class Simulation
     private readonly DropPiles _piles;
     private readonly BaseStage _bases;
     private readonly BodyStage _bodies;
+    private readonly GameStage _game;
     private readonly RegionLoading _loading;
     private readonly RegionAssignment _assignment;
     private readonly GroundCopies _copies;
@@ -68,9 +71,12 @@ public sealed class Simulation
     private volatile StopPhase _stopPhase;
 
     /// <summary>A server that knows nothing of the mesh yet.</summary>
-    public Simulation(string server, Guid incarnation, Planet planet, SimulationOptions options, TerrainOptions terrain)
+    public Simulation(string server, Guid incarnation, Planet planet, SimulationOptions options, TerrainOptions terrain, GameDefinition? game = null)
     {
-        _world = new ServerWorld(server, incarnation, new VoxelField(planet, terrain.ChunksMax) { TakesAllDeltas = true }, options, Output);
+        _world = new ServerWorld(
+            server, incarnation, new VoxelField(planet, terrain.ChunksMax) { TakesAllDeltas = true }, options,
+            Output)
+        { BuiltGame = game };
         _chat = new ChatStage(_world);
         _sessions = new ClientSessions(_world, _chat);
         _backups = new BackupProtocol(_world);
@@ -101,15 +107,16 @@ public sealed class Simulation
         _bases = new BaseStage(_world, networks, links, _ghosts);
         _strays = new StrayStructures(_world, networks);
         _piles = new DropPiles(_world);
+        var surroundings = new Surroundings(_world, _ghosts, _entities);
+        var messages = new Messages(_world, surroundings);
+        _game = new GameStage(_world, surroundings, messages, _access);
         var structureActions = new StructureActions(_world, networks, links, _access);
-        _actions = new ActionStage(
-            _world, edits, _errands, _entities, new Trades(_world, _ghosts, _errands), structureActions,
-            new Construction(_world, _structures, networks, _access),
-            _piles);
+        var construction = new Construction(_world, _structures, networks, _access);
+        _actions = new ActionStage(_world, edits, _errands, _entities, new Trades(_world, _ghosts, _errands), structureActions, construction, _piles, _game);
         var relay = new TransferRelay(_world);
         _teleports = new Teleports(_world, _structures);
         _transferLinks = new TransferLinks(_world, relay);
-        _transfers = new TransferProtocol(_world, _errands, links, _teleports, relay, _saves.Join);
+        _transfers = new TransferProtocol(_world, _errands, links, messages, _teleports, relay, _saves.Join);
         _terrain = new TerrainStage(_world, terrain);
         _directives = new DirectivePoll(_world, _sessions, _access, _chat, _teleports, networks, structureActions);
         _board = new StatusBoard(_world, _sessions, _backups, _handOver, _handOvers, _migrationTarget, relay, _transferLinks);
@@ -123,6 +130,9 @@ public sealed class Simulation
 
     /// <summary>The part of the last tick that moved players and item drops, applied actions and ran machines.</summary>
     public long PhysicsMicroseconds { get; private set; }
+
+    /// <summary>The name of the game's handler that runs now. Another thread can read it to say why a tick does not end.</summary>
+    public string? RunningHandler => _game.Transaction?.Running;
 
     /// <summary>Ticks between two snapshots to a client; more than 1 on a busy server. For the thread that steps.</summary>
     public int SnapshotInterval
@@ -179,6 +189,7 @@ public sealed class Simulation
         _piles.Step();
         _bodies.Step();
         PhysicsMicroseconds = (Stopwatch?.Invoke() ?? 0) - physicsBegan;
+        _game.Step();
         _errands.Step();
         _transfers.Step();
         _handOver.Step();
@@ -237,6 +248,10 @@ public sealed class Simulation
     /// <summary>A link to a peer is up; frames of a former link do not arrive any more.</summary>
     public void PeerUp(string peer, Guid peerIncarnation, bool pagesTerrain = true, bool readsDependencies = true)
     {
+        // Such a server cannot read the extended records. Without a link it gets no replica and no transfer.
+        if (_world.IsExtended && !readsDependencies)
+            return;
+
         _world.Peers[peer] = peerIncarnation;
         if (pagesTerrain)
             _world.OldPeers.Remove(peer);
@@ -306,6 +321,9 @@ public sealed class Simulation
             case PeerFrameKind.Ghosts:
                 _ghosts.OnFrame(frame);
                 break;
+            case PeerFrameKind.GhostComponents:
+                _ghosts.OnComponents(frame);
+                break;
             case PeerFrameKind.Entities:
                 _entities.OnFrame(frame);
                 break;
@@ -373,6 +391,16 @@ public sealed class Simulation
     /// <summary>A <see cref="ProbeDatabase"/> ended.</summary>
     public void DatabaseProbed(DatabaseProbed answer) => _database.Probed(answer);
 
+    /// <summary>The world has been activated: it may hold extended records from now on, and runs this server's game if <paramref name="runsGame"/>.</summary>
+    public void Activate(bool runsGame)
+    {
+        _world.IsExtended = true;
+        foreach (var peer in _world.PeersWithoutDependencies.ToArray())
+            PeerDown(peer, _world.Peers[peer]);
+        if (runsGame)
+            _game.Activate(_world.BuiltGame ?? throw new InvalidOperationException("This server was built without a game."));
+    }
+
     /// <summary>An operator says something to all players of the mesh; the others are told by their own servers.</summary>
     public void Announce(string text) => _chat.Announce(text);
 
@@ -426,6 +454,9 @@ public sealed class Simulation
 
     /// <summary>Lets a test evict chunks at any moment.</summary>
     internal TerrainPaging Paging => _paging;
+
+    /// <summary>Lets the simulator count what the game's handlers do; null until the world runs a game.</summary>
+    internal Transaction? Transaction => _game.Transaction;
 
     /// <summary>Players that this server may move at this moment, and in which region; for checks from outside.</summary>
     internal IEnumerable<(PlayerId Player, RegionId Region)> Authorities() =>

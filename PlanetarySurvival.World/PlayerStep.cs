@@ -1,5 +1,6 @@
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.World.Content;
 using PlanetarySurvival.World.Gathering;
 using PlanetarySurvival.World.Movement;
 using PlanetarySurvival.World.Structures;
@@ -20,9 +21,14 @@ public static class PlayerStep
     /// <param name="structures">The structures to collide with; null for none.</param>
     public static void Apply(
         ref PlayerBody body, ref Inventory inventory, ref Progress progress, in PlayerInput input, VoxelField field, WorldPosition origin,
-        SolidStructures? structures = null)
+        SolidStructures? structures = null) => Apply(ref body, ref inventory, ref progress, input, field, origin, structures, GameContent.Standard, default);
+
+    /// <summary>The same step in a world with other content. The player's bag counts towards the carry limit.</summary>
+    internal static void Apply(
+        ref PlayerBody body, ref Inventory inventory, ref Progress progress, in PlayerInput input, VoxelField field, WorldPosition origin,
+        SolidStructures? structures, GameContent content, Bag bag)
     {
         BodyMovement.Move(ref body, input, field, structures, origin);
-        GatherLoose.Apply(ref body, ref inventory, ref progress, input, field, origin);
+        GatherLoose.Apply(ref body, ref inventory, ref progress, input, field, origin, content, bag);
     }
 }

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Diagnostics.Metrics;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Simulation.State;
@@ -34,6 +35,7 @@ internal sealed class ServerMetrics
     private long _checkpointsLost;
     private long _dependenciesDropped;
     private long _structureEventsLost;
+    private readonly ConcurrentDictionary<string, long> _handlerFailures = new(StringComparer.Ordinal);
 
     public ServerMetrics(IMeterFactory meters)
     {
@@ -62,6 +64,9 @@ internal sealed class ServerMetrics
         meter.CreateObservableCounter(
             "checkpoints_lost_total", () => Volatile.Read(ref _checkpointsLost),
             description: "Regions that were rewritten because the database had lost a committed checkpoint.");
+        meter.CreateObservableCounter(
+            "game_handler_failures_total", () => _handlerFailures.Select(count => new Measurement<long>(count.Value, [new("handler", count.Key)])),
+            description: "Calls of the game's handlers that threw or exceeded a limit, and changed nothing.");
         meter.CreateObservableCounter(
             "checkpoint_dependencies_dropped_total", () => Volatile.Read(ref _dependenciesDropped),
             description: "Checkpoints that were committed without that of a neighbour, which had not saved for 15 s.");
@@ -102,6 +107,9 @@ internal sealed class ServerMetrics
 
     /// <summary>A checkpoint stopped waiting for that of a neighbour.</summary>
     public void DependencyDropped() => Interlocked.Increment(ref _dependenciesDropped);
+
+    /// <summary>Counts failures of one of the game's handlers. Counting 0 at start lets an alert see the first one.</summary>
+    public void HandlerFailed(string handler, int times = 1) => _handlerFailures[handler] = _handlerFailures.GetValueOrDefault(handler) + times;
 
     /// <summary>Events were not written to the structure history.</summary>
     public void StructureEventsLost(long count) => Interlocked.Add(ref _structureEventsLost, count);

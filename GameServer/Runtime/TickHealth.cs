@@ -2,8 +2,8 @@ using Microsoft.Extensions.Diagnostics.HealthChecks;
 
 namespace PlanetarySurvival.GameServer.Runtime;
 
-/// <summary>Alive is who ticks.</summary>
-internal sealed class TickHealth(TickLoop ticks, TickMeter meter) : IHealthCheck
+/// <summary>The liveness check: it fails when the ticks have stopped.</summary>
+internal sealed class TickHealth(TickLoop ticks, TickMeter meter, Simulation.Simulation simulation) : IHealthCheck
 {
     private const long SilenceMicrosecondsMax = 2_000_000;
 
@@ -21,6 +21,7 @@ internal sealed class TickHealth(TickLoop ticks, TickMeter meter) : IHealthCheck
         var silence = MonotonicClock.NowMicroseconds - last;
         return silence < SilenceMicrosecondsMax
             ? HealthCheckResult.Healthy()
-            : HealthCheckResult.Unhealthy($"The last tick was {silence / 1000} ms ago.");
+            : HealthCheckResult.Unhealthy(
+                $"The last tick was {silence / 1000} ms ago.{(simulation.RunningHandler is { } handler ? $" The handler {handler} has not returned." : "")}");
     }
 }

@@ -1,37 +1,66 @@
+using System.Globalization;
+using System.Security.Cryptography;
+using System.Text;
 using Npgsql;
+using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Game;
 using PlanetarySurvival.Storage;
 using PlanetarySurvival.World.Content;
 
 namespace PlanetarySurvival.GameServer.Storage;
 
 /// <summary>The difference between some content and what a world has recorded in <c>world_content</c>. <c>ops content check</c> uses it too.</summary>
-internal sealed class ContentChange(GameContent content, Dictionary<ContentId, string> recorded)
+/// <param name="content">The items, structures, recipes and technologies.</param>
+/// <param name="recorded">What the world has recorded.</param>
+/// <param name="game">The game that the content belongs to; null to compare only what a content file defines.</param>
+internal sealed class ContentChange(GameContent content, Dictionary<ContentId, string> recorded, GameDefinition? game = null)
 {
-    private readonly Dictionary<ContentId, string> _names = ContentId.NamesIn(content);
+    private readonly Dictionary<ContentId, string> _names = game is null ? ContentId.NamesIn(content) : ContentId.NamesIn(game);
 
     public IEnumerable<KeyValuePair<ContentId, string>> Added => _names.Where(entry => !recorded.ContainsKey(entry.Key));
 
-    public IEnumerable<KeyValuePair<ContentId, string>> Removed => recorded.Where(entry => !_names.ContainsKey(entry.Key));
+    public IEnumerable<KeyValuePair<ContentId, string>> Removed => recorded.Where(entry => IsCompared(entry.Key) && !_names.ContainsKey(entry.Key));
 
-    public static async Task<ContentChange> ReadAsync(NpgsqlConnection connection, GameContent content, CancellationToken cancellation)
+    /// <summary>The same for all builds that have the same numbers and names.</summary>
+    public string Fingerprint => Convert.ToHexString(SHA256.HashData(
+        Encoding.UTF8.GetBytes(string.Join('\n', _names.Select(entry => $"{entry.Key} {entry.Value}").Order(StringComparer.Ordinal)))));
+
+    private string Source => game is null ? "items.json" : $"this build of {game.Name}";
+
+    public static async Task<ContentChange> ReadAsync(
+        NpgsqlConnection connection, GameContent content, CancellationToken cancellation, GameDefinition? game = null)
     {
         var recorded = new Dictionary<ContentId, string>();
         await using var command = connection.Command(WorldSettingsSql.Content);
         await using var row = await command.ExecuteReaderAsync(cancellation);
         while (await row.ReadAsync(cancellation))
             recorded.Add(new ContentId(row.GetString(0), row.GetInt32(1)), row.GetString(2));
-        return new ContentChange(content, recorded);
+        return new ContentChange(content, recorded, game);
     }
 
     /// <summary>Names each recorded entry that has another name or number now.</summary>
     public IEnumerable<string> Conflicts()
     {
+        var byName = _names.ToLookup(entry => (entry.Key.Kind, entry.Value), entry => entry.Key);
         foreach (var (id, name) in recorded)
         {
-            if (_names.TryGetValue(id, out var now) && now != name)
-                yield return $"The world has stored {id} as '{name}', but items.json calls it '{now}'.";
-            foreach (var moved in _names.Where(other => other.Value == name && other.Key.Kind == id.Kind && other.Key != id))
-                yield return $"The world has stored '{name}' as {id}, but items.json defines it as {moved.Key}.";
+            var isChanged = _names.TryGetValue(id, out var now) && now != name;
+            if (id.Kind.Split(' ') is [var role, var number, "field"])
+            {
+                if (isChanged)
+                {
+                    var type = recorded[new ContentId(role, int.Parse(number, CultureInfo.InvariantCulture))];
+                    yield return $"The world has stored field {id.Number} of {role} {number} '{type}' as '{name}', but {Source} has '{now}' there. " +
+                        $"Fields can only be appended; any other change needs a new {role} number and name.";
+                }
+
+                continue;
+            }
+
+            if (isChanged)
+                yield return $"The world has stored {id} as '{name}', but {Source} calls it '{now}'.";
+            foreach (var moved in byName[(id.Kind, name)].Where(other => other != id))
+                yield return $"The world has stored '{name}' as {id}, but {Source} defines it as {moved}.";
         }
     }
 
@@ -42,10 +71,13 @@ internal sealed class ContentChange(GameContent content, Dictionary<ContentId, s
         if (recorded.Count > 0 && !Removed.Any())
             return [];
 
-        var used = await new ContentUsage(database, content).ScanAsync(cancellation);
-        return [.. used.Where(id => !_names.ContainsKey(id)).OrderBy(id => (id.Kind, id.Number))
-            .Select(id => $"The world still uses {Describe(id)}, which is missing from items.json.")];
+        var readsBags = Removed.Any(entry => entry.Key is { Kind: "item", Number: >= ItemId.BagMin });
+        var used = await new ContentUsage(database, content).ScanAsync(readsBags, cancellation);
+        return [.. used.Where(id => IsCompared(id) && !_names.ContainsKey(id)).OrderBy(id => (id.Kind, id.Number))
+            .Select(id => $"The world still uses {Describe(id)}, which is missing from {Source}.")];
 
         string Describe(ContentId id) => recorded.TryGetValue(id, out var name) ? $"{id} '{name}'" : id.ToString();
     }
+
+    private bool IsCompared(ContentId id) => id.IsInFile || game is not null;
 }

@@ -1,3 +1,4 @@
+using PlanetarySurvival.Game;
 using PlanetarySurvival.World.Content;
 
 namespace PlanetarySurvival.GameServer.Storage;
@@ -13,9 +14,20 @@ internal readonly record struct ContentId(string Kind, int Number)
 
     public static ContentId Technology(int number) => new("technology", number);
 
+    public static ContentId EntityType(int number) => new("entity type", number);
+
+    public static ContentId Message(int number) => new("message", number);
+
+    /// <summary>Whether a content file defines it, and not the game's code.</summary>
+    public bool IsInFile => Kind is "item" or "structure" or "recipe" or "technology";
+
+    /// <summary>A game's content, entity types, components, actions and messages, and their fields.</summary>
+    public static Dictionary<ContentId, string> NamesIn(GameDefinition game) =>
+        NamesIn(game.Content).Concat(game.Schema.Select(entry => KeyValuePair.Create(new ContentId(entry.Kind, entry.Number), entry.Name))).ToDictionary();
+
     /// <summary>Every piece of the content, with its name.</summary>
     public static Dictionary<ContentId, string> NamesIn(GameContent content) =>
-        content.Items.Select(item => (Item(item.Item.Number), item.Name))
+        content.Items.Select(item => (Item(item.Id.Number), item.Name))
             .Concat(content.Structures.Select(structure => (Structure(structure.Item.Number), structure.Name)))
             .Concat(content.Recipes.Select(recipe => (Recipe(recipe.Number), recipe.Name)))
             .Concat(content.Technologies.Select(technology => (Technology(technology.Number), technology.Name)))

@@ -2,6 +2,7 @@ using System.Buffers.Binary;
 using Npgsql;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Storage;
 using PlanetarySurvival.World.Content;
@@ -11,15 +12,17 @@ namespace PlanetarySurvival.GameServer.Storage;
 /// <summary>Finds the content that stored players, item drops and structures refer to, including numbers that this build does not know.</summary>
 internal sealed class ContentUsage(NpgsqlDataSource database, GameContent content)
 {
-    // See the layout of EntityRecord.
+    // See EntityFormat.
     private const int ItemOffset = 8;
-    private const int StructureOffset = EntityRecord.SizeMax - Structure.SizeMax;
+    private const int StructureOffset = EntityFormat.StructureOffset;
 
     private readonly HashSet<ContentId> _used = [];
 
     /// <summary>Reads all rows of <c>players</c> and <c>region_lumps</c>. Throws what the database throws.</summary>
-    public async Task<HashSet<ContentId>> ScanAsync(CancellationToken cancellation)
+    public async Task<HashSet<ContentId>> ScanAsync(bool readsBags, CancellationToken cancellation)
     {
+        if (readsBags)
+            await ScanAsync(PlayersSql.Extensions, row => AddBag(row.IsDBNull(1) ? [] : row.GetFieldValue<byte[]>(1)), cancellation);
         await ScanAsync(PlayersSql.Contents, row => AddPlayer(row.GetFieldValue<byte[]>(1), row.GetInt64(2)), cancellation);
         await ScanAsync(CheckpointsSql.Bodies, row => AddEntity(row.GetFieldValue<byte[]>(2)), cancellation);
         return _used;
@@ -56,15 +59,45 @@ internal sealed class ContentUsage(NpgsqlDataSource database, GameContent conten
         }
     }
 
-    // EntityRecord.Read cannot be used: it fails on the very numbers that are looked for. A malformed row is reported when its region is loaded.
+    private void AddBag(byte[] extension) => Add(new Stock(default, PlayerGameState.TryRead(extension)?.Bag ?? default));
+
+    private void Add(in Stock items)
+    {
+        foreach (var (item, _) in items)
+            _used.Add(ContentId.Item(item.Number));
+    }
+
+    private void AddExtended(ReadOnlySpan<byte> state)
+    {
+        var reader = new WireReader(state);
+        var entity = EntityFormat.Read(ref reader);
+        if (reader.Failed)
+            return;
+
+        _used.Add(entity.IsMessage ? ContentId.Message(entity.Type)
+            : entity.Motion != EntityMotion.None ? ContentId.EntityType(entity.Type)
+            : entity.IsDrop ? ContentId.Item(entity.Item.Number)
+            : ContentId.Structure(entity.Item.Number));
+        Add(entity.Structure?.State.Items ?? default);
+        if (content.FindStructure(entity.Item.Number)?.Machine?.Work == MachineWork.Make)
+            _used.Add(ContentId.Recipe(entity.Structure!.State.Recipe));
+    }
+
+    // EntityFormat cannot read the released form of the very numbers that are looked for. A malformed row is reported when its region is loaded.
     private void AddEntity(ReadOnlySpan<byte> state)
     {
         if (state.Length < StructureOffset)
             return;
 
+        if (EntityFormat.IsExtended(state))
+        {
+            AddExtended(state);
+            return;
+        }
+
         var number = state[ItemOffset];
         _used.Add(number < Inventory.ItemCount ? ContentId.Item(number) : ContentId.Structure(number));
-        if (content.FindStructure(number) is not { } kind)
+        if ((GameContent.Standard.FindStructure(number) ?? content.FindStructure(number)) is not { } kind)
             return;
 
         var reader = new WireReader(state[StructureOffset..]);

@@ -1,17 +1,18 @@
 using Npgsql;
 using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.GameServer.Storage;
 
-/// <summary>Reads friend lists, block lists, mutes and teleports from the gateway's tables. Its methods throw what the database throws.</summary>
+/// <summary>Reads friend lists, block lists, mutes, teleports and mail. Its methods throw what the database throws.</summary>
 /// <remarks>
 /// The poll is one batch without an explicit transaction, which is one round trip. Its results do not depend on each other, and no checkpoint writes these
 /// tables, so it never waits for a save.
 /// </remarks>
-internal sealed class DirectiveTables(NpgsqlDataSource database)
+internal sealed class DirectiveTables(NpgsqlDataSource database, Func<bool>? hasMailbox = null)
 {
     private bool _hasAllTables;
 
@@ -31,11 +32,15 @@ internal sealed class DirectiveTables(NpgsqlDataSource database)
             batch.BatchCommands.Add(Commands.ForBatch(TeleportsSql.DueAmong, players));
         }
 
+        var readsMail = hasMailbox?.Invoke() == true;
+        if (readsMail)
+            batch.BatchCommands.Add(Commands.ForBatch(MailSql.PendingAmong, Ids(request.Players)));
+
         await using var row = await batch.ExecuteReaderAsync(cancellation);
         var directives = new Directives { Friends = await NextListsAsync() };
-        return _hasAllTables
-            ? directives with { Blocked = await NextListsAsync(), Muted = await NextAsync(() => Player(0)), Teleports = await NextAsync(Teleport) }
-            : directives;
+        if (_hasAllTables)
+            directives = directives with { Blocked = await NextListsAsync(), Muted = await NextAsync(() => Player(0)), Teleports = await NextAsync(Teleport) };
+        return readsMail ? directives with { Mail = await NextAsync(() => ReadMail(row)) } : directives;
 
         PlayerId Player(int column) => new((ulong)row.GetInt64(column));
 
@@ -58,6 +63,13 @@ internal sealed class DirectiveTables(NpgsqlDataSource database)
     /// <summary>Marks an order as carried out, unless a newer one has replaced it.</summary>
     public Task FinishAsync(FinishTeleport request, CancellationToken cancellation) =>
         database.ChangeRowsAsync(TeleportsSql.Finish, [(long)request.Player.Value, (long)request.Id], cancellation);
+
+    private static Mail ReadMail(NpgsqlDataReader row)
+    {
+        var reader = new WireReader(row.GetFieldValue<byte[]>(3));
+        var items = Stock.Read(ref reader);
+        return new Mail(new PlayerId((ulong)row.GetInt64(0)), (ulong)row.GetInt64(1), (ulong)row.GetInt64(2), reader.Complete ? items : null);
+    }
 
     private static long[] Ids(IEnumerable<PlayerId> players) => [.. players.Select(player => (long)player.Value)];
 }

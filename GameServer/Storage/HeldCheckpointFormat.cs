@@ -9,22 +9,24 @@ namespace PlanetarySurvival.GameServer.Storage;
 /// <remarks><code>
 /// Version (1), Position (24), IsRewrite (1), Journal (1), the heir's name (text, empty if none) and incarnation (16), Transfers (bytes), then four lists:
 /// need    LogPosition (24)
-/// player  id, epoch, session, cell, x, y, z (8 each), Inventory (4 for each item), experience (4), technologies (8), online (1)
+/// player  id, epoch, session, cell, x, y, z (8 each), Inventory (4 for each item), experience (4), technologies (8), online (1),
+///         extension (bytes)
 /// chunk   id (8), stamp (8), delta (bytes)
 /// entity    id (8), cell (8), state (bytes), dropped by (8)
 /// </code>Lists and bytes begin with their length (4); bytes of length -1 are null.</remarks>
 internal static class HeldCheckpointFormat
 {
-    private const byte Version = 2;
+    private const byte Version = 3;
     private const int HeaderBytesMax = 512;
-    private const int PlayerBytes = 7 * 8 + 4 * Inventory.ItemCount + 13;
+    private const int PlayerBytes = 7 * 8 + 4 * Inventory.ItemCount + 17;
     private const int ChunkBytes = 20;
     private const int EntityBytes = 28;
 
     public static byte[] Write(SaveRegion save)
     {
         var buffer = new byte[
-            HeaderBytesMax + save.Transfers.Length + save.Needs.Count * LogPosition.Size + save.Players.Count * PlayerBytes +
+            HeaderBytesMax + save.Transfers.Length + save.Needs.Count * LogPosition.Size +
+            save.Players.Sum(player => PlayerBytes + player.Extension.Bytes.Length) +
             save.Chunks.Sum(chunk => ChunkBytes + (chunk.Delta?.Length ?? 0)) + save.Entities.Sum(entity => EntityBytes + (entity.State?.Length ?? 0))];
         var writer = new WireWriter(buffer);
         writer.Byte(Version);
@@ -92,6 +94,8 @@ internal static class HeldCheckpointFormat
         writer.UInt32(player.Progress.Experience);
         writer.UInt64(player.Progress.Technologies);
         writer.Byte(player.Online ? (byte)1 : (byte)0);
+        writer.Int32(player.Extension.Bytes.Length);
+        writer.Bytes(player.Extension.Bytes);
     }
 
     private static void Write(ref WireWriter writer, ulong first, ulong second, byte[]? bytes)
@@ -114,7 +118,10 @@ internal static class HeldCheckpointFormat
         var inventory = new Inventory();
         for (var i = 0; i < Inventory.ItemCount; i++)
             inventory[i] = reader.UInt32();
-        return new PlayerSave(id, epoch, session, cell, place, inventory, new Progress(reader.UInt32(), reader.UInt64()), reader.Byte() != 0);
+        return new PlayerSave(id, epoch, session, cell, place, inventory, new Progress(reader.UInt32(), reader.UInt64()), reader.Byte() != 0)
+        {
+            Extension = new PlayerExtension(reader.Bytes(reader.Int32())),
+        };
     }
 
     private static ChunkEdits ReadChunk(ref WireReader reader)

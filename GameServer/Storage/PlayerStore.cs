@@ -13,10 +13,10 @@ namespace PlanetarySurvival.GameServer.Storage;
 /// </summary>
 internal sealed partial class PlayerStore(
     ServerIdentity identity, NpgsqlDataSource database, MigrationGate migrations, RegionRecovery recovery, Leaderboard leaderboard,
-    RemovalOrders removals, ServerMetrics metrics, ILogger<PlayerStore> logger) : BackgroundService
+    RemovalOrders removals, HostedGame game, ServerMetrics metrics, ILogger<PlayerStore> logger) : BackgroundService
 {
     private readonly PlayerTable _table = new(database, identity.Name, identity.Incarnation);
-    private readonly DirectiveTables _directives = new(database);
+    private readonly DirectiveTables _directives = new(database, () => game.Activation != Activation.None);
     private readonly BoundedQueue<LoadPlayer> _loads = new(StorageLimits.LoadsQueuedMax);
     private readonly BoundedQueue<SaveRegion> _saves = new(StorageLimits.SavesQueuedMax);
     private readonly BoundedQueue<LoadRegion> _regionLoads = new(StorageLimits.RegionLoadsQueuedMax);
@@ -34,6 +34,7 @@ internal sealed partial class PlayerStore(
     private readonly AsyncSignal _saveAdded = new();
     // Bounded by the queues of requests.
     private readonly BoundedQueue<object> _results = new(int.MaxValue);
+    private readonly HashSet<(PlayerId Player, ulong Number)> _unreadableMail = [];
     private readonly DatabaseFailures _failures = new(TimeProvider.System, logger);
 
     /// <summary>Whether the last operation found the database; null before the first.</summary>
@@ -198,6 +199,8 @@ internal sealed partial class PlayerStore(
         var directives = request is { Players: [], Owners: [] } ? new Directives()
             : migrations.IsOpen ? await TryAsync(token => _directives.ReadAsync(request, token), cancellation)
             : null;
+        foreach (var mail in (directives?.Mail ?? []).Where(mail => mail.Items is null && _unreadableMail.Add((mail.Player, mail.Number))))
+            Log.Unreadable(logger, $"Mail {mail.Number} of player {mail.Player} in player_mail is malformed. Later mail to that player waits.");
         _results.EnqueueAlways(new DirectivesLoad(request, directives is null ? null : directives with { Removals = removed }));
     }
 

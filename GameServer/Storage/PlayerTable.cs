@@ -1,6 +1,8 @@
 using System.Buffers.Binary;
 using Npgsql;
+using NpgsqlTypes;
 using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Simulation.Recovery;
 using PlanetarySurvival.Simulation.State;
@@ -22,7 +24,7 @@ internal sealed class PlayerTable(NpgsqlDataSource database, string server, Guid
     /// Claims a player for this incarnation, if it holds the fence of the player's region. The player goes on at the next epoch, but only a save writes that:
     /// a claim that is slow or whose answer is lost must not make a live player's row stale. Throws what the database throws.
     /// </summary>
-    /// <exception cref="InvalidDataException">The inventory holds items that this build does not know.</exception>
+    /// <exception cref="InvalidDataException">The inventory holds items that this build does not know, or the extension is malformed.</exception>
     public Task<PlayerLoad> ClaimAsync(LoadPlayer request, CancellationToken cancellation) =>
         database.RunSerializableAsync((connection, token) => ClaimAsync(connection, request, token), cancellation);
 
@@ -89,9 +91,12 @@ internal sealed class PlayerTable(NpgsqlDataSource database, string server, Guid
         }
 
         var inventory = ReadInventory(request.Player, row.Inventory);
+        if (PlayerGameState.TryRead(row.Extension.Bytes) is null)
+            throw new InvalidDataException($"The extension of player {request.Player} ({row.Extension.Bytes.Length} bytes) is malformed.");
+
         await using var update = connection.Command(PlayersSql.BeginSession, player, session, incarnation);
         await update.ExecuteNonQueryAsync(cancellation);
-        return Answer(LoadOutcome.Claimed, row.Epoch + 1) with { Inventory = inventory, Progress = row.Progress };
+        return Answer(LoadOutcome.Claimed, row.Epoch + 1) with { Inventory = inventory, Progress = row.Progress, Extension = row.Extension };
 
         PlayerLoad Answer(LoadOutcome outcome, ulong epoch) =>
             new(request.Connection, request.Player, request.Session, outcome, epoch, region.IsNone ? cell : region, row?.Place, default);
@@ -129,8 +134,10 @@ internal sealed class PlayerTable(NpgsqlDataSource database, string server, Guid
     public static NpgsqlBatchCommand Update(in PlayerSave player, Guid incarnation) => Commands.ForBatch(
         PlayersSql.Save, (long)player.Player.Value, (long)player.Epoch, (long)player.Session, player.Place.X, player.Place.Y, player.Place.Z,
         (long)player.Region.Packed, Bytes(player.Inventory),
-        new NpgsqlParameter { Value = player.Online ? incarnation : DBNull.Value, NpgsqlDbType = NpgsqlTypes.NpgsqlDbType.Uuid },
-        (long)player.Progress.Experience, (long)player.Progress.Technologies);
+        new NpgsqlParameter { Value = player.Online ? incarnation : DBNull.Value, NpgsqlDbType = NpgsqlDbType.Uuid },
+        (long)player.Progress.Experience, (long)player.Progress.Technologies,
+        new NpgsqlParameter { Value = player.Extension == default ? DBNull.Value : player.Extension.Bytes.ToArray(), NpgsqlDbType = NpgsqlDbType.Bytea },
+        (long)player.Extension.MailNumber);
 
     /// <summary>
     /// Whether the region's fence is exactly ours, after raising it if all that shares its space is lower (rules L3, L6). The others are closed by that: their
@@ -175,7 +182,8 @@ internal sealed class PlayerTable(NpgsqlDataSource database, string server, Guid
         return new Row(
             (ulong)reader.GetInt64(0), (ulong)reader.GetInt64(1), place, reader.GetFieldValue<byte[]>(5),
             new Progress((uint)Math.Clamp(reader.GetInt64(7), 0, uint.MaxValue), (ulong)reader.GetInt64(8)),
-            place is { } at ? region?.PartAt(at, RegionId.LevelMax) : region);
+            place is { } at ? region?.PartAt(at, RegionId.LevelMax) : region,
+            reader.IsDBNull(9) ? default : new PlayerExtension(reader.GetFieldValue<byte[]>(9)));
     }
 
     /// <summary>An inventory as it is stored.</summary>
@@ -185,6 +193,15 @@ internal sealed class PlayerTable(NpgsqlDataSource database, string server, Guid
         for (var i = 0; i < Inventory.ItemCount; i++)
             BinaryPrimitives.WriteUInt32LittleEndian(bytes.AsSpan(4 * i), inventory[i]);
         return bytes;
+    }
+
+    /// <summary>The same, followed by the bag unless that is empty.</summary>
+    public static byte[] Bytes(in Stock items)
+    {
+        var bag = new byte[items.Bag.Size];
+        var writer = new WireWriter(bag);
+        items.Bag.Write(ref writer);
+        return [.. Bytes(items.Inventory), .. items.Bag.IsEmpty ? [] : bag];
     }
 
     // A shorter row, from before an item was added, has none of the new ones.
@@ -199,5 +216,7 @@ internal sealed class PlayerTable(NpgsqlDataSource database, string server, Guid
         return inventory;
     }
 
-    private sealed record Row(ulong Epoch, ulong Session, WorldPosition? Place, byte[] Inventory, Progress Progress, RegionId? Region);
+    private sealed record Row(
+        ulong Epoch, ulong Session, WorldPosition? Place, byte[] Inventory, Progress Progress, RegionId? Region,
+        PlayerExtension Extension);
 }

@@ -1,5 +1,10 @@
 using Microsoft.Extensions.Diagnostics.HealthChecks;
+using Microsoft.Extensions.Options;
+using Npgsql;
+using PlanetarySurvival.Game;
+using PlanetarySurvival.GameServer.Runtime;
 using PlanetarySurvival.Storage;
+using PlanetarySurvival.World;
 using PlanetarySurvival.World.Content;
 
 namespace PlanetarySurvival.GameServer.Storage;
@@ -9,13 +14,17 @@ internal static class StorageSetup
 {
     private static readonly TimeSpan CheckTimeout = TimeSpan.FromSeconds(2);
 
-    public static WebApplicationBuilder AddStorage(this WebApplicationBuilder builder)
+    public static WebApplicationBuilder AddStorage(this WebApplicationBuilder builder, GameDefinition? game)
     {
         // Our own check instead: without the database a server is degraded, not unready.
         builder.AddWorldDatabase();
         builder.AddSharedCache();
         builder.AddMigrations(typeof(StorageSetup).Assembly);
-        builder.Services.AddSingleton<IWorldCheck>(services => ActivatorUtilities.CreateInstance<WorldCheck>(services, GameContent.Standard));
+        builder.Services.AddOptions<GameOptions>().BindConfiguration(GameOptions.Section).ValidateOnStart();
+        builder.Services.AddSingleton(new HostedGame(game));
+        builder.Services.AddSingleton(services => NewWorldCheck(services, services.GetRequiredService<ServerIdentity>()));
+        builder.Services.AddSingleton<IWorldCheck>(services => services.GetRequiredService<WorldCheck>());
+        builder.Services.AddHostedService<ActivationWatch>();
 
         builder.Services.AddSingleton<Leaderboard>();
         builder.Services.AddSingleton<RemovalOrders>();
@@ -33,4 +42,12 @@ internal static class StorageSetup
         builder.Services.AddHealthChecks().AddCheck<DatabaseReadiness>("database", HealthStatus.Degraded, tags: [], timeout: CheckTimeout);
         return builder;
     }
+
+    private static WorldCheck NewWorldCheck(IServiceProvider services, ServerIdentity identity) =>
+        new(services.GetRequiredService<NpgsqlDataSource>(), services.GetRequiredService<Planet>(), GameContent.Standard)
+        {
+            Game = services.GetRequiredService<HostedGame>(),
+            ActivatesNewWorld = services.GetRequiredService<IOptions<GameOptions>>().Value.ActivateInNewWorld,
+            Server = (identity.Name, identity.Incarnation),
+        };
 }

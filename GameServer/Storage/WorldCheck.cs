@@ -1,4 +1,5 @@
 using Npgsql;
+using NpgsqlTypes;
 using PlanetarySurvival.Storage;
 using PlanetarySurvival.World;
 using PlanetarySurvival.World.Content;
@@ -6,16 +7,31 @@ using PlanetarySurvival.World.Content;
 namespace PlanetarySurvival.GameServer.Storage;
 
 /// <summary>
-/// Compares this server's planet, row format and content with <c>world_settings</c> and <c>world_content</c>, and records them if they agree. A world
+/// Compares this server's planet, row format, content and game with <c>world_settings</c> and <c>world_content</c>, and records them if they agree. A world
 /// without a record adopts this server's values. A refused start writes nothing.
 /// </summary>
+/// <param name="database">The world.</param>
+/// <param name="planet">This server's planet.</param>
+/// <param name="content">The content of a world that runs no game.</param>
 internal sealed class WorldCheck(NpgsqlDataSource database, Planet planet, GameContent content) : IWorldCheck
 {
     /// <summary>
-    /// The version of the binary columns: inventories, chunk deltas, item drops, structures and open transfers. A build that writes bytes that its
-    /// predecessor cannot read raises it; the predecessor then refuses to start on that world.
+    /// The newest version of the binary columns that this build reads: inventories, chunk deltas, entities and open transfers. A world is raised to a version
+    /// when it may hold bytes that earlier builds cannot read; those then refuse to start on it.
     /// </summary>
-    public const int FormatVersion = 1;
+    public const int FormatVersion = WorldSettingsSql.ExtendedFormat;
+
+    /// <summary>The version of a world that has not been activated.</summary>
+    public const int ReleasedFormat = 1;
+
+    /// <summary>The server's game. Each check that passes tells it the world's activation.</summary>
+    public HostedGame Game { get; init; } = new(definition: null);
+
+    /// <inheritdoc cref="GameOptions.ActivateInNewWorld"/>
+    public bool ActivatesNewWorld { get; init; }
+
+    /// <summary>The process to record in <c>server_games</c>; null for none.</summary>
+    public (string Name, Guid Incarnation)? Server { get; init; }
 
     /// <inheritdoc/>
     public async Task<IReadOnlyList<string>> FindConflictsAsync(CancellationToken cancellation)
@@ -24,14 +40,42 @@ internal sealed class WorldCheck(NpgsqlDataSource database, Planet planet, GameC
         if (Conflicts(world) is [_, ..] conflicts)
             return conflicts;
 
-        if (await world.Content.FindMissingAsync(database, cancellation) is [_, ..] missing)
+        // During a rolling update, or after a rollback, the previous build keeps what it does not know.
+        if (!world.KnowsBuild && await world.Content.FindMissingAsync(database, cancellation) is [_, ..] missing)
             return missing;
 
-        return await database.RunSerializableAsync(RecordAsync, cancellation);
+        (conflicts, var activation) = await database.RunSerializableAsync(RecordAsync, cancellation);
+        if (conflicts.Count == 0)
+            Game.Activation = activation;
+        return conflicts;
     }
+
+    /// <summary>Reads only the world's activation.</summary>
+    public Task<Activation> ReadActivationAsync(CancellationToken cancellation) =>
+        database.RunSerializableAsync(async (connection, token) => (await ReadGameAsync(connection, token)).Activation, cancellation);
+
+    private static async Task<(Activation Activation, string? Game)> ReadGameAsync(NpgsqlConnection connection, CancellationToken cancellation)
+    {
+        await using var command = connection.Command(WorldSettingsSql.ReadActivation);
+        await using var row = await command.ExecuteReaderAsync(cancellation);
+        return !await row.ReadAsync(cancellation) || row.GetInt32(0) < WorldSettingsSql.ExtendedFormat ? default
+            : row.IsDBNull(1) ? (Activation.Mailbox, null)
+            : (Activation.Game, row.GetString(1));
+    }
+
+    private static async Task<object?> RunAsync(NpgsqlConnection connection, string sql, object[] values, CancellationToken cancellation)
+    {
+        await using var command = connection.Command(sql, values);
+        return await command.ExecuteScalarAsync(cancellation);
+    }
+
+    private static NpgsqlParameter Text(string? text) => new() { Value = text ?? (object)DBNull.Value, NpgsqlDbType = NpgsqlDbType.Text };
 
     private List<string> Conflicts(StoredWorld world)
     {
+        if (world.Game is { } game && game != Game.Definition?.Name)
+            return [$"The world runs the game {game}, but this server was built with {Game.Definition?.Name ?? "none"}."];
+
         var conflicts = new List<string>();
         if (world.Settings is { } stored)
         {
@@ -49,28 +93,39 @@ internal sealed class WorldCheck(NpgsqlDataSource database, Planet planet, GameC
     }
 
     // Compares again: another server may have recorded its values since the first read.
-    private async Task<List<string>> RecordAsync(NpgsqlConnection connection, CancellationToken cancellation)
+    private async Task<(List<string> Conflicts, Activation Activation)> RecordAsync(NpgsqlConnection connection, CancellationToken cancellation)
     {
         var world = await ReadAsync(connection, cancellation);
         if (Conflicts(world) is [_, ..] conflicts)
-            return conflicts;
+            return (conflicts, default);
 
-        if (world.Settings?.Format != FormatVersion)
-        {
-            await using var settings = connection.Command(
-                WorldSettingsSql.Save, (decimal)planet.Seed, planet.RadiusMetres, Planet.GeneratorVersion, FormatVersion);
-            await settings.ExecuteNonQueryAsync(cancellation);
-        }
-
+        object[] settings = [(decimal)planet.Seed, planet.RadiusMetres, Planet.GeneratorVersion, ReleasedFormat];
+        if (world.Settings is not { Format: >= ReleasedFormat })
+            await RunAsync(connection, WorldSettingsSql.Save, settings, cancellation);
+        if (world is { Settings: null, Game: { } game })
+            await RunAsync(connection, WorldSettingsSql.Activate, [game], cancellation);
+        if (world is { Game: not null, KnowsBuild: false })
+            await RunAsync(connection, WorldSettingsSql.AddBuild, [world.Content.Fingerprint], cancellation);
         if (world.Content.Added.ToArray() is [_, ..] added)
         {
-            await using var names = connection.Command(
-                WorldSettingsSql.AddContent, added.Select(entry => entry.Key.Kind).ToArray(), added.Select(entry => entry.Key.Number).ToArray(),
-                added.Select(entry => entry.Value).ToArray());
-            await names.ExecuteNonQueryAsync(cancellation);
+            var ids = Array.ConvertAll(added, entry => entry.Key);
+            object[] columns = [Array.ConvertAll(ids, id => id.Kind), Array.ConvertAll(ids, id => id.Number), Array.ConvertAll(added, entry => entry.Value)];
+            await RunAsync(connection, WorldSettingsSql.AddContent, columns, cancellation);
         }
 
-        return [];
+        await RecordServerAsync(connection, cancellation);
+        return ([], world.Activation);
+    }
+
+    // A game that does not fit the world stops only its activation.
+    private async Task RecordServerAsync(NpgsqlConnection connection, CancellationToken cancellation)
+    {
+        if (Server is not { } server)
+            return;
+
+        var game = Game.Definition;
+        var conflict = game is null ? null : (await ContentChange.ReadAsync(connection, game.Content, cancellation, game)).Conflicts().FirstOrDefault();
+        await RunAsync(connection, WorldSettingsSql.SaveServerGame, [server.Name, server.Incarnation, Text(game?.Name), Text(conflict)], cancellation);
     }
 
     private async Task<StoredWorld> ReadAsync(NpgsqlConnection connection, CancellationToken cancellation)
@@ -83,10 +138,19 @@ internal sealed class WorldCheck(NpgsqlDataSource database, Planet planet, GameC
                 settings = new StoredSettings(row.GetDecimal(0), row.GetInt32(1), row.GetInt32(2), row.GetInt32(3));
         }
 
-        return new StoredWorld(settings, await ContentChange.ReadAsync(connection, content, cancellation));
+        // A world of dd1dfa4 has no settings either.
+        var (activation, name) = await ReadGameAsync(connection, cancellation);
+        if (settings is null && ActivatesNewWorld && Game.Definition is { } first &&
+            await RunAsync(connection, WorldSettingsSql.HasPlayed, [], cancellation) is false)
+            (activation, name) = (Activation.Game, first.Name);
+
+        var game = name is null ? null : Game.Definition;
+        var change = await ContentChange.ReadAsync(connection, game?.Content ?? content, cancellation, game);
+        var knowsBuild = game is not null && await RunAsync(connection, WorldSettingsSql.HasBuild, [change.Fingerprint], cancellation) is not null;
+        return new StoredWorld(settings, activation, name, change, knowsBuild);
     }
 
     private sealed record StoredSettings(decimal Seed, int RadiusMetres, int Generator, int Format);
 
-    private sealed record StoredWorld(StoredSettings? Settings, ContentChange Content);
+    private sealed record StoredWorld(StoredSettings? Settings, Activation Activation, string? Game, ContentChange Content, bool KnowsBuild);
 }

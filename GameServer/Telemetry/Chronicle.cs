@@ -1,6 +1,5 @@
 using PlanetarySurvival.GameServer.Runtime;
 using PlanetarySurvival.Simulation.State;
-using PlanetarySurvival.World.Content;
 
 namespace PlanetarySurvival.GameServer.Telemetry;
 
@@ -76,10 +75,16 @@ internal sealed partial class Chronicle(
 
             case StructureEvent { Kind: StructureEventKind.Destroyed } destroyed:
                 Log.StructureDestroyed(
-                    logger, destroyed.Player.ToString(), GameContent.Standard.FindStructure(destroyed.Type.Number)?.Name, $"{destroyed.Structure:x16}",
+                    logger, destroyed.Player.ToString(), destroyed.TypeName, $"{destroyed.Structure:x16}",
                     destroyed.Owner.ToString(), destroyed.Place.ToString());
                 break;
             case StructureEvent:
+                break;
+            case HandlerFailed failed:
+                Log.HandlerFailed(logger, failed.Cause, failed.Handler, failed.Entity.ToString());
+                break;
+            case ReplicaUnreadable replica:
+                Log.ReplicaUnreadable(logger, replica.Region.ToString(), replica.Owner);
                 break;
 
             default:
@@ -91,6 +96,12 @@ internal sealed partial class Chronicle(
     {
         [LoggerMessage(2300, LogLevel.Warning, "Dropped {Count} telemetry events without a trace or log line: the queue was full.")]
         public static partial void NotTold(ILogger logger, long count);
+
+        [LoggerMessage(2310, LogLevel.Error, "The game's handler {Handler} failed on {Entity} and changed nothing. Repeats within 10 s are only counted.")]
+        public static partial void HandlerFailed(ILogger logger, Exception cause, string handler, string entity);
+
+        [LoggerMessage(2311, LogLevel.Error, "Cannot read the log of region {Region} from {Owner}, so this server has no replica. Compare the builds.")]
+        public static partial void ReplicaUnreadable(ILogger logger, string region, string owner);
 
         [LoggerMessage(2301, LogLevel.Error,
             "Row {Chunk} of region_chunks in region {Region} is malformed. Players and item drops next to that chunk wait until the row is repaired.")]

@@ -18,11 +18,12 @@ namespace PlanetarySurvival.GameServer.Ticking;
 internal sealed class ServerTick(
     Simulation.Simulation simulation, MeshInbox mesh, PeerLinks peers, PlayerStore storage, TransferLog transfers, ClientConnections connections,
     RegionReleases releases, Chronicle chronicle, ChunkWorker terrain, Journal journal, AnnouncementInbox announcements, KickInbox kicks,
-    StructureHistory history, StatusWatch watch, LoadGovernor governor, TickMeter meter, ServerMetrics metrics, TimeProvider time)
+    StructureHistory history, HostedGame game, StatusWatch watch, LoadGovernor governor, TickMeter meter, ServerMetrics metrics, TimeProvider time)
 {
     /// <summary>The whole tick, in order.</summary>
     public void Run(long nowMicroseconds)
     {
+        game.DrainInto(simulation);
         DrainMesh();
         storage.DrainInto(simulation);
         journal.DrainInto(simulation);
@@ -143,7 +144,10 @@ internal sealed class ServerTick(
 
     private void Tell(Happening happening)
     {
-        chronicle.Add(happening);
+        if (happening is not HandlerFailed { IsRepeat: true })
+            chronicle.Add(happening);
+        if (happening is HandlerFailed failed)
+            metrics.HandlerFailed(failed.Handler);
         if (happening is StructureEvent structure)
             history.Add(structure);
         if (happening is CheckpointLost)

@@ -1,5 +1,6 @@
 using Microsoft.Extensions.Options;
 using PlanetarySurvival.GameServer.Runtime;
+using PlanetarySurvival.GameServer.Storage;
 using PlanetarySurvival.GameServer.Terrain;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Simulation.Terrain;
@@ -24,10 +25,12 @@ internal static class SimulationSetup
         });
         builder.Services.AddSingleton(services =>
         {
-            var identity = services.GetRequiredService<ServerIdentity>();
+            var (identity, game) = (services.GetRequiredService<ServerIdentity>(), services.GetRequiredService<HostedGame>().Definition);
+            foreach (var handler in game?.Handlers ?? [])
+                services.GetRequiredService<ServerMetrics>().HandlerFailed(handler.Name, times: 0);
             return new Simulation.Simulation(
                 identity.Name, identity.Incarnation, services.GetRequiredService<Planet>(),
-                services.GetRequiredService<IOptions<SimulationOptions>>().Value, services.GetRequiredService<IOptions<TerrainOptions>>().Value)
+                services.GetRequiredService<IOptions<SimulationOptions>>().Value, services.GetRequiredService<IOptions<TerrainOptions>>().Value, game)
             {
                 Stopwatch = () => MonotonicClock.NowMicroseconds,
             };

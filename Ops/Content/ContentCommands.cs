@@ -1,6 +1,8 @@
 using System.CommandLine;
+using System.Text.Json;
 using System.Text.Json.Nodes;
 using Npgsql;
+using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.GameServer.Storage;
 using PlanetarySurvival.Storage;
 using PlanetarySurvival.World.Content;
@@ -11,13 +13,17 @@ namespace PlanetarySurvival.Ops.Content;
 /// <summary><c>ops content check</c>: validates <c>items.json</c> and compares it with a stored world. It changes nothing.</summary>
 internal static class ContentCommands
 {
-    private const int FileBytesMax = 1024 * 1024;
+    private const int FileBytesMax = 16 * 1024 * 1024;
 
     /// <param name="output">For the findings.</param>
     /// <param name="errors">For what went wrong.</param>
     public static Command Create(IAnsiConsole output, IAnsiConsole errors)
     {
-        var file = new Argument<string>("file") { Description = "The content file, in the format of items.json.", CustomParser = Arguments.Path };
+        var file = new Argument<string>("file")
+        {
+            Description = "The content file, in the format of items.json: a complete one, or a game's additions.",
+            CustomParser = Arguments.Path,
+        };
         var check = new Command("check", "Validates a content file, and says what it would do to an existing world.") { file, Database.Option };
         return new Command("content", "Checks the definitions of items, recipes, technologies and structures.")
         {
@@ -28,7 +34,7 @@ internal static class ContentCommands
                 output.Say(
                     $"{path} is valid: {content.Items.Count} items, {content.Recipes.Count} recipes, {content.Technologies.Count} technologies " +
                     $"and {content.Structures.Count} structures.");
-                foreach (var change in Redefined(JsonNode.Parse(json)!))
+                foreach (var change in Redefined(Parse(json)))
                     output.Say($"Differs from this build, and applies to what players already have: {change}.");
 
                 if (Database.Find(parsed) is { } database)
@@ -47,11 +53,27 @@ internal static class ContentCommands
         var json = await File.ReadAllTextAsync(path, cancellation);
         try
         {
-            return (json, GameContent.Parse(json));
+            return (json, IsComplete(json) ? GameContent.Parse(json) : GameContent.Standard.Extend(json));
         }
         catch (FormatException problem)
         {
             throw new CommandException(ExitCode.Refused, $"{path} is invalid. {problem.Message}", problem);
+        }
+    }
+
+    private static JsonNode Parse(string json) =>
+        JsonNode.Parse(json, documentOptions: new() { CommentHandling = JsonCommentHandling.Skip, AllowTrailingCommas = true })!;
+
+    // Only a complete file defines one of the first 32 items. Either reader explains a file that is malformed.
+    private static bool IsComplete(string json)
+    {
+        try
+        {
+            return Parse(json)?["items"] is JsonArray items && items.Any(item => item?["number"]?.GetValue<int>() < Inventory.ItemCount);
+        }
+        catch (Exception problem) when (problem is JsonException or InvalidOperationException or FormatException or ArgumentException)
+        {
+            return true;
         }
     }
 

@@ -1,7 +1,9 @@
 using System.Buffers.Binary;
 using Npgsql;
 using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.Ops.Players;
@@ -12,11 +14,11 @@ namespace PlanetarySurvival.Ops.Players;
 /// <param name="Place">Its centre.</param>
 internal sealed record StoredBody(long Id, int Kind, PlayerPlace Place)
 {
-    // Offsets in a EntityRecord, as the simulation writes it.
+    // See EntityFormat, which cannot read the released form of an item that this build does not know.
     private const int KindOffset = 8;
     private const int PlaceOffset = 13;
 
-    public bool IsStructure => Kind >= Inventory.ItemCount;
+    public bool IsStructure => Kind is >= Inventory.ItemCount and < ItemId.BagMin;
 
     public static Task<List<StoredBody>> StructuresOfAsync(NpgsqlDataSource database, long player, CancellationToken cancellation)
     {
@@ -48,10 +50,20 @@ internal sealed record StoredBody(long Id, int Kind, PlayerPlace Place)
             if (state.Length < PlaceOffset + 3 * sizeof(double))
                 throw new CommandException(ExitCode.Refused, $"Row {row.GetInt64(0)} of region_lumps is malformed.");
 
-            bodies.Add(new StoredBody(row.GetInt64(0), state[KindOffset], new PlayerPlace(Metres(state, 0), Metres(state, 1), Metres(state, 2))));
+            if (KindOf(state) is { } kind)
+                bodies.Add(new StoredBody(row.GetInt64(0), kind, new PlayerPlace(Metres(state, 0), Metres(state, 1), Metres(state, 2))));
         }
 
         return bodies.FindAll(body => body.IsStructure == structures);
+    }
+
+    // Null for the game's entities and messages.
+    private static int? KindOf(byte[] state)
+    {
+        var reader = new WireReader(state);
+        return !EntityFormat.IsExtended(state) ? state[KindOffset]
+            : EntityFormat.Read(ref reader) is ({ IsDrop: true } or { Structure: not null }) and var entity ? entity.Item.Number
+            : null;
     }
 
     private static double Metres(byte[] state, int axis) => BinaryPrimitives.ReadDoubleLittleEndian(state.AsSpan(PlaceOffset + 8 * axis));

@@ -1,5 +1,5 @@
-using PlanetarySurvival.AppHost.Launch;
-using PlanetarySurvival.AppHost.Watching;
+using PlanetarySurvival.Hosting.Launch;
+using PlanetarySurvival.Hosting.Watching;
 
 namespace PlanetarySurvival.AppHost.Crowds;
 
@@ -10,13 +10,13 @@ internal static class BotsSetup
     private const string SdkBehaviours = "commute=1,crowd=2,dig=1,build=1,fight=2,automate=1";
 
     /// <summary>Adds a crowd of bots in one process, which starts when players can join. Adds nothing if the count is 0.</summary>
-    public static IReadOnlyList<IResourceBuilder<ProjectResource>> AddBots<TProject>(
+    public static void AddBots<TProject>(
         this IDistributedApplicationBuilder builder, string name, int count, IResourceBuilder<ProjectResource> gateway,
         IEnumerable<IResourceBuilder<ProjectResource>> gameServers)
         where TProject : IProjectMetadata, new()
     {
         if (count == 0)
-            return [];
+            return;
 
         var bots = builder.AddProgram<TProject>(name)
             .WithArgs("--count", $"{Math.Min(count, SdkBotsMax)}", "--gateway", gateway.GetEndpoint("http").NumericUrl())
@@ -25,7 +25,5 @@ internal static class BotsSetup
             bots.WithArgs("--light", $"{count - SdkBotsMax}", "--behaviours", SdkBehaviours);
         foreach (var needed in gameServers.Append(gateway))
             bots.WaitFor(needed);
-
-        return [bots];
     }
 }

@@ -1,4 +1,4 @@
-using PlanetarySurvival.AppHost.Launch;
+using PlanetarySurvival.Hosting.Launch;
 
 namespace PlanetarySurvival.AppHost.Playing;
 
@@ -7,12 +7,12 @@ internal static class PlaySetup
     private const int HttpPort = 8090;
 
     /// <summary>Adds the browser client. It waits for nothing, because its page shows what the login is waiting for.</summary>
-    public static IResourceBuilder<ProjectResource> AddPlay<TProject>(
+    public static void AddPlay<TProject>(
         this IDistributedApplicationBuilder builder, string name, IResourceBuilder<ProjectResource> gateway, LocalLaunch launch)
         where TProject : IProjectMetadata, new()
     {
         var port = launch.Ports.Take(name, "http", HttpPort);
-        return builder.AddProgram<TProject>(name)
+        builder.AddProgram<TProject>(name)
             .WithHttp(port, env: null)
             .WithArgs("--port", $"{port}", "--gateway", gateway.GetEndpoint("http").NumericUrl())
             .WithHttpReadiness("/")

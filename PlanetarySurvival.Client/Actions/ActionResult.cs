@@ -22,9 +22,19 @@ public readonly record struct ActionResult(
     uint Number, PlayerActionKind Kind, ActionOutcome Outcome, ActionRefusal Refusal = ActionRefusal.None, ulong Body = 0, uint Spent = 0,
     Inventory Gained = default, Inventory Contents = default)
 {
+    /// <summary>The items from 256 on that were added to the player's bag.</summary>
+    public Bag GainedBag { get; init; }
+
+    /// <summary>The structure's items from 256 on after the action.</summary>
+    public Bag ContentsBag { get; init; }
+
     internal static ActionResult Of(uint number, PlayerActionKind kind, in ActionAnswer answer) => new(
         number, kind, answer.Refusal == ActionRefusal.None ? ActionOutcome.Done : ActionOutcome.Refused, Explain(answer.Refusal), answer.Body,
-        answer.Spent, answer.Gained, answer.Contents);
+        answer.Spent, answer.Gained, answer.Contents)
+    {
+        GainedBag = answer.GainedBag,
+        ContentsBag = answer.ContentsBag,
+    };
 
     private static ActionRefusal Explain(ActionRefusal refusal) => refusal == ActionRefusal.Elsewhere ? ActionRefusal.Unreachable : refusal;
 }

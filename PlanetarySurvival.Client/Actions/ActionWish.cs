@@ -19,6 +19,15 @@ internal readonly record struct ActionWish(PlayerActionKind Kind, Hand Hand, Ite
     /// <summary>Of a trade: what is asked for.</summary>
     public Goods Asked { get; init; }
 
+    /// <summary>The item or recipe, if its number is 256 or higher; otherwise 0.</summary>
+    public ushort WideNumber { get; init; }
+
+    /// <summary>Of a game action: all of it, since it has no position.</summary>
+    public PlayerAction GameAction { get; init; }
+
+    /// <summary>Whether only a server that runs the game can read it. A released one would discard the whole packet.</summary>
+    public bool NeedsGame => Kind == PlayerActionKind.Game || WideNumber != 0;
+
     /// <summary>A ball of ground. Throws if its radius cannot be sent.</summary>
     public static ActionWish Ball(PlayerActionKind kind, Hand hand, WorldPosition place, float radiusMetres, Material material)
     {
@@ -30,14 +39,18 @@ internal readonly record struct ActionWish(PlayerActionKind Kind, Hand Hand, Ite
     }
 
     /// <summary>Something to lay down, store or fetch. Throws if so much cannot be sent.</summary>
-    public static ActionWish Items(PlayerActionKind kind, Hand hand, WorldPosition place, Item item, int units, BodyId structure = default)
+    public static ActionWish Items(PlayerActionKind kind, Hand hand, WorldPosition place, ItemId item, int units, BodyId structure = default)
     {
         var (min, max) = ((int)item.UnitsPerSize, byte.MaxValue * (int)item.UnitsPerSize);
         if (units < min || units > max)
             throw new ArgumentOutOfRangeException(nameof(units), $"The quantity of this item must be {min} to {max} units, but is {units}.");
 
-        return new ActionWish(kind, hand, item, (byte)(units / min), place, structure.Value);
+        return Of(kind, hand, Goods.Of(item, (byte)(units / min)), place, structure.Value);
     }
+
+    public static ActionWish Of(PlayerActionKind kind, Hand hand, Goods goods, WorldPosition place, ulong target) => goods.Id.IsInBag
+        ? new ActionWish(kind, hand, default, goods.Size, place, target) { WideNumber = goods.Id.Number }
+        : new ActionWish(kind, hand, goods.Item, goods.Size, place, target);
 
     /// <summary>A recipe to follow some times. Throws if so often cannot be sent.</summary>
     public static ActionWish Craft(Recipe recipe, int times, WorldPosition place)
@@ -53,11 +66,13 @@ internal readonly record struct ActionWish(PlayerActionKind Kind, Hand Hand, Ite
     /// </summary>
     public PlayerAction From(WorldPosition feet)
     {
-        if (Kind == PlayerActionKind.Trade)
-            return PlayerAction.Trade(new PlayerId(Target), new Goods(Item, Size), Asked);
-
-        return new PlayerAction(
-            Kind, Hand, Item, Size, Bounded(Place.X - feet.X), Bounded(Place.Y - feet.Y), Bounded(Place.Z - feet.Z), Target);
+        var action = Kind switch
+        {
+            PlayerActionKind.Game => GameAction,
+            PlayerActionKind.Trade => PlayerAction.Trade(new PlayerId(Target), new Goods(Item, Size), Asked),
+            _ => new PlayerAction(Kind, Hand, Item, Size, Bounded(Place.X - feet.X), Bounded(Place.Y - feet.Y), Bounded(Place.Z - feet.Z), Target),
+        };
+        return WideNumber == 0 ? action : action.With(new ItemId(WideNumber));
 
         static short Bounded(long units) => (short)Math.Clamp(units, short.MinValue, short.MaxValue);
     }

@@ -46,7 +46,7 @@ internal sealed class OpenActions
     /// The oldest that has not left yet goes to a server with the input of that sequence. False if there is none, it is too soon, or it would overtake an
     /// action that may have to be sent again.
     /// </summary>
-    public bool TryLeave(uint sequence, ServerConnection server, out ActionWish wish)
+    public bool TryLeave(uint sequence, ServerConnection server, out ActionWish wish, bool runsGame = false)
     {
         wish = default;
         if (_leftAt != 0 && sequence - _leftAt < PlayerAction.TicksBetween)
@@ -58,6 +58,8 @@ internal sealed class OpenActions
                 return false;
             if (open.Sequence != 0)
                 continue;
+            if (open.Wish.NeedsGame && !runsGame)
+                return false;
 
             open.Sequence = _leftAt = sequence;
             open.Server = server;
@@ -121,6 +123,16 @@ internal sealed class OpenActions
             var open = _open[i];
             if (open.Sequence != 0 || all)
                 Close(i--, new ActionResult(open.Number, open.Wish.Kind, open.Sequence != 0 ? ActionOutcome.Unknown : ActionOutcome.NotPlaying));
+        }
+    }
+
+    /// <summary>The world does not run the client's game, so the actions that wait for that are impossible.</summary>
+    public void RefuseGameActions()
+    {
+        for (var i = 0; i < _count; i++)
+        {
+            if (_open[i] is { Sequence: 0, Wish.NeedsGame: true } open)
+                Close(i--, new ActionResult(open.Number, open.Wish.Kind, ActionOutcome.Refused, ActionRefusal.Impossible));
         }
     }
 

@@ -47,6 +47,9 @@ internal abstract class ServerConnection(ServerPlace place, ConnectReason reason
     /// <summary>When another server took over while this one seemed alive; null once it is known whether it was.</summary>
     public TimeSpan? LeftAt { get; set; }
 
+    /// <summary>Whether the server has been told which game the client shows.</summary>
+    public bool HasSaidHello { get; set; }
+
     /// <summary>The snapshots that came.</summary>
     public SnapshotsSeen Seen { get; set; }
 

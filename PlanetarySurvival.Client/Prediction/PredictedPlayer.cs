@@ -1,10 +1,10 @@
 using System.Numerics;
+using PlanetarySurvival.Client.Components;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Snapshots;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.World;
-using PlanetarySurvival.World.Content;
 using PlanetarySurvival.World.Crafting;
 using PlanetarySurvival.World.Structures;
 using PlanetarySurvival.World.Voxels;
@@ -15,7 +15,7 @@ namespace PlanetarySurvival.Client.Prediction;
 /// The player as the client believes it to be: the last state that a server sent, with all later inputs applied by the same code that the
 /// server runs. What was predicted for each input is kept, so that a snapshot that agrees costs one comparison and no replay.
 /// </summary>
-internal sealed class PredictedPlayer(InputRing inputs, SolidStructures structures)
+internal sealed class PredictedPlayer(InputRing inputs, SolidStructures structures, KnownComponents game)
 {
     // One more than the ring holds: the state before its oldest input is kept as well.
     private const int Capacity = ProtocolLimits.InputsOutstandingMax + 1;
@@ -122,14 +122,14 @@ internal sealed class PredictedPlayer(InputRing inputs, SolidStructures structur
 
     private void Apply(in PlayerInput input, VoxelField field)
     {
-        PlayerStep.Apply(ref _now.Body, ref _now.Inventory, ref _now.Progress, input, field, Region.Origin, structures);
+        PlayerStep.Apply(ref _now.Body, ref _now.Inventory, ref _now.Progress, input, field, Region.Origin, structures, game.Content, game.Bag);
         Apply(input.Action);
     }
 
     private void Apply(in PlayerAction action)
     {
         if (CraftRules.AreFor(action.Kind))
-            CraftRules.Apply(GameContent.Standard, action, ref _now.Inventory, ref _now.Progress);
+            CraftRules.Apply(game.Content, action, ref _now.Inventory, ref _now.Progress);
     }
 
     private void Keep(uint sequence)

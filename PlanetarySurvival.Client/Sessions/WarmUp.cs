@@ -1,5 +1,6 @@
 using System.Reflection;
 using System.Runtime.CompilerServices;
+using PlanetarySurvival.Client.Components;
 using PlanetarySurvival.Client.Connections;
 using PlanetarySurvival.Client.Ground;
 using PlanetarySurvival.Client.Snapshots;
@@ -58,7 +59,7 @@ internal static class WarmUp
     private static void Rehearse()
     {
         var field = new VoxelField(new Planet(seed: 1, Planet.RadiusMetresMin));
-        var (player, place, surroundings) = (new PlayerId(1), field.Planet.SpawnPlace(new PlayerId(1)), new Surroundings());
+        var (player, place, surroundings) = (new PlayerId(1), field.Planet.SpawnPlace(new PlayerId(1)), new Surroundings(new KnownComponents(game: null)));
         var (body, inventory, progress) = (default(PlayerBody), default(Inventory), default(Progress));
         for (var tick = 1u; tick <= ProtocolLimits.TickRate; tick++)
         {

@@ -15,8 +15,18 @@ namespace PlanetarySurvival.Client.Snapshots;
 /// <param name="Owner">Who built a structure.</param>
 internal readonly record struct BodyState(BodyId Id, uint Tick, WorldPosition Place, Rotation Rotation, BodyShape Shape, Item Item, PlayerId Owner)
 {
+    /// <summary>The item, of any type.</summary>
+    public ItemId ItemId { get; init; }
+
+    /// <summary>The number of the game's entity type; 0 for item drops and structures.</summary>
+    public ushort Type { get; init; }
+
     public static BodyState Of(in EntityTraits traits, uint tick, in EntityFrame frame) => new(
-        new BodyId(traits.Id), tick, frame.Place.ToWorld(), SmallestThree.Unpack(frame.Turn), ShapeOf(traits), traits.Item, traits.Owner);
+        new BodyId(traits.Id), tick, frame.Place.ToWorld(), SmallestThree.Unpack(frame.Turn), ShapeOf(traits), traits.Item, traits.Owner)
+    {
+        ItemId = traits.Kind switch { EntityKind.BagDrop => new ItemId(traits.Number), EntityKind.GameEntity => default, _ => traits.Item },
+        Type = traits.Kind == EntityKind.GameEntity ? traits.Number : default,
+    };
 
     private static BodyShape ShapeOf(in EntityTraits traits) => new(
         traits.Kind == EntityKind.Ball ? BodyShapeKind.Sphere : BodyShapeKind.Box, Metres(traits.HalfX), Metres(traits.HalfY), Metres(traits.HalfZ));

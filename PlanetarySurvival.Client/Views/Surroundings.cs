@@ -1,15 +1,16 @@
 using System.Numerics;
+using PlanetarySurvival.Client.Components;
 using PlanetarySurvival.Client.Snapshots;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Game;
 using PlanetarySurvival.World.Bodies;
-using PlanetarySurvival.World.Content;
 using PlanetarySurvival.World.Structures;
 
 namespace PlanetarySurvival.Client.Views;
 
 /// <summary>Other players and bodies around: what was heard of each, and how they are drawn at one moment.</summary>
-internal sealed class Surroundings
+internal sealed class Surroundings(KnownComponents components)
 {
     private const int AvatarParts = 4;
 
@@ -46,8 +47,19 @@ internal sealed class Surroundings
     {
         var rotation = new Quaternion(body.Rotation.X, body.Rotation.Y, body.Rotation.Z, body.Rotation.W);
         _bodies.TrailOf(body.Id, body).Add(time, body.Place, [new Placement(Vector3.Zero, rotation)]);
-        return GameContent.Standard.FindStructure(body.Item.Number) is { } kind && Structures.Stand(body.Id, kind, body.Place, body.Rotation);
+        return Stand(body);
     }
+
+    /// <summary>A structure has become passable or solid. True if that changes what is in the player's way.</summary>
+    public bool Toggle(BodyId structure) =>
+        components.IsPassable(structure) ? Structures.Remove(structure) : _bodies.Trails.TryGetValue(structure, out var known) && Stand(known.Traits);
+
+    public bool IsInView(EntityId id) => id.IsPlayer ? _avatars.Trails.ContainsKey(new PlayerId(id.Value)) : _bodies.Trails.ContainsKey(new BodyId(id.Value));
+
+    /// <summary>The type of a body in view; null if the game gives it no components.</summary>
+    public EntityType? TypeOf(BodyId id, GameDefinition game) => !_bodies.Trails.TryGetValue(id, out var known) ? null
+        : known.Traits.Type == 0 ? game.StructureOf(known.Traits.Item.Number)
+        : game.TypeOf(known.Traits.Type);
 
     /// <summary>A player is out of sight, or gone.</summary>
     public void Forget(PlayerId player) => _avatars.Forget(player);
@@ -91,7 +103,17 @@ internal sealed class Surroundings
         foreach (var (id, (body, trail)) in _bodies.Trails)
         {
             trail.Show(moment, passed, origin, parts[..1], out _);
-            _bodyViews[_bodyCount++] = new BodyView(id, parts[0], body.Shape, body.Item, body.Owner);
+
+            // Snapshots encode every entity of the game as a box.
+            var type = body.Type == 0 ? null : components.Game?.TypeOf(body.Type);
+            _bodyViews[_bodyCount++] = new BodyView(id, parts[0], type?.Shape ?? body.Shape, body.Item, body.Owner)
+            {
+                ItemId = body.ItemId,
+                Type = body.Type == 0 ? null : type?.Name ?? "",
+            };
         }
     }
+
+    private bool Stand(in BodyState body) => components.Content.FindStructure(body.Item.Number) is { } kind && !components.IsPassable(body.Id) &&
+        Structures.Stand(body.Id, kind, body.Place, body.Rotation);
 }

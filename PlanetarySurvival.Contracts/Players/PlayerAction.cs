@@ -49,6 +49,9 @@ public enum PlayerActionKind : byte
 
     /// <summary>Repairs some of a structure's damage.</summary>
     Mend = 14,
+
+    /// <summary>An action that the game defines. Send it only after a <see cref="ComponentUpdate"/> message has shown that the world runs the game.</summary>
+    Game = 15,
 }
 
 /// <summary>
@@ -71,8 +74,9 @@ public enum PlayerActionKind : byte
 /// <param name="Target">The id of the body or player, or the number of the recipe, technology or structure type; 0 if none.</param>
 /// <remarks><code>
 /// offset  size  field
-///      0     1  Kind      1 dig, 2 fill, 3 take, 4 drop, 5 craft, 6 learn, 7 trade, 8 build, 9 store, 10 fetch, 11 dismantle, 12 instruct, 13 strike, 14 mend
-///      1     1  Hand      bit 7: right hand; bits 0 to 4: Item
+///      0     1  Kind      1 dig, 2 fill, 3 take, 4 drop, 5 craft, 6 learn, 7 trade, 8 build, 9 store, 10 fetch, 11 dismantle, 12 instruct, 13 strike, 14 mend,
+///                         15 game
+///      1     1  Hand      bit 7: right hand; bit 6: IsWide; bits 0 to 4: Item
 ///      2     1  Size      radius in 1/16 m; quantity in 64 material units or in pieces; craft count; or recipe number
 ///      3     6  X, Y, Z   1/1024 m from the point between the feet, along the world axes; for a trade, the item and Size asked for, and 0
 ///      9     8  Target    id of the body or player; number of the recipe, technology or structure type; otherwise 0
@@ -95,23 +99,41 @@ public readonly record struct PlayerAction(PlayerActionKind Kind, Hand Hand, Ite
     public const int UnitsPerSize = 64;
 
     private const int RightHand = 0x80;
+    private const int Wide = 0x40;
     private const int ItemMask = Inventory.ItemCount - 1;
 
+    /// <summary>
+    /// Whether the item or recipe has a number from 256 on. That number is then in <see cref="Target"/> for a drop, and in <see cref="Z"/> otherwise. Like
+    /// <see cref="PlayerActionKind.Game"/>, it needs a world that runs a game.
+    /// </summary>
+    public bool IsWide { get; init; }
+
+    /// <summary>The item to fill with, drop, trade, store or fetch, of any type.</summary>
+    public ItemId ItemId => !IsWide ? Item : new ItemId(Kind == PlayerActionKind.Drop ? (ushort)Target : (ushort)Z);
+
+    /// <summary>The number of the recipe to set on a machine.</summary>
+    public ushort Recipe => IsWide ? (ushort)Z : Size;
+
     /// <summary>For a trade: the goods that the player gives.</summary>
-    public Goods Given => new(Item, Size);
+    public Goods Given => Goods.Of(ItemId, Size);
 
     /// <summary>For a trade: the goods that the player asks for in return.</summary>
-    public Goods Asked => new(new Item((byte)X), (byte)Y);
+    public Goods Asked => Goods.Of(new ItemId((ushort)X), (byte)Y);
 
     /// <summary>Creates a trade with another player.</summary>
     public static PlayerAction Trade(PlayerId other, Goods given, Goods asked) =>
-        new(PlayerActionKind.Trade, Hand.Right, given.Item, given.Size, asked.Item.Number, asked.Size, 0, other.Value);
+        new PlayerAction(PlayerActionKind.Trade, Hand.Right, default, given.Size, (short)asked.Id.Number, asked.Size, 0, other.Value).With(given.Id);
+
+    /// <summary>Returns this drop, trade, store or fetch for an item of any type.</summary>
+    public PlayerAction With(ItemId item) => !item.IsInBag ? this with { Item = new Item((byte)item.Number), IsWide = false }
+        : Kind == PlayerActionKind.Drop ? this with { Item = default, Target = item.Number, IsWide = true }
+        : this with { Item = default, Z = (short)item.Number, IsWide = true };
 
     /// <summary>Writes <see cref="Bytes"/> bytes.</summary>
     public void Write(ref WireWriter writer)
     {
         writer.Byte((byte)Kind);
-        writer.Byte((byte)((Hand == Hand.Right ? RightHand : 0) | (Item.Number & ItemMask)));
+        writer.Byte((byte)((Hand == Hand.Right ? RightHand : 0) | (IsWide ? Wide : 0) | (Item.Number & ItemMask)));
         writer.Byte(Size);
         writer.Int16(X);
         writer.Int16(Y);
@@ -124,11 +146,14 @@ public readonly record struct PlayerAction(PlayerActionKind Kind, Hand Hand, Ite
     {
         var kind = (PlayerActionKind)reader.Byte();
         var hand = reader.Byte();
-        if (kind is PlayerActionKind.None or > PlayerActionKind.Mend || (hand & ~(RightHand | ItemMask)) != 0)
+        if (kind is PlayerActionKind.None or > PlayerActionKind.Game || (hand & ~(RightHand | Wide | ItemMask)) != 0)
             reader.Fail();
 
         return new PlayerAction(
             kind, hand >= RightHand ? Hand.Right : Hand.Left, new Item((byte)(hand & ItemMask)), reader.Byte(), reader.Int16(), reader.Int16(),
-            reader.Int16(), reader.UInt64());
+            reader.Int16(), reader.UInt64())
+        {
+            IsWide = (hand & Wide) != 0,
+        };
     }
 }

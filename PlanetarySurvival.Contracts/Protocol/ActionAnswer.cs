@@ -21,14 +21,21 @@ namespace PlanetarySurvival.Contracts.Protocol;
 ///     14     4  Spent     units used to fill, dropped, stored or given away; for a strike or repair, the structure's damage points
 ///     18     n  Gained    see Inventory
 ///   18+n     n  Contents  of the structure, see Inventory
+///      .     n  Bags      GainedBag and ContentsBag, unless both are empty; only after a GameHello
 /// </code></remarks>
 public readonly record struct ActionAnswer(uint Sequence, ActionRefusal Refusal, ulong Body, uint Spent, Inventory Gained, Inventory Contents = default)
 {
     /// <summary>The minimum message size in bytes.</summary>
     public const int SizeMin = 18 + 2 * Inventory.SizeMin;
 
-    /// <summary>The maximum message size in bytes.</summary>
+    /// <summary>The maximum message size in bytes, without bags.</summary>
     public const int SizeMax = 18 + 2 * Inventory.SizeMax;
+
+    /// <summary>The items from 256 on that were added to the player's bag.</summary>
+    public Bag GainedBag { get; init; }
+
+    /// <summary>The structure's items from 256 on after the action.</summary>
+    public Bag ContentsBag { get; init; }
 
     /// <summary>Writes the message and returns its length.</summary>
     public int Write(Span<byte> buffer)
@@ -41,6 +48,12 @@ public readonly record struct ActionAnswer(uint Sequence, ActionRefusal Refusal,
         writer.UInt32(Spent);
         Gained.Write(ref writer);
         Contents.Write(ref writer);
+        if (!GainedBag.IsEmpty || !ContentsBag.IsEmpty)
+        {
+            GainedBag.Write(ref writer);
+            ContentsBag.Write(ref writer);
+        }
+
         return writer.Length;
     }
 
@@ -51,6 +64,8 @@ public readonly record struct ActionAnswer(uint Sequence, ActionRefusal Refusal,
         var kind = (MessageKind)reader.Byte();
         var (sequence, refusal, body, spent) = (reader.UInt32(), (ActionRefusal)reader.Byte(), reader.UInt64(), reader.UInt32());
         answer = new ActionAnswer(sequence, refusal, body, spent, Inventory.Read(ref reader), Inventory.Read(ref reader));
+        if (reader.Remaining > 0)
+            answer = answer with { GainedBag = Bag.Read(ref reader), ContentsBag = Bag.Read(ref reader) };
         return reader.Complete && kind == MessageKind.ActionAnswer && refusal <= ActionRefusal.Unsupported;
     }
 }

@@ -72,6 +72,9 @@ public enum MessageKind : byte
     /// <summary><see cref="Protocol.NumberedSay"/>, reliable.</summary>
     NumberedSay = 6,
 
+    /// <summary><see cref="Protocol.GameHello"/>, reliable.</summary>
+    GameHello = 7,
+
     /// <summary><see cref="Snapshots.Snapshot"/>, unreliable.</summary>
     Snapshot = 16,
 
@@ -98,6 +101,9 @@ public enum MessageKind : byte
 
     /// <summary><see cref="Protocol.NumberedLine"/>, reliable. Sent only after a <see cref="ChatResume"/>.</summary>
     NumberedLine = 24,
+
+    /// <summary>A list of <see cref="ComponentUpdate"/>, reliable. Sent only after a <see cref="GameHello"/>.</summary>
+    ComponentUpdates = 25,
 }
 
 /// <summary>Why a client connects.</summary>
@@ -119,7 +125,10 @@ public enum DenyReason : byte
     /// <summary>No reason was given.</summary>
     None = 0,
 
-    /// <summary>The client's version is outside the server's <see cref="ProtocolLimits.VersionMin"/> to <see cref="ProtocolLimits.Version"/>.</summary>
+    /// <summary>
+    /// The client's version is outside the server's <see cref="ProtocolLimits.VersionMin"/> to <see cref="ProtocolLimits.Version"/>, or the server requires a
+    /// game that the client lacks.
+    /// </summary>
     Version = 1,
 
     /// <summary>The request is malformed.</summary>

@@ -19,11 +19,15 @@ namespace PlanetarySurvival.Contracts.Protocol;
 ///     11     1  Asked      the item for the other player
 ///     12     1  AskedSize  as GivenSize
 ///     13     1  Done       1: a completed trade; 0: an offer
+///     14   0/4  Items   both item numbers in full, if either is 256 or higher
 /// </code></remarks>
 public readonly record struct TradeOffer(PlayerId Player, Goods Given, Goods Asked, bool IsDone)
 {
     /// <summary>The encoded size in bytes.</summary>
     public const int Size = 14;
+
+    /// <summary>The encoded size in bytes if an item of a <see cref="Bag"/> is traded.</summary>
+    public const int SizeMax = Size + 4;
 
     /// <summary>Writes the message and returns its length.</summary>
     public int Write(Span<byte> buffer)
@@ -36,6 +40,12 @@ public readonly record struct TradeOffer(PlayerId Player, Goods Given, Goods Ask
         writer.Byte(Asked.Item.Number);
         writer.Byte(Asked.Size);
         writer.Byte(IsDone ? (byte)1 : (byte)0);
+        if (Given.Id.IsInBag || Asked.Id.IsInBag)
+        {
+            writer.UInt16(Given.Id.Number);
+            writer.UInt16(Asked.Id.Number);
+        }
+
         return writer.Length;
     }
 
@@ -48,7 +58,15 @@ public readonly record struct TradeOffer(PlayerId Player, Goods Given, Goods Ask
         var given = new Goods(new Item(reader.Byte()), reader.Byte());
         var asked = new Goods(new Item(reader.Byte()), reader.Byte());
         var done = reader.Byte();
+        if (reader.Remaining > 0)
+        {
+            given = Goods.Of(new ItemId(reader.UInt16()), given.Size);
+            asked = Goods.Of(new ItemId(reader.UInt16()), asked.Size);
+        }
+
         offer = new TradeOffer(player, given, asked, done == 1);
-        return reader.Complete && kind == MessageKind.TradeOffer && done <= 1 && Math.Max(given.Item.Number, asked.Item.Number) < Inventory.ItemCount;
+        return reader.Complete && kind == MessageKind.TradeOffer && done <= 1 && IsItem(given.Id) && IsItem(asked.Id);
+
+        static bool IsItem(ItemId item) => item.Number is < Inventory.ItemCount or >= ItemId.BagMin;
     }
 }

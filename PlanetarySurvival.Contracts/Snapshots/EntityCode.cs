@@ -42,6 +42,8 @@ public static class EntityCode
             bits.Write(traits.HalfZ, 8);
             if (traits.Item.IsStructure)
                 bits.Write(traits.Owner.Value, 64);
+            if (traits.Kind > EntityKind.Box)
+                bits.Write(traits.Number, 16);
         }
 
         WriteChange(ref bits, traits.Kind, Unknown, Unknown, frame);
@@ -51,7 +53,7 @@ public static class EntityCode
     public static EntityFrame ReadWhole(ref BitReader bits, out EntityTraits traits)
     {
         var kind = bits.Number();
-        if (kind > (uint)EntityKind.Box)
+        if (kind > (uint)EntityKind.GameEntity)
             bits.Fail();
 
         var id = bits.Read(64);
@@ -60,6 +62,8 @@ public static class EntityCode
             : new EntityTraits((EntityKind)kind, id, new Item((byte)bits.Read(8)), (byte)bits.Read(8), (byte)bits.Read(8), (byte)bits.Read(8));
         if (traits.Item.IsStructure)
             traits = traits with { Owner = new PlayerId(bits.Read(64)) };
+        if (traits.Kind > EntityKind.Box)
+            traits = traits with { Number = (ushort)bits.Read(16) };
         return ReadChange(ref bits, traits.Kind, Unknown, Unknown);
     }
 

@@ -13,6 +13,12 @@ public enum EntityKind : byte
 
     /// <summary>A box-shaped rigid body, or a structure.</summary>
     Box = 2,
+
+    /// <summary>An item drop of an item from 256 on. Sent only after a <see cref="Protocol.GameHello"/>.</summary>
+    BagDrop = 3,
+
+    /// <summary>An entity of a type that the game defines. Sent only after a <see cref="Protocol.GameHello"/>.</summary>
+    GameEntity = 4,
 }
 
 /// <summary>The immutable properties of an entity, sent when it appears.</summary>
@@ -28,6 +34,9 @@ public readonly record struct EntityTraits(
 {
     /// <summary>Units of <see cref="HalfX"/> per metre.</summary>
     public const int HalfStepsPerMetre = 100;
+
+    /// <summary>The item of a <see cref="EntityKind.BagDrop"/>, or the type of a <see cref="EntityKind.GameEntity"/>. Their <see cref="Item"/> is 0.</summary>
+    public ushort Number { get; init; }
 
     /// <summary>Creates the traits of an avatar.</summary>
     public static EntityTraits Avatar(PlayerId id) => new(EntityKind.Avatar, id.Value);

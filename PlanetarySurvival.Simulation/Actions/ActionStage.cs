@@ -3,10 +3,10 @@ using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Simulation.Bodies;
 using PlanetarySurvival.Simulation.Borders;
+using PlanetarySurvival.Simulation.Rules;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Simulation.Structures;
 using PlanetarySurvival.World.Bodies;
-using PlanetarySurvival.World.Content;
 using PlanetarySurvival.World.Crafting;
 using PlanetarySurvival.World.Edits;
 using PlanetarySurvival.World.Queries;
@@ -20,7 +20,7 @@ namespace PlanetarySurvival.Simulation.Actions;
 /// </summary>
 internal sealed class ActionStage(
     ServerWorld world, GroundEdits edits, Errands errands, EntityCopies entities, Trades trades, StructureActions structures, Construction construction,
-    DropPiles piles)
+    DropPiles piles, GameStage game)
 {
     /// <summary>An inventory that holds more of a material takes no more: a dig gives at most 10,000 units.</summary>
     private const uint CarriedMax = uint.MaxValue - (1 << 20);
@@ -28,7 +28,7 @@ internal sealed class ActionStage(
     /// <summary>Applies the action of the input that was just applied, and answers it.</summary>
     public void Apply(Player player, in PlayerAction action)
     {
-        var carried = player.Inventory;
+        var carried = player.Items;
         var (refusal, body) = Try(player, action);
         if (refusal == ActionRefusal.None && !CraftRules.AreFor(action.Kind))
             player.LogExchange();
@@ -38,12 +38,11 @@ internal sealed class ActionStage(
 
     private (ActionRefusal Refusal, BodyId Body) Try(Player player, in PlayerAction action)
     {
-        if (player.Inputs.Applied < player.ActsFromInput)
+        if (player.Inputs.Applied < player.ActsFromInput || player.Game.Destination is not null)
             return (ActionRefusal.TooSoon, default);
 
         player.ActsFromInput = player.Inputs.Applied + PlayerAction.TicksBetween;
-        if (action.Kind is PlayerActionKind.Dig or PlayerActionKind.Take or PlayerActionKind.Fetch &&
-            CarryRules.IsOverloaded(GameContent.Standard, player.Inventory))
+        if (action.Kind is PlayerActionKind.Dig or PlayerActionKind.Take or PlayerActionKind.Fetch && player.IsOverloadedBy(player.Items, world.Content))
             return (ActionRefusal.Overloaded, default);
 
         var place = player.Place.Offset(action.X, action.Y, action.Z);
@@ -55,8 +54,29 @@ internal sealed class ActionStage(
             PlayerActionKind.Trade => (trades.Try(player, action), default),
             PlayerActionKind.Build => Build(player, action, place),
             > PlayerActionKind.Build and <= PlayerActionKind.Mend => Use(player, action),
-            _ => (CraftRules.Apply(GameContent.Standard, action, ref player.Inventory, ref player.Progress), default),
+            PlayerActionKind.Game => (Play(player, action), default),
+            _ => (Craft(player, action), default),
         };
+    }
+
+    private ActionRefusal Craft(Player player, in PlayerAction action)
+    {
+        if (!player.SeesGame)
+            return CraftRules.Apply(world.Content, action, ref player.Inventory, ref player.Progress);
+
+        var items = player.Items;
+        var refusal = CraftRules.Apply(world.Content, action, ref items, ref player.Progress);
+        player.Items = items;
+        return refusal;
+    }
+
+    private ActionRefusal Play(Player player, in PlayerAction action)
+    {
+        if (!game.TryFindTarget(player, action, out var target))
+            return ActionRefusal.Gone;
+
+        var place = target.IsUpright ? Vertical.Above(target.Place, 1) : target.Place;
+        return !target.Id.IsNone && Reaches(player, action, place) is not ActionRefusal.None and var refusal ? refusal : game.Act(player, action, target);
     }
 
     private ActionRefusal Edit(Player player, in PlayerAction action, WorldPosition place)
@@ -91,11 +111,11 @@ internal sealed class ActionStage(
             return (TakeElsewhere(player, action, id), default);
         if (Reaches(player, action, entity.Body.Place) is not ActionRefusal.None and var refusal)
             return (refusal, default);
-        if (region.Entities.IsFrozen(id))
-            return (entity.Structure is null ? ActionRefusal.Elsewhere : ActionRefusal.Impossible, default);
+        if (!entity.IsDrop || region.Entities.IsFrozen(id))
+            return (entity.IsDrop ? ActionRefusal.Elsewhere : ActionRefusal.Impossible, default);
 
         region.Entities.Remove(id);
-        player.Inventory[entity.Item.Number] += entity.Units;
+        player.Add(entity.Item, entity.Units);
         return (ActionRefusal.None, id);
     }
 
@@ -169,26 +189,26 @@ internal sealed class ActionStage(
 
     private (ActionRefusal Refusal, BodyId Body) Drop(Player player, in PlayerAction action, WorldPosition place)
     {
-        var region = player.Region;
-        if (action.Size == 0 || GameContent.Standard.Find(action.Item) is null)
+        var (region, item) = (player.Region, action.ItemId);
+        if (action.Size == 0 || world.Content.FindItem(item) is null)
             return (ActionRefusal.Impossible, default);
         if (Reaches(player, action, place) is not ActionRefusal.None and var refusal)
             return (refusal, default);
         if (GroundQueries.Depth(world.Field, region.Origin, place.RelativeTo(region.Origin)) > 0)
             return (ActionRefusal.Blocked, default);
 
-        var units = Math.Min(player.Inventory[action.Item.Number], action.Size * action.Item.UnitsPerSize);
+        var units = Math.Min(player.Items[item], action.Size * item.UnitsPerSize);
         if (units == 0)
             return (ActionRefusal.NotCarried, default);
 
-        if (!piles.TryDrop(region, EntityRecord.AtRest(region.NextBody(), action.Item, units, place) with { DroppedBy = player.Id }, out var id))
+        if (!piles.TryDrop(region, EntityRecord.AtRest(region.NextBody(), item, units, place, world.Content) with { DroppedBy = player.Id }, out var id))
             return (ActionRefusal.Full, default);
 
-        player.Inventory[action.Item.Number] -= units;
+        player.Remove(item, units);
         return (ActionRefusal.None, id);
     }
 
-    /// <summary>Terrain and walls stop every action. Other structures only keep a player from picking something up: machines stand close together.</summary>
+    /// <summary>Terrain and walls stop every action. Other structures only stop picking up and the game's actions: machines stand close together.</summary>
     private ActionRefusal Reaches(Player player, in PlayerAction action, WorldPosition place)
     {
         var (origin, pose) = (player.Region.Origin, player.Pose.ToPose());
@@ -196,7 +216,7 @@ internal sealed class ActionStage(
         {
             ReachAnswer.Plausible => ToolRules.IsObstructed(
                 pose.Of(action.Hand).Position, place, player.Body, player.Yaw, origin, world.Structures, new BodyId(action.Target),
-                wallsOnly: action.Kind != PlayerActionKind.Take) ? ActionRefusal.Blocked : ActionRefusal.None,
+                wallsOnly: action.Kind is not (PlayerActionKind.Take or PlayerActionKind.Game)) ? ActionRefusal.Blocked : ActionRefusal.None,
             ReachAnswer.ToolBlocked => ActionRefusal.Blocked,
             _ => ActionRefusal.OutOfReach,
         };
@@ -215,26 +235,33 @@ internal sealed class ActionStage(
         return ActionRefusal.Elsewhere;
     }
 
-    private void Answer(Player player, in PlayerAction action, ActionRefusal refusal, BodyId body, in Inventory carried)
+    private void Answer(Player player, in PlayerAction action, ActionRefusal refusal, BodyId body, in Stock carried)
     {
-        var gained = new Inventory();
-        for (var i = 0; i < Inventory.ItemCount; i++)
-            gained[i] = player.Inventory[i] > carried[i] ? player.Inventory[i] - carried[i] : 0;
-        var (before, after) = (carried[action.Item.Number], player.Inventory[action.Item.Number]);
-        var spent = before > after && !CraftRules.AreFor(action.Kind) ? before - after : 0;
-        var contents = player.Region.Entities.TryGet(body, out var entity) ? entity.Structure?.Contents ?? default : default;
+        var gained = player.Items;
+        gained.Remove(carried);
+        var (before, after) = (carried[action.ItemId], player.Items[action.ItemId]);
+        var spent = before > after && !CraftRules.AreFor(action.Kind) && action.Kind != PlayerActionKind.Game ? before - after : 0;
+        var contents = player.Region.Entities.TryGet(body, out var entity) ? entity.Structure?.State.Items ?? default : default;
         if (action.Kind is PlayerActionKind.Strike or PlayerActionKind.Mend)
             spent = entity.Blows;
-        Tell(world, player, new ActionAnswer(player.Inputs.Applied, refusal, body.Value, spent, gained, contents));
+        Tell(world, player, new ActionAnswer(player.Inputs.Applied, refusal, body.Value, spent, gained.Inventory, contents.Inventory)
+        {
+            GainedBag = gained.Bag,
+            ContentsBag = contents.Bag,
+        });
     }
 
-    /// <summary>Answers a player's client, if it has one.</summary>
-    public static void Tell(ServerWorld world, Player player, in ActionAnswer answer)
+    /// <summary>Answers a player's client, if it has one. The bag and components go first, so that they are up to date when the result is reported.</summary>
+    public static void Tell(ServerWorld world, Player player, ActionAnswer answer)
     {
         if (player.Client is not { } client)
             return;
 
-        world.Output.CommitClient(client.Connection, answer.Write(world.Output.Reserve(ActionAnswer.SizeMax)), Delivery.Reliable, player.Region.Lease.Deadline);
+        client.Components?.SendOwn(world, player);
+        if (!client.KnowsGame)
+            answer = answer with { GainedBag = default, ContentsBag = default };
+        var length = answer.Write(world.Output.Reserve(ActionAnswer.SizeMax + answer.GainedBag.Size + answer.ContentsBag.Size));
+        world.Output.CommitClient(client.Connection, length, Delivery.Reliable, player.Region.Lease.Deadline);
     }
 
     private static MaterialAmounts Amounts(in Inventory inventory)

@@ -202,13 +202,12 @@ internal sealed class Errands(ServerWorld world, GroundEdits edits)
 
     private static (ActionAnswer Answer, int Entities) Take(OwnedRegion region, RegionId source, BodyId id, in DropOrder order)
     {
-        if (!region.Entities.TryGet(id, out var drop) || region.Entities.IsFrozen(id) || region.Transfers.IsLeaving(id))
+        if (!region.Entities.TryGet(id, out var drop) || !drop.IsDrop || region.Entities.IsFrozen(id) || region.Transfers.IsLeaving(id))
             return (new ActionAnswer(order.Sequence, ActionRefusal.Gone, 0, 0, default), 0);
 
         region.Transfers.Queue(id, source, order);
-        var gained = new Inventory();
-        gained[drop.Item.Number] = drop.Units;
-        return (new ActionAnswer(order.Sequence, ActionRefusal.None, id.Value, 0, gained), 1);
+        var gained = new Stock { [drop.Item] = drop.Units };
+        return (new ActionAnswer(order.Sequence, ActionRefusal.None, id.Value, 0, gained.Inventory) { GainedBag = gained.Bag }, 1);
     }
 
     /// <summary>Somebody over there wants to trade with a player of ours, who is to go there.</summary>
@@ -275,7 +274,7 @@ internal sealed class Errands(ServerWorld world, GroundEdits edits)
 
     private void Answer(string to, PlayerId player, in ActionAnswer answer, int drops)
     {
-        var frame = world.Output.Reserve(AnswerHeaderSize + ActionAnswer.SizeMax);
+        var frame = world.Output.Reserve(AnswerHeaderSize + ActionAnswer.SizeMax + answer.GainedBag.Size + answer.ContentsBag.Size);
         var writer = new WireWriter(frame);
         writer.Byte((byte)PeerFrameKind.ErrandAnswer);
         writer.UInt64(player.Value);
@@ -323,7 +322,7 @@ internal sealed class Errands(ServerWorld world, GroundEdits edits)
         if (!world.Players.TryGetValue(order.Player, out var player) || player.Region != region || player.IsFrozen || ActionStage.IsFull(player.Inventory))
             return false;
 
-        player.Inventory[drop.Item.Number] += drop.Units;
+        player.Add(drop.Item, drop.Units);
         if (Find(order.Player, order.Sequence)?.Action.Kind == PlayerActionKind.Dig)
             player.Progress = player.Progress.Gain(Lessons.Digging(drop.Units - Math.Min(drop.Units, order.UnearnedUnits)));
         player.Unsaved = true;

@@ -49,7 +49,8 @@ internal static class InputStage
     private static void Apply(Player player, in PlayerInput input, OwnedRegion region, ServerWorld world, ActionStage actions)
     {
         var before = player.Body;
-        PlayerStep.Apply(ref player.Body, ref player.Inventory, ref player.Progress, input, world.Field, region.Origin, world.Structures);
+        PlayerStep.Apply(
+            ref player.Body, ref player.Inventory, ref player.Progress, input, world.Field, region.Origin, world.Structures, world.Content, player.CountedBag);
         if (IsBeyond(player.Body.Position, region.Id.EdgeMetres, Math.Max(world.Options.TransferHysteresisMetres, player.LeewayMetres) + WallMetres))
         {
             player.Body = player.Body with { Position = before.Position, Velocity = Vector3.Zero };

@@ -3,8 +3,6 @@ using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Simulation.Borders;
 using PlanetarySurvival.Simulation.State;
-using PlanetarySurvival.World.Content;
-using PlanetarySurvival.World.Crafting;
 
 namespace PlanetarySurvival.Simulation.Actions;
 
@@ -26,9 +24,9 @@ internal sealed class Trades(ServerWorld world, GhostExchange ghosts, Errands er
     public ActionRefusal Try(Player player, in PlayerAction action)
     {
         var (given, asked) = (action.Given, action.Asked);
-        if (given.Size + asked.Size == 0 || !IsItem(action.Item.Number) || !IsItem(action.X) || action.Y != asked.Size || action.Target == player.Id.Value)
+        if (given.Size + asked.Size == 0 || !IsItem(given.Id) || !IsItem(asked.Id) || action.Y != asked.Size || action.Target == player.Id.Value)
             return ActionRefusal.Impossible;
-        if (player.Inventory[given.Item.Number] < given.Units)
+        if (player.Items[given.Id] < given.Units)
             return ActionRefusal.NotCarried;
 
         var id = new PlayerId(action.Target);
@@ -44,6 +42,8 @@ internal sealed class Trades(ServerWorld world, GhostExchange ghosts, Errands er
         // One may be somewhere else already, or not safely here yet; then nobody may hear of it.
         if (other is not { IsFrozen: false, IsVisible: true } || !player.IsVisible)
             return ActionRefusal.Elsewhere;
+        if ((given.Id.IsInBag || asked.Id.IsInBag) && !other.SeesGame)
+            return ActionRefusal.Impossible;
         if (asked.Size == 0 || IsAccepted(other.Offer, player, given, asked))
             return Swap(player, other, given, asked);
 
@@ -52,7 +52,7 @@ internal sealed class Trades(ServerWorld world, GhostExchange ghosts, Errands er
         return ActionRefusal.None;
     }
 
-    private static bool IsItem(int number) => number is >= 0 and < Inventory.ItemCount && GameContent.Standard.Find(new Item((byte)number)) is not null;
+    private bool IsItem(ItemId item) => world.Content.FindItem(item) is not null;
 
     /// <summary>
     /// Who is nearer to the other's region goes there. Servers on both sides decide the same, so that two who turn to each other at once do not change places.
@@ -72,16 +72,16 @@ internal sealed class Trades(ServerWorld world, GhostExchange ghosts, Errands er
 
     private ActionRefusal Swap(Player player, Player other, Goods given, Goods asked)
     {
-        var (ours, theirs) = (player.Inventory, other.Inventory);
-        if (theirs[asked.Item.Number] < asked.Units)
+        var (ours, theirs) = (player.Items, other.Items);
+        if (theirs[asked.Id] < asked.Units)
             return ActionRefusal.Gone;
 
-        ours[given.Item.Number] -= given.Units;
-        theirs[asked.Item.Number] -= asked.Units;
-        if (!TryTakeUp(ref ours, asked) || !TryTakeUp(ref theirs, given))
+        ours[given.Id] -= given.Units;
+        theirs[asked.Id] -= asked.Units;
+        if (!TryTakeUp(player, ref ours, asked) || !TryTakeUp(other, ref theirs, given))
             return ActionRefusal.Overloaded;
 
-        (player.Inventory, other.Inventory) = (ours, theirs);
+        (player.Items, other.Items) = (ours, theirs);
         (player.Offer, other.Offer) = (default, default);
         other.Unsaved = true;
         other.LogExchange();
@@ -90,16 +90,16 @@ internal sealed class Trades(ServerWorld world, GhostExchange ghosts, Errands er
     }
 
     /// <summary>What a trade weighs is known beforehand, and a gift is not asked for: so nobody is loaded beyond the limit by one.</summary>
-    private static bool TryTakeUp(ref Inventory inventory, Goods goods)
+    private bool TryTakeUp(Player player, ref Stock items, Goods goods)
     {
         if (goods.Size == 0)
             return true;
-        if (CarryRules.IsOverloaded(GameContent.Standard, inventory))
+        if (player.IsOverloadedBy(items, world.Content))
             return false;
 
         // No count can run over: a unit weighs a gram at least.
-        inventory[goods.Item.Number] += goods.Units;
-        return !CarryRules.IsOverloaded(GameContent.Standard, inventory);
+        items[goods.Id] += goods.Units;
+        return !player.IsOverloadedBy(items, world.Content);
     }
 
     private void Tell(Player player, in TradeOffer offer)
@@ -107,6 +107,6 @@ internal sealed class Trades(ServerWorld world, GhostExchange ghosts, Errands er
         if (player.Client is not { } client)
             return;
 
-        world.Output.CommitClient(client.Connection, offer.Write(world.Output.Reserve(TradeOffer.Size)), Delivery.Reliable, player.Region.Lease.Deadline);
+        world.Output.CommitClient(client.Connection, offer.Write(world.Output.Reserve(TradeOffer.SizeMax)), Delivery.Reliable, player.Region.Lease.Deadline);
     }
 }

@@ -32,7 +32,7 @@ internal sealed class DropPiles(ServerWorld world)
 
             var drop = region.Entities[(int)(world.Tick % region.Entities.FreeCount)];
             var id = drop.Body.Id;
-            if (!region.Transfers.IsLeaving(id) && TryMerge(region, drop, ref id))
+            if (drop.IsDrop && !region.Transfers.IsLeaving(id) && TryMerge(region, drop, ref id))
                 region.Entities.Remove(drop.Body.Id);
         }
     }
@@ -45,7 +45,7 @@ internal sealed class DropPiles(ServerWorld world)
         for (var row = 0; row < region.Entities.FreeCount && room > 0; row++)
         {
             var pile = region.Entities[row];
-            if (pile.Item != drop.Item || pile.DroppedBy != drop.DroppedBy || pile.Units > room || pile.Body.Id == drop.Body.Id ||
+            if (!pile.IsDrop || pile.Item != drop.Item || pile.DroppedBy != drop.DroppedBy || pile.Units > room || pile.Body.Id == drop.Body.Id ||
                 pile.Body.Place.DistanceMetres(place) > MergeMetres || region.Transfers.IsLeaving(pile.Body.Id) ||
                 world.Structures.IsWallBetween(place, pile.Body.Place))
                 continue;
@@ -62,9 +62,9 @@ internal sealed class DropPiles(ServerWorld world)
     }
 
     // Raised by as much as it grows, so that it does not begin inside the ground.
-    private static EntityRecord Grown(in EntityRecord pile, in EntityRecord drop, BodyId id)
+    private EntityRecord Grown(in EntityRecord pile, in EntityRecord drop, BodyId id)
     {
-        var (body, grown) = (pile.Body, EntityRecord.AtRest(id, pile.Item, pile.Units + drop.Units, pile.Body.Place));
+        var (body, grown) = (pile.Body, EntityRecord.AtRest(id, pile.Item, pile.Units + drop.Units, pile.Body.Place, world.Content));
         var lift = 1 + (grown.Body.Shape.HalfY - body.Shape.HalfY) / body.Place.DistanceMetres(default);
         return grown with
         {

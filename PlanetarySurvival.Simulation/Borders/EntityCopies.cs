@@ -1,5 +1,6 @@
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.World.Bodies;
 
@@ -15,13 +16,16 @@ namespace PlanetarySurvival.Simulation.Borders;
 ///      1     8  Region  the sender's
 ///      9     8  Epoch
 ///     17     1  All     1: the receiver forgets the others of this region
-///     18     n  Entities   see EntityRecord
+///     18     n  Entities   see EntityFormat
 /// </code></remarks>
 internal sealed class EntityCopies(ServerWorld world)
 {
     private const uint TicksPerBatch = 3;
     private const uint TicksPerList = ProtocolLimits.TickRate;
     private const int HeaderSize = 18;
+
+    /// <summary>A longer list is split. Without a game none is, so released servers get whole lists.</summary>
+    private const int FrameBytesMax = 800_000;
 
     /// <summary>Copies kept; further ones are not taken in until some go.</summary>
     private const int CopiesMax = 8 * RegionEntities.CountMax;
@@ -75,7 +79,7 @@ internal sealed class EntityCopies(ServerWorld world)
                     Tell(region, border);
             }
 
-            region.Entities.ChangedStructures.Clear();
+            region.Entities.Changed.Clear();
         }
 
         Forget(default, world.Tick - Math.Min(CopyTicks, world.Tick));
@@ -88,7 +92,7 @@ internal sealed class EntityCopies(ServerWorld world)
         var epoch = reader.UInt64();
         var isAll = reader.Byte() != 0;
         if (reader.Failed || !RegionId.TryUnpack(packed, out var region) || !world.IsCurrent(region, epoch) || world.Region(region) is not null ||
-            reader.Remaining > EntityRecord.SizeMax * RegionEntities.RestoredMax)
+            reader.Remaining > FrameBytesMax)
             return;
 
         // What is told now is newer than all of this region that is not.
@@ -96,7 +100,7 @@ internal sealed class EntityCopies(ServerWorld world)
             Age(region);
         while (reader.Remaining > 0 && !reader.Failed)
         {
-            var entity = EntityRecord.Read(ref reader);
+            var entity = EntityFormat.Read(ref reader);
             if (!reader.Failed && entity.Body.IsFinite)
                 Take(region, entity);
         }
@@ -113,11 +117,13 @@ internal sealed class EntityCopies(ServerWorld world)
         var isKnown = _copies.TryGetValue(entity.Body.Id, out var known);
 
         // An item drop on its way from region to region rests in the one and moves in the other. A structure goes to the region that contains it.
-        var isAtHome = entity.Structure is null ? !entity.Body.IsAsleep : region.Contains(entity.Body.Place);
+        var isAtHome = entity.Motion != EntityMotion.None ? entity.Revision >= known.Entity.Revision
+            : entity.Structure is null ? !entity.Body.IsAsleep
+            : region.Contains(entity.Body.Place);
         if (isKnown ? !known.Region.Overlaps(region) && !isAtHome : _copies.Count == CopiesMax)
             return;
 
-        if (!isKnown && entity.Structure is not null)
+        if (entity.Structure is not null && (!isKnown || known.Entity.IsPassable != entity.IsPassable))
             StructuresChanged++;
         _copies[entity.Body.Id] = new EntityCopy(entity, region, world.Tick);
     }
@@ -154,45 +160,58 @@ internal sealed class EntityCopies(ServerWorld world)
     private void Tell(OwnedRegion region, Border border)
     {
         // With the epoch in the sum, even an empty region sends one list.
-        var (ids, count, moving) = (region.Epoch, 0, 0);
-        for (var row = 0; row < region.Entities.Count; row++)
+        var (ids, bytes, moving) = (region.Epoch, 0, 0);
+        for (var row = 0; row < region.Entities.VisibleCount; row++)
         {
             var entity = region.Entities[row];
             if (!IsCopied(region, entity, border))
                 continue;
 
             ids += entity.Body.Id.Value;
-            count++;
+            bytes += entity.SizeBound();
             moving += HasChanged(region, entity) ? 1 : 0;
         }
 
         var told = _told.GetValueOrDefault((border.Peer, region.Id));
-        var isAll = told.Ids != ids || (count > 0 && world.Tick - told.Tick >= TicksPerList);
+        var isAll = told.Ids != ids || (bytes > 0 && world.Tick - told.Tick >= TicksPerList);
         if (isAll)
             _told[(border.Peer, region.Id)] = (ids, world.Tick);
-        if (isAll || moving > 0)
-            Send(region, border, isAll, isAll ? count : moving);
+        if (!isAll && moving == 0)
+            return;
+
+        var next = 0;
+        do
+        {
+            next = Send(region, border, isAll, next, bytes);
+        }
+        while (next < region.Entities.VisibleCount);
     }
 
-    private void Send(OwnedRegion region, Border border, bool isAll, int count)
+    // Returns the first row that did not fit.
+    private int Send(OwnedRegion region, Border border, bool isAll, int row, int bytes)
     {
-        var writer = new WireWriter(world.Output.Reserve(HeaderSize + count * EntityRecord.SizeMax));
+        var writer = new WireWriter(world.Output.Reserve(Math.Min(FrameBytesMax, HeaderSize + bytes)));
         writer.Byte((byte)PeerFrameKind.Entities);
         writer.UInt64(region.Id.Packed);
         writer.UInt64(region.Epoch);
-        writer.Byte(isAll ? (byte)1 : (byte)0);
-        for (var row = 0; row < region.Entities.Count; row++)
+        writer.Byte(isAll && row == 0 ? (byte)1 : (byte)0);
+        for (; row < region.Entities.VisibleCount; row++)
         {
             var entity = region.Entities[row];
-            if ((isAll || HasChanged(region, entity)) && IsCopied(region, entity, border))
-                entity.Write(ref writer);
+            if (!(isAll || HasChanged(region, entity)) || !IsCopied(region, entity, border))
+                continue;
+            if (entity.SizeBound() > writer.Room)
+                break;
+
+            entity.Write(ref writer);
         }
 
         world.Output.CommitPeer(border.Peer, writer.Length, region.Lease.Deadline);
+        return row;
     }
 
     private static bool HasChanged(OwnedRegion region, in EntityRecord entity) =>
-        !entity.Body.IsAsleep || region.Entities.ChangedStructures.Contains(entity.Body.Id);
+        !entity.Body.IsAsleep || region.Entities.Changed.Contains(entity.Body.Id);
 
     private bool IsCopied(OwnedRegion region, in EntityRecord entity, Border border) => entity.Structure is null
         ? IsNear(region, entity.Body.Place, border) && !region.Entities.IsParcel(entity)

@@ -20,6 +20,7 @@ namespace PlanetarySurvival.Simulation.Borders;
 internal sealed class GhostExchange(ServerWorld world)
 {
     private const uint TicksPerBatch = 3;
+    private const uint TicksPerComponents = 3 * TicksPerBatch;
     private const int HeaderSize = 17;
 
     /// <summary>Ghosts kept; further ones are not taken in until some grow old.</summary>
@@ -33,9 +34,12 @@ internal sealed class GhostExchange(ServerWorld world)
     private readonly Dictionary<(string Peer, RegionId Region), GhostList> _told = [];
     private readonly Dictionary<RegionId, GhostList> _heard = [];
     private readonly List<(PlayerId Id, EntityFrame Frame)> _near = [];
+    private readonly List<Player> _nearPlayers = [];
 
     /// <summary>What stands on the other side of our borders.</summary>
     public Dictionary<PlayerId, Ghost>.ValueCollection Ghosts => _ghosts.Values;
+
+    public GhostComponents Components { get; } = new(world);
 
     /// <summary>A player on the other side of a border; false if there is none.</summary>
     public bool TryGet(PlayerId player, out Ghost ghost) => _ghosts.TryGetValue(player, out ghost);
@@ -43,8 +47,8 @@ internal sealed class GhostExchange(ServerWorld world)
     /// <summary>Shows a player who has left this server at its last place, until its new server sends ghosts.</summary>
     public void Keep(Player player)
     {
-        if (_ghosts.Count < GhostsMax)
-            _ghosts.TryAdd(player.Id, new Ghost(player.Id, player.Region.Id, player.Place, FrameOf(player), world.Tick));
+        if (_ghosts.Count < GhostsMax && _ghosts.TryAdd(player.Id, new Ghost(player.Id, player.Region.Id, player.Place, FrameOf(player), world.Tick)))
+            Components.Keep(player);
     }
 
     public void FollowMap()
@@ -99,13 +103,19 @@ internal sealed class GhostExchange(ServerWorld world)
         }
     }
 
+    public void OnComponents(ReadOnlySpan<byte> frame) => Components.OnFrame(frame, _ghosts);
+
     private void Send(OwnedRegion region, Border border)
     {
         _near.Clear();
+        _nearPlayers.Clear();
         foreach (var player in region.Players)
         {
             if (player.IsVisible && !player.IsFrozen && border.IsWithin(RegionId.BorderZoneMetres, player.Place) && _near.Count < GhostList.CountMax)
+            {
                 _near.Add((player.Id, FrameOf(player)));
+                _nearPlayers.Add(player);
+            }
         }
 
         if (_near.Count == 0)
@@ -120,6 +130,8 @@ internal sealed class GhostExchange(ServerWorld world)
         writer.UInt64(region.Epoch);
         var length = HeaderSize + told.Write(buffer[HeaderSize..], _near);
         world.Output.CommitPeer(border.Peer, length, region.Lease.Deadline);
+        if (world.Game is { } game && world.Tick % TicksPerComponents == 0)
+            Components.Send(game, region, border.Peer, _nearPlayers);
     }
 
     private static EntityFrame FrameOf(Player player) => new(GridPlace.Of(player.Place), EntityFrame.Yaw(player.Yaw), IsGhost: true, player.Pose);
@@ -134,7 +146,10 @@ internal sealed class GhostExchange(ServerWorld world)
         }
 
         foreach (var id in _old)
+        {
             _ghosts.Remove(id);
+            Components.Forget(id);
+        }
     }
 }
 

@@ -49,6 +49,7 @@ internal sealed class DirectivePoll(
 
         access.Loaded(load.Request.Owners, directives.Friends, _askedAt);
         teleports.Follow(directives.Teleports);
+        MailDelivery.Deliver(world, directives.Mail);
         if (directives.Removals.Count > 0)
             Remove(directives.Removals);
     }
@@ -96,7 +97,7 @@ internal sealed class DirectivePoll(
             where region.IsAuthoritative
             from id in ids.Distinct().Select(id => new BodyId(id))
             let part = networks.Of(region, id)
-            where part is not null || (region.Entities.TryGet(id, out _) && !region.Entities.IsFrozen(id))
+            where part is not null || (region.Entities.TryGet(id, out var entity) && !entity.IsMessage && !region.Entities.IsFrozen(id))
             select (region, id, part)).Take(RemovalsMax).ToArray();
         foreach (var (region, id, part) in removed)
         {

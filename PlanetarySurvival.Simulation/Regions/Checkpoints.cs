@@ -35,8 +35,8 @@ internal static class Checkpoints
         {
             Journal = use,
             Heir = heir,
-            Chunks = [.. unsaved.Chunks.Keys.Select(chunk => Row(world.Ground, chunk))],
-            Entities = [.. unsaved.Entities.Keys.Select(entity => Row(region, entity))],
+            Chunks = unsaved.Chunks.Count == 0 ? [] : [.. unsaved.Chunks.Keys.Select(chunk => Row(world.Ground, chunk))],
+            Entities = unsaved.Entities.Count == 0 ? [] : [.. unsaved.Entities.Keys.Select(entity => Row(region, entity))],
             Transfers = transfers,
             Bases = isRewrite ? [] : [.. unsaved.Bases.Values],
             Needs = unsaved.Needs.Count == 0 ? [] : [.. unsaved.Needs.Values.Select(need => need.Position)],
@@ -76,7 +76,10 @@ internal static class Checkpoints
     public static PlayerSave Row(in PlayerRecord player, bool online)
     {
         var place = WorldPosition.From(player.Region.Origin, player.Body.Position);
-        return new(player.Id, player.Epoch, player.Session, player.Region.PartAt(place, RegionId.LevelMax), place, player.Inventory, player.Progress, online);
+        return new(player.Id, player.Epoch, player.Session, player.Region.PartAt(place, RegionId.LevelMax), place, player.Inventory, player.Progress, online)
+        {
+            Extension = player.Extension,
+        };
     }
 
     private static ChunkEdits Row(GroundLedger ground, ChunkId chunk)
@@ -90,10 +93,11 @@ internal static class Checkpoints
         if (!region.Entities.TryGet(id, out var entity))
             return new EntitySave(id.Value, null, default);
 
-        Span<byte> state = stackalloc byte[EntityRecord.SizeMax];
+        var state = entity.SizeBound() <= 2048 ? stackalloc byte[entity.SizeBound()] : new byte[entity.SizeBound()];
         var writer = new WireWriter(state);
         entity.Write(ref writer);
         return new EntitySave(id.Value, state[..writer.Length].ToArray(),
-            region.Id.PartAt(entity.Body.Place, RegionId.LevelMax)) { DroppedBy = entity.DroppedBy };
+            region.Id.PartAt(entity.Body.Place, RegionId.LevelMax))
+        { DroppedBy = entity.DroppedBy };
     }
 }

@@ -115,7 +115,7 @@ internal sealed class RegionHandOver(ServerWorld world, SaveSchedule saves)
         else if (world.Tick - _group[0].Lifecycle.QuiescingSinceTick > SettleTicksMax)
             GiveUp();
         else if (!_group[0].Lifecycle.IsLogClosed && _group.TrueForAll(CanBeSealed) &&
-            (isWhole || Math.Max(_group.Sum(part => part.Entities.DropCount), _group.Sum(part => part.Entities.StructureCount)) <= RegionEntities.CountMax))
+            (isWhole || FitsOneRegion()))
             _group.ForEach(SealWhole);
         else if (_group[0].Lifecycle.IsLogClosed)
             Finish();
@@ -135,6 +135,10 @@ internal sealed class RegionHandOver(ServerWorld world, SaveSchedule saves)
             region.Lifecycle.PostponeQuiescing(SettleAgainTicks);
         }
     }
+
+    private bool FitsOneRegion() =>
+        _group.Sum(part => part.Entities.DropCount) <= RegionEntities.CountMax && _group.Sum(part => part.Entities.StructureCount) <= RegionEntities.CountMax &&
+        _group.Sum(part => part.Entities.Game.Count) <= RegionEntities.CountMax;
 
     /// <summary>Whoever has the parts later could not answer for a transfer that names this region.</summary>
     private static bool CanBeSealed(OwnedRegion region) =>
@@ -184,7 +188,7 @@ internal sealed class RegionHandOver(ServerWorld world, SaveSchedule saves)
     public static void Seal(OwnedRegion region)
     {
         BackupProtocol.LogStates(region, evenWithoutAnswers: true);
-        region.Entities.LogMotion();
+        region.Entities.LogAllMotion();
         region.Lifecycle.CloseLog();
     }
 }

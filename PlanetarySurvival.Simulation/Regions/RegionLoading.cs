@@ -24,7 +24,7 @@ internal sealed class RegionLoading(ServerWorld world, TerrainPaging paging)
     public bool TryBegin(OwnedRegion region, Replica replica)
     {
         Invariant.AtMost(replica.Epoch + 1, region.Epoch, "a region continues from an earlier epoch");
-        if (TryDivide(region, replica.Entities.Count))
+        if (TryDivide(region, replica.Entities.Values))
             return false;
 
         try
@@ -107,13 +107,14 @@ internal sealed class RegionLoading(ServerWorld world, TerrainPaging paging)
 
     private void TakeRows(OwnedRegion region, RegionLoad load)
     {
-        if (TryDivide(region, load.Entities.Count))
-            return;
-
         try
         {
-            foreach (var row in load.Entities)
-                Take(region, StoredRows.ReadEntity(row));
+            EntityRecord[] entities = [.. load.Entities.Select(StoredRows.ReadEntity)];
+            if (TryDivide(region, entities))
+                return;
+
+            foreach (var entity in entities)
+                Take(region, entity);
             foreach (var (source, note) in load.Notes)
             {
                 if (!OpenTransfers.TryRestore(note.Transfers, region, world.Tick))
@@ -134,9 +135,9 @@ internal sealed class RegionLoading(ServerWorld world, TerrainPaging paging)
     }
 
     /// <summary>The database may be from a time when the region was divided, and its parts may hold more together than it can.</summary>
-    private bool TryDivide(OwnedRegion region, int bodies)
+    private bool TryDivide(OwnedRegion region, IReadOnlyCollection<EntityRecord> entities)
     {
-        if (bodies <= RegionEntities.RestoredMax || region.Id.Level == RegionId.LevelMax)
+        if (!RegionEntities.AreTooMany(entities) || region.Id.Level == RegionId.LevelMax)
             return false;
 
         Release(region, isOverfull: true);

@@ -213,9 +213,12 @@ internal sealed class SaveSchedule(ServerWorld world)
     private bool IsDue(OwnedRegion region) =>
         region.Durability.IsSaveRequested || region.Unsaved.Chunks.Count >= UnsavedChunksMax || region.Durability.AreJournalsUnsaved ||
         HasLeavingPlayer(region) ||
-        ((region.Unsaved.Any || region.Dependencies.IsAwaited) && world.Tick - region.Durability.CheckpointTick >= TicksPerSaveOfGround) ||
+        ((HasUrgentChanges(region) || region.Dependencies.IsAwaited) && world.Tick - region.Durability.CheckpointTick >= TicksPerSaveOfGround) ||
         (region.Durability.IsDurableWithoutDatabase ? world.Tick - region.Durability.CheckpointTick >= TicksPerSave
             : region.Durability.DatabaseNumber < region.Log.Number && world.Tick - region.Durability.CheckpointTick >= TicksPerSaveAlone);
+
+    private static bool HasUrgentChanges(OwnedRegion region) => region.Unsaved.Any &&
+        (region.Entities.Game.Count == 0 || region.Unsaved.Chunks.Count > 0 || region.Entities.UrgentNumber > region.Durability.DatabaseNumber);
 
     private bool HasLeavingPlayer(OwnedRegion region)
     {

@@ -267,6 +267,7 @@ internal sealed class BackupProtocol(ServerWorld world)
         else if (!replica.TryApply(number, count, ref reader))
         {
             // One that failed half way is not kept: only one that holds everything may be promoted.
+            world.Output.Requests.Add(new ReplicaUnreadable(region, peer));
             _growing.Remove(region);
             if (replica == known)
                 _replicas.Remove(region);

@@ -31,6 +31,9 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
     /// <summary>A planned move does not stop the client's prediction, unless it takes longer than a second.</summary>
     private const uint PlannedMoveTicks = ProtocolLimits.TickRate;
 
+    /// <summary>Where clients must show the game, one that has not said so after this time is refused.</summary>
+    private const uint HelloTicksMax = 3 * ProtocolLimits.TickRate;
+
     private readonly Dictionary<int, Client> _clients = [];
     private readonly Dictionary<PlayerId, Client> _byPlayer = [];
     private readonly Dictionary<PlayerId, (ulong Session, uint UntilTick)> _goodbyes = [];
@@ -55,6 +58,7 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
         {
             Join = ticket.Standby ? null : new JoinProgress(ticket.Nonce, ticket.Expires - Ticket.LifetimeMax, world.Tick),
             Chat = new ClientChat(world.Tick),
+            SinceTick = world.Tick,
         };
         if (_byPlayer.TryGetValue(client.Id, out var former))
         {
@@ -125,7 +129,7 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
 
         switch ((MessageKind)message[0])
         {
-            case MessageKind.Input:
+            case MessageKind.Input when !LacksRequiredGame(client):
                 if (_inputs.Take(client, message) is { } seen)
                     Saw(client, client.Player!, seen);
                 break;
@@ -138,6 +142,9 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
                 chat.OnMessage(client, message);
                 break;
 
+            case MessageKind.GameHello when GameHello.TryRead(message, out var hello) && hello.Game == world.BuiltGame?.Name:
+                client.Components = new ComponentFeed(world.Tick);
+                break;
             case MessageKind.Leave when message.Length == 1:
                 Leave(client, DenyReason.Left);
                 break;
@@ -200,6 +207,7 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
             Body = new PlayerBody(place.RelativeTo(region.Origin), default, BodyFlags.None, 0),
             Inventory = load.Inventory,
             Progress = load.Progress,
+            Game = PlayerGameState.Of(load.Extension),
             Time = TimeBudget.Calm(world.Now),
             Changed = true,
         };
@@ -243,6 +251,13 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
                     // The player stays as after a lost connection, and with it what its client did: coming back at once does not help.
                     player.LingerUntilTick = world.LingerUntilTick;
                     Drop(client, DenyReason.Misconduct);
+                    continue;
+                }
+
+                if (LacksRequiredGame(client) && world.Tick - client.SinceTick > HelloTicksMax)
+                {
+                    player.LingerUntilTick = world.Tick;
+                    Drop(client, DenyReason.Version);
                     continue;
                 }
 
@@ -383,10 +398,12 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
     private void Greet(Player player, Client client)
     {
         TakeSession(player, client);
-        if (player is { Region.IsAuthoritative: true, IsVisible: true, HasLeft: false } && !client.Welcomed &&
+        if (player is { Region.IsAuthoritative: true, IsVisible: true, HasLeft: false } && !client.Welcomed && !LacksRequiredGame(client) &&
             !(player.IsFrozen && (client.Join is not null || client.Session > player.Session)))
             Welcome(player.Region, player, client);
     }
+
+    private bool LacksRequiredGame(Client client) => world is { Game: not null, Options.RefuseClientsWithoutGame: true } && !client.KnowsGame;
 
     private void TellToWait(Client client)
     {

@@ -22,18 +22,18 @@ internal sealed class RestingBodies(Scene scene)
         _next = 0;
     }
 
-    /// <summary>Takes a turn. False if the body has to be shown.</summary>
-    public bool TryKeep(in BodyRecord body)
+    /// <summary>Takes a turn. Returns the row of a body that was kept; null if it has to be shown.</summary>
+    public int? TryKeep(in BodyRecord body)
     {
         if (_next == _turns.Count)
             _turns.Add(default);
 
         ref var turn = ref CollectionsMarshal.AsSpan(_turns)[_next++];
         if (turn.Id == body.Id && turn.Place == body.Place && turn.Rotation == body.Rotation && scene.TryKeep(turn.Row))
-            return true;
+            return turn.Row;
 
         turn = default;
-        return false;
+        return null;
     }
 
     /// <summary>The body of the last turn was shown in a row.</summary>

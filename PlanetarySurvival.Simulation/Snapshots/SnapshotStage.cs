@@ -1,5 +1,7 @@
+using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Snapshots;
+using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.Borders;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.World.Bodies;
@@ -9,9 +11,14 @@ namespace PlanetarySurvival.Simulation.Snapshots;
 /// <summary>Sends each client what it is to see of this tick: its own player exactly, and what is around it as far as the way to it bears.</summary>
 internal sealed class SnapshotStage(ServerWorld world, GhostExchange ghosts, EntityCopies entities)
 {
+    private const uint TicksPerComponents = 3;
+
     private readonly Scene _scene = new();
+    private readonly byte[] _visible = new byte[ComponentBlock.PlayerBytesMax];
 
     private RestingBodies Resting => field ??= new(_scene);
+
+    private SceneComponents Components => field ??= new();
 
     /// <summary>Ticks between two snapshots to a client. The clients take turns, so that all ticks cost the same.</summary>
     public int Interval { get; set; } = 1;
@@ -46,12 +53,16 @@ internal sealed class SnapshotStage(ServerWorld world, GhostExchange ghosts, Ent
             foreach (var player in region.Players)
             {
                 if (player is { IsVisible: true, HasLeft: false })
-                    _scene.Show(
-                        EntityTraits.Avatar(player.Id), new EntityFrame(GridPlace.Of(player.Place), EntityFrame.Yaw(player.Yaw), false, player.Pose));
+                    Show(player.Id, new EntityFrame(GridPlace.Of(player.Place), EntityFrame.Yaw(player.Yaw), false, player.Pose), player.Game.Components);
             }
 
             for (var row = 0; row < region.Entities.FreeCount; row++)
                 Show(region.Entities[row], isCopy: false);
+            foreach (var entity in region.Entities.Game.Awake)
+            {
+                if (!entity.IsFrozen)
+                    Show(entity.Record, isCopy: false);
+            }
         }
 
         ShowEntitiesOfOthers();
@@ -59,7 +70,7 @@ internal sealed class SnapshotStage(ServerWorld world, GhostExchange ghosts, Ent
         foreach (var ghost in ghosts.Ghosts)
         {
             if (!world.Hosts(ghost.Id))
-                _scene.Show(EntityTraits.Avatar(ghost.Id), ghost.Frame);
+                Show(ghost.Id, ghost.Frame, ghosts.Components.Of(ghost.Id));
         }
     }
 
@@ -68,29 +79,64 @@ internal sealed class SnapshotStage(ServerWorld world, GhostExchange ghosts, Ent
     {
         foreach (var copy in entities.Copies)
             Show(copy.Entity, isCopy: true);
-
         foreach (var region in world.Regions)
         {
-            for (var row = region.Entities.FreeCount; region.IsAuthoritative && row < region.Entities.Count; row++)
-            {
-                var entity = region.Entities[row];
-                if (!region.Entities.IsParcel(entity))
-                    Show(entity, isCopy: true);
-            }
+            if (region.IsAuthoritative)
+                ShowFrozen(region.Entities);
         }
+    }
+
+    private void ShowFrozen(RegionEntities own)
+    {
+        foreach (ref readonly var entity in own.Frozen)
+        {
+            if (!own.IsParcel(entity))
+                Show(entity, isCopy: true);
+        }
+
+        foreach (var entity in own.Game.Awake)
+        {
+            if (entity.IsFrozen)
+                Show(entity.Record, isCopy: true);
+        }
+    }
+
+    private void Show(PlayerId player, in EntityFrame frame, ReadOnlySpan<byte> components)
+    {
+        if (_scene.Show(EntityTraits.Avatar(player), frame) is { } row && world.Game is { } game)
+            ShowComponents(game, row, components, isPassable: false);
     }
 
     private void Show(in EntityRecord entity, bool isCopy)
     {
-        var (body, shape) = (entity.Body, entity.Body.Shape);
-        if (Resting.TryKeep(body) || (isCopy && _scene.Shows(body.Id)))
-            return;
+        var row = Resting.TryKeep(entity.Body);
+        if (row is null && !(isCopy && _scene.Shows(entity.Body.Id)) && _scene.Show(TraitsOf(entity), entity.Frame()) is { } shown)
+        {
+            Resting.Shown(entity.Body, shown);
+            row = shown;
+        }
 
-        var kind = shape.Kind == BodyShapeKind.Sphere ? EntityKind.Ball : EntityKind.Box;
-        EntityTraits traits = new(kind, body.Id.Value, entity.Item, Half(shape.HalfX), Half(shape.HalfY), Half(shape.HalfZ),
-            entity.Structure?.Owner ?? default);
-        if (_scene.Show(traits, entity.Frame()) is { } row)
-            Resting.Shown(body, row);
+        if (row is not null && world.Game is { } game && (entity.Motion != EntityMotion.None || entity.TypeIn(game) is not null))
+        {
+            var components = entity.Components;
+            ShowComponents(game, row.Value, components.Bytes, entity.IsPassable);
+        }
+    }
+
+    private void ShowComponents(GameDefinition game, int row, ReadOnlySpan<byte> components, bool isPassable) =>
+        Components.Set(_scene, row, game.Visible(components, Seen.Nearby, _visible), isPassable);
+
+    private static EntityTraits TraitsOf(in EntityRecord entity)
+    {
+        var shape = entity.Body.Shape;
+        var (kind, number) = entity.Motion != EntityMotion.None ? (EntityKind.GameEntity, entity.Type)
+            : entity.Item.IsInBag ? (EntityKind.BagDrop, entity.Item.Number)
+            : (shape.Kind == BodyShapeKind.Sphere ? EntityKind.Ball : EntityKind.Box, default);
+        var item = new Item(entity.Item.IsInBag ? default : (byte)entity.Item.Number);
+        return new EntityTraits(kind, entity.Body.Id.Value, item, Half(shape.HalfX), Half(shape.HalfY), Half(shape.HalfZ), entity.Structure?.Owner ?? default)
+        {
+            Number = number,
+        };
     }
 
     private static byte Half(float metres) => (byte)MathF.Round(metres * EntityTraits.HalfStepsPerMetre);
@@ -105,8 +151,10 @@ internal sealed class SnapshotStage(ServerWorld world, GhostExchange ghosts, Ent
         var buffer = world.Output.Reserve(ProtocolLimits.DatagramBytesMax);
         var view = client.View ??= new ClientView(world.Options.SnapshotBytesPerSecondMax);
         if (view.IsLookDue(world.Tick, player.Id))
-            view.Look(_scene, Viewer.Of(player.Id, player.Place, player.Yaw, player.Pose), Interval);
+            view.Look(_scene, Viewer.Of(player.Id, player.Place, player.Yaw, player.Pose) with { KnowsGame = client.KnowsGame }, Interval);
         var length = view.Write(buffer, _scene, own, client.Seen, client.Path);
         world.Output.CommitClient(client.Connection, length, Delivery.Unreliable, region.Lease.Deadline);
+        if (world.Game is not null && (world.Tick + client.Connection) / Interval % TicksPerComponents == 0)
+            client.Components?.Step(world, player, _scene, Components);
     }
 }

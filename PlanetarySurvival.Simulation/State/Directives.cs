@@ -34,6 +34,9 @@ public sealed record Directives
 
     /// <summary>The ids of item drops and structures in the regions that an operator has ordered to be removed.</summary>
     public IReadOnlyList<ulong> Removals { get; init; } = [];
+
+    /// <summary>The first mail of each player beyond its saved cursor, in ascending order.</summary>
+    public IReadOnlyList<Mail> Mail { get; init; } = [];
 }
 
 /// <summary>A player is to be moved. The order stays in the database until a <see cref="FinishTeleport"/> names it.</summary>
@@ -44,3 +47,10 @@ public readonly record struct TeleportOrder(PlayerId Player, ulong Id, WorldPosi
 
 /// <summary>Mark a <see cref="TeleportOrder"/> as carried out. Not answered: the server repeats it while it still reads the order.</summary>
 public sealed record FinishTeleport(PlayerId Player, ulong Id) : SimulationRequest;
+
+/// <summary>Items that a shop or an operator grants to a player.</summary>
+/// <param name="Player">Who gets them.</param>
+/// <param name="Number">Higher than that of all earlier mail to the player.</param>
+/// <param name="SavedNumber">The cursor in the player's row when the mail was read. Mail up to it was not read.</param>
+/// <param name="Items">What is granted; null if the row is malformed. It then stays pending, and so does later mail to that player.</param>
+public readonly record struct Mail(PlayerId Player, ulong Number, ulong SavedNumber, Stock? Items);

@@ -86,4 +86,7 @@ internal enum PeerFrameKind : byte
 
     /// <summary>An input packet that a client sent to its former server.</summary>
     ForwardedInputs = 28,
+
+    /// <summary>The visible components of the players near a border.</summary>
+    GhostComponents = 29,
 }

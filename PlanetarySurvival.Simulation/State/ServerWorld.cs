@@ -1,9 +1,11 @@
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Game;
 using PlanetarySurvival.World;
 using PlanetarySurvival.World.Automation;
 using PlanetarySurvival.World.Bodies;
+using PlanetarySurvival.World.Content;
 using PlanetarySurvival.World.Structures;
 using PlanetarySurvival.World.Voxels;
 
@@ -37,6 +39,17 @@ internal sealed class ServerWorld(string server, Guid incarnation, VoxelField fi
     public GroundLedger Ground { get; } = new(field);
 
     public SimulationOptions Options { get; } = options;
+
+    /// <summary>The game that this server was built with; null if there is none.</summary>
+    public GameDefinition? BuiltGame { get; init; }
+
+    /// <summary>The same, once the world runs it.</summary>
+    public GameDefinition? Game { get; set; }
+
+    public GameContent Content => Game?.Content ?? GameContent.Standard;
+
+    /// <summary>Whether the world may hold records that the released servers cannot read.</summary>
+    public bool IsExtended { get; set; }
 
     public OutputBuffer Output { get; } = output;
 

@@ -43,9 +43,14 @@ public sealed class SimulationOptions : IValidatableObject
     /// <summary>Where new players begin, each as "x,y,z" in metres from the planet's centre; the north pole if there are none.</summary>
     public IReadOnlyList<string> SpawnPoints { get; init; } = [];
 
+    /// <summary>Whether a world that runs a game refuses clients that do not show it. Otherwise they play, and the game's rules leave them alone.</summary>
+    public bool RefuseClientsWithoutGame { get; init; }
+
     /// <summary>Where a player begins that has never been saved.</summary>
-    public WorldPosition SpawnPlace(Planet planet, PlayerId player) =>
-        planet.SpawnPlace(player, [.. SpawnPoints.Select(text => Position(text) ?? throw new FormatException(Problem(text)))]);
+    public WorldPosition SpawnPlace(Planet planet, PlayerId player) => planet.SpawnPlace(player, SpawnPositions());
+
+    /// <summary>The <see cref="SpawnPoints"/> as positions.</summary>
+    public WorldPosition[] SpawnPositions() => [.. SpawnPoints.Select(text => Position(text) ?? throw new FormatException(Problem(text)))];
 
     /// <inheritdoc/>
     public IEnumerable<ValidationResult> Validate(ValidationContext validationContext) =>

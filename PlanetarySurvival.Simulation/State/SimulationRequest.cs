@@ -1,6 +1,7 @@
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Game;
 using PlanetarySurvival.World.Voxels;
 
 namespace PlanetarySurvival.Simulation.State;
@@ -113,6 +114,19 @@ public sealed record DependencyDropped(RegionId Region, LogPosition Need) : Happ
 /// <summary>A player's transfer was aborted before its commit, or the player has run into the wall at an unreachable neighbour.</summary>
 public sealed record TransferFailed(PlayerId Player, RegionId Region) : Happening;
 
+/// <summary>One of the game's handlers threw or exceeded a limit, and changed nothing.</summary>
+/// <param name="Handler">Its name.</param>
+/// <param name="Entity">What it ran on.</param>
+/// <param name="Cause">What it threw.</param>
+public sealed record HandlerFailed(string Handler, EntityId Entity, Exception Cause) : Happening
+{
+    /// <summary>Whether a failure of this handler was reported in the last ten seconds, so that this one only needs counting.</summary>
+    public bool IsRepeat { get; init; }
+}
+
+/// <summary>A frame of a region's log could not be read, so this server no longer has a replica of that region.</summary>
+public sealed record ReplicaUnreadable(RegionId Region, string Owner) : Happening;
+
 /// <summary>
 /// The in-sync replica that a checkpoint names. If it is promoted to the next epoch, it acknowledges writes without waiting for the database, because
 /// recovery asks for its journal too (rule R1).
@@ -206,7 +220,11 @@ public sealed record RegionTakenOver(RegionId Region, ulong Epoch, string From, 
 /// <param name="Progress">What it has learned.</param>
 /// <param name="Online">False once the player has left.</param>
 public readonly record struct PlayerSave(
-    PlayerId Player, ulong Epoch, ulong Session, RegionId Region, WorldPosition Place, Inventory Inventory, Progress Progress, bool Online);
+    PlayerId Player, ulong Epoch, ulong Session, RegionId Region, WorldPosition Place, Inventory Inventory, Progress Progress, bool Online)
+{
+    /// <summary>Its components, bag and mailbox cursor.</summary>
+    public PlayerExtension Extension { get; init; }
+}
 
 /// <summary>An entity's row as it is written.</summary>
 /// <param name="Id">Which entity.</param>
@@ -284,7 +302,11 @@ public enum SaveOutcome
 /// <param name="Progress">What it has learned.</param>
 public sealed record PlayerLoad(
     int Connection, PlayerId Player, ulong Session, LoadOutcome Outcome, ulong Epoch, RegionId Region, WorldPosition? Place, Inventory Inventory,
-    Progress Progress = default);
+    Progress Progress = default)
+{
+    /// <summary>Its components, bag and mailbox cursor.</summary>
+    public PlayerExtension Extension { get; init; }
+}
 
 /// <summary>See <see cref="PlayerLoad"/>.</summary>
 public enum LoadOutcome

@@ -18,8 +18,12 @@ namespace PlanetarySurvival.Simulation.State;
 /// <param name="Items">What was fetched, or what the structure held when it was dismantled or destroyed.</param>
 /// <param name="At">The server's time of day.</param>
 public sealed record StructureEvent(
-    StructureEventKind Kind, PlayerId Player, ulong PlayerEpoch, uint Input, PlayerId Owner, ulong Structure, Item Type, WorldPosition Place, Inventory Items,
-    DateTimeOffset At) : Happening;
+    StructureEventKind Kind, PlayerId Player, ulong PlayerEpoch, uint Input, PlayerId Owner, ulong Structure, Item Type, WorldPosition Place, Stock Items,
+    DateTimeOffset At) : Happening
+{
+    /// <summary>The name of the structure's type.</summary>
+    public string? TypeName { get; init; }
+}
 
 /// <summary>See <see cref="StructureEvent"/>. The values are stored, so new ones are only added.</summary>
 public enum StructureEventKind : byte

@@ -45,7 +45,7 @@ internal sealed class BoundarySurvey(ServerWorld world)
 
         foreach (var region in world.Regions)
         {
-            for (var row = 0; row < region.Entities.Count && region.Borders.Length > 0; row++)
+            for (var row = 0; row < region.Entities.BodyCount && region.Borders.Length > 0; row++)
             {
                 var entity = region.Entities[row];
                 Add(region, entity.Structure is null ? BoundaryEntityKind.Drop : BoundaryEntityKind.Structure, entity.Body.Id.Value, entity.Body.Place);

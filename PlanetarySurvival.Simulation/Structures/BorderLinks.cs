@@ -99,23 +99,20 @@ internal sealed class BorderLinks(ServerWorld world, KnownStructures structures,
     }
 
     // False if nothing left.
-    private bool Send(RunningBase part, in Inventory load, BodyRecord source, BodyRecord destination)
+    private bool Send(RunningBase part, in Stock load, BodyRecord source, BodyRecord destination)
     {
         var hasSent = false;
-        for (byte item = 0; item < Inventory.ItemCount; item++)
+        foreach (var (item, units) in load)
         {
-            if (load[item] == 0)
-                continue;
-
             if (TargetOf(part.Region, destination) is { } target)
             {
                 var order = new DropOrder(default, 0, 0, destination.Place) { Structure = destination.Id };
-                part.Region.Transfers.Send((new Item(item), load[item]), source.Place, target.Region, order, source.Id);
+                part.Region.Transfers.Send((item, units), source.Place, target.Region, order, source.Id);
                 hasSent = true;
             }
             else
             {
-                part.Force(source.Id, new Item(item), load[item]);
+                part.Force(source.Id, item, units);
             }
         }
 

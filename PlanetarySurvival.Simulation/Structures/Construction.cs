@@ -21,23 +21,17 @@ internal sealed class Construction(ServerWorld world, KnownStructures structures
     public ActionRefusal TryBuild(Player player, ulong number, WorldPosition place, out EntityRecord built)
     {
         built = default;
-        if (GameContent.Standard.FindStructure(number) is not { } kind)
+        if (world.Content.FindStructure(number) is not { } kind)
             return ActionRefusal.Impossible;
 
-        var left = player.Inventory;
-        for (var i = 0; i < Inventory.ItemCount; i++)
-        {
-            if (left[i] < kind.Takes[i])
-                return ActionRefusal.NotCarried;
-            left[i] -= kind.Takes[i];
-        }
-
+        if (!player.Items.Covers(kind.Cost))
+            return ActionRefusal.NotCarried;
         if (!GroundQueries.TryFloor(world.Field, place, BuildRules.FloorMetresMax, out var floor))
             return ActionRefusal.Unsupported;
 
         var region = player.Region;
         var body = BuildRules.Standing(kind, region.NextBody(), floor, player.Yaw);
-        built = new EntityRecord(body, kind.Item, 1, New(kind, player.Id, body));
+        built = EntityRecord.Built(kind, body, New(kind, player.Id, body));
         var refusal = BuildRules.Check(world.Field, body);
         if (refusal == ActionRefusal.None)
             refusal = CheckSite(built);
@@ -53,7 +47,9 @@ internal sealed class Construction(ServerWorld world, KnownStructures structures
             return refusal;
 
         world.WakeNear(body.Place, Structure.MetresMax);
-        player.Inventory = left;
+        var left = player.Items;
+        left.Remove(kind.Cost);
+        player.Items = left;
         return ActionRefusal.None;
     }
 
@@ -82,7 +78,7 @@ internal sealed class Construction(ServerWorld world, KnownStructures structures
         {
             if (!BuildRules.Overlap(built.Body, other.Body))
                 continue;
-            if (BuildRules.Overlap(built.Kind, built.Body, other.Kind, other.Body))
+            if (other.KindIn(world.Content) is not { } kind || BuildRules.Overlap(KindOf(built), built.Body, kind, other.Body))
                 return ActionRefusal.Blocked;
             if (refusal == ActionRefusal.None)
                 refusal = Access.Refusal(access.Allows(other.Owner, built.Owner));
@@ -116,20 +112,22 @@ internal sealed class Construction(ServerWorld world, KnownStructures structures
 
         foreach (var part in joined)
             part.Keep();
-        if (built.Kind.Machine is not null && joined.Length > 0)
+        if (KindOf(built).Machine is not null && joined.Length > 0)
             built = built with { Structure = built.Structure! with { StateAt = joined.Min(part => part.Time) } };
         return ActionRefusal.None;
     }
 
-    private static BaseMember[] NetworkOf(BodyId id, EntityRecord[] all, Func<int, PlayerId, bool> hasAccess) =>
-        BaseLayout.Connect(all.Select(entity => (entity.Kind, entity.Body, entity.Owner)), hasAccess)
+    private StructureKind KindOf(in EntityRecord structure) => structure.KindIn(world.Content)!;
+
+    private BaseMember[] NetworkOf(BodyId id, EntityRecord[] all, Func<int, PlayerId, bool> hasAccess) =>
+        BaseLayout.Connect(all.Select(entity => (KindOf(entity), entity.Body, entity.Owner)), hasAccess)
             .First(members => members.Any(member => all[member.Structure].Body.Id == id));
 
     /// <summary>The builder's connected conveyors that the new structure is, or is an end of, and the work of the machines at their ends.</summary>
-    private static IEnumerable<(BodyId Id, MachineWork? From, MachineWork? To)> Conveyors(EntityRecord built, EntityRecord[] all, BaseMember[] members) =>
+    private IEnumerable<(BodyId Id, MachineWork? From, MachineWork? To)> Conveyors(EntityRecord built, EntityRecord[] all, BaseMember[] members) =>
         from member in members
         where member.From != member.To
         let ends = new[] { member, members[member.From], members[member.To] }.Select(one => all[one.Structure]).ToArray()
         where ends[0].Owner == built.Owner && ends.Any(entity => entity.Body.Id == built.Body.Id)
-        select (ends[0].Body.Id, ends[1].Kind.Machine?.Work, ends[2].Kind.Machine?.Work);
+        select (ends[0].Body.Id, KindOf(ends[1]).Machine?.Work, KindOf(ends[2]).Machine?.Work);
 }

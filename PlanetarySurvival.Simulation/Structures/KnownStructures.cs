@@ -4,6 +4,7 @@ using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Simulation.Borders;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.World.Bodies;
+using PlanetarySurvival.World.Content;
 
 namespace PlanetarySurvival.Simulation.Structures;
 
@@ -26,8 +27,8 @@ internal sealed class KnownStructures(ServerWorld world, EntityCopies copies)
         Update();
         foreach (var id in _staleSolids)
         {
-            if (All.GetValueOrDefault(id)?.Entity is { } entity)
-                world.Structures.Stand(id, entity.Kind, entity.Frame().Place.ToWorld(), SmallestThree.Unpack(entity.Frame().Turn));
+            if (All.GetValueOrDefault(id) is { IsPassable: false, Entity: var entity } known)
+                world.Structures.Stand(id, known.Kind ?? PlainBox(entity), entity.Frame().Place.ToWorld(), SmallestThree.Unpack(entity.Frame().Turn));
             else
                 world.Structures.Remove(id);
         }
@@ -92,14 +93,21 @@ internal sealed class KnownStructures(ServerWorld world, EntityCopies copies)
         if (entity.Structure is null)
             return;
 
-        if (!All.TryGetValue(entity.Body.Id, out var known) || (known.Round != _round && known.Holder != holder))
+        if (!All.TryGetValue(entity.Body.Id, out var known) || (known.Round != _round && (known.Holder != holder || known.Content != world.Content)))
         {
-            known = All[entity.Body.Id] = new KnownStructure(entity, holder);
+            known = All[entity.Body.Id] = new KnownStructure(entity, holder, world.Content);
             NoteChange(entity);
+        }
+        else if (known.Round != _round && known.IsPassable != entity.IsPassable)
+        {
+            known.IsPassable = entity.IsPassable;
+            _staleSolids.Add(entity.Body.Id);
         }
 
         known.Round = _round;
     }
+
+    private static StructureKind PlainBox(in EntityRecord unknown) => new(default, "unknown", default, unknown.Body.Shape, Stacks: 0);
 
     private void NoteChange(in EntityRecord entity)
     {
@@ -116,7 +124,7 @@ internal sealed class KnownStructures(ServerWorld world, EntityCopies copies)
         {
             var version = i < world.Regions.Count && world.Regions[i] is var region
                 ? (region.Id, region.Epoch, region.Lifecycle.IsLoaded, region.Entities.StructuresChanged)
-                : (default, 0, true, copies.StructuresChanged);
+                : (default, 0, world.Game is null, copies.StructuresChanged);
             hasChanged |= _versions[i] != version;
             _versions[i] = version;
         }
@@ -126,7 +134,7 @@ internal sealed class KnownStructures(ServerWorld world, EntityCopies copies)
 }
 
 /// <summary>A structure that this server knows of.</summary>
-internal sealed class KnownStructure(EntityRecord entity, OwnedRegion? holder)
+internal sealed class KnownStructure(EntityRecord entity, OwnedRegion? holder, GameContent content)
 {
     /// <summary>Its type, owner and place. Its state may be outdated.</summary>
     public EntityRecord Entity { get; } = entity;
@@ -135,6 +143,13 @@ internal sealed class KnownStructure(EntityRecord entity, OwnedRegion? holder)
     public OwnedRegion? Holder { get; } = holder;
 
     public WorldPosition Place { get; } = entity.Body.Place;
+
+    public GameContent Content { get; } = content;
+
+    /// <summary>Null if it is of a newer build. It is solid then, but in no machine network, and no action changes it.</summary>
+    public StructureKind? Kind { get; } = entity.KindIn(content);
+
+    public bool IsPassable { get; set; } = entity.IsPassable;
 
     /// <summary>The last update that found it.</summary>
     public uint Round { get; set; }

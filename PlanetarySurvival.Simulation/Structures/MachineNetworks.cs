@@ -14,9 +14,6 @@ namespace PlanetarySurvival.Simulation.Structures;
 /// </summary>
 internal sealed class MachineNetworks(ServerWorld world, KnownStructures structures, Access access)
 {
-    /// <summary>No connection is longer: a pole's reach, or a conveyor with the largest structures at its ends.</summary>
-    private static readonly long LinkMetresMax = GameContent.Standard.Structures.Max(kind => Math.Max(kind.ReachMetres, 12)) + 1;
-
     /// <summary>After more changes than this at once, everything is laid out again.</summary>
     private const int ChangesMax = 32;
 
@@ -33,11 +30,17 @@ internal sealed class MachineNetworks(ServerWorld world, KnownStructures structu
     /// <summary>The parts with machines that this server's regions hold, as of the last <see cref="Update"/>.</summary>
     public HashSet<RunningBase> Parts { get; } = [];
 
+    /// <summary>No connection is longer: a pole's reach, or a conveyor with the largest structures at its ends.</summary>
+    private long LinkMetresMax { get; } =
+        GameContent.Standard.Structures.Concat(world.BuiltGame?.Content.Structures ?? []).Max(kind => Math.Max(kind.ReachMetres, 12)) + 1;
+
     /// <summary>The part that holds a structure of a region; null if the region may not change it. One that stands alone is a network too.</summary>
     public RunningBase? Of(OwnedRegion region, BodyId structure)
     {
         Update();
-        return structures.All.GetValueOrDefault(structure)?.Holder == region ? Array.Find(_networkOf[structure].Parts, part => part.Region == region) : null;
+        return structures.All.GetValueOrDefault(structure) is { Kind: not null } known && known.Holder == region
+            ? Array.Find(_networkOf[structure].Parts, part => part.Region == region)
+            : null;
     }
 
     /// <summary>Keeps the friend lists polled that connections depend on.</summary>
@@ -90,7 +93,7 @@ internal sealed class MachineNetworks(ServerWorld world, KnownStructures structu
         structures.Changed.Clear();
 
         var added = new List<Network>();
-        foreach (var members in BaseLayout.Connect(all.Select(entity => (entity.Kind, entity.Body, entity.Owner)),
+        foreach (var members in BaseLayout.Connect(all.Select(entity => (entity.KindIn(world.Content)!, entity.Body, entity.Owner)),
             (index, player) => HasAccess(all[index], player)))
         {
             var network = new Network(
@@ -112,13 +115,15 @@ internal sealed class MachineNetworks(ServerWorld world, KnownStructures structu
     // affects structures at the full length of a connection.
     private List<KnownStructure> Affected(List<EntityRecord> changes, out HashSet<Network> networks)
     {
-        (WorldPosition Place, long Metres)[] areas = [.. changes.Select(entity => (entity.Body.Place, LinkMetresMax * (entity.Kind.ReachMetres > 0 ? 2 : 1)))];
+        (WorldPosition Place, long Metres)[] areas =
+            [.. changes.Select(entity => (entity.Body.Place,
+            LinkMetresMax * (entity.KindIn(world.Content)?.ReachMetres > 0 ? 2 : 1)))];
         var near = structures.All.Values
             .Where(known => areas.Length > ChangesMax || Array.Exists(areas, area => area.Place.DistanceMetres(known.Place) < area.Metres)).ToList();
         var ids = near.Select(known => known.Entity).Concat(changes).Select(entity => entity.Body.Id);
         networks = [.. ids.Select(id => _networkOf.GetValueOrDefault(id)).OfType<Network>()];
         var members = networks.SelectMany(network => network.Structures).Select(former => structures.All.GetValueOrDefault(former.Entity.Body.Id));
-        return [.. near.Union(members.OfType<KnownStructure>())];
+        return [.. near.Union(members.OfType<KnownStructure>()).Where(known => known.Kind is not null)];
     }
 
     private bool HasAccess(in EntityRecord structure, PlayerId player)
@@ -192,7 +197,7 @@ internal sealed class MachineNetworks(ServerWorld world, KnownStructures structu
         public void Divide(KnownStructures known) => Parts =
         [
             .. Structures.Select(one => one.Holder).OfType<OwnedRegion>().Distinct().Select(region => new RunningBase(
-                region, _members, [.. Structures.Select(one => known.Current(one.Entity.Body.Id)!.Value)],
+                Structures[0].Content, region, _members, [.. Structures.Select(one => known.Current(one.Entity.Body.Id)!.Value)],
                 [.. Structures.Select(one => one.Holder == region)])),
         ];
     }

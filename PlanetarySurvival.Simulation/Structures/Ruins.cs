@@ -1,7 +1,10 @@
 using System.Numerics;
 using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.World.Bodies;
+using PlanetarySurvival.World.Content;
+using PlanetarySurvival.World.Movement;
 
 namespace PlanetarySurvival.Simulation.Structures;
 
@@ -10,17 +13,24 @@ internal static class Ruins
 {
     private const int Piles = 4;
 
+    /// <summary>Item drops of all that a player carried, around its feet.</summary>
+    public static IEnumerable<EntityRecord> Above(WorldPosition feet, Stock items, Func<BodyId> nextId, GameContent content)
+    {
+        var space = EntityRecord.AtRest(default, default, 1, Vertical.Above(feet, 1)).Body;
+        return Of(space with { Shape = BodyShape.Box(1.2f, 0.5f, 1.2f), Rotation = Walking.Upright(feet, 0) }, items, nextId, content);
+    }
+
     /// <summary>One item drop of each item, or more if one cannot hold all of it. They lie in four piles where the structure stood.</summary>
-    public static IEnumerable<EntityRecord> Of(BodyRecord structure, Inventory items, Func<BodyId> nextId)
+    public static IEnumerable<EntityRecord> Of(BodyRecord structure, Stock items, Func<BodyId> nextId, GameContent content)
     {
         var turn = new Quaternion(structure.Rotation.X, structure.Rotation.Y, structure.Rotation.Z, structure.Rotation.W);
         var (heights, count) = (new float[Piles], 0);
-        for (byte item = 0; item < Inventory.ItemCount; item++)
+        foreach (var (item, all) in items)
         {
-            for (var left = items[item]; left > 0;)
+            for (var left = all; left > 0;)
             {
                 var units = Math.Min(left, EntityRecord.UnitsMax);
-                var drop = EntityRecord.AtRest(nextId(), new Item(item), units, structure.X, structure.Y, structure.Z);
+                var drop = EntityRecord.AtRest(nextId(), item, units, structure.X, structure.Y, structure.Z, content);
                 var pile = count++ % Piles;
                 var half = drop.Body.Shape.HalfY;
                 var middle = Vector3.Transform(

@@ -3,8 +3,6 @@ using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.World.Automation;
 using PlanetarySurvival.World.Bodies;
-using PlanetarySurvival.World.Content;
-using PlanetarySurvival.World.Crafting;
 
 namespace PlanetarySurvival.Simulation.Structures;
 
@@ -46,9 +44,13 @@ internal sealed class StructureActions(ServerWorld world, MachineNetworks networ
     }
 
     /// <summary>Records something that a player did to a structure, for operators.</summary>
-    public void Record(StructureEventKind kind, Player player, in EntityRecord structure, in Inventory items) => world.Output.Requests.Add(new StructureEvent(
-        kind, player.Id, player.Epoch, player.Inputs.Applied, structure.Owner, structure.Body.Id.Value, structure.Item, structure.Body.Place, items,
-        world.Date));
+    public void Record(StructureEventKind kind, Player player, in EntityRecord structure, in Stock items) => world.Output.Requests.Add(new StructureEvent(
+        kind, player.Id, player.Epoch, player.Inputs.Applied, structure.Owner, structure.Body.Id.Value, new Item((byte)structure.Item.Number),
+        structure.Body.Place, items,
+        world.Date)
+    {
+        TypeName = structure.KindIn(world.Content)?.Name,
+    });
 
     /// <summary>Removes a structure of a part, with all that is in it.</summary>
     public void Remove(RunningBase part, in BodyRecord structure)
@@ -71,8 +73,8 @@ internal sealed class StructureActions(ServerWorld world, MachineNetworks networ
             return ActionRefusal.None;
         }
 
-        var item = action.Item;
-        var units = Math.Min(player.Inventory[item.Number], action.Size * item.UnitsPerSize);
+        var item = action.ItemId;
+        var units = Math.Min(player.Items[item], action.Size * item.UnitsPerSize);
         if (units == 0)
             return ActionRefusal.NotCarried;
 
@@ -80,28 +82,28 @@ internal sealed class StructureActions(ServerWorld world, MachineNetworks networ
         if (units == 0)
             return ActionRefusal.Full;
 
-        player.Inventory[item.Number] -= units;
+        player.Remove(item, units);
         its.Keep();
         return ActionRefusal.None;
     }
 
     private ActionRefusal Fetch(Player player, in PlayerAction action, RunningBase its)
     {
-        var fetched = new Inventory();
-        var units = fetched[action.Item.Number] = its.Take(new BodyId(action.Target), action.Item, action.Size * action.Item.UnitsPerSize);
+        var item = action.ItemId;
+        var units = its.Take(new BodyId(action.Target), item, action.Size * item.UnitsPerSize);
         if (units == 0)
             return ActionRefusal.Nothing;
 
-        player.Inventory[action.Item.Number] += units;
+        player.Add(item, units);
         its.Keep();
-        Record(StructureEventKind.Fetched, player, Logged(its, action), fetched);
+        Record(StructureEventKind.Fetched, player, Logged(its, action), new Stock { [item] = units });
         return ActionRefusal.None;
     }
 
-    private static ActionRefusal Instruct(Player player, in PlayerAction action, RunningBase its)
+    private ActionRefusal Instruct(Player player, in PlayerAction action, RunningBase its)
     {
-        var number = action.Size;
-        if (Logged(its, action).Kind.Machine?.Recipes.FirstOrDefault(recipe => recipe.Number == number) is not { } recipe)
+        var number = action.Recipe;
+        if (Logged(its, action).KindIn(world.Content)?.Machine?.Recipes.FirstOrDefault(recipe => recipe.Number == number) is not { } recipe)
             return ActionRefusal.Impossible;
         if (recipe.Technology is { } technology && !player.Progress.Knows(technology.Number))
             return ActionRefusal.Unlearned;
@@ -114,7 +116,7 @@ internal sealed class StructureActions(ServerWorld world, MachineNetworks networ
 
     private ActionRefusal Strike(Player player, in EntityRecord entity, RunningBase its)
     {
-        var strength = entity.Kind.Strength;
+        var strength = entity.KindIn(world.Content)?.Strength ?? 0;
         if (strength == 0)
             return ActionRefusal.Impossible;
         if (entity.Blows + 1 >= strength)
@@ -136,14 +138,18 @@ internal sealed class StructureActions(ServerWorld world, MachineNetworks networ
     /// <summary>It falls apart into what it was made of and what is in it. What exceeds the player's share of item drops goes into its inventory.</summary>
     private ActionRefusal Destroy(Player player, BodyId id, RunningBase its)
     {
+        // The bag of a player who destroys one storage after another would otherwise grow without bound.
+        if (player.Game.Bag.Entries.Length > 2 * Bag.TypesMax)
+            return ActionRefusal.Overloaded;
+
         var (entity, items) = TakeStock(id, its);
-        Record(StructureEventKind.Destroyed, player, entity, entity.Structure!.Contents);
+        Record(StructureEventKind.Destroyed, player, entity, entity.Structure!.State.Items);
         Remove(its, entity.Body);
         var bodies = player.Region.Entities;
-        foreach (var piece in Ruins.Of(entity.Body, items, player.Region.NextBody).Select(piece => piece with { DroppedBy = player.Id }))
+        foreach (var piece in Ruins.Of(entity.Body, items, player.Region.NextBody, world.Content).Select(piece => piece with { DroppedBy = player.Id }))
         {
             if (!bodies.IsWithinShare(piece, world.Options) || bodies.Add(piece) != BodyRefusal.None)
-                player.Inventory[piece.Item.Number] += piece.Units;
+                player.Add(piece.Item, piece.Units);
         }
 
         return ActionRefusal.None;
@@ -152,26 +158,22 @@ internal sealed class StructureActions(ServerWorld world, MachineNetworks networ
     private ActionRefusal Dismantle(Player player, in PlayerAction action, RunningBase its)
     {
         var (entity, items) = TakeStock(new BodyId(action.Target), its);
-        var carried = player.Inventory;
-        for (var i = 0; i < Inventory.ItemCount; i++)
-            carried[i] += items[i];
-        if (CarryRules.IsOverloaded(GameContent.Standard, carried))
+        var carried = player.Items;
+        carried.Add(items);
+        if (world.Content.IsOverloaded(carried) && (!items.Bag.IsEmpty || player.IsOverloadedBy(carried, world.Content)))
             return ActionRefusal.Overloaded;
 
-        player.Inventory = carried;
-        Record(StructureEventKind.Dismantled, player, entity, entity.Structure!.Contents);
+        player.Items = carried;
+        Record(StructureEventKind.Dismantled, player, entity, entity.Structure!.State.Items);
         Remove(its, entity.Body);
         return ActionRefusal.None;
     }
 
     /// <summary>A structure at the present time, and all that it was made of and that is in it.</summary>
-    private static (EntityRecord Entity, Inventory Items) TakeStock(BodyId id, RunningBase its)
+    private (EntityRecord Entity, Stock Items) TakeStock(BodyId id, RunningBase its)
     {
         its.Keep();
         its.Region.Entities.TryGet(id, out var entity);
-        var (items, takes) = (entity.Structure!.Contents, entity.Kind.Takes);
-        for (var i = 0; i < Inventory.ItemCount; i++)
-            items[i] += takes[i];
-        return (entity, items);
+        return (entity, entity.Items(world.Content));
     }
 }

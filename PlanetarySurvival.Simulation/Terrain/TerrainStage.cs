@@ -1,3 +1,4 @@
+using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.World.Voxels;
 
@@ -36,6 +37,11 @@ internal sealed class TerrainStage(ServerWorld world, TerrainOptions options)
         {
             foreach (var player in region.Players)
                 _demand.Add(player.Place, player.Body.Velocity, options.RadiusMetres);
+            foreach (var entity in region.Entities.Game.Awake)
+            {
+                if (entity.Record is { Motion: EntityMotion.Walking, Body: var body })
+                    _demand.Add(body.Place, body.Velocity, radiusMetres: 0);
+            }
         }
 
         _demand.Arrange();

@@ -5,8 +5,8 @@ using PlanetarySurvival.World.Bodies;
 namespace PlanetarySurvival.Simulation.Transfers;
 
 /// <summary>
-/// Finds the entities that lie or roll beyond their region's faces. Those that touch each other go together, when their centre of mass is far enough outside
-/// (<see cref="IslandOwner"/>).
+/// Finds the entities that are far enough beyond their region's boundary to be transferred. Rigid bodies that touch each other go together, by their centre
+/// of mass (<see cref="IslandOwner"/>).
 /// </summary>
 internal sealed class LeavingEntities(ServerWorld world)
 {
@@ -28,9 +28,17 @@ internal sealed class LeavingEntities(ServerWorld world)
         _decided.Clear();
         for (var row = 0; row < region.Entities.FreeCount; row++)
         {
-            var body = region.Entities[row].Body;
+            var body = region.Entities.FreeBody(row);
             if (!region.Id.Contains(body.Place) && _decided.Add(body.Island))
                 Decide(region, body.Island);
+        }
+
+        foreach (var entity in region.Entities.Game.Awake)
+        {
+            var body = entity.Record.Body;
+            if (region.Id.DistanceMetres(body.Place) > world.Options.TransferHysteresisMetres && !entity.IsFrozen && !region.Transfers.IsLeaving(body.Id) &&
+                world.Map.RegionAt(body.Place) is { Open: true } there)
+                _leaving.Add((body.Id, there.Region));
         }
 
         return _leaving;
@@ -43,7 +51,7 @@ internal sealed class LeavingEntities(ServerWorld world)
         _regions.Add(region.Id);
         for (var row = 0; row < region.Entities.FreeCount; row++)
         {
-            var body = region.Entities[row].Body;
+            var body = region.Entities.FreeBody(row);
             if (body.Island != island)
                 continue;
 

@@ -10,8 +10,9 @@ using PlanetarySurvival.World.Structures;
 namespace PlanetarySurvival.Simulation.Transfers;
 
 /// <summary>
-/// Carries out <see cref="TeleportOrder"/>s. A teleport to another region is an ordinary transfer whose commit has another position. Before it, the destination
-/// is activated and linked to, and the client is offered a standby connection there. The order stays in the database until the arrival is durable.
+/// Carries out <see cref="TeleportOrder"/>s and the teleports of the game. A teleport to another region is an ordinary transfer whose commit has another
+/// position. Before it, the destination is activated and linked to, and the client is offered a standby connection there. The order stays in the database until
+/// the arrival is durable.
 /// </summary>
 internal sealed class Teleports(ServerWorld world, KnownStructures structures)
 {
@@ -46,7 +47,7 @@ internal sealed class Teleports(ServerWorld world, KnownStructures structures)
                 Finish(order.Player, order.Id);
             else if (world.Players.TryGetValue(order.Player, out var player) && player.Teleport?.Id != order.Id && player.Landing?.Id != order.Id &&
                 !_landed.Exists(landed => landed.Player.Id == order.Player && landed.Id == order.Id))
-                Begin(player, order);
+                Begin(player, new Teleport(order.Id, order.Place ?? world.Options.SpawnPlace(world.Planet, player.Id), IsToSpawn: order.Place is null));
         }
     }
 
@@ -55,6 +56,8 @@ internal sealed class Teleports(ServerWorld world, KnownStructures structures)
     {
         foreach (var player in world.Players.Values)
         {
+            if (player is { Game.Destination: { } destination, Teleport: null, Landing: null })
+                Begin(player, destination);
             if (player.Region.IsAuthoritative && player.Transfer is null && (player.Teleport ?? player.Landing) is not null)
                 Step(player);
         }
@@ -98,9 +101,9 @@ internal sealed class Teleports(ServerWorld world, KnownStructures structures)
             player.TeleportAtTick = world.Tick + RetryTicks;
     }
 
-    private void Begin(Player player, in TeleportOrder order)
+    private static void Begin(Player player, Teleport teleport)
     {
-        player.Teleport = new Teleport(order.Id, order.Place ?? world.Options.SpawnPlace(world.Planet, player.Id), IsToSpawn: order.Place is null);
+        player.Teleport = teleport;
         player.TeleportAtTick = null;
     }
 
@@ -120,32 +123,31 @@ internal sealed class Teleports(ServerWorld world, KnownStructures structures)
         player.Body = At(player.Body, FreePlace(landing), region.Origin);
         player.Landing = null;
         player.Unsaved = true;
+        if (landing.Id == 0)
+            player.Game.Destination = null;
         _landed.Add((player, landing.Id, player.LogState()));
     }
 
     // Anybody can learn where a player spawns, and build a trap there.
     private WorldPosition FreePlace(Teleport teleport)
     {
-        var place = teleport.IsToSpawn ? Above(teleport.Place, SkyMetres) : teleport.Place;
+        var place = teleport.IsToSpawn ? Vertical.Above(teleport.Place, SkyMetres) : teleport.Place;
         if ((teleport.IsToSpawn || GroundQueries.Depth(world.Field, place, default) > 0) &&
             GroundQueries.TryFloor(world.Field, place, RockMetresMax, out var floor))
             place = floor;
 
         while (IsBuiltOver(place))
-            place = Above(place, 0.25);
+            place = Vertical.Above(place, 0.25);
         return place;
     }
 
     private bool IsBuiltOver(WorldPosition feet) => structures.Any(structure => BuildRules.Overlap(structure.Body, KinematicCapsule.Of(default, feet)));
 
-    private static WorldPosition Above(WorldPosition place, double metres)
-    {
-        var scale = metres / Math.Max(1, place.DistanceMetres(default));
-        return place.Offset((long)(place.X * scale), (long)(place.Y * scale), (long)(place.Z * scale));
-    }
-
     private void Finish(PlayerId player, ulong id)
     {
+        if (id == 0)
+            return;
+
         _finished[player] = (id, world.Tick);
         world.Output.Requests.Add(new FinishTeleport(player, id));
     }

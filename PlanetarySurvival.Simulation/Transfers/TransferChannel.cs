@@ -6,6 +6,7 @@ namespace PlanetarySurvival.Simulation.Transfers;
 /// <summary>Sends transfer frames: over a peer link, through the coordinator while that link is down, or to this server itself.</summary>
 internal sealed class TransferChannel(ServerWorld world, TransferRelay relay)
 {
+    /// <summary>The largest frame, apart from a commit's entity or player extension.</summary>
     public const int FrameSizeMax = 1 + 2 * TransferId.Size + 48 + PlayerRecord.SizeMax;
 
     /// <summary>Frames from one region of this server to another.</summary>
@@ -23,7 +24,7 @@ internal sealed class TransferChannel(ServerWorld world, TransferRelay relay)
     /// <summary>Sends the frame in the output buffer under a region's lease.</summary>
     public void Send(OwnedRegion from, string to, int length)
     {
-        var frame = world.Output.Reserve(FrameSizeMax)[..length];
+        var frame = world.Output.Reserve(length);
         if (to == world.Server)
         {
             Loopback.Enqueue(frame.ToArray());

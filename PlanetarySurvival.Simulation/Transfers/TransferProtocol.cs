@@ -1,5 +1,6 @@
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Simulation.Actions;
+using PlanetarySurvival.Simulation.Rules;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Simulation.Structures;
 
@@ -16,7 +17,7 @@ namespace PlanetarySurvival.Simulation.Transfers;
 /// <code>
 /// commit    target cell (8), the player's packed TimeBudget (4), PlayerRecord with the source's epoch and the body relative to the target region;
 ///           for a teleport then its id (8) and whether it leads to a spawn point (1)
-/// entity      target cell (8), EntityRecord, DropOrder (37): the commit of an item drop or a structure; for a parcel or an owned item drop then who
+/// entity      target cell (8), EntityRecord, DropOrder (37): the commit of anything but a player; for a parcel or an owned item drop then who
 ///           dropped it (8) and the structure that it goes into (8)
 /// arrived   nothing: a player's arrival is durable, and the answer waits for the database
 /// answer    arrived (1), Traveller (16)
@@ -33,13 +34,14 @@ internal sealed class TransferProtocol
     private readonly TransferTarget _target;
 
     public TransferProtocol(
-        ServerWorld world, Errands errands, BorderLinks links, Teleports teleports, TransferRelay relay, Action<OwnedRegion, ulong> joinRound)
+        ServerWorld world, Errands errands, BorderLinks links, Messages messages, Teleports teleports, TransferRelay relay,
+        Action<OwnedRegion, ulong> joinRound)
     {
         _world = world;
         _channel = new TransferChannel(world, relay);
         _causes = new TransferCauses(_channel, joinRound);
         _source = new TransferSource(world, errands, links, teleports, _channel, _causes);
-        _target = new TransferTarget(world, errands, links, _channel, _causes, _source);
+        _target = new TransferTarget(world, errands, links, messages, _channel, _causes, _source);
     }
 
     public void Step()

@@ -220,13 +220,13 @@ internal sealed class TransferSource(
         world.Output.Requests.Add(new TransferFailed(player.Id, region.Id));
     }
 
-    private static byte[] WriteCommit(OwnedRegion region, OutgoingTransfer transfer, RegionId target, Player player)
+    private byte[] WriteCommit(OwnedRegion region, OutgoingTransfer transfer, RegionId target, Player player)
     {
         var body = transfer.Teleport is { } teleport
             ? Teleports.At(player.Body, teleport.Place, target.Origin)
             : player.Body with { Position = WorldPosition.Rebase(player.Body.Position, region.Origin, target.Origin) };
         var record = player.Record() with { Region = target, Body = body };
-        Span<byte> buffer = stackalloc byte[TransferChannel.FrameSizeMax];
+        var buffer = world.Output.Reserve(TransferChannel.FrameSizeMax + record.Extension.Bytes.Length);
         var writer = new WireWriter(buffer);
         writer.Byte((byte)PeerFrameKind.TransferCommit);
         transfer.Id.Write(ref writer);
@@ -242,9 +242,9 @@ internal sealed class TransferSource(
         return buffer[..writer.Length].ToArray();
     }
 
-    private static byte[] WriteCommit(OutgoingTransfer transfer, in EntityRecord drop)
+    private byte[] WriteCommit(OutgoingTransfer transfer, in EntityRecord drop)
     {
-        Span<byte> buffer = stackalloc byte[TransferChannel.FrameSizeMax];
+        var buffer = world.Output.Reserve(TransferChannel.FrameSizeMax + drop.SizeBound());
         var writer = new WireWriter(buffer);
         writer.Byte((byte)PeerFrameKind.EntityCommit);
         transfer.Id.Write(ref writer);
@@ -264,7 +264,7 @@ internal sealed class TransferSource(
     {
         (transfer.SentTick, transfer.SentTo) = (world.Tick, owner);
         causes.Announce(region, transfer.Id, transfer.CauseNumber, owner);
-        var frame = world.Output.Reserve(TransferChannel.FrameSizeMax);
+        var frame = world.Output.Reserve(transfer.Commit.Length);
         transfer.Commit.CopyTo(frame);
 
         // The client keeps sending inputs while the player is frozen, and needs that time to catch up at the target. If the player went to a
@@ -344,7 +344,8 @@ internal sealed class TransferSource(
         if (!arrived)
         {
             KeepDrop(region, transfer);
-            region.Transfers.DropsLeaveAtTick = transfer.Order.IsNone ? world.Tick + DropRetryTicks : region.Transfers.DropsLeaveAtTick;
+            if (transfer.Order.IsNone && region.Entities.Game.Find(transfer.Traveller.Entity) is not { Record.IsMessage: true })
+                region.Transfers.DropsLeaveAtTick = world.Tick + DropRetryTicks;
             return;
         }
 

@@ -1,7 +1,9 @@
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.Actions;
+using PlanetarySurvival.Simulation.Rules;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Simulation.Structures;
 using PlanetarySurvival.World.Bodies;
@@ -10,7 +12,7 @@ namespace PlanetarySurvival.Simulation.Transfers;
 
 /// <summary>The target's side of the <see cref="TransferProtocol"/>: it decides each transfer once and keeps the decision until it is closed.</summary>
 internal sealed class TransferTarget(
-    ServerWorld world, Errands errands, BorderLinks links, TransferChannel channel, TransferCauses causes, TransferSource outgoing)
+    ServerWorld world, Errands errands, BorderLinks links, Messages messages, TransferChannel channel, TransferCauses causes, TransferSource outgoing)
 {
     private const uint ReplacedTicks = 60 * ProtocolLimits.TickRate;
 
@@ -62,7 +64,7 @@ internal sealed class TransferTarget(
     public void OnDropCommit(string from, TransferId id, ref WireReader reader)
     {
         var packed = reader.UInt64();
-        var drop = EntityRecord.Read(ref reader);
+        var drop = EntityFormat.Read(ref reader);
         var order = DropOrder.Read(ref reader);
         if (reader.Remaining > 0)
         {
@@ -70,7 +72,7 @@ internal sealed class TransferTarget(
             order = order with { Structure = new BodyId(reader.UInt64()) };
         }
 
-        if (!reader.Complete || (drop.Structure is not null && !order.IsNone) || Undecided(from, id, packed) is not { } region)
+        if (!reader.Complete || (!drop.IsDrop && !order.IsNone) || Undecided(from, id, packed) is not { } region)
             return;
 
         causes.Accept(region, id, from);
@@ -81,7 +83,8 @@ internal sealed class TransferTarget(
             transfer.State != TransferState.Intended) is { } left)
             outgoing.End(region, left, from, arrived: true);
 
-        var arrived = order.IsNone ? TryAdd(region, drop)
+        var arrived = drop.IsMessage ? messages.TryReceive(region, drop)
+            : order.IsNone ? TryAdd(region, drop.Motion == EntityMotion.None ? drop : drop with { Revision = drop.Revision + 1 })
             : order.Structure != default ? links.TryDeliver(region, drop, order.Structure)
             : errands.TryTake(region, from, id.Source, drop, order);
         Decide(region, id, arrived, traveller);

@@ -9,7 +9,7 @@ public sealed class MigrationGate
     public bool IsOpen => _opened.Task.IsCompleted;
 
     /// <summary>Why the program must not run on this world. If there is a reason, the gate never opens and the program is stopped.</summary>
-    public IReadOnlyList<string> Conflicts { get; internal set; } = [];
+    public IReadOnlyList<string> Conflicts { get; set; } = [];
 
     /// <summary>Waits until the tables are up to date, for as long as the database is away.</summary>
     public Task WaitAsync(CancellationToken cancellation) => _opened.Task.WaitAsync(cancellation);

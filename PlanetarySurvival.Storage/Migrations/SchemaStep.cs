@@ -10,6 +10,9 @@ public sealed record SchemaStep(string Program, int Number)
     public static readonly SchemaStep Removals = new("GameServer", 12);
     public static readonly SchemaStep StructureEvents = new("GameServer", 13);
 
+    /// <summary><c>player_mail</c>, <c>server_games</c>, and the columns for a game.</summary>
+    public static readonly SchemaStep Game = new("GameServer", 14);
+
     /// <summary>Throws what the database throws.</summary>
     public async Task<bool> IsAppliedAsync(NpgsqlConnection connection, CancellationToken cancellation)
     {

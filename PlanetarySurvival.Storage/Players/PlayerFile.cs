@@ -35,6 +35,9 @@ public sealed record PlayerFile(string Player, string Name, DateTime CreatedAt, 
     /// <summary>The most recent teleport order; null if there was none.</summary>
     public StoredTeleport? Teleport { get; init; }
 
+    /// <summary>What shops and operators have granted.</summary>
+    public IReadOnlyList<StoredMail> Mail { get; init; } = [];
+
     /// <summary>What the player built, emptied, dismantled or destroyed while the history was kept, newest first.</summary>
     public IReadOnlyList<PlayerStructureEvent> History { get; init; } = [];
 
@@ -52,7 +55,11 @@ public sealed record PlayerFile(string Player, string Name, DateTime CreatedAt, 
 /// <param name="Inventory">The items that the player carries.</param>
 /// <param name="SavedAt">When the state was saved.</param>
 public sealed record PlayerState(
-    PlayerPlace? Place, long Experience, IReadOnlyList<int> Technologies, IReadOnlyList<PlayerItem> Inventory, DateTime SavedAt);
+    PlayerPlace? Place, long Experience, IReadOnlyList<int> Technologies, IReadOnlyList<PlayerItem> Inventory, DateTime SavedAt)
+{
+    /// <summary>The game's components, each as its number, length and bytes; null if there are none.</summary>
+    public byte[]? Components { get; init; }
+}
 
 /// <summary>A position in metres from the planet's centre.</summary>
 public sealed record PlayerPlace(double X, double Y, double Z)
@@ -73,6 +80,24 @@ public sealed record PlayerItem(int Item, uint Units)
         .. Enumerable.Range(0, inventory.Length / 4)
             .Select(i => new PlayerItem(i, BinaryPrimitives.ReadUInt32LittleEndian(inventory.AsSpan(4 * i)))).Where(item => item.Units > 0),
     ];
+
+    /// <summary>Reads an inventory of 32 items, which a bag may follow.</summary>
+    internal static PlayerItem[] ReadWithBag(byte[] items) => items.Length <= 128 ? ReadAll(items) : [.. ReadAll(items[..128]), .. ReadBag(items[128..])];
+
+    /// <summary>Reads a <c>Bag</c>: a count (2), then each item (2) and its units (4).</summary>
+    internal static PlayerItem[] ReadBag(byte[] bag) =>
+    [
+        .. Enumerable.Range(0, BinaryPrimitives.ReadUInt16LittleEndian(bag)).Select(i => 2 + 6 * i)
+            .Select(at => new PlayerItem(BinaryPrimitives.ReadUInt16LittleEndian(bag.AsSpan(at)), BinaryPrimitives.ReadUInt32LittleEndian(bag.AsSpan(at + 2)))),
+    ];
+
+    /// <summary>Reads a <c>Stock</c>: a mask of the first 32 items (4), the units of each of those (4), then a bag.</summary>
+    internal static PlayerItem[] ReadStock(byte[] stock)
+    {
+        var first = Enumerable.Range(0, 32).Where(item => (BinaryPrimitives.ReadUInt32LittleEndian(stock) >> item & 1) != 0)
+            .Select((item, i) => new PlayerItem(item, BinaryPrimitives.ReadUInt32LittleEndian(stock.AsSpan(4 + 4 * i)))).ToArray();
+        return [.. first, .. ReadBag(stock[(4 + 4 * first.Length)..])];
+    }
 }
 
 /// <summary>A transfer from one server to another, and whether it succeeded.</summary>

@@ -75,6 +75,8 @@ public static class PlayerRows
                 batch.BatchCommands.Add(Commands.ForBatch(sql, player));
             if (await SchemaStep.StructureEvents.IsAppliedAsync(connection, token))
                 batch.BatchCommands.Add(Commands.ForBatch(StructureEventsSql.ForgetPlayer, player));
+            if (await SchemaStep.Game.IsAppliedAsync(connection, token))
+                batch.BatchCommands.Add(Commands.ForBatch(MailSql.DeleteOfPlayer, player));
             await batch.ExecuteNonQueryAsync(token);
             return true;
         }, cancellation);
@@ -101,7 +103,24 @@ public static class PlayerRows
             file = file with { History = events.ConvertAll(Event) };
         }
 
-        return file;
+        if (!await SchemaStep.Game.IsAppliedAsync(connection, cancellation))
+            return file;
+
+        var extensions = await ReadAsync(connection, PlayersSql.Extension, player, row => row.GetFieldValue<byte[]>(0), cancellation);
+        return file with
+        {
+            Mail = await ReadAsync(connection, MailSql.OfPlayer, player, StoredMail.Read, cancellation),
+            State = extensions is [var extension] ? WithExtension(file.State!, extension) : file.State,
+        };
+    }
+
+    // See PlayerGameState: the mailbox cursor and a teleport come first.
+    private static PlayerState WithExtension(PlayerState state, byte[] extension)
+    {
+        var rest = extension[(extension[8] == 0 ? 9 : 33)..];
+        var bag = PlayerItem.ReadBag(rest);
+        var components = rest[(2 + 6 * bag.Length)..];
+        return state with { Inventory = [.. state.Inventory, .. bag], Components = components.Length == 0 ? null : components };
     }
 
     private static PlayerBan Ban(NpgsqlDataReader row) => new(row.GetDateTime(0), row.GetString(1));

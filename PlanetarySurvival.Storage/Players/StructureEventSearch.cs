@@ -32,7 +32,7 @@ public sealed record StructureEventSearch(int Top)
         {
             events.Add(new StoredStructureEvent(
                 row.GetDateTime(0), row.GetFieldValue<long?>(1), (StructureAction)row.GetInt32(2), row.GetInt64(3), row.GetInt64(4), row.GetInt32(5),
-                new PlayerPlace(row.GetDouble(6), row.GetDouble(7), row.GetDouble(8)), PlayerItem.ReadAll(row.GetFieldValue<byte[]>(9))));
+                new PlayerPlace(row.GetDouble(6), row.GetDouble(7), row.GetDouble(8)), PlayerItem.ReadWithBag(row.GetFieldValue<byte[]>(9))));
         }
 
         return events;

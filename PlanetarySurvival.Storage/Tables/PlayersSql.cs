@@ -7,12 +7,14 @@ public static class PlayersSql
     public const string Insert = "INSERT INTO players (player, epoch, session, inventory, online_incarnation, updated_at) VALUES ($1, 1, $2, $3, $4, now())";
     public const string BeginSession = "UPDATE players SET session = $2, online_incarnation = $3, updated_at = now() WHERE player = $1";
     public const string Region = "SELECT region FROM players WHERE player = $1 AND region IS NOT NULL";
-    public const string Load = "SELECT epoch, session, x, y, z, inventory, region, experience, technologies FROM players WHERE player = $1";
+
+    public const string Extension = "SELECT extension FROM players WHERE player = $1 AND extension IS NOT NULL";
+    public const string Load = "SELECT epoch, session, x, y, z, inventory, region, experience, technologies, extension FROM players WHERE player = $1";
 
     public const string Save =
         """
         UPDATE players SET epoch = $2, session = $3, x = $4, y = $5, z = $6, region = $7, inventory = $8, online_incarnation = $9,
-            experience = $10, technologies = $11, updated_at = now()
+            experience = $10, technologies = $11, extension = $12, mail_number = $13, updated_at = now()
         WHERE player = $1 AND epoch <= $2
         """;
 
@@ -23,4 +25,6 @@ public static class PlayersSql
         """;
 
     public static readonly TableScan Contents = new("players", ["player"], "inventory, technologies");
+
+    public static readonly TableScan Extensions = new("players", ["player"], "extension");
 }

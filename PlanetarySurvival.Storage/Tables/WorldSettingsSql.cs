@@ -1,13 +1,39 @@
 namespace PlanetarySurvival.Storage;
 
-/// <summary>The statements on <c>world_settings</c> and <c>world_content</c>.</summary>
+/// <summary>The statements on <c>world_settings</c>, <c>world_content</c>, <c>game_builds</c> and <c>server_games</c>.</summary>
 public static class WorldSettingsSql
 {
     public const string Read = "SELECT seed, radius_metres, generator_version, format_version FROM world_settings";
+
+    /// <summary>The version of the binary columns from which a world may hold a game's records and mail. Released servers refuse to start on it.</summary>
+    public const int ExtendedFormat = 2;
+
+    public const string ReadActivation = "SELECT format_version, game FROM world_settings";
+
+    public const string Activate = "UPDATE world_settings SET format_version = greatest(format_version, 2), game = coalesce(game, $1)";
+
+    public const string HasPlayed = "SELECT EXISTS (SELECT 1 FROM players) OR EXISTS (SELECT 1 FROM region_journals) ";
+
+    public const string HasBuild = "SELECT 1 FROM game_builds WHERE fingerprint = $1";
+
+    public const string AddBuild = "INSERT INTO game_builds (fingerprint) VALUES ($1) ON CONFLICT (fingerprint) DO NOTHING";
+
+    public const string ServerGames = "SELECT incarnation, game, conflict FROM server_games";
+
+    public const string SaveServerGame =
+        """
+        INSERT INTO server_games (server, incarnation, game, conflict) VALUES ($1, $2, $3, $4)
+        ON CONFLICT (server) DO UPDATE SET incarnation = excluded.incarnation, game = excluded.game, conflict = excluded.conflict
+        """;
+
     public const string TableExists = "SELECT 1 FROM schema_migration WHERE program = 'GameServer' AND number = 9";
     public const string CreatedAt = "SELECT min(applied_at) FROM schema_migration";
     public const string Radius = "SELECT radius_metres FROM world_settings";
     public const string Content = "SELECT kind, number, name FROM world_content ORDER BY kind, number";
+
+    public const string ItemsNamed = "SELECT number, name FROM world_content WHERE kind = 'item' AND (name = ANY($1) OR lower(name) = ANY($2))";
+
+    public const string ItemsNumbered = "SELECT number, name FROM world_content WHERE kind = 'item' AND number = ANY($1)";
 
     public const string AddContent =
         "INSERT INTO world_content (kind, number, name) SELECT * FROM ROWS FROM (unnest($1::TEXT[]), unnest($2::INT4[]), unnest($3::TEXT[]))";

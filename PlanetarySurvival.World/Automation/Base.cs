@@ -31,7 +31,7 @@ public sealed partial class Base
     // When the present cycle ends; never if the machine stands still. Each event looks through all of them, so they lie side by side.
     private readonly long[] _dueTicks;
     private readonly int[] _ended;
-    private readonly Inventory[] _carried;
+    private readonly Stock[] _carried;
     private long _tick;
 
     /// <summary>Resumes a base from its machines' saved states.</summary>
@@ -46,7 +46,7 @@ public sealed partial class Base
         _isReady = new bool[_machines.Length];
         _dueTicks = new long[_machines.Length];
         _ended = new int[_machines.Length];
-        _carried = new Inventory[_machines.Length];
+        _carried = new Stock[_machines.Length];
         _grids = FindGrids();
 
         Array.Fill(_dueTicks, Never);
@@ -62,7 +62,7 @@ public sealed partial class Base
     public MaterialAmounts Burned => Sum(MachineWork.Burn);
 
     /// <summary>The state of the machine in a row.</summary>
-    public MachineState this[int row] => new(_goods[row].Recipe, _progress[row], _goods[row].Contents);
+    public MachineState this[int row] => new(_goods[row].Recipe, _progress[row], default) { Items = _goods[row].Contents };
 
     /// <summary>Whether the machine in a row is running.</summary>
     public bool IsWorking(int row) => _dueTicks[row] != Never;
@@ -94,33 +94,37 @@ public sealed partial class Base
     }
 
     /// <summary>Puts units of an item into the machine or storage in a row, and returns how many fit.</summary>
-    public uint Put(int row, Item item, uint units)
+    public uint Put(int row, Item item, uint units) => PutAny(row, item, units);
+
+    internal uint PutAny(int row, ItemId item, uint units)
     {
-        if (item.IsStructure)
+        units = Math.Min(units, _goods[row].Room(item));
+        if (units == 0)
             return 0;
 
-        units = Math.Min(units, _goods[row].Room(item.Number));
-        _goods[row].Add(item.Number, units);
+        _goods[row].Add(item, units);
         LookAround(row);
         SharePower();
         return units;
     }
 
     /// <summary>Takes units of an item out of the machine or storage in a row, and returns how many were taken.</summary>
-    public uint Take(int row, Item item, uint units)
+    public uint Take(int row, Item item, uint units) => TakeAny(row, item, units);
+
+    internal uint TakeAny(int row, ItemId item, uint units)
     {
-        if (item.IsStructure)
+        units = Math.Min(units, _goods[row].Contents[item]);
+        if (units == 0)
             return 0;
 
-        units = Math.Min(units, _goods[row].Contents[item.Number]);
-        _goods[row].Remove(item.Number, units);
+        _goods[row].Remove(item, units);
         LookAround(row);
         SharePower();
         return units;
     }
 
     /// <summary>Returns what the conveyor in a row has delivered since the last call.</summary>
-    public Inventory TakeDelivered(int row)
+    public Stock TakeDelivered(int row)
     {
         var carried = _carried[row];
         _carried[row] = default;
@@ -133,7 +137,7 @@ public sealed partial class Base
         var machine = _machines[row];
         if (machine.Kind.Machine?.Work == MachineWork.Make && state.Recipe != _goods[row].Recipe)
             _goods[row] = new MachineGoods(_content, machine with { State = state });
-        _goods[row].Replace(state.Contents);
+        _goods[row].Replace(state.Items);
         if (machine is { Kind.Machine.Work: MachineWork.Charge, Grid: { } grid })
         {
             _progress[row] = Math.Min(state.Progress, ProgressMax(machine.Kind.Machine));
@@ -179,15 +183,15 @@ public sealed partial class Base
     }
 
     /// <summary>Carries what is there now, even if it was more when the cycle began: another conveyor may have been faster.</summary>
-    private void Carry(Machine conveyor, ref Inventory carried)
+    private void Carry(Machine conveyor, ref Stock carried)
     {
         var (from, to, left) = (_goods[conveyor.From], _goods[conveyor.To], conveyor.Kind.Machine!.Holds);
-        for (var i = 0; i < Inventory.ItemCount && left > 0; i++)
+        foreach (var (item, held) in from.Contents)
         {
-            var units = Math.Min(left, Carriable(from, to, i));
-            from.Remove(i, units);
-            to.Add(i, units);
-            carried[i] += units;
+            var units = left > 0 && from.Offers(item) ? Math.Min(Math.Min(left, held), to.Room(item)) : 0;
+            from.Remove(item, units);
+            to.Add(item, units);
+            carried[item] += units;
             left -= units;
         }
     }
@@ -223,17 +227,14 @@ public sealed partial class Base
 
     private static bool CanCarry(MachineGoods from, MachineGoods to)
     {
-        for (var i = 0; i < Inventory.ItemCount; i++)
+        foreach (var (item, _) in from.Contents)
         {
-            if (Carriable(from, to, i) > 0)
+            if (from.Offers(item) && to.Room(item) > 0)
                 return true;
         }
 
         return false;
     }
-
-    private static uint Carriable(MachineGoods from, MachineGoods to, int item) =>
-        from.Offered(item) is var offered and > 0 ? Math.Min(offered, to.Room(item)) : 0;
 
     /// <summary>Who stands still keeps its progress, and goes on from there.</summary>
     private void SetWorking(int row, bool isWorking)
@@ -264,8 +265,9 @@ public sealed partial class Base
         foreach (var row in RowsOf((_, kind) => kind.Work == work))
         {
             var goods = _goods[row];
-            for (byte i = 0; i < Inventory.ItemCount; i++)
-                _content.AddMaterials(ref sum, new Item(i), (goods.Takes[i] + goods.Gives[i]) * goods.Cycles);
+            var cycle = _content.MaterialsOf(work == MachineWork.Mine ? goods.Gives : goods.Takes);
+            for (var i = 0; i < MaterialAmounts.MaterialsMax; i++)
+                sum[i] += cycle[i] * goods.Cycles;
         }
 
         return sum;

@@ -5,90 +5,88 @@ using PlanetarySurvival.World.Structures;
 namespace PlanetarySurvival.World.Automation;
 
 /// <summary>
-/// What is in one machine or storage, what a cycle takes of it, and what that gives. Things stay where they are until the cycle ends, so contents alone are all
-/// that there is.
+/// The contents of one machine or storage, and the inputs and outputs of its cycle. Inputs stay in the contents until the cycle ends, so the contents are the
+/// whole state.
 /// </summary>
 internal sealed class MachineGoods
 {
     private readonly GameContent _content;
     private readonly StructureKind _kind;
-    private readonly Inventory _takes;
-    private readonly Inventory _gives;
+    private readonly Stock _takes;
+    private readonly Stock _gives;
     private readonly uint _holds;
-    private readonly bool _isInVain;
-    private Inventory _contents;
+    private Stock _contents;
 
     public MachineGoods(GameContent content, Machine machine)
     {
-        (_content, _kind, _contents, Recipe) = (content, machine.Kind, machine.State.Contents, machine.State.Recipe);
+        (_content, _kind, _contents, Recipe) = (content, machine.Kind, machine.State.Items, machine.State.Recipe);
         if (_kind.Machine is not { } kind)
             return;
 
         _holds = kind.Holds;
         if (kind.Work == MachineWork.Mine)
-            _gives = machine.Ground;
-        if (kind.Fuel is { } fuel)
-            _takes[fuel.Number] = 1;
+            _gives = new Stock(machine.Ground);
+        if (kind.FuelId is { } fuel)
+            _takes[fuel] = 1;
         if (kind.Work == MachineWork.Make)
         {
             var recipe = kind.Recipes.FirstOrDefault(recipe => recipe.Number == machine.State.Recipe, kind.Recipes[0]);
-            (Recipe, _takes, _gives) = ((ushort)recipe.Number, recipe.Takes, recipe.Gives);
+            (Recipe, _takes, _gives) = ((ushort)recipe.Number, recipe.Inputs, recipe.Outputs);
         }
-
-        // Under a miner there may be nothing left.
-        _isInVain = _takes.Total + _gives.Total == 0;
     }
 
-    /// <summary>Number of the recipe that is followed; of a miner what it was.</summary>
+    /// <summary>The number of the current recipe; for a miner, that of the material under it.</summary>
     public ushort Recipe { get; }
 
-    public ref readonly Inventory Contents => ref _contents;
+    public ref readonly Stock Contents => ref _contents;
 
-    /// <summary>What a cycle uses up.</summary>
-    public ref readonly Inventory Takes => ref _takes;
+    /// <summary>The inputs of a cycle.</summary>
+    public ref readonly Stock Takes => ref _takes;
 
-    /// <summary>What a cycle brings.</summary>
-    public ref readonly Inventory Gives => ref _gives;
+    /// <summary>The outputs of a cycle.</summary>
+    public ref readonly Stock Gives => ref _gives;
 
-    /// <summary>Cycles that ended.</summary>
+    /// <summary>Completed cycles.</summary>
     public long Cycles { get; private set; }
 
-    /// <summary>Whether there is all that a cycle takes, and room for what it gives.</summary>
+    /// <summary>Whether the inputs of a cycle are there, and its outputs fit. A miner above nothing has neither, and does not run.</summary>
     public bool SufficeForCycle()
     {
-        for (var i = 0; i < Inventory.ItemCount; i++)
+        var isUseful = false;
+        foreach (var (item, units) in _gives)
         {
-            if (_contents[i] < _takes[i] || (_gives[i] > 0 && _contents[i] > _gives[i] * (_holds - 1)))
+            isUseful = true;
+            if (_contents[item] > units * (_holds - 1))
                 return false;
         }
 
-        return !_isInVain;
+        return _contents.Covers(_takes) && (isUseful || !_takes.IsEmpty);
     }
 
-    /// <summary>Ends a cycle for which they suffice.</summary>
+    /// <summary>Completes a cycle. The caller has checked <see cref="SufficeForCycle"/>.</summary>
     public void EndCycle()
     {
         Cycles++;
-        for (var i = 0; i < Inventory.ItemCount; i++)
-            _contents[i] = _contents[i] - _takes[i] + _gives[i];
+        _contents.Remove(_takes);
+        _contents.Add(_gives);
     }
 
-    /// <summary>Units that conveyors may carry away: of a storage everything, of a machine what it made.</summary>
-    public uint Offered(int item) => _kind.Machine is null || _gives[item] > 0 ? _contents[item] : 0;
+    /// <summary>Whether conveyors may take an item: anything from a storage, and only outputs from a machine.</summary>
+    public bool Offers(ItemId item) => _kind.Machine is null || _gives[item] > 0;
 
-    /// <summary>Units that find room: in a storage of everything, in a machine of what it needs.</summary>
-    public uint Room(int item)
+    /// <summary>The units of an item that fit. A machine takes only its inputs.</summary>
+    public uint Room(ItemId item)
     {
         if (_kind.Machine is null)
-            return StoreRules.Room(_content, _kind, _contents, new Item((byte)item));
+            return StoreRules.RoomIn(_content, _kind, _contents, item);
 
         var most = _takes[item] * _holds;
         return most > _contents[item] ? most - _contents[item] : 0;
     }
 
-    public void Replace(in Inventory contents) => _contents = contents;
+    public void Replace(in Stock contents) => _contents = contents;
 
-    public void Add(int item, uint units) => _contents[item] += units;
+    public void Add(ItemId item, uint units) => _contents[item] += units;
 
-    public void Remove(int item, uint units) => _contents[item] -= units;
+    public void Remove(ItemId item, uint units) => _contents[item] -= units;
 }

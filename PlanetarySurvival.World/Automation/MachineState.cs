@@ -25,6 +25,16 @@ public readonly record struct MachineState(ushort Recipe, uint Progress, Invento
     /// <summary>The maximum units of one item in any machine, which keeps the counts from overflowing.</summary>
     public const uint UnitsMax = 1 << 30;
 
+    /// <summary>The items from 256 on in the machine. <see cref="Write"/> and <see cref="Read"/> leave them out.</summary>
+    public Bag Bag { get; init; }
+
+    /// <summary><see cref="Contents"/> and <see cref="Bag"/> together.</summary>
+    public Stock Items
+    {
+        get => new(Contents, Bag);
+        init => (Contents, Bag) = (value.Inventory, value.Bag);
+    }
+
     /// <summary>Writes the state.</summary>
     public void Write(ref WireWriter writer)
     {

@@ -46,6 +46,8 @@ internal sealed class ContentEntry
 
     public string? OptionalName(string field) => _fields.ContainsKey(field) ? Word(field) : null;
 
+    public bool Has(string field) => _fields.ContainsKey(field);
+
     public ContentEntry? OptionalEntry(string field) => _fields.ContainsKey(field) ? new ContentEntry($"{_label}, '{field}'", Take(field)) : null;
 
     /// <summary>A list of names; empty if there is none.</summary>

@@ -1,4 +1,3 @@
-using System.Numerics;
 using System.Text.Json;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.World.Bodies;
@@ -7,8 +6,9 @@ using PlanetarySurvival.World.Structures;
 
 namespace PlanetarySurvival.World.Content;
 
-/// <summary>Makes content of its text, or says what is wrong with it.</summary>
-internal sealed class ContentReader
+/// <summary>Parses and validates content.</summary>
+/// <param name="basis">The content that the text extends; null if the text is complete.</param>
+internal sealed class ContentReader(GameContent? basis)
 {
     private const uint UnitsMax = 1000;
 
@@ -27,9 +27,6 @@ internal sealed class ContentReader
 
     private const uint ExperienceMax = 1_000_000;
 
-    // A machine is told its recipe in a byte.
-    private const int RecipesMax = 256;
-
     private const uint StructureStacksMax = 1000;
     private const uint StructureReachMetresMax = 100;
 
@@ -38,24 +35,26 @@ internal sealed class ContentReader
     private const uint MachineWattsMax = 1_000_000;
     private const uint MachineHoldsMax = 1000;
 
-    private readonly Dictionary<string, ItemKind> _items = [];
-    private readonly Dictionary<string, Technology> _technologies = [];
-    private readonly Dictionary<string, Recipe> _recipes = [];
-    private readonly Dictionary<string, StructureKind> _structures = [];
+    private static readonly JsonDocumentOptions Lenient = new() { CommentHandling = JsonCommentHandling.Skip, AllowTrailingCommas = true };
+
+    private readonly Dictionary<string, ItemKind> _items = (basis?.Items ?? []).ToDictionary(kind => kind.Name);
+    private readonly Dictionary<string, Technology> _technologies = (basis?.Technologies ?? []).ToDictionary(technology => technology.Name);
+    private readonly Dictionary<string, Recipe> _recipes = (basis?.Recipes ?? []).ToDictionary(recipe => recipe.Name);
+    private readonly Dictionary<string, StructureKind> _structures = (basis?.Structures ?? []).ToDictionary(kind => kind.Name);
 
     public static GameContent ReadStandard()
     {
         // A byte order mark selects the encoding, as it does for "ops content check".
         using var text = new StreamReader(typeof(ContentReader).Assembly.GetManifestResourceStream("items.json")!);
-        return Read(text.ReadToEnd());
+        return Read(text.ReadToEnd(), basis: null);
     }
 
-    public static GameContent Read(string json)
+    public static GameContent Read(string json, GameContent? basis)
     {
         try
         {
-            using var document = JsonDocument.Parse(json);
-            return new ContentReader().Read(document.RootElement);
+            using var document = JsonDocument.Parse(json, Lenient);
+            return new ContentReader(basis).Read(document.RootElement);
         }
         catch (JsonException exception)
         {
@@ -66,56 +65,73 @@ internal sealed class ContentReader
     private GameContent Read(JsonElement root)
     {
         var all = new ContentEntry("The content", root);
-        var carried = new ContentEntry("carried", all.Take("carried"));
-        var (kilograms, stacks) = (carried.Number("kilograms", 1, 100_000), carried.Number("stacks", 1, 10_000));
-        carried.End();
+        var (grams, stacks) = basis is null || all.Has("carried") ? ReadCarried(all) : (basis.CarriedGramsMax, basis.CarriedStacksMax);
 
-        // What is made consists of materials, so they come first.
-        var items = all.Entries("items", "Item");
-        foreach (var entry in items)
-            Add(_items, entry, ReadItem(entry), kind => kind.Item.Number);
+        Read(all, "items", "Item", _items, ReadItem, kind => kind.Id.Number);
         for (byte i = 0; i < Inventory.MaterialCount; i++)
         {
             if (!_items.Values.Any(kind => kind.Item.Number == i))
                 throw new FormatException($"Item {i} is missing: every terrain material (0 to {Inventory.MaterialCount - 1}) must be defined.");
         }
 
-        foreach (var entry in all.Entries("technologies", "Technology"))
-            Add(_technologies, entry, ReadTechnology(entry), technology => technology.Number);
-        foreach (var entry in all.Entries("recipes", "Recipe"))
-            Add(_recipes, entry, ReadRecipe(entry), recipe => recipe.Number);
-        foreach (var entry in all.Entries("structures", "Structure"))
-            Add(_structures, entry, ReadStructure(entry), kind => kind.Item.Number);
+        Read(all, "technologies", "Technology", _technologies, ReadTechnology, technology => technology.Number);
+        Read(all, "recipes", "Recipe", _recipes, ReadRecipe, recipe => recipe.Number);
+        Read(all, "structures", "Structure", _structures, ReadStructure, kind => kind.Item.Number);
         all.End();
-        return new GameContent(
-            kilograms * 1000, stacks, [.. _items.Values], [.. _technologies.Values], [.. _recipes.Values], [.. _structures.Values]);
+        return new GameContent(grams, stacks, [.. _items.Values], [.. _technologies.Values], [.. _recipes.Values], [.. _structures.Values]);
+    }
+
+    private void Read<T>(ContentEntry all, string section, string kind, Dictionary<string, T> known, Func<ContentEntry, T> read, Func<T, int> number)
+    {
+        var numbers = known.Values.Select(number).ToHashSet();
+        foreach (var entry in basis is null || all.Has(section) ? all.Entries(section, kind) : [])
+        {
+            var one = read(entry);
+            entry.End();
+            if (!numbers.Add(number(one)))
+                throw entry.Wrong($"has the number {number(one)}, which is already in use");
+            if (!known.TryAdd(entry.Name, one))
+                throw entry.Wrong("is defined twice");
+        }
+    }
+
+    private static (uint Grams, uint Stacks) ReadCarried(ContentEntry all)
+    {
+        var carried = new ContentEntry("carried", all.Take("carried"));
+        var limits = (carried.Number("kilograms", 1, 100_000) * 1000, carried.Number("stacks", 1, 10_000));
+        carried.End();
+        return limits;
     }
 
     private ItemKind ReadItem(ContentEntry entry)
     {
-        var item = new Item((byte)entry.Number("number", 0, Inventory.ItemCount - 1));
+        var id = new ItemId((ushort)entry.Number("number", basis is null ? 0u : ItemId.BagMin, ushort.MaxValue));
+        if (id.Number is >= Inventory.ItemCount and < ItemId.BagMin)
+            throw entry.Wrong($"has {id} as 'number': expected 0 to {Inventory.ItemCount - 1}, or {ItemId.BagMin} to {ushort.MaxValue}");
+
         var stack = entry.Number("stack", 1, StackMax);
-        var materials = new Inventory();
-        if (item.IsMaterial)
-        {
-            materials[item.Number] = 1;
-            return new ItemKind(item, entry.Name, entry.Number("grams", 1, GramsMax / item.UnitsPerSize), stack, materials);
-        }
+        var (grams, materials) = id.IsMaterial || (id.IsInBag && entry.Has("grams") && !entry.Has("of"))
+            ? (entry.Number("grams", 1, GramsMax / id.UnitsPerSize), default)
+            : ReadComposition(entry);
+        if (id.IsMaterial)
+            materials[id.Number] = 1;
+        return new ItemKind(Goods.Of(id, 0).Item, entry.Name, grams, stack, materials) { BagItem = id.IsInBag ? id : (ItemId?)null };
+    }
 
-        // Its weight follows from what it consists of, so that nobody gets lighter or heavier by making things.
-        var grams = 0u;
-        materials = ReadItems(entry, "of");
-        foreach (var material in _items.Values)
-            grams += material.Item.IsMaterial ? materials[material.Item.Number] * material.Grams : 0;
-        for (var i = Item.MaterialsMax; i < Inventory.ItemCount; i++)
+    // The weight follows from the materials, so that crafting makes nobody lighter or heavier.
+    private (uint Grams, Inventory Materials) ReadComposition(ContentEntry entry)
+    {
+        var (grams, materials) = (0u, new Inventory());
+        foreach (var (kind, units) in ReadAmounts(entry, "of"))
         {
-            if (materials[i] > 0)
+            if (!kind.Id.IsMaterial)
                 throw entry.Wrong("lists a crafted item in 'of': only terrain materials are allowed");
+
+            materials[kind.Item.Number] = units;
+            grams += units * kind.Grams;
         }
 
-        return grams <= GramsMax
-            ? new ItemKind(item, entry.Name, grams, stack, materials)
-            : throw entry.Wrong($"weighs {grams} g: the maximum is {GramsMax} g");
+        return grams <= GramsMax ? (grams, materials) : throw entry.Wrong($"weighs {grams} g: the maximum is {GramsMax} g");
     }
 
     /// <summary>A technology can only need those before it, so none can need each other.</summary>
@@ -130,18 +146,27 @@ internal sealed class ContentReader
 
     private Recipe ReadRecipe(ContentEntry entry)
     {
-        var (takes, gives) = (ReadItems(entry, "takes"), ReadItems(entry, "gives"));
-        var (before, after) = (Materials(takes), Materials(gives));
-        foreach (var material in _items.Values.Where(kind => kind.Item.IsMaterial))
+        var (inputs, outputs) = (ReadAmounts(entry, "takes"), ReadAmounts(entry, "gives"));
+        for (var i = 0; i < MaterialAmounts.MaterialsMax; i++)
         {
-            var (had, has) = (before[material.Item.Number], after[material.Item.Number]);
+            var (had, has) = (Units(inputs, i), Units(outputs, i));
             if (had != has)
+            {
+                var material = _items.Values.First(kind => kind.Item.Number == i);
                 throw entry.Wrong($"does not conserve {material.Name}: its inputs contain {had} units and its outputs {has}");
+            }
         }
 
+        var (takes, gives) = (StockOf(inputs), StockOf(outputs));
         var technology = entry.OptionalName("technology") is { } name ? Find(_technologies, entry, "technology", name) : null;
-        return new Recipe(
-            (int)entry.Number("number", 0, RecipesMax - 1), entry.Name, takes, gives, technology, entry.Number("experience", 0, ExperienceMax));
+        var number = (int)entry.Number("number", 0, ushort.MaxValue);
+        return new Recipe(number, entry.Name, takes.Inventory, gives.Inventory, technology, entry.Number("experience", 0, ExperienceMax))
+        {
+            TakesBag = takes.Bag,
+            GivesBag = gives.Bag,
+        };
+
+        static long Units((ItemKind Kind, uint Units)[] items, int material) => items.Sum(item => (long)item.Kind.Materials[material] * item.Units);
     }
 
     private StructureKind ReadStructure(ContentEntry entry)
@@ -152,11 +177,15 @@ internal sealed class ContentReader
         if (walls > 0 && (2 * shape.HalfX < SolidPart.DoorWidthMetres + 2 * walls || 2 * shape.HalfY < SolidPart.DoorHeightMetres + walls))
             throw entry.Wrong("is too small for a doorway: increase 'width' or 'height', or reduce 'walls'");
 
+        var cost = StockOf(ReadAmounts(entry, "takes"));
         return new StructureKind(
-            new Item((byte)entry.Number("number", Inventory.ItemCount, byte.MaxValue)), entry.Name, ReadItems(entry, "takes"), shape,
+            new Item((byte)entry.Number("number", Inventory.ItemCount, byte.MaxValue)), entry.Name, cost.Inventory, shape,
             entry.Number("stacks", 0, machine is null ? StructureStacksMax : 0), machine,
             machine is null ? entry.OptionalNumber("reach", 1, StructureReachMetresMax) : 0, walls,
-            entry.OptionalNumber("strength", 1, StructureStrengthMax));
+            entry.OptionalNumber("strength", 1, StructureStrengthMax))
+        {
+            TakesBag = cost.Bag,
+        };
 
         float HalfMetres(string field) => entry.Number(field, CentimetresMin, CentimetresMax) / 200f;
     }
@@ -173,13 +202,17 @@ internal sealed class ContentReader
             "charge" => MachineWork.Charge,
             var other => throw entry.Wrong($"has '{other}' as 'work': expected mine, make, burn, carry or charge"),
         };
+        var fuel = work == MachineWork.Burn ? Find(_items, entry, "item", entry.Word("fuel")) : null;
         var kind = new MachineKind(
             work,
             work == MachineWork.Charge ? 0 : entry.Number("ticks", 1, MachineTicksMax),
             work is MachineWork.Carry or MachineWork.Charge ? 0 : entry.Number("power", 1, MachineWattsMax),
             entry.Number("holds", 1, work == MachineWork.Charge ? uint.MaxValue : MachineHoldsMax),
-            work == MachineWork.Burn ? Find(_items, entry, "item", entry.Word("fuel")).Item : null,
-            work == MachineWork.Make ? [.. entry.Names("recipes").Select(name => Find(_recipes, entry, "recipe", name))] : []);
+            fuel?.Item,
+            work == MachineWork.Make ? [.. entry.Names("recipes").Select(name => Find(_recipes, entry, "recipe", name))] : [])
+        {
+            BagFuel = fuel?.BagItem,
+        };
         entry.End();
         if (work == MachineWork.Make && kind.Recipes.Count == 0)
             throw entry.Wrong("must list at least one recipe in 'recipes'");
@@ -187,9 +220,9 @@ internal sealed class ContentReader
         // A conveyor would carry away what the machine is about to use.
         foreach (var recipe in kind.Recipes)
         {
-            for (var i = 0; i < Inventory.ItemCount; i++)
+            foreach (var (item, _) in recipe.Inputs)
             {
-                if (recipe.Takes[i] > 0 && recipe.Gives[i] > 0)
+                if (recipe.Outputs[item] > 0)
                     throw entry.Wrong($"cannot run recipe '{recipe.Name}': an item is both its input and its output");
             }
         }
@@ -197,36 +230,18 @@ internal sealed class ContentReader
         return kind;
     }
 
-    private Inventory ReadItems(ContentEntry entry, string field)
+    private (ItemKind Kind, uint Units)[] ReadAmounts(ContentEntry entry, string field) => entry.Amounts(field, UnitsMax) is { Count: <= Bag.TypesMax } amounts
+        ? [.. amounts.Select(amount => (Find(_items, entry, "item", amount.Name), amount.Units))]
+        : throw entry.Wrong($"lists more than {Bag.TypesMax} items in '{field}'");
+
+    private static Stock StockOf((ItemKind Kind, uint Units)[] amounts)
     {
-        var items = new Inventory();
-        foreach (var (name, units) in entry.Amounts(field, UnitsMax))
-            items[Find(_items, entry, "item", name).Item.Number] = units;
+        var items = new Stock();
+        foreach (var (kind, units) in amounts)
+            items[kind.Id] = units;
         return items;
-    }
-
-    private MaterialAmounts Materials(in Inventory items)
-    {
-        var sum = new MaterialAmounts();
-        foreach (var kind in _items.Values)
-        {
-            for (var i = 0; i < MaterialAmounts.MaterialsMax; i++)
-                sum[i] += (long)kind.Materials[i] * items[kind.Item.Number];
-        }
-
-        return sum;
     }
 
     private static T Find<T>(Dictionary<string, T> all, ContentEntry entry, string what, string name) =>
         all.TryGetValue(name, out var found) ? found : throw entry.Wrong($"refers to '{name}', but there is no {what} with that name");
-
-    private static void Add<T, TNumber>(Dictionary<string, T> all, ContentEntry entry, T one, Func<T, TNumber> number)
-        where TNumber : INumber<TNumber>
-    {
-        entry.End();
-        if (all.Values.Any(other => number(other) == number(one)))
-            throw entry.Wrong($"has the number {number(one)}, which is already in use");
-        if (!all.TryAdd(entry.Name, one))
-            throw entry.Wrong("is defined twice");
-    }
 }

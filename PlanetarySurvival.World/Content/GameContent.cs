@@ -8,6 +8,8 @@ public sealed class GameContent
 {
     private readonly ItemKind?[] _items = new ItemKind?[Inventory.ItemCount];
     private readonly Technology?[] _technologies = new Technology?[Progress.TechnologiesMax];
+    private readonly Dictionary<ItemId, ItemKind> _bagItems;
+    private readonly Dictionary<string, ItemKind> _itemsByName;
     private readonly Dictionary<ulong, Recipe> _recipes;
     private readonly Dictionary<ulong, StructureKind> _structures;
 
@@ -16,8 +18,10 @@ public sealed class GameContent
     {
         (CarriedGramsMax, CarriedStacksMax) = (carriedGramsMax, carriedStacksMax);
         (Items, Technologies, Recipes, Structures) = (items, technologies, recipes, structures);
-        foreach (var item in items)
+        foreach (var item in items.Where(item => !item.Id.IsInBag))
             _items[item.Item.Number] = item;
+        _bagItems = items.Where(item => item.Id.IsInBag).ToDictionary(item => item.Id);
+        _itemsByName = items.ToDictionary(item => item.Name, StringComparer.Ordinal);
         foreach (var technology in technologies)
             _technologies[technology.Number] = technology;
         _recipes = recipes.ToDictionary(recipe => (ulong)recipe.Number);
@@ -49,11 +53,58 @@ public sealed class GameContent
     /// Parses content. Throws a <see cref="FormatException"/> that names the invalid entry for unknown names, numbers out of range, duplicates, cyclic
     /// technology prerequisites, and recipes that do not conserve materials.
     /// </summary>
-    /// <param name="json">JSON in the format of <c>Content/items.json</c>.</param>
-    public static GameContent Parse(string json) => ContentReader.Read(json);
+    /// <param name="json">JSON in the format of <c>Content/items.json</c>. Comments and trailing commas are allowed.</param>
+    public static GameContent Parse(string json) => ContentReader.Read(json, basis: null);
+
+    /// <summary>
+    /// Returns this content with further entries, which may refer to the present ones. New items have numbers from 256 on. Throws like <see cref="Parse"/>.
+    /// </summary>
+    /// <param name="json">In the format of <see cref="Parse"/>, but every section is optional.</param>
+    public GameContent Extend(string json) => ContentReader.Read(json, basis: this);
 
     /// <summary>Returns the definition of an item, or null if there is none.</summary>
     public ItemKind? Find(Item item) => item.Number < Inventory.ItemCount ? _items[item.Number] : null;
+
+    /// <summary>Returns the definition of an item of any type, or null if there is none.</summary>
+    public ItemKind? FindItem(ItemId item) => item.Number < Inventory.ItemCount ? _items[item.Number] : _bagItems.GetValueOrDefault(item);
+
+    /// <summary>Returns the item with exactly this name.</summary>
+    /// <exception cref="KeyNotFoundException">There is none.</exception>
+    public ItemKind ItemNamed(string name) => _itemsByName.GetValueOrDefault(name) ?? throw new KeyNotFoundException($"The content has no item '{name}'.");
+
+    /// <summary>Returns the weight of items in grams, and the stacks that they fill, including partial ones. Unknown items count as nothing.</summary>
+    public (ulong Grams, ulong Stacks) Measure(in Stock items)
+    {
+        var (grams, stacks) = (0UL, 0UL);
+        foreach (var (item, units) in items)
+        {
+            if (FindItem(item) is not { } kind)
+                continue;
+
+            grams += (ulong)units * kind.Grams;
+            stacks += ((ulong)units + kind.Stack - 1) / kind.Stack;
+        }
+
+        return (grams, stacks);
+    }
+
+    /// <summary>Whether a player with these items is over the carry limit, and must drop something before picking up more.</summary>
+    public bool IsOverloaded(in Stock items) =>
+        Measure(items) is var (grams, stacks) && (grams > CarriedGramsMax || stacks > CarriedStacksMax || items.Bag.Entries.Length > Bag.TypesMax);
+
+    /// <summary>Returns the raw materials that items consist of. Crafting conserves them, so their sum shows lost or duplicated items.</summary>
+    public MaterialAmounts MaterialsOf(in Stock items)
+    {
+        var sum = new MaterialAmounts();
+        foreach (var (item, units) in items)
+        {
+            var materials = FindItem(item)?.Materials ?? default;
+            for (var i = 0; i < MaterialAmounts.MaterialsMax; i++)
+                sum[i] += (long)materials[i] * units;
+        }
+
+        return sum;
+    }
 
     /// <summary>Returns the technology with a number, or null.</summary>
     public Technology? FindTechnology(ulong number) => number < Progress.TechnologiesMax ? _technologies[number] : null;

@@ -12,4 +12,10 @@ namespace PlanetarySurvival.World.Content;
 /// </param>
 /// <param name="Fuel">The item of which it burns one unit per cycle; null if it needs no fuel.</param>
 /// <param name="Recipes">The recipes that it can run, once per cycle. None has the same item as input and output.</param>
-public sealed record MachineKind(MachineWork Work, uint Ticks, uint Power, uint Holds, Item? Fuel, IReadOnlyList<Recipe> Recipes);
+public sealed record MachineKind(MachineWork Work, uint Ticks, uint Power, uint Holds, Item? Fuel, IReadOnlyList<Recipe> Recipes)
+{
+    /// <summary>The fuel, of any type. For one from item 256 on, <see cref="Fuel"/> is 255.</summary>
+    public ItemId? FuelId => BagFuel ?? (Fuel is { } fuel ? (ItemId?)fuel : null);
+
+    internal ItemId? BagFuel { get; init; }
+}

@@ -9,4 +9,15 @@ namespace PlanetarySurvival.World.Content;
 /// <param name="Gives">The outputs, which consist of the same raw materials as the inputs.</param>
 /// <param name="Technology">The required technology; null if there is none.</param>
 /// <param name="Experience">The experience gained by crafting it once.</param>
-public sealed record Recipe(int Number, string Name, Inventory Takes, Inventory Gives, Technology? Technology, uint Experience);
+public sealed record Recipe(int Number, string Name, Inventory Takes, Inventory Gives, Technology? Technology, uint Experience)
+{
+    /// <summary><see cref="Takes"/> and the inputs from item 256 on.</summary>
+    public Stock Inputs => new(Takes, TakesBag);
+
+    /// <summary><see cref="Gives"/> and the outputs from item 256 on.</summary>
+    public Stock Outputs => new(Gives, GivesBag);
+
+    internal Bag TakesBag { get; init; }
+
+    internal Bag GivesBag { get; init; }
+}

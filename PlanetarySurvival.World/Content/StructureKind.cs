@@ -20,4 +20,9 @@ public sealed record StructureKind(
 {
     /// <summary>The structure's collision boxes.</summary>
     public IReadOnlyList<SolidPart> Solid { get; } = SolidPart.Of(Shape, WallMetres);
+
+    /// <summary><see cref="Takes"/> and the building cost in items from 256 on.</summary>
+    public Stock Cost => new(Takes, TakesBag);
+
+    internal Bag TakesBag { get; init; }
 }

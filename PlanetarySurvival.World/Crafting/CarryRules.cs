@@ -10,32 +10,11 @@ namespace PlanetarySurvival.World.Crafting;
 public static class CarryRules
 {
     /// <summary>Whether a player is over the carry limit and must drop something before picking up more.</summary>
-    public static bool IsOverloaded(GameContent content, in Inventory inventory) =>
-        Grams(content, inventory) > content.CarriedGramsMax || Stacks(content, inventory) > content.CarriedStacksMax;
+    public static bool IsOverloaded(GameContent content, in Inventory inventory) => content.IsOverloaded(new Stock(inventory));
 
     /// <summary>Returns the total weight in grams.</summary>
-    public static ulong Grams(GameContent content, in Inventory inventory)
-    {
-        var grams = 0UL;
-        for (byte i = 0; i < Inventory.ItemCount; i++)
-        {
-            if (inventory[i] > 0 && content.Find(new Item(i)) is { } kind)
-                grams += (ulong)inventory[i] * kind.Grams;
-        }
-
-        return grams;
-    }
+    public static ulong Grams(GameContent content, in Inventory inventory) => content.Measure(new Stock(inventory)).Grams;
 
     /// <summary>Returns the number of stacks, including partial ones.</summary>
-    public static ulong Stacks(GameContent content, in Inventory inventory)
-    {
-        var stacks = 0UL;
-        for (byte i = 0; i < Inventory.ItemCount; i++)
-        {
-            if (inventory[i] > 0 && content.Find(new Item(i)) is { } kind)
-                stacks += ((ulong)inventory[i] + kind.Stack - 1) / kind.Stack;
-        }
-
-        return stacks;
-    }
+    public static ulong Stacks(GameContent content, in Inventory inventory) => content.Measure(new Stock(inventory)).Stacks;
 }

@@ -14,9 +14,21 @@ public static class CraftRules
     public static bool AreFor(PlayerActionKind kind) => kind is PlayerActionKind.Craft or PlayerActionKind.Learn;
 
     /// <summary>Applies the action, or returns why it was rejected. A rejection changes nothing.</summary>
-    public static ActionRefusal Apply(GameContent content, in PlayerAction action, ref Inventory inventory, ref Progress progress) => action.Kind switch
+    public static ActionRefusal Apply(GameContent content, in PlayerAction action, ref Inventory inventory, ref Progress progress)
     {
-        PlayerActionKind.Craft => Craft(content, action.Target, action.Size, ref inventory, ref progress),
+        if (action.Kind == PlayerActionKind.Craft && content.FindRecipe(action.Target) is { } recipe && !(recipe.TakesBag.IsEmpty && recipe.GivesBag.IsEmpty))
+            return ActionRefusal.Impossible;
+
+        var items = new Stock(inventory);
+        var refusal = Apply(content, action, ref items, ref progress);
+        inventory = items.Inventory;
+        return refusal;
+    }
+
+    /// <summary>Applies the action to items of any type, or returns why it was rejected. A rejection changes nothing.</summary>
+    public static ActionRefusal Apply(GameContent content, in PlayerAction action, ref Stock items, ref Progress progress) => action.Kind switch
+    {
+        PlayerActionKind.Craft => Craft(content, action.Target, action.Size, ref items, ref progress),
         PlayerActionKind.Learn => Learn(content, action.Target, ref progress),
         _ => ActionRefusal.Impossible,
     };
@@ -30,28 +42,24 @@ public static class CraftRules
         return progress.Experience > spent ? (uint)(progress.Experience - spent) : 0;
     }
 
-    private static ActionRefusal Craft(GameContent content, ulong number, byte times, ref Inventory inventory, ref Progress progress)
+    private static ActionRefusal Craft(GameContent content, ulong number, byte times, ref Stock items, ref Progress progress)
     {
         if (times == 0 || content.FindRecipe(number) is not { } recipe)
             return ActionRefusal.Impossible;
         if (recipe.Technology is { } technology && !progress.Knows(technology.Number))
             return ActionRefusal.Unlearned;
 
-        var (left, takes, gives) = (inventory, recipe.Takes, recipe.Gives);
-        for (var i = 0; i < Inventory.ItemCount; i++)
-        {
-            if (left[i] < takes[i] * times)
-                return ActionRefusal.NotCarried;
-            left[i] -= takes[i] * times;
-        }
+        if (!items.Covers(recipe.Inputs, times))
+            return ActionRefusal.NotCarried;
 
-        // From here on no count can run over: a unit weighs a gram at least.
-        if (CarryRules.IsOverloaded(content, left))
+        // Within the carry limit no count can overflow, because a unit weighs at least a gram.
+        var left = items;
+        left.Remove(recipe.Inputs, times);
+        if (content.IsOverloaded(left))
             return ActionRefusal.Overloaded;
 
-        for (var i = 0; i < Inventory.ItemCount; i++)
-            left[i] += gives[i] * times;
-        inventory = left;
+        left.Add(recipe.Outputs, times);
+        items = left;
         progress = progress.Gain((ulong)recipe.Experience * times);
         return ActionRefusal.None;
     }

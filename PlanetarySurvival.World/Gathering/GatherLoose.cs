@@ -17,7 +17,8 @@ internal static class GatherLoose
     private const double DepthMetres = ChunkId.VoxelMetres / 2;
 
     public static void Apply(
-        ref PlayerBody body, ref Inventory inventory, ref Progress progress, in PlayerInput input, VoxelField field, WorldPosition origin)
+        ref PlayerBody body, ref Inventory inventory, ref Progress progress, in PlayerInput input, VoxelField field, WorldPosition origin,
+        GameContent content, Bag bag)
     {
         if (body.GatherCooldown > 0)
             body.GatherCooldown--;
@@ -26,7 +27,7 @@ internal static class GatherLoose
             return;
 
         var material = (int)UnderFeet(DoubleVector.From(origin) + DoubleVector.From(body.Position), field);
-        if (material < Inventory.MaterialCount && !CarryRules.IsOverloaded(GameContent.Standard, inventory))
+        if (material < Inventory.MaterialCount && !content.IsOverloaded(new Stock(inventory, bag)))
         {
             inventory[material]++;
             progress = progress.Gain(Lessons.Gathering);

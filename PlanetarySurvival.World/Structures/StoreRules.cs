@@ -1,6 +1,5 @@
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.World.Content;
-using PlanetarySurvival.World.Crafting;
 
 namespace PlanetarySurvival.World.Structures;
 
@@ -12,17 +11,19 @@ public static class StoreRules
     /// <param name="kind">The structure type.</param>
     /// <param name="contents">The structure's current contents.</param>
     /// <param name="item">The item to store.</param>
-    public static uint Room(GameContent content, StructureKind kind, in Inventory contents, Item item)
+    public static uint Room(GameContent content, StructureKind kind, in Inventory contents, Item item) => RoomIn(content, kind, new Stock(contents), item);
+
+    internal static uint RoomIn(GameContent content, StructureKind kind, in Stock contents, ItemId item)
     {
-        if (content.Find(item) is not { } stored)
+        if (content.FindItem(item) is not { } stored || (item.IsInBag && contents[item] == 0 && contents.Bag.Entries.Length >= Bag.TypesMax))
             return 0;
 
-        var stacks = CarryRules.Stacks(content, contents);
+        var stacks = content.Measure(contents).Stacks;
         if (stacks > kind.Stacks)
             return 0;
 
         var free = kind.Stacks - (uint)stacks;
-        var begun = contents[item.Number] % stored.Stack;
+        var begun = contents[item] % stored.Stack;
         return free * stored.Stack + (begun > 0 ? stored.Stack - begun : 0);
     }
 }

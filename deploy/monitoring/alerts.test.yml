@@ -234,6 +234,19 @@ tests:
           - exp_labels: { severity: critical, job: game-server, instance: game-server-0 }
             exp_annotations: { summary: 'The database has lost committed checkpoints of game-server-0, which has rewritten its regions.' }
 
+  - name: A handler that fails once
+    interval: 15s
+    input_series:
+      - { series: 'game_handler_failures_total{job="game-server", instance="game-server-0", handler="Hunt"}', values: '0 0 0 1+0x100' }
+    alert_rule_test:
+      - { alertname: GameHandlerFails, eval_time: 30s }
+      - alertname: GameHandlerFails
+        eval_time: 1m
+        exp_alerts:
+          - exp_labels: { severity: warning, job: game-server, instance: game-server-0, handler: Hunt }
+            exp_annotations: { summary: "The game's handler Hunt fails on game-server-0." }
+      - { alertname: GameHandlerFails, eval_time: 20m }
+
   - name: A certificate that expires within two weeks
     interval: 15s
     input_series:

@@ -1,7 +1,6 @@
 using PlanetarySurvival.Client;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.World.Bodies;
-using PlanetarySurvival.World.Content;
 
 namespace PlanetarySurvival.Play;
 
@@ -13,31 +12,31 @@ internal static class Actions
     /// <exception cref="ArgumentException">The action is unknown, or has no target. The message is for the player.</exception>
     public static uint Do(GameClient client, ActionRequest action, Aim? aim)
     {
-        var (content, item) = (GameContent.Standard, new Item(action.Number));
+        var (content, item) = (client.Content, new ItemId(action.Number));
         var units = action.Size * (int)item.UnitsPerSize;
         return action.Kind switch
         {
             PlayerActionKind.Dig => client.Dig(Ground().Place, BrushMetres),
-            PlayerActionKind.Fill when content.Find(item) is { Item.IsMaterial: true } => client.Fill(Ground().Place, BrushMetres, (Material)item.Number),
+            PlayerActionKind.Fill when content.FindItem(item) is { Id.IsMaterial: true } => client.Fill(Ground().Place, BrushMetres, (Material)item.Number),
             PlayerActionKind.Build when content.FindStructure(action.Number) is { } kind => client.Build(Ground().Place, kind),
-            PlayerActionKind.Drop when content.Find(item) is not null => client.Drop(Ground().Place + Ground().Normal * 0.6f, item, units),
+            PlayerActionKind.Drop when content.FindItem(item) is not null => client.DropItem(Ground().Place + Ground().Normal * 0.6f, item, units),
             PlayerActionKind.Take => aim?.Body switch
             {
                 { Item.IsStructure: true } structure => client.Dismantle(structure.Id),
-                { } drop => client.Take(drop.Id),
-                null => throw new ArgumentException("Aim at an item drop or a structure within 5 m."),
+                { Type: null } drop => client.Take(drop.Id),
+                _ => throw new ArgumentException("Aim at an item drop or a structure within 5 m."),
             },
             PlayerActionKind.Craft when content.FindRecipe(action.Number) is { } recipe => client.Craft(recipe),
             PlayerActionKind.Learn when content.FindTechnology(action.Number) is { } technology => client.Learn(technology),
             PlayerActionKind.Store when action.Size == 0 => client.Open(Structure()),
-            PlayerActionKind.Store when content.Find(item) is not null => client.Store(Structure(), item, units),
-            PlayerActionKind.Fetch when content.Find(item) is not null => client.Fetch(Structure(), item, units),
+            PlayerActionKind.Store when content.FindItem(item) is not null => client.StoreItem(Structure(), item, units),
+            PlayerActionKind.Fetch when content.FindItem(item) is not null => client.FetchItem(Structure(), item, units),
             PlayerActionKind.Instruct when content.FindRecipe(action.Number) is { } recipe => client.Instruct(Structure(), recipe),
             PlayerActionKind.Strike => client.Strike(Structure()),
             PlayerActionKind.Mend => client.Mend(Structure()),
-            PlayerActionKind.Trade when PlayerId.TryParse(action.Target, out var other) && content.Find(item) is not null &&
-                content.Find(new Item(action.Asked)) is not null =>
-                client.Trade(other, new Goods(item, action.Size), new Goods(new Item(action.Asked), action.AskedSize)),
+            PlayerActionKind.Trade when PlayerId.TryParse(action.Target, out var other) && content.FindItem(item) is not null &&
+                content.FindItem(new ItemId(action.Asked)) is not null =>
+                client.Trade(other, Goods.Of(item, action.Size), Goods.Of(new ItemId(action.Asked), action.AskedSize)),
             _ => throw new ArgumentException($"There is no action {action.Kind} with the number {action.Number}."),
         };
 

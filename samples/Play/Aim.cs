@@ -5,7 +5,7 @@ using PlanetarySurvival.World.Queries;
 
 namespace PlanetarySurvival.Play;
 
-/// <summary>What a player points at within reach: a point of the terrain, or of an item drop or structure.</summary>
+/// <summary>What a player points at within reach: a point of the terrain, or of an item drop, structure or creature.</summary>
 internal sealed record Aim(Vector3 Place, Vector3 Normal, BodyView? Body = null)
 {
     // Servers allow 6 m from the hand, and the ray may start at the eyes.
@@ -25,7 +25,7 @@ internal sealed record Aim(Vector3 Place, Vector3 Normal, BodyView? Body = null)
             for (var metres = 0f; metres < nearest; metres += StepMetres)
             {
                 var place = ray.From + ray.Direction * metres;
-                if (Touches(body, place))
+                if (Touches(body, place, client.Content))
                     (aim, nearest) = (new Aim(place, -ray.Direction, body), metres);
             }
         }
@@ -33,10 +33,10 @@ internal sealed record Aim(Vector3 Place, Vector3 Normal, BodyView? Body = null)
         return aim;
     }
 
-    private static bool Touches(BodyView body, Vector3 place)
+    private static bool Touches(BodyView body, Vector3 place, GameContent content)
     {
         var local = body.Centre.To(Placement.None with { Position = place }).Position;
-        var parts = GameContent.Standard.FindStructure(body.Item.Number)?.Solid ?? [new(body.Shape, default)];
+        var parts = content.FindStructure(body.Item.Number)?.Solid ?? [new(body.Shape, default)];
         return parts.Any(part =>
             Vector3.Abs(local - part.Middle) - new Vector3(part.Shape.HalfX, part.Shape.HalfY, part.Shape.HalfZ)
                 is { X: < StepMetres, Y: < StepMetres, Z: < StepMetres });

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Numerics;
 using PlanetarySurvival.Client;
 using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.World.Content;
 
 namespace PlanetarySurvival.Play;
 
@@ -17,17 +18,18 @@ internal sealed class Game : IDisposable
     private readonly Account _account;
     private readonly Action<object> _post;
     private readonly Dictionary<TerrainMesh, int> _meshIds = [];
-    private readonly HashSet<uint> _opens = [];
+    private readonly Dictionary<uint, string> _actionNames = [];
     private int _lastMeshId;
     private Controls? _controls;
     private Aim? _aim;
+    private GameContent? _content;
 
     public Game(GatewayClient gateway, Login login, Action<object> post)
     {
         _post = post;
         var player = new PlayerLogin(gateway, login.Name, login.Password);
         _account = new Account(player, post);
-        _client = new GameClient(player);
+        _client = new GameClient(player, new GameClientOptions { Game = Survivor.Definition });
         try
         {
             _terrain = new TerrainMeshes(_client, login.DetailMetres, login.ViewMetres);
@@ -40,7 +42,7 @@ internal sealed class Game : IDisposable
 
         _changes = new ServerChanges(_client, post);
         _client.Heard += line => post(new { Type = "chat", line.Name, line.Text });
-        _client.ActionAnswered += result => post(Views.Result(result, isOpen: _opens.Remove(result.Number)));
+        _client.ActionAnswered += result => post(Views.Result(result, _actionNames.Remove(result.Number, out var name) ? name : $"{result.Kind}"));
         _client.TradeOffered += offer => post(Views.Offer(_client, offer));
         _client.Teleported += () =>
         {
@@ -59,7 +61,7 @@ internal sealed class Game : IDisposable
     /// <summary>Plays until the client fails or the tab is closed.</summary>
     public void Run(BlockingCollection<Request> requests, CancellationToken closed)
     {
-        _post(Views.Content);
+        _post(new { Type = "begin" });
         _client.Connect();
         while (_client.State is not (ClientState.Left or ClientState.Failed))
         {
@@ -72,6 +74,8 @@ internal sealed class Game : IDisposable
                 Handle(request);
 
             Update();
+            if (_content != _client.Content)
+                _post(Views.Content(_content = _client.Content));
             if (!ReferenceEquals(_controls, before))
                 _post(Views.Frame(_client, _aim, _terrain.IsComplete));
         }
@@ -96,7 +100,10 @@ internal sealed class Game : IDisposable
                     _controls = controls;
                     break;
                 case ActionRequest { Kind: PlayerActionKind.Store, Size: 0 } open:
-                    _opens.Add(Actions.Do(_client, open, _aim));
+                    _actionNames[Actions.Do(_client, open, _aim)] = "Open";
+                    break;
+                case GameRequest action:
+                    _actionNames[Survivor.Do(_client, action.Name, _aim)] = action.Name;
                     break;
                 case ActionRequest action:
                     Actions.Do(_client, action, _aim);
@@ -108,7 +115,7 @@ internal sealed class Game : IDisposable
                     _post(new { Type = "said", Problem = Say(chat.Text) });
                     break;
                 default:
-                    throw new ArgumentException("After the login, a message's type must be controls, action, chat, blocked, block or return.");
+                    throw new ArgumentException("After the login, a message's type must be controls, action, game, chat, blocked, block or return.");
             }
         }
         catch (ArgumentException problem)

@@ -9,6 +9,7 @@ namespace PlanetarySurvival.Play;
 [JsonDerivedType(typeof(Login), "login")]
 [JsonDerivedType(typeof(Controls), "controls")]
 [JsonDerivedType(typeof(ActionRequest), "action")]
+[JsonDerivedType(typeof(GameRequest), "game")]
 [JsonDerivedType(typeof(Chat), "chat")]
 [JsonDerivedType(typeof(ListBlocked), "blocked")]
 [JsonDerivedType(typeof(Block), "block")]
@@ -30,7 +31,10 @@ internal sealed record Controls(
 /// or player; without one, it is what the player aims at.
 /// </summary>
 internal sealed record ActionRequest(
-    PlayerActionKind Kind, byte Number = 0, byte Size = 1, string? Target = null, byte Asked = 0, byte AskedSize = 0) : Request;
+    PlayerActionKind Kind, ushort Number = 0, byte Size = 1, string? Target = null, ushort Asked = 0, byte AskedSize = 0) : Request;
+
+/// <summary>An action of the survival game: see <see cref="Survivor.Do"/>.</summary>
+internal sealed record GameRequest(string Name) : Request;
 
 internal sealed record Chat(string Text) : Request;
 

@@ -9,17 +9,16 @@ namespace PlanetarySurvival.Play;
 /// <summary>What the page is told about the game. Ids are text, because JavaScript's numbers have only 53 bits.</summary>
 internal static class Views
 {
-    public static object Content { get; } = new
+    public static object Content(GameContent content) => new
     {
         Type = "content",
-        Items = GameContent.Standard.Items.ToDictionary(kind => kind.Item.Number, kind => kind.Name),
-        Recipes = GameContent.Standard.Recipes
-            .Select(recipe => new { recipe.Number, recipe.Name, Takes = Items(recipe.Takes), Needs = recipe.Technology?.Number }),
-        GameContent.Standard.Technologies,
-        Structures = GameContent.Standard.Structures.ToDictionary(kind => kind.Item.Number, kind => new
+        Items = content.Items.ToDictionary(kind => kind.Id.Number, kind => kind.Name),
+        Recipes = content.Recipes.Select(recipe => new { recipe.Number, recipe.Name, Takes = Items(recipe.Inputs), Needs = recipe.Technology?.Number }),
+        content.Technologies,
+        Structures = content.Structures.ToDictionary(kind => kind.Item.Number, kind => new
         {
             kind.Name,
-            Takes = Items(kind.Takes),
+            Takes = Items(kind.Cost),
             Recipes = kind.Machine?.Recipes.Select(recipe => recipe.Number) ?? [],
             Parts = kind.Solid.Select(part => new { part.Middle, part.Shape }),
         }),
@@ -43,25 +42,35 @@ internal static class Views
             FeetInPlayArea = client.PlayArea.To(client.Me.Body).Position,
             client.Body.Fuel,
             client.Progress.Experience,
-            Learned = GameContent.Standard.Technologies.Select(technology => technology.Number).Where(client.Progress.Knows).ToArray(),
-            Inventory = Items(client.Inventory),
-            Aim = aim is null ? null : new { aim.Place, aim.Normal, Item = aim.Body?.Item.Number },
+            Learned = client.Content.Technologies.Select(technology => technology.Number).Where(client.Progress.Knows).ToArray(),
+            Inventory = Items(client.Items),
+            Vitals = Survivor.Vitals(client),
+            Aim = aim is null ? null : new { aim.Place, aim.Normal, Body = $"{aim.Body?.Id.Value}" },
             Others = client.Others.ToArray()
                 .Select(other => new { Id = $"{other.Id}", Name = client.NameOf(other.Id), other.Body, other.Head, other.Left, other.Right }).ToArray(),
-            Bodies = client.Bodies.ToArray().Select(body => new { Id = $"{body.Id.Value}", body.Centre, body.Shape, Item = body.Item.Number }),
+            Bodies = client.Bodies.ToArray().Select(body => new
+            {
+                Id = $"{body.Id.Value}",
+                body.Centre,
+                body.Shape,
+                body.Type,
+                Item = body.ItemId.Number,
+                Health = Survivor.HealthOf(client, body.Id),
+                Door = Survivor.DoorOf(client, body.Id),
+            }),
         },
     };
 
-    public static object Result(ActionResult result, bool isOpen) => new
+    public static object Result(ActionResult result, string kind) => new
     {
         Type = "result",
-        Kind = isOpen ? "Open" : $"{result.Kind}",
+        Kind = kind,
         result.Outcome,
         result.Refusal,
         result.Spent,
         Body = $"{result.Body}",
-        Gained = Items(result.Gained),
-        Contents = Items(result.Contents),
+        Gained = Items(new Stock(result.Gained, result.GainedBag)),
+        Contents = Items(new Stock(result.Contents, result.ContentsBag)),
     };
 
     public static object Offer(GameClient client, TradeOffer offer) => new
@@ -69,12 +78,17 @@ internal static class Views
         Type = "offer",
         Player = $"{offer.Player}",
         Name = client.NameOf(offer.Player) ?? "A player",
-        Given = new { Item = offer.Given.Item.Number, offer.Given.Size },
-        Asked = new { Item = offer.Asked.Item.Number, offer.Asked.Size },
+        Given = new { Item = offer.Given.Id.Number, offer.Given.Size },
+        Asked = new { Item = offer.Asked.Id.Number, offer.Asked.Size },
         offer.IsDone,
     };
 
     /// <summary>Units by item number.</summary>
-    private static Dictionary<int, uint> Items(Inventory inventory) =>
-        Enumerable.Range(0, Inventory.ItemCount).Where(item => inventory[item] > 0).ToDictionary(item => item, item => inventory[item]);
+    private static Dictionary<int, uint> Items(Stock stock)
+    {
+        var items = new Dictionary<int, uint>();
+        foreach (var (item, units) in stock)
+            items[item.Number] = units;
+        return items;
+    }
 }

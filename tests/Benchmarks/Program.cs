@@ -2,6 +2,7 @@ using System.Globalization;
 using PlanetarySurvival.Benchmarks;
 using PlanetarySurvival.Benchmarks.Capacity;
 using PlanetarySurvival.Benchmarks.Clients;
+using PlanetarySurvival.Benchmarks.Creatures;
 using PlanetarySurvival.Benchmarks.Edge;
 using PlanetarySurvival.Benchmarks.Images;
 using PlanetarySurvival.Benchmarks.Planner;
@@ -56,6 +57,8 @@ return args switch
     ["meshes"] => Figures.Run(typeof(ChunkMeshes)),
     ["movement"] => MovementFigures.Run(),
     ["bodies", .. var more] => BodyFigures.Run(more),
+    ["creatures"] => CreatureFigures.Run(seconds: 60),
+    ["creatures", var seconds] when IsNumber(seconds, out var number) => CreatureFigures.Run(number),
     ["snapshots"] => SnapshotFigures.Run(),
     ["transport"] => TransportFigures.Run(seconds: 10),
     ["transport", var seconds] when IsNumber(seconds, out var number) => TransportFigures.Run(number),
@@ -131,6 +134,8 @@ static int Help()
         meshes             meshing of a chunk, compared with plain surface nets
         movement           cost of a player's movement step, by activity and number of players
         bodies [ticks]     thread time per tick for 250 to 2000 awake bodies, and for 4096 sleeping ones (6000 ticks)
+        creatures [seconds]
+                           a server's tick with 1000 hunting creatures, and with 10000 sleeping ones (60 s)
         snapshots          state snapshots with 50 players in view: size, encoding time for 500 clients, and interpolation error over a bad link
         region [ticks]     thread time of a complete tick, for 50 to 500 players and four bodies each at equal density (6000 ticks)
         edits              server time per terrain edit from input to output, and its bytes in the log, to clients and in the database

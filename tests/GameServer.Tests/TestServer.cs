@@ -2,6 +2,7 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
+using PlanetarySurvival.Game;
 using PlanetarySurvival.GameServer.Runtime;
 using PlanetarySurvival.GameServer.Ticking;
 using PlanetarySurvival.Simulation.State;
@@ -48,7 +49,8 @@ internal sealed class TestServer : IAsyncDisposable
 
     public static async Task<TestServer> StartAsync(
         string name = "game-server-0", bool ticks = true, IEnumerable<string>? coordinators = null, string? database = null,
-        string? cache = null, Ports? ports = null, Guid? incarnation = null, string[]? settings = null, Action<IServiceCollection>? configure = null)
+        string? cache = null, Ports? ports = null, Guid? incarnation = null, string[]? settings = null, Action<IServiceCollection>? configure = null,
+        GameDefinition? game = null)
     {
         ports ??= new Ports();
         var id = incarnation ?? Guid.NewGuid();
@@ -74,7 +76,7 @@ internal sealed class TestServer : IAsyncDisposable
                 foreach (var service in services.Where(IsTickLoopOrNeedsIt).ToArray())
                     services.Remove(service);
             }
-        });
+        }, game);
         await app.StartAsync();
         return new TestServer(app, name, id, ports);
     }

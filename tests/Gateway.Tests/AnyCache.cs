@@ -1,5 +1,5 @@
 using Garnet;
-using PlanetarySurvival.AppHost.Cache;
+using PlanetarySurvival.Hosting.Cache;
 
 namespace PlanetarySurvival.Testing;
 

@@ -32,7 +32,7 @@ public sealed class ReferenceTests
         Assert.NotEmpty(mapped);
         Assert.Equal(mapped.Order(), described.Select(operation => operation.Name).Order());
         Assert.Equal(
-            ["Accounts", "Friends", "Map", "Monitoring", "Operators", "Rankings", "Sessions", "Teleports", "Tickets"],
+            ["Accounts", "Friends", "Games", "Map", "Monitoring", "Operators", "Rankings", "Sessions", "Teleports", "Tickets"],
             description.GetProperty("tags").EnumerateArray().Select(group => group.GetProperty("name").GetString()).Order());
         Assert.All(described, operation =>
         {

@@ -1,4 +1,5 @@
 using Npgsql;
+using PlanetarySurvival.Storage;
 using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.Integration.Tests;
@@ -34,6 +35,11 @@ public class CockroachTests
 
         await using var again = await Walker.EnterAsync(mesh, "settler");
         Assert.Equal(walker.Client.Inventory, again.Read(client => client.Inventory));
+
+        again.Behaviour = _ => default;
+        var key = await ApiKeyRows.CreateAsync(database, "shop", OperatorRole.Operator, TimeSpan.FromDays(1), default);
+        await mesh.OpsAsync("give", "settler", "3 bandage", "--token", key.Text);
+        await UntilRowAsync("players WHERE mail_number > 0");
 
         async Task UntilRowAsync(string where)
         {

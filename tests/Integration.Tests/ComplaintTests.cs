@@ -47,11 +47,13 @@ public class ComplaintTests(MeshApplication mesh)
         await DoAsync(thief, client => client.Drop(client.Feet + new Vector3(1, 0.5f, 0), Material.Iron, 64));
 
         var near = FormattableString.Invariant($"{x},{Spawn.At(x, 0).Place.Y / 1024},0");
-        await Wait.UntilAsync(async () => (await OpsAsync("history", "--near", near)).Contains("complaint-thief", StringComparison.Ordinal), "the history");
-        Assert.Matches("complaint-thief.+fetched.+storage.+complaint-owner.+64 iron", await OpsAsync("history", "--by", "complaint-thief"));
+        await Wait.UntilAsync(
+            async () => (await mesh.OpsAsync("history", "--near", near)).Contains("complaint-thief", StringComparison.Ordinal), "the history");
+        Assert.Matches("complaint-thief.+fetched.+storage.+complaint-owner.+64 iron", await mesh.OpsAsync("history", "--by", "complaint-thief"));
 
         var away = Spawn.At(-400, 400).Place;
-        Assert.StartsWith("Moved", await OpsAsync("teleport", "complaint-thief", $"-400,{away.Y / 1024 - 2},400", "--wait", "60"), StringComparison.Ordinal);
+        Assert.StartsWith(
+            "Moved", await mesh.OpsAsync("teleport", "complaint-thief", $"-400,{away.Y / 1024 - 2},400", "--wait", "60"), StringComparison.Ordinal);
         await thief.UntilAsync(client => client.Position.DistanceMetres(away) < 2, "is far away");
         Assert.True((await thief.Login.ReturnToSpawnAsync()).IsAccepted);
 
@@ -62,7 +64,7 @@ public class ComplaintTests(MeshApplication mesh)
         await Wait.UntilAsync(async () => !(await thief.Login.ReturnToSpawnAsync()).IsAccepted, "the cool-down");
 
         Task<ActionResult> FetchAsync() => thief.DoAsync(client => client.Fetch(built[0], Material.Iron, 64));
-        Task<string> RemoveAsync(string player) => OpsAsync("remove", "--owner", player, "--yes", "--wait", "60");
+        Task<string> RemoveAsync(string player) => mesh.OpsAsync("remove", "--owner", player, "--yes", "--wait", "60");
     }
 
     // Along the border z = 0, away from the other tests' walkers.
@@ -80,13 +82,5 @@ public class ComplaintTests(MeshApplication mesh)
         var result = await walker.DoAsync(action);
         Assert.Equal((ActionOutcome.Done, ActionRefusal.None), (result.Outcome, result.Refusal));
         return result;
-    }
-
-    private async Task<string> OpsAsync(params string[] args)
-    {
-        await using var ops = ChildProcess.Start("/", ["dotnet", Path.Combine(AppContext.BaseDirectory, "Ops.dll"), .. args, "--data", mesh.Folder]);
-        await ops.WaitForExitAsync(TimeSpan.FromMinutes(2));
-        Assert.True(ops.ExitCode == 0, ops.Output);
-        return ops.Output;
     }
 }

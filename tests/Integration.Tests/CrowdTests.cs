@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using Microsoft.Playwright;
-using PlanetarySurvival.AppHost.Watching;
+using PlanetarySurvival.Hosting.Watching;
 using PlanetarySurvival.Integration.Tests.Browsers;
 using PlanetarySurvival.Integration.Tests.Monitoring;
 using PlanetarySurvival.Testing;

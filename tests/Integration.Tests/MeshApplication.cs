@@ -5,7 +5,7 @@ using System.Net.Sockets;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Logging;
-using PlanetarySurvival.AppHost.Watching;
+using PlanetarySurvival.Hosting.Watching;
 using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.Integration.Tests;
@@ -127,6 +127,15 @@ public sealed class MeshApplication : IAsyncLifetime
         foreach (var program in lostDisks ?? [])
             Directory.Delete(Path.Combine(Folder, "world", program), recursive: true);
         await InitializeAsync();
+    }
+
+    /// <summary>Runs <c>ops</c> against this mesh, asserts that it succeeds, and returns its output.</summary>
+    public async Task<string> OpsAsync(params string[] args)
+    {
+        await using var ops = ChildProcess.Start("/", ["dotnet", Path.Combine(AppContext.BaseDirectory, "Ops.dll"), .. args, "--data", Folder]);
+        await ops.WaitForExitAsync(TimeSpan.FromMinutes(2));
+        Assert.True(ops.ExitCode == 0, ops.Output);
+        return ops.Output;
     }
 
     public async ValueTask DisposeAsync()

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using System.Text.RegularExpressions;
 using Microsoft.Playwright;
 using PlanetarySurvival.Client;
@@ -50,21 +49,14 @@ public sealed partial class PlayControlsTests(MeshApplication mesh, Chromium chr
         var carried = GameContent.Standard.Structures.Single(kind => kind.Name == "smelter").Takes;
         carried[(int)Material.Sand] = 256;
         await (Spawn.At(80, 80) with { Carried = carried, Technologies = (1L << GameContent.Standard.Technologies.Count) - 1 }).SaveAsync(mesh, Name);
-
-        var address = mesh.App.GetEndpoint("play", "http");
-        var stored = new { origin = address.GetLeftPart(UriPartial.Authority), localStorage = new[] { new { name = "password", value = Walker.Password } } };
-        return await Visit.OpenAsync(
-            await chromium.GetAsync(), new Uri(address, $"/?quality=low&name={Name}"),
-            new() { ViewportSize = new() { Width = 900, Height = 560 }, StorageState = JsonSerializer.Serialize(new { origins = new[] { stored } }) });
+        return await PlayPage.OpenAsync(mesh, await chromium.GetAsync(), Name, 900, 560);
     }
 
     private async Task OperateAsync()
     {
         await PressAsync("r", "Aim at a structure within 5 m.");
         await _page.EvaluateAsync("import('/keyboard.js').then(({ turn }) => turn(0, -0.4))");
-        var slots = await _page.Locator("#slots li", new() { HasText = "smelter" }).TextContentAsync();
-        await _page.Keyboard.PressAsync(slots![..1]);
-        await Expect(_page.Locator("#slots .selected")).ToContainTextAsync("smelter");
+        await new PlayPage(_page).SelectAsync("smelter");
         await PressAsync("c", "Build: done");
         await Expect(_page.Locator("#target")).ToHaveTextAsync("smelter");
         await PressAsync("g", "Strike: the damage is 1");

@@ -16,7 +16,8 @@ public sealed class SharedMesh : ICollectionFixture<MeshApplication>, ITestClass
 {
     public const string Name = "shared mesh";
 
-    private static readonly Type[] Phases = [typeof(LiveMapTests), typeof(FaultTests), typeof(PlayTests), typeof(RestartTests), typeof(CrashTests)];
+    private static readonly Type[] Phases =
+        [typeof(LiveMapTests), typeof(FaultTests), typeof(PlayTests), typeof(SurvivalTests), typeof(RestartTests), typeof(CrashTests)];
 
     public IReadOnlyCollection<T?> OrderTestClasses<T>(IReadOnlyCollection<T?> testClasses) where T : ITestClass =>
         [.. testClasses.OrderBy(one => Array.FindIndex(Phases, phase => phase.FullName == one?.TestClassName))];

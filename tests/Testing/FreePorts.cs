@@ -1,4 +1,4 @@
-using PlanetarySurvival.AppHost.Ports;
+using PlanetarySurvival.Hosting.Ports;
 
 namespace PlanetarySurvival.Testing;
 

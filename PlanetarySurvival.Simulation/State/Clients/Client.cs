@@ -73,6 +73,14 @@ internal sealed class Client(int connection, PlayerId id, ulong session, string 
     public int GroundCredit { get; set; }
 
     public required ClientChat Chat { get; init; }
+
+    /// <summary>The tick in which it connected.</summary>
+    public uint SinceTick { get; init; }
+
+    /// <summary>What it has been sent of components; null unless its hello named this server's game.</summary>
+    public ComponentFeed? Components { get; set; }
+
+    public bool KnowsGame => Components is not null;
 }
 
 /// <summary>A client on its way in: with which ticket, since when, and when it had its player.</summary>

@@ -52,6 +52,9 @@ internal sealed class ClientView(int bytesPerSecondMax)
     /// <summary>Whether <see cref="Look"/> must precede this tick's snapshot. The players take turns.</summary>
     public bool IsLookDue(uint tick, PlayerId player) => _lastTick == 0 || (tick + player.Value) % LookTicks < tick - _lookedTick;
 
+    /// <summary>The scene's row of the entity in a slot; -1 if the slot is free or its entity is leaving.</summary>
+    public int RowOf(int slot) => _slotOf[_slots[slot].Row] == slot + 1 ? _slots[slot].Row : -1;
+
     /// <summary>Lets go of what is far away, takes in what is near, and sets each entity's interval.</summary>
     /// <param name="scene">Everything there is.</param>
     /// <param name="viewer">The client's eyes.</param>
@@ -168,7 +171,7 @@ internal sealed class ClientView(int bytesPerSecondMax)
         {
             ref readonly var entity = ref entities[row];
             if ((viewer.Sees(entity.Place, entity.IsDrop ? dropSteps : solidSteps) & (_slotOf[row] == 0) & entity.IsPresent) &&
-                (entity.Kind != EntityKind.Avatar || scene.TraitsOf(row).Id != viewer.Player.Value))
+                (entity.Kind != EntityKind.Avatar || scene.TraitsOf(row).Id != viewer.Player.Value) && (viewer.KnowsGame || !entity.NeedsGame))
                 return row;
         }
 

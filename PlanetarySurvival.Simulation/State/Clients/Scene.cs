@@ -150,7 +150,7 @@ internal sealed class Scene
 
     private bool TryAdd(in EntityTraits traits, in EntityFrame frame, out int row)
     {
-        var isDrop = traits.Kind != EntityKind.Avatar && !traits.Item.IsStructure;
+        var isDrop = traits.Kind is not (EntityKind.Avatar or EntityKind.GameEntity) && !traits.Item.IsStructure;
         row = _free.Count > 0 ? _free[^1] : _rowsEnd;
         if (_rows.Count + (isDrop ? 2 * ReservedRows : traits.Kind == EntityKind.Avatar ? 0 : ReservedRows) >= EntitiesMax)
             return false;

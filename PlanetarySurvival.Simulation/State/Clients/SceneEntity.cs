@@ -29,6 +29,9 @@ internal struct SceneEntity
     /// <summary>Whether it is an item drop, which gives way to players and structures.</summary>
     public bool IsDrop;
 
+    /// <summary>Whether only clients that know the game can decode it.</summary>
+    public readonly bool NeedsGame => Kind > EntityKind.Box;
+
     public bool IsPresent;
 
     /// <summary>Whether nothing of it has changed for a while.</summary>

@@ -31,7 +31,7 @@ internal readonly record struct ViewRange(long NearSteps, long FarSteps)
         var (solidCount, dropCount) = (-1, 0);
         foreach (ref readonly var entity in entities)
         {
-            if (!viewer.Sees(entity.Place, Urgency.ForgetSteps) || !entity.IsPresent)
+            if (!viewer.Sees(entity.Place, Urgency.ForgetSteps) || !entity.IsPresent || (entity.NeedsGame && !viewer.KnowsGame))
                 continue;
 
             var ring = (int)(viewer.To(entity.Place).Length() * (GridPlace.StepsPerMetre / RingSteps));

@@ -12,6 +12,8 @@ namespace PlanetarySurvival.Simulation.State;
 internal readonly record struct Viewer(PlayerId Player, GridPlace Eyes, Vector3 Gaze)
 {
     /// <summary>Follows the head of a tracked player.</summary>
+    public bool KnowsGame { get; init; }
+
     public static Viewer Of(PlayerId player, WorldPosition feet, ushort yaw, in QuantisedPose pose)
     {
         // Single precision is enough to say what is in front.

@@ -1,25 +1,32 @@
 using System.Runtime.InteropServices;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Game;
 using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Structures;
 using PlanetarySurvival.World.Voxels;
 
 namespace PlanetarySurvival.Simulation.State;
 
-/// <summary>A region's item drops and structures. Adding, changing and removing one also writes its log entry and marks it as unsaved.</summary>
+/// <summary>
+/// A region's item drops, structures, game entities and messages. Adding, changing and removing one also writes its log entry and marks it as unsaved.
+/// </summary>
 internal sealed class RegionEntities(RegionId region, RegionLog log, UnsavedParts unsaved)
 {
-    /// <summary>The most item drops in one region, and the most structures. Each has its own limit, so that litter cannot block building.</summary>
+    /// <summary>
+    /// The most item drops and rigid entities in one region, the most structures, the most static and walking entities, and the most pending messages. Each has
+    /// its own limit, so that litter cannot block building.
+    /// </summary>
     public const int CountMax = 1024;
 
     /// <summary>
-    /// The most bodies that a region can load. It exceeds both limits together because a cold start merges the parts of a divided region, and is low
-    /// enough for a complete copy to fit into one log frame.
+    /// The most bodies that a region can load, and the most <see cref="Game"/> entities. It exceeds the limits because a cold start merges the parts of a
+    /// divided region. Replicas of 7fdf523 refuse more.
     /// </summary>
     public const int RestoredMax = 3 * CountMax;
 
-    private readonly Dictionary<BodyId, (Item Item, uint Units, PlayerId DroppedBy)> _contents = [];
+    // The free bodies, whose motion is newer in the physics world.
+    private readonly Dictionary<BodyId, EntityRecord> _free = [];
     private readonly HashSet<BodyId> _moving = [];
     private readonly List<EntityRecord> _frozen = [];
     private readonly Dictionary<BodyId, int> _frozenRows = [];
@@ -30,21 +37,40 @@ internal sealed class RegionEntities(RegionId region, RegionLog log, UnsavedPart
     private BodyWorld? _world;
     private BodyExtent? _extent;
 
-    /// <summary>How many there are.</summary>
-    public int Count => FreeCount + _frozen.Count;
+    /// <summary>The static and walking entities, and the messages.</summary>
+    public GameEntities Game { get; } = new();
+
+    public int Count => BodyCount + Game.Count;
+
+    /// <summary>The item drops, rigid entities and structures. They have the first rows.</summary>
+    public int BodyCount => FreeCount + _frozen.Count;
+
+    /// <summary>The rows that clients and neighbours see: the bodies, and the game's entities that are awake.</summary>
+    public int VisibleCount => BodyCount + Game.AwakeCount;
 
     public int StructureCount { get; private set; }
 
-    public int DropCount => Count - StructureCount;
+    public int DropCount => BodyCount - StructureCount;
 
     /// <summary>How many more item drops fit.</summary>
-    public int RoomForDrops => Math.Min(CountMax - DropCount, RestoredMax - Count);
+    public int RoomForDrops => Math.Min(CountMax - DropCount, RestoredMax - BodyCount);
 
     /// <summary>How many more item drops fit that are about to leave. They have room of their own, so that litter stops no conveyor and no dig.</summary>
-    public int RoomInTransit => Math.Min(2 * CountMax - DropCount, RestoredMax - Count);
+    public int RoomInTransit => Math.Min(2 * CountMax - DropCount, RestoredMax - BodyCount);
 
-    /// <summary>The structures whose state changed since the neighbours were last sent their copies.</summary>
-    public HashSet<BodyId> ChangedStructures { get; } = [];
+    /// <summary>How many more item drops a handler may put down. They have a reserve, so that litter does not stop a game's rules.</summary>
+    public int RoomForLoot => Math.Min(3 * CountMax / 2 - DropCount, RestoredMax - BodyCount);
+
+    /// <summary>How many more static and walking entities fit.</summary>
+    public int RoomForEntities => Math.Min(CountMax - Game.EntityCount, RestoredMax - Game.Count);
+
+    public int RoomForMessages => Math.Min(CountMax - Game.Messages.Length, RestoredMax - Game.Count);
+
+    /// <summary>The log entry of the last change that was not an update of a walker. Those never end, so they do not hurry a checkpoint.</summary>
+    public ulong UrgentNumber { get; private set; }
+
+    /// <summary>The entities whose state changed since the neighbours were last sent their copies.</summary>
+    public HashSet<BodyId> Changed { get; } = [];
 
     /// <summary>How many of them move, or may: they come first, ascending by id.</summary>
     public int FreeCount => _world?.Count ?? 0;
@@ -55,22 +81,31 @@ internal sealed class RegionEntities(RegionId region, RegionLog log, UnsavedPart
     /// <summary>Where players can push one of the item drops.</summary>
     public BodyExtent Extent => _extent ??= BodyExtent.Of(_world);
 
-    /// <summary>Grows whenever a structure came or went, or began or ceased to leave.</summary>
+    /// <summary>Grows whenever a structure came or went, began or ceased to leave, or became passable or solid.</summary>
     public uint StructuresChanged { get; private set; }
 
     /// <summary>The entity at a row: 0 to <see cref="Count"/>. Rows move when entities come and go.</summary>
-    public EntityRecord this[int row] => row < FreeCount ? Filled(_world![row]) : _frozen[row - FreeCount];
+    public EntityRecord this[int row] =>
+        row < FreeCount ? Filled(_world![row]) : row < BodyCount ? _frozen[row - FreeCount] : Game[row - BodyCount].Record;
 
     /// <summary>The structures, and the item drops that are leaving.</summary>
     public ReadOnlySpan<EntityRecord> Frozen => CollectionsMarshal.AsSpan(_frozen);
 
-    /// <summary>Finds an entity.</summary>
+    /// <summary>Whether a region cannot load all of these.</summary>
+    public static bool AreTooMany(IReadOnlyCollection<EntityRecord> entities) => entities.Count > RestoredMax &&
+        entities.Count(entity => entity.IsOutsidePhysics) is var count && Math.Max(count, entities.Count - count) > RestoredMax;
+
+    /// <summary>The body at a row below <see cref="FreeCount"/>. It is cheaper to get than the whole record.</summary>
+    public BodyRecord FreeBody(int row) => _world![row];
+
     public bool TryGet(BodyId id, out EntityRecord entity)
     {
-        if (_world is null || !_world.TryGet(id, out var body))
+        if (Game.Find(id) is { } resident)
+            entity = resident.Record;
+        else if (_world is not null && _world.TryGet(id, out var body))
+            entity = Filled(body);
+        else
             return TryGetFrozen(id, out entity);
-
-        entity = Filled(body);
         return true;
     }
 
@@ -109,20 +144,42 @@ internal sealed class RegionEntities(RegionId region, RegionLog log, UnsavedPart
     /// <summary>Adds a body and logs it as given, or returns why not and changes nothing.</summary>
     public BodyRefusal Add(in EntityRecord entity, bool wakes = false)
     {
-        var isFull = entity.Structure is null ? RoomForDrops <= 0 : StructureCount >= CountMax;
-        var refusal = isFull && !TryGet(entity.Body.Id, out _) ? BodyRefusal.RegionFull : Restore(wakes ? entity.Awake() : entity);
+        var isFull = entity.IsMessage ? RoomForMessages <= 0
+            : entity.IsOutsidePhysics ? RoomForEntities <= 0
+            : entity.Structure is null ? RoomForDrops <= 0
+            : StructureCount >= CountMax;
+        var refusal = isFull && !TryGet(entity.Body.Id, out _) ? BodyRefusal.RegionFull : Restore(wakes ? entity.Awake() : entity, isAwake: true);
         if (refusal == BodyRefusal.None)
             Log(entity);
         return refusal;
     }
 
+    /// <summary>Adds and logs an item drop within <see cref="RoomForLoot"/>. False if it cannot be placed.</summary>
+    public bool TryAddLoot(in EntityRecord drop)
+    {
+        if (RoomForLoot <= 0 || Restore(drop) != BodyRefusal.None)
+            return false;
+
+        Log(drop);
+        return true;
+    }
+
     /// <summary>Adds a body that is loaded or thawed, up to <see cref="RestoredMax"/>. The log or the checkpoint has it already.</summary>
-    public BodyRefusal Restore(in EntityRecord entity)
+    public BodyRefusal Restore(in EntityRecord entity, bool isAwake = false)
     {
         if (TryGet(entity.Body.Id, out _))
             return BodyRefusal.IdTaken;
-        if (Count >= RestoredMax)
+        if ((entity.IsOutsidePhysics ? Game.Count : BodyCount) >= RestoredMax)
             return BodyRefusal.RegionFull;
+
+        if (entity.IsOutsidePhysics)
+        {
+            if (!entity.Body.IsFinite)
+                return BodyRefusal.OutsideRegion;
+
+            Game.Add(entity, isAwake);
+            return BodyRefusal.None;
+        }
 
         if (entity.Structure is not null)
         {
@@ -145,17 +202,45 @@ internal sealed class RegionEntities(RegionId region, RegionLog log, UnsavedPart
             return refusal;
 
         _extent = null;
-        _contents.Add(entity.Body.Id, (entity.Item, entity.Units, entity.DroppedBy));
+        _free.Add(entity.Body.Id, entity);
         CountOwned(entity.DroppedBy, isStructure: false, 1);
         return refusal;
     }
 
-    /// <summary>Has a structure be as it is said. It stands where it stood.</summary>
-    public void Change(in EntityRecord structure)
+    /// <summary>Replaces and logs an entity that is not leaving. It keeps its position; a rigid one takes over the velocity.</summary>
+    public void Change(in EntityRecord entity)
     {
-        _frozen[_frozenRows[structure.Body.Id]] = structure;
-        ChangedStructures.Add(structure.Body.Id);
-        Log(structure);
+        var id = entity.Body.Id;
+        Changed.Add(id);
+        if (Game.Find(id) is { } resident)
+        {
+            resident.Record = entity;
+            LogUpdate(resident);
+            return;
+        }
+
+        if (_frozenRows.TryGetValue(id, out var row))
+        {
+            StructuresChanged += _frozen[row].IsPassable == entity.IsPassable ? 0u : 1;
+            _frozen[row] = entity;
+        }
+        else
+        {
+            _free[id] = entity;
+            if (_world!.TryGet(id, out var body) && body.Velocity != entity.Body.Velocity)
+                _world.Push(id, (entity.Body.Velocity - body.Velocity) * body.MassKilograms, default);
+        }
+
+        Log(entity);
+    }
+
+    /// <summary>Logs one of the <see cref="Game"/> entities as it is now.</summary>
+    public void LogUpdate(GameEntity entity)
+    {
+        entity.HasMoved = false;
+        unsaved.Entities[entity.Record.Body.Id] = log.Entity(entity.Record);
+        if (entity.Record.Motion != EntityMotion.Walking)
+            UrgentNumber = log.Number;
     }
 
     /// <summary>Puts an item drop in the place of another, however full the region is. False if it cannot be placed: then nothing has changed.</summary>
@@ -181,16 +266,17 @@ internal sealed class RegionEntities(RegionId region, RegionLog log, UnsavedPart
         if (!Detach(id))
             return false;
 
-        unsaved.Entities[id] = log.EntityGone(id);
+        unsaved.Entities[id] = UrgentNumber = log.EntityGone(id);
         return true;
     }
 
     /// <summary>Whether an entity is neither moved nor taken: it may be in another region already, or is a structure.</summary>
-    public bool IsFrozen(BodyId id) => _frozenRows.ContainsKey(id);
+    public bool IsFrozen(BodyId id) => _frozenRows.ContainsKey(id) || Game.Find(id) is { IsFrozen: true };
 
     /// <summary>From now on the entity may be in another region: it is kept as it is.</summary>
     public void Freeze(BodyId id)
     {
+        Game.Find(id)?.IsFrozen = true;
         if (!TryGet(id, out var entity))
             return;
 
@@ -203,6 +289,7 @@ internal sealed class RegionEntities(RegionId region, RegionLog log, UnsavedPart
     /// <summary>The entity did not leave.</summary>
     public void Thaw(BodyId id)
     {
+        Game.Find(id)?.IsFrozen = false;
         if (_leavingStructures.Remove(id))
             StructuresChanged++;
         if (TryGetFrozen(id, out var entity) && entity.Structure is null && Detach(id))
@@ -212,13 +299,24 @@ internal sealed class RegionEntities(RegionId region, RegionLog log, UnsavedPart
     /// <summary>Logs each body that is awake, and once more after it has fallen asleep.</summary>
     public void LogMotion()
     {
-        for (var row = 0; row < Count; row++)
+        for (var row = 0; row < FreeCount; row++)
         {
-            var entity = this[row];
-            if (!entity.Body.IsAsleep)
-                _moving.Add(entity.Body.Id);
-            if (!entity.Body.IsAsleep || _moving.Remove(entity.Body.Id))
-                Log(entity);
+            var body = _world![row];
+            if (!body.IsAsleep)
+                _moving.Add(body.Id);
+            if (!body.IsAsleep || _moving.Remove(body.Id))
+                Log(Filled(body));
+        }
+    }
+
+    /// <summary>Before the log is closed: logs all motion that it lacks.</summary>
+    public void LogAllMotion()
+    {
+        LogMotion();
+        foreach (var entity in Game.Awake)
+        {
+            if (entity.HasMoved)
+                LogUpdate(entity);
         }
     }
 
@@ -232,6 +330,12 @@ internal sealed class RegionEntities(RegionId region, RegionLog log, UnsavedPart
         {
             if (_world[row] is { IsAsleep: false } body)
                 chunks.Add(ChunkId.At(body.Place));
+        }
+
+        foreach (var entity in Game.Awake)
+        {
+            if (entity.Record.Motion == EntityMotion.Walking)
+                chunks.Add(ChunkId.At(entity.Record.Body.Place));
         }
     }
 
@@ -258,14 +362,17 @@ internal sealed class RegionEntities(RegionId region, RegionLog log, UnsavedPart
             _extent = null;
     }
 
-    private void Log(in EntityRecord entity) => unsaved.Entities[entity.Body.Id] = log.Entity(entity);
+    private void Log(in EntityRecord entity) => unsaved.Entities[entity.Body.Id] = UrgentNumber = log.Entity(entity);
 
     private bool Detach(BodyId id)
     {
+        if (Game.Remove(id))
+            return true;
+
         _moving.Remove(id);
-        if (_contents.Remove(id, out var contents))
+        if (_free.Remove(id, out var free))
         {
-            CountOwned(contents.DroppedBy, isStructure: false, -1);
+            CountOwned(free.DroppedBy, isStructure: false, -1);
             return _world!.Remove(id);
         }
 
@@ -321,9 +428,5 @@ internal sealed class RegionEntities(RegionId region, RegionLog log, UnsavedPart
         return isFrozen;
     }
 
-    private EntityRecord Filled(in BodyRecord body)
-    {
-        var (item, units, droppedBy) = _contents[body.Id];
-        return new EntityRecord(body, item, units) { DroppedBy = droppedBy };
-    }
+    private EntityRecord Filled(in BodyRecord body) => _free[body.Id] with { Body = body };
 }

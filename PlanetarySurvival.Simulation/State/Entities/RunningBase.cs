@@ -14,11 +14,12 @@ namespace PlanetarySurvival.Simulation.State;
 /// The structures of other regions are simulated too, from copies, so that they supply and use power and have room or none. Nothing of them is written.
 /// A conveyor runs in the part that has its source.
 /// </remarks>
+/// <param name="content">Defines all its structures.</param>
 /// <param name="region">The region.</param>
 /// <param name="members">How the network is connected.</param>
 /// <param name="structures">Its structures as they are logged, or copied.</param>
 /// <param name="isOwn">Which of them the region holds.</param>
-internal sealed class RunningBase(OwnedRegion region, BaseMember[] members, EntityRecord[] structures, bool[] isOwn)
+internal sealed class RunningBase(GameContent content, OwnedRegion region, BaseMember[] members, EntityRecord[] structures, bool[] isOwn)
 {
     /// <summary>In one go it jumps over so many events at most. With a hundred machines that takes a third of a millisecond.</summary>
     public const int JumpsMax = 500;
@@ -82,7 +83,7 @@ internal sealed class RunningBase(OwnedRegion region, BaseMember[] members, Enti
         if (_machines is not null)
             return;
 
-        _machines = new Base(GameContent.Standard, members.Select(Machine));
+        _machines = new Base(content, members.Select(Machine));
         Time = Math.Max(KeptAt, now - Base.SleepTicksMax);
         WokenTick = ActiveTick = tick;
     }
@@ -106,22 +107,22 @@ internal sealed class RunningBase(OwnedRegion region, BaseMember[] members, Enti
     public void SkipTo(long now) => Time = Math.Max(Time, now);
 
     /// <summary>Puts units of an item into a structure, and returns how many found room.</summary>
-    public uint Put(BodyId structure, Item item, uint units) => _machines!.Put(RowOf(structure), item, units);
+    public uint Put(BodyId structure, ItemId item, uint units) => _machines!.PutAny(RowOf(structure), item, units);
 
     /// <summary>Puts units of an item into a structure, whether it has room or not.</summary>
-    public void Force(BodyId structure, Item item, uint units)
+    public void Force(BodyId structure, ItemId item, uint units)
     {
         var row = RowOf(structure);
-        var contents = _machines![row].Contents;
-        contents[item.Number] += units;
-        _machines.Replace(row, _machines[row] with { Contents = contents });
+        var contents = _machines![row].Items;
+        contents[item] += units;
+        _machines.Replace(row, _machines[row] with { Items = contents });
     }
 
     /// <summary>Takes units of an item out of a structure, and returns how many there were.</summary>
-    public uint Take(BodyId structure, Item item, uint units) => _machines!.Take(RowOf(structure), item, units);
+    public uint Take(BodyId structure, ItemId item, uint units) => _machines!.TakeAny(RowOf(structure), item, units);
 
     /// <summary>What one of the <see cref="Exports"/> has taken from its source. The caller must place it before the next <see cref="Keep"/>.</summary>
-    public Inventory TakeExported(int row) => _machines!.TakeDelivered(row);
+    public Stock TakeExported(int row) => _machines!.TakeDelivered(row);
 
     /// <summary>Resets another region's structure to its newest copy. True if that differs from the last one.</summary>
     public bool Follow(int row, in EntityRecord copy)
@@ -139,7 +140,7 @@ internal sealed class RunningBase(OwnedRegion region, BaseMember[] members, Enti
         for (var row = 0; row < structures.Length; row++)
         {
             var (now, logged) = (_machines![row], structures[row].Structure!.State);
-            inContents |= isOwn[row] && now.Contents != logged.Contents;
+            inContents |= isOwn[row] && now.Items != logged.Items;
             inProgress |= isOwn[row] && now.Progress != logged.Progress;
         }
 
@@ -173,17 +174,19 @@ internal sealed class RunningBase(OwnedRegion region, BaseMember[] members, Enti
         _machines = null;
     }
 
+    // The game may have changed the components since this copy was made.
     private void Change(int row, in EntityRecord structure)
     {
         structures[row] = structure;
-        region.Entities.Change(structure);
+        region.Entities.TryGet(structure.Body.Id, out var current);
+        region.Entities.Change(current with { Units = structure.Units, Structure = structure.Structure });
     }
 
     private int RowOf(BodyId structure) => Array.FindIndex(structures, entity => entity.Body.Id == structure);
 
     private Machine Machine(BaseMember member, int row)
     {
-        var (kind, state, ground) = (structures[row].Kind, structures[row].Structure!.State, new Inventory());
+        var (kind, state, ground) = (content.FindStructure(structures[row].Item.Number)!, structures[row].Structure!.State, new Inventory());
         if (kind.Machine?.Work == MachineWork.Mine)
             ground[state.Recipe % Inventory.MaterialCount] = UnitsMined;
         return isOwn[member.From]

@@ -10,8 +10,8 @@ namespace PlanetarySurvival.Simulation.State;
 /// together, and are taken in together or not at all.
 /// </summary>
 /// <remarks>
-/// A backup that is new, or whose link broke, is sent everything anew: what there is, as entries like any others, the edited ground a little in each tick.
-/// What happens meanwhile follows in its order, so that at the <see cref="LogEntryKind.Complete"/> entry the backup has the present state; until
+/// A backup that is new, or whose link broke, is sent everything anew: what there is, as entries like any others, entities and edited terrain a little in each
+/// tick. What happens meanwhile follows in its order, so that at the <see cref="LogEntryKind.Complete"/> entry the backup has the present state; until
 /// then it keeps the state that it had. The journal is begun in the same way, and again with each new file. Whoever needs no copy takes its entries like
 /// any others: they say what is so already.
 /// A replica frame:
@@ -31,18 +31,19 @@ internal sealed class RegionLog
     /// <summary>Bytes of entries that may wait for one flush; beyond it the backup is sent everything anew.</summary>
     private const int PendingBytesMax = 7 << 17;
 
-    /// <summary>Bytes of edited ground that a new backup is sent in one tick: 12 MB a second.</summary>
+    /// <summary>Bytes of entities and edited terrain that a new backup is sent in one tick: 12 MB a second.</summary>
     private const int CopyBytesPerTick = 1 << 17;
 
     private const uint AnswerTicksMax = ProtocolLimits.TickRate;
 
-    /// <summary>Bytes of the largest entry but those of ground.</summary>
+    /// <summary>Bytes of the largest entry, apart from terrain, entities and the extensions of players.</summary>
     public const int EntrySizeMax = 1 + PlayerRecord.SizeMax + 2 * TransferId.Size;
 
     private byte[] _pending = new byte[4096];
     private int _pendingLength;
     private int _pendingCount;
     private Queue<(ChunkId Chunk, bool IsGroup)>? _toCopy;
+    private Queue<BodyId> _entitiesToCopy = [];
     private uint _writtenTick;
     private bool _isWriting;
     private bool _writeAll;
@@ -142,16 +143,19 @@ internal sealed class RegionLog
         (JournalCounts, _isWriting) = (JournalCounts || !keepsBypass, true);
     }
 
-    public ulong Player(in PlayerRecord player)
+    public ulong Player(in PlayerRecord player) => Player(player, player.Extension.Bytes, isExtensionLogged: false);
+
+    /// <summary>Logs a player with an extension, which is left out if the player's previous entry has it.</summary>
+    public ulong Player(in PlayerRecord player, ReadOnlySpan<byte> extension, bool isExtensionLogged)
     {
-        var writer = Begin(LogEntryKind.Player);
-        player.Write(ref writer);
+        var writer = Begin(LogEntryKind.Player, EntrySizeMax + extension.Length);
+        player.Write(ref writer, extension, isExtensionLogged);
         return End(writer.Length);
     }
 
     public ulong FormerPlayer(FormerPlayer player)
     {
-        var writer = Begin(LogEntryKind.FormerPlayer);
+        var writer = Begin(LogEntryKind.FormerPlayer, EntrySizeMax + player.Last.Extension.Bytes.Length);
         player.Last.Write(ref writer);
         writer.Byte(player.WasTransferred ? (byte)1 : (byte)0);
         return End(writer.Length);
@@ -241,7 +245,7 @@ internal sealed class RegionLog
     public ulong Entity(in EntityRecord entity, bool isSaved = false)
     {
         var isOwned = NamesDropOwners && !entity.DroppedBy.IsNone;
-        var writer = Begin(isOwned ? LogEntryKind.OwnedDrop : LogEntryKind.Entity);
+        var writer = Begin(isOwned ? LogEntryKind.OwnedDrop : LogEntryKind.Entity, 10 + entity.SizeBound());
         writer.Byte(isSaved ? (byte)1 : (byte)0);
         entity.Write(ref writer);
         if (isOwned)
@@ -335,7 +339,7 @@ internal sealed class RegionLog
         output.CommitPeer(stream.Replica.Server, writer.Length, Deadline.None);
     }
 
-    /// <summary>Everything but the ground.</summary>
+    /// <summary>Logs everything but entities and terrain, and queues those.</summary>
     private void BeginCopy(OwnedRegion region, GroundLedger ground)
     {
         foreach (var player in region.Records())
@@ -347,23 +351,28 @@ internal sealed class RegionLog
         foreach (var lowestOpen in region.Transfers.Watermarks.Values)
             Watermark(lowestOpen);
         region.Dependencies.LogAll();
-        for (var row = 0; row < region.Entities.Count; row++)
-        {
-            var entity = region.Entities[row];
-            Entity(entity, isSaved: !region.Unsaved.Entities.ContainsKey(entity.Body.Id));
-        }
 
         // What is gone here may still be in the database.
-        foreach (var entity in region.Unsaved.Entities.Keys.Where(entity => !region.Entities.TryGet(entity, out _)))
-            EntityGone(entity);
+        var present = Enumerable.Range(0, region.Entities.Count).Select(row => region.Entities[row].Body.Id);
+        _entitiesToCopy = new Queue<BodyId>(present.Union(region.Unsaved.Entities.Keys));
         _toCopy = new Queue<(ChunkId, bool)>(region.Paging.PagedOut.Groups.Select(group => (group.Corner, true))
             .Concat(ground.Of(region.Id).Union(region.Unsaved.Chunks.Keys).Select(chunk => (chunk, false))));
     }
 
     private void Copy(OwnedRegion region, GroundLedger ground, Queue<(ChunkId Chunk, bool IsGroup)> chunks, int bytes)
     {
-        // After thousands of item drops and structures the terrain waits for the next tick.
-        for (var end = Math.Min(_pendingLength + bytes, PendingBytesMax / 2); _pendingLength < end && chunks.TryDequeue(out var next);)
+        // Entities do not wait for a slow link: there are few enough, and most copies are then complete in their first frame.
+        var end = Math.Min(_pendingLength + CopyBytesPerTick, PendingBytesMax / 2);
+        while (_pendingLength < end && _entitiesToCopy.TryDequeue(out var id))
+        {
+            var isSaved = !region.Unsaved.Entities.ContainsKey(id);
+            if (region.Entities.TryGet(id, out var entity))
+                Entity(entity, isSaved);
+            else if (!isSaved)
+                EntityGone(id);
+        }
+
+        for (end = Math.Min(_pendingLength + bytes, PendingBytesMax / 2); _pendingLength < end && chunks.TryDequeue(out var next);)
         {
             // A chunk that was paged in or out since the copy began has had its own entry.
             var (chunk, pagedOut) = (next.Chunk, region.Paging.PagedOut);
@@ -373,7 +382,7 @@ internal sealed class RegionLog
                 Ground(chunk, ground.StampOf(chunk), isChange: false, isSaved: !region.Unsaved.Chunks.ContainsKey(chunk), ground.Encode(chunk));
         }
 
-        if (chunks.Count > 0)
+        if (chunks.Count + _entitiesToCopy.Count > 0)
             return;
 
         _toCopy = null;

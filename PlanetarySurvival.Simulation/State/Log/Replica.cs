@@ -149,9 +149,9 @@ internal sealed class Replica(RegionId region, ulong epoch, Planet planet)
                 replica.Unsaved.Entities.TryAdd(entity, number);
         }
 
-        // A structure moves only into the region that contains it, and may have changed there.
+        // An entity may have changed where it arrived. A structure moves only into the region that contains it.
         foreach (var same in copies.GroupBy(copy => copy.Entity.Body.Id))
-            replica.Merge(same.OrderBy(copy => copy.Holder.Contains(copy.Entity.Body.Place)).Last().Entity, same.Count());
+            replica.Merge(same.MaxBy(copy => (copy.Entity.Revision, copy.Holder.Contains(copy.Entity.Body.Place))).Entity, same.Count());
         return replica;
 
         RegionId Speaker(RegionId cell) => rows.Region.Overlaps(cell) ? JournalNote.Speaker(cell, rows.Notes) : default;
@@ -237,7 +237,7 @@ internal sealed class Replica(RegionId region, ulong epoch, Planet planet)
         switch (kind)
         {
             case LogEntryKind.Player:
-                var record = PlayerRecord.Read(ref reader);
+                var record = PlayerRecord.Read(ref reader, Players);
                 Players[record.Id] = record;
                 break;
 
@@ -272,7 +272,7 @@ internal sealed class Replica(RegionId region, ulong epoch, Planet planet)
 
             case LogEntryKind.Entity or LogEntryKind.OwnedDrop:
                 var isSaved = reader.Byte() != 0;
-                var entity = EntityRecord.Read(ref reader) with { DroppedBy = kind == LogEntryKind.OwnedDrop ? new PlayerId(reader.UInt64()) : default };
+                var entity = EntityFormat.Read(ref reader) with { DroppedBy = kind == LogEntryKind.OwnedDrop ? new PlayerId(reader.UInt64()) : default };
                 Entities[entity.Body.Id] = entity;
                 if (!isSaved)
                     Unsaved.Entities[entity.Body.Id] = number;
@@ -308,7 +308,7 @@ internal sealed class Replica(RegionId region, ulong epoch, Planet planet)
                 return false;
         }
 
-        return !reader.Failed && Players.Count <= PlayersMax && Entities.Count <= RegionEntities.RestoredMax;
+        return !reader.Failed && Players.Count <= PlayersMax && Entities.Count <= 2 * RegionEntities.RestoredMax;
     }
 
     private bool TryApplyGround(ulong number, ref WireReader reader)

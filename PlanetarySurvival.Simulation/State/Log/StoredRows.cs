@@ -10,7 +10,7 @@ internal static class StoredRows
     public static EntityRecord ReadEntity(EntitySave row)
     {
         var reader = new WireReader(row.State);
-        var entity = EntityRecord.Read(ref reader) with { DroppedBy = row.DroppedBy };
+        var entity = EntityFormat.Read(ref reader) with { DroppedBy = row.DroppedBy };
         return reader.Complete ? entity : throw new InvalidDataException(
             $"Row {(long)row.Id} of region_lumps is malformed, or holds an item or structure that the content does not define.");
     }

@@ -1,6 +1,7 @@
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.World.Content;
 
 namespace PlanetarySurvival.Simulation.State;
 
@@ -38,6 +39,24 @@ internal sealed class Player(PlayerId id, string name, ulong session, ulong epoc
     public Inventory Inventory;
 
     public Progress Progress;
+
+    public PlayerGameState Game { get; init; } = new();
+
+    /// <summary>The inventory and the bag together.</summary>
+    public Stock Items
+    {
+        get => new(Inventory, Game.Bag);
+        set => (Inventory, Game.Bag) = (value.Inventory, value.Bag);
+    }
+
+    /// <summary>Whether its client shows the game.</summary>
+    public bool SeesGame => Client is { KnowsGame: true };
+
+    /// <summary>Whether the game's rules apply to it. They do not while its client could not show them, or while it is being teleported.</summary>
+    public bool IsInGame => SeesGame && IsVisible && !HasLeft && Game.Destination is null;
+
+    /// <summary>The bag as far as it counts towards the carry limit: a client that does not show it could not lighten it.</summary>
+    public Bag CountedBag => SeesGame ? Game.Bag : default;
 
     public ushort Yaw { get; set; }
 
@@ -135,6 +154,7 @@ internal sealed class Player(PlayerId id, string name, ulong session, ulong epoc
             Body = record.Body,
             Inventory = record.Inventory,
             Progress = record.Progress,
+            Game = PlayerGameState.Of(record.Extension),
             Yaw = record.Yaw,
             Stance = new Stance(record.Pose),
             LossCounted = record.LossCounted,
@@ -156,8 +176,16 @@ internal sealed class Player(PlayerId id, string name, ulong session, ulong epoc
         LeewayUntilInput = Inputs.Applied + 3 * ProtocolLimits.TickRate;
     }
 
-    public PlayerRecord Record() =>
-        new(Id, Session, Epoch, Region.Id, Body, Yaw, Pose, Inventory, Progress, Inputs.Applied, LossCounted, Name);
+    /// <summary>Whether it would be over the carry limit with these items.</summary>
+    public bool IsOverloadedBy(in Stock items, GameContent content) => content.IsOverloaded(SeesGame ? items : new Stock(items.Inventory));
+
+    /// <summary>Adds units of an item. The caller ensures that the count does not overflow.</summary>
+    public void Add(ItemId item, uint units) => Set(item, Items[item] + units);
+
+    /// <summary>Removes units of an item that it carries.</summary>
+    public void Remove(ItemId item, uint units) => Set(item, Items[item] - units);
+
+    public PlayerRecord Record() => WithoutExtension() with { Extension = Game.Extension };
 
     /// <summary>Whether another state may go into the log; if not, too many answers are awaited.</summary>
     public bool CanLog => _loggedCount < LoggedMax;
@@ -165,7 +193,8 @@ internal sealed class Player(PlayerId id, string name, ulong session, ulong epoc
     /// <summary>Logs the present state and returns the entry's number. Its inputs are acknowledged once that entry is durable.</summary>
     public ulong LogState()
     {
-        var number = Region.Log.Player(Record());
+        var number = Region.Log.Player(WithoutExtension(), Game.Encoded, Game.IsLogged);
+        Game.IsLogged = true;
         Changed = false;
 
         // When the ring is full this state replaces the newest one, whose inputs it includes.
@@ -190,5 +219,14 @@ internal sealed class Player(PlayerId id, string name, ulong session, ulong epoc
             _loggedFirst = (_loggedFirst + 1) % LoggedMax;
             _loggedCount--;
         }
+    }
+
+    private PlayerRecord WithoutExtension() => new(Id, Session, Epoch, Region.Id, Body, Yaw, Pose, Inventory, Progress, Inputs.Applied, LossCounted, Name);
+
+    private void Set(ItemId item, uint units)
+    {
+        var items = Items;
+        items[item] = units;
+        Items = items;
     }
 }

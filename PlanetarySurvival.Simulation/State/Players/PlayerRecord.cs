@@ -29,16 +29,23 @@ namespace PlanetarySurvival.Simulation.State;
 ///     97     4  Experience
 ///    101     8  Technologies
 ///    109     4  AppliedInput
-///    113     1  LossCounted  0 or 1
+///    113     1  Flags        1: LossCounted; 128: an extension follows; 64, only in a log: the extension is that of the previous entry
 ///    114     n  Inventory    only what there is
 ///      .   1+n  Name
+///      . 0/4+n  Extension
 /// </code></remarks>
 internal readonly record struct PlayerRecord(
     PlayerId Id, ulong Session, ulong Epoch, RegionId Region, PlayerBody Body, ushort Yaw, QuantisedPose Pose, Inventory Inventory,
     Progress Progress, uint AppliedInput, bool LossCounted, string Name)
 {
-    /// <summary>The largest record in bytes.</summary>
-    public const int SizeMax = 115 + Inventory.SizeMax + ProtocolLimits.NameBytesMax;
+    /// <summary>The largest record in bytes, without the bytes of its extension.</summary>
+    public const int SizeMax = 119 + Inventory.SizeMax + ProtocolLimits.NameBytesMax;
+
+    private const int LossCountedFlag = 1;
+    private const int SameExtensionFlag = 64;
+    private const int ExtensionFlag = 128;
+
+    public PlayerExtension Extension { get; init; }
 
     /// <summary>The same player in another region: where it stands stays.</summary>
     public PlayerRecord In(RegionId region) => region == Region ? this : this with
@@ -47,8 +54,12 @@ internal readonly record struct PlayerRecord(
         Body = Body with { Position = WorldPosition.Rebase(Body.Position, Region.Origin, region.Origin) },
     };
 
-    public void Write(ref WireWriter writer)
+    public void Write(ref WireWriter writer) => Write(ref writer, Extension.Bytes, isExtensionLogged: false);
+
+    /// <summary>Writes the record with another extension, or only says that it is unchanged.</summary>
+    public void Write(ref WireWriter writer, scoped ReadOnlySpan<byte> extension, bool isExtensionLogged)
     {
+        var flag = extension.IsEmpty ? 0 : isExtensionLogged ? SameExtensionFlag : ExtensionFlag;
         writer.UInt64(Id.Value);
         writer.UInt64(Session);
         writer.UInt64(Epoch);
@@ -59,12 +70,19 @@ internal readonly record struct PlayerRecord(
         writer.UInt32(Progress.Experience);
         writer.UInt64(Progress.Technologies);
         writer.UInt32(AppliedInput);
-        writer.Byte(LossCounted ? (byte)1 : (byte)0);
+        writer.Byte((byte)(flag | (LossCounted ? LossCountedFlag : 0)));
         Inventory.Write(ref writer);
         writer.Text(Name);
+        if (flag != ExtensionFlag)
+            return;
+
+        writer.Int32(extension.Length);
+        writer.Bytes(extension);
     }
 
-    public static PlayerRecord Read(ref WireReader reader)
+    /// <param name="reader">At the record.</param>
+    /// <param name="logged">The players as the log's previous entries left them.</param>
+    public static PlayerRecord Read(ref WireReader reader, Dictionary<PlayerId, PlayerRecord>? logged = null)
     {
         var id = new PlayerId(reader.UInt64());
         var session = reader.UInt64();
@@ -76,8 +94,13 @@ internal readonly record struct PlayerRecord(
         var yaw = reader.UInt16();
         var pose = QuantisedPose.Read(ref reader);
         var progress = new Progress(reader.UInt32(), reader.UInt64());
-        var (appliedInput, lossCounted, inventory) = (reader.UInt32(), reader.Byte() != 0, Inventory.Read(ref reader));
-        return new PlayerRecord(
-            id, session, epoch, region, body, yaw, pose, inventory, progress, appliedInput, lossCounted, reader.Text(ProtocolLimits.NameBytesMax));
+        var (appliedInput, flags, inventory) = (reader.UInt32(), reader.Byte(), Inventory.Read(ref reader));
+        var name = reader.Text(ProtocolLimits.NameBytesMax);
+        return new PlayerRecord(id, session, epoch, region, body, yaw, pose, inventory, progress, appliedInput, (flags & LossCountedFlag) != 0, name)
+        {
+            Extension = (flags & ExtensionFlag) != 0 ? new PlayerExtension(reader.Bytes(reader.Int32()))
+                : (flags & SameExtensionFlag) != 0 && logged is not null ? logged.GetValueOrDefault(id).Extension
+                : default,
+        };
     }
 }

@@ -18,7 +18,7 @@ internal sealed class OwnedRegion
         Lifecycle = new RegionLifecycle(this, world);
         Durability = new RegionDurability(this, world);
         Dependencies = new RegionDependencies(this, world);
-        Transfers = new RegionTransfers(this);
+        Transfers = new RegionTransfers(this, world);
     }
 
     public RegionId Id { get; }
@@ -74,6 +74,10 @@ internal sealed class OwnedRegion
 
     /// <summary>All players that the next owner must know: those in transit to another region of this server, then those that are here.</summary>
     public IEnumerable<PlayerRecord> Records() => Transfers.PlayersInTransit().Concat(Players.Select(player => player.Record()));
+
+    /// <summary>Finds an entity that a handler may change: it is no message, and is not on its way to another region.</summary>
+    public bool TryGetResident(BodyId id, out EntityRecord entity) => Entities.TryGet(id, out entity) && !entity.IsMessage &&
+        !(entity.Structure is null ? Entities.IsFrozen(id) || Transfers.IsLeaving(id) : Entities.IsLeaving(id));
 
     /// <summary>
     /// An id for a new body, hashed from region, epoch and a counter. Among a million bodies the chance of a collision is 1 in 30 million; if the two meet

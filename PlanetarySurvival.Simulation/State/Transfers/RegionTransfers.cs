@@ -5,7 +5,7 @@ using PlanetarySurvival.World.Bodies;
 namespace PlanetarySurvival.Simulation.State;
 
 /// <summary>A region's transfers in both directions. Beginning, deciding and closing one also writes its log entry.</summary>
-internal sealed class RegionTransfers(OwnedRegion region)
+internal sealed class RegionTransfers(OwnedRegion region, ServerWorld world)
 {
     private uint _count;
 
@@ -43,12 +43,12 @@ internal sealed class RegionTransfers(OwnedRegion region)
     /// <param name="target">The region that it goes to.</param>
     /// <param name="order">What it goes there for.</param>
     /// <param name="source">The structure that a conveyor took it from, if any.</param>
-    public void Send((Item Item, uint Units) goods, WorldPosition place, RegionId target, in DropOrder order, BodyId source = default)
+    public void Send((ItemId Item, uint Units) goods, WorldPosition place, RegionId target, in DropOrder order, BodyId source = default)
     {
         EntityRecord drop;
         do
         {
-            drop = EntityRecord.AtRest(region.NextBody(), goods.Item, goods.Units, place) with { DroppedBy = order.Player };
+            drop = EntityRecord.AtRest(region.NextBody(), goods.Item, goods.Units, place, world.Content) with { DroppedBy = order.Player };
             if (source != default)
                 drop = drop with { Body = drop.Body with { Island = source } };
         }

@@ -1,40 +1,14 @@
-// Other players, item drops and structures.
+// Other players, creatures, item drops and structures.
 import * as THREE from './three.module.js';
-import { isLow } from './quality.js';
+import { BALL, BOX, LIMB, part, place, stretch } from './shapes.js';
 import { horizon, scene } from './stage.js';
+import { Crawler } from './survival.js';
 import { MATERIALS } from './terrain.js';
 
 const NAME_METRES = 40;
-const BALL = isLow ? new THREE.SphereGeometry(1, 8, 6) : new THREE.SphereGeometry(1, 20, 14);
-const LIMB = (isLow ? new THREE.CapsuleGeometry(1, 4, 2, 6) : new THREE.CapsuleGeometry(1, 4, 5, 12)).scale(1, 1 / 6, 1);
-const BOX = new THREE.BoxGeometry(2, 2, 2);
-const Y = new THREE.Vector3(0, 1, 0);
-
-const paints = new Map();
-const paint = colour => paints.get(colour) ?? paints.set(colour, new THREE.MeshPhongMaterial({ color: colour, shininess: 50 })).get(colour);
 const [WHITE, GREY, DARK] = ['#c9cdd2', '#4a5262', '#171c26'];
 
 export const colourOfItem = item => MATERIALS[item]?.getStyle() ?? `hsl(${(item * 67 + 41) % 360}, 55%, 40%)`;
-
-function part(parent, geometry, colour, scale, position = [0, 0, 0]) {
-  const mesh = Object.assign(new THREE.Mesh(geometry, paint(colour)), { castShadow: true, receiveShadow: true });
-  mesh.scale.fromArray(scale);
-  mesh.position.fromArray(position);
-  parent.add(mesh);
-  return mesh;
-}
-
-function place(object, placement) {
-  object.position.fromArray(placement);
-  object.quaternion.fromArray(placement, 3);
-}
-
-function stretch(limb, from, to) {
-  const way = to.clone().sub(from);
-  limb.position.lerpVectors(from, to, 0.5);
-  limb.scale.y = way.length();
-  limb.quaternion.setFromUnitVectors(Y, way.normalize());
-}
 
 export function createHand() {
   const hand = new THREE.Group();
@@ -115,10 +89,19 @@ class Body extends THREE.Group {
     const { halfX: x, halfY: y, halfZ: z } = shape;
     part(this, BOX, WHITE, [x + 0.03, 0.04, z + 0.03], [0, y, 0]);
     for (const corner of [[x, 0, z], [x, 0, -z], [-x, 0, z], [-x, 0, -z]]) part(this, BOX, DARK, [0.025, y, 0.025], corner);
+    this.halfWidth = x;
   }
 
-  show({ centre }) {
+  show({ centre, door }) {
     place(this, centre);
+    if (!door) return;
+
+    // The first part is the leaf, which swings around its left post and carries the lock.
+    const leaf = this.children[0];
+    this.locks ??= ['#58c77a', '#e5484d'].map(colour => part(leaf, BALL, colour, [0.1, 0.055, 2], [0.75, 0, 0]));
+    this.locks.forEach((lock, i) => (lock.visible = (door === 'Locked') === (i === 1)));
+    leaf.rotation.y += ((door === 'Open' ? Math.PI / 2 : 0) - leaf.rotation.y) * 0.25;
+    leaf.position.set(this.halfWidth * (Math.cos(leaf.rotation.y) - 1), 0, -this.halfWidth * Math.sin(leaf.rotation.y));
   }
 }
 
@@ -134,7 +117,7 @@ export function showFigures(world, content) {
     }
 
     for (const one of seen) {
-      if (!shown.has(one.id)) scene.add(shown.set(one.id, new Figure(one, content)).get(one.id));
+      if (!shown.has(one.id)) scene.add(shown.set(one.id, one.type === 'crawler' ? new Crawler() : new Figure(one, content)).get(one.id));
       shown.get(one.id).show(one);
     }
   }

@@ -14,6 +14,7 @@ import { endReturning, showPlayers, takeBlocked, takeOffer, takeReturning, takeS
 import { updateSky } from './sky.js';
 import { camera, renderer, rig, scene, shared, standAt } from './stage.js';
 import { lookInside, showStructure, takeResult } from './structure.js';
+import { forgetVitals, showVitals } from './survival.js';
 import { addMesh, clearMeshes, removeMesh, shiftMeshes } from './terrain.js';
 
 const [JUMP, RUN, JETPACK] = [1, 2, 8];
@@ -27,10 +28,14 @@ let [drawnAt, hasPlayed] = [0, false];
 
 write('name', name);
 receive({
-  content: message => {
-    content = message;
+  begin: () => {
     $('changes').replaceChildren();
     clearMeshes();
+    forgetVitals();
+  },
+  content: message => {
+    content = message;
+    showFigures({ others: [], bodies: [] }, content);
   },
   frame: message => (frame = message),
   mesh: addMesh,
@@ -61,15 +66,25 @@ receive({
 });
 
 const action = (kind, number) => send('action', { kind, number });
+const perform = name => send('game', { name });
+const aimed = () => frame?.world?.bodies.find(({ id }) => id === frame.world.aim?.body);
+
+function use() {
+  if (aimed()?.door) perform('Lock');
+  else if (selected()?.use === 'Heal') perform('Heal');
+  else if (selected()?.use) action(selected().use, selected().number);
+  else addLine('Select a material or a structure. Digging yields materials.');
+}
+
 const commands = {
   select,
   step,
-  dig: () => action('Dig'),
+  use,
+  dig: () => (aimed()?.type ? perform('Attack') : aimed()?.door ? perform('Door') : action('Dig')),
   take: () => action('Take'),
-  use: () => (selected()?.use ? action(selected().use, selected().number) : addLine('Select a material or a structure. Digging yields materials.')),
   drop: () => (selected() && selected().use !== 'Build' ? action('Drop', selected().number) : addLine('Select an item to drop.')),
   open: () => (openPanel() === 'structure' ? showPanel() : lookInside()),
-  strike: () => action('Strike'),
+  strike: () => (aimed()?.type ? perform('Attack') : action('Strike')),
   mend: () => action('Mend'),
   chat: openChat,
   help: () => $('help').querySelector('dl').toggleAttribute('hidden'),
@@ -80,7 +95,7 @@ const commands = {
   },
   close: () => showPanel(),
   nextPanel: () => {
-    const first = content?.structures[frame?.world?.aim?.item] ? commands.open : commands.players;
+    const first = content?.structures[aimed()?.item] ? commands.open : commands.players;
     ({ structure: commands.players, players: commands.crafting, crafting: commands.close }[openPanel()] ?? first)();
   },
 };
@@ -132,6 +147,7 @@ function show({ world, isTerrainComplete }) {
   standAt(world);
   updateSky();
   showFigures(world, content);
+  showVitals(world);
   showInventory(world, content);
   showStructure(world, content);
   showPlayers(world, content, name);
@@ -140,8 +156,9 @@ function show({ world, isTerrainComplete }) {
   $('view').ariaBusy = !isTerrainComplete;
   Object.assign($('fuel'), { max: Math.max($('fuel').max, world.fuel), value: world.fuel, hidden: world.fuel >= $('fuel').max });
 
-  const { aim } = world;
-  write('target', content.structures[aim?.item]?.name ?? content.items[aim?.item] ?? '');
+  const [{ aim }, body] = [world, aimed()];
+  const label = body?.type ?? content.structures[body?.item]?.name ?? content.items[body?.item];
+  write('target', [label, body?.health, body?.door?.toLowerCase()].filter(Boolean).join(', '));
   marker.visible = aim !== null;
   if (!aim) return;
   marker.position.fromArray(aim.place);

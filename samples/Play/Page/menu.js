@@ -4,7 +4,7 @@ import { $ } from './hud.js';
 import { openPanel } from './panels.js';
 import { camera } from './stage.js';
 
-const [PIXELS, ROW_PIXELS, PANEL_ROWS, LINES] = [1024, 44, 17, 4];
+const [PIXELS, ROW_PIXELS, PANEL_ROWS, LINES] = [1024, 44, 16, 4];
 const LINE_MILLISECONDS = 10_000;
 
 const canvas = Object.assign(document.createElement('canvas'), { width: PIXELS, height: PIXELS });
@@ -31,7 +31,7 @@ export function showMenu(isVisible) {
   const first = Math.max(0, all.indexOf(focus?.parentElement) - PANEL_ROWS + 3);
   const rows = all.slice(first, first + PANEL_ROWS);
   const lines = [...$('lines').querySelectorAll('li')].filter(line => performance.now() - +line.dataset.shownAt < LINE_MILLISECONDS).slice(-LINES);
-  const texts = [...lines, $('countdown')].map(line => line.textContent).filter(Boolean);
+  const texts = [...lines, $('countdown'), $('condition')].map(line => line.textContent).filter(Boolean);
   const state = JSON.stringify([rows.map(row => row.innerHTML), buttons().indexOf(focus), texts]);
   if (state === drawn) return;
   drawn = state;

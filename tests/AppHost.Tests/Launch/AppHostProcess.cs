@@ -1,5 +1,5 @@
 using System.Globalization;
-using PlanetarySurvival.AppHost.Launch;
+using PlanetarySurvival.Hosting.Launch;
 using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.AppHost.Tests.Launch;
@@ -28,7 +28,7 @@ internal sealed class AppHostProcess : IAsyncDisposable
     public ChildProcess Start(params string[] arguments)
     {
         _started.Add(ChildProcess.Start(
-            Folder, ["dotnet", BuiltPrograms.AppHost, "--data", "data", "--ports", "free", .. arguments],
+            Folder, ["dotnet", BuiltPrograms.AppHost(typeof(Projects.PlanetarySurvival_AppHost).Assembly), "--data", "data", "--ports", "free", .. arguments],
             new Dictionary<string, string> { ["PATH"] = Programs }));
         return _started[^1];
     }

@@ -1,8 +1,8 @@
 using System.Text.RegularExpressions;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
-using PlanetarySurvival.AppHost.Launch;
 using PlanetarySurvival.AppHost.Tests.Publishing;
+using PlanetarySurvival.Hosting.Launch;
 using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.AppHost.Tests.Launch;

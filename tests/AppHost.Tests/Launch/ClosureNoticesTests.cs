@@ -1,5 +1,5 @@
 using System.Net;
-using PlanetarySurvival.AppHost.Screens;
+using PlanetarySurvival.Hosting.Screens;
 
 namespace PlanetarySurvival.AppHost.Tests.Launch;
 

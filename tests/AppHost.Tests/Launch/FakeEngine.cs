@@ -1,4 +1,4 @@
-using PlanetarySurvival.AppHost.Engines;
+using PlanetarySurvival.Hosting.Engines;
 using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.AppHost.Tests.Launch;

@@ -1,7 +1,7 @@
-using PlanetarySurvival.AppHost.Launch;
-using PlanetarySurvival.AppHost.Ports;
-using PlanetarySurvival.AppHost.Secrets;
-using PlanetarySurvival.AppHost.Watching;
+using PlanetarySurvival.Hosting.Launch;
+using PlanetarySurvival.Hosting.Ports;
+using PlanetarySurvival.Hosting.Secrets;
+using PlanetarySurvival.Hosting.Watching;
 using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.AppHost.Tests.Launch;

@@ -1,4 +1,4 @@
-using PlanetarySurvival.AppHost.Ports;
+using PlanetarySurvival.Hosting.Ports;
 using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.AppHost.Tests.Launch;

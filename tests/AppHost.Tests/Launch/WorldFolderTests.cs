@@ -1,6 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
-using PlanetarySurvival.AppHost.Launch;
+using PlanetarySurvival.Hosting.Launch;
 
 namespace PlanetarySurvival.AppHost.Tests.Launch;
 

@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using System.Runtime.CompilerServices;
-using PlanetarySurvival.AppHost.Launch;
 using PlanetarySurvival.AppHost.Tests.Launch;
+using PlanetarySurvival.Hosting.Launch;
 using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.AppHost.Tests.Publishing;
@@ -17,7 +17,7 @@ internal static class Published
 
     public static async Task<string> RunAsync(params string[] arguments)
     {
-        var start = new ProcessStartInfo(BuiltPrograms.Dotnet, [BuiltPrograms.AppHost, .. arguments]);
+        var start = new ProcessStartInfo(BuiltPrograms.Dotnet, [BuiltPrograms.AppHost(typeof(Projects.PlanetarySurvival_AppHost).Assembly), .. arguments]);
 
         // What this machine has must not show in it.
         start.Environment["PATH"] = string.Join(

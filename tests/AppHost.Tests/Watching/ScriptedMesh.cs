@@ -2,7 +2,7 @@ using System.Diagnostics;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using PlanetarySurvival.AppHost.Tests.Launch;
-using PlanetarySurvival.AppHost.Watching;
+using PlanetarySurvival.Hosting.Watching;
 using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.AppHost.Tests.Watching;

@@ -1,6 +1,6 @@
 using Microsoft.Extensions.Configuration;
 using PlanetarySurvival.AppHost.Tests.Launch;
-using PlanetarySurvival.AppHost.Watching;
+using PlanetarySurvival.Hosting.Watching;
 using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.AppHost.Tests.Watching;

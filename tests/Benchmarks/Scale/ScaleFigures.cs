@@ -123,7 +123,7 @@ internal sealed class ScaleFigures
     {
         const long metre = WorldPosition.UnitsPerMetre;
         var drop = EntityRecord.AtRest(new BodyId((ulong)i + 1), Material.Stone, 64, _busy.Origin.Offset(10 * metre, 500 * metre, (i + 200) * metre));
-        var row = new byte[EntityRecord.SizeMax];
+        var row = new byte[EntityFormat.SizeMax];
         var writer = new WireWriter(row);
         (drop with { Body = drop.Body with { IsAsleep = true } }).Write(ref writer);
         return new EntitySave(drop.Body.Id.Value, row[..writer.Length], RegionId.At(drop.Body.Place, RegionId.LevelMax));

@@ -1,5 +1,7 @@
 using System.Diagnostics;
+using System.Net.Http.Json;
 using PlanetarySurvival.Integration.Tests.Crashes;
+using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.Benchmarks.Trials;
 
@@ -77,6 +79,8 @@ internal sealed class RollingUpgrade : IDisposable
             await Task.Delay(PlayBetween);
         }
 
+        if (steps[^1].IsNew)
+            await ActivateGameAsync(mesh);
         await Task.Delay(PlayBeforeAndAfter);
         var promises = await Promises.CollectAsync(mesh, crowd, await mesh.UntilPlayingAsync(Bots, Patience), Patience);
 
@@ -90,6 +94,17 @@ internal sealed class RollingUpgrade : IDisposable
         Console.WriteLine($"{"sessions lost",-70}{report.Disconnects,10}");
         Console.WriteLine($"{"old clients that could not log in afterwards",-70}{Bots - returned,10}");
         return isKept && report is { Disconnects: 0, Failures: 0, Inputs.Lost: 0, Players: Bots } && returned == Bots;
+    }
+
+    private static async Task ActivateGameAsync(RunningMesh mesh)
+    {
+        await using var database = await mesh.OpenDatabaseAsync();
+        using var gateway = mesh.Application.CreateHttpClient("gateway", "http");
+        var key = await ApiKeyRows.CreateAsync(database, "upgrade", OperatorRole.Admin, TimeSpan.FromDays(1), default);
+        gateway.DefaultRequestHeaders.Authorization = new("Bearer", key.Text);
+        using var answer = await gateway.PutAsJsonAsync("/v1/admin/game", new { game = "Survival" });
+        Console.WriteLine($"Activation of the game: {await answer.Content.ReadAsStringAsync()}");
+        answer.EnsureSuccessStatusCode();
     }
 
     private void StartFrom(string checkout, IResourceCollection resources)

@@ -10,8 +10,11 @@ namespace PlanetarySurvival.Client.Tests.Packages;
 public sealed class PackageTests : IDisposable
 {
     private const string Client = "PlanetarySurvival.Client";
+    private const string Game = "PlanetarySurvival.Game";
     private const string World = "PlanetarySurvival.World";
     private const string Contracts = "PlanetarySurvival.Contracts";
+
+    private static readonly string[] Sdk = [Client, Game, World, Contracts];
 
     private readonly string _folder = Directory.CreateTempSubdirectory("sdk-package-").FullName;
 
@@ -25,9 +28,9 @@ public sealed class PackageTests : IDisposable
     [Fact]
     public async Task A_game_a_bare_client_and_the_Godot_sample_build_from_the_packages_and_their_READMEs()
     {
-        // In the configuration of this test, most is compiled already. Packing the client builds the other two.
+        // In the configuration of this test, most is compiled already. Packing the client builds the others.
         var (root, configuration) = (SourceRoot.Find(), Soak.Or(new DirectoryInfo(AppContext.BaseDirectory).Parent!.Name, "Release"));
-        foreach (var package in (string[])[Client, World, Contracts])
+        foreach (var package in Sdk)
         {
             await ChildProcess.RunAsync(root,
             [
@@ -36,7 +39,8 @@ public sealed class PackageTests : IDisposable
             ]);
         }
 
-        var (client, contracts) = (Check(Client, [World, "LiteNetLib"]), Check(Contracts, []));
+        var (client, contracts) = (Check(Client, [Game, World, "LiteNetLib"]), Check(Contracts, []));
+        Check(Game, [World]);
         Check(World, [Contracts]);
         WriteProject("Game", "net8.0;net10.0", client, FirstBlock(client, "csharp"));
         WriteProject("Bare", "net8.0", contracts, $"Console.WriteLine(new {Contracts}.Players.PlayerId(1));");
@@ -49,7 +53,7 @@ public sealed class PackageTests : IDisposable
         await ChildProcess.RunAsync(_folder, ["dotnet", "build", $"-p:SdkVersion={_version}", "-warnaserror", "-m:1", "-v", "quiet"]);
 
         Assert.All(["Game/bin/Debug/net8.0", "Game/bin/Debug/net10.0", "Godot/.godot/mono/temp/bin/Debug"], output =>
-            Assert.Equal([Client, Contracts, World], SdkAssemblies(output)));
+            Assert.Equal(Sdk.Order(), SdkAssemblies(output)));
         Assert.Equal([Contracts], SdkAssemblies("Bare/bin/Debug/net8.0"));
     }
 
@@ -59,7 +63,7 @@ public sealed class PackageTests : IDisposable
         var cache = Environment.GetEnvironmentVariable("NUGET_PACKAGES") is { Length: > 0 } folder
             ? folder
             : Path.Combine(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), ".nuget", "packages");
-        foreach (var cached in new[] { Client, World, Contracts }.Select(name => Path.Combine(cache, name.ToLowerInvariant(), _version)).Where(Path.Exists))
+        foreach (var cached in Sdk.Select(name => Path.Combine(cache, name.ToLowerInvariant(), _version)).Where(Path.Exists))
             Directory.Delete(cached, recursive: true);
     }
 
@@ -73,7 +77,7 @@ public sealed class PackageTests : IDisposable
         var versions = specification["dependency"].ToLookup(element => element.Attribute("id")!.Value, element => element.Attribute("version")!.Value);
         Assert.Contains("Planetary Survival", specification["description"].Single().Value, StringComparison.Ordinal);
         Assert.Equal(dependencies.Order(), versions.Select(dependency => dependency.Key).Order());
-        Assert.All(versions[World].Concat(versions[Contracts]), version => Assert.Equal($"[{_version}]", version));
+        Assert.All(Sdk.SelectMany(name => versions[name]), version => Assert.Equal($"[{_version}]", version));
 
         // The project has no public address, so any link to another file would be dead.
         var readme = Read("README.md");

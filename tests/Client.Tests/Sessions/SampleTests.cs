@@ -16,7 +16,7 @@ public sealed class SampleTests : IDisposable
     public void Dispose() => Directory.Delete(_game, recursive: true);
 
     [Fact]
-    public Task The_sample_walks_digs_and_crosses_a_border_with_only_the_three_SDK_assemblies() => PlayAsync();
+    public Task The_sample_walks_digs_and_crosses_a_border_with_only_the_SDK_assemblies() => PlayAsync();
 
     [Fact]
     public async Task The_sample_plays_under_the_cipher_rules_of_Android_while_datagrams_are_damaged()
@@ -46,7 +46,7 @@ public sealed class SampleTests : IDisposable
     // Without a deps.json, the runtime takes assemblies and native libraries from the game's folder.
     private async Task<string> PlayAsync(params string[] moreFiles)
     {
-        string[] sdk = ["PlanetarySurvival.Client.dll", "PlanetarySurvival.World.dll", "PlanetarySurvival.Contracts.dll"];
+        string[] sdk = ["PlanetarySurvival.Client.dll", "PlanetarySurvival.Game.dll", "PlanetarySurvival.World.dll", "PlanetarySurvival.Contracts.dll"];
         foreach (var file in (string[])["Walk.dll", "Walk.runtimeconfig.json", .. sdk, .. moreFiles])
             File.Copy(Path.Combine(AppContext.BaseDirectory, file), Path.Combine(_game, file));
 

@@ -59,6 +59,22 @@ public class MessageTests
     }
 
     [Fact]
+    public void Items_from_256_on_follow_the_released_bytes_of_answers_and_offers()
+    {
+        var (buffer, hat) = (new byte[400], new ItemId(65535));
+        var answer = Samples.ActionAnswer with { ContentsBag = default(Bag).With(hat, 7).With(new ItemId(256), 1) };
+        var offer = Samples.TradeOffer with { Asked = Goods.Of(hat, 3) };
+
+        var length = answer.Write(buffer);
+        Assert.Equal([.. Samples.Messages["ActionAnswer"], 0, 0, 2, 0, 0, 1, 1, 0, 0, 0, 255, 255, 7, 0, 0, 0], buffer[..length]);
+        Assert.True(ActionAnswer.TryRead(buffer.AsSpan(0, length), out var readAnswer));
+        length = offer.Write(buffer);
+        Assert.Equal([3, 0, 255, 255], buffer[TradeOffer.Size..length]);
+        Assert.True(TradeOffer.TryRead(buffer.AsSpan(0, length), out var readOffer));
+        Assert.Equal((answer, offer), (readAnswer, readOffer));
+    }
+
+    [Fact]
     public void Inputs_come_back_as_they_were()
     {
         var pose = QuantisedPose.Standing with { Fingers = 0x12_3456_789A };

@@ -125,6 +125,8 @@ internal static class Samples
         ["NumberedSay"] = Written(buffer => new NumberedSay(0x0a0b0c0d, 2, "Grüße").Write(buffer)),
         ["NumberedLine"] = Written(buffer => new NumberedLine(0x0a0b0c0d, 2, ChatLine).Write(buffer)),
         ["TradeOffer"] = Written(buffer => TradeOffer.Write(buffer)),
+        ["GameHello"] = Written(buffer => new GameHello("Survival").Write(buffer)),
+        ["ComponentUpdates"] = Written(WriteComponents),
         ["Ticket"] = Written(buffer => Ticket.Write(buffer)),
     };
 
@@ -153,10 +155,35 @@ internal static class Samples
             "NumberedSay" => NumberedSay.TryRead(bytes, out _),
             "NumberedLine" => NumberedLine.TryRead(bytes, out _),
             "TradeOffer" => TradeOffer.TryRead(bytes, out _),
+            "GameHello" => GameHello.TryRead(bytes, out _),
+            "ComponentUpdates" => TryReadOneUpdate(bytes),
             "Ticket" => Ticket.TryRead(bytes, out _),
             "Leave" or "Wait" => bytes.Length == 1,
             _ => throw new ArgumentException($"There is no message {name}.", nameof(name)),
         };
+    }
+
+    private static int WriteComponents(Span<byte> buffer)
+    {
+        var writer = new WireWriter(buffer);
+        var bag = default(Bag).With(new ItemId(256), 2);
+        writer.Byte((byte)MessageKind.ComponentUpdates);
+        new ComponentUpdate
+        {
+            Id = Player.Value,
+            IsPlayer = true,
+            Components = [1, 4, 8, 0, 0, 0],
+            Bag = bag
+        }.Write(ref writer);
+        return writer.Length;
+    }
+
+    private static bool TryReadOneUpdate(ReadOnlySpan<byte> bytes)
+    {
+        var reader = new WireReader(bytes);
+        var kind = (MessageKind)reader.Byte();
+        ComponentUpdate.Read(ref reader);
+        return reader.Complete && kind == MessageKind.ComponentUpdates;
     }
 
     /// <summary>Reads a snapshot with the memory of a client that has the examples before it.</summary>

@@ -1,7 +1,9 @@
 using System.Security.Cryptography;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Game;
 using PlanetarySurvival.GameServer.Storage;
+using PlanetarySurvival.Samples;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Storage;
 using PlanetarySurvival.Testing;
@@ -18,13 +20,17 @@ internal static class OpenedWorld
         [.. from x in new[] { -1, 0 } from y in new[] { 3, 4 } from z in new[] { -1, 0 } select new RegionId(0, x, y, z)];
 
     /// <summary>One line for each edited chunk, item drop, structure and player. The time of day stands still, so machines do not work.</summary>
-    public static async Task<string[]> DescribeAsync(string database, string journalFolder)
+    public static async Task<string[]> DescribeAsync(string database, string journalFolder, bool activatesGame = false)
     {
         await using var server = await TestServer.StartAsync(
-            ticks: false, database: database, settings: ["--Planet:Seed=7", $"--Journal:Folder={journalFolder}"]);
+            ticks: false, database: database, settings: ["--Planet:Seed=7", $"--Journal:Folder={journalFolder}"],
+            game: GameDefinition.Of<Survival>());
         var (simulation, store, gate) = (server.Get<Simulation.Simulation>(), server.Get<PlayerStore>(), server.Get<MigrationGate>());
         await Wait.UntilAsync(() => gate.IsOpen || gate.Conflicts.Count > 0, "the server has checked the world");
         Assert.Empty(gate.Conflicts);
+        if (activatesGame)
+            await ActivateAsync(server);
+
         simulation.MapChanged(new MeshView(
             1, [server.View],
             s_regions.Select(region => new RegionView(region, Epoch, server.Name, server.Incarnation, null, default, false, Open: true, Moving: false))));
@@ -55,6 +61,15 @@ internal static class OpenedWorld
             simulation.Output.Clear();
             return simulation.World.Regions.Count(region => region.Lifecycle.IsLoaded) == s_regions.Length;
         }
+    }
+
+    private static async Task ActivateAsync(TestServer server)
+    {
+        await using var activate = server.Get<Npgsql.NpgsqlDataSource>().CreateCommand(WorldSettingsSql.Activate);
+        activate.Parameters.AddWithValue(nameof(Survival));
+        await activate.ExecuteNonQueryAsync();
+        await Wait.UntilAsync(() => server.Get<HostedGame>().Activation == Activation.Game, "the server has noticed the activation");
+        server.Get<HostedGame>().DrainInto(server.Get<Simulation.Simulation>());
     }
 
     private static async Task<IEnumerable<string>> PageInAsync(ServerWorld world, PlayerTable table)

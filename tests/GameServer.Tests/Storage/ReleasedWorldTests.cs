@@ -10,7 +10,9 @@ public sealed class ReleasedWorldTests
     [InlineData("dd1dfa4", "rows")]
     [InlineData("7fdf523", "journal")]
     [InlineData("7fdf523", "rows")]
-    public async Task A_released_world_opens_with_everything_that_its_own_build_found(string release, string source)
+    [InlineData("dd1dfa4", "journal", true)]
+    [InlineData("7fdf523", "journal", true)]
+    public async Task A_released_world_opens_with_everything_that_its_own_build_found(string release, string source, bool activatesGame = false)
     {
         var world = await SharedPostgres.CreateDatabaseAsync();
         await using (var database = NpgsqlDataSource.Create($"{world};Application Name=PostgreSQL only"))
@@ -26,7 +28,7 @@ public sealed class ReleasedWorldTests
             foreach (var file in source == "rows" ? [] : Directory.GetFiles(Fixtures.PathOf(release, "journal")))
                 File.Copy(file, Path.Combine(journal.FullName, Path.GetFileName(file)));
 
-            var found = await OpenedWorld.DescribeAsync(world, journal.FullName);
+            var found = await OpenedWorld.DescribeAsync(world, journal.FullName, activatesGame);
 
             Assert.Equal(await File.ReadAllLinesAsync(Fixtures.PathOf(release, $"expected-{source}.txt")), found);
         }

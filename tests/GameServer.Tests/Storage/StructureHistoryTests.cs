@@ -22,7 +22,7 @@ public sealed class StructureHistoryTests(WorldDatabase world) : IClassFixture<W
         items[2] = 640;
 
         server.Get<StructureHistory>().Add(Event(player: 1, input: 7));
-        server.Get<StructureHistory>().Add(Event(player: 1, input: 7) with { Kind = StructureEventKind.Fetched, Items = items });
+        server.Get<StructureHistory>().Add(Event(player: 1, input: 7) with { Kind = StructureEventKind.Fetched, Items = new Stock(items) });
         await server.StopAsync();
 
         await using var connection = await world.Source.OpenConnectionAsync();
@@ -79,7 +79,7 @@ public sealed class StructureHistoryTests(WorldDatabase world) : IClassFixture<W
         await using var server = await TestServer.StartAsync(ticks: false);
 
         server.Get<Chronicle>().Add(Event(player: 5, input: 1));
-        server.Get<Chronicle>().Add(Event(player: 5, input: 2) with { Kind = StructureEventKind.Destroyed });
+        server.Get<Chronicle>().Add(Event(player: 5, input: 2) with { Kind = StructureEventKind.Destroyed, TypeName = "storage" });
 
         await Wait.UntilAsync(() => server.Logs.Of(nameof(Chronicle)).Count > 0, "the log");
         Assert.Equal(

@@ -48,7 +48,7 @@ public sealed class WorldCheckTests(WorldDatabase world) : IClassFixture<WorldDa
 
     [Theory]
     [InlineData("generator_version", "generator version is 1, but the world was created with 99")]
-    [InlineData("format_version", "format version is 1, but a newer build has raised the world to 99")]
+    [InlineData("format_version", "format version is 2, but a newer build has raised the world to 99")]
     public async Task A_world_of_a_newer_build_is_refused(string column, string reason)
     {
         await CheckAsync();
@@ -64,7 +64,7 @@ public sealed class WorldCheckTests(WorldDatabase world) : IClassFixture<WorldDa
         await world.ExecuteAsync("UPDATE world_settings SET format_version = 0");
 
         Assert.Empty(await CheckAsync());
-        Assert.Equal(WorldCheck.FormatVersion, await world.ScalarAsync<int>("SELECT format_version FROM world_settings"));
+        Assert.Equal(WorldCheck.ReleasedFormat, await world.ScalarAsync<int>("SELECT format_version FROM world_settings"));
     }
 
     [Theory]
@@ -180,7 +180,7 @@ public sealed class WorldCheckTests(WorldDatabase world) : IClassFixture<WorldDa
 
     private async Task StoreAsync(EntityRecord lump)
     {
-        var state = new byte[EntityRecord.SizeMax];
+        var state = new byte[EntityFormat.SizeMax];
         var writer = new WireWriter(state);
         lump.Write(ref writer);
         await world.ExecuteAsync($"INSERT INTO region_lumps VALUES (1, 1, '\\x{Convert.ToHexString(state, 0, writer.Length)}')");

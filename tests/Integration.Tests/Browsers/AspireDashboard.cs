@@ -2,7 +2,7 @@ using System.Net.Http.Json;
 using System.Text.Json;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
-using PlanetarySurvival.AppHost.Launch;
+using PlanetarySurvival.Hosting.Launch;
 using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.Integration.Tests.Browsers;

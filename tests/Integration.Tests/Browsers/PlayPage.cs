@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Microsoft.Playwright;
 using PlanetarySurvival.Testing;
 using static Microsoft.Playwright.Assertions;
@@ -6,17 +7,27 @@ namespace PlanetarySurvival.Integration.Tests.Browsers;
 
 /// <summary>
 /// Plays the page of <c>samples/Play</c> with keys and the mouse, and reads its scene. Positions are metres from the planet's centre along the axes of
-/// three.js. The player never turns, so forward is -z.
+/// three.js. Unless the player aims at a crawler, forward is -z.
 /// </summary>
 internal sealed class PlayPage(IPage page)
 {
     private const string Modules = """
-        const [{ Raycaster, Vector3 }, { camera, horizon, shared }, { ground }, { avatars }] =
-          await Promise.all(['three.module', 'stage', 'terrain', 'figures'].map(name => import(`/${name}.js`)));
+        const [{ Raycaster, Vector3 }, { camera, horizon, rig, shared }, { ground }, { avatars, bodies }, { turn }] =
+          await Promise.all(['three.module', 'stage', 'terrain', 'figures', 'keyboard'].map(name => import(`/${name}.js`)));
         const centre = shared.centre.value, feet = horizon.position.clone().sub(centre);
         """;
 
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
+
+    /// <summary>Opens the page as a player whose account has <see cref="Walker.Password"/>.</summary>
+    public static Task<Visit> OpenAsync(MeshApplication mesh, IBrowser browser, string name, int width, int height)
+    {
+        var address = mesh.App.GetEndpoint("play", "http");
+        var stored = new { origin = address.GetLeftPart(UriPartial.Authority), localStorage = new[] { new { name = "password", value = Walker.Password } } };
+        return Visit.OpenAsync(
+            browser, new Uri(address, $"/?quality=low&name={name}"),
+            new() { ViewportSize = new() { Width = width, Height = height }, StorageState = JsonSerializer.Serialize(new { origins = new[] { stored } }) });
+    }
 
     public async Task<string> TextAsync(string selector) => await page.Locator(selector).TextContentAsync() ?? "";
 
@@ -25,6 +36,31 @@ internal sealed class PlayPage(IPage page)
     public Task<double[]> FeetAsync() => ReadAsync<double[]>("feet.toArray()");
 
     public Task<string[]> DrawnNamesAsync() => ReadAsync<string[]>("[...avatars.values()].map(avatar => avatar.label?.name ?? '')");
+
+    public async Task<DrawnCrawler[]> CrawlersAsync() => JsonSerializer.Deserialize<DrawnCrawler[]>(await ReadAsync<string>("""
+        JSON.stringify([...bodies].filter(([, one]) => one.health).map(([Id, { health, position: { x, y, z } }]) =>
+          ({ Id, Health: health, X: x - centre.x, Y: y - centre.y, Z: z - centre.z })))
+        """))!;
+
+    /// <summary>Turns to the nearest crawler. True if the page showed one as the target before that.</summary>
+    public Task<bool> AimAtCrawlerAsync() => ReadAsync<bool>("""
+        (([nearest]) => {
+          const way = nearest && rig.worldToLocal(nearest.position.clone()).sub(camera.position);
+          if (way) turn(Math.atan2(-way.x, -way.z), Math.atan2(way.y, Math.hypot(way.x, way.z)) - camera.rotation.x);
+          return target.textContent.startsWith('crawler');
+        })([...bodies.values()].filter(one => one.health).sort((a, b) => a.position.distanceTo(horizon.position) - b.position.distanceTo(horizon.position)))
+        """);
+
+    /// <summary>Makes -z forward again.</summary>
+    public Task LookAheadAsync() => ReadAsync<double>("(turn(-rig.rotation.y, 0), 0)");
+
+    /// <summary>Selects the slot of the belt that has this text.</summary>
+    public async Task SelectAsync(string text)
+    {
+        var slot = await page.Locator("#slots li", new() { HasText = text }).TextContentAsync();
+        await page.Keyboard.PressAsync(slot![..1]);
+        await Expect(page.Locator("#slots .selected")).ToContainTextAsync(text);
+    }
 
     /// <summary>The y of the terrain mesh above or below a position; NaN if there is none.</summary>
     public Task<double> DrawnGroundAsync(double[] place) => ReadAsync<double>(
@@ -87,3 +123,5 @@ internal sealed class PlayPage(IPage page)
 
     private Task<T> ReadAsync<T>(string expression, object? at = null) => page.EvaluateAsync<T>($"async at => {{ {Modules} return {expression}; }}", at);
 }
+
+internal sealed record DrawnCrawler(string Id, int Health, double X, double Y, double Z);

@@ -3,6 +3,7 @@ using PlanetarySurvival.Bots.Reports;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.World.Content;
 using PlanetarySurvival.World.Edits;
 
 namespace PlanetarySurvival.Integration.Tests.Crashes;
@@ -31,7 +32,7 @@ internal static class StandingStructures
         foreach (var lump in lumps.Where(lump => lump.Structure?.Owner == new PlayerId(estate.Owner)))
         {
             if (estate.Standing.ContainsKey(lump.Body.Id.Value) && found.Add(lump.Body.Id.Value))
-                lump.AddMaterials(ref there);
+                GameContent.Standard.AddMaterials(ref there, lump.Items(GameContent.Standard).Inventory);
             else
                 strange++;
         }
@@ -52,7 +53,7 @@ internal static class StandingStructures
     private static EntityRecord Read(byte[] state)
     {
         var reader = new WireReader(state);
-        var lump = EntityRecord.Read(ref reader);
+        var lump = EntityFormat.Read(ref reader);
         return reader.Complete ? lump : throw new InvalidDataException($"A lump of {state.Length} bytes cannot be read.");
     }
 }

@@ -83,7 +83,9 @@ public sealed class MonitoringTests
 
         var alerts = File.ReadLines(Path.Combine(Dashboard.Root, "deploy", "monitoring", "alerts.yml"))
             .Where(line => line.Contains("- alert: ")).Select(line => line.Split(": ")[1]);
-        Assert.Equal(alerts.Except(StrainTests.Alerts).Order(), (await watch.AlertsAsync(began)).Order());
+
+        // No handler of the stock game fails. alerts.test.yml tests that rule.
+        Assert.Equal(alerts.Except([.. StrainTests.Alerts, "GameHandlerFails"]).Order(), (await watch.AlertsAsync(began)).Order());
         Assert.Empty(await watch.StillAsync(began));
     }
 

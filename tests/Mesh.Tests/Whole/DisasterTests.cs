@@ -12,7 +12,7 @@ public sealed class DisasterTests(ITestOutputHelper output)
     [InlineData(Disaster.CloudRegionLost, "cloud regions lost")]
     [InlineData(Disaster.MachineLost, "machines lost")]
     [InlineData(Disaster.ZoneLost, "machines lost")]
-    public void Nothing_is_duplicated_or_destroyed_and_no_region_needs_a_forfeit(Disaster disaster, string happened)
+    internal void Nothing_is_duplicated_or_destroyed_and_no_region_needs_a_forfeit(Disaster disaster, string happened)
     {
         var count = 0;
         for (var seed = 1; seed <= 3; seed++)
@@ -96,7 +96,7 @@ public sealed class DisasterTests(ITestOutputHelper output)
     [InlineData(Disaster.ServerWithoutDatabase, Rule.GiveWay, "D1:")]
     [InlineData(Disaster.LeaderWithoutDatabase, Rule.GiveWay, "D1:")]
     [InlineData(Disaster.ZoneLost, Rule.ReplicaIsKept, "JournalUnavailable")]
-    public void Each_rule_is_needed(Disaster disaster, Rule without, string expected)
+    internal void Each_rule_is_needed(Disaster disaster, Rule without, string expected)
     {
         var (seed, violation) = Enumerable.Range(1, SeedsMax).Select(seed => (seed, Violation: disaster.Run(seed, without, out _)))
             .FirstOrDefault(found => found.Violation?.Contains(expected, StringComparison.Ordinal) is true);

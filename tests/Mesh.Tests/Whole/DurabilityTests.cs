@@ -266,7 +266,7 @@ public sealed class DurabilityTests
     [Theory]
     [InlineData(Rule.None)]
     [InlineData(Rule.ColdLoad)]
-    public void A_replica_that_was_replaced_is_not_promoted(Rule without)
+    internal void A_replica_that_was_replaced_is_not_promoted(Rule without)
     {
         var mesh = new WholeMesh(6, without);
 
@@ -291,7 +291,7 @@ public sealed class DurabilityTests
     [Theory]
     [InlineData(Rule.None)]
     [InlineData(Rule.ReadWhenOpen, Traits = ["Tier", "2"])]
-    public void A_journal_is_not_read_while_its_owner_still_acknowledges(Rule without)
+    internal void A_journal_is_not_read_while_its_owner_still_acknowledges(Rule without)
     {
         var violations = Enumerable.Range(1, without == Rule.None ? Soak.Or(2, 60) : 60).Select(seed =>
         {

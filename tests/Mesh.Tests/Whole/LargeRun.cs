@@ -1,3 +1,4 @@
+using PlanetarySurvival.Bots.Motion;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Simulation.State;
 
@@ -9,9 +10,6 @@ namespace PlanetarySurvival.Mesh_Tests.Whole;
 /// </summary>
 internal sealed class LargeRun(int players, int servers, Action<string> report)
 {
-    /// <summary>Twice the default, so that every player is admitted at once.</summary>
-    public const int PlayersPerServerMax = 100;
-
     private const int SettlementPlayers = 20;
     private const long Second = Timeline.Second;
 
@@ -54,7 +52,12 @@ internal sealed class LargeRun(int players, int servers, Action<string> report)
         foreach (var (x, z) in Settlements().Take(players / SettlementPlayers))
         {
             for (var i = 0; i < SettlementPlayers; i++)
-                _mesh.Join((ulong)_mesh.Players.Count + 1, Role.Settler, Near(x, z, 30));
+            {
+                var player = _mesh.Join((ulong)_mesh.Players.Count + 1, Role.Settler, Near(x, z, 30));
+                var motion = new TrackedMotion(player.Id.Value);
+                player.Motion = speed => motion.Next(speed);
+            }
+
             _mesh.RunFor(Second / 2);
         }
 

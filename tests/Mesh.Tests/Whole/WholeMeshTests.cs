@@ -3,9 +3,7 @@ using System.Diagnostics;
 using System.Globalization;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
-using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Testing;
-using PlanetarySurvival.World.Voxels;
 
 namespace PlanetarySurvival.Mesh_Tests.Whole;
 
@@ -130,8 +128,8 @@ public sealed class WholeMeshTests(ITestOutputHelper output)
     {
         using var one = new StringWriter();
         using var other = new StringWriter();
-        Swarm(5, Rule.None, out _, one);
-        Swarm(5, Rule.None, out _, other);
+        Swarm.Run(5, Rule.None, out _, one);
+        Swarm.Run(5, Rule.None, out _, other);
 
         Assert.Equal(one.ToString(), other.ToString());
     }
@@ -163,14 +161,14 @@ public sealed class WholeMeshTests(ITestOutputHelper output)
     [InlineData(Rule.JoinRaisesTheEpoch, "there is trouble left: player")]
     [InlineData(Rule.FollowTheHighestEpoch, "I2:")]
     [Trait("Tier", "2")]
-    public void Without_one_of_the_rules_the_mesh_breaks(Rule without, string expected)
+    internal void Without_one_of_the_rules_the_mesh_breaks(Rule without, string expected)
     {
-        var (seed, violation) = Enumerable.Range(1, SoakSeeds).Select(seed => (seed, Violation: Swarm(seed, without, out _)))
+        var (seed, violation) = Enumerable.Range(1, SoakSeeds).Select(seed => (seed, Violation: Swarm.Run(seed, without, out _)))
             .FirstOrDefault(found => found.Violation?.Contains(expected, StringComparison.Ordinal) is true);
 
         output.WriteLine($"{without}: {violation}");
         Assert.NotNull(violation);
-        Assert.Null(Swarm(seed, Rule.None, out _, faultsFor: without));
+        Assert.Null(Swarm.Run(seed, Rule.None, out _, faultsFor: without));
     }
 
     /// <summary>What went wrong, by seed. Each violation is also written at once, because a long run takes an hour.</summary>
@@ -182,7 +180,7 @@ public sealed class WholeMeshTests(ITestOutputHelper output)
         var cores = new ParallelOptions { MaxDegreeOfParallelism = Environment.ProcessorCount };
         Parallel.ForEach(seeds, cores, seed =>
         {
-            if (Swarm(seed, without, out var mesh) is { } violation)
+            if (Swarm.Run(seed, without, out var mesh) is { } violation)
             {
                 broken[seed] = violation;
                 output.WriteLine(violation);
@@ -198,66 +196,7 @@ public sealed class WholeMeshTests(ITestOutputHelper output)
         var path = Path.Combine(Path.GetTempPath(), $"seed-{seed}.txt");
         using var story = File.CreateText(path);
         output.WriteLine($"The story is in {path}.");
-        return Swarm(seed, without, out _, story);
-    }
-
-    /// <summary>
-    /// Most seeds have three servers; some have two or four, and some up to twelve in three zones. Some have a storm that is twice as long, some an old
-    /// world, two of three conveyors across a border, and some a single <see cref="Disaster"/>.
-    /// </summary>
-    private static string? Swarm(int seed, Rule without, out WholeMesh mesh, TextWriter? story = null, Rule? faultsFor = null)
-    {
-        var isMixed = (faultsFor ?? without) == Rule.None;
-        mesh = null!;
-        try
-        {
-            if (isMixed && seed % 41 - 21 is >= 0 and <= (int)Disaster.BusyBorders and var disaster)
-                return ((Disaster)disaster).Run(seed, without, out mesh, story);
-
-            var isLarge = isMixed && seed % 23 == 11;
-            mesh = new WholeMesh(seed, without, story, isLarge ? 5 + seed / 23 % 8 : (seed % 7) switch { 5 => 2, 6 => 4, _ => 3 }, zones: isLarge ? 3 : 0);
-            if (seed % 19 == 17)
-                OldWorld.AddEdits(mesh, perRegion: 1 + mesh.Time.Pick(VoxelField.EditedChunksMax / 3));
-            if (seed % 19 == 18)
-                OldWorld.FillRegion(mesh, RegionEntities.CountMax - 4 + mesh.Time.Pick(6));
-            if (isMixed && seed % 3 != 0)
-                OldWorld.AddConveyors(mesh);
-            return mesh.Run(seed % 5 == 4 ? 2 * Storm : Storm, storm => Begin(storm, faultsFor ?? without));
-        }
-        catch (Exception exception)
-        {
-            return $"seed {seed}, {mesh.Time.Now / 1e6:0.000} s: {exception}";
-        }
-    }
-
-    /// <summary>A mesh that lacks a rule gets the faults that the rule is there for, which keeps the search short.</summary>
-    private static void Begin(Storm s, Rule without)
-    {
-        Action[] faults = without switch
-        {
-            Rule.ProofOfDeath => [s.StopLong, s.Relog, s.Relog],
-            Rule.CountFromSending or Rule.DeadlineOfOutput or Rule.ReadBarrier or Rule.WaitBeforeOpening or Rule.HeirIsAsked => [s.Relog],
-            Rule.LeaseIsNamed => [s.Isolate],
-            Rule.HandOverIsAwaited => [s.Drain],
-            Rule.ReservedEpochIsSkipped or Rule.HandOverIsConfirmed => [s.LoseSuccessor],
-            Rule.Fence => [s.SlowDatabase, s.KillServer],
-            Rule.IntentIsSafe or Rule.OpenTransfersAreAskedAbout or Rule.ArrivalIsSafe or Rule.TargetAnswers => [s.CutThenKill],
-            Rule.FenceBySpace => [s.DivideWithLateCommits],
-            Rule.NewGeneration => [s.Reshape, s.Reshape, s.Reshape, s.LoseLogs, s.SlowDatabase],
-            Rule.SafeOnDisk or Rule.JournalIsRead => [s.SlowDisks, s.KillSeveral],
-            Rule.None => [],
-            _ => [s.CutServers, s.CutServers, s.KillServer],
-        };
-        if (without is Rule.ReadBarrier or Rule.WaitBeforeOpening)
-            s.Part();
-        if (without is Rule.CountFromSending or Rule.DeadlineOfOutput)
-            s.StopUntilReplaced(inTick: without is Rule.DeadlineOfOutput);
-        if (without is Rule.HeirIsAsked)
-            s.KillOwnerThenHeir();
-        if (faults.Length == 0)
-            s.Swarm();
-        else
-            s.Mix(900 * Timeline.Millisecond, faults);
+        return Swarm.Run(seed, without, out _, story);
     }
 
     private static string? Told(string variable) => Environment.GetEnvironmentVariable(variable) is { Length: > 0 } told ? told : null;

@@ -128,7 +128,7 @@ public sealed class PlayerCommandsTests(BackedUpWorld world) : IClassFixture<Bac
 
     private static EntitySave Row(EntityRecord lump)
     {
-        var state = new byte[EntityRecord.SizeMax];
+        var state = new byte[EntityFormat.SizeMax];
         var writer = new WireWriter(state);
         lump.Write(ref writer);
         return new EntitySave(lump.Body.Id.Value, state[..writer.Length], Region.Child(0).Child(0));

@@ -80,7 +80,7 @@ internal sealed class LitteredWorld(string address) : IAsyncDisposable
 
     private static EntitySave Row(EntityRecord lump)
     {
-        var state = new byte[EntityRecord.SizeMax];
+        var state = new byte[EntityFormat.SizeMax];
         var writer = new WireWriter(state);
         lump.Write(ref writer);
         return new EntitySave(lump.Body.Id.Value, state[..writer.Length], RegionId.At(lump.Body.Place, RegionId.LevelMax));

@@ -29,7 +29,7 @@ public class OneThreadLumpsTests
         Assert.NotEqual(from, holder);
         var arrived = mesh.AllLumps().Single(other => other.Body.Id == lump.Body.Id);
         Assert.True(holder.Contains(arrived.Body.Place));
-        Assert.Equal((lump.Item.Number, lump.Units), (arrived.Item.Number, arrived.Units));
+        Assert.Equal(((byte)lump.Item.Number, lump.Units), (arrived.Item.Number, arrived.Units));
     }
 
     [Theory]
@@ -117,7 +117,7 @@ public class OneThreadLumpsTests
     }
 
     private static (BodyId, byte, uint)[] Entities(OneThreadMesh mesh) =>
-        [.. mesh.AllLumps().Select(lump => (lump.Body.Id, lump.Item.Number, lump.Units)).Order()];
+        [.. mesh.AllLumps().Select(lump => (lump.Body.Id, (byte)lump.Item.Number, lump.Units)).Order()];
 
     private static IEnumerable<RegionId> Holders(OneThreadMesh mesh, ulong lump) =>
         mesh.Acting().Where(owned => owned.Region.Entities.TryGet(new BodyId(lump), out _)).Select(owned => owned.Region.Id);

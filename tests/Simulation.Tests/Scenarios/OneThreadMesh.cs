@@ -342,7 +342,7 @@ internal sealed class OneThreadMesh
     {
         var carried = new MaterialAmounts();
         foreach (var lump in AllLumps())
-            lump.AddMaterials(ref carried);
+            GameContent.Standard.AddMaterials(ref carried, lump.Items(GameContent.Standard).Inventory);
         foreach (var (_, region) in Acting())
         {
             foreach (var player in region.Players)

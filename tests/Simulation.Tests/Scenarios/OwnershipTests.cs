@@ -160,6 +160,7 @@ public class OwnershipTests
                 (StructureEventKind.Built, owner.Id, 0ul), (StructureEventKind.Dismantled, owner.Id, 0), (StructureEventKind.Built, owner.Id, 0),
                 (StructureEventKind.Fetched, other.Id, 64), (StructureEventKind.Destroyed, other.Id, 128),
             ],
-            mesh.Happenings.OfType<StructureEvent>().Where(told => told.Owner == owner.Id).Select(told => (told.Kind, told.Player, told.Items.Total)));
+            mesh.Happenings.OfType<StructureEvent>().Where(told => told.Owner == owner.Id).Select(told => (told.Kind, told.Player,
+                told.Items.Inventory.Total)));
     }
 }

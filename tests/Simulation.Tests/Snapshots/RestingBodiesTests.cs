@@ -29,7 +29,7 @@ public sealed class RestingBodiesTests
                 var traits = new EntityTraits(EntityKind.Ball, body.Id.Value, default, 1, 1, 1);
                 var frame = new EntityFrame(GridPlace.Of(body.Place), (uint)body.Rotation.X, false, default);
                 plain.Show(traits, frame);
-                if (resting.TryKeep(body))
+                if (resting.TryKeep(body) is not null)
                     kept++;
                 else
                     resting.Shown(body, quick.Show(traits, frame)!.Value);

@@ -80,8 +80,8 @@ public class RunningBaseTests
         Build(3, "conveyor", 0, 0, new MachineState(0, 7, default));
         Build(4, "conveyor", 0, 32768, new MachineState(0, 7, default));
         EntityRecord[] all = [.. Enumerable.Range(0, 4).Select(row => region.Entities[row])];
-        var members = BaseLayout.Connect(all.Select(lump => (lump.Kind, lump.Body, lump.Owner)), (_, _) => false).Single();
-        return new RunningBase(region, members, all, [true, true, true, true]);
+        var members = BaseLayout.Connect(all.Select(lump => (lump.KindIn(GameContent.Standard)!, lump.Body, lump.Owner)), (_, _) => false).Single();
+        return new RunningBase(GameContent.Standard, region, members, all, [true, true, true, true]);
 
         void Build(ulong id, string name, double ahead, ushort yaw, MachineState state)
         {

@@ -11,20 +11,26 @@ public static partial class ProjectRules
     /// <summary>The table of the conventions. Whatever lies in tests may use anything and be used by nothing but tests, Bots aside.</summary>
     private static readonly Dictionary<string, string[]> MayUse = new()
     {
-        ["PlanetarySurvival.AppHost"] = [.. Programs, "Bots", "Play"],
+        ["PlanetarySurvival.AppHost"] = [.. Programs, "PlanetarySurvival.Hosting", "Bots", "Play"],
+        ["PlanetarySurvival.Hosting"] = [],
+        ["PlanetarySurvival.Templates"] = [],
         ["PlanetarySurvival.ServiceDefaults"] = [],
         ["PlanetarySurvival.Contracts"] = [],
         ["PlanetarySurvival.World"] = ["PlanetarySurvival.Contracts"],
-        ["PlanetarySurvival.Client"] = ["PlanetarySurvival.World", "PlanetarySurvival.Contracts"],
+        ["PlanetarySurvival.Game"] = ["PlanetarySurvival.World"],
+        ["PlanetarySurvival.Client"] = ["PlanetarySurvival.Game", "PlanetarySurvival.World", "PlanetarySurvival.Contracts"],
         ["Walk"] = ["PlanetarySurvival.Client"],
-        ["Play"] = ["PlanetarySurvival.Client"],
+        ["Play"] = ["PlanetarySurvival.Client", "Survival"],
+        ["Survival"] = ["PlanetarySurvival.Game"],
         ["LiteNet"] = ["PlanetarySurvival.Contracts"],
         ["GodotPlayer"] = ["PlanetarySurvival.Client"],
         ["Native"] = ["PlanetarySurvival.World"],
-        ["PlanetarySurvival.Simulation"] = ["PlanetarySurvival.World"],
+        ["PlanetarySurvival.Simulation"] = ["PlanetarySurvival.Game"],
+        ["PlanetarySurvival.Simulator"] = ["PlanetarySurvival.Client", "GameServer", "MeshCoordinator"],
         ["PlanetarySurvival.Storage"] = ["PlanetarySurvival.ServiceDefaults"],
         ["PlanetarySurvival.Gossip"] = ["PlanetarySurvival.ServiceDefaults"],
-        ["GameServer"] = ["PlanetarySurvival.Simulation", "PlanetarySurvival.Storage", "PlanetarySurvival.Gossip", "PlanetarySurvival.ServiceDefaults"],
+        ["GameServer"] =
+            ["PlanetarySurvival.Simulation", "PlanetarySurvival.Storage", "PlanetarySurvival.Gossip", "PlanetarySurvival.ServiceDefaults", "Survival"],
         ["MeshCoordinator"] = ["PlanetarySurvival.Contracts", "PlanetarySurvival.Storage", "PlanetarySurvival.Gossip", "PlanetarySurvival.ServiceDefaults"],
         ["Gateway"] = ["PlanetarySurvival.Contracts", "PlanetarySurvival.Storage", "PlanetarySurvival.ServiceDefaults"],
         ["Ops"] = ["PlanetarySurvival.Client", "PlanetarySurvival.Simulation", "PlanetarySurvival.Storage", "PlanetarySurvival.ServiceDefaults"],
@@ -82,7 +88,8 @@ public static partial class ProjectRules
 
     public static IEnumerable<Problem> Versions(SourceTree tree)
     {
-        foreach (var file in tree.Files.Where(file => file.Extension is ".csproj" or ".props" or ".targets" && file.Path != "Directory.Packages.props"))
+        var files = tree.Files.Where(file => file is { Extension: ".csproj" or ".props" or ".targets", Name: not "Directory.Packages.props" });
+        foreach (var file in files.Where(file => !file.IsTemplate))
         {
             foreach (var (element, line) in SourceTree.Elements(file, "PackageReference").Concat(SourceTree.Elements(file, "PackageVersion")))
             {

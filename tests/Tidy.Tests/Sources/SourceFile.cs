@@ -22,6 +22,8 @@ public sealed record SourceFile(string Path, string Text)
     /// <summary>How the name ends, with the dot.</summary>
     public string Extension => System.IO.Path.GetExtension(Path);
 
+    public bool IsTemplate => Path.StartsWith("PlanetarySurvival.Templates/Game/", StringComparison.Ordinal);
+
     /// <summary>The number of the line that a place in the text lies on, from 1.</summary>
     public int LineAt(int index) => Text.AsSpan(0, index).Count('\n') + 1;
 }

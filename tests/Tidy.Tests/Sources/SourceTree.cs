@@ -26,7 +26,8 @@ public sealed class SourceTree(IReadOnlyList<SourceFile> files, IReadOnlySet<str
 
     public IEnumerable<SourceFile> CSharp => Files.Where(file => file.Extension == ".cs");
 
-    public IEnumerable<SourceFile> Projects => Files.Where(file => file.Extension == ".csproj");
+    /// <summary>Without the projects of the game template, which are built from packages.</summary>
+    public IEnumerable<SourceFile> Projects => Files.Where(file => file.Extension == ".csproj" && !file.IsTemplate);
 
     /// <summary>Every folder that holds a text file, at any depth.</summary>
     public IEnumerable<string> Folders => Files.SelectMany(file => Ancestors(file.Folder)).Distinct();

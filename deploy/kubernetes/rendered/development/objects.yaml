@@ -1995,6 +1995,12 @@ data:
             annotations:
               summary: "The database has lost committed checkpoints of {{ $labels.instance }}, which has rewritten its regions."
   
+          - alert: GameHandlerFails
+            expr: increase(game_handler_failures_total[15m]) > 0
+            labels: { severity: warning }
+            annotations:
+              summary: "The game's handler {{ $labels.handler }} fails on {{ $labels.instance }}."
+  
           - alert: BackupOld
             expr: time() - max(backup_last_success_timestamp_seconds) > 26 * 3600
             labels: { severity: warning }
@@ -3184,7 +3190,7 @@ spec:
   template:
     metadata:
       labels: { planetary-survival/role: prometheus }
-      annotations: { planetary-survival/settings: "9be22940d4e4ff6b5e62e46a323294f0c62ebe1d98eb129e1bdb289455a5aad3" }
+      annotations: { planetary-survival/settings: "a2cd7d57125caad71074f70822892df283e7bb649d27a156b28dc7e059ed937a" }
     spec:
       serviceAccountName: prometheus
       enableServiceLinks: false

@@ -127,6 +127,12 @@ groups:
         annotations:
           summary: "The database has lost committed checkpoints of {{ $labels.instance }}, which has rewritten its regions."
 
+      - alert: GameHandlerFails
+        expr: increase(game_handler_failures_total[15m]) > 0
+        labels: { severity: warning }
+        annotations:
+          summary: "The game's handler {{ $labels.handler }} fails on {{ $labels.instance }}."
+
       - alert: BackupOld
         expr: time() - max(backup_last_success_timestamp_seconds) > 26 * 3600
         labels: { severity: warning }

@@ -1,0 +1,30 @@
+using System.Diagnostics.CodeAnalysis;
+using PlanetarySurvival.Game;
+using PlanetarySurvival.ServiceDefaults;
+
+namespace PlanetarySurvival.GameServer;
+
+/// <summary>Runs a game server. A game's server project consists of one call.</summary>
+[Experimental("PSGAME")]
+public static class GameServerHost
+{
+    /// <summary>Runs a server with a game until it is stopped, and returns the process's exit code.</summary>
+    /// <param name="args">The command line, which may hold settings.</param>
+    public static async Task<int> RunAsync<TGame>(string[] args)
+        where TGame : IGame, new()
+    {
+        BatchScheduling.Begin();
+        GameDefinition game;
+        try
+        {
+            game = GameDefinition.Of<TGame>();
+        }
+        catch (Exception mistake) when (mistake is InvalidOperationException or ArgumentException or FormatException or KeyNotFoundException)
+        {
+            await ServiceStart.ReportAsync(ServerProcess.Name, [$"The game {typeof(TGame).Name} is invalid. {mistake.Message}"]);
+            return ServiceStart.Refused;
+        }
+
+        return await ServerProcess.RunAsync(() => GameServerApp.Build(args, game: game));
+    }
+}

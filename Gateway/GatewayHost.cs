@@ -1,0 +1,23 @@
+using System.Diagnostics.CodeAnalysis;
+using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.Storage;
+
+namespace PlanetarySurvival.Gateway;
+
+/// <summary>Runs a gateway. A game's gateway project consists of one call.</summary>
+[Experimental("PSGAME")]
+public static class GatewayHost
+{
+    /// <summary>Runs a gateway until it is stopped, and returns the process's exit code.</summary>
+    /// <param name="args">The command line, which may hold settings.</param>
+    public static async Task<int> RunAsync(string[] args)
+    {
+        await using var service = await ServiceStart.TryAsync("gateway", () => GatewayApp.Build(args));
+        if (service is null)
+            return ServiceStart.Refused;
+
+        var gate = service.Services.GetRequiredService<MigrationGate>();
+        await service.WaitForShutdownAsync();
+        return gate.Conflicts.Count > 0 ? ServiceStart.Refused : 0;
+    }
+}

@@ -1,0 +1,25 @@
+using System.Diagnostics.CodeAnalysis;
+using PlanetarySurvival.MeshCoordinator.Consensus;
+using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.Storage;
+
+namespace PlanetarySurvival.MeshCoordinator;
+
+/// <summary>Runs a coordinator. A game's coordinator project consists of one call.</summary>
+[Experimental("PSGAME")]
+public static class CoordinatorHost
+{
+    /// <summary>Runs a coordinator until it is stopped, and returns the process's exit code.</summary>
+    /// <param name="args">The command line, which may hold settings.</param>
+    public static async Task<int> RunAsync(string[] args)
+    {
+        BatchScheduling.Begin();
+        await using var service = await ServiceStart.TryAsync("coordinator", () => CoordinatorApp.Build(args));
+        if (service is null)
+            return ServiceStart.Refused;
+
+        var (log, gate) = (service.Services.GetRequiredService<RaftLog>(), service.Services.GetRequiredService<MigrationGate>());
+        await service.WaitForShutdownAsync();
+        return log.ExecuteTask is { IsFaulted: true } || gate.Conflicts.Count > 0 ? ServiceStart.Refused : 0;
+    }
+}

@@ -1,0 +1,124 @@
+using System.Diagnostics.CodeAnalysis;
+using System.Numerics;
+using PlanetarySurvival.Client.Actions;
+using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Game;
+using PlanetarySurvival.World.Bodies;
+using PlanetarySurvival.World.Content;
+
+namespace PlanetarySurvival.Client;
+
+// What a game adds: its items, components and actions.
+public sealed partial class GameClient
+{
+    /// <summary>A server that runs the game answers the hello within a round trip.</summary>
+    private static readonly TimeSpan HelloAnswerMax = TimeSpan.FromSeconds(2);
+
+    private Func<EntityId, bool>? _isInView;
+
+    /// <summary>
+    /// Whether the world runs <see cref="GameClientOptions.Game"/>. It becomes true within a round trip of <see cref="ClientState.Playing"/>.
+    /// </summary>
+    public bool IsGameActive => _components.IsActive;
+
+    /// <summary>The content of this world: the game's while <see cref="IsGameActive"/>, and otherwise <see cref="GameContent.Standard"/>.</summary>
+    public GameContent Content => _components.Content;
+
+    /// <summary>The player's items of all types. Those from 256 on are not predicted, but are up to date when an action's result is reported.</summary>
+    public Stock Items => new(Inventory, _components.Bag);
+
+    /// <summary>Returns a component of this player. It is all zeros until <see cref="IsGameActive"/>.</summary>
+    /// <exception cref="InvalidOperationException">The client has no game, or is never sent that component.</exception>
+    [Experimental("PSGAME")]
+    public TComponent Own<TComponent>()
+        where TComponent : unmanaged
+    {
+        var layout = Sent<TComponent>();
+        return layout.Decode<TComponent>(ComponentBlock.Find(_components.Of(Player), layout.Number));
+    }
+
+    /// <summary>Returns a component of one of <see cref="Others"/> or <see cref="Bodies"/>; null if that has none, or it has not arrived yet.</summary>
+    /// <exception cref="InvalidOperationException">The client has no game, or is never sent that component.</exception>
+    [Experimental("PSGAME")]
+    public TComponent? Read<TComponent>(EntityId entity)
+        where TComponent : unmanaged
+    {
+        var (layout, game) = (Sent<TComponent>(), _components.Game!);
+        var type = entity.IsPlayer ? game.Players : _surroundings.TypeOf(new BodyId(entity.Value), game);
+        return type?.Has(layout) == true && _components.Has(entity) && (layout.Seen == Seen.Nearby || entity == Player)
+            ? layout.Decode<TComponent>(ComponentBlock.Find(_components.Of(entity), layout.Number))
+            : null;
+    }
+
+    /// <summary>Performs one of the game's actions. It is refused as <see cref="ActionRefusal.Impossible"/> if the world does not run the game.</summary>
+    /// <param name="action">What the player does.</param>
+    /// <param name="target">A player or body within 6 m of the hand; none by default.</param>
+    /// <param name="hand">The hand that does it.</param>
+    /// <returns>The action number, which identifies the result in <see cref="ActionAnswered"/>.</returns>
+    /// <exception cref="InvalidOperationException">The client has no game, or the game has no such action.</exception>
+    [Experimental("PSGAME")]
+    public uint Perform<TAction>(TAction action, EntityId target = default, Hand hand = Hand.Right)
+        where TAction : unmanaged
+    {
+        var encoded = GameAction.Of(RequiredGame().LayoutOf<TAction>(Layout.Roles.Action), action, target, hand);
+        return Act(new ActionWish(PlayerActionKind.Game, hand, default, 0, Position, 0) { GameAction = encoded });
+    }
+
+    /// <summary>Like <see cref="Drop"/>, for an item of any type.</summary>
+    public uint DropItem(Vector3 place, ItemId item, int units, Hand hand = Hand.Right) =>
+        Act(ActionWish.Items(PlayerActionKind.Drop, hand, InWorld(place), item, units));
+
+    /// <summary>Like <see cref="Store"/>, for an item of any type.</summary>
+    public uint StoreItem(BodyId structure, ItemId item, int units, Hand hand = Hand.Right) =>
+        Act(ActionWish.Items(PlayerActionKind.Store, hand, Position, item, units, structure));
+
+    /// <summary>Like <see cref="Fetch"/>, for an item of any type.</summary>
+    public uint FetchItem(BodyId structure, ItemId item, int units, Hand hand = Hand.Right) =>
+        Act(ActionWish.Items(PlayerActionKind.Fetch, hand, Position, item, units, structure));
+
+    private GameDefinition RequiredGame() =>
+        _components.Game ?? throw new InvalidOperationException($"This client has no game: set {nameof(GameClientOptions)}.{nameof(GameClientOptions.Game)}.");
+
+    private Layout Sent<TComponent>()
+        where TComponent : unmanaged => RequiredGame().LayoutOf<TComponent>(Layout.Roles.Component) is { Seen: not Seen.Never } layout
+            ? layout
+            : throw new InvalidOperationException($"Clients are not sent {typeof(TComponent).Name}: it is Seen.Never.");
+
+    private void OnComponents(ReadOnlySpan<byte> message)
+    {
+        if (!_components.TryTake(message, Player))
+            Statistics.Malformed++;
+
+        var isChanged = false;
+        foreach (var structure in _components.Toggled)
+            isChanged |= _surroundings.Toggle(structure);
+        if (isChanged && Field is not null)
+            _ownView.Correct(_predicted.PredictAgain(Field));
+    }
+
+    // Standby connections too, so that a server which takes the player over shows the game from its first snapshot.
+    private void SayHello()
+    {
+        if (_components.Game is not { } game)
+            return;
+
+        Span<byte> hello = stackalloc byte[GameHello.SizeMax];
+        for (var i = 0; i < _session.Connections.Open.Count; i++)
+        {
+            if (_session.Connections.Open[i] is not { Connected: true, HasSaidHello: false } connection)
+                continue;
+
+            connection.Send(hello[..new GameHello(game.Name).Write(hello)], Delivery.Reliable);
+            connection.HasSaidHello = true;
+        }
+    }
+
+    private void ForgetComponentsOutOfView() => _components.Sweep(_isInView ??= id => id == Player || _surroundings.IsInView(id));
+
+    private void RefuseActionsWithoutGame()
+    {
+        if (!IsGameActive && _clock.Now - _followedAt > HelloAnswerMax)
+            _actions.RefuseGameActions();
+    }
+}

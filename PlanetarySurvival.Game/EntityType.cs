@@ -1,0 +1,60 @@
+using PlanetarySurvival.World.Bodies;
+
+namespace PlanetarySurvival.Game;
+
+/// <summary>The players, a structure type or a type of the game's own entities, and the components that each of them has.</summary>
+public sealed class EntityType
+{
+    private readonly Layout?[] _components = new Layout?[byte.MaxValue + 1];
+
+    internal EntityType(ushort number, string name, EntityMotion motion = default, BodyShape shape = default, float kilograms = 0)
+    {
+        Number = number;
+        Name = name;
+        Motion = motion;
+        Shape = shape;
+        Kilograms = kilograms;
+    }
+
+    internal ushort Number { get; }
+
+    internal string Name { get; }
+
+    internal EntityMotion Motion { get; }
+
+    internal BodyShape Shape { get; }
+
+    internal float Kilograms { get; }
+
+    internal IEnumerable<Layout> Components => _components.OfType<Layout>();
+
+    /// <summary>The systems of its components, in the order of their declaration.</summary>
+    internal Handler[] Systems { get; set; } = [];
+
+    /// <summary>Gives every entity of this type a component, also those that exist already.</summary>
+    public EntityType With<TComponent>()
+        where TComponent : unmanaged
+    {
+        var layout = Layout.Of<TComponent>(Layout.Roles.Component);
+        if (_components[layout.Number] is { } other && other != layout)
+            throw new InvalidOperationException($"{other.Name} and {layout.Name} are both component {layout.Number}.");
+
+        _components[layout.Number] = layout;
+        return this;
+    }
+
+    internal bool Has(Layout component) => _components[component.Number] == component;
+}
+
+/// <summary>How an entity of the game moves. The values are stored, so new ones are only added.</summary>
+internal enum EntityMotion : byte
+{
+    /// <summary>An item drop or a structure.</summary>
+    None = 0,
+    Static = 1,
+    Rigid = 2,
+    Walking = 3,
+
+    /// <summary>A message on its way. It has no body.</summary>
+    Message = 4,
+}

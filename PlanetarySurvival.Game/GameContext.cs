@@ -1,0 +1,193 @@
+using System.Numerics;
+using System.Runtime.InteropServices;
+using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.World.Content;
+
+namespace PlanetarySurvival.Game;
+
+/// <summary>
+/// What a handler sees and does. A handler is a transaction on one entity, <see cref="Self"/>: when it returns, all its changes take effect and become durable
+/// together. If it throws, calls <see cref="Refuse"/> or exceeds a limit, none does. It changes other entities only with messages, so it works the same on
+/// whichever server they are.
+/// </summary>
+/// <remarks>The context, and the references and spans that it returns, are valid until the handler returns.</remarks>
+public abstract class GameContext
+{
+    /// <summary>The most calls of this class's methods in one handler.</summary>
+    public const int CallsMax = 1000;
+
+    /// <summary>The most messages that one handler sends, and the most entities and item drops that it creates.</summary>
+    public const int EffectsMax = 32;
+
+    /// <summary>The farthest that a handler looks or spawns, in metres. Within it, region boundaries make no difference.</summary>
+    public const int RangeMetresMax = 80;
+
+    private protected GameContext(GameDefinition game) => Game = game;
+
+    /// <summary>The player or entity that the handler runs on.</summary>
+    public abstract Entity Self { get; }
+
+    /// <summary>In an action: what the player acts on. Its id is none if the action has no target.</summary>
+    public abstract Entity Target { get; }
+
+    /// <summary>In the handler of a message: who sent it.</summary>
+    public abstract EntityId Sender { get; }
+
+    /// <summary>Milliseconds since 1970 by this server's clock. It can go back slightly when the entity changes its server.</summary>
+    public abstract long Now { get; }
+
+    /// <summary>The game's items, recipes, technologies and structures.</summary>
+    public GameContent Content => Game.Content;
+
+    /// <summary>The entity's velocity in m/s along the world axes.</summary>
+    public abstract Vector3 Velocity { get; }
+
+    /// <summary>The direction away from the planet's centre.</summary>
+    public Vector3 Up => Self.Place.RelativeTo(default) / (float)Math.Max(1, Self.Place.MetresFromCentre);
+
+    /// <summary>Whether a player or walker stands on the ground or on a structure.</summary>
+    public abstract bool IsOnGround { get; }
+
+    /// <summary>The metres of water above <see cref="Entity.Place"/>; 0 above sea level.</summary>
+    public abstract double WaterDepthMetres { get; }
+
+    /// <summary>What a player carries. Other entities carry nothing.</summary>
+    public abstract Stock Items { get; }
+
+    /// <summary>Whether players, walkers and item drops collide with a structure. It is true until a handler changes it.</summary>
+    public abstract bool IsSolid { get; set; }
+
+    /// <summary>The encoded action or message.</summary>
+    internal abstract ReadOnlySpan<byte> Payload { get; }
+
+    private protected GameDefinition Game { get; }
+
+    /// <summary>Returns a component of <see cref="Self"/>, to read or change. Throws if its type does not have it.</summary>
+    public ref TComponent Get<TComponent>()
+        where TComponent : unmanaged => ref MemoryMarshal.AsRef<TComponent>(Open(Layout.Of<TComponent>(Layout.Roles.Component)));
+
+    /// <summary>
+    /// Returns a <see cref="Seen.Nearby"/> component of an entity, as it was before this handler. Null if the entity does not have it, or is not near.
+    /// </summary>
+    public TComponent? Read<TComponent>(EntityId entity)
+        where TComponent : unmanaged
+    {
+        var layout = Game.LayoutOf<TComponent>(Layout.Roles.Component);
+        if (layout.Seen != Seen.Nearby)
+            throw new InvalidOperationException($"Only a component that is Seen.Nearby can be read from other entities, and {layout.Name} is not.");
+
+        return TryRead(entity, layout, out var bytes) ? layout.Decode<TComponent>(bytes) : null;
+    }
+
+    /// <summary>Returns the other players and awake entities within a distance that have a component: the nearest 32, nearest first.</summary>
+    /// <remarks>The span is valid until the next call.</remarks>
+    public ReadOnlySpan<Entity> Near<TComponent>(double metres)
+        where TComponent : unmanaged => Near(Game.LayoutOf<TComponent>(Layout.Roles.Component), metres);
+
+    /// <summary>Returns the nearest other player within a distance, or null. Players whose clients do not show the game are never found.</summary>
+    public abstract Entity? NearestPlayer(double metres);
+
+    /// <summary>Whether neither terrain nor a structure lies between <see cref="Self"/> and another entity.</summary>
+    public abstract bool Sees(Entity other);
+
+    /// <summary>
+    /// Whether the player who acts has built a structure, or is a friend of its builder. If the friend list is still loading, the handler changes nothing and
+    /// the client repeats the action.
+    /// </summary>
+    public abstract bool HasAccess(Entity structure);
+
+    /// <summary>Returns the distance in metres from a place to the nearest spawn point.</summary>
+    public abstract double MetresFromSpawn(WorldPosition place);
+
+    /// <summary>Returns a place on dry ground about so far away in a random direction, or null if there is none in that direction.</summary>
+    public abstract WorldPosition? GroundAround(double metres);
+
+    /// <summary>Returns a random number from 0 to <paramref name="count"/> - 1. A simulator seed replays it.</summary>
+    public abstract int Random(int count);
+
+    /// <summary>
+    /// Sends a message to a player or entity within <see cref="RangeMetresMax"/>. Either the recipient's handlers or the handler of
+    /// <see cref="GameBuilder.OnUndelivered"/> take effect, exactly once, whatever crashes. Messages can overtake each other.
+    /// </summary>
+    public void Send<TMessage>(EntityId to, TMessage message)
+        where TMessage : unmanaged
+    {
+        var layout = Game.LayoutOf<TMessage>(Layout.Roles.Message);
+        Send(to, layout, layout.Encode(message, stackalloc byte[Layout.MessageBytesMax]));
+    }
+
+    /// <summary>Creates an entity. Returns its id, which is none if the region has no room for it.</summary>
+    /// <param name="type">The name of a static, rigid or walking type.</param>
+    /// <param name="place">Its <see cref="Entity.Place"/>, within <see cref="RangeMetresMax"/>.</param>
+    public EntityId Spawn(string type, WorldPosition place) => Spawn(type, place, null, default);
+
+    /// <summary>Creates an entity, and sets one of its components. Returns its id, which is none if the region has no room for it.</summary>
+    /// <param name="type">The name of a static, rigid or walking type.</param>
+    /// <param name="place">Its <see cref="Entity.Place"/>, within <see cref="RangeMetresMax"/>.</param>
+    /// <param name="component">The first value of a component that the type has.</param>
+    public EntityId Spawn<TComponent>(string type, WorldPosition place, TComponent component)
+        where TComponent : unmanaged
+    {
+        var layout = Game.LayoutOf<TComponent>(Layout.Roles.Component);
+        return Spawn(type, place, layout, layout.Encode(component, stackalloc byte[Layout.ComponentBytesMax]));
+    }
+
+    /// <summary>Removes a static, rigid or walking entity.</summary>
+    public abstract void Despawn();
+
+    /// <summary>Creates items out of nothing. A player carries them, even beyond the carry limit; any other entity puts them down as an item drop.</summary>
+    public abstract void Give(ItemId item, uint units);
+
+    /// <inheritdoc cref="Give(ItemId, uint)"/>
+    public void Give(string item, uint units) => Give(Content.ItemNamed(item).Id, units);
+
+    /// <summary>Destroys items that a player carries. Returns false, and takes nothing, if there are fewer.</summary>
+    public abstract bool Take(ItemId item, uint units);
+
+    /// <inheritdoc cref="Take(ItemId, uint)"/>
+    public bool Take(string item, uint units) => Take(Content.ItemNamed(item).Id, units);
+
+    /// <summary>Puts down all that a player carries when the handler returns. What a full region has no room for stays with the player.</summary>
+    public abstract void DropInventory();
+
+    /// <summary>
+    /// Moves a player to any place on the planet, or onto the ground above it if it is in rock. Until the player arrives, it cannot act and no handler runs on
+    /// it. To another region that takes half a second or more.
+    /// </summary>
+    public abstract void Teleport(WorldPosition place);
+
+    /// <summary>Teleports a player to its spawn point.</summary>
+    public abstract void Respawn();
+
+    /// <summary>Turns a walker towards a place. It keeps that direction and speed until it is told otherwise.</summary>
+    /// <param name="place">Where it heads.</param>
+    /// <param name="metresPerSecond">0 to 7. Players walk at 4 and run at 7.</param>
+    public abstract void WalkTowards(WorldPosition place, double metresPerSecond);
+
+    /// <summary>Stops a walker.</summary>
+    public abstract void Stop();
+
+    /// <summary>Makes a walker jump, if it stands or swims.</summary>
+    public abstract void Jump();
+
+    /// <summary>Adds to the velocity of a rigid or walking entity, in m/s along the world axes.</summary>
+    public abstract void Push(Vector3 metresPerSecond);
+
+    /// <summary>
+    /// Discards all changes of this handler, also later ones. The player is told the reason of a refused action. A refused message is offered again until it
+    /// expires.
+    /// </summary>
+    public abstract void Refuse(ActionRefusal reason);
+
+    private protected abstract Span<byte> Open(Layout component);
+
+    private protected abstract bool TryRead(EntityId entity, Layout component, out ReadOnlySpan<byte> bytes);
+
+    private protected abstract ReadOnlySpan<Entity> Near(Layout component, double metres);
+
+    private protected abstract void Send(EntityId to, Layout message, ReadOnlySpan<byte> payload);
+
+    private protected abstract EntityId Spawn(string type, WorldPosition place, Layout? component, ReadOnlySpan<byte> value);
+}

@@ -1,0 +1,148 @@
+using System.Text;
+using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.World.Content;
+
+namespace PlanetarySurvival.Game;
+
+/// <summary>A game after its declarations have been checked. Immutable and thread-safe.</summary>
+public sealed class GameDefinition
+{
+    private const int NumberCount = byte.MaxValue + 1;
+
+    private readonly Dictionary<ushort, EntityType> _types;
+    private readonly Dictionary<string, EntityType> _typesByName;
+    private readonly EntityType?[] _structures = new EntityType?[NumberCount];
+    private readonly Seen[] _seen = new Seen[NumberCount];
+    private readonly Handler?[] _actions = new Handler?[NumberCount];
+    private readonly Handler?[] _undelivered = new Handler?[NumberCount];
+    private readonly Handler[][] _messages;
+    private readonly HashSet<Layout> _layouts;
+
+    /// <summary>Calls <see cref="IGame.Define"/> and checks the result.</summary>
+    /// <exception cref="InvalidOperationException">A declaration is wrong. The message names it.</exception>
+    public GameDefinition(IGame game)
+    {
+        ArgumentNullException.ThrowIfNull(game);
+        Name = game.Name;
+        if (string.IsNullOrWhiteSpace(Name) || Encoding.UTF8.GetByteCount(Name) > GameHello.NameBytesMax)
+            throw new InvalidOperationException($"The game's name must have 1 to {GameHello.NameBytesMax} bytes of UTF-8, but is '{Name}'.");
+
+        var declared = new GameBuilder(game.GetType().Assembly);
+        game.Define(declared);
+        Content = declared.Items;
+        Players = declared.Players;
+        Handlers = declared.Handlers;
+        _types = declared.Types.ToDictionary(type => type.Number);
+        _typesByName = declared.Types.ToDictionary(type => type.Name, StringComparer.Ordinal);
+        foreach (var (name, type) in declared.Structures)
+        {
+            var kind = Content.Structures.FirstOrDefault(kind => kind.Name == name);
+            _structures[kind?.Item.Number ?? throw new InvalidOperationException($"The content has no structure '{name}'.")] = type;
+        }
+
+        EntityType[] types = [Players, .. declared.Structures.Values, .. declared.Types];
+        _layouts = [.. types.SelectMany(type => type.Components), .. Handlers.Select(handler => handler.Event).OfType<Layout>()];
+        CheckNumbers();
+        foreach (var type in types)
+            Prepare(type);
+        foreach (var handler in Handlers)
+            Prepare(handler);
+
+        var receivers = Handlers.Where(handler => handler is { Event: not null, Component: not null }).ToLookup(handler => (int)handler.Event!.Number);
+        _messages = [.. Enumerable.Range(0, NumberCount).Select(number => receivers[number].ToArray())];
+        HasBodySystems = types.Any(type => type != Players && type is { Motion: EntityMotion.None or EntityMotion.Rigid, Systems.Length: > 0 });
+    }
+
+    /// <summary>See <see cref="IGame.Name"/>.</summary>
+    public string Name { get; }
+
+    /// <summary>The game's items, recipes, technologies and structures.</summary>
+    public GameContent Content { get; }
+
+    internal EntityType Players { get; }
+
+    internal IReadOnlyList<Handler> Handlers { get; }
+
+    /// <summary>Whether a structure or a rigid entity has a system.</summary>
+    internal bool HasBodySystems { get; }
+
+    /// <summary>All that stored data and clients depend on beside the content. A later build may add entries, but not change one.</summary>
+    internal IEnumerable<(string Kind, int Number, string Name)> Schema =>
+    [
+        .. _types.Values.Select(type => ("entity type", (int)type.Number, $"{type.Name} ({type.Motion.ToString().ToLowerInvariant()})")),
+        .. _layouts.Select(layout => (layout.Role, (int)layout.Number, layout.Name)),
+        .. _layouts.SelectMany(layout => layout.Fields.Select((name, index) => ($"{layout.Role} {layout.Number} field", index + 1, name))),
+    ];
+
+    /// <summary>Returns the definition of a game class.</summary>
+    /// <exception cref="InvalidOperationException">A declaration is wrong. The message names it.</exception>
+    public static GameDefinition Of<TGame>()
+        where TGame : IGame, new() => new(new TGame());
+
+    internal EntityType? TypeOf(ushort number) => _types.GetValueOrDefault(number);
+
+    internal EntityType? TypeNamed(string name) => _typesByName.GetValueOrDefault(name);
+
+    internal EntityType? StructureOf(ushort number) => number < NumberCount ? _structures[number] : null;
+
+    internal Handler? ActionOf(byte number) => _actions[number];
+
+    internal ReadOnlySpan<Handler> ReceiversOf(byte message) => _messages[message];
+
+    internal Handler? UndeliveredOf(byte message) => _undelivered[message];
+
+    /// <summary>The layout of a type that this game has declared.</summary>
+    /// <exception cref="InvalidOperationException">It has not.</exception>
+    internal Layout LayoutOf<T>(string role)
+        where T : unmanaged => Layout.Of<T>(role) is var layout && _layouts.Contains(layout) ? layout : throw new InvalidOperationException(
+            role == Layout.Roles.Component ? $"No entity type of {Name} has the component {layout.Name}." : $"{Name} has no handler for {layout.Name}.");
+
+    /// <summary>Copies the components that are seen at least so widely, and returns them.</summary>
+    internal Span<byte> Visible(scoped ReadOnlySpan<byte> block, Seen least, Span<byte> buffer)
+    {
+        var length = 0;
+        while (ComponentBlock.TryNext(ref block, out var entry))
+        {
+            if (_seen[entry[0]] < least)
+                continue;
+
+            entry.CopyTo(buffer[length..]);
+            length += entry.Length;
+        }
+
+        return buffer[..length];
+    }
+
+    private void CheckNumbers()
+    {
+        if (_layouts.GroupBy(layout => (layout.Role, layout.Number)).FirstOrDefault(same => same.Count() > 1) is { Key: var (role, number) } same)
+            throw new InvalidOperationException($"{string.Join(" and ", same.Select(layout => layout.Name))} are both {role} {number}.");
+        if (_layouts.GroupBy(layout => (layout.Role, layout.Name)).FirstOrDefault(twins => twins.Count() > 1) is { } twins)
+            throw new InvalidOperationException($"Two {twins.Key.Role}s are both called {twins.Key.Name}.");
+    }
+
+    private void Prepare(EntityType type)
+    {
+        var size = type.Components.Sum(component => ComponentBlock.HeaderSize + component.Size);
+        var limit = type == Players ? ComponentBlock.PlayerBytesMax : ComponentBlock.EntityBytesMax;
+        if (size > limit)
+            throw new InvalidOperationException($"The components of '{type.Name}' take {size} bytes, counting 2 more for each: the limit is {limit}.");
+        if (type != Players && type.Components.FirstOrDefault(component => component.Seen == Seen.BySelf) is { } hidden)
+            throw new InvalidOperationException($"'{type.Name}' has the component {hidden.Name}, but Seen.BySelf is only for players.");
+
+        type.Systems = [.. Handlers.Where(handler => handler.Event is null && type.Has(handler.Component!))];
+        foreach (var component in type.Components)
+            _seen[component.Number] = component.Seen;
+    }
+
+    private void Prepare(Handler handler)
+    {
+        if (handler.Component is { } component && !_layouts.Contains(component))
+            throw new InvalidOperationException($"{handler.Name} would never run: no entity type is declared With<{component.Name}>().");
+        if (handler is not { Component: null, Event: { } handled })
+            return;
+
+        ref var only = ref (handler.IsForUndelivered ? _undelivered : _actions)[handled.Number];
+        only = only is null ? handler : throw new InvalidOperationException($"{only.Name} and {handler.Name} handle the same {handled.Role}.");
+    }
+}

@@ -1,0 +1,25 @@
+namespace PlanetarySurvival.Game;
+
+/// <summary>A system. It changes one component of its entity in place.</summary>
+public delegate void SystemHandler<TComponent>(GameContext c, ref TComponent component);
+
+/// <summary>Handles an action or a message. It changes one component of the player or recipient in place.</summary>
+public delegate void Handler<in TEvent, TComponent>(GameContext c, TEvent e, ref TComponent component);
+
+/// <summary>A handler without its types.</summary>
+/// <param name="Name">How failures are reported.</param>
+/// <param name="Run">Calls the game's code.</param>
+internal sealed record Handler(string Name, Action<GameContext> Run)
+{
+    /// <summary>The component that an entity needs for it to run; null if it needs none.</summary>
+    public Layout? Component { get; init; }
+
+    /// <summary>The action or message that it handles; null for a system.</summary>
+    public Layout? Event { get; init; }
+
+    /// <summary>The period of a system.</summary>
+    public uint Ticks { get; init; }
+
+    /// <summary>Whether it runs for a message that was not delivered.</summary>
+    public bool IsForUndelivered { get; init; }
+}

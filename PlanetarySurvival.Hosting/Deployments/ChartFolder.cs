@@ -1,0 +1,62 @@
+using System.Diagnostics;
+using PlanetarySurvival.Hosting.Engines;
+
+namespace PlanetarySurvival.Hosting.Deployments;
+
+/// <summary>The folder of a published chart, which needs more than the graph can say.</summary>
+/// <param name="deploy">The folder of that name in the checkout or the package.</param>
+/// <param name="chart">Where the chart was published.</param>
+internal sealed class ChartFolder(string deploy, string chart)
+{
+    private static readonly string[] Environments = ["development", "staging", "production"];
+
+    /// <summary>Adds the platform's chart, the files of the monitoring, the values of each environment and, where there is a Helm, what they become.</summary>
+    /// <exception cref="DistributedApplicationException">Helm refuses the chart.</exception>
+    public void Complete()
+    {
+        var home = Path.Combine(deploy, "kubernetes");
+        Copy(home, chart, file => file.Split(Path.DirectorySeparatorChar)[0] is "charts" or "values" or ".helmignore");
+        File.AppendAllText(Path.Combine(chart, "Chart.yaml"), "dependencies: [{ name: platform, version: \"*\" }]\n");
+
+        // Helm prints only the notes of the top chart.
+        Write(Path.Combine(chart, "templates", "NOTES.txt"), "{{ include \"platform.notes\" . }}\n");
+
+        var monitoring = Path.Combine(chart, "charts", "platform", "files", "monitoring");
+        if (Directory.Exists(monitoring))
+            Directory.Delete(monitoring, recursive: true);
+        Copy(Path.Combine(deploy, "monitoring"), monitoring, file => file != "prometheus.yml" && !file.EndsWith(".test.yml", StringComparison.Ordinal));
+
+        if (SearchPath.FindCommand("helm") is { } helm)
+            Array.ForEach(Environments, environment => Render(helm, environment));
+        else
+            Console.Error.WriteLine("The chart is complete, but rendered/ was not written because Helm is not installed.");
+    }
+
+    // Read whole before it is written: the two folders may be the same one.
+    private static void Copy(string from, string to, Func<string, bool> isWanted)
+    {
+        foreach (var file in Directory.GetFiles(from, "*", SearchOption.AllDirectories).Select(file => Path.GetRelativePath(from, file)).Where(isWanted))
+            Write(Path.Combine(to, file), File.ReadAllText(Path.Combine(from, file)));
+    }
+
+    private void Render(string helm, string environment)
+    {
+        // As an upgrade, because an install refuses the placeholders in these values.
+        string[] arguments =
+            ["template", "planet", chart, "--is-upgrade", "--kube-version", "1.35.0", "--values", Path.Combine(chart, "values", $"{environment}.yaml")];
+        using var process = Process.Start(new ProcessStartInfo(helm, arguments) { RedirectStandardOutput = true })!;
+        var objects = process.StandardOutput.ReadToEnd().ReplaceLineEndings("\n");
+        process.WaitForExit();
+        if (process.ExitCode != 0)
+            throw new DistributedApplicationException($"Helm failed to render the chart with the {environment} values; see its output above.");
+
+        // Versions of Helm differ in the empty lines between objects.
+        Write(Path.Combine(chart, "rendered", environment, "objects.yaml"), string.Join("\n---\n", objects.Split("\n---\n").Select(one => one.Trim())) + "\n");
+    }
+
+    private static void Write(string file, string text)
+    {
+        Directory.CreateDirectory(Path.GetDirectoryName(file)!);
+        File.WriteAllText(file, text);
+    }
+}

@@ -1,0 +1,96 @@
+using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Game;
+using PlanetarySurvival.Simulation.State;
+
+namespace PlanetarySurvival.Simulation.Borders;
+
+/// <summary>What the game's handlers and clients may know of ghosts: their visible components, and whether the rules apply to them.</summary>
+/// <remarks><code>
+/// offset  size  field
+///      0     1  Kind     29
+///      1     8  Region   the sender's
+///      9     8  Epoch
+///     17     n  Players  each its id (8), IsInGame (1) and components (2 + n)
+/// </code></remarks>
+internal sealed class GhostComponents(ServerWorld world)
+{
+    private const int HeaderSize = 17;
+    private const int EntrySize = 11;
+
+    private readonly Dictionary<PlayerId, Entry> _entries = [];
+    private readonly Stack<Entry> _spares = new();
+
+    public ReadOnlySpan<byte> Of(PlayerId player) => _entries.TryGetValue(player, out var entry) ? entry.Bytes.AsSpan(0, entry.Length) : default;
+
+    public bool IsInGame(PlayerId player) => _entries.GetValueOrDefault(player) is { IsInGame: true };
+
+    /// <summary>Keeps those of a player who has just become a ghost here.</summary>
+    public void Keep(Player player)
+    {
+        if (world.Game is { } game)
+            Set(player.Id, player is { SeesGame: true, Game.Destination: null }, Visible(game, player, stackalloc byte[ComponentBlock.PlayerBytesMax]));
+    }
+
+    public void Forget(PlayerId player)
+    {
+        if (_entries.Remove(player, out var entry))
+            _spares.Push(entry);
+    }
+
+    public void Send(GameDefinition game, OwnedRegion region, string peer, List<Player> players)
+    {
+        var writer = new WireWriter(world.Output.Reserve(HeaderSize + players.Count * (EntrySize + ComponentBlock.PlayerBytesMax)));
+        Span<byte> buffer = stackalloc byte[ComponentBlock.PlayerBytesMax];
+        writer.Byte((byte)PeerFrameKind.GhostComponents);
+        writer.UInt64(region.Id.Packed);
+        writer.UInt64(region.Epoch);
+        foreach (var player in players)
+        {
+            var visible = Visible(game, player, buffer);
+            writer.UInt64(player.Id.Value);
+            writer.Byte(player.IsInGame ? (byte)1 : (byte)0);
+            writer.UInt16((ushort)visible.Length);
+            writer.Bytes(visible);
+        }
+
+        world.Output.CommitPeer(peer, writer.Length, region.Lease.Deadline);
+    }
+
+    /// <summary>Takes the entries of those players that are ghosts here.</summary>
+    public void OnFrame(ReadOnlySpan<byte> frame, Dictionary<PlayerId, Ghost> ghosts)
+    {
+        var reader = new WireReader(frame[1..]);
+        if (!RegionId.TryUnpack(reader.UInt64(), out var region) || !world.IsCurrent(region, reader.UInt64()))
+            return;
+
+        while (reader.Remaining > 0 && !reader.Failed)
+        {
+            var (player, isInGame) = (new PlayerId(reader.UInt64()), reader.Byte() != 0);
+            var components = reader.Bytes(reader.UInt16());
+            if (!reader.Failed && components.Length <= ComponentBlock.PlayerBytesMax && ghosts.ContainsKey(player))
+                Set(player, isInGame, components);
+        }
+    }
+
+    private static Span<byte> Visible(GameDefinition game, Player player, Span<byte> buffer) => game.Visible(player.Game.Components, Seen.Nearby, buffer);
+
+    private void Set(PlayerId player, bool isInGame, ReadOnlySpan<byte> components)
+    {
+        if (!_entries.TryGetValue(player, out var entry))
+            _entries.Add(player, entry = _spares.TryPop(out var spare) ? spare : new Entry());
+        components.CopyTo(entry.Bytes);
+        entry.Length = components.Length;
+        entry.IsInGame = isInGame;
+    }
+
+    private sealed class Entry
+    {
+        public byte[] Bytes { get; } = new byte[ComponentBlock.PlayerBytesMax];
+
+        public int Length { get; set; }
+
+        public bool IsInGame { get; set; }
+    }
+}

@@ -1,0 +1,46 @@
+using PlanetarySurvival.Game;
+
+namespace PlanetarySurvival.Simulation.Rules;
+
+/// <summary>The components that a handler has opened, decoded at fixed addresses so that references to them stay valid.</summary>
+internal sealed class ComponentScratch
+{
+    private readonly byte[]?[] _memory = new byte[]?[byte.MaxValue + 1];
+    private readonly List<Layout> _opened = [];
+    private readonly byte[] _block = new byte[ComponentBlock.PlayerBytesMax];
+    private int _length;
+
+    /// <summary>The encoded components; with the handler's changes after <see cref="Close"/>.</summary>
+    public ReadOnlySpan<byte> Block => _block.AsSpan(0, _length);
+
+    public void Begin(ReadOnlySpan<byte> block)
+    {
+        _opened.Clear();
+        block.CopyTo(_block);
+        _length = block.Length;
+    }
+
+    public Span<byte> Open(Layout component)
+    {
+        var memory = _memory[component.Number] ??= new byte[component.MemorySize];
+        if (!_opened.Contains(component))
+        {
+            component.Decode(ComponentBlock.Find(Block, component.Number), memory);
+            _opened.Add(component);
+        }
+
+        return memory;
+    }
+
+    /// <exception cref="InvalidOperationException">They do not fit beside the stored components that this build does not know.</exception>
+    public void Close(int bytesMax)
+    {
+        Span<byte> encoded = stackalloc byte[Layout.ComponentBytesMax];
+        foreach (var component in _opened)
+        {
+            component.EncodeMemory(_memory[component.Number], encoded);
+            if (!ComponentBlock.TrySet(_block.AsSpan(0, bytesMax), ref _length, component.Number, encoded[..component.Size]))
+                throw new InvalidOperationException($"{component.Name} does not fit beside the entity's other components: the limit is {bytesMax} bytes.");
+        }
+    }
+}

@@ -1,0 +1,128 @@
+using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Game;
+using PlanetarySurvival.Simulation.Borders;
+using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.World.Bodies;
+
+namespace PlanetarySurvival.Simulation.Rules;
+
+/// <summary>Finds players and entities for the game's handlers, whether they are in this server's regions or copies from beyond a border.</summary>
+internal sealed class Surroundings(ServerWorld world, GhostExchange ghosts, EntityCopies copies)
+{
+    private readonly List<Entity> _players = [];
+    private readonly List<(Entity Entity, EntityType Type)> _entities = [];
+    private uint _playersTick;
+    private uint _entitiesTick;
+    private EntityComponents _found;
+
+    /// <summary>The players that the game's rules apply to, as of this tick's first call.</summary>
+    public List<Entity> Players
+    {
+        get
+        {
+            if (_playersTick != world.Tick)
+                ListPlayers();
+            return _players;
+        }
+    }
+
+    /// <summary>The awake entities that have a type in the game, as of this tick's first call.</summary>
+    public List<(Entity Entity, EntityType Type)> Entities
+    {
+        get
+        {
+            if (_entitiesTick != world.Tick)
+                ListEntities();
+            return _entities;
+        }
+    }
+
+    public static Entity Of(PlayerId player, WorldPosition place) => new() { Id = player, Place = place, IsUpright = true };
+
+    public static Entity Of(in EntityRecord entity) => new()
+    {
+        Id = entity.Body.Id,
+        Place = entity.Body.Place,
+        Owner = entity.Structure?.Owner ?? default,
+        IsUpright = entity.Motion == EntityMotion.Walking,
+    };
+
+    /// <summary>Finds the newest known state of a player or entity. Its components are valid until the next call.</summary>
+    public bool TryFind(EntityId id, out Found found) => id.IsPlayer ? TryFind(new PlayerId(id.Value), out found) : TryFind(new BodyId(id.Value), out found);
+
+    private bool TryFind(PlayerId id, out Found found)
+    {
+        if (world.Players.TryGetValue(id, out var player) && !player.HasLeft)
+            found = new Found(Of(id, player.Place), player.Region.Id, world.Game?.Players, player.Game.Components);
+        else if (ghosts.TryGet(id, out var ghost))
+            found = new Found(Of(id, ghost.Place), ghost.Region, world.Game?.Players, ghosts.Components.Of(id));
+        else
+            found = default;
+        return !found.Region.IsNone;
+    }
+
+    // An entity that changes its region is in both for a moment. The higher revision is where it has arrived.
+    private bool TryFind(BodyId id, out Found found)
+    {
+        var (newest, holder) = copies.TryGet(id, out var copy) ? (copy.Entity, copy.Region) : default;
+        foreach (var region in world.Regions)
+        {
+            if (region.Entities.TryGet(id, out var own) && !own.IsMessage && (holder.IsNone || own.Revision >= newest.Revision))
+                (newest, holder) = (own, region.Id);
+        }
+
+        _found = newest.Components;
+        found = new Found(Of(newest), holder, world.Game is { } game ? newest.TypeIn(game) : null, _found.Bytes);
+        return !holder.IsNone;
+    }
+
+    private void ListPlayers()
+    {
+        _playersTick = world.Tick;
+        _players.Clear();
+        foreach (var player in world.Players.Values)
+        {
+            if (player.IsInGame)
+                _players.Add(Of(player.Id, player.Place));
+        }
+
+        foreach (var ghost in ghosts.Ghosts)
+        {
+            if (ghosts.Components.IsInGame(ghost.Id) && !world.Hosts(ghost.Id))
+                _players.Add(Of(ghost.Id, ghost.Place));
+        }
+    }
+
+    private void ListEntities()
+    {
+        _entitiesTick = world.Tick;
+        _entities.Clear();
+        foreach (var region in world.Regions)
+        {
+            for (var row = 0; row < region.Entities.VisibleCount; row++)
+                List(region.Entities[row]);
+        }
+
+        foreach (var copy in copies.Copies)
+            List(copy.Entity);
+    }
+
+    private void List(in EntityRecord entity)
+    {
+        if (entity.TypeIn(world.Game!) is { } type)
+            _entities.Add((Of(entity), type));
+    }
+}
+
+/// <summary>A player or entity, the region that holds it, its type if the game knows it, and its components.</summary>
+internal readonly ref struct Found(Entity entity, RegionId region, EntityType? type, ReadOnlySpan<byte> components)
+{
+    public Entity Entity { get; } = entity;
+
+    public RegionId Region { get; } = region;
+
+    public EntityType? Type { get; } = type;
+
+    public ReadOnlySpan<byte> Components { get; } = components;
+}

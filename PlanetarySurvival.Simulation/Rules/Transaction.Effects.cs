@@ -1,0 +1,181 @@
+using System.Numerics;
+using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Game;
+using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.World.Bodies;
+using PlanetarySurvival.World.Movement;
+using PlanetarySurvival.World.Space;
+
+namespace PlanetarySurvival.Simulation.Rules;
+
+// What a handler changes.
+internal sealed partial class Transaction
+{
+    private const long MessageMilliseconds = 10_000;
+
+    /// <summary>The most units of one item that a handler may leave a player with. No count can overflow then.</summary>
+    private const uint CarriedUnitsMax = 1 << 30;
+
+    /// <summary>Further outside its region, a new body would have no physics.</summary>
+    private const double OutsideMetresMax = BodyWorld.MarginMetres - 10;
+
+    public override bool IsSolid
+    {
+        get => _entity is { Structure: not null, IsPassable: false };
+        set => _entity = Require(_entity.Structure is not null, nameof(IsSolid), "a structure") with { IsPassable = !value };
+    }
+
+    public override void Despawn()
+    {
+        Require(_entity.Motion is not (EntityMotion.None or EntityMotion.Message), nameof(Despawn), "a static, rigid or walking entity");
+        _effects.Despawned = 1;
+    }
+
+    public override void Give(ItemId item, uint units)
+    {
+        Count();
+        var name = Content.FindItem(item)?.Name ?? throw new ArgumentException($"The content has no item {item}.", nameof(item));
+        if (_player is null)
+            PutDown(item, units, name);
+        else if ((ulong)_items[item] + units > CarriedUnitsMax || (item.IsInBag && _items[item] == 0 && _items.Bag.Entries.Length >= 2 * Bag.TypesMax))
+            throw Exceeded($"gives {units} {name} to a player who is far beyond the carry limit");
+        else
+            _items[item] += units;
+        _effects.Given[item] += units;
+    }
+
+    public override bool Take(ItemId item, uint units)
+    {
+        Count();
+        if (units == 0 || _items[item] < units)
+            return units == 0;
+
+        _items[item] -= units;
+        _effects.Taken[item] += units;
+        return true;
+    }
+
+    public override void DropInventory()
+    {
+        Player(nameof(DropInventory));
+        _dropsInventory = true;
+    }
+
+    public override void Teleport(WorldPosition place)
+    {
+        Player(nameof(Teleport));
+        _destination = place.MetresFromCentre >= 1 && place.MetresFromCentre <= world.Planet.RadiusMetres + 1000
+            ? new Teleport(0, place, IsToSpawn: false)
+            : throw new ArgumentOutOfRangeException(nameof(place), $"{place} is the planet's centre, or more than 1000 m above its mean surface.");
+    }
+
+    public override void Respawn() => _destination = new Teleport(0, world.Options.SpawnPlace(world.Planet, Player(nameof(Respawn)).Id), IsToSpawn: true);
+
+    public override void WalkTowards(WorldPosition place, double metresPerSecond)
+    {
+        var gait = Walker(nameof(WalkTowards));
+        if (metresPerSecond is not (>= 0 and <= Propulsion.RunMetresPerSecond))
+            throw new ArgumentOutOfRangeException(nameof(metresPerSecond), $"The speed must be 0 to {Propulsion.RunMetresPerSecond} m/s: {metresPerSecond}.");
+
+        var feet = DoubleVector.From(_self.Place);
+        var (frame, way) = (new SurfaceFrame(feet), DoubleVector.From(place) - feet);
+        var yaw = (ushort)(int)Math.Round(Math.Atan2(DoubleVector.Dot(way, frame.Right), DoubleVector.Dot(way, frame.Forward)) / Math.Tau * 65536);
+        _entity = _entity with
+        {
+            Gait = gait with { Yaw = yaw, Forward = (sbyte)Math.Round(metresPerSecond / Propulsion.RunMetresPerSecond * sbyte.MaxValue) },
+            Body = _entity.Body with { Rotation = Walking.Upright(_self.Place, yaw) },
+        };
+    }
+
+    public override void Stop() => _entity = _entity with { Gait = Walker(nameof(Stop)) with { Forward = 0 } };
+
+    public override void Jump() => _entity = _entity with { Gait = Walker(nameof(Jump)) with { Jumps = true } };
+
+    public override void Push(Vector3 metresPerSecond)
+    {
+        var body = Require(_entity.Motion is EntityMotion.Rigid or EntityMotion.Walking, nameof(Push), "a rigid or walking entity").Body;
+        var velocity = DoubleVector.From(body.Velocity) + DoubleVector.From(metresPerSecond);
+        if (!velocity.IsFinite)
+            throw new ArgumentOutOfRangeException(nameof(metresPerSecond), $"The velocity must be finite, but is {metresPerSecond}.");
+
+        _entity = _entity with
+        {
+            Body = body with { Velocity = Propulsion.Bounded(velocity).ToSingle(), IsAsleep = false },
+            Gait = _entity.Gait with { Flags = BodyFlags.None },
+        };
+    }
+
+    public override void Refuse(ActionRefusal reason)
+    {
+        Count();
+        if (reason is ActionRefusal.None or > ActionRefusal.Unsupported)
+            throw new ArgumentOutOfRangeException(nameof(reason), $"{reason} is no reason to refuse something.");
+        if (_refusal == ActionRefusal.None)
+            _refusal = reason;
+    }
+
+    private protected override void Send(EntityId to, Layout message, ReadOnlySpan<byte> payload)
+    {
+        Count();
+        if (to.IsNone)
+            throw new ArgumentException($"{message.Name} has no recipient.", nameof(to));
+        if (_sent.Count == EffectsMax)
+            throw Exceeded($"sends more than {EffectsMax} messages");
+        if (_region.Entities.RoomForMessages <= Outbox.Count + _sent.Count + _created.Count)
+            throw Exceeded($"sends {message.Name} from a region in which {RegionEntities.CountMax} messages are pending");
+
+        _sent.Add(new Envelope(to, _self.Id, Now + MessageMilliseconds).Seal(_region.NextBody(), message.Number, payload, _self.Place));
+    }
+
+    private protected override EntityId Spawn(string type, WorldPosition place, Layout? component, ReadOnlySpan<byte> value)
+    {
+        CountRange(place.DistanceMetres(_self.Place));
+        var kind = Game.TypeNamed(type) ?? throw new ArgumentException($"{Game.Name} has no entity type '{type}'.", nameof(type));
+        if (component is not null && !kind.Has(component))
+            throw new ArgumentException($"'{type}' is not declared With<{component.Name}>().", nameof(component));
+
+        var room = kind.Motion == EntityMotion.Rigid ? _region.Entities.RoomForDrops : _region.Entities.RoomForEntities - Outbox.Count - _sent.Count;
+        if (!HasRoom(room, place))
+            return default;
+
+        Span<byte> block = stackalloc byte[ComponentBlock.EntityBytesMax];
+        var length = 0;
+        ComponentBlock.TrySet(block, ref length, component?.Number ?? 0, value);
+        _created.Add(EntityRecord.Spawned(_region.NextBody(), kind, place) with { Components = new EntityComponents(block[..length]) });
+        _effects.Spawned++;
+        return _created[^1].Body.Id;
+    }
+
+    private void PutDown(ItemId item, uint units, string name)
+    {
+        var place = Vertical.Above(_self.Place, _self.IsUpright ? 1 : _entity.Body.Shape.HalfY + 0.5);
+        if (units > byte.MaxValue * item.UnitsPerSize)
+            throw Exceeded($"puts down {units} {name} at once: the limit is {byte.MaxValue * item.UnitsPerSize}");
+        if (!HasRoom(_region.Entities.RoomForLoot, place))
+            throw Exceeded($"puts down {name} in a region that is full of item drops");
+        if (units > 0)
+            _created.Add(EntityRecord.AtRest(_region.NextBody(), item, units, place, world.Content));
+    }
+
+    private bool HasRoom(int room, WorldPosition place) => _created.Count < EffectsMax
+        ? room > _created.Count && _region.Id.DistanceMetres(place) < OutsideMetresMax
+        : throw Exceeded($"creates more than {EffectsMax} entities and item drops");
+
+    private Player Player(string method)
+    {
+        Require(_player is not null, method, "a player");
+        return _player!;
+    }
+
+    private Gait Walker(string method) => Require(_entity.Motion == EntityMotion.Walking, method, "a walker").Gait;
+
+    private ref readonly EntityRecord Require(bool isMet, string member, string subject)
+    {
+        Count();
+        if (!isMet)
+            throw new InvalidOperationException($"{member} needs {subject}, but the handler runs on '{_type?.Name ?? "an undelivered message"}'.");
+        return ref _entity;
+    }
+}

@@ -1,0 +1,163 @@
+using System.Numerics;
+using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Game;
+using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.World.Bodies;
+using PlanetarySurvival.World.Queries;
+using PlanetarySurvival.World.Space;
+
+namespace PlanetarySurvival.Simulation.Rules;
+
+// What a handler reads.
+internal sealed partial class Transaction
+{
+    private const int NearMax = 32;
+    private const double GroundSearchMetres = 20;
+
+    private readonly Entity[] _near = new Entity[NearMax];
+    private readonly DoubleVector[] _spawnPoints = [.. world.Options.SpawnPositions().DefaultIfEmpty().Select(DirectionOf)];
+
+    public override Entity Self => _self;
+
+    public override Entity Target => _trigger.Target;
+
+    public override EntityId Sender => _trigger.Sender;
+
+    public override long Now => world.Date.ToUnixTimeMilliseconds();
+
+    public override Vector3 Velocity => _player?.Body.Velocity ?? _entity.Body.Velocity;
+
+    public override bool IsOnGround => ((_player?.Body.Flags ?? _entity.Gait.Flags) & BodyFlags.OnGround) != 0;
+
+    public override double WaterDepthMetres => Math.Max(0, world.Planet.WaterMetres - _self.Place.MetresFromCentre);
+
+    public override Stock Items => _items;
+
+    internal override ReadOnlySpan<byte> Payload => _payload.AsSpan(0, _payloadLength);
+
+    public override Entity? NearestPlayer(double metres)
+    {
+        CountRange(metres);
+        var nearest = default(Entity?);
+        foreach (var player in surroundings.Players)
+        {
+            if (player.Place.DistanceMetres(_self.Place) is var distance && distance <= metres && player.Id != _self.Id)
+                (nearest, metres) = (player with { Metres = distance }, distance);
+        }
+
+        return nearest;
+    }
+
+    public override bool Sees(Entity other)
+    {
+        Count();
+        var (from, to) = (EyesOf(_self), EyesOf(other));
+        var metres = from.DistanceMetres(to);
+        return metres <= RangeMetresMax &&
+            !GroundQueries.TryRaycast(world.Field, from, new GroundRayQuestion(default, to.RelativeTo(from), (float)metres), out _) &&
+            !world.Structures.IsBetween(DoubleVector.From(from), DoubleVector.From(to), new BodyId(_self.Id.IsPlayer ? 0 : _self.Id.Value), wallsOnly: false);
+
+        static WorldPosition EyesOf(Entity entity) => entity.IsUpright ? Vertical.Above(entity.Place, 1.2) : entity.Place;
+    }
+
+    public override bool HasAccess(Entity structure)
+    {
+        var player = Player(nameof(HasAccess));
+        var isAllowed = structure.Owner.IsNone ? false : access.Allows(structure.Owner, player.Id);
+        if (isAllowed is null)
+            Refuse(ActionRefusal.TooSoon);
+        return isAllowed == true;
+    }
+
+    public override double MetresFromSpawn(WorldPosition place)
+    {
+        Count();
+        var nearest = double.MaxValue;
+        foreach (var point in _spawnPoints)
+            nearest = Math.Min(nearest, (point - DirectionOf(place)).Length);
+        return nearest * world.Planet.RadiusMetres;
+    }
+
+    public override WorldPosition? GroundAround(double metres)
+    {
+        CountRange(metres);
+        var frame = new SurfaceFrame(DoubleVector.From(_self.Place));
+        var (sine, cosine) = Angle.SineCosine((ushort)Random(ushort.MaxValue + 1));
+        var place = WorldPosition.From(_self.Place, ((frame.Forward * cosine + frame.Right * sine) * metres).ToSingle());
+        return GroundQueries.TryFloor(world.Field, place, GroundSearchMetres, out var floor) && floor.MetresFromCentre > world.Planet.WaterMetres &&
+            floor.DistanceMetres(_self.Place) <= RangeMetresMax ? floor : null;
+    }
+
+    public override int Random(int count)
+    {
+        Count();
+        ArgumentOutOfRangeException.ThrowIfNegativeOrZero(count);
+        return (int)(BodyIds.Mix(_self.Id.Value, _region.Log.Number ^ (ulong)Now << 20, (ulong)_calls).Value % (ulong)count);
+    }
+
+    private protected override Span<byte> Open(Layout component)
+    {
+        Count();
+        return _type?.Has(component) == true
+            ? _components.Open(component)
+            : throw new InvalidOperationException($"'{_type?.Name ?? "An undelivered message"}' is not declared With<{component.Name}>().");
+    }
+
+    private protected override bool TryRead(EntityId entity, Layout component, out ReadOnlySpan<byte> bytes)
+    {
+        Count();
+        var isFound = surroundings.TryFind(entity, out var found);
+        bytes = ComponentBlock.Find(found.Components, component.Number);
+        return isFound && found.Type?.Has(component) == true && found.Entity.Place.DistanceMetres(_self.Place) <= RangeMetresMax;
+    }
+
+    private protected override ReadOnlySpan<Entity> Near(Layout component, double metres)
+    {
+        CountRange(metres);
+        var count = 0;
+        if (Game.Players.Has(component))
+        {
+            foreach (var player in surroundings.Players)
+                Insert(player, metres, ref count);
+        }
+
+        foreach (var (entity, type) in surroundings.Entities)
+        {
+            if (type.Has(component))
+                Insert(entity, metres, ref count);
+        }
+
+        return _near.AsSpan(0, count);
+    }
+
+    private static DoubleVector DirectionOf(WorldPosition place) => DoubleVector.From(place).NormalizedOr(new DoubleVector(0, 1, 0));
+
+    // An entity that changes its region is listed twice.
+    private void Insert(in Entity entity, double metresMax, ref int count)
+    {
+        var metres = entity.Place.DistanceMetres(_self.Place);
+        if (metres > metresMax || entity.Id == _self.Id || (count == NearMax && metres >= _near[^1].Metres))
+            return;
+
+        foreach (ref readonly var known in _near.AsSpan(0, count))
+        {
+            if (known.Id == entity.Id)
+                return;
+        }
+
+        count = Math.Min(count + 1, NearMax);
+        var row = count - 1;
+        for (; row > 0 && _near[row - 1].Metres > metres; row--)
+            _near[row] = _near[row - 1];
+        _near[row] = entity with { Metres = metres };
+    }
+
+    private void CountRange(double metres)
+    {
+        Count();
+        if (metres is not (>= 0 and <= RangeMetresMax))
+            throw Exceeded($"reaches {metres:0.#} m: the limit is {RangeMetresMax} m");
+    }
+}

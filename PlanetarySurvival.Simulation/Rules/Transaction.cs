@@ -1,0 +1,232 @@
+using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Game;
+using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Structures;
+using PlanetarySurvival.World.Bodies;
+
+namespace PlanetarySurvival.Simulation.Rules;
+
+/// <summary>
+/// Runs the game's handlers. They change copies, which replace the state only if all of them return. The changes then enter the region's log in one tick, so
+/// they become durable together. One object serves all handlers in turn.
+/// </summary>
+internal sealed partial class Transaction(ServerWorld world, GameDefinition game, Surroundings surroundings, Access access) : GameContext(game)
+{
+    private const uint TicksPerReport = 10 * ProtocolLimits.TickRate;
+
+    private readonly Dictionary<string, uint> _reportedTicks = new(StringComparer.Ordinal);
+    private readonly ComponentScratch _components = new();
+    private readonly byte[] _payload = new byte[Layout.MessageBytesMax];
+    private readonly List<EntityRecord> _created = [];
+    private readonly List<EntityRecord> _sent = [];
+    private OwnedRegion _region = null!;
+    private Player? _player;
+    private EntityRecord _entity;
+    private EntityType? _type;
+    private Entity _self;
+    private Trigger _trigger;
+    private int _payloadLength;
+    private Stock _items;
+    private GameEffects _effects;
+    private Teleport? _destination;
+    private bool _dropsInventory;
+    private int _calls;
+    private ActionRefusal _refusal;
+    private InvalidOperationException? _exceeded;
+
+    /// <summary>The messages of committed handlers. <see cref="Messages"/> delivers or logs them before the tick ends.</summary>
+    public Queue<(OwnedRegion Region, EntityRecord Message)> Outbox { get; } = new();
+
+    /// <summary>The name of the handler that runs now. Other threads may read it.</summary>
+    public string? Running { get; private set; }
+
+    /// <summary>Called after a handler with effects has committed, in time for entries of the same log frame.</summary>
+    public Action<OwnedRegion, GameEffects>? Committed { get; set; }
+
+    /// <summary>Runs those of the handlers whose component a player has. Returns why nothing changed, if so.</summary>
+    public ActionRefusal Run(Player player, ReadOnlySpan<Handler> handlers, in Trigger trigger = default, ReadOnlySpan<byte> payload = default)
+    {
+        _region = player.Region;
+        _player = player;
+        _entity = default;
+        _type = Game.Players;
+        _self = Surroundings.Of(player.Id, player.Place);
+        _items = player.Items;
+        _components.Begin(player.Game.Components);
+        return Run(handlers, trigger, payload);
+    }
+
+    /// <summary>The same for an entity that is not leaving its region, or for a message that has expired.</summary>
+    public ActionRefusal Run(
+        OwnedRegion region, in EntityRecord entity, ReadOnlySpan<Handler> handlers, in Trigger trigger = default, ReadOnlySpan<byte> payload = default)
+    {
+        _region = region;
+        _player = null;
+        _entity = entity;
+        _type = entity.TypeIn(Game);
+        _self = Surroundings.Of(entity) with { Id = entity.IsMessage ? default : entity.Body.Id };
+        _items = default;
+        _components.Begin(entity.IsMessage ? default : _entity.Components.Bytes);
+        return Run(handlers, trigger, payload);
+    }
+
+    private ActionRefusal Run(ReadOnlySpan<Handler> handlers, in Trigger trigger, ReadOnlySpan<byte> payload)
+    {
+        Begin(trigger, payload);
+        var last = default(Handler);
+        try
+        {
+            foreach (var handler in handlers)
+            {
+                if (_refusal == ActionRefusal.None && (handler.Component is null || _type?.Has(handler.Component) == true))
+                    Call(last = handler);
+            }
+
+            _components.Close(_player is null ? ComponentBlock.EntityBytesMax : ComponentBlock.PlayerBytesMax);
+            if (_refusal == ActionRefusal.None)
+                Create();
+        }
+        catch (Exception exception) when (last is not null)
+        {
+            Report(last, exception);
+            return ActionRefusal.Impossible;
+        }
+        finally
+        {
+            Running = null;
+        }
+
+        if (last is null && !_entity.IsMessage)
+            return ActionRefusal.Impossible;
+        if (_refusal == ActionRefusal.None)
+            Commit();
+        return _refusal;
+    }
+
+    private void Begin(in Trigger trigger, ReadOnlySpan<byte> payload)
+    {
+        // A newer build's message may have more fields.
+        _payloadLength = Math.Min(payload.Length, _payload.Length);
+        payload[.._payloadLength].CopyTo(_payload);
+        _trigger = trigger;
+        _effects = new GameEffects { Delivered = trigger.IsMessage && !_entity.IsMessage ? 1 : 0, Undelivered = _entity.IsMessage ? 1 : 0 };
+        _created.Clear();
+        _sent.Clear();
+        _destination = null;
+        _dropsInventory = false;
+        _calls = 0;
+        _refusal = ActionRefusal.None;
+        _exceeded = null;
+    }
+
+    private void Call(Handler handler)
+    {
+        Running = handler.Name;
+        handler.Run(this);
+
+        // The handler may have caught it.
+        if (_exceeded is not null)
+            throw _exceeded;
+    }
+
+    private void Report(Handler handler, Exception cause)
+    {
+        var isRepeat = _reportedTicks.TryGetValue(handler.Name, out var tick) && world.Tick - tick < TicksPerReport;
+        if (!isRepeat)
+            _reportedTicks[handler.Name] = world.Tick;
+        world.Output.Requests.Add(new HandlerFailed(handler.Name, _self.Id, cause) { IsRepeat = isRepeat });
+    }
+
+    private void Commit()
+    {
+        foreach (var message in _sent)
+            Outbox.Enqueue((_region, message));
+        _effects.Sent = _sent.Count;
+
+        var hasEffects = _effects != default;
+        if (_player is not null)
+            Commit(_player, hasEffects);
+        else if (_effects.Despawned > 0)
+            _region.Entities.Remove(_entity.Body.Id);
+        else if (!_entity.IsMessage)
+            CommitEntity();
+        if (hasEffects)
+            Committed?.Invoke(_region, _effects);
+    }
+
+    // The first change of the state, and the last step that can fail.
+    private void Create()
+    {
+        for (var i = 0; i < _created.Count; i++)
+        {
+            if (_created[i].IsDrop ? _region.Entities.TryAddLoot(_created[i]) : _region.Entities.Add(_created[i]) == BodyRefusal.None)
+                continue;
+
+            foreach (var added in _created[..i])
+                _region.Entities.Remove(added.Body.Id);
+            throw Exceeded($"creates something at {_created[i].Body.Place}, where the region cannot hold it");
+        }
+    }
+
+    private void Commit(Player player, bool hasEffects)
+    {
+        if (_dropsInventory)
+            PutDownItems(player);
+
+        var isExchange = hasEffects || _items != player.Items;
+        if (!isExchange && _destination is null && _components.Block.SequenceEqual(player.Game.Components))
+            return;
+
+        player.Items = _items;
+        player.Game.Components = _components.Block;
+        player.Game.Destination ??= _destination;
+        player.Changed = player.Unsaved = true;
+        if (isExchange)
+            player.LogExchange();
+    }
+
+    private void PutDownItems(Player player)
+    {
+        foreach (var drop in Ruins.Above(player.Place, _items, _region.NextBody, world.Content))
+        {
+            if (_region.Entities.TryAddLoot(drop with { DroppedBy = player.Id }))
+                _items[drop.Item] -= drop.Units;
+        }
+    }
+
+    // A walker's gait alone is logged with its motion, a few times a second.
+    private void CommitEntity()
+    {
+        var resident = _region.Entities.Game.Find(_entity.Body.Id);
+        _region.Entities.TryGet(_entity.Body.Id, out var before);
+        if (!_components.Block.SequenceEqual(_entity.Components.Bytes) || _entity.IsPassable != before.IsPassable ||
+            _entity.Body.Velocity != before.Body.Velocity)
+        {
+            _region.Entities.Change(_entity with { Components = new EntityComponents(_components.Block), Revision = before.Revision + 1 });
+        }
+        else if (resident is not null && _entity.Gait != before.Gait)
+        {
+            resident.Record = _entity;
+            resident.HasMoved = true;
+            _region.Entities.Changed.Add(_entity.Body.Id);
+        }
+
+        if (_entity.IsPassable != before.IsPassable)
+            world.WakeNear(_entity.Body.Place, Structure.MetresMax);
+    }
+
+    private void Count()
+    {
+        if (++_calls > CallsMax)
+            throw Exceeded($"called its context more than {CallsMax} times");
+    }
+
+    private InvalidOperationException Exceeded(string limit) => _exceeded ??= new InvalidOperationException($"The handler {limit}.");
+}
+
+/// <summary>Why a handler runs: for a system nothing is set.</summary>
+/// <param name="Target">Of an action.</param>
+/// <param name="Sender">Of a message.</param>
+/// <param name="IsMessage">Whether it is a message.</param>
+internal readonly record struct Trigger(Entity Target = default, EntityId Sender = default, bool IsMessage = false);

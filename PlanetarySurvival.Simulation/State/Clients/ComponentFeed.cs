@@ -1,0 +1,76 @@
+using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Contracts.Snapshots;
+using PlanetarySurvival.Game;
+
+namespace PlanetarySurvival.Simulation.State;
+
+/// <summary>Sends one client the components that changed: its own with its bag, and those of the entities in its view. Each hello begins a new feed.</summary>
+/// <param name="sinceTick">When the hello came.</param>
+internal sealed class ComponentFeed(uint sinceTick)
+{
+    /// <summary>A message is closed at this size, which is about one fragment. At 30 messages a second that is 130 kbit/s.</summary>
+    private const int BytesPerMessage = 540;
+
+    /// <summary>Nothing is queued for a client that has acknowledged no snapshot for so long: a full reliable queue would end its connection.</summary>
+    private const uint SilenceTicksMax = ProtocolLimits.TickRate;
+
+    private readonly uint[] _sent = new uint[SnapshotLimits.SlotsMax];
+    private readonly byte[] _own = new byte[ComponentBlock.PlayerBytesMax];
+    private int _ownLength = -1;
+    private Bag _bag;
+    private int _nextSlot;
+
+    /// <summary>Sends the player's own state if it has changed.</summary>
+    public void SendOwn(ServerWorld world, Player player)
+    {
+        if (world.Game is not { } game)
+            return;
+
+        var visible = game.Visible(player.Game.Components, Seen.BySelf, stackalloc byte[ComponentBlock.PlayerBytesMax]);
+        if (_ownLength >= 0 && _bag == player.Game.Bag && visible.SequenceEqual(_own.AsSpan(0, _ownLength)))
+            return;
+
+        visible.CopyTo(_own);
+        _ownLength = visible.Length;
+        _bag = player.Game.Bag;
+        var update = new ComponentUpdate { Id = player.Id.Value, IsPlayer = true, Components = _own.AsSpan(0, _ownLength), Bag = _bag };
+        var writer = Begin(world, update.Size);
+        update.Write(ref writer);
+        Send(world, player.Client!, writer.Length);
+    }
+
+    /// <summary>Sends the player's own state and as many others as fit. The slots take turns.</summary>
+    public void Step(ServerWorld world, Player player, Scene scene, SceneComponents components)
+    {
+        var client = player.Client!;
+        if (world.Tick - Math.Max(client.Seen.Tick, sinceTick) > SilenceTicksMax)
+            return;
+
+        SendOwn(world, player);
+        var writer = Begin(world, BytesPerMessage + ComponentUpdate.SizeMin + ComponentBlock.PlayerBytesMax);
+        for (var left = _sent.Length; left > 0 && writer.Length < BytesPerMessage; left--)
+        {
+            var row = client.View!.RowOf(_nextSlot);
+            var version = row < 0 ? 0 : components.VersionOf(scene, row);
+            if (version != 0 && version != _sent[_nextSlot])
+                components.UpdateOf(scene, row).Write(ref writer);
+            _sent[_nextSlot] = version;
+            _nextSlot = (_nextSlot + 1) % _sent.Length;
+        }
+
+        if (writer.Length > 1)
+            Send(world, client, writer.Length);
+    }
+
+    private static WireWriter Begin(ServerWorld world, int size)
+    {
+        var writer = new WireWriter(world.Output.Reserve(1 + size));
+        writer.Byte((byte)MessageKind.ComponentUpdates);
+        return writer;
+    }
+
+    // Without a deadline: an update that was dropped would never be repeated, and a client takes updates only from its primary.
+    private static void Send(ServerWorld world, Client client, int length) =>
+        world.Output.CommitClient(client.Connection, length, Delivery.Reliable, Deadline.None);
+}

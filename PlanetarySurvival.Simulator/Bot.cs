@@ -1,0 +1,84 @@
+using PlanetarySurvival.Client.Components;
+using PlanetarySurvival.Client.Snapshots;
+using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Game;
+using PlanetarySurvival.World.Content;
+
+namespace PlanetarySurvival.Simulator;
+
+/// <summary>What a simulated player's client knows. Nothing is predicted, so all of it is a round trip old.</summary>
+public sealed class Bot
+{
+    private readonly SimulatedPlayer _player;
+    private readonly GameDefinition _game;
+
+    internal Bot(SimulatedPlayer player, GameDefinition game, Func<Bot, PlayerInput> play)
+    {
+        _player = player;
+        _game = game;
+        Play = play;
+        Components = new KnownComponents(game);
+    }
+
+    /// <summary>Its player.</summary>
+    public PlayerId Id => _player.Id;
+
+    /// <summary>The number of the input that is asked for. Actions need to be <see cref="PlayerAction.TicksBetween"/> inputs apart.</summary>
+    public uint Tick => _player.Inputs + 1;
+
+    /// <summary>Where its feet are.</summary>
+    public WorldPosition Place => _player.Place;
+
+    /// <summary>The game's content.</summary>
+    public GameContent Content => _game.Content;
+
+    /// <summary>What it carries.</summary>
+    public Stock Items => new(_player.Last.Inventory, Components.Bag);
+
+    internal Func<Bot, PlayerInput> Play { get; }
+
+    internal KnownComponents Components { get; }
+
+    /// <summary>Returns one of its own components.</summary>
+    public TComponent Own<TComponent>()
+        where TComponent : unmanaged => Read<TComponent>(Id);
+
+    /// <summary>Returns a component of a player or entity in view; zeros if it has not been sent.</summary>
+    public TComponent Read<TComponent>(EntityId entity)
+        where TComponent : unmanaged
+    {
+        var layout = _game.LayoutOf<TComponent>(Layout.Roles.Component);
+        return layout.Decode<TComponent>(ComponentBlock.Find(Components.Of(entity), layout.Number));
+    }
+
+    /// <summary>Returns the nearest entity, structure or item drop in view with this name of its type or item; null if there is none.</summary>
+    public Entity? Nearest(string name)
+    {
+        var nearest = default(Entity?);
+        foreach (var body in _player.Bodies)
+        {
+            var metres = body.Place.DistanceMetres(Place);
+            if (!(nearest?.Metres <= metres) && NameOf(body) == name)
+                nearest = new Entity { Id = body.Id, Place = body.Place, Metres = metres, Owner = body.Owner };
+        }
+
+        return nearest;
+    }
+
+    /// <summary>Returns an input that walks or runs towards a place.</summary>
+    public PlayerInput Towards(double x, double z, bool runs = false)
+    {
+        var feet = Place.RelativeTo(default);
+        var yaw = (ushort)(int)(Math.Atan2(x - feet.X, z - feet.Z) / Math.Tau * 65536);
+        return new PlayerInput(0, sbyte.MaxValue, yaw, 0, runs ? PlayerButtons.Run : PlayerButtons.None);
+    }
+
+    /// <summary>Returns one of the game's actions, for <see cref="PlayerInput.Action"/>.</summary>
+    public PlayerAction Perform<TAction>(TAction action, EntityId target = default)
+        where TAction : unmanaged => GameAction.Of(_game.LayoutOf<TAction>(Layout.Roles.Action), action, target, Hand.Right);
+
+    private string? NameOf(in BodyState body) => body.Type != 0
+        ? _game.TypeOf(body.Type)?.Name
+        : Content.FindStructure(body.ItemId.Number)?.Name ?? Content.FindItem(body.ItemId)?.Name;
+}

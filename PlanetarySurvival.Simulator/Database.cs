@@ -1,0 +1,238 @@
+using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.MeshCoordinator.Mesh;
+using PlanetarySurvival.MeshCoordinator.Storage;
+using PlanetarySurvival.Simulation.Recovery;
+using PlanetarySurvival.Simulation.State;
+
+namespace PlanetarySurvival.Simulator;
+
+/// <summary>
+/// The tables as the programs' statements see them, one transaction after the other. It is slow at times and away at times, and an answer can get lost after
+/// its transaction was committed.
+/// </summary>
+internal sealed partial class Database(Timeline time, Observer observer, Rule without)
+{
+    private readonly Dictionary<PlayerId, PlayerRow> _players = [];
+    private readonly Dictionary<RegionId, FormerOwner> _fences = [];
+    private readonly Dictionary<RegionId, JournalNote> _notes = [];
+    private readonly HashSet<RegionId> _made = [];
+    private readonly SortedDictionary<ChunkId, ChunkEdits> _chunks = [];
+    private readonly SortedDictionary<(RegionId Cell, ulong Entity), EntitySave> _lumps = [];
+
+    /// <summary>Whether it can be reached at all.</summary>
+    public bool Answers { get; set; } = true;
+
+    /// <summary>The longest that a statement takes.</summary>
+    public long MicrosecondsMax { get; set; } = 4 * Timeline.Millisecond;
+
+    public double AnswersLost { get; set; }
+
+    /// <summary>The share of transactions that time out for the caller and are committed up to three seconds later.</summary>
+    public double LateCommits { get; set; }
+
+    /// <summary>Processes that do not reach it, while all others do.</summary>
+    public HashSet<string> CutOff { get; } = [];
+
+    public bool IsHealthy => Answers && AnswersLost == 0 && CutOff.Count == 0;
+
+    public IEnumerable<ChunkEdits> Chunks => _chunks.Values;
+
+    public List<Mail> Mail { get; } = [];
+
+    public IEnumerable<(RegionId Cell, byte[] State)> Entities => _lumps.Select(row => (row.Key.Cell, row.Value.State!));
+
+    /// <summary>What the regions' rows say of themselves.</summary>
+    public IReadOnlyDictionary<RegionId, JournalNote> Notes => _notes;
+
+    public PlayerRow? Find(PlayerId player) => _players.GetValueOrDefault(player);
+
+    /// <summary>A player who has played before, and left.</summary>
+    public void Add(PlayerId player, PlayerRow row) => _players.Add(player, row);
+
+    /// <summary>An edit that was saved long ago.</summary>
+    public void Add(ChunkEdits chunk) => _chunks[chunk.Chunk] = chunk;
+
+    /// <summary>Writes or deletes the row of an item drop or structure.</summary>
+    public void SetEntity(RegionId cell, ulong lump, byte[]? state)
+    {
+        _lumps.Remove((cell, lump));
+        if (state is not null)
+            _lumps.Add((cell, lump), new EntitySave(lump, state, cell));
+    }
+
+    /// <summary>As <c>JournalStore.ForfeitAsync</c>.</summary>
+    public void Forfeit(RegionId region)
+    {
+        foreach (var (id, note) in _notes.Where(note => note.Key.Overlaps(region) && note.Value.Use == JournalUse.Needed).ToArray())
+            _notes[id] = note with { Use = JournalUse.Helps };
+    }
+
+    /// <summary>As <c>JournalStore.ForfeitAllAsync</c>.</summary>
+    public void ForfeitAll(MeshState map)
+    {
+        foreach (var (id, note) in _notes.Where(note => note.Value.Use == JournalUse.Needed).ToArray())
+        {
+            if (map.Regions.GetValueOrDefault(id) is not { } region || !(region.BackupSynced || region.Epoch == note.Epoch))
+                _notes[id] = note with { Use = JournalUse.Helps };
+        }
+    }
+
+    public int Rows => _chunks.Count + _lumps.Count;
+
+    public bool IsMade(RegionId region) => _made.Contains(region);
+
+    /// <summary>Takes a snapshot of all tables. The result puts it back.</summary>
+    public Action Snapshot()
+    {
+        return Of(_players) + Of(_fences) + Of(_notes) + Of(_held) + Of(_made) + Of(_chunks) + Of(_lumps) + Of(Mail);
+
+        static Action Of<T>(ICollection<T> table)
+        {
+            var rows = table.ToList();
+            return () =>
+            {
+                table.Clear();
+                rows.ForEach(table.Add);
+            };
+        }
+    }
+
+    /// <summary>As <c>Fences.Raise</c>.</summary>
+    public void FenceAll(ulong generation)
+    {
+        foreach (var region in ThinWorld.Regions.Union(_fences.Keys).ToArray())
+            _fences[region] = new FormerOwner(generation << MeshLimits.GenerationShift, default);
+        foreach (var (region, note) in _notes.ToArray())
+            _notes[region] = note with { Use = JournalUse.None };
+    }
+
+    /// <summary>As <c>FenceTable.AskAsync</c>.</summary>
+    public LeaseAnswer Prolong(RegionId region, ulong epoch, Guid asker) =>
+        _fences.GetValueOrDefault(region) is var row && row.Epoch < epoch ? LeaseAnswer.NotYet
+        : row == new FormerOwner(epoch, new IncarnationId(asker)) ? LeaseAnswer.Granted
+        : LeaseAnswer.Refused;
+
+    /// <summary>Runs a transaction at some moment, and answers later; null if the asker cannot know what became of it.</summary>
+    public void Ask<T>(Process asker, Func<T> transaction, Action<T?> answer) where T : class
+    {
+        if (LateCommits > 0 && Answers && !CutOff.Contains(asker.Name) && time.Chance(LateCommits))
+        {
+            time.After(time.Between(100L, Timeline.Second), () => asker.Do(() => answer(null)));
+            time.After(time.Between(Timeline.Second, 3 * Timeline.Second), () => transaction());
+            return;
+        }
+
+        time.After(time.Between(200L, MicrosecondsMax), () =>
+        {
+            var result = Answers && !CutOff.Contains(asker.Name) ? transaction() : null;
+            if (result is not null && time.Chance(AnswersLost))
+                result = null;
+
+            var patience = result is null ? Timeline.Second : MicrosecondsMax;
+            time.After(time.Between(100L, patience), () => asker.Do(() => answer(result)));
+        });
+    }
+
+    /// <summary>As <c>FenceStore.RaiseAsync</c>.</summary>
+    public IReadOnlyDictionary<RegionId, FenceRow> Raise(IReadOnlyList<RegionRecord> regions)
+    {
+        var rows = new Dictionary<RegionId, FenceRow>();
+        foreach (var region in regions)
+        {
+            var before = HighestFence(region.Id);
+            TryHold(region.Id, region.Epoch, region.Owner.Incarnation);
+            rows.Add(region.Id, new FenceRow(HighestFence(region.Id)!.Value, before));
+        }
+
+        return rows;
+    }
+
+    /// <summary>As <c>PlayerTable.ClaimAsync</c>.</summary>
+    public PlayerLoad Claim(LoadPlayer load, Guid asker)
+    {
+        var row = _players[load.Player];
+        var region = load.RegionAround(row.Cell);
+        if (row.Session > load.Session)
+            return Answer(LoadOutcome.Replaced);
+        if (region.IsNone || !TryHold(region, load.Regions[region], new IncarnationId(asker)))
+            return Answer(LoadOutcome.Elsewhere);
+
+        if (Probe(new ProbeDatabase([.. load.Bases.Where(position => position.Region.Overlaps(region))])).Missing is [_, ..])
+            return Answer(LoadOutcome.Failed);
+
+        _players[load.Player] = row with { Session = load.Session };
+        return Answer(LoadOutcome.Claimed) with { Epoch = row.Epoch + (without == Rule.JoinRaisesTheEpoch ? 0u : 1) };
+
+        PlayerLoad Answer(LoadOutcome outcome) => new(
+            load.Connection, load.Player, load.Session, outcome, row.Epoch, region, row.Place, row.Inventory, row.Progress)
+        {
+            Extension = row.Extension,
+        };
+    }
+
+    /// <summary>As <c>PlayerTable.LoadAsync</c>.</summary>
+    public RegionLoad Load(LoadRegion load, Guid asker)
+    {
+        if (!TryHold(load.Region, load.Epoch, new IncarnationId(asker)))
+            return new RegionLoad(load.Region, load.Epoch, SaveOutcome.Fenced, false, [], []);
+
+        var (chunks, pagedOut) = (_chunks.Values.Where(row => row.Chunk.Region(load.Region.Level) == load.Region).ToList(), new ChunkSet());
+        if (chunks.Count > load.ChunksMax)
+            chunks.ForEach(row => pagedOut.Add(row.Chunk));
+        return new RegionLoad(
+            load.Region, load.Epoch, SaveOutcome.Committed, !_made.Contains(load.Region.Around(0)), pagedOut.Count > 0 ? [] : chunks,
+            [.. _lumps.Where(row => row.Key.Cell.Overlaps(load.Region)).Select(row => row.Value)])
+        {
+            PagedOut = pagedOut,
+            Notes = JournalNote.SpeakingFor(load.Region, _notes),
+        };
+    }
+
+    /// <summary>As <c>RegionTable.ReadChunksAsync</c>.</summary>
+    public List<ChunkEdits> Read(IEnumerable<ChunkId> chunks) => [.. chunks.Where(_chunks.ContainsKey).Select(chunk => _chunks[chunk])];
+
+    /// <summary>As <c>PlayerTable.TakeAsync</c>: the players of a journal that are somewhere else by now.</summary>
+    public IReadOnlyList<PlayerId> Take(IEnumerable<PlayerWhereabouts> players)
+    {
+        var elsewhere = new List<PlayerId>();
+        foreach (var (player, epoch, cell) in players)
+        {
+            if (_players[player].Epoch > epoch)
+                elsewhere.Add(player);
+            else
+                _players[player] = _players[player] with { Cell = cell };
+        }
+
+        return elsewhere;
+    }
+
+    private bool TryHold(RegionId region, ulong epoch, IncarnationId holder)
+    {
+        if ((HighestFence(region)?.Epoch ?? 0) < epoch)
+        {
+            foreach (var shared in Sharing(region))
+                _fences[shared] = _fences[shared] with { Incarnation = default };
+            _fences[region] = new FormerOwner(epoch, holder);
+        }
+
+        if (_fences.GetValueOrDefault(region) != new FormerOwner(epoch, holder) && without != Rule.Fence)
+            return false;
+
+        observer.Written(region, epoch, holder.Value);
+        return true;
+    }
+
+    private RegionId[] Sharing(RegionId region) =>
+        [.. (without == Rule.FenceBySpace ? [region] : SharedSpace.Of(region)).Where(_fences.ContainsKey)];
+
+    private FormerOwner? HighestFence(RegionId region)
+    {
+        var rows = Sharing(region).Select(id => _fences[id]).ToArray();
+        return rows.Length == 0 ? null : rows.MaxBy(row => row.Epoch);
+    }
+
+    internal sealed record PlayerRow(
+        ulong Epoch, ulong Session, RegionId Cell, WorldPosition Place, Inventory Inventory, Progress Progress = default,
+        PlayerExtension Extension = default);
+}

@@ -1,0 +1,207 @@
+using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Simulation.Bodies;
+using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Transfers;
+using PlanetarySurvival.World.Edits;
+using PlanetarySurvival.World.Voxels;
+
+namespace PlanetarySurvival.Simulator;
+
+/// <summary>
+/// Units of each material that are carried, stored, built or lie about, and that edits put into the ground, less those that they took out. Only gathering and
+/// burning coal change the sums, and both are left out, so an edit or an item that is lost or doubled shows. What mail and a game's handlers add is subtracted.
+/// </summary>
+internal sealed class Matter(WholeMesh mesh)
+{
+    private static readonly EntityRecord[] Spawned = [.. ThinWorld.Regions.SelectMany(region => SpawnDrops.In(region, ThinWorld.Planet))];
+
+    private readonly Dictionary<(ChunkId Chunk, ulong Stamp), MaterialAmounts> _chunks = [];
+
+    // The differences that a forfeit has left: of each material, then of messages and of entities.
+    private readonly long[] _accepted = new long[MaterialAmounts.MaterialsMax + 2];
+    private MaterialAmounts _given;
+    private int _oldChunksFound;
+    private long[] _difference = [];
+
+    /// <summary>How often the running mesh was compared.</summary>
+    public int Checks { get; private set; }
+
+    /// <summary>How many edited chunks the world began with. They are counted, not read.</summary>
+    public int OldChunks { get; set; }
+
+    /// <summary>Null if the mesh runs no game.</summary>
+    public GameLedger? Game { get; } = mesh.Game is { } game ? new GameLedger(mesh, game) : null;
+
+    /// <summary>The world starts with this.</summary>
+    public void Give(in EntityRecord drop) => Add(ref _given, drop.Items(mesh.Content));
+
+    /// <summary>A player starts with this.</summary>
+    public void Give(in Stock items) => Add(ref _given, items);
+
+    /// <summary>Compares what the owners hold now, unless a region is between two owners.</summary>
+    public void CheckOwners()
+    {
+        var regions = mesh.Map.Regions.Values.Select(record => mesh.Servers[record.Owner.Server] is { IsAlive: true } server &&
+            server.World.Region(record.Id) is { Lifecycle.IsLoaded: true, Lease.WasGranted: true } region &&
+                region.Epoch == record.Epoch ? region : null).ToArray();
+        if (regions.Contains(null) || !ThinWorld.Regions.All(mesh.Map.Overlaps) ||
+            (Game is not null && !mesh.Database.Entities.All(row => mesh.Map.Overlaps(row.Cell))))
+            return;
+
+        var (sum, census) = (new MaterialAmounts(), new Census(mesh.Game?.Game));
+        var players = regions.SelectMany(region => region!.Records()).OrderBy(record => record.Epoch).ToArray();
+        foreach (var id in Carriers())
+        {
+            // The source of a transfer may still hold a player that has logged out at the target.
+            var (row, live) = (mesh.Database.Find(id)!, players.LastOrDefault(record => record.Id == id));
+            var (inventory, extension) = live.Id == id && live.Epoch >= row.Epoch ? (live.Inventory, live.Extension) : (row.Inventory, row.Extension);
+            census.Carriers.Add((id, inventory, PlayerGameState.Of(extension)));
+        }
+
+        foreach (var region in regions)
+            Add(ref sum, census, region!, regions!);
+        Checks++;
+        Compare(sum, census, "the owners hold");
+    }
+
+    /// <summary>The sums are as they are: the next comparison starts from the last difference.</summary>
+    public void Rebase()
+    {
+        for (var i = 0; i < _difference.Length; i++)
+            _accepted[i] += _difference[i];
+    }
+
+    /// <summary>The outgoing transfers that are open in the checkpoints.</summary>
+    public IEnumerable<OutgoingTransfer> SavedTransfers() => SavedRegions().SelectMany(region => region.Transfers.Outgoing.Values);
+
+    /// <summary>Compares what the database holds: at any moment, that is what a backup would.</summary>
+    public Census CheckRows()
+    {
+        var (sum, census) = (new MaterialAmounts(), new Census(mesh.Game?.Game));
+        foreach (var (id, row) in Carriers().Select(id => (id, mesh.Database.Find(id)!)))
+            census.Carriers.Add((id, row.Inventory, PlayerGameState.Of(row.Extension)));
+
+        var regions = SavedRegions();
+        var unsaved = Spawned.Where(entity => !mesh.Database.IsMade(RegionId.At(entity.Body.Place, 0))).ToList();
+        foreach (var (cell, state) in mesh.Database.Entities)
+        {
+            var reader = new WireReader(state);
+            var entity = EntityFormat.Read(ref reader);
+            unsaved.RemoveAll(spawned => spawned.Body.Id == entity.Body.Id);
+            if (!reader.Failed && !regions.Any(region => region.Id.Overlaps(cell) && HasArrived(entity, region, regions)))
+                census.Entities.Add(entity);
+        }
+
+        census.Entities.AddRange(unsaved);
+        foreach (var row in mesh.Database.Chunks)
+            Add(ref sum, row.Chunk, row.Stamp, row.Delta);
+
+        Compare(sum, census, "the database holds");
+        return census;
+    }
+
+    private OwnedRegion[] SavedRegions() =>
+    [
+        .. mesh.Database.Notes.Where(note => SharedSpace.CellsOf(note.Key).Any(cell => JournalNote.Speaker(cell, mesh.Database.Notes) == note.Key))
+            .Select(note => WithTransfers(note.Key, note.Value)),
+    ];
+
+    private IEnumerable<PlayerId> Carriers() => mesh.Players.Where(player => player.Role != Role.Gatherer).Select(player => player.Id);
+
+    // The source keeps an item drop until it hears the answer, and it counts at the target from the arrival on.
+    private static bool HasArrived(EntityRecord entity, OwnedRegion source, OwnedRegion[] all) => source.Transfers.Outgoing.Values.Any(transfer =>
+        transfer.Traveller == Traveller.Of(entity.Body.Id) &&
+        all.Any(target => target.Id.Overlaps(transfer.Target) && target.Transfers.Outcomes.GetValueOrDefault(transfer.Id).Decision.Arrived));
+
+    private OwnedRegion WithTransfers(RegionId id, JournalNote checkpoint)
+    {
+        var world = mesh.Servers.Values.First().World;
+        var region = new OwnedRegion(new RegionView(id, checkpoint.Epoch, checkpoint.Server, default, null, default, false, true, false), world);
+        return OpenTransfers.TryRestore(checkpoint.Transfers, region, tick: 0) ? region : throw StoredRows.UnreadableTransfers(id);
+    }
+
+    private void Compare(MaterialAmounts found, Census census, string who)
+    {
+        if (_oldChunksFound < OldChunks)
+            mesh.Observer.Lost($"I3: {who} {_oldChunksFound} of {OldChunks} old edited chunks");
+        _oldChunksFound = 0;
+
+        var expected = _given;
+        foreach (var drop in Spawned)
+            Add(ref expected, drop.Items(mesh.Content));
+        foreach (var entity in census.Entities)
+            Add(ref found, entity.Items(mesh.Content));
+        foreach (var (id, inventory, game) in census.Carriers)
+        {
+            Add(ref found, new Stock(inventory, game.Bag));
+            foreach (var granted in mesh.Mailbox.ReceivedBy(id, game.MailNumber))
+                Add(ref expected, granted);
+        }
+
+        var (messages, entities) = Game?.Balance(census, ref found) ?? default;
+        expected[(int)Material.Coal] = found[(int)Material.Coal] = 0;
+        long[] before = [.. expected, 0, 0], after = [.. mesh.Game?.ChecksMatter == false ? expected : found, messages, entities];
+        _difference = [.. after.Select((now, i) => now - before[i] - _accepted[i])];
+        if (_difference[..^2].Any(units => units != 0))
+            mesh.Observer.Lost($"I3: {who} {string.Join(' ', _difference[..^2].Select(units => $"{units:+0;-0;0}"))} units of each material");
+        if (_difference is not [.., 0, 0])
+            mesh.Observer.Lost($"G2: {who} {_difference[^2]:+0;-0;0} messages and {_difference[^1]:+0;-0;0} entities of the game");
+        Game?.Check(census, who);
+    }
+
+    private void Add(ref MaterialAmounts sum, in Stock items)
+    {
+        var materials = mesh.Content.MaterialsOf(items);
+        for (var i = 0; i < MaterialAmounts.MaterialsMax; i++)
+            sum[i] += materials[i];
+    }
+
+    private void Add(ref MaterialAmounts sum, Census census, OwnedRegion region, OwnedRegion[] all)
+    {
+        for (var row = 0; row < region.Entities.Count; row++)
+        {
+            if (!HasArrived(region.Entities[row], region, all))
+                census.Entities.Add(region.Entities[row]);
+        }
+
+        var ground = mesh.Servers[region.View.Owner!].World.Ground;
+        foreach (var chunk in ground.Of(region.Id))
+            Add(ref sum, chunk, ground.StampOf(chunk), ground.Encode(chunk));
+        foreach (var row in region.Paging.PagedOut.Count > 0 ? mesh.Database.Chunks.Where(row => region.Paging.PagedOut.Contains(row.Chunk)) : [])
+            Add(ref sum, row.Chunk, row.Stamp, row.Delta);
+    }
+
+    private void Add(ref MaterialAmounts sum, ChunkId chunk, ulong stamp, ReadOnlySpan<byte> delta)
+    {
+        if (chunk.Y <= ThinWorld.OldEditsY)
+        {
+            _oldChunksFound++;
+            return;
+        }
+
+        if (!_chunks.TryGetValue((chunk, stamp), out var edits))
+            _chunks.Add((chunk, stamp), edits = Edits(chunk, delta));
+        for (var i = 0; i < MaterialAmounts.MaterialsMax; i++)
+            sum[i] += edits[i];
+    }
+
+    private static MaterialAmounts Edits(ChunkId chunk, ReadOnlySpan<byte> bytes)
+    {
+        var (sum, field) = (new MaterialAmounts(), new VoxelField(ThinWorld.Planet, chunksMax: 1));
+        field.LoadDelta(chunk, bytes);
+        var delta = field.DeltaOf(chunk)!;
+        for (var i = 0; i < ChunkId.Voxels; i++)
+        {
+            if (!delta.TryGet(i, out var density, out var material))
+                continue;
+
+            var (x, y, z) = (chunk.X * 32 + (i & 31), chunk.Y * 32 + (i >> 5 & 31), chunk.Z * 32 + (i >> 10));
+            sum[material] += VoxelContent.Of(density);
+            sum[(int)ThinWorld.Planet.MaterialOfVoxel(x, y, z)] -= VoxelContent.Of(ThinWorld.Planet.DensityOfVoxel(x, y, z));
+        }
+
+        return sum;
+    }
+}

@@ -1,0 +1,111 @@
+using System.Collections.Concurrent;
+using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Game;
+
+namespace PlanetarySurvival.Simulator;
+
+/// <summary>
+/// Tests a game in the real code of game servers and coordinators, on one thread and from a seed. Each seed crashes servers, cuts links, splits regions and
+/// loses the database in its own way. The simulator checks that no handler fails, and that messages, entities, mail and matter add up.
+/// </summary>
+/// <remarks>
+/// Places are in metres from the north pole, which is the spawn point. Region boundaries run along x = 0 and z = 0, so bots should stay near them. A seed has
+/// 8 or 16 seconds of faults.
+/// </remarks>
+public sealed class MeshSimulator(GameDefinition game)
+{
+    /// <summary>Whether the sum of each raw material is checked. Turn it off for bots that gather, or that run miners.</summary>
+    public bool ChecksMatter { get; set; } = true;
+
+    internal GameDefinition Game { get; } = game;
+
+    internal GameDefinition? Previous { get; private set; }
+
+    internal List<(double X, double Z, Func<Bot, PlayerInput> Play, Stock Items)> Bots { get; } = [];
+
+    internal List<(EntityType Type, double X, double Z)> Entities { get; } = [];
+
+    internal List<(string Name, Func<Census, bool> Holds)> Invariants { get; } = [];
+
+    internal List<(string Name, Func<Census, bool> Holds)> Goals { get; } = [];
+
+    /// <summary>Begins a simulation of a game class.</summary>
+    public static MeshSimulator For<TGame>()
+        where TGame : IGame, new() => new(GameDefinition.Of<TGame>());
+
+    /// <summary>Adds a player.</summary>
+    /// <param name="x">Where it begins.</param>
+    /// <param name="z">Where it begins.</param>
+    /// <param name="play">Returns its input for each tick. Seeds run side by side, so it must keep no state of its own.</param>
+    /// <param name="items">What it carries at first.</param>
+    public MeshSimulator WithBot(double x, double z, Func<Bot, PlayerInput> play, params (string Item, uint Units)[] items)
+    {
+        var stock = new Stock();
+        foreach (var (item, units) in items)
+            stock[Game.Content.ItemNamed(item).Id] += units;
+        Bots.Add((x, z, play, stock));
+        return this;
+    }
+
+    /// <summary>Puts a static, rigid or walking entity on the ground before the mesh starts.</summary>
+    public MeshSimulator WithEntity(string type, double x, double z)
+    {
+        Entities.Add((Game.TypeNamed(type) ?? throw new ArgumentException($"{Game.Name} has no entity type '{type}'.", nameof(type)), x, z));
+        return this;
+    }
+
+    /// <summary>Simulates a rolling update: until the faults end, each server starts with this earlier build or with the game, by chance.</summary>
+    public MeshSimulator UpgradingFrom(GameDefinition previous)
+    {
+        Previous = previous;
+        return this;
+    }
+
+    /// <summary>Adds a condition that must hold for every state of the running mesh that is checked, and for every state of the database.</summary>
+    public MeshSimulator Always(string name, Func<Census, bool> holds)
+    {
+        Invariants.Add((name, holds));
+        return this;
+    }
+
+    /// <summary>Adds a condition that must hold at some time in some seed. It shows that the bots reach what they are meant to test.</summary>
+    public MeshSimulator Sometimes(string name, Func<Census, bool> holds)
+    {
+        Goals.Add((name, holds));
+        return this;
+    }
+
+    /// <summary>Runs seeds on all cores, and returns a summary of what happened in them.</summary>
+    /// <exception cref="SimulationException">A check failed. The message names each seed that did.</exception>
+    public string Run(int seeds, int firstSeed = 1)
+    {
+        ArgumentOutOfRangeException.ThrowIfNegativeOrZero(seeds);
+        ArgumentOutOfRangeException.ThrowIfNegative(firstSeed);
+        var violations = new ConcurrentDictionary<int, string>();
+        var figures = new ConcurrentDictionary<string, int>();
+        Parallel.For(firstSeed, firstSeed + seeds, new ParallelOptions { MaxDegreeOfParallelism = Environment.ProcessorCount }, seed =>
+        {
+            if (Swarm.Run(seed, Rule.None, out var mesh, game: this) is { } violation)
+                violations[seed] = violation;
+            foreach (var (name, figure) in mesh?.Figures ?? [])
+                figures.AddOrUpdate(name, figure, (_, sum) => sum + figure);
+        });
+
+        var missed = Goals.Where(goal => !figures.ContainsKey(GameLedger.FigureOf(goal.Name))).Select(goal => $"In no seed: {goal.Name}");
+        string[] problems = [.. violations.OrderBy(violation => violation.Key).Select(violation => violation.Value), .. missed];
+        return problems.Length == 0
+            ? $"{seeds} seeds from {firstSeed}: {string.Join(", ", figures.OrderBy(figure => figure.Key).Select(figure => $"{figure.Value} {figure.Key}"))}."
+            : throw new SimulationException(string.Join('\n', problems));
+    }
+
+    /// <summary>Runs one seed again, and writes all its faults and events with their times.</summary>
+    /// <exception cref="SimulationException">A check failed.</exception>
+    public void Replay(int seed, TextWriter log)
+    {
+        if (Swarm.Run(seed, Rule.None, out _, log, game: this) is { } violation)
+            throw new SimulationException(violation);
+    }
+}
+
+/// <summary>A check of the <see cref="MeshSimulator"/> failed.</summary>
+public sealed class SimulationException(string message) : Exception(message);

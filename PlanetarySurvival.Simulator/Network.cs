@@ -1,0 +1,43 @@
+namespace PlanetarySurvival.Simulator;
+
+/// <summary>How long messages take, and who cannot reach whom. Links are cut in one direction or in both.</summary>
+internal sealed class Network(Timeline time)
+{
+    private readonly Dictionary<(string From, string To), int> _cuts = [];
+
+    /// <summary>Whether some messages, those of Raft included, are held up for tens of milliseconds.</summary>
+    public bool HasSpikes { get; set; } = true;
+
+    /// <summary>Added to the time that each frame between two game servers takes.</summary>
+    public long PeerDelay { get; set; }
+
+    /// <summary>Between machines of one place: mostly well under a millisecond, now and then held up.</summary>
+    public long Near() => IsSpike(0.01) ? time.Between(5 * Timeline.Millisecond, 80 * Timeline.Millisecond) : time.Between(50L, 600);
+
+    /// <summary>To players: some 10 ms with jitter, so that one datagram may overtake another.</summary>
+    public long Far() => IsSpike(0.02) ? time.Between(30 * Timeline.Millisecond, 150 * Timeline.Millisecond) : time.Between(5_000L, 20_000);
+
+    public bool IsCut(string from, string to) => _cuts.ContainsKey((from, to));
+
+    /// <summary>In either direction.</summary>
+    public bool IsAnyCut(string one, string other) => IsCut(one, other) || IsCut(other, one);
+
+    /// <summary>Nothing gets from one to the other for a while.</summary>
+    public void Cut(string from, string to, long microseconds)
+    {
+        time.Tell($"{from} does not reach {to} for {microseconds / 1000} ms");
+        Cut(from, to);
+        time.After(microseconds, () => Heal(from, to));
+    }
+
+    /// <summary>Nothing gets from one to the other until <see cref="Heal"/>.</summary>
+    public void Cut(string from, string to) => _cuts[(from, to)] = _cuts.GetValueOrDefault((from, to)) + 1;
+
+    public void Heal(string from, string to)
+    {
+        if (--_cuts[(from, to)] == 0)
+            _cuts.Remove((from, to));
+    }
+
+    public bool IsSpike(double probability) => HasSpikes && time.Chance(probability);
+}

@@ -1,0 +1,58 @@
+using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Simulation.State;
+
+namespace PlanetarySurvival.Simulator;
+
+/// <summary>The table of teleport orders, and the check that each is finished and that a finished one stays in effect.</summary>
+internal sealed class TeleportOrders(WholeMesh mesh)
+{
+    /// <summary>Players walk to and fro; any two destinations are much further apart.</summary>
+    private const double StrayMetresMax = 1000;
+
+    private readonly Dictionary<PlayerId, TeleportOrder> _open = [];
+    private ulong _count;
+
+    /// <summary>
+    /// A gatherer goes to the other pole, whose regions are inactive and whose servers may have no link. A digger goes to the other side of a border, so
+    /// that its edits stay in the regions where they are counted.
+    /// </summary>
+    public void Order(SimulatedPlayer player)
+    {
+        if (player.Role is Role.Builder or Role.Bot || player.Last.Tick == 0 || _open.ContainsKey(player.Id))
+            return;
+
+        var place = player.Role == Role.Digger ? ThinWorld.Beside(player.Place.X > 0 ? -3 : 3, mesh.Time.Between(50.0, 70.0))
+            : player.Place.Y > 0 ? ThinWorld.Planet.Surface(WorldPosition.FromMetres(mesh.Time.Between(-3.0, 3.0), -ThinWorld.RadiusMetres, 10))
+            : default(WorldPosition?);
+        Order(player, place);
+    }
+
+    /// <summary>To a place, or to the player's spawn point.</summary>
+    public void Order(SimulatedPlayer player, WorldPosition? place)
+    {
+        mesh.Time.Tell($"{player.Name} is to be teleported to {place?.ToString() ?? "its spawn point"}");
+        _open[player.Id] = new TeleportOrder(player.Id, ++_count, place);
+        mesh.Observer.Destinations.Remove(player.Id);
+    }
+
+    public Directives Read(LoadDirectives load) =>
+        new() { Teleports = [.. _open.Values.Where(order => load.Players.Contains(order.Player))], Mail = mesh.Mailbox.Read(load) };
+
+    public FinishTeleport Finish(FinishTeleport finish)
+    {
+        if (_open.TryGetValue(finish.Player, out var order) && order.Id == finish.Id && _open.Remove(order.Player))
+        {
+            mesh.Time.Tell($"the teleport of player {order.Player} is finished");
+            mesh.Count("teleports");
+            mesh.Observer.Destinations[order.Player] = order.Place ?? ThinWorld.Planet.SpawnPlace(order.Player);
+        }
+
+        return finish;
+    }
+
+    public IEnumerable<string> Troubles() => _open.Keys.Select(player => $"player {player} is not teleported").Concat(
+        from player in mesh.Players
+        where mesh.Observer.Destinations.TryGetValue(player.Id, out var place) && place.DistanceMetres(player.Place) > StrayMetresMax
+        select $"{player.Name} is not where it was teleported to");
+}

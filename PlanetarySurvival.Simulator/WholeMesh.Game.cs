@@ -1,0 +1,59 @@
+using PlanetarySurvival.Game;
+using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.World.Bodies;
+using PlanetarySurvival.World.Content;
+
+namespace PlanetarySurvival.Simulator;
+
+/// <summary>The game that a mesh runs, its activation and its builds.</summary>
+internal sealed partial class WholeMesh
+{
+    private const ulong FirstBot = 101;
+    private const ulong FirstEntity = 2_000_000;
+
+    private bool _isUpgraded;
+
+    /// <summary>Null if the mesh runs no game.</summary>
+    public MeshSimulator? Game { get; }
+
+    public GameContent Content => Game?.Game.Content ?? GameContent.Standard;
+
+    /// <summary>Whether the world may hold mail and the game's records. Each server hears of it by itself.</summary>
+    public bool IsActivated { get; private set; }
+
+    public Mailbox Mailbox { get; }
+
+    /// <summary>The build that a server starts with now.</summary>
+    public GameDefinition? NextBuild() => Game?.Previous is { } previous && !_isUpgraded && Time.Chance(0.6) ? previous : Game?.Game;
+
+    // Most worlds have been active from the start. The others are activated when the faults begin.
+    private void BeginGame()
+    {
+        if (!IsActivated && (Game is not null || _seed % 2 == 0) && _without == Rule.None)
+            Time.After(Beginning, () => IsActivated = true);
+        if (Game is null)
+            return;
+
+        foreach (var (index, (x, z, play, items)) in Game.Bots.Index())
+        {
+            var player = Join(FirstBot + (ulong)index, Role.Bot, ThinWorld.Beside(x, z), items);
+            player.Bot = new Bot(player, Game.Game, play);
+        }
+
+        foreach (var (index, (type, x, z)) in Game.Entities.Index())
+        {
+            var place = Vertical.Above(ThinWorld.Beside(x, z), type.Motion == EntityMotion.Walking ? 0 : type.Shape.HalfY);
+            OldWorld.Save(this, EntityRecord.Spawned(new BodyId(FirstEntity + (ulong)index), type, place));
+        }
+    }
+
+    private void FinishUpgrade()
+    {
+        _isUpgraded = true;
+        foreach (var server in Servers.Values.Where(server => server.IsAlive && server.World.BuiltGame != Game?.Game).ToArray())
+        {
+            server.Terminate();
+            Restart(server, Quiet, isReported: true);
+        }
+    }
+}

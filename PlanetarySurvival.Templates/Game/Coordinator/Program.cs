@@ -1,0 +1,1 @@
+return await PlanetarySurvival.MeshCoordinator.CoordinatorHost.RunAsync(args);

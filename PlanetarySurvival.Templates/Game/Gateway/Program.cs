@@ -1,0 +1,1 @@
+return await PlanetarySurvival.Gateway.GatewayHost.RunAsync(args);

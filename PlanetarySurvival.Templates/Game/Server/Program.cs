@@ -1,0 +1,1 @@
+return await PlanetarySurvival.GameServer.GameServerHost.RunAsync<Rules.Pasture>(args);

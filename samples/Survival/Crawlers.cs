@@ -1,0 +1,98 @@
+using PlanetarySurvival.Game;
+
+namespace PlanetarySurvival.Samples;
+
+/// <summary>A crawler's mind. Times are those of <see cref="GameContext.Now"/>, which mean the same on every server.</summary>
+[Component(5, Seen.Never)]
+public record struct Hunter(long NextBiteAt, long LastPreyAt);
+
+/// <summary>Creatures that appear around players who leave the spawn, and hunt them.</summary>
+public static class Crawlers
+{
+    /// <summary>The name of the entity type.</summary>
+    public const string Type = "crawler";
+
+    /// <summary>This close to a spawn point, players are left alone.</summary>
+    public const double SafeMetres = 150;
+
+    public const int BiteDamage = 8;
+
+    private const double ScentMetres = 45;
+    private const double BiteMetres = 1.8;
+    private const long BiteMilliseconds = 1500;
+
+    /// <summary>Faster than a player walks, and slower than one runs.</summary>
+    private const double Speed = 5;
+
+    private const int PackSize = 2;
+    private const long PatienceMilliseconds = 5 * 60_000;
+
+    public static void Define(GameBuilder game)
+    {
+        game.Walker(1, Type).With<Hunter>().With<Health>();
+        game.Every<Hunter>(ticks: 9, Hunt);
+
+        // Only players have Deaths, so this runs once for each of them.
+        game.Every<Deaths>(10 * Survival.Second, Attract);
+    }
+
+    public static void Die(GameContext c)
+    {
+        c.Give("chitin", (uint)(1 + c.Random(2)));
+        c.Despawn();
+    }
+
+    private static void Attract(GameContext c, ref Deaths _)
+    {
+        if (IsSafe(c, c.Self) || c.Near<Hunter>(GameContext.RangeMetresMax).Length >= PackSize)
+            return;
+
+        if (c.GroundAround(metres: 35) is { } lair && c.MetresFromSpawn(lair) > SafeMetres)
+            c.Spawn(Type, lair);
+    }
+
+    private static void Hunt(GameContext c, ref Hunter hunter)
+    {
+        if (c.NearestPlayer(ScentMetres) is not { } prey || IsSafe(c, prey))
+        {
+            Wait(c, ref hunter);
+            return;
+        }
+
+        // Rounded to minutes, because each change of a component is logged.
+        hunter.LastPreyAt = c.Now - c.Now % 60_000;
+        if (prey.Metres > BiteMetres || !c.Sees(prey))
+        {
+            Chase(c, prey);
+            return;
+        }
+
+        c.WalkTowards(prey.Place, metresPerSecond: 0);
+        if (c.Now < hunter.NextBiteAt)
+            return;
+
+        hunter.NextBiteAt = c.Now + BiteMilliseconds;
+        c.Send(prey, new Hurt(BiteDamage, Harm.Bite));
+    }
+
+    private static void Chase(GameContext c, Entity prey)
+    {
+        c.WalkTowards(prey.Place, Speed);
+
+        // A crawler that makes no headway tries jumping.
+        if (c.Velocity.Length() < Speed / 4 && c.Random(5) == 0)
+            c.Jump();
+    }
+
+    // A crawler sleeps while nobody is near. If its prey has been gone for long when it wakes, it leaves.
+    private static void Wait(GameContext c, ref Hunter hunter)
+    {
+        c.Stop();
+        if (hunter.LastPreyAt == 0)
+            hunter.LastPreyAt = c.Now;
+        else if (c.Now - hunter.LastPreyAt > PatienceMilliseconds)
+            c.Despawn();
+    }
+
+    private static bool IsSafe(GameContext c, Entity player) => c.MetresFromSpawn(player.Place) < SafeMetres;
+}

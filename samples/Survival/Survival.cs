@@ -1,0 +1,24 @@
+using PlanetarySurvival.Game;
+
+namespace PlanetarySurvival.Samples;
+
+/// <summary>
+/// A small survival game, and the one that the stock server runs. It uses only the public game API: none of its rules knows of servers, regions, crashes or
+/// the database.
+/// </summary>
+public sealed class Survival : IGame
+{
+    /// <summary>The ticks of a second, for the periods of systems.</summary>
+    public const int Second = 90;
+
+    public void Define(GameBuilder game)
+    {
+        game.Content("items.json");
+        Injuries.Define(game);
+        Drowning.Define(game);
+        Falling.Define(game);
+        Crawlers.Define(game);
+        Fighting.Define(game);
+        Doors.Define(game);
+    }
+}

@@ -1,0 +1,52 @@
+using PlanetarySurvival.World.Bodies;
+
+namespace PlanetarySurvival.Game.Tests;
+
+public sealed class GameDefinitionTests
+{
+    private static readonly Dictionary<string, Action<GameBuilder>> Mistakes = new()
+    {
+        ["Unmarked needs exactly one of the attributes"] = game => game.Players.With<Unmarked>(),
+        ["Wave cannot be used as component: it is marked as action"] = game => game.Players.With<Wave>(),
+        ["Mana and Rage are both component 1"] = game => game.Players.With<Mana>().With<Rage>(),
+        ["are both component 1"] = game => (_, _) = (game.Players.With<Mana>(), game.Walker(1, "wolf").With<Rage>()),
+        ["Aim has 8 bytes: the limit is 6"] = game => game.OnAction<Aim>((_, _) => { }),
+        ["Dated cannot store its field At of type DateTime"] = game => game.Players.With<Dated>(),
+        ["Maybe cannot store its field Value"] = game => game.Players.With<Maybe>(),
+        ["Every<Mana> would never run"] = game => game.Every<Mana>(1, (_, ref _) => { }),
+        ["Every<Mana> has a period of 0 ticks"] = game => game.Every<Mana>(0, (_, ref _) => { }),
+        ["OnAction<Wave> and OnAction<Wave> #2 handle the same action"] = game => game.OnAction<Wave>((_, _) => { }).OnAction<Wave>((_, _) => { }),
+        ["Seen.BySelf is only for players"] = game => game.Walker(1, "wolf").With<Mana>(),
+        ["1 'wolf' and 1 'bear' share a number or name"] = game => (_, _) = (game.Walker(1, "wolf"), game.Walker(1, "bear")),
+        ["'moon' has an invalid shape"] = game => game.Static(1, "moon", BodyShape.Sphere(100)),
+        ["The content has no structure 'castle'"] = game => game.Structure("castle"),
+        ["needs one <EmbeddedResource Include=\"items.json\" />"] = game => game.Content("items.json"),
+    };
+
+    public static TheoryData<string> Messages => [.. Mistakes.Keys];
+
+    [Theory]
+    [MemberData(nameof(Messages))]
+    public void A_mistake_is_refused_by_name(string message) =>
+        Assert.Contains(message, Assert.Throws<InvalidOperationException>(() => new GameDefinition(new InlineGame(Mistakes[message]))).Message);
+
+    private record struct Unmarked;
+
+    [Component(1, Seen.BySelf)]
+    private record struct Mana(int Points);
+
+    [Component(1, Seen.Nearby)]
+    private record struct Rage(int Points);
+
+    [Component(2, Seen.Never)]
+    private record struct Dated(DateTime At);
+
+    [Component(3, Seen.Never)]
+    private record struct Maybe(int? Value);
+
+    [Action(1)]
+    private record struct Wave;
+
+    [Action(2)]
+    private record struct Aim(float X, float Y);
+}

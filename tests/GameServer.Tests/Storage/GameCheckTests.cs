@@ -1,0 +1,104 @@
+using PlanetarySurvival.Game;
+using PlanetarySurvival.GameServer.Storage;
+using PlanetarySurvival.Storage;
+using PlanetarySurvival.Testing;
+using PlanetarySurvival.World;
+using PlanetarySurvival.World.Content;
+
+namespace PlanetarySurvival.GameServer.Tests.Storage;
+
+/// <summary>Which builds of a game a world accepts, on a real PostgreSQL.</summary>
+public sealed class GameCheckTests(WorldDatabase world) : IClassFixture<WorldDatabase>, IAsyncLifetime
+{
+    public async ValueTask InitializeAsync()
+    {
+        if (PostgresServer.IsInstalled)
+            await world.ExecuteAsync("DELETE FROM world_settings; DELETE FROM world_content; DELETE FROM game_builds; DELETE FROM players");
+    }
+
+    public ValueTask DisposeAsync() => default;
+
+    [Fact]
+    public async Task A_new_world_gets_the_game_and_then_refuses_any_other()
+    {
+        Assert.Equal(Activation.Game, await StartAsync(new Farm<Crop>()));
+
+        var conflicts = await Check(new Farm<Crop> { Name = "Zoo" }).FindConflictsAsync(default);
+
+        Assert.Equal(["The world runs the game Farm, but this server was built with Zoo."], conflicts);
+        Assert.Equal(WorldCheck.FormatVersion, await world.ScalarAsync<int>("SELECT format_version FROM world_settings"));
+    }
+
+    [Theory]
+    [InlineData("INSERT INTO players (player, epoch, session, inventory, updated_at) VALUES (1, 1, 1, '', now())")] // dd1dfa4 recorded no settings
+    [InlineData("INSERT INTO world_settings VALUES (1, 7, 8000, 1, 1)")]
+    public async Task An_existing_world_stays_readable_for_released_servers_until_an_operator_activates_the_game(string existing)
+    {
+        await world.ExecuteAsync(existing);
+
+        Assert.Equal(default, await StartAsync(new Farm<Crop>()));
+        Assert.Equal(WorldCheck.ReleasedFormat, await world.ScalarAsync<int>("SELECT format_version FROM world_settings"));
+        Assert.Equal(0, await world.ScalarAsync<long>("SELECT count(*) FROM world_content WHERE number >= 256"));
+
+        await world.ExecuteAsync(WorldSettingsSql.Activate.Replace("$1", "'Farm'", StringComparison.Ordinal));
+        Assert.Equal(Activation.Game, await StartAsync(new Farm<Crop>()));
+    }
+
+    [Fact]
+    public async Task A_build_may_add_items_and_fields_and_the_previous_build_still_starts()
+    {
+        await StartAsync(new Farm<Crop>());
+
+        Assert.Equal(Activation.Game, await StartAsync(new Farm<Longer.Crop> { Items = 2 }));
+        Assert.Equal(Activation.Game, await StartAsync(new Farm<Crop>()));
+    }
+
+    [Fact]
+    public async Task A_field_that_has_changed_is_refused_by_name()
+    {
+        await StartAsync(new Farm<Crop>());
+
+        var conflict = Assert.Single(await Check(new Farm<Retyped.Crop>()).FindConflictsAsync(default));
+
+        Assert.Matches("component 1 'Crop' as '.*Height.*'.* Fields can only be appended", conflict);
+    }
+
+    private async Task<Activation> StartAsync(IGame game)
+    {
+        var check = Check(game);
+        Assert.Empty(await check.FindConflictsAsync(default));
+        return check.Game.Activation;
+    }
+
+    private WorldCheck Check(IGame game) =>
+        new(world.Source, new Planet(7, 8000), GameContent.Standard) { Game = new HostedGame(new GameDefinition(game)), ActivatesNewWorld = true };
+
+    [Component(1, Seen.Nearby)]
+    private record struct Crop(int Height);
+
+    private static class Longer
+    {
+        [Component(1, Seen.Nearby)]
+        public record struct Crop(int Height, bool IsRipe);
+    }
+
+    private static class Retyped
+    {
+        [Component(1, Seen.Nearby)]
+        public record struct Crop(float Height);
+    }
+
+    private sealed class Farm<TCrop> : IGame
+        where TCrop : unmanaged
+    {
+        public string Name { get; init; } = "Farm";
+
+        public int Items { get; init; } = 1;
+
+        public void Define(GameBuilder game)
+        {
+            var items = Enumerable.Range(256, Items).Select(number => $$"""{ "number": {{number}}, "name": "seed {{number}}", "grams": 1, "stack": 9 }""");
+            game.Content(GameContent.Standard.Extend($$"""{ "items": [{{string.Join(',', items)}}] }""")).Players.With<TCrop>();
+        }
+    }
+}

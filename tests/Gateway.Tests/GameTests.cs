@@ -1,0 +1,138 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Npgsql;
+using PlanetarySurvival.Storage;
+
+namespace PlanetarySurvival.Gateway.Tests;
+
+/// <summary>The activation of a game, and the mailbox. The tests play the game servers' part in the database.</summary>
+public sealed class GameTests(GatewayFixture fixture) : IClassFixture<GatewayFixture>, IAsyncLifetime
+{
+    private const string Game = "/v1/admin/game";
+    private const string Bricks = """{"items":{"brick":10}}""";
+
+    private string _key = "";
+
+    public async ValueTask InitializeAsync()
+    {
+        await fixture.ExecuteAsync("""
+            DELETE FROM server_games; DELETE FROM world_settings; DELETE FROM world_content;
+            INSERT INTO world_settings (id, seed, radius_metres, generator_version, format_version) VALUES (1, 1, 8000, 1, 2);
+            INSERT INTO world_content (kind, number, name) VALUES ('item', 16, 'brick'), ('item', 3000, 'Magic hat'), ('structure', 32, 'storage')
+            """);
+        _key = await KeyAsync(OperatorRole.Admin);
+    }
+
+    public ValueTask DisposeAsync() => default;
+
+    [Fact]
+    public async Task A_game_is_activated_only_when_every_server_can_run_it()
+    {
+        var (name, servers) = (await NewPlayerAsync(), fixture.Mesh.Servers);
+        await fixture.ExecuteAsync("UPDATE world_settings SET format_version = 1");
+        await AssertRefusedAsync(MailOf(name, "1"), Bricks, 409, "no mailbox");
+        foreach (var server in servers.Skip(1))
+            await fixture.ExecuteAsync($"INSERT INTO server_games VALUES ('{server.Name}', '{server.Incarnation}', 'Survival', NULL)");
+
+        // The row of an earlier process does not count: the server may have been rolled back since.
+        await fixture.ExecuteAsync($"INSERT INTO server_games VALUES ('{servers[0].Name}', '{Guid.NewGuid()}', 'Farm', NULL)");
+        await AssertRefusedAsync(Game, """{"game":null}""", 409, $"{servers[0].Name} runs an older release");
+        await ChangeAsync($"incarnation = '{servers[0].Incarnation}'");
+        await AssertRefusedAsync(Game, """{"game":"Survival"}""", 409, $"{servers[0].Name} was built with the game Farm.");
+        await ChangeAsync("game = 'Survival', conflict = 'Item 16 differs.'");
+        await AssertRefusedAsync(Game, """{"game":"Survival"}""", 409, "Item 16 differs.");
+        Assert.Equal(1, await fixture.ExecuteAsync("SELECT format_version FROM world_settings"));
+
+        Assert.True((await SendAsync(HttpMethod.Put, Game, """{"game":null}""")).Body.GetProperty("hasMailbox").GetBoolean());
+        Assert.Equal(201, (await SendAsync(HttpMethod.Put, MailOf(name, "1"), Bricks)).Status);
+        await ChangeAsync("conflict = NULL");
+        Assert.Equal("Survival", (await SendAsync(HttpMethod.Put, Game, """{"game":" Survival "}""")).Body.GetProperty("game").GetString());
+        Assert.Equal(200, (await SendAsync(HttpMethod.Put, Game, """{"game":"Survival"}""")).Status);
+        await AssertRefusedAsync(Game, """{"game":"Farm"}""", 409, "cannot change to another");
+
+        Task ChangeAsync(string columns) => fixture.ExecuteAsync($"UPDATE server_games SET {columns} WHERE server = '{servers[0].Name}'");
+    }
+
+    [Fact]
+    public async Task Concurrent_repeats_of_a_key_grant_once_and_other_items_are_refused()
+    {
+        var name = await NewPlayerAsync();
+
+        var answers = await Task.WhenAll(Enumerable.Range(0, 6).Select(i => SendAsync(
+            HttpMethod.Put, MailOf(name, "order:7"), i % 2 == 0 ? """{"items":{"brick":2,"Magic hat":1}}""" : """{"items":{" magic HAT":1,"Brick":2}}""")));
+
+        Assert.Equal([200, 200, 200, 200, 200, 201], answers.Select(answer => answer.Status).Order());
+        await AssertRefusedAsync(MailOf(name, "order:7"), Bricks, 409, "has granted other items");
+        Assert.Equal(201, (await SendAsync(HttpMethod.Put, MailOf(await NewPlayerAsync(), "order:7"), Bricks)).Status);
+        var grant = Assert.Single((await SendAsync(HttpMethod.Get, $"/v1/admin/players/{name}/mail")).Body.EnumerateArray());
+        Assert.Equal("""{"brick":2,"Magic hat":1}""", grant.GetProperty("items").GetRawText());
+    }
+
+    [Fact]
+    public async Task A_grant_is_delivered_when_the_players_row_covers_it()
+    {
+        var name = fixture.NewName();
+        var (player, _) = await fixture.Gateway.LogInAsync(name);
+        var id = Convert.ToInt64(player, 16);
+        await SendAsync(HttpMethod.Put, MailOf(name, "first"), Bricks);
+        await SendAsync(HttpMethod.Put, MailOf(name, "second"), Bricks);
+
+        await fixture.SaveAsync(player, Mesh.FakeMesh.RegionIds[0]);
+        await fixture.ExecuteAsync($"UPDATE players SET mail_number = (SELECT min(number) FROM player_mail WHERE player = {id}) WHERE player = {id}");
+
+        var grants = (await SendAsync(HttpMethod.Get, $"/v1/admin/players/{name}/mail")).Body.EnumerateArray();
+        Assert.Equal(["first delivered", "second pending"], grants.Select(grant => $"{grant.GetProperty("key")} {grant.GetProperty("status")}"));
+        Assert.Equal("10 brick (key first)", await fixture.ExecuteAsync($"SELECT min(detail) FROM audit_log WHERE did = 'give {name}'"));
+    }
+
+    [Theory]
+    [InlineData("k", """{"items":{"storage":1}}""", "no item 'storage'")]
+    [InlineData("k", """{"items":{"brick'; --":1}}""", "no item 'brick'; --'")]
+    [InlineData("k", """{"items":{"brick":0}}""", "1 to 1000000 units")]
+    [InlineData("k", """{"items":{"brick":4294967297}}""", "1 to 1000000 units")]
+    [InlineData("k", """{"items":{"bri\u0000ck":1}}""", "item names")]
+    [InlineData("k", """{"items":{}}""", "1 to 32 item names")]
+    [InlineData("a%20b", Bricks, "The key must have")]
+    public async Task An_invalid_grant_is_refused_with_its_cause(string key, string body, string cause) =>
+        await AssertRefusedAsync(MailOf(await NewPlayerAsync(), key), body, 400, cause);
+
+    [Fact]
+    public async Task A_grant_needs_a_player_and_an_operator_and_an_activation_an_admin()
+    {
+        var (name, deployed) = (await NewPlayerAsync(), await fixture.DeployedAsync());
+        await AssertRefusedAsync(MailOf("nobody", "k"), Bricks, 404, "nobody");
+
+        using var grant = await deployed.SendAsync(HttpMethod.Put, MailOf(name, "k"), JsonNode.Parse(Bricks), await KeyAsync(OperatorRole.Service));
+        using var activation = await deployed.SendAsync(HttpMethod.Put, Game, new { game = "Survival" }, await KeyAsync(OperatorRole.Operator));
+
+        Assert.Equal((403, 403), ((int)grant.StatusCode, (int)activation.StatusCode));
+    }
+
+    private static string MailOf(string name, string key) => $"/v1/admin/players/{name}/mail/{key}";
+
+    private async Task<string> NewPlayerAsync()
+    {
+        var name = fixture.NewName();
+        await fixture.Gateway.LogInAsync(name);
+        return name;
+    }
+
+    private async Task AssertRefusedAsync(string route, string body, int status, string cause)
+    {
+        var answer = await SendAsync(HttpMethod.Put, route, body);
+        Assert.Equal(status, answer.Status);
+        Assert.Contains(cause, answer.Body.GetProperty("detail").GetString(), StringComparison.Ordinal);
+    }
+
+    private async Task<(int Status, JsonElement Body)> SendAsync(HttpMethod method, string route, string? body = null)
+    {
+        using var answer = await fixture.Gateway.SendAsync(method, route, body is null ? null : JsonNode.Parse(body), _key);
+        return ((int)answer.StatusCode, JsonElement.Parse(await answer.Content.ReadAsStringAsync()));
+    }
+
+    private async Task<string> KeyAsync(OperatorRole role)
+    {
+        await using var database = NpgsqlDataSource.Create(fixture.Database);
+        return (await ApiKeyRows.CreateAsync(database, $"{role} of a test", role, TimeSpan.FromDays(1), default)).Text;
+    }
+}

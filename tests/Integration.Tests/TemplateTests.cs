@@ -1,0 +1,101 @@
+using System.Text.RegularExpressions;
+using PlanetarySurvival.Testing;
+
+namespace PlanetarySurvival.Integration.Tests;
+
+/// <summary>Follows "Write your game" in an empty folder, with the packages of this build.</summary>
+[Collection("whole mesh")]
+[Trait("Tier", "2")]
+public sealed partial class TemplateTests : IDisposable
+{
+    private readonly string _folder = Directory.CreateTempSubdirectory("game template ").FullName;
+
+    // One that no cache knows.
+    private readonly string _version = $"0.0.0-test.{DateTime.UtcNow.Ticks}";
+
+    private string Game => Path.Combine(_folder, "farm");
+
+    [Fact]
+    public async Task The_guide_adds_a_rule_to_a_new_game_which_runs_and_passes_its_simulator_test()
+    {
+        await CreateAsync();
+        FollowGuide(await File.ReadAllTextAsync(Path.Combine(SourceRoot.Find(), "docs", "game.md")));
+        await ChildProcess.RunAsync(Game, ["dotnet", "build", "-warnaserror", "-m:1", "-v", "quiet", "--disable-build-servers"]);
+        await ChildProcess.RunAsync(Game, ["dotnet", "test", "--no-build"]);
+        await ChildProcess.RunAsync(Game, [.. Run("AppHost"), "--publisher", "kubernetes", "--output-path", "chart"]);
+        Assert.True(File.Exists(Path.Combine(Game, "chart", "charts", "platform", "files", "monitoring", "alerts.yml")));
+
+        await using var mesh = ChildProcess.Start(Game, [.. Run("AppHost"), "--ports", "free", "--servers", "2", "--no-monitoring"]);
+        try
+        {
+            await Wait.UntilAsync(() => mesh.HasExited || GatewayLine().IsMatch(mesh.Output), "the mesh is up", TimeSpan.FromMinutes(4));
+            Assert.False(mesh.HasExited, mesh.Output);
+            await using var client = ChildProcess.Start(Game, [.. Run("Client"), GatewayLine().Match(mesh.Output).Groups[1].Value]);
+            await client.WaitForExitAsync(TimeSpan.FromMinutes(2));
+
+            Assert.Matches(@"(?s)Cold: [6-9] degrees.*Cold: 0 degrees.*Left\.", client.Output);
+        }
+        finally
+        {
+            await mesh.TerminateAsync(TimeSpan.FromMinutes(2));
+        }
+    }
+
+    public void Dispose()
+    {
+        Directory.Delete(_folder, recursive: true);
+        var cache = Environment.GetEnvironmentVariable("NUGET_PACKAGES") is { Length: > 0 } folder
+            ? folder
+            : Path.Combine(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), ".nuget", "packages");
+        foreach (var cached in Directory.GetDirectories(cache, "planetarysurvival.*").Select(package => Path.Combine(package, _version)).Where(Path.Exists))
+            Directory.Delete(cached, recursive: true);
+    }
+
+    private static string[] Run(string project) => ["dotnet", $"{project}/bin/Debug/net10.0/Game.{project}.dll"];
+
+    // In the configuration of this test, everything is compiled already.
+    private async Task CreateAsync()
+    {
+        var (feed, configuration) = (Path.Combine(_folder, "packages"), new DirectoryInfo(AppContext.BaseDirectory).Parent!.Name);
+        string[] hive = ["--debug:custom-hive", Path.Combine(_folder, "templates")];
+        await ChildProcess.RunAsync(SourceRoot.Find(),
+        [
+            "dotnet", "pack", "deploy/Packages.slnf", "--no-restore", "-c", configuration, $"-p:PackageOutputPath={feed}", $"-p:PackageVersion={_version}",
+            "-m:1", "-v", "quiet", "--disable-build-servers",
+        ]);
+        await ChildProcess.RunAsync(feed, ["dotnet", "new", "install", $"./PlanetarySurvival.Templates.{_version}.nupkg", .. hive]);
+        await ChildProcess.RunAsync(Directory.CreateDirectory(Game).FullName, ["dotnet", "new", "planetary-game", .. hive]);
+    }
+
+    // Each block of code belongs to the file that the text named last.
+    private void FollowGuide(string guide)
+    {
+        var file = "";
+        foreach (Match step in FileOrBlock().Matches(guide))
+        {
+            var lines = step.Groups["code"].Value.Split('\n', StringSplitOptions.RemoveEmptyEntries);
+            if (step.Groups["file"].Success)
+            {
+                file = Path.Combine(Game, step.Groups["file"].Value);
+            }
+            else if (step.Groups["kind"].Value == "csharp")
+            {
+                File.WriteAllLines(file, lines);
+            }
+            else
+            {
+                var text = File.ReadAllText(file);
+                Assert.Contains(Without('+'), text, StringComparison.Ordinal);
+                File.WriteAllText(file, text.Replace(Without('+'), Without('-'), StringComparison.Ordinal));
+            }
+
+            string Without(char mark) => string.Join('\n', lines.Where(line => line[0] != mark).Select(line => line[1..]));
+        }
+    }
+
+    [GeneratedRegex(@"`(?<file>\w+/\w+\.(?:cs|json))`|```(?<kind>csharp|diff)\n(?<code>.*?)```", RegexOptions.Singleline)]
+    private static partial Regex FileOrBlock();
+
+    [GeneratedRegex(@"Gateway +(http://\S+) ")]
+    private static partial Regex GatewayLine();
+}

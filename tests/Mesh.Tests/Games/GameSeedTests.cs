@@ -1,0 +1,64 @@
+using System.Globalization;
+using PlanetarySurvival.Game;
+using PlanetarySurvival.Testing;
+
+namespace PlanetarySurvival.Mesh_Tests.Games;
+
+/// <summary>
+/// The whole mesh with a game. As in <c>WholeMeshTests</c>, <c>PLANETARY_SEEDS</c> and <c>PLANETARY_FIRST_SEED</c> choose the seeds, and
+/// <c>PLANETARY_SEED</c> writes the events of one to a file.
+/// </summary>
+public sealed class GameSeedTests(ITestOutputHelper output)
+{
+    [Fact]
+    public void No_trouble_breaks_the_survival_game() => Run(SurvivalSeeds.Simulator());
+
+    [Fact]
+    public void Messages_take_effect_once_between_entities_of_all_kinds() => Run(Market.Simulator());
+
+    [Fact]
+    public void A_rolling_update_keeps_what_the_older_build_does_not_know() => Run(Market.Simulator().UpgradingFrom(GameDefinition.Of<Market.First>()));
+
+    [Fact]
+    public void A_broken_invariant_and_a_goal_that_is_missed_are_named()
+    {
+        var simulator = SurvivalSeeds.Simulator().Always("nobody owns armour", census => census.Units("armour") == 0).Sometimes("pigs fly", _ => false);
+
+        var message = Assert.Throws<SimulationException>(() => simulator.Run(seeds: 1)).Message;
+
+        Assert.Matches("seed 1, .* not true that nobody owns armour", message);
+        Assert.Contains("In no seed: pigs fly", message);
+    }
+
+    [Theory]
+    [InlineData(Rule.TargetRefusesEntities)]
+    [InlineData(Rule.TargetTakesEntities)]
+    [Trait("Tier", "2")]
+    internal void Without_a_transfer_rule_messages_are_lost_or_doubled(Rule without)
+    {
+        var game = Market.Simulator();
+        var (seed, violation) = Enumerable.Range(1, 30).Select(seed => (seed, Violation: Swarm.Run(seed, without, out _, game: game)))
+            .FirstOrDefault(found => found.Violation?.Contains("G2:", StringComparison.Ordinal) is true);
+
+        output.WriteLine($"{without}: {violation}");
+        Assert.NotNull(violation);
+        Assert.Null(Swarm.Run(seed, Rule.None, out _, faultsFor: without, game: game));
+    }
+
+    private static int? Number(string variable) =>
+        Environment.GetEnvironmentVariable(variable) is { Length: > 0 } text ? int.Parse(text, CultureInfo.InvariantCulture) : null;
+
+    private void Run(MeshSimulator simulator)
+    {
+        if (Number("PLANETARY_SEED") is not { } seed)
+        {
+            output.WriteLine(simulator.Run(Number("PLANETARY_SEEDS") ?? Soak.Or(8, 300), Number("PLANETARY_FIRST_SEED") ?? 1));
+            return;
+        }
+
+        var path = Path.Combine(Path.GetTempPath(), $"seed-{seed}.txt");
+        using var log = File.CreateText(path);
+        output.WriteLine($"The events are in {path}.");
+        simulator.Replay(seed, log);
+    }
+}

@@ -1,0 +1,192 @@
+using System.Diagnostics;
+using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Contracts.Tickets;
+using PlanetarySurvival.Game;
+using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Terrain;
+using PlanetarySurvival.World;
+using PlanetarySurvival.World.Bodies;
+using PlanetarySurvival.World.Voxels;
+
+namespace PlanetarySurvival.Simulation.Tests.Rules;
+
+/// <summary>
+/// One server with a game, its replica, and a journal and database that answer in the next tick. It owns the regions around the pole and those of the places
+/// that it is given. The benchmark of the game's entities uses it too.
+/// </summary>
+internal sealed class GameRig
+{
+    private const string OwnerName = "owner";
+    private const string ReplicaName = "replica";
+
+    private readonly Guid[] _incarnations = [new(1, 0, 0, new byte[8]), new(2, 0, 0, new byte[8])];
+    private readonly RegionId[] _regions;
+    private readonly EntityRecord[] _stored;
+    private readonly Dictionary<PlayerId, PlayerLoad> _rows = [];
+    private readonly Queue<Action> _answers = new();
+    private uint _tick;
+
+    public GameRig(GameDefinition? game, IEnumerable<EntityRecord>? stored = null, WorldPosition[]? places = null, SimulationOptions? options = null)
+    {
+        Game = game;
+        _stored = [.. stored ?? []];
+        WorldPosition[] all = [Beside(1, 1), Beside(-1, 1), Beside(1, -1), Beside(-1, -1), .. places ?? [], .. _stored.Select(entity => entity.Body.Place)];
+        _regions = [.. all.Select(place => RegionId.At(place, 0)).Distinct()];
+        Owner = new Simulation(OwnerName, _incarnations[0], Planet, options ?? new(), new TerrainOptions(), game);
+        Replica = new Simulation(ReplicaName, _incarnations[1], Planet, new(), new TerrainOptions(), game);
+        Owner.Activate(runsGame: game is not null);
+        Owner.JournalBegun();
+        Owner.PeerUp(ReplicaName, _incarnations[1]);
+        Replica.PeerUp(OwnerName, _incarnations[0]);
+        var map = new MeshView(
+            1, [Server(OwnerName, 0), Server(ReplicaName, 1)],
+            _regions.Select(region => new RegionView(region, 1, OwnerName, _incarnations[0], ReplicaName, _incarnations[1], true, true, false)));
+        Owner.MapChanged(map);
+        Replica.MapChanged(map);
+        Run(30);
+
+        ServerView Server(string name, int index) => new(name, _incarnations[index], true, true, "", 1, "");
+    }
+
+    public static Planet Planet { get; } = new(7, 9000);
+
+    public GameDefinition? Game { get; }
+
+    public Simulation Owner { get; }
+
+    public Simulation Replica { get; }
+
+    public List<RigPlayer> Players { get; } = [];
+
+    public List<Happening> Happenings { get; } = [];
+
+    public List<Mail> Mail { get; } = [];
+
+    /// <summary>The owner's last tick: its time, what it allocated, and whether it took a checkpoint or asked for anything.</summary>
+    public (TimeSpan Time, long Bytes, bool HasRequests) LastTick { get; private set; }
+
+    public IEnumerable<EntityRecord> Entities =>
+        Owner.World.Regions.SelectMany(region => Enumerable.Range(0, region.Entities.Count).Select(row => region.Entities[row]));
+
+    /// <summary>The ground some metres beside the pole.</summary>
+    public static WorldPosition Beside(double x, double z) => Planet.Surface(WorldPosition.FromMetres(x, Planet.RadiusMetres, z));
+
+    public static EntityRecord Entity(GameDefinition game, string type, ulong id, WorldPosition place) =>
+        EntityRecord.Spawned(new BodyId(id), game.TypeNamed(type)!, place);
+
+    /// <summary>Logs a player in, and runs until it has landed.</summary>
+    public RigPlayer Join(WorldPosition place, bool showsGame = true, params (string Item, uint Units)[] items)
+    {
+        var player = new RigPlayer(this, Players.Count + 1, showsGame ? Game : null);
+        var stock = new Stock();
+        foreach (var (item, units) in items)
+            stock[Owner.World.Content.ItemNamed(item).Id] = units;
+        _rows[player.Id] = new PlayerLoad(
+            player.Connection, player.Id, 1, LoadOutcome.Claimed, 1, RegionId.At(place, 0), place, stock.Inventory, new Progress(0, ulong.MaxValue))
+        {
+            Extension = new PlayerGameState { Bag = stock.Bag }.Extension,
+        };
+        Players.Add(player);
+        Owner.ClientConnected(
+            player.Connection, new Ticket(player.Id, 1, DateTimeOffset.MaxValue, default, default, false, OwnerName, "x"),
+            ConnectReason.Join);
+        player.SayHello();
+        Run(30);
+        return player;
+    }
+
+    public void Run(int ticks)
+    {
+        for (var i = 0; i < ticks; i++)
+            Step();
+    }
+
+    /// <exception cref="TimeoutException">The condition does not hold in time.</exception>
+    public void RunUntil(Func<bool> condition, int seconds = 20)
+    {
+        for (var left = seconds * ProtocolLimits.TickRate; !condition(); left--)
+            Run(left > 0 ? 1 : throw new TimeoutException($"The condition does not hold after {seconds} simulated seconds."));
+    }
+
+    private void Step()
+    {
+        var now = 1_000_000 + ++_tick * 1_000_000L / ProtocolLimits.TickRate;
+        var date = DateTimeOffset.UnixEpoch.AddYears(56).AddMicroseconds(now);
+        foreach (var region in _regions)
+            Owner.LeaseAnswered(new LeaseGrant(region, 1, LeaseAnswer.Granted, now, 1_000_000));
+        for (var left = _answers.Count; left > 0; left--)
+            _answers.Dequeue()();
+        Players.ForEach(player => player.Step());
+
+        var (began, allocated) = (Stopwatch.GetTimestamp(), GC.GetAllocatedBytesForCurrentThread());
+        Owner.Step(now, date);
+        var (time, bytes) = (Stopwatch.GetElapsedTime(began), GC.GetAllocatedBytesForCurrentThread() - allocated);
+        LastTick = (time, bytes, Owner.Output.Requests.Count > 0 || Owner.World.Regions.Exists(region => region.Durability.CheckpointTick == Owner.World.Tick));
+        HandOut();
+        Replica.Step(now, date);
+        foreach (var entry in Replica.Output.Entries)
+            Owner.PeerMessage(ReplicaName, _incarnations[1], Replica.Output.Bytes(entry));
+        Happenings.AddRange(Replica.Output.Requests.OfType<Happening>());
+        Replica.Output.Clear();
+    }
+
+    private void HandOut()
+    {
+        foreach (var entry in Owner.Output.Entries)
+        {
+            var bytes = Owner.Output.Bytes(entry);
+            if (entry.Peer is not null)
+                Replica.PeerMessage(OwnerName, _incarnations[0], bytes);
+            else if (entry.Connection != OutputEntry.Journal)
+                Players[entry.Connection - 1].Receive(bytes);
+            else if (JournalRecord.TryRead(bytes, out var record))
+                Owner.JournalWritten(record.Region, record.Epoch, record.Number);
+        }
+
+        foreach (var request in Owner.Output.Requests)
+            _answers.Enqueue(() => Answer(request));
+        Owner.Output.Clear();
+    }
+
+    private void Answer(SimulationRequest request)
+    {
+        switch (request)
+        {
+            case LoadRegion load:
+                EntitySave[] rows = [.. _stored.Where(entity => load.Region.Contains(entity.Body.Place)).Select(Row)];
+                Owner.RegionLoaded(new RegionLoad(load.Region, load.Epoch, SaveOutcome.Committed, IsNew: false, [], rows));
+                break;
+            case LoadPlayer load:
+                Owner.PlayerLoaded(_rows[load.Player]);
+                break;
+            case SaveRegion save:
+                Owner.RegionSaved(new SaveResult(save.Region, save.Epoch, save.Number, SaveOutcome.Committed, []));
+                break;
+            case ProbeDatabase:
+                Owner.DatabaseProbed(new DatabaseProbed([]));
+                break;
+            case LoadDirectives load:
+                Owner.DirectivesLoaded(new DirectivesLoad(load, new Directives { Mail = Mail }));
+                break;
+            case GenerateChunk { Blank.Id: var chunk }:
+                Owner.ChunkGenerated(ChunkVoxels.Generate(Planet, chunk));
+                break;
+            case DisconnectClient disconnect:
+                Players[disconnect.Connection - 1].Denied = disconnect.Reason;
+                break;
+            case Happening happening:
+                Happenings.Add(happening);
+                break;
+        }
+
+        static EntitySave Row(EntityRecord entity)
+        {
+            var bytes = new byte[entity.SizeBound()];
+            var writer = new WireWriter(bytes);
+            entity.Write(ref writer);
+            return new EntitySave(entity.Body.Id.Value, bytes[..writer.Length], RegionId.At(entity.Body.Place, RegionId.LevelMax));
+        }
+    }
+}

@@ -1,0 +1,101 @@
+using PlanetarySurvival.Client.Components;
+using PlanetarySurvival.Client.Snapshots;
+using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Contracts.Snapshots;
+using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Game;
+
+namespace PlanetarySurvival.Simulation.Tests.Rules;
+
+/// <summary>A client of a <see cref="GameRig"/>, which reads what it is sent with the SDK's own decoders.</summary>
+/// <param name="rig">Its server.</param>
+/// <param name="connection">Also its player's id.</param>
+/// <param name="game">Null for a client that does not show the game.</param>
+internal sealed class RigPlayer(GameRig rig, int connection, GameDefinition? game)
+{
+    private readonly SeenWorld _world = new();
+    private readonly byte[] _buffer = new byte[InputPacket.SizeMax];
+    private SnapshotsSeen _seen;
+    private Snapshot _last;
+    private PlayerAction _action;
+    private ActionAnswer? _answer;
+
+    public int Connection => connection;
+
+    public PlayerId Id { get; } = new((ulong)connection);
+
+    public KnownComponents Components { get; } = new(game);
+
+    /// <summary>What it does in each tick.</summary>
+    public PlayerInput Input { get; set; }
+
+    public DenyReason Denied { get; set; }
+
+    public bool IsWelcomed { get; private set; }
+
+    public WorldPosition Place => WorldPosition.From(_last.Region.Origin, _last.Body.Position);
+
+    public BodyState[] Bodies => _world.Bodies.ToArray();
+
+    /// <summary>The units of an item that it carries.</summary>
+    public uint this[string item] => new Stock(_last.Inventory, Components.Bag)[rig.Owner.World.Content.ItemNamed(item).Id];
+
+    public TComponent Own<TComponent>()
+        where TComponent : unmanaged => Read<TComponent>(Id);
+
+    public TComponent Read<TComponent>(EntityId entity)
+        where TComponent : unmanaged
+    {
+        var layout = Layout.Of<TComponent>(Layout.Roles.Component);
+        return layout.Decode<TComponent>(ComponentBlock.Find(Components.Of(entity), layout.Number));
+    }
+
+    /// <summary>Sends one of the game's actions, and returns its refusal.</summary>
+    public ActionRefusal Perform<TAction>(TAction action, EntityId target = default)
+        where TAction : unmanaged => Do(GameAction.Of(Layout.Of<TAction>(Layout.Roles.Action), action, target, Hand.Right)).Refusal;
+
+    /// <summary>Sends an action, repeats it as the SDK would, and runs until the next one may follow.</summary>
+    public ActionAnswer Do(PlayerAction action)
+    {
+        for (var attempt = 1; ; attempt++)
+        {
+            (_action, _answer) = (action, null);
+            rig.RunUntil(() => _answer is not null);
+            rig.Run(PlayerAction.TicksBetween);
+            if (_answer!.Value is not { Refusal: ActionRefusal.TooSoon or ActionRefusal.Elsewhere } || attempt == 8)
+                return _answer.Value;
+        }
+    }
+
+    public void SayHello()
+    {
+        if (game is not null)
+            rig.Owner.ClientMessage(connection, _buffer.AsSpan(0, new GameHello(game.Name).Write(_buffer)));
+    }
+
+    // It stays one input ahead of the server.
+    public void Step()
+    {
+        if (_last.Tick == 0)
+            return;
+
+        var packet = new InputPacket(_seen, QuantisedPose.Standing, _last.AppliedInput + 1, [Input with { Action = _answer is null ? _action : default }]);
+        rig.Owner.ClientMessage(connection, _buffer.AsSpan(0, packet.Write(_buffer)));
+    }
+
+    public void Receive(ReadOnlySpan<byte> message)
+    {
+        if ((MessageKind)message[0] == MessageKind.ComponentUpdates && !Components.TryTake(message, Id))
+            throw new InvalidDataException($"Player {Id} cannot read its component updates.");
+
+        IsWelcomed |= Welcome.TryRead(message, out _);
+        if (ActionAnswer.TryRead(message, out var answer))
+            _answer ??= answer;
+        if (!_world.TryRead(message, out var snapshot))
+            return;
+
+        _last = snapshot;
+        _seen = _seen.With(snapshot.Tick);
+    }
+}
