@@ -14,11 +14,11 @@ public sealed class GameDefinitionTests
         ["Dated cannot store its field At of type DateTime"] = game => game.Players.With<Dated>(),
         ["Maybe cannot store its field Value"] = game => game.Players.With<Maybe>(),
         ["Every<Mana> would never run"] = game => game.Every<Mana>(1, (_, ref _) => { }),
-        ["Every<Mana> has a period of 0 ticks"] = game => game.Every<Mana>(0, (_, ref _) => { }),
+        ["Every<Mana> has 0 ticks: expected 1 or more"] = game => game.Every<Mana>(0, (_, ref _) => { }),
         ["OnAction<Wave> and OnAction<Wave> #2 handle the same action"] = game => game.OnAction<Wave>((_, _) => { }).OnAction<Wave>((_, _) => { }),
         ["Seen.BySelf is only for players"] = game => game.Walker(1, "wolf").With<Mana>(),
         ["1 'wolf' and 1 'bear' share a number or name"] = game => (_, _) = (game.Walker(1, "wolf"), game.Walker(1, "bear")),
-        ["'moon' has an invalid shape"] = game => game.Static(1, "moon", BodyShape.Sphere(100)),
+        ["'moon' needs half extents of 0.05 to 2 m, or a radius of up to 1 m"] = game => game.Static(1, "moon", BodyShape.Sphere(100)),
         ["The content has no structure 'castle'"] = game => game.Structure("castle"),
         ["needs one <EmbeddedResource Include=\"items.json\" />"] = game => game.Content("items.json"),
     };
