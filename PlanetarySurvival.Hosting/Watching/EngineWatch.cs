@@ -2,6 +2,7 @@ using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using PlanetarySurvival.Hosting.Engines;
 using PlanetarySurvival.Hosting.Launch;
+using PlanetarySurvival.ServiceDefaults;
 
 namespace PlanetarySurvival.Hosting.Watching;
 
@@ -9,6 +10,7 @@ namespace PlanetarySurvival.Hosting.Watching;
 /// Restarts the containers that ended together with their engine, as in an update of Docker Desktop. Aspire's orchestrator loses the engine's events then, and
 /// goes on showing them as running.
 /// </summary>
+[LogCategory("PlanetarySurvival.AppHost.Watching.EngineWatch")]
 internal sealed partial class EngineWatch(
     LocalLaunch launch, DistributedApplicationModel model, ResourceNotificationService notifications, ResourceCommandService commands,
     IHostApplicationLifetime lifetime, ILogger<EngineWatch> logger) : BackgroundService

@@ -1,10 +1,12 @@
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
+using PlanetarySurvival.ServiceDefaults;
 
 namespace PlanetarySurvival.Hosting.Watching;
 
 /// <summary>Restarts a process or container that ended without being asked to. Aspire does not.</summary>
+[LogCategory("PlanetarySurvival.AppHost.Watching.Watcher")]
 internal sealed partial class Watcher(
     ResourceNotificationService notifications, ResourceCommandService commands, IHostApplicationLifetime lifetime, ILogger<Watcher> logger)
     : BackgroundService
