@@ -54,8 +54,8 @@ internal static class RegionTable
     public static async Task<RegionLoad> ReadAsync(NpgsqlConnection connection, LoadRegion request, CancellationToken cancellation)
     {
         var whole = (long)request.Region.Around(0).Packed;
-        var isMade = (await ReadAsync(connection, "SELECT 1 FROM regions_made WHERE region = $1", [whole], _ => true, cancellation)).Count > 0;
-        var ids = await ReadAsync(connection, "SELECT chunk FROM region_chunks WHERE region = $1", [whole], row => row.GetInt64(0), cancellation);
+        var isMade = (await connection.ReadRowsAsync("SELECT 1 FROM regions_made WHERE region = $1", [whole], _ => true, cancellation)).Count > 0;
+        var ids = await connection.ReadRowsAsync("SELECT chunk FROM region_chunks WHERE region = $1", [whole], row => row.GetInt64(0), cancellation);
         ids.RemoveAll(id => request.Region.Level > 0 && ChunkId.TryUnpack((ulong)id, out var chunk) && chunk.Region(request.Region.Level) != request.Region);
 
         // A row with an invalid id is always read, so that it keeps the region closed.
@@ -63,7 +63,7 @@ internal static class RegionTable
         if (ids.Count > request.ChunksMax)
             ids.RemoveAll(id => TryAdd(pagedOut, id));
         var chunks = ids.Count == 0 ? [] : await ReadChunksAsync(connection, request.Region, ids, cancellation);
-        var entities = await ReadAsync(connection, CheckpointsSql.ReadBodies, [Inside(request.Region)], Entity, cancellation);
+        var entities = await connection.ReadRowsAsync(CheckpointsSql.ReadBodies, [Inside(request.Region)], Entity, cancellation);
         var notes = await JournalTable.ReadAsync(connection, [.. SharedSpace.Of(request.Region)], cancellation);
         return new RegionLoad(request.Region, request.Epoch, SaveOutcome.Committed, !isMade, chunks, entities)
         {
@@ -83,8 +83,8 @@ internal static class RegionTable
 
     /// <summary>Reads the rows of the given chunks that exist.</summary>
     public static Task<List<ChunkEdits>> ReadChunksAsync(NpgsqlConnection connection, RegionId region, IEnumerable<long> ids, CancellationToken cancellation) =>
-        ReadAsync(
-            connection, "SELECT chunk, stamp, delta FROM region_chunks WHERE region = $1 AND chunk = ANY($2)", [(long)region.Around(0).Packed, ids.ToArray()],
+        connection.ReadRowsAsync(
+            "SELECT chunk, stamp, delta FROM region_chunks WHERE region = $1 AND chunk = ANY($2)", [(long)region.Around(0).Packed, ids.ToArray()],
             Chunk, cancellation);
 
     /// <summary>The values of <c>region_lumps.region</c> that belong to a region.</summary>
@@ -102,16 +102,5 @@ internal static class RegionTable
         // A row that names no chunk is one that nobody can use: the region stays closed.
         ChunkId.TryUnpack((ulong)row.GetInt64(0), out var chunk);
         return new ChunkEdits(chunk, (ulong)row.GetInt64(1), row.GetFieldValue<byte[]>(2));
-    }
-
-    private static async Task<List<T>> ReadAsync<T>(
-        NpgsqlConnection connection, string sql, object[] values, Func<NpgsqlDataReader, T> read, CancellationToken cancellation)
-    {
-        await using var command = connection.Command(sql, values);
-        await using var reader = await command.ExecuteReaderAsync(cancellation);
-        var rows = new List<T>();
-        while (await reader.ReadAsync(cancellation))
-            rows.Add(read(reader));
-        return rows;
     }
 }

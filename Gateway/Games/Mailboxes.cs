@@ -27,7 +27,7 @@ internal sealed class Mailboxes(NpgsqlDataSource database)
             var (stock, unknown) = await ResolveAsync(connection, items, token);
             if (unknown is not null)
                 return new MailResult(MailOutcome.UnknownItem) { Item = unknown };
-            if (await ReadAsync(connection, MailSql.Find, [(long)player.Value, key], StoredMail.Read, token) is [var known])
+            if (await connection.ReadRowsAsync(MailSql.Find, [(long)player.Value, key], StoredMail.Read, token) is [var known])
                 return new MailResult(known.Items.SequenceEqual(ItemsOf(stock)) ? MailOutcome.Repeated : MailOutcome.KeyInUse);
 
             return new MailResult(await AddAsync(connection, player, key, stock, token));
@@ -41,9 +41,9 @@ internal sealed class Mailboxes(NpgsqlDataSource database)
                 return [];
 
             object[] values = key is null ? [(long)player.Value] : [(long)player.Value, key];
-            var all = await ReadAsync(connection, key is null ? MailSql.OfPlayer : MailSql.Find, values, StoredMail.Read, token);
+            var all = await connection.ReadRowsAsync(key is null ? MailSql.OfPlayer : MailSql.Find, values, StoredMail.Read, token);
             int[] numbers = [.. all.SelectMany(mail => mail.Items).Select(item => item.Item).Distinct()];
-            var names = (await ReadAsync(connection, WorldSettingsSql.ItemsNumbered, [numbers], ReadItem, token)).ToDictionary();
+            var names = (await connection.ReadRowsAsync(WorldSettingsSql.ItemsNumbered, [numbers], ReadItem, token)).ToDictionary();
             return all.ConvertAll(mail => new MailReply(
                 mail.Key, mail.Items.ToDictionary(item => names.GetValueOrDefault(item.Item, $"#{item.Item}"), item => item.Units), mail.SentAt,
                 mail.IsDelivered ? MailReply.Delivered : MailReply.Pending));
@@ -52,8 +52,8 @@ internal sealed class Mailboxes(NpgsqlDataSource database)
     // The number is the database's time where that is higher, so that it is not used again after the database has lost its newest rows.
     private static async Task<MailOutcome> AddAsync(NpgsqlConnection connection, PlayerId player, string key, Stock items, CancellationToken cancellation)
     {
-        var states = await ReadAsync(
-            connection, MailSql.State, [(long)player.Value], row => (row.GetDateTime(0), row.GetInt64(1), row.GetInt64(2)),
+        var states = await connection.ReadRowsAsync(
+            MailSql.State, [(long)player.Value], row => (row.GetDateTime(0), row.GetInt64(1), row.GetInt64(2)),
             cancellation);
         if (states is not [var (now, last, pending)])
             return MailOutcome.NoPlayer;
@@ -70,8 +70,8 @@ internal sealed class Mailboxes(NpgsqlDataSource database)
         NpgsqlConnection connection, IReadOnlyList<(string Name, uint Units)> items, CancellationToken cancellation)
     {
         string[] names = [.. items.Select(item => item.Name)];
-        var known = await ReadAsync(
-            connection, WorldSettingsSql.ItemsNamed, [names, Array.ConvertAll(names, name => name.ToLowerInvariant())], ReadItem, cancellation);
+        var known = await connection.ReadRowsAsync(
+            WorldSettingsSql.ItemsNamed, [names, Array.ConvertAll(names, name => name.ToLowerInvariant())], ReadItem, cancellation);
         var stock = new Stock();
         foreach (var (name, units) in items)
         {
@@ -101,17 +101,6 @@ internal sealed class Mailboxes(NpgsqlDataSource database)
         var writer = new WireWriter(bytes);
         items.Write(ref writer);
         return bytes[..writer.Length];
-    }
-
-    private static async Task<List<T>> ReadAsync<T>(
-        NpgsqlConnection connection, string sql, object[] values, Func<NpgsqlDataReader, T> read, CancellationToken cancellation)
-    {
-        await using var command = connection.Command(sql, values);
-        await using var reader = await command.ExecuteReaderAsync(cancellation);
-        var rows = new List<T>();
-        while (await reader.ReadAsync(cancellation))
-            rows.Add(read(reader));
-        return rows;
     }
 }
 

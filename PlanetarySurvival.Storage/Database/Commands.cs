@@ -14,6 +14,18 @@ public static class Commands
     public static NpgsqlBatchCommand ForBatch(string sql, params ReadOnlySpan<object> values) =>
         With(new NpgsqlBatchCommand(sql), command => command.Parameters, values);
 
+    /// <summary>Runs a statement in the connection's open transaction, and returns its rows.</summary>
+    public static async Task<List<T>> ReadRowsAsync<T>(
+        this NpgsqlConnection connection, string sql, object[] values, Func<NpgsqlDataReader, T> read, CancellationToken cancellation)
+    {
+        await using var command = connection.Command(sql, values);
+        await using var reader = await command.ExecuteReaderAsync(cancellation);
+        var rows = new List<T>();
+        while (await reader.ReadAsync(cancellation))
+            rows.Add(read(reader));
+        return rows;
+    }
+
     private static T With<T>(T command, Func<T, NpgsqlParameterCollection> parameters, ReadOnlySpan<object> values)
     {
         foreach (var value in values)

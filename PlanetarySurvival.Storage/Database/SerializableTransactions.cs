@@ -68,16 +68,7 @@ public static class SerializableTransactions
     public static Task<List<T>> ReadRowsAsync<T>(
         this NpgsqlDataSource database, string sql, object[] values, Func<NpgsqlDataReader, T> read, CancellationToken cancellation,
         [CallerFilePath] string file = "", [CallerMemberName] string method = "") => database.RunSerializableAsync(
-        async (connection, token) =>
-        {
-            await using var command = connection.Command(sql, values);
-            await using var reader = await command.ExecuteReaderAsync(token);
-            var rows = new List<T>();
-            while (await reader.ReadAsync(token))
-                rows.Add(read(reader));
-            return rows;
-        },
-        cancellation, default, file, method);
+        (connection, token) => connection.ReadRowsAsync(sql, values, read, token), cancellation, default, file, method);
 
     /// <summary>Runs one statement as a transaction of its own and returns how many rows it changed.</summary>
     public static Task<int> ChangeRowsAsync(

@@ -139,14 +139,7 @@ public static class PlayerRows
             row.GetDateTime(6));
     }
 
-    private static async Task<List<T>> ReadAsync<T>(
-        NpgsqlConnection connection, string sql, long player, Func<NpgsqlDataReader, T> read, CancellationToken cancellation)
-    {
-        await using var command = connection.Command(sql, player);
-        await using var reader = await command.ExecuteReaderAsync(cancellation);
-        var rows = new List<T>();
-        while (await reader.ReadAsync(cancellation))
-            rows.Add(read(reader));
-        return rows;
-    }
+    private static Task<List<T>> ReadAsync<T>(
+        NpgsqlConnection connection, string sql, long player, Func<NpgsqlDataReader, T> read, CancellationToken cancellation) =>
+        connection.ReadRowsAsync(sql, [player], read, cancellation);
 }

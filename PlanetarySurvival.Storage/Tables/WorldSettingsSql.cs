@@ -12,7 +12,7 @@ public static class WorldSettingsSql
 
     public const string Activate = "UPDATE world_settings SET format_version = greatest(format_version, 2), game = coalesce(game, $1)";
 
-    public const string HasPlayed = "SELECT EXISTS (SELECT 1 FROM players) OR EXISTS (SELECT 1 FROM region_journals) ";
+    public const string HasPlayed = "SELECT EXISTS (SELECT 1 FROM players) OR EXISTS (SELECT 1 FROM region_journals)";
 
     public const string HasBuild = "SELECT 1 FROM game_builds WHERE fingerprint = $1";
 
