@@ -6,9 +6,6 @@ namespace PlanetarySurvival.Simulation.Directing;
 /// <summary>Gives players their mail exactly once (rule G3): the items and the number of the last mail are in one log entry and one row.</summary>
 internal static class MailDelivery
 {
-    /// <summary>Mail waits for a player who carries more than this of an item, so that no count overflows.</summary>
-    private const uint CarriedUnitsMax = 1 << 30;
-
     public static void Deliver(ServerWorld world, IReadOnlyList<Mail> mail)
     {
         var waiting = default(PlayerId);
@@ -35,13 +32,12 @@ internal static class MailDelivery
             return false;
 
         var items = player.Items;
-        foreach (var (item, _) in granted)
+        foreach (var (item, units) in granted)
         {
-            if (items[item] > CarriedUnitsMax || (item.IsInBag && items[item] == 0 && items.Bag.Entries.Length >= 2 * Bag.TypesMax))
+            if (!GrantLimit.TryAdd(ref items, item, units))
                 return false;
         }
 
-        items.Add(granted);
         player.Items = items;
         player.Game.MailNumber = mail.Number;
         player.Unsaved = true;

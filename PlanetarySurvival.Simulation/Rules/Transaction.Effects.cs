@@ -15,9 +15,6 @@ internal sealed partial class Transaction
 {
     private const long MessageMilliseconds = 10_000;
 
-    /// <summary>The most units of one item that a handler may leave a player with. No count can overflow then.</summary>
-    private const uint CarriedUnitsMax = 1 << 30;
-
     /// <summary>Further outside its region, a new body would have no physics.</summary>
     private const double OutsideMetresMax = BodyWorld.MarginMetres - 10;
 
@@ -39,10 +36,8 @@ internal sealed partial class Transaction
         var name = Content.FindItem(item)?.Name ?? throw new ArgumentException($"The content has no item {item}.", nameof(item));
         if (_player is null)
             PutDown(item, units, name);
-        else if ((ulong)_items[item] + units > CarriedUnitsMax || (item.IsInBag && _items[item] == 0 && _items.Bag.Entries.Length >= 2 * Bag.TypesMax))
+        else if (!GrantLimit.TryAdd(ref _items, item, units))
             throw Exceeded($"gives {units} {name} to a player who is far beyond the carry limit");
-        else
-            _items[item] += units;
         _effects.Given[item] += units;
     }
 

@@ -139,7 +139,7 @@ internal sealed class StructureActions(ServerWorld world, MachineNetworks networ
     private ActionRefusal Destroy(Player player, BodyId id, RunningBase its)
     {
         // The bag of a player who destroys one storage after another would otherwise grow without bound.
-        if (player.Game.Bag.Entries.Length > 2 * Bag.TypesMax)
+        if (player.Game.Bag.Entries.Length > GrantLimit.TypesMax)
             return ActionRefusal.Overloaded;
 
         var (entity, items) = TakeStock(id, its);

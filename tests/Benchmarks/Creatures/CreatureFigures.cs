@@ -42,7 +42,7 @@ internal static class CreatureFigures
 
         private readonly string _name;
         private readonly GameRig _rig;
-        private readonly List<(TimeSpan Time, long Bytes, bool HasRequests)> _ticks = [];
+        private readonly List<(TimeSpan Time, long Bytes, bool HasCheckpointOrRequest)> _ticks = [];
 
         // Each player has a pack of its own, and sleepers are spread over the same regions on every server.
         public Stage(string name, int players, int awake, int asleep)
@@ -58,7 +58,7 @@ internal static class CreatureFigures
             static double Spread(int hundredth) => (hundredth - 49.5) * RegionsPerEdge * 20;
         }
 
-        public long PlainBytes => _ticks.Where(tick => !tick.HasRequests).Sum(tick => tick.Bytes);
+        public long PlainBytes => _ticks.Where(tick => !tick.HasCheckpointOrRequest).Sum(tick => tick.Bytes);
 
         // The players run in circles and never die, so their packs keep running and biting.
         public void RunSecond(bool isMeasured)
@@ -83,7 +83,8 @@ internal static class CreatureFigures
         {
             var awake = _rig.Owner.World.Regions.Sum(region => region.Entities.Game.AwakeCount);
             var moving = _rig.Entities.Count(entity => entity.Body.Velocity.Length() > 1);
-            var (plain, bytes) = (_ticks.Count(tick => !tick.HasRequests) / (double)_ticks.Count, _ticks.Sum(tick => tick.Bytes) * Second / _ticks.Count);
+            var plain = _ticks.Count(tick => !tick.HasCheckpointOrRequest) / (double)_ticks.Count;
+            var bytes = _ticks.Sum(tick => tick.Bytes) * Second / _ticks.Count;
             Console.WriteLine(string.Create(
                 CultureInfo.InvariantCulture,
                 $"{_name,-14} {awake,6} {moving,7} {Percentile(0.5),7:0.0} {Percentile(0.99),7:0} {plain,12:P0} {PlainBytes,15} {bytes,24}"));

@@ -100,6 +100,19 @@ public sealed class BagItemTests
     }
 
     [Fact]
+    public void Mail_that_would_exceed_the_limit_of_types_waits_whole()
+    {
+        var rig = new GameRig(Game);
+        var player = rig.Join(GameRig.Beside(10, 10), items: [.. Enumerable.Range(2000, GrantLimit.TypesMax - 1).Select(i => ($"hat {i}", 1u))]);
+        rig.Mail.Add(new(player.Id, 10, 0, new Stock { [new ItemId(2000)] = 1 }));
+        rig.Mail.Add(new(player.Id, 11, 0, new Stock { [Tile] = 1, [new ItemId(6999)] = 1 }));
+
+        rig.Run(2 * ProtocolLimits.TickRate);
+
+        Assert.Equal((2u, 0u, 0u), (player["hat 2000"], player["tile"], player["hat 6999"]));
+    }
+
+    [Fact]
     public void A_server_keeps_the_content_of_a_newer_build_and_replicates_more_of_it_than_fits_one_frame()
     {
         var full = new Stock();

@@ -65,7 +65,7 @@ internal sealed class GameRig
     public List<Mail> Mail { get; } = [];
 
     /// <summary>The owner's last tick: its time, what it allocated, and whether it took a checkpoint or asked for anything.</summary>
-    public (TimeSpan Time, long Bytes, bool HasRequests) LastTick { get; private set; }
+    public (TimeSpan Time, long Bytes, bool HasCheckpointOrRequest) LastTick { get; private set; }
 
     public IEnumerable<EntityRecord> Entities =>
         Owner.World.Regions.SelectMany(region => Enumerable.Range(0, region.Entities.Count).Select(row => region.Entities[row]));

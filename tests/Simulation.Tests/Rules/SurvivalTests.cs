@@ -183,7 +183,7 @@ public sealed class SurvivalTests
             rig.Owner.World.Players[player.Id].Game.Components = [];
             player.Input = Forward with { Yaw = (ushort)(tick * 300) };
             rig.Run(1);
-            if (tick > 10 * Second && !rig.LastTick.HasRequests)
+            if (tick > 10 * Second && !rig.LastTick.HasCheckpointOrRequest)
                 bytes.Add(rig.LastTick.Bytes);
         }
 
