@@ -14,9 +14,6 @@ internal sealed class KnownGround
     private readonly HashSet<ChunkId> _changed = [];
     private readonly byte[] _message = new byte[GroundHeld.SizeMax];
 
-    /// <summary>Whether any ground has changed since the last <see cref="TryTakeChanged"/>.</summary>
-    public bool HasChanged => _changed.Count > 0;
-
     /// <summary>Puts edits into the ground. False if they cannot be read, or there is no more room for edits.</summary>
     public bool Take(in GroundDelta delta, VoxelField field)
     {

@@ -180,10 +180,6 @@ internal sealed class ServerWorld(string server, Guid incarnation, VoxelField fi
     /// <summary>The region of ours that is this one or has it inside, or null.</summary>
     public OwnedRegion? RegionAround(RegionId id) => Map.RegionAround(id) is { } view ? Region(view.Region) : null;
 
-    /// <summary>The region of ours that may act and contains a place, or null.</summary>
-    public OwnedRegion? ActingAt(WorldPosition place) =>
-        Map.RegionAt(place) is { } view && Region(view.Region) is { IsAuthoritative: true } region ? region : null;
-
     /// <summary>Remembers that an epoch of a region exists, and says whether it is not lower than any known one of that space (invariant I4).</summary>
     public bool IsCurrent(RegionId region, ulong epoch)
     {

@@ -30,18 +30,6 @@ internal sealed class Manifold
     /// <summary>Which of the body's points each is; of ground alone.</summary>
     public ReadOnlySpan<int> Features => _features.AsSpan(0, Count);
 
-    /// <summary>The smallest of <see cref="Separations"/>; there is one at least.</summary>
-    public float SeparationMin
-    {
-        get
-        {
-            var least = _separations[0];
-            for (var i = 1; i < Count; i++)
-                least = Math.Min(least, _separations[i]);
-            return least;
-        }
-    }
-
     public void Clear() => Count = 0;
 
     /// <summary>Adds a point of two bodies; a twenty-eighth is left out, and does not occur.</summary>

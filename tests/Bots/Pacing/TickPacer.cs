@@ -20,23 +20,12 @@ public sealed class TickPacer(int ticksPerSecond)
     /// <summary>Ticks that were left out.</summary>
     public long Skipped { get; private set; }
 
-    /// <summary>The most that a tick began too late, since the last time that this was asked.</summary>
-    public TimeSpan TakeLatenessMax()
-    {
-        var lateness = Stopwatch.GetElapsedTime(0, (long)_latenessMax);
-        _latenessMax = 0;
-        return lateness;
-    }
-
-    private double _latenessMax;
-
     /// <summary>Sleeps until the next tick is due.</summary>
     public void Wait()
     {
         _due += _step;
         SleepUntil((long)_due);
         var late = Stopwatch.GetTimestamp() - _due;
-        _latenessMax = Math.Max(_latenessMax, late);
         if (late <= CatchUpTicksMax * _step)
             return;
 

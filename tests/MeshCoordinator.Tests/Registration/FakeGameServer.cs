@@ -39,15 +39,6 @@ internal sealed class FakeGameServer(CoordinatorCluster cluster, string name)
         }
     }
 
-    public int GrantedCount
-    {
-        get
-        {
-            lock (_gate)
-                return _granted.Count;
-        }
-    }
-
     public async Task<FakeGameServer> StartAsync()
     {
         await RegisterAsync();
