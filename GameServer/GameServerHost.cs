@@ -13,6 +13,9 @@ public static class GameServerHost
     public static async Task<int> RunAsync<TGame>(string[] args)
         where TGame : IGame, new()
     {
+        if (ProductVersion.TryPrint(args))
+            return 0;
+
         BatchScheduling.Begin();
         GameDefinition game;
         try

@@ -12,6 +12,9 @@ public static class GatewayHost
     /// <param name="args">The command line, which may hold settings.</param>
     public static async Task<int> RunAsync(string[] args)
     {
+        if (ProductVersion.TryPrint(args))
+            return 0;
+
         await using var service = await ServiceStart.TryAsync("gateway", () => GatewayApp.Build(args));
         if (service is null)
             return ServiceStart.Refused;

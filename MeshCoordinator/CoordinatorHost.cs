@@ -13,6 +13,9 @@ public static class CoordinatorHost
     /// <param name="args">The command line, which may hold settings.</param>
     public static async Task<int> RunAsync(string[] args)
     {
+        if (ProductVersion.TryPrint(args))
+            return 0;
+
         BatchScheduling.Begin();
         await using var service = await ServiceStart.TryAsync("coordinator", () => CoordinatorApp.Build(args));
         if (service is null)

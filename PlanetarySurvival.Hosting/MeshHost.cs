@@ -9,6 +9,7 @@ using PlanetarySurvival.Hosting.Launch;
 using PlanetarySurvival.Hosting.Monitoring;
 using PlanetarySurvival.Hosting.Secrets;
 using PlanetarySurvival.Hosting.Watching;
+using PlanetarySurvival.ServiceDefaults;
 
 namespace PlanetarySurvival.Hosting;
 
@@ -29,6 +30,9 @@ public static class MeshHost
     {
         if (EmbeddedCache.IsWanted(args))
             return EmbeddedCache.Run(args);
+
+        if (ProductVersion.TryPrint(args))
+            return 0;
 
         if (LaunchArguments.AskForHelp(args))
         {

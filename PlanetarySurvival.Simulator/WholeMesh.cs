@@ -106,7 +106,7 @@ internal sealed partial class WholeMesh
     /// <summary>Servers whose heartbeats lack the fields that were added after the first release.</summary>
     public HashSet<string> OlderRelease { get; } = [];
 
-    /// <summary>Whether servers take the leader for one of 7fdf523, which reserves no epochs: regions then migrate through the coordinators.</summary>
+    /// <summary>Whether servers take the leader for one of release 1.0, which reserves no epochs: regions then migrate through the coordinators.</summary>
     public bool IsLeaderOlder { get; set; }
 
     public long DiskMicrosecondsMin { get; set; } = Timeline.Millisecond / 5;

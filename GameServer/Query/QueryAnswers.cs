@@ -1,4 +1,3 @@
-using System.Reflection;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Microsoft.Extensions.Options;
@@ -15,9 +14,6 @@ internal sealed class QueryAnswers(
     ServerIdentity identity, Simulation.Simulation simulation, IOptions<SimulationOptions> options, IOptions<PlanetOptions> planet,
     IOptions<EndpointOptions> endpoints)
 {
-    private static readonly string Version =
-        typeof(QueryAnswers).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()?.InformationalVersion ?? "0";
-
     /// <summary>
     /// The answer to <c>info</c>, <c>players</c>, <c>rules</c> or <c>ping</c>, bare or as <c>{"query":"info"}</c>; an error line for anything
     /// else.
@@ -37,7 +33,7 @@ internal sealed class QueryAnswers(
         SourceQuestion.Players => SourceQuery.Players(SecondsHere()),
         SourceQuestion.Rules => SourceQuery.Rules([.. Rules().Select(rule => KeyValuePair.Create(rule.Key, $"{rule.Value}"))]),
         _ => SourceQuery.Info(new ListedServer(
-            identity.Name, $"planet {planet.Value.Seed}", Version, simulation.Status.Players, options.Value.PlayersPerServerMax,
+            identity.Name, $"planet {planet.Value.Seed}", ProductVersion.Text, simulation.Status.Players, options.Value.PlayersPerServerMax,
             (ushort)endpoints.Value.Game)),
     };
 
@@ -68,7 +64,7 @@ internal sealed class QueryAnswers(
         {
             ["name"] = identity.Name,
             ["game"] = "Planetary Survival",
-            ["version"] = Version,
+            ["version"] = ProductVersion.Text,
             ["protocol"] = ProtocolLimits.Version,
             ["port"] = endpoints.Value.Game,
             ["players"] = status.Players,

@@ -138,7 +138,7 @@ internal sealed class WorldCheck(NpgsqlDataSource database, Planet planet, GameC
                 settings = new StoredSettings(row.GetDecimal(0), row.GetInt32(1), row.GetInt32(2), row.GetInt32(3));
         }
 
-        // A world of dd1dfa4 has no settings either.
+        // A world of release 0.9 has no settings either.
         var (activation, name) = await ReadGameAsync(connection, cancellation);
         if (settings is null && ActivatesNewWorld && Game.Definition is { } first &&
             await RunAsync(connection, WorldSettingsSql.HasPlayed, [], cancellation) is false)

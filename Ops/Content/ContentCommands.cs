@@ -105,7 +105,7 @@ internal static class ContentCommands
         }
         catch (PostgresException problem) when (problem.SqlState == PostgresErrorCodes.UndefinedTable)
         {
-            // A world from dd1dfa4 has recorded no names.
+            // A world from release 0.9 has recorded no names.
             change = new ContentChange(content, []);
         }
 

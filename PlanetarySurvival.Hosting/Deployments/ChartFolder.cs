@@ -1,22 +1,24 @@
 using System.Diagnostics;
+using System.Text.RegularExpressions;
 using PlanetarySurvival.Hosting.Engines;
+using PlanetarySurvival.ServiceDefaults;
 
 namespace PlanetarySurvival.Hosting.Deployments;
 
 /// <summary>The folder of a published chart, which needs more than the graph can say.</summary>
 /// <param name="deploy">The folder of that name in the checkout or the package.</param>
 /// <param name="chart">Where the chart was published.</param>
-internal sealed class ChartFolder(string deploy, string chart)
+internal sealed partial class ChartFolder(string deploy, string chart)
 {
-    private static readonly string[] Environments = ["development", "staging", "production"];
-
-    /// <summary>Adds the platform's chart, the files of the monitoring, the values of each environment and, where there is a Helm, what they become.</summary>
+    /// <summary>Adds the platform's chart, the monitoring files and the values files. If Helm is installed, also renders production for review.</summary>
     /// <exception cref="DistributedApplicationException">Helm refuses the chart.</exception>
     public void Complete()
     {
         var home = Path.Combine(deploy, "kubernetes");
         Copy(home, chart, file => file.Split(Path.DirectorySeparatorChar)[0] is "charts" or "values" or ".helmignore");
         File.AppendAllText(Path.Combine(chart, "Chart.yaml"), "dependencies: [{ name: platform, version: \"*\" }]\n");
+        var platform = Path.Combine(chart, "charts", "platform", "Chart.yaml");
+        Write(platform, VersionLine().Replace(File.ReadAllText(platform), $"version: {ProductVersion.Text}"));
 
         // Helm prints only the notes of the top chart.
         Write(Path.Combine(chart, "templates", "NOTES.txt"), "{{ include \"platform.notes\" . }}\n");
@@ -27,7 +29,7 @@ internal sealed class ChartFolder(string deploy, string chart)
         Copy(Path.Combine(deploy, "monitoring"), monitoring, file => file != "prometheus.yml" && !file.EndsWith(".test.yml", StringComparison.Ordinal));
 
         if (SearchPath.FindCommand("helm") is { } helm)
-            Array.ForEach(Environments, environment => Render(helm, environment));
+            Render(helm, "production");
         else
             Console.Error.WriteLine("The chart is complete, but rendered/ was not written because Helm is not installed.");
     }
@@ -59,4 +61,7 @@ internal sealed class ChartFolder(string deploy, string chart)
         Directory.CreateDirectory(Path.GetDirectoryName(file)!);
         File.WriteAllText(file, text);
     }
+
+    [GeneratedRegex(@"^version: \S+", RegexOptions.Multiline)]
+    private static partial Regex VersionLine();
 }

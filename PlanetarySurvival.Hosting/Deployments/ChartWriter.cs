@@ -3,6 +3,7 @@ using System.Text.RegularExpressions;
 using k8s;
 using k8s.Models;
 using Microsoft.Extensions.Logging.Abstractions;
+using PlanetarySurvival.ServiceDefaults;
 using YamlDotNet.Core;
 using YamlDotNet.Core.Events;
 using YamlDotNet.RepresentationModel;
@@ -12,8 +13,6 @@ namespace PlanetarySurvival.Hosting.Deployments;
 /// <summary>Writes the programs of the graph as a Helm chart: their templates, <c>values.yaml</c> and <c>Chart.yaml</c>.</summary>
 internal sealed partial class ChartWriter(string folder, DistributedApplicationExecutionContext execution)
 {
-    private const string Version = "0.1.0";
-
     /// <summary>Replaces the templates of a chart that is in the folder already.</summary>
     /// <exception cref="DistributedApplicationException">A setting cannot be deployed, or the folder has templates of something that is no chart.</exception>
     public async Task WriteAsync(IEnumerable<ProjectResource> programs, CancellationToken cancellationToken)
@@ -35,12 +34,12 @@ internal sealed partial class ChartWriter(string folder, DistributedApplicationE
         {
             apiVersion = "v2",
             name = "planetary-survival",
-            version = Version,
+            version = ProductVersion.Text,
             kubeVersion = ">= 1.18.0-0",
             description = "The Planetary Survival game server mesh",
             type = "application",
             keywords = (string[])["aspire", "kubernetes"],
-            appVersion = Version,
+            appVersion = ProductVersion.Text,
             deprecated = false,
         })));
         Save(Path.Combine(folder, "values.yaml"), Yaml(JsonSerializer.Serialize(new

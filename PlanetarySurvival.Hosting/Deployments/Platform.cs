@@ -2,7 +2,7 @@ using k8s.Models;
 
 namespace PlanetarySurvival.Hosting.Deployments;
 
-/// <summary>What the programs take from the chart that they stand on, <c>deploy/kubernetes/charts/platform</c> (decision 32).</summary>
+/// <summary>What the programs take from the chart that they stand on, <c>deploy/kubernetes/charts/platform</c>.</summary>
 internal static class Platform
 {
     /// <summary>The secret that has each secret parameter under its name.</summary>

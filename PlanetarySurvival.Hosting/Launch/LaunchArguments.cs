@@ -17,6 +17,7 @@ internal static class LaunchArguments
           --monitoring         start them (the default)
           --publisher KIND     run nothing; write the Aspire manifest (manifest) or the Helm chart (kubernetes)
           --output-path PATH   output file or folder of the publisher
+          --version            show the version
           --help               show this text
 
         Any other setting can be given as --Section:Key=value. See docs/apphost.md.

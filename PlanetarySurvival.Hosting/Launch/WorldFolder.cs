@@ -25,7 +25,7 @@ internal sealed class WorldFolder(string dataFolder, Func<string?, (ContainerEng
     private bool HasRun => Directory.Exists(_folder) && Directory.EnumerateDirectories(_folder).Select(Path.GetFileName)
         .Any(name => name!.StartsWith("mesh-coordinator-", StringComparison.Ordinal) || name.StartsWith("game-server-", StringComparison.Ordinal));
 
-    // Releases up to 7fdf523 kept no record, and named the volume after the folder's path.
+    // Releases up to 1.0 kept no record, and named the volume after the folder's path.
     private string ReleasedVolume => VolumeName(Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(dataFolder)))[..10]);
 
     /// <summary>Returns the folder's world, which may be new, and the engine for this run.</summary>
@@ -93,7 +93,7 @@ internal sealed class WorldFolder(string dataFolder, Func<string?, (ContainerEng
         }
 
         if (released is not null)
-            remarks.Add($"Another world from this path is in {released}: see \"Data folder\" in docs/apphost.md.");
+            remarks.Add($"Another world from this path is in {released}: see docs/upgrading.md.");
         return new WorldRecord(id, _folder, Volume: null);
     }
 

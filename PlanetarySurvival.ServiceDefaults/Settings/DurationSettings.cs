@@ -4,7 +4,7 @@ using Microsoft.Extensions.Configuration;
 
 namespace PlanetarySurvival.ServiceDefaults;
 
-/// <summary>Binds duration settings with <see cref="Durations.Parse"/>. The ambiguous forms that dd1dfa4 accepted keep their meaning, with a warning.</summary>
+/// <summary>Binds duration settings with <see cref="Durations.Parse"/>. The ambiguous forms of release 0.9 keep their meaning, with a warning.</summary>
 internal sealed class DurationSettings : TimeSpanConverter
 {
     // The binder creates converters itself, once for the process, and does not tell them which setting they convert.

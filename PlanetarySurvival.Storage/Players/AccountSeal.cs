@@ -43,7 +43,8 @@ public sealed class AccountSeal
     /// <summary>Goes on with other keys, also while it is in use. False, and nothing changes, if they break the <see cref="Rule"/>.</summary>
     public bool TryReplaceKeys(string? keys)
     {
-        // dd1dfa4 split at commas only, so it read several lines as one key. That key still opens what it sealed, and is the only reading of wrapped Base64.
+        // Release 0.9 split at commas only, so it read several lines as one key. That key still opens what it sealed, and is the only reading of
+        // wrapped Base64.
         string[] all = [.. Checked(Split(keys)).Union(Checked((keys ?? "").Split(',', StringSplitOptions.TrimEntries)))];
         if (all.Length == 0)
             return false;

@@ -70,7 +70,7 @@ public sealed class TypedRequestsTests(GatewayFixture fixture) : IClassFixture<G
         Assert.Equal((HttpStatusCode.OK, HttpStatusCode.Unauthorized), (await LogInAsync(name, typed), await LogInAsync(name, "manana-Grusse")));
     }
 
-    /// <summary>Argon2id of the decomposed bytes, as dd1dfa4 stored it.</summary>
+    /// <summary>Argon2id of the decomposed bytes, as release 0.9 stored it.</summary>
     [Theory]
     [InlineData(Composed)]
     [InlineData(Decomposed)]

@@ -128,7 +128,7 @@ public sealed class CrowdTests(Chromium chromium, ITestOutputHelper output) : IA
 
         await _mesh.CommandAsync(server, KnownResourceCommands.RestartCommand);
 
-        await _mesh.UntilReplacedAsync(server, process);
+        await _mesh.UntilHealthyAgainAsync(server, process);
         await UntilMoreTransfersAsync(await UntilAllAreReadyAsync());
         await _dashboard.UntilTraceAsync("move", "release", "fence", "hand over", "take over");
     }

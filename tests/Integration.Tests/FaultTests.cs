@@ -32,7 +32,7 @@ public sealed class FaultTests(MeshApplication mesh, Chromium chromium)
             Assert.Equal((0, 0, 0), (seen.SessionsLost, seen.InputsLost, seen.InputsSafeBroken));
         }
 
-        await mesh.UntilReplacedAsync("gateway", killed);
+        await mesh.UntilHealthyAgainAsync("gateway", killed);
         await using (await Walker.EnterAsync(mesh, "messenger", relay: true))
             await AssertRelaysAsync();
         Assert.Equal(before.Disconnects, (await mesh.MeshAsync()).Disconnects);
@@ -97,7 +97,7 @@ public sealed class FaultTests(MeshApplication mesh, Chromium chromium)
         Assert.Equal(ClientState.Playing, walker.Read(client => client.State));
         Assert.Equal(0, walker.Read(client => client.Statistics.SessionsLost));
         Assert.Equal(before.Disconnects, (await mesh.MeshAsync()).Disconnects);
-        await mesh.UntilReplacedAsync(before.Leader!, killed);
+        await mesh.UntilHealthyAgainAsync(before.Leader!, killed);
     }
 
     [Fact]

@@ -3,7 +3,6 @@ using System.Security.Authentication;
 using Microsoft.Extensions.DependencyInjection;
 using Npgsql;
 using PlanetarySurvival.AppHost.Tests.Publishing;
-using PlanetarySurvival.Integration.Tests.Cluster;
 using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.Integration.Tests;
@@ -39,7 +38,7 @@ public class JourneyTests(MeshApplication mesh)
     public async Task On_a_cluster_the_programs_may_say_to_each_other_what_they_say_here()
     {
         await using var walker = await Walker.EnterAsync(mesh, "talker");
-        var chart = ClusterObjects.Rendered(ControlPlane.Chart, "production");
+        var chart = ClusterObjects.Production();
         string[] roles = ["game-server", "mesh-coordinator", "gateway"];
 
         var flows =

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Globalization;
 using System.Net.Http.Json;
 using System.Net.Sockets;
@@ -6,34 +5,17 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Logging;
 using PlanetarySurvival.Hosting.Watching;
+using PlanetarySurvival.Integration.Tests.Crashes;
 using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.Integration.Tests;
 
-/// <summary>The whole graph of the AppHost with real processes, on free ports and with a data folder of its own.</summary>
-public sealed class MeshApplication : IAsyncLifetime
+/// <summary>A <see cref="RunningMesh"/> as a test fixture. At its end it checks that no secret was logged and that all SQL fits CockroachDB.</summary>
+public sealed class MeshApplication : RunningMesh, IAsyncLifetime
 {
     private static readonly TimeSpan StartMax = TimeSpan.FromMinutes(3);
 
     private string? _firstServer;
-
-    /// <summary>Where its world and its logs are.</summary>
-    public string Folder { get => SystemPart.OnLinux(field); } = Path.Combine(Path.GetTempPath(), $"planetary-{Guid.NewGuid():n}");
-
-    /// <summary>Whether the folder outlives the application, for diagnosing a failure.</summary>
-    public bool KeepsFolder { get; set; }
-
-    /// <summary>Bots that come in by themselves.</summary>
-    public int Bots { get; init; }
-
-    /// <summary>Game servers.</summary>
-    public int Servers { get; init; } = 3;
-
-    /// <summary>Whether Prometheus and AlertManager watch it.</summary>
-    public bool Monitoring { get; init; }
-
-    /// <summary>Whether Aspire's dashboard runs and receives the telemetry.</summary>
-    public bool Dashboard { get; init; }
 
     /// <summary>From how many players on a region is divided.</summary>
     public int PlayersPerRegionMax { get; init; } = 40;
@@ -52,7 +34,7 @@ public sealed class MeshApplication : IAsyncLifetime
 
     /// <summary>The processes that run now, by the names of their resources.</summary>
     public IReadOnlyDictionary<string, int> Processes => App.Services.GetRequiredService<DistributedApplicationModel>().Resources
-        .Select(resource => (resource.Name, Id: App.ResourceNotifications.TryGetCurrentState(resource.Name, out var state) ? ProcessId(state) : null))
+        .Select(resource => (resource.Name, Id: App.ResourceNotifications.TryGetCurrentState(resource.Name, out var state) ? ProcessOf(state) : null))
         .Where(process => process.Id is not null).ToDictionary(process => process.Name, process => process.Id!.Value);
 
     /// <summary>The names of the coordinators and game servers that run now.</summary>
@@ -63,8 +45,6 @@ public sealed class MeshApplication : IAsyncLifetime
         [.. App.Services.GetRequiredService<DistributedApplicationModel>().Resources.SelectMany(resource => resource.Annotations.OfType<EndpointAnnotation>()
             .Select(port => (resource.Name, port.Name, port.AllocatedEndpoint!.Port, port.Protocol == ProtocolType.Udp)))];
 
-    public DistributedApplication App { get => SystemPart.OnLinux(field); private set; } = null!;
-
     public HttpClient Gateway { get => SystemPart.OnLinux(field); private set; } = null!;
 
     ValueTask IAsyncLifetime.InitializeAsync() => SystemPart.IsLinux ? InitializeAsync() : default;
@@ -73,26 +53,7 @@ public sealed class MeshApplication : IAsyncLifetime
     {
         SystemPart.RequireLinux();
         using var limit = new CancellationTokenSource(StartMax);
-        var builder = await DistributedApplicationTestingBuilder.CreateAsync<Projects.PlanetarySurvival_AppHost>(
-            ["--bots", $"{Bots}", "--servers", $"{Servers}", "--ports", "free", "--data", Folder, $"--monitoring={Monitoring}"],
-            (options, _) => options.DisableDashboard = !Dashboard, limit.Token);
-        builder.Services.AddLogging(logging => logging.ClearProviders().AddProvider(Logs).AddFilter("PlanetarySurvival", LogLevel.Information));
-
-        var playersPerRegionMax = PlayersPerRegionMax.ToString(CultureInfo.InvariantCulture);
-        foreach (var coordinator in builder.Resources.OfType<ProjectResource>().Where(one => one.Name.StartsWith("mesh-coordinator", StringComparison.Ordinal)))
-            builder.CreateResourceBuilder(coordinator).WithEnvironment("Planning__PlayersPerRegionMax", playersPerRegionMax);
-        foreach (var program in builder.Resources.OfType<ProjectResource>().Where(_ => Database is not null))
-            builder.CreateResourceBuilder(program).WithEnvironment("ConnectionStrings__world", Database);
-        foreach (var service in builder.Resources.OfType<ProjectResource>().Where(one => IsPortable && one.Name is not ("bots" or "play")))
-            StopRequest.AddTo(builder.CreateResourceBuilder(service).WithEnvironment("PLANETARY_PLATFORM", "portable"), Folder);
-        foreach (var (program, name, value) in Settings)
-            builder.CreateResourceBuilder(builder.Resources.OfType<ProjectResource>().Single(one => one.Name == program)).WithEnvironment(name, value);
-        foreach (var postgres in builder.Resources.OfType<ExecutableResource>().Where(one => one.Name == "postgres"))
-            builder.CreateResourceBuilder(postgres).WithArgs([.. StatementLog.Arguments, "-c", "logging_collector=on", "-c", "log_filename=statements"]);
-        if (_firstServer is { } first)
-            StartOthersAfter(builder, first);
-        App = await builder.BuildAsync(limit.Token);
-        await App.StartAsync(limit.Token);
+        await LaunchAsync(Configure, limit.Token);
         await App.ResourceNotifications.WaitForResourceAsync("gateway", KnownResourceStates.Running, limit.Token);
         Gateway = App.CreateHttpClient("gateway", "http");
         if (Servers == 0)
@@ -138,28 +99,6 @@ public sealed class MeshApplication : IAsyncLifetime
         return ops.Output;
     }
 
-    public async ValueTask DisposeAsync()
-    {
-        if (!SystemPart.IsLinux)
-            return;
-
-        await StopAsync();
-        AssertKeptSecrets();
-        Logs.Dispose();
-
-        var statements = Path.Combine(Folder, "world", "postgres", "log", "statements");
-        try
-        {
-            if (File.Exists(statements))
-                StatementLog.AssertFits(statements);
-        }
-        finally
-        {
-            if (!KeepsFolder && Directory.Exists(Folder))
-                Directory.Delete(Folder, recursive: true);
-        }
-    }
-
     public async Task<Mesh> MeshAsync() =>
         await Gateway.GetFromJsonAsync<Mesh>("/v1/mesh") ?? throw new InvalidOperationException("The gateway answered nothing.");
 
@@ -178,19 +117,9 @@ public sealed class MeshApplication : IAsyncLifetime
         return state.Snapshot.EnvironmentVariables.ToDictionary(variable => variable.Name, variable => variable.Value ?? "");
     }
 
-    /// <summary>Sends a signal, such as KILL, STOP or CONT, to the process of a resource, and returns the process's id.</summary>
-    public int Signal(string resource, string signal)
-    {
-        var process = ProcessOf(resource);
-        using var kill = Process.Start("kill", ["-s", signal, $"{process}"]);
-        kill.WaitForExit();
-        Assert.Equal(0, kill.ExitCode);
-        return process;
-    }
-
     /// <summary>Waits until a resource is healthy in another process. Aspire shows a dead one as healthy for a moment.</summary>
-    public Task UntilReplacedAsync(string resource, int process) => App.ResourceNotifications
-        .WaitForResourceAsync(resource, update => update.Snapshot.HealthStatus == HealthStatus.Healthy && ProcessId(update) is { } id && id != process)
+    public Task UntilHealthyAgainAsync(string resource, int process) => App.ResourceNotifications
+        .WaitForResourceAsync(resource, update => update.Snapshot.HealthStatus == HealthStatus.Healthy && ProcessOf(update) is { } id && id != process)
         .WaitAsync(TimeSpan.FromMinutes(1));
 
     /// <summary>Runs a command of a resource, as its button in the dashboard does.</summary>
@@ -200,8 +129,39 @@ public sealed class MeshApplication : IAsyncLifetime
         Assert.True(result.Success, result.Message);
     }
 
-    /// <summary>Halts a resource with all its processes where it is, or lets it go on.</summary>
-    public void Hang(string resource, bool hangs) => ChildProcess.Hang(ProcessOf(resource), hangs);
+    protected override Task StopAsync()
+    {
+        Gateway?.Dispose();
+        return base.StopAsync();
+    }
+
+    protected override void CheckRecords()
+    {
+        AssertKeptSecrets();
+        Logs.Dispose();
+        var statements = Path.Combine(Folder, "world", "postgres", "log", "statements");
+        if (File.Exists(statements))
+            StatementLog.AssertFits(statements);
+    }
+
+    private void Configure(IDistributedApplicationTestingBuilder builder)
+    {
+        builder.Services.AddLogging(logging => logging.AddProvider(Logs).AddFilter("PlanetarySurvival", LogLevel.Information));
+
+        var playersPerRegionMax = PlayersPerRegionMax.ToString(CultureInfo.InvariantCulture);
+        foreach (var coordinator in builder.Resources.OfType<ProjectResource>().Where(one => one.Name.StartsWith("mesh-coordinator", StringComparison.Ordinal)))
+            builder.CreateResourceBuilder(coordinator).WithEnvironment("Planning__PlayersPerRegionMax", playersPerRegionMax);
+        foreach (var program in builder.Resources.OfType<ProjectResource>().Where(_ => Database is not null))
+            builder.CreateResourceBuilder(program).WithEnvironment("ConnectionStrings__world", Database);
+        foreach (var service in builder.Resources.OfType<ProjectResource>().Where(one => IsPortable && one.Name is not ("bots" or "play")))
+            StopRequest.AddTo(builder.CreateResourceBuilder(service).WithEnvironment("PLANETARY_PLATFORM", "portable"), Folder);
+        foreach (var (program, name, value) in Settings)
+            builder.CreateResourceBuilder(builder.Resources.OfType<ProjectResource>().Single(one => one.Name == program)).WithEnvironment(name, value);
+        foreach (var postgres in builder.Resources.OfType<ExecutableResource>().Where(one => one.Name == "postgres"))
+            builder.CreateResourceBuilder(postgres).WithArgs([.. StatementLog.Arguments, "-c", "logging_collector=on", "-c", "log_filename=statements"]);
+        if (_firstServer is { } first)
+            StartOthersAfter(builder, first);
+    }
 
     /// <summary>Unlike <c>WaitFor</c>, this delays only the first start of a server, not its restarts.</summary>
     private static void StartOthersAfter(IDistributedApplicationTestingBuilder builder, string first)
@@ -228,25 +188,6 @@ public sealed class MeshApplication : IAsyncLifetime
         foreach (var line in files.SelectMany(File.ReadLines).Concat(Logs.Of("").Select(line => line.Text)))
             Assert.DoesNotContain(secrets, secret => line.Contains(secret, StringComparison.Ordinal));
     }
-
-    private async Task StopAsync()
-    {
-        Gateway?.Dispose();
-        if (App is not null)
-        {
-            await App.StopAsync();
-            await App.DisposeAsync();
-            await DataFolder.UntilReleasedAsync(Folder);
-        }
-    }
-
-    private int ProcessOf(string resource)
-    {
-        Assert.True(App.ResourceNotifications.TryGetCurrentState(resource, out var state), $"There is no resource {resource}.");
-        return ProcessId(state!) ?? throw new InvalidOperationException($"{resource} has no process.");
-    }
-
-    private static int? ProcessId(ResourceEvent state) => ResourceProcess.IdOf(state.Snapshot);
 }
 
 /// <summary>What GET /v1/mesh says.</summary>

@@ -66,7 +66,7 @@ public sealed class PlayTests(MeshApplication mesh, Chromium chromium)
         var after = await mesh.UntilAsync(now => now.Players == 2 && now.Disconnects == replicated.Disconnects + 2, "two lost sessions are counted");
 
         // The server comes back and is given a region, which costs no session.
-        await mesh.UntilReplacedAsync(server, killed);
+        await mesh.UntilHealthyAgainAsync(server, killed);
         await mesh.UntilAsync(now => now.Servers.Count(other => other is { State: "ready", Regions: > 0 }) == 3, "all servers are back");
         await survivor.SettleAsync();
         Assert.Equal(after.Disconnects, (await mesh.MeshAsync()).Disconnects);

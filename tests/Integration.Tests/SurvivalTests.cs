@@ -40,7 +40,7 @@ public sealed class SurvivalTests(MeshApplication mesh, Chromium chromium)
 
         await DieAsync(crawler);
         await _page.GotoAsync("about:blank");
-        await mesh.UntilReplacedAsync(server, killed);
+        await mesh.UntilHealthyAgainAsync(server, killed);
         await mesh.UntilAsync(now => now.Players == 0 && now.Servers.Count(one => one is { State: "ready", Regions: > 0 }) == 3, "all servers are back");
     }
 

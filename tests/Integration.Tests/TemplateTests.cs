@@ -19,7 +19,7 @@ public sealed partial class TemplateTests : IDisposable
     public async Task The_guide_adds_a_rule_to_a_new_game_which_runs_and_passes_its_simulator_test()
     {
         await CreateAsync();
-        FollowGuide(await File.ReadAllTextAsync(Path.Combine(SourceRoot.Find(), "docs", "game.md")));
+        FollowGuide(await File.ReadAllTextAsync(SourceRoot.Find("docs", "game.md")));
         await ChildProcess.RunAsync(Game, ["dotnet", "build", "-warnaserror", "-m:1", "-v", "quiet", "--disable-build-servers"]);
         await ChildProcess.RunAsync(Game, ["dotnet", "test", "--no-build"]);
         await ChildProcess.RunAsync(Game, [.. Run("AppHost"), "--publisher", "kubernetes", "--output-path", "chart"]);

@@ -23,7 +23,7 @@ public static class SettingsPage
 
     /// <summary>The rows under "All services" and under each heading that names the service.</summary>
     public static IEnumerable<string> OnPage(string service) => (
-        from part in File.ReadAllText(Path.Combine(SourceRoot.Find(), "docs", "configuration.md")).Split("\n## ").Skip(1)
+        from part in File.ReadAllText(SourceRoot.Find("docs", "configuration.md")).Split("\n## ").Skip(1)
         let lines = part.Split('\n')
         where lines[0] == "All services" || lines[0].Contains(service, StringComparison.OrdinalIgnoreCase)
         from line in lines

@@ -3,6 +3,7 @@ using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.World.Tests;
 
@@ -12,8 +13,6 @@ namespace PlanetarySurvival.World.Tests;
 /// </summary>
 public class GoldenTests
 {
-    internal static string Root => FindRoot(AppContext.BaseDirectory);
-
     [Fact]
     public void The_densities_of_three_planets_are_the_same_bits_as_ever()
     {
@@ -79,15 +78,6 @@ public class GoldenTests
     internal static void AssertGolden(string name, IncrementalHash hash)
     {
         var actual = Convert.ToHexStringLower(hash.GetHashAndReset());
-        var path = Path.Combine(Root, "tests", "World.Tests", "Golden", name + ".sha256");
-        if (Environment.GetEnvironmentVariable("PLANETARY_GOLDEN") == "write")
-            File.WriteAllText(path, actual + "\n");
-
-        Assert.Equal(File.ReadAllText(path).Trim(), actual);
+        Assert.Equal(GoldenFile.Read("World.Tests", $"{name}.sha256", $"{actual}\n").Trim(), actual);
     }
-
-    private static string FindRoot(string folder) =>
-        File.Exists(Path.Combine(folder, "PlanetarySurvival.sln"))
-            ? folder
-            : FindRoot(Path.GetDirectoryName(folder) ?? throw new InvalidOperationException("PlanetarySurvival.sln lies in no folder above the tests."));
 }

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Security.Cryptography;
+using PlanetarySurvival.Testing;
 using PlanetarySurvival.World.Terrain;
 
 namespace PlanetarySurvival.World.Tests;
@@ -43,7 +44,7 @@ public class TerrainBitsTests
     {
         // Add a line for a new version and never change one: worlds record the version, and their edits are deltas against that terrain.
         var hashesByVersion = new Dictionary<int, string> { [1] = "ff861280597ecc2c37821e5966cd21c6d3bb7743a2f573e6545d90eed3c91b41" };
-        var golden = File.ReadAllBytes(Path.Combine(GoldenTests.Root, "tests", "World.Tests", "Golden", "terrain.txt"));
+        var golden = File.ReadAllBytes(SourceRoot.Find("tests", "World.Tests", "Golden", "terrain.txt"));
 
         Assert.Equal(hashesByVersion[Planet.GeneratorVersion], Convert.ToHexStringLower(SHA256.HashData(golden)));
     }
@@ -59,7 +60,7 @@ public class TerrainBitsTests
     {
         // Both are built into bin/<configuration>/<framework>.
         var configuration = new DirectoryInfo(AppContext.BaseDirectory).Parent!.Name;
-        var program = Path.Combine(GoldenTests.Root, "tests", "World.Bits", "bin", configuration, "net8.0", "World.Bits.dll");
+        var program = SourceRoot.Find("tests", "World.Bits", "bin", configuration, "net8.0", "World.Bits.dll");
         var start = new ProcessStartInfo("dotnet", [program, .. arguments]) { RedirectStandardOutput = true, RedirectStandardError = true };
         foreach (var setting in settings.Split(' ', StringSplitOptions.RemoveEmptyEntries))
             start.Environment[setting.Split('=')[0]] = setting.Split('=')[1];
@@ -73,12 +74,8 @@ public class TerrainBitsTests
         return (output, int.Parse(heard.Split("lanes ")[1], System.Globalization.CultureInfo.InvariantCulture));
     }
 
-    private static void AssertGolden(string name, string actual, bool isFirst)
-    {
-        var path = Path.Combine(GoldenTests.Root, "tests", "World.Tests", "Golden", name);
-        if (isFirst && Environment.GetEnvironmentVariable("PLANETARY_GOLDEN") == "write")
-            File.WriteAllText(path, actual);
-
-        Assert.Equal(File.ReadAllText(path), actual);
-    }
+    // Only the default width writes the file, so that the others are compared with it.
+    private static void AssertGolden(string name, string actual, bool isFirst) =>
+        Assert.Equal(
+            isFirst ? GoldenFile.Read("World.Tests", name, actual) : File.ReadAllText(SourceRoot.Find("tests", "World.Tests", "Golden", name)), actual);
 }

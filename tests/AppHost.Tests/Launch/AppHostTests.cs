@@ -1,7 +1,6 @@
 using System.Text.RegularExpressions;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
-using PlanetarySurvival.AppHost.Tests.Publishing;
 using PlanetarySurvival.Hosting.Launch;
 using PlanetarySurvival.Testing;
 
@@ -99,7 +98,7 @@ public sealed partial class AppHostTests
             await Wait.UntilAsync(() => File.Exists(told), "Grafana starts");
             var variables = File.ReadAllLines(told);
             Assert.Contains($"ARGUMENTS=server --homepath {home}", variables);
-            var provisioning = Path.Combine(Published.Root, "deploy", "monitoring", "grafana", "provisioning");
+            var provisioning = SourceRoot.Find("deploy", "monitoring", "grafana", "provisioning");
             var files = Directory.GetFiles(provisioning, "*.yml", SearchOption.AllDirectories);
             var asked = files.SelectMany(file => Variable().Matches(File.ReadAllText(file))).Select(match => match.Groups[1].Value).ToList();
             Assert.Equal(3, asked.Count);

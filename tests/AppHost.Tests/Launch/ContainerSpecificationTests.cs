@@ -1,4 +1,5 @@
 using PlanetarySurvival.AppHost.Tests.Publishing;
+using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.AppHost.Tests.Launch;
 
@@ -32,7 +33,7 @@ public sealed class ContainerSpecificationTests : IAsyncLifetime
     [Fact]
     public async Task Monitoring_runs_the_images_of_the_chart_and_sees_no_path_of_the_host()
     {
-        var chart = ClusterObjects.Rendered(Published.Chart, "production");
+        var chart = ClusterObjects.Production();
         foreach (var name in (string[])["prometheus", "alertmanager", "node-exporter", .. Directory.Exists("/usr/share/grafana") ? (string[])[] : ["grafana"]])
         {
             var container = Assert.IsType<ContainerResource>(Resource(name));
@@ -46,7 +47,7 @@ public sealed class ContainerSpecificationTests : IAsyncLifetime
             Assert.Equal($"docker.io/{chart.Pod(name).Spec.Containers[0].Image}", image);
             Assert.Contains("0.0.0.0", seen);
             Assert.DoesNotContain(WindowsFolder, seen);
-            Assert.DoesNotContain(Published.Root, seen);
+            Assert.DoesNotContain(SourceRoot.Find(), seen);
             Assert.Empty(container.Annotations.OfType<ContainerRuntimeArgsCallbackAnnotation>());
         }
     }

@@ -4,7 +4,6 @@ using System.Text.Json;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging;
-using PlanetarySurvival.AppHost.Tests.Publishing;
 using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.AppHost.Tests.Monitoring;
@@ -12,7 +11,7 @@ namespace PlanetarySurvival.AppHost.Tests.Monitoring;
 /// <summary>Who is told of which alert, and in which words: <c>deploy/monitoring/alertmanager.yml</c>.</summary>
 public sealed class RoutesTests
 {
-    private static readonly string Configuration = Path.Combine(Published.Root, "deploy", "monitoring", "alertmanager.yml");
+    private static readonly string Configuration = SourceRoot.Find("deploy", "monitoring", "alertmanager.yml");
 
     [Theory]
     [InlineData("critical", "pagerduty")]

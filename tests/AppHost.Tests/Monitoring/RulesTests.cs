@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using PlanetarySurvival.AppHost.Tests.Publishing;
 using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.AppHost.Tests.Monitoring;
@@ -7,7 +6,7 @@ namespace PlanetarySurvival.AppHost.Tests.Monitoring;
 /// <summary>The alerts in <c>deploy/monitoring</c>, by Prometheus' own tool.</summary>
 public sealed partial class RulesTests
 {
-    private static readonly string Folder = Path.Combine(Published.Root, "deploy", "monitoring");
+    private static readonly string Folder = SourceRoot.Find("deploy", "monitoring");
     private static readonly string[] Rules = ["alerts.yml", "cluster.yml"];
 
     [Fact]
@@ -25,7 +24,7 @@ public sealed partial class RulesTests
     {
         var alerts = Rules.SelectMany(file => Alert().Matches(File.ReadAllText(Path.Combine(Folder, file)))).Select(match => match.Groups[1].Value).ToList();
         var tests = string.Concat(Tests.Select(file => File.ReadAllText(Path.Combine(Folder, file))));
-        var chapters = File.ReadAllText(Path.Combine(Published.Root, "docs", "runbook.md")).Split("\n## ")[1..]
+        var chapters = File.ReadAllText(SourceRoot.Find("docs", "runbook.md")).Split("\n## ")[1..]
             .Select(chapter => chapter.Split('\n', 2)).ToDictionary(chapter => chapter[0], chapter => chapter[1]);
 
         Assert.NotEmpty(alerts);

@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using k8s;
 using k8s.Models;
+using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.AppHost.Tests.Publishing;
 
@@ -47,9 +48,9 @@ public sealed class AspirateTests : IDisposable
 
     private async Task<List<IKubernetesObject<V1ObjectMeta>>> ApplyAsync()
     {
-        Copy(Path.Combine(Published.Root, "deploy", "aspirate"), Path.Combine(_folder, "deploy", "aspirate"));
+        Copy(SourceRoot.Find("deploy", "aspirate"), Path.Combine(_folder, "deploy", "aspirate"));
         var output = Directory.CreateDirectory(Path.Combine(_folder, "PlanetarySurvival.AppHost", "aspirate-output")).FullName;
-        var resources = JsonNode.Parse(File.ReadAllText(Path.Combine(Published.Root, "aspire-manifest.json")))!["resources"]!.AsObject();
+        var resources = JsonNode.Parse(File.ReadAllText(SourceRoot.Find("aspire-manifest.json")))!["resources"]!.AsObject();
         File.WriteAllText(Path.Combine(output, "kustomization.yaml"), "resources: [objects.yaml]");
         File.WriteAllLines(
             Path.Combine(output, "objects.yaml"), resources.Where(one => one.Value!["bindings"] is not null).Select(one => Objects(one.Key, one.Value!)));

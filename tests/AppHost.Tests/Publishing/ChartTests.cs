@@ -10,7 +10,7 @@ namespace PlanetarySurvival.AppHost.Tests.Publishing;
 public sealed partial class ChartTests : IDisposable
 {
     private static readonly string Chart = Published.Chart;
-    private static readonly ClusterObjects Production = ClusterObjects.Rendered(Chart, "production");
+    private static readonly ClusterObjects Production = ClusterObjects.Production();
 
     private readonly string _folder = Directory.CreateTempSubdirectory("chart-").FullName;
 
@@ -84,9 +84,9 @@ public sealed partial class ChartTests : IDisposable
     }
 
     [Fact]
-    public void No_secret_lies_in_the_repository()
+    public async Task No_secret_lies_in_the_repository()
     {
-        var values = ClusterObjects.Rendered(Chart, "development").All.OfType<V1Secret>().SelectMany(secret => secret.Data.Values).ToList();
+        var values = (await ClusterObjects.DevelopmentAsync()).All.OfType<V1Secret>().SelectMany(secret => secret.Data.Values).ToList();
 
         Assert.NotEmpty(values);
         Assert.All(values, value => Assert.Empty(value ?? []));
@@ -95,9 +95,9 @@ public sealed partial class ChartTests : IDisposable
 
     /// <summary>In development Helm makes the secrets itself, all but the public certificate, which is optional.</summary>
     [Fact]
-    public void Each_volume_setting_and_secret_that_a_pod_asks_for_is_there()
+    public async Task Each_volume_setting_and_secret_that_a_pod_asks_for_is_there()
     {
-        var chart = ClusterObjects.Rendered(Chart, "development");
+        var chart = await ClusterObjects.DevelopmentAsync();
         Assert.All(chart.Pods, pod =>
         {
             var volumes = pod.Spec.Volumes ?? [];

@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using k8s;
 using k8s.Models;
+using PlanetarySurvival.Testing;
 using YamlDotNet.Serialization;
 
 namespace PlanetarySurvival.AppHost.Tests.Publishing;
@@ -32,9 +33,8 @@ internal sealed partial class ClusterObjects(string yaml)
         where template is not null
         select new PlannedPod(one.Name(), one.Namespace(), template.Metadata.Labels, template.Spec);
 
-    /// <summary>As it lies in the repository.</summary>
-    public static ClusterObjects Rendered(string chart, string environment) =>
-        new(File.ReadAllText(Path.Combine(chart, "rendered", environment, "objects.yaml")));
+    /// <summary>The production objects that the repository keeps for review.</summary>
+    public static ClusterObjects Production() => new(File.ReadAllText(SourceRoot.Find("deploy", "kubernetes", "rendered", "production", "objects.yaml")));
 
     /// <summary>The objects of an operator's kind. All their scalars are strings.</summary>
     public IEnumerable<JsonNode> Custom(string kind) =>

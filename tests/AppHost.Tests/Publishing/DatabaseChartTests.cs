@@ -7,8 +7,7 @@ namespace PlanetarySurvival.AppHost.Tests.Publishing;
 /// <summary>The chart's database, backup jobs and restore job.</summary>
 public sealed partial class DatabaseChartTests : IDisposable
 {
-    private static readonly ClusterObjects Production = ClusterObjects.Rendered(Published.Chart, "production");
-    private static readonly ClusterObjects Development = ClusterObjects.Rendered(Published.Chart, "development");
+    private static readonly ClusterObjects Production = ClusterObjects.Production();
 
     private readonly string _folder = Directory.CreateTempSubdirectory("database-chart-").FullName;
 
@@ -21,16 +20,16 @@ public sealed partial class DatabaseChartTests : IDisposable
     [InlineData("aspire-manifest.json")]
     public void CockroachDB_is_the_same_everywhere_and_at_least_25_2_19(string file)
     {
-        var pinned = Assert.Single(Release().Matches(File.ReadAllText(Path.Combine(Published.Root, file))));
+        var pinned = Assert.Single(Release().Matches(File.ReadAllText(SourceRoot.Find(file))));
 
         Assert.True(Version.Parse(pinned.Groups[1].Value) >= new Version(25, 2, 19), pinned.Value);
         Assert.EndsWith($":{pinned.Value}", Production.Pod("cockroachdb").Spec.Containers[0].Image, StringComparison.Ordinal);
     }
 
     [Fact]
-    public void One_node_starts_in_the_mode_that_is_not_throttled()
+    public async Task One_node_starts_in_the_mode_that_is_not_throttled()
     {
-        var alone = Development.Pod("cockroachdb").Spec.Containers[0].Command;
+        var alone = (await ClusterObjects.DevelopmentAsync()).Pod("cockroachdb").Spec.Containers[0].Command;
 
         Assert.Equal("start-single-node", alone[1]);
         Assert.DoesNotContain(alone, word => word.StartsWith("--join", StringComparison.Ordinal));
@@ -43,13 +42,13 @@ public sealed partial class DatabaseChartTests : IDisposable
         Assert.Equal(
             ["ALTER RANGE default CONFIGURE ZONE USING num_replicas = 5;", "ALTER DATABASE system CONFIGURE ZONE USING num_replicas = 5;"],
             (await InitialiseAsync(Production)).Where(sql => sql.Contains("ZONE", StringComparison.Ordinal)));
-        Assert.DoesNotContain(await InitialiseAsync(Development), sql => sql.Contains("ZONE", StringComparison.Ordinal));
+        Assert.DoesNotContain(await InitialiseAsync(await ClusterObjects.DevelopmentAsync()), sql => sql.Contains("ZONE", StringComparison.Ordinal));
     }
 
     [Fact]
     public async Task The_init_script_quotes_the_password_and_gives_the_tables_to_the_mesh()
     {
-        var statements = await InitialiseAsync(Development);
+        var statements = await InitialiseAsync(await ClusterObjects.DevelopmentAsync());
 
         Assert.Contains("ALTER USER mesh WITH PASSWORD 'it''s $HOME & \\';", statements);
         Assert.Contains("ALTER TABLE world.public.\"players\" OWNER TO mesh;", statements);

@@ -6,7 +6,7 @@ namespace PlanetarySurvival.AppHost.Tests.Publishing;
 /// <summary>The chart's Grafana, which no test can run.</summary>
 public sealed class GrafanaTests
 {
-    private static readonly ClusterObjects Chart = ClusterObjects.Rendered(Published.Chart, "development");
+    private static readonly ClusterObjects Chart = ClusterObjects.Production();
     private static readonly JsonNode[] Dashboards = [.. Chart.One<V1ConfigMap>("grafana-dashboards").Data.Values.Select(json => JsonNode.Parse(json)!)];
 
     /// <summary>A range query would name every coordinator that led at some time in the range.</summary>

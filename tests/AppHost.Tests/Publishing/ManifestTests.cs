@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
+using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.AppHost.Tests.Publishing;
 
@@ -18,7 +19,7 @@ public sealed class ManifestTests
     public async Task The_manifest_at_the_top_is_what_the_graph_says()
     {
         // Written beside the published one's place, since paths in it are relative.
-        var fresh = Path.Combine(Published.Root, $".aspire-manifest-{Guid.NewGuid():n}.json");
+        var fresh = SourceRoot.Find($".aspire-manifest-{Guid.NewGuid():n}.json");
 
         try
         {
@@ -26,7 +27,7 @@ public sealed class ManifestTests
             await Published.RunAsync("--publisher", "manifest", "--output-path", fresh);
 
             // Aspire writes the system's line endings.
-            Assert.Equal(File.ReadAllText(Path.Combine(Published.Root, "aspire-manifest.json")), File.ReadAllText(fresh).ReplaceLineEndings("\n"));
+            Assert.Equal(File.ReadAllText(SourceRoot.Find("aspire-manifest.json")), File.ReadAllText(fresh).ReplaceLineEndings("\n"));
         }
         finally
         {
@@ -87,7 +88,7 @@ public sealed class ManifestTests
     public async Task Monitoring_is_in_it_and_Prometheus_asks_ports_that_it_has()
     {
         var resources = Resources().ToDictionary(resource => resource.Name, resource => resource.Value);
-        var settings = Path.Combine(Published.Root, "deploy", "monitoring", "prometheus.yml");
+        var settings = SourceRoot.Find("deploy", "monitoring", "prometheus.yml");
         var targets = Regex.Matches(File.ReadAllText(settings), @"([a-z0-9-]+)(?::|\], type: A, port: )(\d{4})");
 
         Assert.All(["prometheus", "alertmanager", "grafana"], name => Assert.Equal("container.v0", resources[name].GetProperty("type").GetString()));
@@ -117,5 +118,5 @@ public sealed class ManifestTests
 
     private static IEnumerable<JsonProperty> Resources() => JsonDocument.Parse(Text()).RootElement.GetProperty("resources").EnumerateObject();
 
-    private static string Text() => File.ReadAllText(Path.Combine(Published.Root, "aspire-manifest.json"));
+    private static string Text() => File.ReadAllText(SourceRoot.Find("aspire-manifest.json"));
 }

@@ -1,5 +1,6 @@
 using System.Globalization;
 using k8s.Models;
+using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.AppHost.Tests.Publishing;
 
@@ -21,7 +22,7 @@ public sealed class ProviderValuesTests
         Assert.Single(chart.One<V1Ingress>("gateway").Spec.Rules, rule => rule.Host is null);
 
         // Claims are immutable, and k3s was first installed with the development values.
-        Assert.Equal(Claims(ClusterObjects.Rendered(Published.Chart, "development")), Claims(chart));
+        Assert.Equal(Claims(await ClusterObjects.DevelopmentAsync()), Claims(chart));
 
         static IEnumerable<string> Claims(ClusterObjects chart) =>
             from set in chart.All.OfType<V1StatefulSet>()
@@ -34,7 +35,7 @@ public sealed class ProviderValuesTests
     public async Task On_kind_the_cluster_publishes_the_node_ports()
     {
         var chart = await ClusterObjects.RenderAsync("kind");
-        var cluster = File.ReadAllText(Path.Combine(Published.Root, "deploy", "kind-cluster.yaml"));
+        var cluster = File.ReadAllText(SourceRoot.Find("deploy", "kind-cluster.yaml"));
 
         Assert.All(["game-server-lb", "gateway-lb"], name =>
         {
@@ -48,7 +49,7 @@ public sealed class ProviderValuesTests
     [Fact]
     public void A_terminating_gateway_relays_until_its_readiness_probe_has_failed()
     {
-        var pod = ClusterObjects.Rendered(Published.Chart, "production").Pod("gateway").Spec;
+        var pod = ClusterObjects.Production().Pod("gateway").Spec;
         var gateway = pod.Containers[0];
         var linger = TimeSpan.Parse(gateway.Env.Single(one => one.Name == "Edge__LingerMax").Value, CultureInfo.InvariantCulture).TotalSeconds;
 

@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using System.Runtime.CompilerServices;
 using PlanetarySurvival.AppHost.Tests.Launch;
 using PlanetarySurvival.Hosting.Launch;
 using PlanetarySurvival.Testing;
@@ -9,9 +8,7 @@ namespace PlanetarySurvival.AppHost.Tests.Publishing;
 /// <summary>What the AppHost publishes, by its own command line.</summary>
 internal static class Published
 {
-    public static string Root { get; } = FindRoot();
-
-    public static string Chart { get; } = Path.Combine(Root, "deploy", "kubernetes");
+    public static string Chart { get; } = SourceRoot.Find("deploy", "kubernetes");
 
     public static string Values(string name) => Path.Combine(Chart, "values", $"{name}.yaml");
 
@@ -46,6 +43,4 @@ internal static class Published
         Assert.True(process.ExitCode == 0, await output + await errors);
         return await output;
     }
-
-    private static string FindRoot([CallerFilePath] string file = "") => Path.GetFullPath(Path.Combine(Path.GetDirectoryName(file)!, "..", "..", ".."));
 }

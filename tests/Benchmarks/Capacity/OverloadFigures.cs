@@ -17,7 +17,7 @@ internal static class OverloadFigures
         Environment.SetEnvironmentVariable("Simulation__PlayersPerServerMax", "10000");
         await using var mesh = await RunningMesh.StartAsync(servers: 1);
         using var crowd = mesh.Begin(SdkBots, "good", more: ["--light", $"{players - SdkBots}", "--relay", "0", "--behaviours", "wander=1"]);
-        using var telemetry = mesh.Application.CreateHttpClient("game-server-0", "telemetry");
+        using var telemetry = mesh.App.CreateHttpClient("game-server-0", "telemetry");
         for (var since = Stopwatch.StartNew(); since.Elapsed.TotalSeconds < seconds;)
         {
             await Task.Delay(TimeSpan.FromSeconds(10));

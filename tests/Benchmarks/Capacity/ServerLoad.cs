@@ -48,8 +48,8 @@ internal sealed record ServerSample(
         var tick = 0.0;
         foreach (var name in names)
         {
-            using var telemetry = mesh.Application.CreateHttpClient(name, "telemetry");
-            using var server = mesh.Application.CreateHttpClient(name, "http");
+            using var telemetry = mesh.App.CreateHttpClient(name, "telemetry");
+            using var server = mesh.App.CreateHttpClient(name, "http");
             await telemetry.GetStringAsync("/metrics");
             tick = Math.Max(tick, JsonElement.Parse(await server.GetStringAsync("/v1/server")).GetProperty("tickMillisecondsP99").GetDouble());
         }

@@ -22,7 +22,7 @@ internal static class ReconnectFigures
     {
         Environment.SetEnvironmentVariable("Simulation__PlayersPerServerMax", $"{players}");
         await using var mesh = await RunningMesh.StartAsync(Servers);
-        using var gateway = new GatewayClient(mesh.Application.GetEndpoint("gateway", "http"));
+        using var gateway = new GatewayClient(mesh.App.GetEndpoint("gateway", "http"));
         var logins = new PlayerLogin[players];
         await Parallel.ForAsync(0, players, new ParallelOptions { MaxDegreeOfParallelism = 2 }, async (i, cancellation) =>
         {

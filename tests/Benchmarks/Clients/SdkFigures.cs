@@ -24,7 +24,7 @@ internal static class SdkFigures
         if (!await mesh.UntilPlayingAsync(Others, TimeSpan.FromMinutes(2)))
             throw new TimeoutException($"Fewer than {Others} bots are playing.");
 
-        using var game = Process.Start("dotnet", [typeof(SdkFigures).Assembly.Location, "sdk-client", $"{mesh.Application.GetEndpoint("gateway", "http")}"]);
+        using var game = Process.Start("dotnet", [typeof(SdkFigures).Assembly.Location, "sdk-client", $"{mesh.App.GetEndpoint("gateway", "http")}"]);
         await game.WaitForExitAsync();
         return game.ExitCode;
     }

@@ -54,7 +54,7 @@ internal static class ImageFigures
                   labels: {string.Join(", ", image.Labels.Keys).Replace("org.opencontainers.", "", StringComparison.Ordinal)}
                 """));
             if (resource is not null)
-                await mesh.Application.ResourceCommands.ExecuteCommandAsync(resource, KnownResourceCommands.StartCommand);
+                await mesh.App.ResourceCommands.ExecuteCommandAsync(resource, KnownResourceCommands.StartCommand);
             await Task.Delay(Warming);
         }
 
@@ -85,11 +85,11 @@ internal static class ImageFigures
     /// <summary>The time until <c>/ready</c> says so. Throws if it does not end well when it is told to.</summary>
     private static async Task<TimeSpan> ReplaceAsync(RunningMesh mesh, string resource, string root, string[] command)
     {
-        mesh.Application.ResourceNotifications.TryGetCurrentState(resource, out var state);
+        mesh.App.ResourceNotifications.TryGetCurrentState(resource, out var state);
         var settings = state!.Snapshot.EnvironmentVariables.ToDictionary(variable => variable.Name, variable => variable.Value ?? "");
         settings.Remove("Mesh__Incarnation"); // Each start is a new one.
-        await mesh.Application.ResourceCommands.ExecuteCommandAsync(resource, KnownResourceCommands.StopCommand);
-        using var probe = mesh.Application.CreateHttpClient(resource, "http");
+        await mesh.App.ResourceCommands.ExecuteCommandAsync(resource, KnownResourceCommands.StopCommand);
+        using var probe = mesh.App.CreateHttpClient(resource, "http");
         await Wait.UntilAsync(async () => !await Probe.IsReadyAsync(probe, "/ready"), $"{resource} has stopped", Patience);
 
         var time = Stopwatch.StartNew();

@@ -34,7 +34,7 @@ internal sealed class SeeingFigures(int bots, int servers)
         for (var i = 0; i < Rounds; i++)
             rounds.Add((await CoresAsync(mesh, isWatched: false, Round), await CoresAsync(mesh, isWatched: true, Round)));
 
-        using var gateway = mesh.Application.CreateHttpClient("gateway", "http");
+        using var gateway = mesh.App.CreateHttpClient("gateway", "http");
         var players = JsonElement.Parse(await gateway.GetStringAsync("/v1/mesh")).GetProperty("players").GetDouble() / servers;
         var megabytes = _names.Average(mesh.Megabytes);
         crowd.End();
@@ -73,7 +73,7 @@ internal sealed class SeeingFigures(int bots, int servers)
 
     private static async Task ReadMetricsAsync(RunningMesh mesh, string name, CancellationToken cancellation)
     {
-        using var server = mesh.Application.CreateHttpClient(name, "telemetry");
+        using var server = mesh.App.CreateHttpClient(name, "telemetry");
         using var timer = new PeriodicTimer(Interval);
         do
             await server.GetStringAsync("/metrics", cancellation);
@@ -83,7 +83,7 @@ internal sealed class SeeingFigures(int bots, int servers)
     private static async Task LookAsync(RunningMesh mesh, CancellationToken cancellation)
     {
         using var socket = new ClientWebSocket();
-        await socket.ConnectAsync(new UriBuilder(mesh.Application.GetEndpoint("gateway", "http")) { Scheme = "ws", Path = "/map/live" }.Uri, cancellation);
+        await socket.ConnectAsync(new UriBuilder(mesh.App.GetEndpoint("gateway", "http")) { Scheme = "ws", Path = "/map/live" }.Uri, cancellation);
         var buffer = new byte[64 * 1024];
         while (true)
             await socket.ReceiveAsync(buffer.AsMemory(), cancellation);

@@ -42,7 +42,7 @@ internal static class PagingFigures
     private static async Task<(List<Round> Rounds, long Lost)> MeasureAsync(bool isDug)
     {
         await using var mesh = await RunningMesh.StartAsync(Servers.Length);
-        var coordinators = MeshMap.Coordinators(mesh.Application, 3);
+        var coordinators = MeshMap.Coordinators(mesh.App, 3);
         if (isDug)
         {
             // An orderly stop leaves no journal, so the regions open from the new rows.
@@ -70,8 +70,8 @@ internal static class PagingFigures
     private static async Task<Round> KillAsync(RunningMesh mesh, string victim, int regions)
     {
         var survivor = Servers.Single(server => server != victim);
-        using var status = mesh.Application.CreateHttpClient(survivor, "http");
-        using var telemetry = mesh.Application.CreateHttpClient(survivor, "telemetry");
+        using var status = mesh.App.CreateHttpClient(survivor, "http");
+        using var telemetry = mesh.App.CreateHttpClient(survivor, "telemetry");
         await ActingAsync();
         var since = Stopwatch.StartNew();
         var process = mesh.Signal(victim, "KILL");
@@ -82,7 +82,7 @@ internal static class PagingFigures
         var metrics = (await telemetry.GetStringAsync("/metrics")).Split('\n');
         var round = new Round(milliseconds, Gauge("terrain_edited_chunks"), Gauge("terrain_paged_out_chunks"), mesh.Megabytes(survivor));
         await mesh.UntilReplacedAsync(victim, process, Patience);
-        await mesh.Application.ResourceNotifications.WaitForResourceHealthyAsync(victim).WaitAsync(Patience);
+        await mesh.App.ResourceNotifications.WaitForResourceHealthyAsync(victim).WaitAsync(Patience);
         return round;
 
         async Task<int> ActingAsync() => JsonElement.Parse(await status.GetStringAsync("/v1/server")).GetProperty("regions").EnumerateArray()

@@ -22,7 +22,7 @@ internal sealed class MoveFigures(RunningMesh mesh)
     private static readonly TimeSpan Rest = TimeSpan.FromSeconds(1.5);
     private static readonly TimeSpan StoppedFor = TimeSpan.FromSeconds(4);
 
-    private readonly IReadOnlyList<HttpClient> _coordinators = MeshMap.Coordinators(mesh.Application, 3);
+    private readonly IReadOnlyList<HttpClient> _coordinators = MeshMap.Coordinators(mesh.App, 3);
     private readonly List<(string Name, DateTimeOffset From, DateTimeOffset Until)> _steps = [];
 
     /// <summary>Exit code 0 if no input was lost.</summary>
@@ -93,13 +93,13 @@ internal sealed class MoveFigures(RunningMesh mesh)
 
     private async Task CommandAsync(string server, string command)
     {
-        if (await mesh.Application.ResourceCommands.ExecuteCommandAsync(server, command) is { Success: false } failure)
+        if (await mesh.App.ResourceCommands.ExecuteCommandAsync(server, command) is { Success: false } failure)
             throw new InvalidOperationException($"Cannot {command} {server}: {failure.Message}");
     }
 
     private async Task<string> FullestAsync()
     {
-        using var gateway = mesh.Application.CreateHttpClient("gateway", "http");
+        using var gateway = mesh.App.CreateHttpClient("gateway", "http");
         var servers = JsonElement.Parse(await gateway.GetStringAsync("/v1/mesh")).GetProperty("servers").EnumerateArray();
         return servers.MaxBy(server => server.GetProperty("players").GetInt32()).GetProperty("name").GetString()!;
     }

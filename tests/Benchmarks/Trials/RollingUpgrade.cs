@@ -59,7 +59,7 @@ internal sealed class RollingUpgrade : IDisposable
     {
         await using var mesh = await RunningMesh.StartAsync(configure: resources => StartFrom(checkout, resources));
         var oldBots = Built(checkout, "tests/Bots") + ".dll";
-        var coordinators = MeshMap.Coordinators(mesh.Application, Coordinators);
+        var coordinators = MeshMap.Coordinators(mesh.App, Coordinators);
         using var crowd = mesh.BeginWith(oldBots, Bots, "good", seconds: 0, _crowd);
         if (!await mesh.UntilPlayingAsync(Bots, Patience))
             throw new TimeoutException("Not all bots joined the old mesh.");
@@ -99,7 +99,7 @@ internal sealed class RollingUpgrade : IDisposable
     private static async Task ActivateGameAsync(RunningMesh mesh)
     {
         await using var database = await mesh.OpenDatabaseAsync();
-        using var gateway = mesh.Application.CreateHttpClient("gateway", "http");
+        using var gateway = mesh.App.CreateHttpClient("gateway", "http");
         var key = await ApiKeyRows.CreateAsync(database, "upgrade", OperatorRole.Admin, TimeSpan.FromDays(1), default);
         gateway.DefaultRequestHeaders.Authorization = new("Bearer", key.Text);
         using var answer = await gateway.PutAsJsonAsync("/v1/admin/game", new { game = "Survival" });

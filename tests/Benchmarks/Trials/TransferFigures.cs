@@ -20,8 +20,8 @@ internal static class TransferFigures
     {
         await using var mesh = await RunningMesh.StartAsync();
         using var crowd = mesh.Begin(SdkBots, "good", more: ["--light", $"{LightBots}", "--sprint", "--relay", "0", "--behaviours", "cross=3,fight=1"]);
-        using var gateway = mesh.Application.CreateHttpClient("gateway", "http");
-        var coordinators = MeshMap.Coordinators(mesh.Application, 3);
+        using var gateway = mesh.App.CreateHttpClient("gateway", "http");
+        var coordinators = MeshMap.Coordinators(mesh.App, 3);
         var kills = 0;
         for (long done = 0; done < transfers; kills++)
         {

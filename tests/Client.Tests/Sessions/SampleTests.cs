@@ -24,7 +24,7 @@ public sealed class SampleTests : IDisposable
         SystemPart.RequireLinux();
         SystemPart.Require(SystemPart.Find("cc") is not null, "cc");
         var runtime = RuntimeEnvironment.GetRuntimeDirectory();
-        var source = Path.Combine(SourceRoot.Find(), "tests", "Client.Tests", "Sessions", "android-cipher.c");
+        var source = SourceRoot.Find("tests", "Client.Tests", "Sessions", "android-cipher.c");
         await ChildProcess.RunAsync(
             _game, ["cc", "-shared", "-fPIC", "-o", CryptoLibrary, source, $"-Wl,--no-as-needed,-rpath,{runtime}", runtime + CryptoLibrary, "-ldl"]);
 

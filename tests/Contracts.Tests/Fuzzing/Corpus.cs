@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.Contracts.Tests.Fuzzing;
 
@@ -28,5 +29,5 @@ internal static class Corpus
         return true;
     }
 
-    private static string Folder(string decoder) => Golden.Repository($"tests/Contracts.Tests/Corpus/{decoder}");
+    private static string Folder(string decoder) => SourceRoot.Find($"tests/Contracts.Tests/Corpus/{decoder}");
 }

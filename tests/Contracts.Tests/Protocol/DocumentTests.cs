@@ -6,6 +6,7 @@ using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Snapshots;
 using PlanetarySurvival.Contracts.Tests.Transport;
 using PlanetarySurvival.Contracts.Transport;
+using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.Contracts.Tests.Protocol;
 
@@ -14,16 +15,21 @@ namespace PlanetarySurvival.Contracts.Tests.Protocol;
 /// </summary>
 public partial class DocumentTests
 {
-    private static readonly string Document = File.ReadAllText(Golden.Repository("docs/protocol.md"));
+    private static readonly string Document = File.ReadAllText(SourceRoot.Find("docs/protocol.md"));
+
+    // Clients never read these, so only the code describes them.
+    private static readonly string[] Opaque = ["Ticket", "TicketSeal", "RelayPass", "RelayLabel"];
 
     [Fact]
     public void Every_hex_example_is_what_the_code_writes()
     {
         var examples = Blocks("hex");
         var expected = Samples.Messages.Concat(Sealed.Steps).Append(new("ThroughRelay", RelayTests.Example)).ToDictionary();
-        Assert.Equal(expected.Keys.Order(), examples.Keys.Order());
+        Assert.Equal(expected.Keys.Except(Opaque).Order(), examples.Keys.Order());
         foreach (var (name, text) in examples)
-            Assert.Equal(Convert.ToHexStringLower(expected[name]), string.Concat(text.Where(c => !char.IsWhiteSpace(c))));
+            Assert.Equal(Convert.ToHexStringLower(expected[name]), Digits(text));
+
+        static string Digits(string text) => string.Concat(text.Replace("00*256", new string('0', 512)).Where(char.IsAsciiHexDigit));
     }
 
     [Fact]
@@ -39,9 +45,10 @@ public partial class DocumentTests
     public void Every_layout_is_the_one_in_the_code()
     {
         var layouts = Blocks("layout");
-        Assert.Equal(CodeLayouts().Keys.Order(), layouts.Keys.Order());
-        foreach (var (name, text) in CodeLayouts())
-            Assert.Equal(text, layouts[name]);
+        var code = CodeLayouts();
+        Assert.Equal(code.Keys.Except(Opaque).Order(), layouts.Keys.Order());
+        foreach (var (name, text) in layouts)
+            Assert.Equal(code[name], text);
     }
 
     [Fact]
@@ -106,7 +113,7 @@ public partial class DocumentTests
     private static Dictionary<string, string> CodeLayouts()
     {
         var layouts = new Dictionary<string, string>();
-        foreach (var file in Directory.EnumerateFiles(Golden.Repository("PlanetarySurvival.Contracts"), "*.cs", SearchOption.AllDirectories))
+        foreach (var file in Directory.EnumerateFiles(SourceRoot.Find("PlanetarySurvival.Contracts"), "*.cs", SearchOption.AllDirectories))
         {
             foreach (Match match in Remarks().Matches(File.ReadAllText(file)))
             {

@@ -30,7 +30,7 @@ public sealed class GameCheckTests(WorldDatabase world) : IClassFixture<WorldDat
     }
 
     [Theory]
-    [InlineData("INSERT INTO players (player, epoch, session, inventory, updated_at) VALUES (1, 1, 1, '', now())")] // dd1dfa4 recorded no settings
+    [InlineData("INSERT INTO players (player, epoch, session, inventory, updated_at) VALUES (1, 1, 1, '', now())")] // Release 0.9 recorded no settings
     [InlineData("INSERT INTO world_settings VALUES (1, 7, 8000, 1, 1)")]
     public async Task An_existing_world_stays_readable_for_released_servers_until_an_operator_activates_the_game(string existing)
     {

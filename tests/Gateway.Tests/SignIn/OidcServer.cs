@@ -62,7 +62,7 @@ internal sealed class OidcServer : IAsyncDisposable
     private static async Task InstallAsync()
     {
         Directory.CreateDirectory(Folder);
-        File.Copy(Path.Combine(SourceRoot.Find(), "tests", "Gateway.Tests", "SignIn", "provider.mjs"), Path.Combine(Folder, "provider.mjs"), overwrite: true);
+        File.Copy(SourceRoot.Find("tests", "Gateway.Tests", "SignIn", "provider.mjs"), Path.Combine(Folder, "provider.mjs"), overwrite: true);
         if (!File.Exists(Path.Combine(Folder, "package-lock.json")))
             await ChildProcess.RunAsync(Folder, ["npm", "install", "--prefix", ".", "--no-audit", "--no-fund", "--ignore-scripts", Package]);
     }

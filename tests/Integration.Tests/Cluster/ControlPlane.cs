@@ -17,7 +17,7 @@ internal sealed class ControlPlane : IAsyncDisposable
     private readonly int _port = FreePorts.Next();
 
     /// <summary>The folder of the chart.</summary>
-    public static string Chart { get; } = Path.Combine(Monitoring.Dashboard.Root, "deploy", "kubernetes");
+    public static string Chart { get; } = SourceRoot.Find("deploy", "kubernetes");
 
     /// <summary>As somebody who may do everything.</summary>
     public Kubernetes Client { get; private set; } = null!;
@@ -56,6 +56,15 @@ internal sealed class ControlPlane : IAsyncDisposable
         "helm", "upgrade", "--install", "planet", Chart, "--values", Path.Combine(Chart, "values", "development.yaml"),
         "--set", "platform.front.edgeHost=127.0.0.1", .. more,
     ]);
+
+    /// <summary>Renders the chart with an environment's values into one file, and returns its path.</summary>
+    public async Task<string> RenderAsync(string environment)
+    {
+        var file = Path.Combine(_folder, $"{environment}.yaml");
+        await ChildProcess.RunAsync(
+            Chart, ["sh", "-c", "helm template planet . --is-upgrade --kube-version 1.35.0 --values values/$0.yaml > \"$1\"", environment, file]);
+        return file;
+    }
 
     /// <summary>A kubeconfig with the rights that the chart gives a role.</summary>
     public async Task<string> AccessOfAsync(string role) => WriteAccess(role, (await Client.CoreV1.CreateNamespacedServiceAccountTokenAsync(

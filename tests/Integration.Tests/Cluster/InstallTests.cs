@@ -32,13 +32,12 @@ public sealed class InstallTests : IAsyncDisposable
         foreach (var kind in KindsOfOperators)
             await DefineAsync(kind.Split('/'));
         await _plane.RunAsync("kubectl", "wait", "crd", "--all", "--for=condition=Established");
-        var environments = Directory.GetDirectories(Path.Combine(Chart, "rendered"));
+        string[] environments = [await _plane.RenderAsync("development"), await _plane.RenderAsync("staging"), await _plane.RenderAsync("production")];
         await _plane.RunAsync("kubectl", "apply", "-f", environments[0], "--selector=pod-security.kubernetes.io/enforce");
 
         // A pod is admitted only if its service account exists.
         await _plane.RunAsync("kubectl", "create", "serviceaccount", "ops", "--namespace", Namespace, "--save-config");
 
-        Assert.Equal(3, environments.Length);
         foreach (var environment in environments)
             await _plane.RunAsync("kubectl", "apply", "-f", environment, "--dry-run=server", "--validate=strict", "--warnings-as-errors");
     }

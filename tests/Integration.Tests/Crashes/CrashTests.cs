@@ -19,10 +19,7 @@ public sealed class CrashTests(MeshApplication mesh, ITestOutputHelper output)
 
         // Only here do bots log out and in: the benchmarks measure pauses, which a logout would hide.
         var turns = Soak.IsOn ? Turn.AtRandom(rounds: 4, seed) : Turn.Short(seed);
-        var running = new RunningMesh(new DirectoryInfo(mesh.Folder), mesh.App);
-        mesh.KeepsFolder = true;
-        var run = await new FaultInjector(output.WriteLine).PlayAsync(running, turns, bots: 18, "--relog", "8", "--litenetlib", "50");
-        mesh.KeepsFolder = running.KeepsFolder;
+        var run = await new FaultInjector(output.WriteLine).PlayAsync(mesh, turns, bots: 18, "--relog", "8", "--litenetlib", "50");
 
         Assert.True(run.Promises.Print(output.WriteLine), "A promise was broken; the output has the counts.");
         Assert.True(run.Promises.Report.Relogs > 0, "No bot logged out.");

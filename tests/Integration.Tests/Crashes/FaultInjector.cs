@@ -33,7 +33,7 @@ internal sealed class FaultInjector(Action<string> report)
         mesh.KeepsFolder = true;
         report($"If this run fails, its world and logs stay in {mesh.Folder}.");
         using var crowd = mesh.Begin(bots, "good", more: [.. _crowd, .. botOptions]);
-        var coordinators = MeshMap.Coordinators(mesh.Application, Coordinators);
+        var coordinators = MeshMap.Coordinators(mesh.App, Coordinators);
         await mesh.UntilPlayingAsync(bots, TimeSpan.FromSeconds(60 + 2 * bots));
         await using (var early = await mesh.OpenDatabaseAsync())
             await PassedFences.WatchAsync(early);
@@ -99,10 +99,10 @@ internal sealed class FaultInjector(Action<string> report)
     private async Task<double> OutageAsync(RunningMesh mesh, string[] servers)
     {
         var memory = servers.Sum(mesh.Megabytes);
-        mesh.SignalAll(Database, "STOP");
+        mesh.Hang(Database, true);
         await Task.Delay(Outage);
         memory = servers.Sum(mesh.Megabytes) - memory;
-        mesh.SignalAll(Database, "CONT");
+        mesh.Hang(Database, false);
         report(string.Create(CultureInfo.InvariantCulture, $"a game server took {memory / servers.Length:0} MB more while the database hung"));
 
         var since = Stopwatch.StartNew();

@@ -9,49 +9,46 @@ using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.Integration.Tests.Crashes;
 
-/// <summary>The whole application with a world of its own, and crowds that play in it.</summary>
-internal sealed class RunningMesh : IAsyncDisposable
+/// <summary>The AppHost's whole graph with real processes, on free ports and with a data folder of its own. Benchmarks use it too.</summary>
+public class RunningMesh : IAsyncDisposable
 {
     private static readonly TimeSpan StartMax = TimeSpan.FromMinutes(5);
 
-    private readonly DirectoryInfo _data;
-    private DistributedApplication? _application;
+    private DistributedApplication? _app;
     private int _crowds;
 
-    /// <summary>Wraps an application and its data folder. Do not dispose the wrapper of an application that has another owner.</summary>
-    public RunningMesh(DirectoryInfo data, DistributedApplication? application = null)
-    {
-        _data = data;
-        _application = application;
-    }
+    public DistributedApplication App => SystemPart.OnLinux(_app) ?? throw new InvalidOperationException("The application has not started.");
 
-    /// <summary>The programs.</summary>
-    public DistributedApplication Application => _application ?? throw new InvalidOperationException("The application has not started.");
-
-    /// <summary>Where its world and its logs are.</summary>
-    public string Folder => _data.FullName;
+    /// <summary>The folder with its world and its logs.</summary>
+    public string Folder { get => SystemPart.OnLinux(field); } = Path.Combine(Path.GetTempPath(), $"planetary-{Guid.NewGuid():n}");
 
     /// <summary>Whether the folder outlives the application, for diagnosing a failure.</summary>
     public bool KeepsFolder { get; set; }
 
-    /// <summary>Starts everything and waits until players can come.</summary>
-    /// <param name="servers">Game servers.</param>
+    /// <summary>The number of bots that the AppHost starts.</summary>
+    public int Bots { get; init; }
+
+    /// <summary>The number of game servers.</summary>
+    public int Servers { get; init; } = 3;
+
+    /// <summary>Whether Prometheus and Alertmanager run.</summary>
+    public bool Monitoring { get; init; }
+
+    /// <summary>Whether Aspire's dashboard runs and receives the telemetry.</summary>
+    public bool Dashboard { get; init; }
+
+    /// <summary>Starts a mesh and waits until players can log in.</summary>
+    /// <param name="servers">The number of game servers.</param>
     /// <param name="hasDashboard">Whether Aspire's dashboard runs.</param>
     /// <param name="configure">Changes the resources before they start.</param>
     public static async Task<RunningMesh> StartAsync(int servers = 3, bool hasDashboard = false, Action<IResourceCollection>? configure = null)
     {
-        var mesh = new RunningMesh(Directory.CreateTempSubdirectory("planetary-play-"));
+        var mesh = new RunningMesh { Servers = servers, Dashboard = hasDashboard };
         try
         {
             using var limit = new CancellationTokenSource(StartMax);
-            var builder = await DistributedApplicationTestingBuilder.CreateAsync<Projects.PlanetarySurvival_AppHost>(
-                ["--bots", "0", "--servers", Text(servers), "--monitoring=false", "--ports", "free", "--data", mesh._data.FullName],
-                (options, _) => options.DisableDashboard = !hasDashboard, limit.Token);
-            builder.Services.AddLogging(logging => logging.ClearProviders());
-            configure?.Invoke(builder.Resources);
-            mesh._application = await builder.BuildAsync(limit.Token);
-            await mesh._application.StartAsync(limit.Token);
-            await mesh._application.ResourceNotifications.WaitForResourceHealthyAsync("gateway", limit.Token);
+            await mesh.LaunchAsync(builder => configure?.Invoke(builder.Resources), limit.Token);
+            await mesh.App.ResourceNotifications.WaitForResourceHealthyAsync("gateway", limit.Token);
             return mesh;
         }
         catch
@@ -72,10 +69,10 @@ internal sealed class RunningMesh : IAsyncDisposable
     /// <summary>The same with the bots' assembly of another build.</summary>
     public Crowd BeginWith(string assembly, int bots, string network, int seconds, params ReadOnlySpan<string> more)
     {
-        var report = new FileInfo(Path.Combine(_data.FullName, $"play-{Text(++_crowds)}.json"));
+        var report = new FileInfo(Path.Combine(Folder, $"play-{Text(++_crowds)}.json"));
         string[] arguments =
         [
-            assembly, "--gateway", Application.GetEndpoint("gateway", "http").ToString(), "--network", network,
+            assembly, "--gateway", App.GetEndpoint("gateway", "http").ToString(), "--network", network,
             "--count", Text(bots), "--duration", Text(seconds), "--report", report.FullName, .. more,
         ];
         return new Crowd(Process.Start(new ProcessStartInfo("dotnet", arguments))!, report);
@@ -89,14 +86,8 @@ internal sealed class RunningMesh : IAsyncDisposable
         return process;
     }
 
-    /// <summary>The same to a process and its children: a database has one for each connection.</summary>
-    public void SignalAll(string resource, string signal)
-    {
-        var process = ProcessOf(resource);
-        foreach (var child in File.ReadAllText($"/proc/{Text(process)}/task/{Text(process)}/children").Split(' ', StringSplitOptions.RemoveEmptyEntries))
-            Signal(int.Parse(child, CultureInfo.InvariantCulture), signal);
-        Signal(process, signal);
-    }
+    /// <summary>Pauses a resource with all its processes, or resumes it.</summary>
+    public void Hang(string resource, bool hangs) => ChildProcess.Hang(ProcessOf(resource), hangs);
 
     /// <summary>The file that the process of a resource runs.</summary>
     public string? ExecutableOf(string resource) => new FileInfo($"/proc/{Text(ProcessOf(resource))}/exe").LinkTarget;
@@ -110,7 +101,7 @@ internal sealed class RunningMesh : IAsyncDisposable
 
     /// <summary>The database of the world.</summary>
     public async Task<NpgsqlDataSource> OpenDatabaseAsync() => NpgsqlDataSource.Create(
-        new NpgsqlConnectionStringBuilder(await Application.GetConnectionStringAsync("world")) { ApplicationName = "PostgreSQL only" });
+        new NpgsqlConnectionStringBuilder(await App.GetConnectionStringAsync("world")) { ApplicationName = "PostgreSQL only" });
 
     /// <summary>Waits until the database has everybody who plays as they were after this call.</summary>
     public async Task UntilSavedAsync(TimeSpan patience)
@@ -155,7 +146,7 @@ internal sealed class RunningMesh : IAsyncDisposable
     /// <summary>Waits until so many players are in, or for as long as that may take; says whether they are.</summary>
     public async Task<bool> UntilPlayingAsync(int players, TimeSpan patience)
     {
-        using var gateway = Application.CreateHttpClient("gateway", "http");
+        using var gateway = App.CreateHttpClient("gateway", "http");
         for (var since = Stopwatch.StartNew(); since.Elapsed < patience;)
         {
             using var mesh = JsonDocument.Parse(await gateway.GetStringAsync("/v1/mesh"));
@@ -172,13 +163,13 @@ internal sealed class RunningMesh : IAsyncDisposable
     public async Task UntilBackAsync(string resource, TimeSpan patience)
     {
         using var limit = new CancellationTokenSource(patience);
-        await Application.ResourceNotifications.WaitForResourceAsync(
+        await App.ResourceNotifications.WaitForResourceAsync(
             resource, update => update.Snapshot.State?.Text != KnownResourceStates.Running, limit.Token);
-        await Application.ResourceNotifications.WaitForResourceHealthyAsync(resource, limit.Token);
+        await App.ResourceNotifications.WaitForResourceHealthyAsync(resource, limit.Token);
     }
 
     /// <summary>Waits until a resource runs in another process than this one, ready or not.</summary>
-    public Task UntilReplacedAsync(string resource, int process, TimeSpan patience) => Application.ResourceNotifications.WaitForResourceAsync(
+    public Task UntilReplacedAsync(string resource, int process, TimeSpan patience) => App.ResourceNotifications.WaitForResourceAsync(
         resource, update => update.Snapshot.State?.Text == KnownResourceStates.Running && ProcessOf(update) is { } now && now != process).WaitAsync(patience);
 
     /// <summary>Sends SIGTERM to a service, and waits until its next process is ready.</summary>
@@ -187,7 +178,7 @@ internal sealed class RunningMesh : IAsyncDisposable
         await UntilReplacedAsync(resource, Signal(resource, "TERM"), patience);
 
         // Not Aspire's health status, which is the former process's for a moment.
-        using var http = Application.CreateHttpClient(resource, "http");
+        using var http = App.CreateHttpClient(resource, "http");
         for (var since = Stopwatch.StartNew(); !await IsReadyAsync(http); await Task.Delay(100))
         {
             if (since.Elapsed > patience)
@@ -206,16 +197,51 @@ internal sealed class RunningMesh : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        if (_application is not null)
-        {
-            await _application.StopAsync(CancellationToken.None);
-            await _application.DisposeAsync();
-            await DataFolder.UntilReleasedAsync(Folder);
-        }
+        GC.SuppressFinalize(this);
+        if (!SystemPart.IsLinux)
+            return;
 
-        if (!KeepsFolder)
-            _data.Delete(recursive: true);
+        await StopAsync();
+        try
+        {
+            CheckRecords();
+        }
+        finally
+        {
+            if (!KeepsFolder && Directory.Exists(Folder))
+                Directory.Delete(Folder, recursive: true);
+        }
     }
+
+    /// <summary>Starts the processes, without waiting for them to be ready.</summary>
+    protected async Task LaunchAsync(Action<IDistributedApplicationTestingBuilder> configure, CancellationToken cancellation)
+    {
+        var builder = await DistributedApplicationTestingBuilder.CreateAsync<Projects.PlanetarySurvival_AppHost>(
+            ["--bots", Text(Bots), "--servers", Text(Servers), "--ports", "free", "--data", Folder, $"--monitoring={Monitoring}"],
+            (options, _) => options.DisableDashboard = !Dashboard, cancellation);
+        builder.Services.AddLogging(logging => logging.ClearProviders());
+        configure(builder);
+        _app = await builder.BuildAsync(cancellation);
+        await _app.StartAsync(cancellation);
+    }
+
+    protected virtual async Task StopAsync()
+    {
+        if (_app is null)
+            return;
+
+        await _app.StopAsync(CancellationToken.None);
+        await _app.DisposeAsync();
+        await DataFolder.UntilReleasedAsync(Folder);
+    }
+
+    /// <summary>Checks what the stopped mesh has left in its folder.</summary>
+    protected virtual void CheckRecords()
+    {
+    }
+
+    protected static int? ProcessOf(ResourceEvent state) =>
+        state.Snapshot.Properties.FirstOrDefault(property => property.Name == "executable.pid")?.Value is int id and > 0 ? id : null;
 
     private static async Task<bool> IsReadyAsync(HttpClient http)
     {
@@ -231,17 +257,14 @@ internal sealed class RunningMesh : IAsyncDisposable
     }
 
     private int ProcessOf(string resource) =>
-        Application.ResourceNotifications.TryGetCurrentState(resource, out var state) && ProcessOf(state) is { } id
+        App.ResourceNotifications.TryGetCurrentState(resource, out var state) && ProcessOf(state) is { } id
             ? id
             : throw new InvalidOperationException($"{resource} has no process.");
-
-    private static int? ProcessOf(ResourceEvent state) =>
-        state.Snapshot.Properties.FirstOrDefault(property => property.Name == "executable.pid")?.Value is int id and > 0 ? id : null;
 
     private static string Text(int number) => number.ToString(CultureInfo.InvariantCulture);
 
     /// <summary>Bots that play.</summary>
-    internal sealed class Crowd(Process process, FileInfo report) : IDisposable
+    public sealed class Crowd(Process process, FileInfo report) : IDisposable
     {
         /// <summary>What they saw, once they have left.</summary>
         public async Task<CrowdReport> ReportAsync()

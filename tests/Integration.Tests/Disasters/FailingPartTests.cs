@@ -45,8 +45,8 @@ public sealed class FailingPartTests(ITestOutputHelper output)
                 await Wait.UntilAsync(() => !Directory.Exists($"/proc/{process}"), $"{coordinator} exits");
             }
 
-            await mesh.UntilReplacedAsync(coordinator, process);
-            await mesh.UntilReplacedAsync(owner, server);
+            await mesh.UntilHealthyAgainAsync(coordinator, process);
+            await mesh.UntilHealthyAgainAsync(owner, server);
         }
 
         await walker.SettleAsync();

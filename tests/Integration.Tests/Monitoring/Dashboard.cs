@@ -1,6 +1,6 @@
-using System.Runtime.CompilerServices;
 using System.Text.Json;
 using System.Text.RegularExpressions;
+using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.Integration.Tests.Monitoring;
 
@@ -9,18 +9,13 @@ internal sealed partial record Dashboard(
     string Uid, string Title, string Description, int SchemaVersion, bool? Editable, IReadOnlyList<string> Tags, Templating Templating,
     IReadOnlyList<Panel> Panels)
 {
-    /// <summary>The repository.</summary>
-    public static string Root { get; } = FindRoot();
-
     /// <summary>All of them.</summary>
     public static IReadOnlyList<Dashboard> All { get; } =
-        [.. from file in Directory.GetFiles(Path.Combine(Root, "deploy", "monitoring", "grafana", "dashboards"), "*.json").Order()
+        [.. from file in Directory.GetFiles(SourceRoot.Find("deploy", "monitoring", "grafana", "dashboards"), "*.json").Order()
             select JsonSerializer.Deserialize<Dashboard>(File.ReadAllText(file), JsonSerializerOptions.Web)];
 
     /// <summary>The metrics that a query asks for.</summary>
     public static IEnumerable<string> MetricsIn(string query) => Metric().Matches(NoMetric().Replace(query, " ")).Select(match => match.Value);
-
-    private static string FindRoot([CallerFilePath] string file = "") => Path.GetFullPath(Path.Combine(Path.GetDirectoryName(file)!, "..", "..", ".."));
 
     // Labels, ranges, variables, and the words of the language.
     [GeneratedRegex(@"\{[^}]*\}|\[[^]]*\]|\$\w+|(\w+ )?\b(by|on) ?\([^)]*\)|\b(and|or|unless|offset)\b|\b\w+ ?\(")]

@@ -1,3 +1,5 @@
+using PlanetarySurvival.Testing;
+
 namespace PlanetarySurvival.Integration.Tests.Monitoring;
 
 /// <summary>A row of the table in <c>docs/metrics.md</c>.</summary>
@@ -20,7 +22,7 @@ internal sealed record MetricRow(string Name, string Type, string Unit, IReadOnl
 
     /// <summary>The whole table.</summary>
     public static IReadOnlyList<MetricRow> ReadAll() =>
-        [.. from line in File.ReadLines(Path.Combine(Dashboard.Root, "docs", "metrics.md"))
+        [.. from line in File.ReadLines(SourceRoot.Find("docs", "metrics.md"))
             where line.StartsWith("| `", StringComparison.Ordinal)
             let cells = line.Trim('|').Split('|', StringSplitOptions.TrimEntries)
             select new MetricRow(cells[0].Trim('`'), cells[1], cells[2], Split(cells[3]), cells[4] == "all" ? Everybody : Split(cells[4]), cells[5])];

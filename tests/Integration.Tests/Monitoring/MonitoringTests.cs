@@ -81,7 +81,7 @@ public sealed class MonitoringTests
         watch.Forget("gateway");
         await watch.UntilSeenAsync(() => Task.Delay(Pause), ["MetricsMissing"]);
 
-        var alerts = File.ReadLines(Path.Combine(Dashboard.Root, "deploy", "monitoring", "alerts.yml"))
+        var alerts = File.ReadLines(SourceRoot.Find("deploy", "monitoring", "alerts.yml"))
             .Where(line => line.Contains("- alert: ")).Select(line => line.Split(": ")[1]);
 
         // No handler of the stock game fails. alerts.test.yml tests that rule.

@@ -53,7 +53,7 @@ public sealed class StrainTests
     /// <summary>Lets files in a folder stall or break a program's disk; see <c>stall.c</c>.</summary>
     internal static async Task PreloadAsync(MeshApplication mesh, string program, string folder)
     {
-        var source = Path.Combine(Dashboard.Root, "tests", "Integration.Tests", "Monitoring", "stall.c");
+        var source = SourceRoot.Find("tests", "Integration.Tests", "Monitoring", "stall.c");
         await ChildProcess.RunAsync(Directory.CreateDirectory(folder).FullName, ["cc", "-shared", "-fPIC", "-o", "stall.so", source]);
         mesh.Settings.Add((program, "LD_PRELOAD", Path.Combine(folder, "stall.so")));
         mesh.Settings.Add((program, "STALLS", folder));

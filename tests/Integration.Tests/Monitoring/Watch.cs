@@ -25,7 +25,7 @@ internal sealed partial class Watch(MeshApplication mesh) : IDisposable
     public async Task HurryAlertsAsync()
     {
         await mesh.App.ResourceNotifications.WaitForResourceHealthyAsync("prometheus").WaitAsync(Patience);
-        var rules = File.ReadAllText(Path.Combine(Dashboard.Root, "deploy", "monitoring", "alerts.yml"));
+        var rules = File.ReadAllText(SourceRoot.Find("deploy", "monitoring", "alerts.yml"));
         rules = Delay().Replace(rules, "for: 2s");
         rules = Window().Replace(rules, window => $"[{Math.Max(WindowSecondsMin, Seconds(window.Groups[1].Value) / Haste)}s]");
         File.WriteAllText(Path.Combine(Folder, "hurried.yml"), rules);

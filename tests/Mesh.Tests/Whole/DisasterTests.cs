@@ -89,7 +89,7 @@ public sealed class DisasterTests(ITestOutputHelper output)
         }
     }
 
-    /// <summary>Some seed fails without the rule, as release 7fdf523 did, and passes with it.</summary>
+    /// <summary>Some seed fails without the rule, as release 1.0 did, and passes with it.</summary>
     [Theory]
     [InlineData(Disaster.BusyBorders, Rule.ConsistentCut, "I3: the database holds")]
     [InlineData(Disaster.StandbyBehind, Rule.BaseIsChecked, "I3:")]

@@ -33,7 +33,7 @@ public sealed class DurabilityTests
             AssertPasses(mix, seed, 8 * Second);
     }
 
-    /// <summary>Reported against dd1dfa4 with these kinds of fault. A seed draws another schedule whenever the mesh or the simulator changes.</summary>
+    /// <summary>Reported against release 0.9 with these kinds of fault. A seed draws another schedule whenever the mesh or the simulator changes.</summary>
     [Theory]
     [InlineData("logouts with a slow database", 7301011)]
     [InlineData("logouts with a slow database", 7301008)]

@@ -22,7 +22,7 @@ public sealed class ManualRestoreTests(BackedUpWorld world) : IClassFixture<Back
         Assert.Equal("", (await world.OpsAsync("backup", "--database", await world.CreateAsync(), "--to", place)).Errors);
         File.Move(Assert.Single(Directory.GetFiles(place)), Path.Combine(place, "20261222T020000Z.sql.gpg"));
         File.Copy(world.KeyFile, Path.Combine(place, "backup.key"));
-        var manual = File.ReadLines(Path.Combine(SourceRoot.Find(), "docs", "recovery.md")).SkipWhile(line => !line.StartsWith("key=$(")).Take(2);
+        var manual = File.ReadLines(SourceRoot.Find("docs", "recovery.md")).SkipWhile(line => !line.StartsWith("key=$(")).Take(2);
 
         await ChildProcess.RunAsync(place, ["bash", "-eo", "pipefail", "-c", $$"""
             export GNUPGHOME=$PWD

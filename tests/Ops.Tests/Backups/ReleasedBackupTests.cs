@@ -9,7 +9,7 @@ namespace PlanetarySurvival.Ops.Tests.Backups;
 
 public sealed class ReleasedBackupTests(BackedUpWorld world) : IClassFixture<BackedUpWorld>
 {
-    /// <summary>dd1dfa4 did not record the planet, so its world adopts that of the first server.</summary>
+    /// <summary>Release 0.9 did not record the planet, so its world adopts that of the first server.</summary>
     [Theory]
     [InlineData("dd1dfa4", "3 players, 6 chunks, 42 bodies")]
     [InlineData("7fdf523", "3 players, 11 chunks, 43 bodies")]

@@ -84,7 +84,7 @@ public class InputQueueTests
         }
     }
 
-    /// <summary>The table of docs/benchmarks.md, and that the queue stops less than a rule that knows only how many inputs wait.</summary>
+    /// <summary>The figures of docs/benchmarks.md, and that the queue stops less than a rule that knows only how many inputs wait.</summary>
     [Fact]
     public void On_each_path_players_stop_less_than_by_fixed_thresholds()
     {

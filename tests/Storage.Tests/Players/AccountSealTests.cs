@@ -69,7 +69,7 @@ public sealed class AccountSealTests
         Assert.Equal("hash", AccountSeal.Of(New)!.Open(7, seal.Seal(7, "hash")));
     }
 
-    /// <summary>The ids are those that dd1dfa4 derives from the whole text.</summary>
+    /// <summary>The ids are those that release 0.9 derives from the whole text.</summary>
     [Theory]
     [InlineData("aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa\nbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbb\n", "c18f0245")]
     [InlineData("aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa\nwrapped==\n", "e60ed789")]

@@ -1,4 +1,5 @@
 using System.Xml.Linq;
+using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.Tidy.Tests.Sources;
 
@@ -49,10 +50,7 @@ public sealed class SourceTree(IReadOnlyList<SourceFile> files, IReadOnlySet<str
 
     private static SourceTree Load()
     {
-        var root = new DirectoryInfo(AppContext.BaseDirectory);
-        while (!File.Exists(Path.Combine(root.FullName, "PlanetarySurvival.sln")))
-            root = root.Parent ?? throw new InvalidOperationException("PlanetarySurvival.sln lies in no folder above the tests.");
-
+        var root = new DirectoryInfo(SourceRoot.Find());
         var paths = Walk(root).Select(file => Path.GetRelativePath(root.FullName, file.FullName).Replace('\\', '/')).Order(StringComparer.Ordinal).ToArray();
         var files = paths.Where(path => TextExtensions.Contains(Path.GetExtension(path)))
             .Select(path => new SourceFile(path, File.ReadAllText(Path.Combine(root.FullName, path))));

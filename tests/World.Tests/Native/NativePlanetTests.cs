@@ -5,6 +5,7 @@ using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Snapshots;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Native;
+using PlanetarySurvival.Testing;
 using PlanetarySurvival.World.Content;
 using PlanetarySurvival.World.Meshing;
 
@@ -113,7 +114,7 @@ public sealed unsafe class NativePlanetTests : IDisposable
     [Fact]
     public void The_header_declares_every_function()
     {
-        var header = File.ReadAllText(Path.Combine(GoldenTests.Root, "samples/Native/planet.h"));
+        var header = File.ReadAllText(SourceRoot.Find("samples/Native/planet.h"));
         var functions = typeof(NativePlanet).GetMethods()
             .Select(method => method.GetCustomAttribute<UnmanagedCallersOnlyAttribute>()?.EntryPoint).OfType<string>();
         Assert.Equal(7, functions.Count(name => header.Contains($"{name}(", StringComparison.Ordinal)));

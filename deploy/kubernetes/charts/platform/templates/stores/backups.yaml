@@ -26,7 +26,7 @@ spec:
 {{- end }}
 {{- /*
 The hook writes to the first place only, because Helm's timeout runs meanwhile. It runs before the upgrade creates anything, and with an external database
-dd1dfa4 has neither the service account nor the network policy that it needs.
+Release 0.9 has neither the service account nor the network policy that it needs.
 */}}
 {{- if or (not (include "platform.installs" .)) (lookup "v1" "ServiceAccount" .Values.namespace "ops") }}
 {{ include "platform.object" (list $ "ops" "batch/v1/Job" "backup-before-deployment") }}
