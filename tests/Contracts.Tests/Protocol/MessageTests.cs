@@ -14,7 +14,7 @@ public class MessageTests
     [Theory]
     [MemberData(nameof(All))]
     public void A_message_has_the_same_bytes_as_ever(string name) =>
-        Assert.Equal(GoldenFile.Read("Contracts.Tests", $"{name}.golden",  Samples.Messages[name]), Samples.Messages[name]);
+        Assert.Equal(GoldenFile.Read("Contracts.Tests", $"{name}.golden", Samples.Messages[name]), Samples.Messages[name]);
 
     [Theory]
     [MemberData(nameof(All))]
