@@ -367,6 +367,14 @@ internal sealed class BackupProtocol(ServerWorld world)
     private void Answer(string peer, RegionId region, ulong epoch, ulong number, bool lost)
     {
         _delayed.Remove(region);
+
+        // After a split or merge, older epochs of this space have other ids (invariant I4).
+        foreach (var (other, delayed) in _delayed)
+        {
+            if (delayed.Epoch < epoch && other.Overlaps(region))
+                _delayed.Remove(other);
+        }
+
         var writer = new WireWriter(world.Output.Reserve(AnswerSize));
         writer.Byte((byte)PeerFrameKind.ReplicaAnswer);
         writer.UInt64(region.Packed);
