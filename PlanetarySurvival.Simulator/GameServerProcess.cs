@@ -189,9 +189,10 @@ internal sealed partial class GameServerProcess : Process
         if (_mesh.Lacks(Rule.HandOverIsConfirmed))
             World.Regions.ForEach(region => region.View = region.View with { IsProvisional = false });
         _mesh.Ledger.Check(this);
-        var regions = World.Regions.ToArray();
+        var (regions, players) = (World.Regions.ToArray(), World.Players.Values.ToArray());
         _simulation.Step(now, DateTimeOffset.UnixEpoch.AddMicroseconds(Time.Now));
         _mesh.Ledger.NoteCommits(regions, World.Tick);
+        _mesh.Ledger.NoteHandedOver(this, players);
         _mesh.Ledger.Check(this);
         _usage?.Ticks.Add(ServerUsage.Clock - began);
         _lastTick = now;

@@ -70,6 +70,15 @@ internal sealed class PlayerLedger(Observer observer, bool isOn)
         }
     }
 
+    /// <summary>Mail or a handler can change a player in the tick that hands its region over, after which <see cref="Check"/> no longer finds it.</summary>
+    /// <param name="server">After the tick.</param>
+    /// <param name="players">Its players before the tick.</param>
+    public void NoteHandedOver(GameServerProcess server, Player[] players)
+    {
+        foreach (var player in players.Where(player => isOn && !server.World.Regions.Contains(player.Region)))
+            NoteState(player);
+    }
+
     /// <summary>Called before and after each tick.</summary>
     public void Check(GameServerProcess server)
     {
@@ -78,14 +87,7 @@ internal sealed class PlayerLedger(Observer observer, bool isOn)
 
         foreach (var player in server.World.Players.Values)
         {
-            var (account, copy, now) = (_accounts[player.Id], CopyOf(player), State.Of(player));
-            if (now != copy.Last)
-            {
-                account.States.Add(copy.Last = now);
-                if (!copy.IsChecked)
-                    account.Unchecked.Add((now, copy));
-            }
-
+            var (account, copy) = NoteState(player);
             if (player is not { Region.IsAuthoritative: true, IsVisible: true, IsFrozen: false })
                 continue;
 
@@ -94,6 +96,19 @@ internal sealed class PlayerLedger(Observer observer, bool isOn)
             if (player.Epoch >= account.FirstEpoch)
                 account.Acknowledged = Math.Max(account.Acknowledged, player.SafeInput);
         }
+    }
+
+    private (Account Account, Copy Copy) NoteState(Player player)
+    {
+        var (account, copy, now) = (_accounts[player.Id], CopyOf(player), State.Of(player));
+        if (now != copy.Last)
+        {
+            account.States.Add(copy.Last = now);
+            if (!copy.IsChecked)
+                account.Unchecked.Add((now, copy));
+        }
+
+        return (account, copy);
     }
 
     private Copy CopyOf(Player player)
