@@ -84,6 +84,7 @@ public sealed partial class ChartTests : IDisposable
     }
 
     [Fact]
+    [Trait("Tier", "2")]
     public async Task No_secret_lies_in_the_repository()
     {
         var values = (await ClusterObjects.DevelopmentAsync()).All.OfType<V1Secret>().SelectMany(secret => secret.Data.Values).ToList();
@@ -95,6 +96,7 @@ public sealed partial class ChartTests : IDisposable
 
     /// <summary>In development Helm makes the secrets itself, all but the public certificate, which is optional.</summary>
     [Fact]
+    [Trait("Tier", "2")]
     public async Task Each_volume_setting_and_secret_that_a_pod_asks_for_is_there()
     {
         var chart = await ClusterObjects.DevelopmentAsync();

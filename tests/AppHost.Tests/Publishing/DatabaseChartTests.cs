@@ -27,6 +27,7 @@ public sealed partial class DatabaseChartTests : IDisposable
     }
 
     [Fact]
+    [Trait("Tier", "2")]
     public async Task One_node_starts_in_the_mode_that_is_not_throttled()
     {
         var alone = (await ClusterObjects.DevelopmentAsync()).Pod("cockroachdb").Spec.Containers[0].Command;
@@ -37,6 +38,7 @@ public sealed partial class DatabaseChartTests : IDisposable
     }
 
     [Fact]
+    [Trait("Tier", "2")]
     public async Task Five_nodes_get_five_replicas_also_if_they_began_as_one()
     {
         Assert.Equal(
@@ -46,6 +48,7 @@ public sealed partial class DatabaseChartTests : IDisposable
     }
 
     [Fact]
+    [Trait("Tier", "2")]
     public async Task The_init_script_quotes_the_password_and_gives_the_tables_to_the_mesh()
     {
         var statements = await InitialiseAsync(await ClusterObjects.DevelopmentAsync());
