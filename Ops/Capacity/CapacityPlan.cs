@@ -17,7 +17,7 @@ internal sealed record CapacityPlan(
     int GameServers, int Gateways, double Cores, double CoresBusy, double MemoryGibibytes, int StorageGibibytes, int Nodes, double MegabitsOut,
     double TerabytesOut, MonthlyCost Dollars, double MegabitsBetweenServers, double DatabaseRows)
 {
-    // Measured (docs/benchmarks.md: capacity, seeing, edge, play). The first two are an upper bound on a 2.0 GHz Xeon, with replicas.
+    // Measured (docs/benchmarks.md: capacity, seeing, edge, play). The first two fit 110 players on three servers of a 2.0 GHz Xeon.
     private const double CoresPerServer = 0.12;
     private const double CoresPerPlayer = 0.0034;
     private const double RelayCoresPerPlayer = 2 * 90 / 112_000.0;
