@@ -51,8 +51,8 @@ internal sealed partial class RaftLog
 
         var heardBeat = _known.Hear(asker);
 
-        // Somebody waits: it is not left to the next second.
-        if (asker.Standing is Standing.Empty or Standing.Waiting)
+                // The leader decides on its vote at once. If the others hurried too, two standbys would wake each other without end.
+        if (asker.Standing is Standing.Empty or Standing.Waiting && _cluster is { LeadershipToken.IsCancellationRequested: false })
             _introduce.Beat();
 
         var card = await CardAsync(cancellation, isRoutine: asker.Standing == Standing.Voting && !asker.IsStarting);

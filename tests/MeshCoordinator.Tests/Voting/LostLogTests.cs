@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using PlanetarySurvival.MeshCoordinator.Tests.Consensus;
 using PlanetarySurvival.MeshCoordinator.Tests.Mesh;
 using PlanetarySurvival.MeshCoordinator.Voting;
@@ -141,6 +142,25 @@ public sealed class LostLogTests
         await group.StartAsync(gone);
         await Wait.UntilAsync(async () => await group.CardAsync(gone) is { Standing: Standing.Waiting }, "it is a standby now");
         Assert.NotNull(group.Logs[gone]!.LeaderIndex);
+    }
+
+        [Fact]
+    public async Task Two_standbys_introduce_themselves_only_once_a_second()
+    {
+        await using var group = new RaftGroup(size: 5);
+        await group.StartAllAsync();
+        Assert.True(await group.ProposeAsync(Given.Registration(0)));
+        var voters = (await group.CardAsync(await group.LeaderAsync()))!.Voters;
+        var standbys = Enumerable.Range(0, 5).Except(voters).ToArray();
+        foreach (var seat in standbys)
+            await Wait.UntilAsync(async () => await group.CardAsync(seat) is { Standing: Standing.Waiting, Beat: > 0 }, "it is a standby");
+
+        // Each counts its introductions. A slow machine makes fewer, never more.
+        var since = Stopwatch.StartNew();
+        var first = (await group.CardAsync(standbys[0]))!.Beat;
+        await Wait.UntilAsync(async () => (await group.CardAsync(standbys[0]))!.Beat >= first + 4, "it has introduced itself four times");
+
+        Assert.InRange((await group.CardAsync(standbys[0]))!.Beat - first, 4ul, (ulong)since.Elapsed.TotalSeconds + 2);
     }
 
     [Fact]
