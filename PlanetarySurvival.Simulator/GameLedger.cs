@@ -20,7 +20,7 @@ internal sealed class GameLedger(WholeMesh mesh, MeshSimulator game)
 
     public static string FigureOf(string goal) => $"seeds in which {goal}";
 
-        /// <summary>Whether it is one of the game's own entities.</summary>
+    /// <summary>Whether it is one of the game's own entities.</summary>
     public static bool IsCounted(EntityRecord entity) => entity is { Motion: not EntityMotion.None, IsMessage: false, Type: not TallyType };
 
     public static void Note(OwnedRegion region, in GameEffects effects, GameDefinition game)

@@ -23,10 +23,9 @@ internal sealed class Matter(WholeMesh mesh)
     private readonly long[] _accepted = new long[MaterialAmounts.MaterialsMax + 2];
     private MaterialAmounts _given;
     private int _oldChunksFound;
-        private long[] _difference = [];
+    private long[] _difference = [];
     private List<EntityRecord> _lastEntities = [];
     private Duplicates _duplicates = new([]);
-
 
     /// <summary>How often the running mesh was compared.</summary>
     public int Checks { get; private set; }
@@ -73,9 +72,8 @@ internal sealed class Matter(WholeMesh mesh)
     public void Rebase()
     {
         for (var i = 0; i < _difference.Length; i++)
-                        _accepted[i] += _difference[i];
+            _accepted[i] += _difference[i];
         _duplicates = new Duplicates(_lastEntities);
-
     }
 
     /// <summary>The outgoing transfers that are open in the checkpoints.</summary>
@@ -149,17 +147,16 @@ internal sealed class Matter(WholeMesh mesh)
         expected[(int)Material.Coal] = found[(int)Material.Coal] = 0;
         long[] before = [.. expected, 0, 0], after = [.. mesh.Game?.ChecksMatter == false ? expected : found, messages, entities];
         _difference = [.. after.Select((now, i) => now - before[i] - _accepted[i])];
-                _lastEntities = census.Entities;
+        _lastEntities = census.Entities;
         bool[] isWrong = [.. _difference.Select((units, i) => units > 0 || -units > _duplicates.MergedMax(census.Entities, entity => AmountsOf(entity)[i]))];
         if (isWrong[..^2].Contains(true))
-
             mesh.Observer.Lost($"I3: {who} {string.Join(' ', _difference[..^2].Select(units => $"{units:+0;-0;0}"))} units of each material");
         if (isWrong is not [.., false, false])
             mesh.Observer.Lost($"G2: {who} {_difference[^2]:+0;-0;0} messages and {_difference[^1]:+0;-0;0} entities of the game");
         Game?.Check(census, who);
     }
 
-        private long[] AmountsOf(in EntityRecord entity) =>
+    private long[] AmountsOf(in EntityRecord entity) =>
         [.. mesh.Content.MaterialsOf(entity.Items(mesh.Content)), entity.IsMessage ? 1 : 0, GameLedger.IsCounted(entity) ? 1 : 0];
 
     private void Add(ref MaterialAmounts sum, in Stock items)

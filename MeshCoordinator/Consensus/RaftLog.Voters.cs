@@ -51,7 +51,7 @@ internal sealed partial class RaftLog
 
         var heardBeat = _known.Hear(asker);
 
-                // The leader decides on its vote at once. If the others hurried too, two standbys would wake each other without end.
+        // The leader decides on its vote at once. If the others hurried too, two standbys would wake each other without end.
         if (asker.Standing is Standing.Empty or Standing.Waiting && _cluster is { LeadershipToken.IsCancellationRequested: false })
             _introduce.Beat();
 

@@ -144,7 +144,7 @@ public sealed class LostLogTests
         Assert.NotNull(group.Logs[gone]!.LeaderIndex);
     }
 
-        [Fact]
+    [Fact]
     public async Task Two_standbys_introduce_themselves_only_once_a_second()
     {
         await using var group = new RaftGroup(size: 5);
