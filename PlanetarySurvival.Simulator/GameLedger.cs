@@ -20,8 +20,7 @@ internal sealed class GameLedger(WholeMesh mesh, MeshSimulator game)
 
     public static string FigureOf(string goal) => $"seeds in which {goal}";
 
-    /// <summary>Whether it is one of the game's own entities.</summary>
-    public static bool IsCounted(EntityRecord entity) => entity is { Motion: not EntityMotion.None, IsMessage: false, Type: not TallyType };
+    public static bool IsGameEntity(EntityRecord entity) => entity is { Motion: not EntityMotion.None, IsMessage: false, Type: not TallyType };
 
     public static void Note(OwnedRegion region, in GameEffects effects, GameDefinition game)
     {
@@ -52,7 +51,7 @@ internal sealed class GameLedger(WholeMesh mesh, MeshSimulator game)
     public (long Messages, long Entities) Balance(Census census, ref MaterialAmounts materials)
     {
         var messages = (long)census.PendingMessages;
-        var entities = (long)census.Entities.Count(IsCounted) - game.Entities.Count;
+        var entities = (long)census.Entities.Count(IsGameEntity) - game.Entities.Count;
         foreach (var sums in Tallies(census))
         {
             messages += sums.Delivered + sums.Undelivered - sums.Sent;

@@ -148,7 +148,8 @@ internal sealed class Matter(WholeMesh mesh)
         long[] before = [.. expected, 0, 0], after = [.. mesh.Game?.ChecksMatter == false ? expected : found, messages, entities];
         _difference = [.. after.Select((now, i) => now - before[i] - _accepted[i])];
         _lastEntities = census.Entities;
-        bool[] isWrong = [.. _difference.Select((units, i) => units > 0 || -units > _duplicates.MergedMax(census.Entities, entity => AmountsOf(entity)[i]))];
+        bool[] isWrong =
+            [.. _difference.Select((units, i) => units > 0 || -units > _duplicates.MergedMax(census.Entities, entity => ShareOfSums(entity)[i]))];
         if (isWrong[..^2].Contains(true))
             mesh.Observer.Lost($"I3: {who} {string.Join(' ', _difference[..^2].Select(units => $"{units:+0;-0;0}"))} units of each material");
         if (isWrong is not [.., false, false])
@@ -156,8 +157,8 @@ internal sealed class Matter(WholeMesh mesh)
         Game?.Check(census, who);
     }
 
-    private long[] AmountsOf(in EntityRecord entity) =>
-        [.. mesh.Content.MaterialsOf(entity.Items(mesh.Content)), entity.IsMessage ? 1 : 0, GameLedger.IsCounted(entity) ? 1 : 0];
+    private long[] ShareOfSums(in EntityRecord entity) =>
+        [.. mesh.Content.MaterialsOf(entity.Items(mesh.Content)), entity.IsMessage ? 1 : 0, GameLedger.IsGameEntity(entity) ? 1 : 0];
 
     private void Add(ref MaterialAmounts sum, in Stock items)
     {

@@ -51,7 +51,7 @@ internal sealed partial class RaftLog
 
         var heardBeat = _known.Hear(asker);
 
-        // The leader decides on its vote at once. If the others hurried too, two standbys would wake each other without end.
+        // Only the leader changes the voters, so only it wakes early. If standbys did too, two of them would keep waking each other.
         if (asker.Standing is Standing.Empty or Standing.Waiting && _cluster is { LeadershipToken.IsCancellationRequested: false })
             _introduce.Beat();
 
