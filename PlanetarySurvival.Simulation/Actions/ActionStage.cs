@@ -261,7 +261,7 @@ internal sealed class ActionStage(
         if (!client.KnowsGame)
             answer = answer with { GainedBag = default, ContentsBag = default };
         var length = answer.Write(world.Output.Reserve(ActionAnswer.SizeMax + answer.GainedBag.Size + answer.ContentsBag.Size));
-        world.Output.CommitClient(client.Connection, length, Delivery.Reliable, player.Region.Lease.Deadline);
+        world.Output.CommitClient(client.Connection, length, Delivery.Reliable);
     }
 
     private static MaterialAmounts Amounts(in Inventory inventory)

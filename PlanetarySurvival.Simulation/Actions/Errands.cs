@@ -157,10 +157,10 @@ internal sealed class Errands(ServerWorld world, GroundEdits edits)
         writer.Int64(errand.Place.X);
         writer.Int64(errand.Place.Y);
         writer.Int64(errand.Place.Z);
-        Send(owner, frame[..writer.Length], errand.Region.Lease.Deadline);
+        Send(owner, frame[..writer.Length]);
     }
 
-    private void Send(string to, ReadOnlySpan<byte> frame, Deadline deadline)
+    private void Send(string to, ReadOnlySpan<byte> frame)
     {
         if (to == world.Server)
         {
@@ -168,7 +168,7 @@ internal sealed class Errands(ServerWorld world, GroundEdits edits)
             return;
         }
 
-        world.Output.CommitPeer(to, frame.Length, deadline);
+        world.Output.CommitPeer(to, frame.Length, Deadline.None);
     }
 
     private void OnRequest(string from, ReadOnlySpan<byte> frame)
@@ -279,7 +279,7 @@ internal sealed class Errands(ServerWorld world, GroundEdits edits)
         writer.Byte((byte)PeerFrameKind.ErrandAnswer);
         writer.UInt64(player.Value);
         writer.Byte((byte)drops);
-        Send(to, frame[..(AnswerHeaderSize + answer.Write(frame[AnswerHeaderSize..]))], Deadline.None);
+        Send(to, frame[..(AnswerHeaderSize + answer.Write(frame[AnswerHeaderSize..]))]);
     }
 
     private void OnAnswer(ReadOnlySpan<byte> frame)

@@ -107,6 +107,6 @@ internal sealed class Trades(ServerWorld world, GhostExchange ghosts, Errands er
         if (player.Client is not { } client)
             return;
 
-        world.Output.CommitClient(client.Connection, offer.Write(world.Output.Reserve(TradeOffer.SizeMax)), Delivery.Reliable, player.Region.Lease.Deadline);
+        world.Output.CommitClient(client.Connection, offer.Write(world.Output.Reserve(TradeOffer.SizeMax)), Delivery.Reliable);
     }
 }

@@ -34,7 +34,7 @@ internal sealed class EntityCopies(ServerWorld world)
     private const uint CopyTicks = 3 * TicksPerList;
 
     private readonly Dictionary<BodyId, EntityCopy> _copies = [];
-    private readonly Dictionary<(string Peer, RegionId Region), (ulong Ids, uint Tick)> _told = [];
+    private readonly Dictionary<(string Peer, RegionId Region), (ulong Ids, uint Tick, Deadline Deadline)> _told = [];
     private readonly Dictionary<RegionId, ulong> _listedEpochs = [];
     private readonly List<BodyId> _old = [];
 
@@ -172,10 +172,10 @@ internal sealed class EntityCopies(ServerWorld world)
             moving += HasChanged(region, entity) ? 1 : 0;
         }
 
+        // If the previous batch was a list whose deadline has passed, it may have been dropped.
         var told = _told.GetValueOrDefault((border.Peer, region.Id));
-        var isAll = told.Ids != ids || (bytes > 0 && world.Tick - told.Tick >= TicksPerList);
-        if (isAll)
-            _told[(border.Peer, region.Id)] = (ids, world.Tick);
+        var isAll = told.Ids != ids || world.Now >= told.Deadline.Microseconds || (bytes > 0 && world.Tick - told.Tick >= TicksPerList);
+        _told[(border.Peer, region.Id)] = isAll ? (ids, world.Tick, region.Lease.Deadline) : told with { Deadline = Deadline.None };
         if (!isAll && moving == 0)
             return;
 

@@ -188,7 +188,7 @@ internal sealed class GroundFeeds(ServerWorld world)
 
         foreach (var group in groups)
             group.Write(ref writer);
-        world.Output.CommitPeer(feed.Border.Peer, writer.Length, region.Lease.Deadline);
+        world.Output.CommitPeer(feed.Border.Peer, writer.Length, Deadline.None);
         feed.IsListed = true;
         return writer.Length + 8 * all.Count + region.Paging.PagedOut.Count;
     }
@@ -213,7 +213,7 @@ internal sealed class GroundFeeds(ServerWorld world)
         writer.Byte(before is null ? (byte)0 : (byte)1);
         writer.UInt64(before ?? 0);
         writer.Bytes(delta);
-        world.Output.CommitPeer(peer, writer.Length, region.Lease.Deadline);
+        world.Output.CommitPeer(peer, writer.Length, Deadline.None);
     }
 
     /// <summary>How far a neighbour has been sent the terrain of one region.</summary>

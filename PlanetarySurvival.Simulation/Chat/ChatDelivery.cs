@@ -67,7 +67,7 @@ internal sealed class ChatDelivery(ServerWorld world, ChatHistory history, ChatF
     {
         var buffer = world.Output.Reserve(NumberedLine.SizeMax);
         var length = client.Chat.IsNumbered && line.Number != 0 ? line.Write(buffer) : line.Line.Write(buffer);
-        world.Output.CommitClient(client.Connection, length, Delivery.Reliable, Deadline.None);
+        world.Output.CommitClient(client.Connection, length, Delivery.Reliable);
     }
 
     public void TakeOver(in ChatHandOver handOver)

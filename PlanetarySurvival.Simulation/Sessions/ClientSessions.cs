@@ -360,7 +360,9 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
 
         client.Seen = seen;
         TellJoin(client, DenyReason.None);
-        if (!player.ArrivalUnconfirmed)
+
+        // Before the welcome, this is a late packet from the player's earlier stay on this server.
+        if (!player.ArrivalUnconfirmed || !client.Welcomed)
             return;
 
         player.ArrivalUnconfirmed = false;
@@ -412,7 +414,7 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
 
         client.ToldToWait = true;
         world.Output.Reserve(1)[0] = (byte)MessageKind.Wait;
-        world.Output.CommitClient(client.Connection, 1, Delivery.Reliable, Deadline.None);
+        world.Output.CommitClient(client.Connection, 1, Delivery.Reliable);
     }
 
     private void Welcome(OwnedRegion region, Player player, Client client)
@@ -420,8 +422,7 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
         var welcome = new Welcome(
             world.Tick, region.Id, region.Epoch, player.Epoch, player.Inputs.Applied, player.Id, world.Incarnation,
             world.Planet.Seed, (uint)world.Planet.RadiusMetres, world.Server);
-        world.Output.CommitClient(
-            client.Connection, welcome.Write(world.Output.Reserve(Contracts.Protocol.Welcome.SizeMax)), Delivery.Reliable, region.Lease.Deadline);
+        world.Output.CommitClient(client.Connection, welcome.Write(world.Output.Reserve(Contracts.Protocol.Welcome.SizeMax)), Delivery.Reliable);
         client.Welcomed = true;
         client.ToldToWait = false;
         client.Offers.Clear();

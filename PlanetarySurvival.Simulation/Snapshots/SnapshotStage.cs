@@ -153,7 +153,7 @@ internal sealed class SnapshotStage(ServerWorld world, GhostExchange ghosts, Ent
         if (view.IsLookDue(world.Tick, player.Id))
             view.Look(_scene, Viewer.Of(player.Id, player.Place, player.Yaw, player.Pose) with { KnowsGame = client.KnowsGame }, Interval);
         var length = view.Write(buffer, _scene, own, client.Seen, client.Path);
-        world.Output.CommitClient(client.Connection, length, Delivery.Unreliable, region.Lease.Deadline);
+        world.Output.CommitSnapshot(client.Connection, length, region.Lease.Deadline);
         if (world.Game is not null && (world.Tick + client.Connection) / Interval % TicksPerComponents == 0)
             client.Components?.Step(world, player, _scene, Components);
     }

@@ -44,8 +44,14 @@ public sealed class OutputBuffer
         return _bytes.AsSpan(_used, sizeMax);
     }
 
-    /// <summary>The reserved room holds a message to a client.</summary>
-    public void CommitClient(int connection, int length, Delivery delivery, Deadline deadline) => Commit(null, connection, delivery, length, deadline);
+    /// <summary>Commits the reserved bytes as a snapshot, the only message that acknowledges anything to a client. It is dropped after the deadline.</summary>
+    public void CommitSnapshot(int connection, int length, Deadline deadline) => Commit(null, connection, Delivery.Unreliable, length, deadline);
+
+    /// <summary>
+    /// Commits the reserved bytes as a reliable or bulk message to a client. It has no deadline: nothing would repeat it if the lease were renewed, and the
+    /// transport's retransmissions can deliver it late anyway.
+    /// </summary>
+    public void CommitClient(int connection, int length, Delivery delivery) => Commit(null, connection, delivery, length, Deadline.None);
 
     /// <summary>The reserved room holds a message to a peer.</summary>
     public void CommitPeer(string peer, int length, Deadline deadline) => Commit(peer, 0, Delivery.Reliable, length, deadline);

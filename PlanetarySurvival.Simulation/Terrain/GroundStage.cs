@@ -86,7 +86,7 @@ internal sealed class GroundStage(ServerWorld world, GroundCopies copies, Ground
             // Who has another state, or no room now, gets all of the chunk at a next look.
             if (player.Client is { ToldGround: true } client && IsNear(player, chunk) && HasRoom(client) &&
                 client.Ground.GetValueOrDefault(chunk) == before && (before != 0 || client.Ground.Count < ProtocolLimits.GroundChunksMax))
-                Send(player, client, new GroundDelta(chunk, world.Ground.StampOf(chunk), isChange: true, change));
+                Send(client, new GroundDelta(chunk, world.Ground.StampOf(chunk), isChange: true, change));
         }
     }
 
@@ -113,21 +113,21 @@ internal sealed class GroundStage(ServerWorld world, GroundCopies copies, Ground
 
             if (client.Ground.Count == ProtocolLimits.GroundChunksMax && !client.Ground.ContainsKey(chunk) && !TryForgetFarther(player, client, chunk))
                 return;
-            SendAll(player, client, chunk);
+            SendAll(client, chunk);
         }
 
         if (isAll)
             client.GroundSeen = (centre, world.Ground.Revision);
     }
 
-    private void SendAll(Player player, Client client, ChunkId chunk)
+    private void SendAll(Client client, ChunkId chunk)
     {
         var stamp = world.Ground.StampOf(chunk);
         for (var next = 0; next < ChunkDelta.BlocksMax;)
         {
             var isChange = next > 0;
             var length = world.Field.EncodeDelta(chunk, _part, ref next);
-            Send(player, client, new GroundDelta(chunk, stamp, isChange, _part.AsSpan(0, length)));
+            Send(client, new GroundDelta(chunk, stamp, isChange, _part.AsSpan(0, length)));
         }
     }
 
@@ -139,11 +139,11 @@ internal sealed class GroundStage(ServerWorld world, GroundCopies copies, Ground
         if (Distance(farthest, centre) <= Distance(chunk, centre))
             return false;
 
-        Send(player, client, new GroundDelta(farthest, 0, isChange: false, ChunkDelta.None));
+        Send(client, new GroundDelta(farthest, 0, isChange: false, ChunkDelta.None));
         return true;
     }
 
-    private void Send(Player player, Client client, in GroundDelta delta)
+    private void Send(Client client, in GroundDelta delta)
     {
         if (delta.Stamp == 0)
             client.Ground.Remove(delta.Chunk);
@@ -151,7 +151,7 @@ internal sealed class GroundStage(ServerWorld world, GroundCopies copies, Ground
             client.Ground[delta.Chunk] = delta.Stamp;
 
         var length = delta.Write(world.Output.Reserve(GroundDelta.HeaderSize + delta.Delta.Length));
-        world.Output.CommitClient(client.Connection, length, Delivery.Bulk, player.Region.Lease.Deadline);
+        world.Output.CommitClient(client.Connection, length, Delivery.Bulk);
         client.GroundCredit -= length;
     }
 

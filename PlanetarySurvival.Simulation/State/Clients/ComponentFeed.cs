@@ -70,7 +70,5 @@ internal sealed class ComponentFeed(uint sinceTick)
         return writer;
     }
 
-    // Without a deadline: an update that was dropped would never be repeated, and a client takes updates only from its primary.
-    private static void Send(ServerWorld world, Client client, int length) =>
-        world.Output.CommitClient(client.Connection, length, Delivery.Reliable, Deadline.None);
+    private static void Send(ServerWorld world, Client client, int length) => world.Output.CommitClient(client.Connection, length, Delivery.Reliable);
 }

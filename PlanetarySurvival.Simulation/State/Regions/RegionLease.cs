@@ -3,7 +3,7 @@ namespace PlanetarySurvival.Simulation.State;
 /// <summary>This process's lease for one epoch of a region.</summary>
 internal sealed class RegionLease(ulong epoch)
 {
-    /// <summary>When the lease expires. Every message that speaks for the region carries it.</summary>
+    /// <summary>When the lease expires. Snapshots, log entries, transfers and copies of entities carry it.</summary>
     public Deadline Deadline { get; private set; }
 
     /// <summary>Whether the lease had not expired when this tick began.</summary>

@@ -67,6 +67,8 @@ internal sealed class OneThreadClient(OneThreadMesh mesh, PlayerId id, Planet pl
 
     public int Snapshots { get; private set; }
 
+    public int Welcomes { get; private set; }
+
     public bool WasToldToWait { get; private set; }
 
     /// <summary>The other players that the server shows.</summary>
@@ -160,6 +162,7 @@ internal sealed class OneThreadClient(OneThreadMesh mesh, PlayerId id, Planet pl
         }
         else if (Welcome.TryRead(bytes, out var welcome))
         {
+            Welcomes++;
             Follow(node, connection, welcome.PlayerEpoch, welcome.RegionEpoch, welcome.Region, welcome.AppliedInput, welcome.Tick, null);
         }
         else if (WorldOf(connection).TryRead(bytes, out var snapshot) &&

@@ -147,7 +147,7 @@ public class OneThreadErrandsTests
 
     /// <summary>Three metres before the face between east and west, in its own region.</summary>
     /// <returns>The client, and the way over the face: 4.6 m in units.</returns>
-    private static (OneThreadClient Client, short Way) StandingBeforeTheFace(OneThreadMesh mesh)
+    internal static (OneThreadClient Client, short Way) StandingBeforeTheFace(OneThreadMesh mesh)
     {
         var client = mesh.Join(1);
         mesh.Run(60);

@@ -45,6 +45,7 @@ internal sealed class OneThreadMesh
     private readonly Random _disk;
     private ulong _revision;
     private long _order;
+    private long _stalledMicroseconds;
     private int _connections;
 
     /// <param name="servers">How many.</param>
@@ -125,6 +126,9 @@ internal sealed class OneThreadMesh
     /// <summary>Whether a frame from one server to another gets there; for single moments that chance would not find.</summary>
     public Func<Node, string, byte[], bool> Carries { get; set; } = (_, _, _) => true;
 
+    /// <summary>Asked after a server's tick. If true, all leases expire before the tick's messages leave; the next heartbeat renews them.</summary>
+    public Func<Node, bool> Stalls { get; set; } = _ => false;
+
     /// <summary>Called with each record that goes to a journal.</summary>
     public Action<byte[]>? Journaled { get; set; }
 
@@ -152,6 +156,8 @@ internal sealed class OneThreadMesh
 
     /// <summary>Regions that opened with what a journal had.</summary>
     public int Replays { get; private set; }
+
+    private long Now => Tick * MicrosecondsPerTick + _stalledMicroseconds;
 
     public OneThreadClient Join(ulong id)
     {
@@ -396,8 +402,10 @@ internal sealed class OneThreadMesh
         foreach (var node in Servers.Values.Where(node => node.Alive && Tick % TicksPerStep == 0).ToArray())
         {
             var before = GC.GetAllocatedBytesForCurrentThread();
-            node.Simulation.Step(Tick * MicrosecondsPerTick, Time);
+            node.Simulation.Step(Now, Time);
             BytesAllocated += GC.GetAllocatedBytesForCurrentThread() - before;
+            if (Stalls(node))
+                _stalledMicroseconds += Lease.HeldMicrosecondsMax;
             HandOut(node);
         }
 
@@ -416,7 +424,7 @@ internal sealed class OneThreadMesh
                     continue;
 
                 var isGranted = view.Open && view.OwnerIncarnation == node.Incarnation && view.Epoch == region.Epoch;
-                var sent = (Tick - 1) * MicrosecondsPerTick;
+                var sent = Now - MicrosecondsPerTick;
                 node.Simulation.LeaseAnswered(new LeaseGrant(
                     region.Region, region.Epoch, isGranted ? LeaseAnswer.Granted : LeaseAnswer.NotYet, sent));
                 var isSynced = view.Backup is not null && region.SyncedBackup == view.BackupIncarnation;
@@ -430,7 +438,7 @@ internal sealed class OneThreadMesh
             foreach (var (region, epoch) in node.Simulation.Status.Expected)
             {
                 if (_reservations.GetValueOrDefault(region) == (epoch, node.Incarnation))
-                    node.Simulation.LeaseAnswered(new LeaseGrant(region, epoch, LeaseAnswer.Reserved, (Tick - 1) * MicrosecondsPerTick));
+                    node.Simulation.LeaseAnswered(new LeaseGrant(region, epoch, LeaseAnswer.Reserved, Now - MicrosecondsPerTick));
             }
         }
     }
@@ -441,7 +449,7 @@ internal sealed class OneThreadMesh
         foreach (var entry in output.Entries)
         {
             // As the tick loop does: what permission does not cover any more, or not yet, stays here.
-            if (entry.Deadline <= Tick * MicrosecondsPerTick)
+            if (entry.Deadline <= Now)
                 continue;
 
             var bytes = output.Bytes(entry).ToArray();

@@ -1,4 +1,5 @@
 using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Simulation.State;
 
@@ -81,6 +82,29 @@ public class SeamlessMoveTests
         });
 
         Assert.All(gaps, gap => Assert.InRange(gap, 2u, 4u));
+    }
+
+    /// <summary>The client would ignore the answer to an action in that input.</summary>
+    [Fact]
+    public void A_late_packet_from_an_earlier_stay_is_not_applied_before_the_welcome()
+    {
+        var (mesh, walker) = Playing(clientTicks: 1, walks: true);
+        mesh.DiskTicksMax = 20;
+        RunUntil(mesh, () => mesh.Servers.Values.Any(node => Arriving(node) is not null));
+        var target = mesh.Servers.Values.Single(node => Arriving(node) is not null);
+        var player = Arriving(target)!;
+        var applied = player.Inputs.Applied;
+        var packet = new byte[InputPacket.SizeMax];
+        var length = new InputPacket(default(SnapshotsSeen).With(1), QuantisedPose.Standing, applied + 1, [walker.Input(applied + 1)]).Write(packet);
+
+        target.Simulation.ClientMessage(player.Client!.Connection, packet.AsSpan(0, length));
+        mesh.Run(1);
+
+        Assert.Equal((false, applied), (player.Client.Welcomed, player.Inputs.Applied));
+        RunUntil(mesh, () => walker.SafeMax > applied);
+
+        Player? Arriving(OneThreadMesh.Node node) =>
+            node.Simulation.World.Players.GetValueOrDefault(walker.Id) is { ArrivalUnconfirmed: true, Client.Welcomed: false } arrived ? arrived : null;
     }
 
     [Fact]
