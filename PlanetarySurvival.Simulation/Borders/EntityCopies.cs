@@ -172,7 +172,7 @@ internal sealed class EntityCopies(ServerWorld world)
             moving += HasChanged(region, entity) ? 1 : 0;
         }
 
-        // If the previous batch was a list whose deadline has passed, it may have been dropped.
+        // A list may have been dropped if its deadline has passed by the next batch. An empty one would never be repeated.
         var told = _told.GetValueOrDefault((border.Peer, region.Id));
         var isAll = told.Ids != ids || world.Now >= told.Deadline.Microseconds || (bytes > 0 && world.Tick - told.Tick >= TicksPerList);
         _told[(border.Peer, region.Id)] = isAll ? (ids, world.Tick, region.Lease.Deadline) : told with { Deadline = Deadline.None };
