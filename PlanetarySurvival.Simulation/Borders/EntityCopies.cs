@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
@@ -172,10 +173,11 @@ internal sealed class EntityCopies(ServerWorld world)
             moving += HasChanged(region, entity) ? 1 : 0;
         }
 
-        // A list may have been dropped if its deadline has passed by the next batch. An empty one would never be repeated.
-        var told = _told.GetValueOrDefault((border.Peer, region.Id));
-        var isAll = told.Ids != ids || world.Now >= told.Deadline.Microseconds || (bytes > 0 && world.Tick - told.Tick >= TicksPerList);
-        _told[(border.Peer, region.Id)] = isAll ? (ids, world.Tick, region.Lease.Deadline) : told with { Deadline = Deadline.None };
+        // Empty lists are not repeated periodically, so the batch after a list checks whether that list left before its deadline.
+        ref var told = ref CollectionsMarshal.GetValueRefOrAddDefault(_told, (border.Peer, region.Id), out _);
+        var mayHaveBeenDropped = world.Now >= told.Deadline.Microseconds;
+        var isAll = told.Ids != ids || mayHaveBeenDropped || (bytes > 0 && world.Tick - told.Tick >= TicksPerList);
+        told = isAll ? (ids, world.Tick, region.Lease.Deadline) : told with { Deadline = Deadline.None };
         if (!isAll && moving == 0)
             return;
 

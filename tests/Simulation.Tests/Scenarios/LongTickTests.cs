@@ -39,6 +39,19 @@ public class LongTickTests
     }
 
     [Fact]
+    public void A_trading_partner_gets_the_offer()
+    {
+        var (ada, bob) = OneThreadTradersTests.Together(_mesh, -20f, -22.4f);
+        var gift = new Goods(Material.Iron, 2);
+        StallOn(MessageKind.TradeOffer);
+
+        OneThreadErrandsTests.Do(_mesh, ada, PlayerAction.Trade(bob.Id, gift, default));
+
+        Assert.Equal(1, _stalls);
+        Assert.Equal(new TradeOffer(ada.Id, gift, default, IsDone: true), Assert.Single(bob.Offers));
+    }
+
+    [Fact]
     public void The_client_gets_a_terrain_edit()
     {
         var client = DigWithStall(() => StallOn(MessageKind.GroundDelta), isAcrossBorder: false);
@@ -84,9 +97,7 @@ public class LongTickTests
         var (client, way) = OneThreadErrandsTests.StandingBeforeTheFace(_mesh);
         stall();
         var dig = new PlayerAction(PlayerActionKind.Dig, Hand.Right, default, 16, isAcrossBorder ? way : default, 0, 0, 0);
-        var sequence = (uint)client.Made + PlayerAction.TicksBetween;
-        client.Behaviour = next => next == sequence ? new PlayerInput(0, 0, 0, 0, 0, dig) : default;
-        _mesh.Run(200);
+        OneThreadErrandsTests.Do(_mesh, client, dig);
 
         Assert.True(_stalls > 0);
         Assert.NotEmpty(OneThreadDiggersTests.Ground(_mesh));

@@ -162,7 +162,7 @@ public class OneThreadErrandsTests
     private static Material Most(Inventory inventory) => (Material)Enumerable.Range(0, Inventory.MaterialCount).MaxBy(i => inventory[i]);
 
     /// <summary>One action, and its answer.</summary>
-    private static ActionAnswer Do(OneThreadMesh mesh, OneThreadClient client, PlayerAction action)
+    internal static ActionAnswer Do(OneThreadMesh mesh, OneThreadClient client, PlayerAction action)
     {
         var sequence = (uint)client.Made + 20;
         client.Behaviour = now => now == sequence ? new PlayerInput(0, 0, 0, 0, 0, action) : default;

@@ -243,7 +243,7 @@ public class OneThreadTradersTests
     };
 
     /// <summary>Ada with 1000 units of iron and Bob with ten motors, east and west of the face at 0 by so many metres.</summary>
-    private static (OneThreadClient Ada, OneThreadClient Bob) Together(OneThreadMesh mesh, float ada, float bob)
+    internal static (OneThreadClient Ada, OneThreadClient Bob) Together(OneThreadMesh mesh, float ada, float bob)
     {
         var clients = (Ada: mesh.Join(1), Bob: mesh.Join(2));
         clients.Ada.Trades = clients.Bob.Trades = true;
