@@ -67,8 +67,10 @@ internal sealed class PostgresPrograms
 
     private static IEnumerable<string> Folders()
     {
-        foreach (var (root, pattern) in (
-            (string, string)[])[("/usr/lib/postgresql", "*"), ("/usr", "pgsql-*"), ("/opt/homebrew/opt", "postgresql*"), ("/usr/local/opt", "postgresql*")])
+        (string Root, string Pattern)[] places = OperatingSystem.IsWindows()
+            ? [(Path.Combine(Environment.GetFolderPath(Environment.SpecialFolder.ProgramFiles), "PostgreSQL"), "*")]
+            : [("/usr/lib/postgresql", "*"), ("/usr", "pgsql-*"), ("/opt/homebrew/opt", "postgresql*"), ("/usr/local/opt", "postgresql*")];
+        foreach (var (root, pattern) in places)
         {
             if (!Directory.Exists(root))
                 continue;
