@@ -17,7 +17,7 @@ namespace PlanetarySurvival.GameServer.Mesh;
 internal sealed partial class MeshLink(
     ServerIdentity identity, IOptions<MeshOptions> mesh, IOptions<EndpointOptions> endpoints, IOptions<SimulationOptions> options,
     Simulation.Simulation simulation, TickLoop ticks, TickMeter meter, CoordinatorChannels coordinators, MeshInbox inbox,
-        RegionReleases releases, AwaitedRegions awaited,
+    RegionReleases releases, AwaitedRegions awaited, ProbationTrials trials,
     ProcessLoad load, IHostApplicationLifetime lifetime, ILogger<MeshLink> logger) : BackgroundService
 {
     /// <summary>If a coordinator needs longer, the next one is asked. Its answer still counts when it comes, so a slow leader is no dead one.</summary>
@@ -90,8 +90,9 @@ internal sealed partial class MeshLink(
     /// <inheritdoc/>
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        // Who asks for permission must be able to use it: not before the tick is warm.
+        // A registered server gets regions at once, so it must be able to carry them.
         await ticks.Warm.WaitAsync(stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await trials.RunAsync(stoppingToken);
         await Task.WhenAll(KeepHeartbeatsAsync(stoppingToken), KeepReleasesAsync(stoppingToken));
     }
 

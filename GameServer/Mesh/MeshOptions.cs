@@ -27,6 +27,10 @@ public sealed class MeshOptions : IValidatableObject
     [Range(typeof(TimeSpan), "00:00:01", "00:00:03", ErrorMessage = "Mesh:Lease must be from 00:00:01 to 00:00:03, such as 00:00:01.5.")]
     public TimeSpan Lease { get; set; } = TimeSpan.FromSeconds(1.5);
 
+    /// <summary>A starting server registers after this time even if it is still too slow to keep a lease. Zero skips the check.</summary>
+    [Range(typeof(TimeSpan), "00:00:00", "00:10:00")]
+    public TimeSpan WarmUpMax { get; set; } = TimeSpan.FromMinutes(1);
+
     /// <summary>gRPC addresses of the coordinators, in the order of their names.</summary>
     public IList<string> Coordinators { get; } = [];
 

@@ -7,7 +7,9 @@ namespace PlanetarySurvival.GameServer.Mesh;
 /// A server is ready when it is warm, registered and authoritative for a region. It is also ready without regions, or with only closed ones, which may need
 /// an operator: a start or a rolling update would otherwise wait for ever.
 /// </summary>
-internal sealed class MeshReadiness(ServerIdentity identity, MeshLink mesh, MeshInbox inbox, TickLoop ticks, Simulation.Simulation simulation) : IHealthCheck
+internal sealed class MeshReadiness(
+    ServerIdentity identity, MeshLink mesh, MeshInbox inbox, TickLoop ticks, ProbationTrials trials, Simulation.Simulation simulation)
+    : IHealthCheck
 {
     /// <inheritdoc/>
     public Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken cancellationToken = default) =>
@@ -19,6 +21,8 @@ internal sealed class MeshReadiness(ServerIdentity identity, MeshLink mesh, Mesh
             return "The simulation is warming up.";
         if (mesh.IsDraining)
             return "This server is draining.";
+        if (trials.Problem is { } problem)
+            return $"This server is warming up and has not registered yet: {problem}.";
         if (!mesh.IsRegistered)
             return "This server has not registered with a coordinator yet.";
 

@@ -2,6 +2,7 @@ using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Options;
 using Npgsql;
 using PlanetarySurvival.Game;
+using PlanetarySurvival.GameServer.Mesh;
 using PlanetarySurvival.GameServer.Runtime;
 using PlanetarySurvival.Storage;
 using PlanetarySurvival.World;
@@ -26,6 +27,7 @@ internal static class StorageSetup
         builder.Services.AddSingleton<IWorldCheck>(services => services.GetRequiredService<WorldCheck>());
         builder.Services.AddHostedService<ActivationWatch>();
 
+        builder.Services.AddSingleton<IStorageTrial, StorageTrial>();
         builder.Services.AddSingleton<Leaderboard>();
         builder.Services.AddSingleton<RemovalOrders>();
         builder.Services.AddHostedService(services => services.GetRequiredService<RemovalOrders>());

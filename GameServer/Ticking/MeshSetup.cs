@@ -32,6 +32,7 @@ internal static class MeshSetup
         builder.Services.AddSingleton<AwaitedRegions>();
         builder.Services.AddSingleton<RegionReleases>();
         builder.Services.AddSingleton<CoordinatorChannels>();
+        builder.Services.AddSingleton<ProbationTrials>();
         builder.Services.AddSingleton<MeshLink>();
         builder.Services.AddHostedService(services => services.GetRequiredService<MeshLink>());
         builder.Services.AddHostedService<NodeZone>();

@@ -64,7 +64,7 @@ internal sealed class TestServer : IAsyncDisposable
             $"--Endpoints:Query={ports.Query}", $"--Endpoints:LiteNetLibOffset={LiteNetLibOffset}",
             $"--ConnectionStrings:world={database ?? $"Host=127.0.0.1;Port={nowhere};Username=nobody;Timeout=1"}",
             $"--ConnectionStrings:cache={cache ?? $"127.0.0.1:{nowhere}"},connectTimeout=100",
-            .. InProcessService.HostArguments, .. settings ?? [],
+            "--Mesh:WarmUpMax=00:00:00", .. InProcessService.HostArguments, .. settings ?? [],
         ];
         var app = GameServerApp.Build(args, services =>
         {
