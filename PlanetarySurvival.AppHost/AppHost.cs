@@ -1,5 +1,6 @@
 using PlanetarySurvival.AppHost.Crowds;
 using PlanetarySurvival.AppHost.Playing;
+using PlanetarySurvival.AppHost.Precompiling;
 using PlanetarySurvival.Hosting;
 
 // MeshHost.cs describes the mesh itself: database, cache, coordinators, game servers, gateway and monitoring.
@@ -10,4 +11,5 @@ return await MeshHost.RunAsync<Projects.GameServer, Projects.MeshCoordinator, Pr
 
     mesh.Builder.AddBots<Projects.Bots>("bots", mesh.BotCount, mesh.Gateway, mesh.GameServers);
     mesh.Builder.AddPlay<Projects.Play>("play", mesh.Gateway, mesh.Launch);
+    mesh.Builder.AddPrecompilation(mesh.Gateway.Resource, mesh.Launch);
 });
