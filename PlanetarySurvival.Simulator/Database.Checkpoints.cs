@@ -1,8 +1,6 @@
-extern alias GameServer;
-
-using GameServer::PlanetarySurvival.GameServer.Storage;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.GameServer.Storage;
 using PlanetarySurvival.MeshCoordinator.Mesh;
 using PlanetarySurvival.Simulation.State;
 

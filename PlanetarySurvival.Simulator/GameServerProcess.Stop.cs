@@ -1,6 +1,4 @@
-extern alias GameServer;
-
-using GameServer::PlanetarySurvival.GameServer.Ticking;
+using PlanetarySurvival.GameServer.Ticking;
 using PlanetarySurvival.MeshCoordinator.Mesh;
 using PlanetarySurvival.Simulation.State;
 

@@ -1,13 +1,10 @@
-extern alias GameServer;
-
 using System.Collections.Immutable;
-using GameServer::PlanetarySurvival.GameServer.Mesh;
-using GameServer::PlanetarySurvival.GameServer.Runtime;
-using Google.Protobuf;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Contracts.Tickets;
+using PlanetarySurvival.GameServer.Mesh;
+using PlanetarySurvival.GameServer.Runtime;
 using PlanetarySurvival.MeshCoordinator.Leadership;
 using PlanetarySurvival.MeshCoordinator.Leases;
 using PlanetarySurvival.MeshCoordinator.Mesh;
@@ -16,8 +13,7 @@ using PlanetarySurvival.MeshCoordinator.Registration;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Simulation.Status;
 using PlanetarySurvival.Simulation.Transfers;
-using ServerMetrics = GameServer::PlanetarySurvival.GameServer.Runtime.ServerMetrics;
-using Wire = GameServer::PlanetarySurvival.Contracts.Mesh;
+using ServerMetrics = PlanetarySurvival.GameServer.Runtime.ServerMetrics;
 
 namespace PlanetarySurvival.Simulator;
 
@@ -62,6 +58,7 @@ internal sealed partial class GameServerProcess : Process
         _mesh = mesh;
         Incarnation = incarnation;
         _simulation = new Simulation.Simulation(name, Incarnation, ThinWorld.Planet, mesh.OptionsOf(name), mesh.Terrain, mesh.NextBuild());
+        _simulation.World.ArrivalInferred = transfer => mesh.Matter.OnArrivalInferred(transfer);
         _lease = mesh.LeaseOf(name);
         _usage = mesh.Usage.GetValueOrDefault(name);
         _schedule = new TickSchedule(Clock, ProtocolLimits.TickRate);
@@ -467,7 +464,7 @@ internal sealed partial class GameServerProcess : Process
         _lastAnswer = Clock;
         var advice = MeshMapReading.Advice(new()
         {
-            ReplicaChanges = { answer.ReplicaChanges.Select(change => Wire.ReplicaChange.Parser.ParseFrom(MeshMapView.Entry(change).ToByteArray())) },
+            ReplicaChanges = { answer.ReplicaChanges.Select(MeshMapView.Entry) },
             Advises = !_mesh.IsLeaderOlder,
             OthersReachDatabase = answer.OthersReachDatabase,
         });
@@ -503,7 +500,7 @@ internal sealed partial class GameServerProcess : Process
 
         _releasing = true;
         var request = new Contracts.Mesh.ReleaseRequest();
-        request.Regions.AddRange(pending.Select(pair => Contracts.Mesh.RegionEpoch.Parser.ParseFrom(pair.ToByteArray())));
+        request.Regions.AddRange(pending);
         var commands = MeshRequests.Release(request, new IncarnationId(Incarnation));
         Call<(bool Ok, int? Leader)>(
             (coordinator, answer) => coordinator.Commit(commands, (ok, leader) => answer((ok, leader))),

@@ -76,6 +76,13 @@ internal sealed class Matter(WholeMesh mesh)
         _duplicates = new Duplicates(_lastEntities);
     }
 
+    /// <summary>A source ends this transfer because the entity is back. If no target has accepted it, a duplicate came instead.</summary>
+    public void OnArrivalInferred(OutgoingTransfer transfer)
+    {
+        if (!mesh.Owned.Any(target => target?.Transfers.Outcomes.GetValueOrDefault(transfer.Id).Decision.Arrived is true))
+            _duplicates.NoteMerge(transfer.Traveller.Entity);
+    }
+
     /// <summary>The outgoing transfers that are open in the checkpoints.</summary>
     public IEnumerable<OutgoingTransfer> SavedTransfers() => SavedRegions().SelectMany(region => region.Transfers.Outgoing.Values);
 

@@ -1,6 +1,4 @@
-extern alias GameServer;
-
-using GameServer::PlanetarySurvival.GameServer.Mesh;
+using PlanetarySurvival.GameServer.Mesh;
 using PlanetarySurvival.MeshCoordinator.Mesh;
 
 namespace PlanetarySurvival.Simulator;

@@ -1,13 +1,11 @@
-extern alias GameServer;
-
-using GameServer::PlanetarySurvival.GameServer.Mesh;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.GameServer.Mesh;
 using PlanetarySurvival.MeshCoordinator.Leases;
 using PlanetarySurvival.MeshCoordinator.Mesh;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Simulation.Terrain;
-using Wire = GameServer::PlanetarySurvival.Contracts.Mesh;
+using Wire = PlanetarySurvival.Contracts.Mesh;
 
 namespace PlanetarySurvival.Simulator;
 

@@ -53,6 +53,9 @@ internal sealed class ServerWorld(string server, Guid incarnation, VoxelField fi
 
     public OutputBuffer Output { get; } = output;
 
+    /// <summary>Tells the simulator of each transfer that ends because its entity has come back, without the target's answer.</summary>
+    public Action<OutgoingTransfer>? ArrivalInferred { get; set; }
+
     public MeshView Map { get; set; } = MeshView.Empty;
 
     /// <summary>The present tick; the first is 1.</summary>

@@ -81,7 +81,10 @@ internal sealed class TransferTarget(
         var traveller = Traveller.Of(drop.Body.Id);
         if (region.Transfers.Outgoing.Values.FirstOrDefault(transfer => transfer.Traveller == traveller &&
             transfer.State != TransferState.Intended) is { } left)
+        {
+            world.ArrivalInferred?.Invoke(left);
             outgoing.End(region, left, from, arrived: true);
+        }
 
         var arrived = drop.IsMessage ? messages.TryReceive(region, drop)
             : order.IsNone ? TryAdd(region, drop.Motion == EntityMotion.None ? drop : drop with { Revision = drop.Revision + 1 })

@@ -121,6 +121,7 @@ public sealed class DefaultsTests(GatewayFixture fixture) : IClassFixture<Gatewa
     [InlineData("Mesh__Secret")]
     [InlineData("Tickets__Secret")]
     [InlineData("Accounts__Keys")]
+    [Trait("Tier", "2")]
     public async Task A_program_without_its_secret_refuses_to_start_and_names_it(string key)
     {
         var failure = await Assert.ThrowsAsync<InvalidOperationException>(() => GatewayUnderTest.StartAsync(

@@ -74,7 +74,7 @@ internal sealed class GatewayUnderTest : IAsyncDisposable
 
         try
         {
-            await Wait.UntilAsync(() => gateway.AnswersAsync(untilReady ? "/ready" : "/health"), "the Gateway is up", TimeSpan.FromSeconds(60));
+            await Wait.UntilAsync(() => gateway.AnswersAsync(untilReady ? "/ready" : "/health"), "the Gateway is up");
             return gateway;
         }
         catch

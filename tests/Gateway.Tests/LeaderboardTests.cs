@@ -14,6 +14,7 @@ public sealed class LeaderboardTests(GatewayFixture fixture) : IClassFixture<Gat
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
+    [Trait("Tier", "2")]
     public async Task It_follows_what_game_servers_tell_and_is_filled_again_when_that_is_lost(bool isEmbedded)
     {
         var database = await CreateAsync(("Ada", 300), ("Bob", 200), ("Cleo", 100), ("Dora", 0));

@@ -12,6 +12,7 @@ namespace PlanetarySurvival.Gateway.Tests;
 public sealed class LogsTests(GatewayFixture fixture) : IClassFixture<GatewayFixture>
 {
     [Fact]
+    [Trait("Tier", "2")]
     public async Task In_a_container_each_line_is_a_JSON_object_that_leads_to_its_trace()
     {
         await using var gateway = await GatewayUnderTest.StartAsync(

@@ -9,7 +9,7 @@ namespace PlanetarySurvival.Gateway.Tests;
 /// <summary>What the live map is told. How it looks is seen in Integration.Tests.</summary>
 public sealed class MissionControlTests(GatewayFixture fixture) : IClassFixture<GatewayFixture>
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan Patience = Wait.Limit;
 
     [Fact]
     public async Task Who_looks_is_told_regions_when_they_change_and_players_all_the_time()

@@ -66,6 +66,7 @@ public sealed class SharedCacheTests
     }
 
     [Fact]
+    [Trait("Tier", "2")]
     public async Task Programs_start_before_the_sentinels_and_go_on_with_the_next_master()
     {
         RedisServer.Require();

@@ -47,6 +47,7 @@ public sealed class TypedSettingsTests(GatewayFixture fixture) : IClassFixture<G
     [InlineData("Gateway__TrustedProxies", "10.0.0.0/8, 10.1", "Gateway:TrustedProxies contains '10.1'")]
     [InlineData("Steam__ApiKey", "hunter2", "Steam:AppId and Steam:ApiKey must be set together")]
     [InlineData("Meta__Url", "http://meta.example", "Meta:Url must be an https URL")]
+    [Trait("Tier", "2")]
     public async Task An_invalid_setting_is_named_without_a_secret_or_a_stack_trace(string name, string value, string reason)
     {
         var output = await RefusalAsync(new() { [name] = value });
@@ -57,6 +58,7 @@ public sealed class TypedSettingsTests(GatewayFixture fixture) : IClassFixture<G
     }
 
     [Fact]
+    [Trait("Tier", "2")]
     public async Task An_ambiguous_duration_keeps_its_released_meaning_and_is_named()
     {
         await using var gateway = await StartAsync(new() { ["Jwt__KeyAgeMax"] = "31" }, asProcess: true);
@@ -65,6 +67,7 @@ public sealed class TypedSettingsTests(GatewayFixture fixture) : IClassFixture<G
     }
 
     [Fact]
+    [Trait("Tier", "2")]
     public async Task Keys_that_cannot_open_the_accounts_are_refused_unless_the_old_key_is_declared_lost()
     {
         const string other = "another key that has sealed nothing yet";
@@ -138,6 +141,7 @@ public sealed class TypedSettingsTests(GatewayFixture fixture) : IClassFixture<G
     }
 
     [Fact]
+    [Trait("Tier", "2")]
     public async Task A_misspelt_setting_is_named_even_if_it_prevents_the_start()
     {
         var output = await RefusalAsync(new() { ["Accounts__Keys"] = "", ["Accounts__Key"] = "hunter2" });

@@ -9,6 +9,7 @@ namespace PlanetarySurvival.Integration.Tests;
 
 /// <summary>A game that uses the SDK does not notice a region border.</summary>
 [Collection(SharedMesh.Name)]
+[Trait("Tier", "2")]
 public class BorderActionTests(MeshApplication mesh)
 {
     // Away from the paths of other tests' walkers, who would fall into the hole.

@@ -13,6 +13,7 @@ namespace PlanetarySurvival.Integration.Tests;
 
 /// <summary>From a base on a border and a falling-out between friends to what an operator does about it, through the SDK and <c>ops</c>.</summary>
 [Collection(SharedMesh.Name)]
+[Trait("Tier", "2")]
 public class ComplaintTests(MeshApplication mesh)
 {
     private const int Iron = (int)Material.Iron;

@@ -10,6 +10,7 @@ namespace PlanetarySurvival.Integration.Tests;
 
 /// <summary>What the README's first command starts: the mesh with bots, the dashboard and monitoring. The steps share it; the kill comes last.</summary>
 [Collection("whole mesh")]
+[Trait("Tier", "2")]
 public sealed class CrowdTests(Chromium chromium, ITestOutputHelper output) : IAsyncDisposable
 {
     private const int Bots = 12;

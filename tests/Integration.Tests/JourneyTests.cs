@@ -9,6 +9,7 @@ namespace PlanetarySurvival.Integration.Tests;
 
 /// <summary>Journeys that leave the mesh intact, and so run at the same time.</summary>
 [Collection(SharedMesh.Name)]
+[Trait("Tier", "2")]
 public class JourneyTests(MeshApplication mesh)
 {
     [Fact]

@@ -3,6 +3,7 @@ using PlanetarySurvival.Testing;
 namespace PlanetarySurvival.Integration.Tests;
 
 [Collection(SharedMesh.Name)]
+[Trait("Tier", "2")]
 public sealed class LiteNetSampleTests(MeshApplication mesh)
 {
     [Fact]

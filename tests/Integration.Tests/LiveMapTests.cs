@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.RegularExpressions;
 using Microsoft.Playwright;
 using PlanetarySurvival.Integration.Tests.Browsers;
 using PlanetarySurvival.Testing;
@@ -6,10 +7,11 @@ using static Microsoft.Playwright.Assertions;
 
 namespace PlanetarySurvival.Integration.Tests;
 
-/// <summary>The page of a real gateway with the ground of a real server. Its crowd is made up: 2,000 players fit on no machine that runs tests.</summary>
+/// <summary>The page of a real gateway with the ground of a real server. The crowd of 2,000 is made up.</summary>
 [Collection(SharedMesh.Name)]
 [TestClass(DisableParallelization = true)]
-public sealed class LiveMapTests(MeshApplication mesh, Chromium chromium, ITestOutputHelper output)
+[Trait("Tier", "2")]
+public sealed class LiveMapTests(MeshApplication mesh, Chromium chromium, ITestOutputHelper output) : Phase
 {
     private const int Servers = 20;
     private const int PlayersPerServer = 100;
@@ -34,6 +36,8 @@ public sealed class LiveMapTests(MeshApplication mesh, Chromium chromium, ITestO
           took.push(performance.now() - began);
         });
         """;
+
+    protected override MeshApplication Application => mesh;
 
     [Fact]
     public async Task Over_TLS_a_crowd_of_2000_is_drawn_at_one_stroke_in_light_and_dark_and_the_keyboard_is_enough()
@@ -81,6 +85,40 @@ public sealed class LiveMapTests(MeshApplication mesh, Chromium chromium, ITestO
                 return await page.EvaluateAsync<bool>(condition);
             },
             condition, TimeSpan.FromMinutes(2));
+    }
+
+    [Fact]
+    public async Task Operators_see_the_planet_and_its_players_and_drain_a_server_with_a_click()
+    {
+        var browser = await chromium.GetAsync();
+        await using var walker = await Walker.EnterAsync(mesh, "dot");
+        walker.Behaviour = Walker.AroundThePole;
+        await using var visit = await Visit.OpenAsync(
+            browser, new Uri(mesh.Gateway.BaseAddress!, "/map"), new() { ViewportSize = new() { Width = 700, Height = 500 } });
+        var page = visit.Page;
+
+        await Expect(page.Locator("#players")).ToHaveTextAsync("1", new() { Timeout = 60_000 });
+        await Expect(page.Locator("#servers tr")).ToHaveCountAsync(3);
+        await page.WaitForSelectorAsync("html[data-ready]", new() { State = WaitForSelectorState.Attached });
+
+        // The player circles the pole, where the regions of several servers meet.
+        await Expect(page.Locator("#overlap")).ToHaveTextAsync(new Regex("^[1-9]"));
+        await Wait.UntilAsync(
+            async () => await mesh.Gateway.GetAsync("/v1/boundaries") is { IsSuccessStatusCode: true } answer &&
+                (await answer.Content.ReadAsStringAsync()).Contains($"\"kind\":\"player\",\"id\":\"{walker.Client.Player}\"", StringComparison.Ordinal),
+            "the boundary cache lists the player");
+
+        // A picture of nothing is small.
+        var globe = page.Locator("#globe");
+        await Wait.UntilAsync(async () => (await globe.ScreenshotAsync()).Length > 40_000, "the planet is drawn");
+
+        await page.GetByRole(AriaRole.Button, new() { Name = "game-server-1" }).ClickAsync();
+        await page.GetByRole(AriaRole.Button, new() { Name = "Drain game-server-1", Exact = true }).ClickAsync();
+        await mesh.UntilAsync(now => now.Servers.Single(server => server.Name == "game-server-1") is { State: "draining", Regions: 0 }, "it is empty");
+        await Expect(page.Locator("#events")).ToContainTextAsync("game-server-1 is draining");
+
+        await page.GetByRole(AriaRole.Button, new() { Name = "Undrain game-server-1" }).ClickAsync();
+        await mesh.UntilAsync(now => now.Servers.Single(server => server.Name == "game-server-1").State == "ready", "it is used again");
     }
 
     /// <summary>A message of <c>/map/live</c>: players on a spiral over the northern half, which turns.</summary>

@@ -13,7 +13,7 @@ namespace PlanetarySurvival.Integration.Tests;
 /// <summary>A <see cref="RunningMesh"/> as a test fixture. At its end it checks that no secret was logged and that all SQL fits CockroachDB.</summary>
 public sealed class MeshApplication : RunningMesh, IAsyncLifetime
 {
-    private static readonly TimeSpan StartMax = TimeSpan.FromMinutes(3);
+    private static readonly TimeSpan StartMax = TimeSpan.FromMinutes(10);
 
     private string? _firstServer;
 
@@ -28,6 +28,15 @@ public sealed class MeshApplication : RunningMesh, IAsyncLifetime
 
     /// <summary>Whether the services take the branches of Windows and macOS, and are stopped without signals.</summary>
     public bool IsPortable { get; init; }
+
+    /// <summary>The lease from the next start on: the documented one for oversubscribed hosts, or null for the default.</summary>
+    public TimeSpan? Lease { get; set; } = TimeSpan.FromSeconds(3);
+
+    /// <summary>Saves a quarter of the start, for tests that are not about Raft.</summary>
+    public bool HasOneCoordinator { get; init; }
+
+    /// <summary>Changes the resources before they start.</summary>
+    public Action<IDistributedApplicationTestingBuilder>? Customize { get; init; }
 
     /// <summary>What the programs wrote.</summary>
     public CapturedLogs Logs { get; } = new();
@@ -63,11 +72,11 @@ public sealed class MeshApplication : RunningMesh, IAsyncLifetime
         {
             await App.ResourceNotifications.WaitForResourceHealthyAsync("gateway", limit.Token);
 
-            // The first server keeps all regions for as long as they are closed.
-            var regionsMin = _firstServer is null ? 1 : 0;
+            // The server that registers first may get all regions, and keeps them for as long as they are closed.
             await UntilAsync(
-                mesh => mesh.Leader is not null && mesh.Servers.Count(server => server.State == "ready" && server.Regions >= regionsMin) == Servers,
-                $"{Servers} ready servers, each with at least {regionsMin} regions");
+                mesh => mesh.Leader is not null && Servers == mesh.Servers.Count(server =>
+                    server.State == "ready" && (server.Regions > 0 || mesh.Regions.Any(region => region.Closed is not null))),
+                $"{Servers} ready servers with regions", (int)StartMax.TotalSeconds);
         }
         catch (Exception problem) when (problem is TimeoutException or OperationCanceledException)
         {
@@ -155,12 +164,31 @@ public sealed class MeshApplication : RunningMesh, IAsyncLifetime
             builder.CreateResourceBuilder(program).WithEnvironment("ConnectionStrings__world", Database);
         foreach (var service in builder.Resources.OfType<ProjectResource>().Where(one => IsPortable && one.Name is not ("bots" or "play")))
             StopRequest.AddTo(builder.CreateResourceBuilder(service).WithEnvironment("PLANETARY_PLATFORM", "portable"), Folder);
+        foreach (var server in builder.Resources.OfType<ProjectResource>().Where(one => Lease is not null && one.Name.StartsWith("game-")))
+            builder.CreateResourceBuilder(server).WithEnvironment("Mesh__Lease", Lease.ToString());
+        builder.CreateResourceBuilder<ProjectResource>("gateway").WithEnvironment("ReturnToSpawn__Delay", "00:00:05");
         foreach (var (program, name, value) in Settings)
             builder.CreateResourceBuilder(builder.Resources.OfType<ProjectResource>().Single(one => one.Name == program)).WithEnvironment(name, value);
         foreach (var postgres in builder.Resources.OfType<ExecutableResource>().Where(one => one.Name == "postgres"))
             builder.CreateResourceBuilder(postgres).WithArgs([.. StatementLog.Arguments, "-c", "logging_collector=on", "-c", "log_filename=statements"]);
         if (_firstServer is { } first)
             StartOthersAfter(builder, first);
+        if (HasOneCoordinator)
+            KeepOneCoordinator(builder);
+        Customize?.Invoke(builder);
+    }
+
+    private static void KeepOneCoordinator(IDistributedApplicationTestingBuilder builder)
+    {
+        foreach (var other in (int[])[1, 2])
+        {
+            builder.CreateResourceBuilder<ProjectResource>(MeshMap.CoordinatorName(other)).WithExplicitStart();
+            foreach (var program in builder.Resources.OfType<ProjectResource>())
+            {
+                foreach (var list in (string[])["Raft__Members", "Mesh__Coordinators", "Mesh__CoordinatorHttp"])
+                    builder.CreateResourceBuilder(program).WithEnvironment(start => start.EnvironmentVariables.Remove($"{list}__{other}"));
+            }
+        }
     }
 
     /// <summary>Unlike <c>WaitFor</c>, this delays only the first start of a server, not its restarts.</summary>

@@ -13,11 +13,14 @@ namespace PlanetarySurvival.Integration.Tests;
 /// <summary>The panels and the chat field of <c>samples/Play</c>, on a real mesh.</summary>
 [Collection(SharedMesh.Name)]
 [TestClass(DisableParallelization = true)]
-public sealed partial class PlayControlsTests(MeshApplication mesh, Chromium chromium)
+[Trait("Tier", "2")]
+public sealed partial class PlayControlsTests(MeshApplication mesh, Chromium chromium) : Phase
 {
     private const string Name = "tinker";
 
     private IPage _page = null!;
+
+    protected override MeshApplication Application => mesh;
 
     [Fact]
     public async Task A_player_operates_a_machine_trades_chats_blocks_and_returns_to_the_spawn()

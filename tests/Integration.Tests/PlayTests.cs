@@ -15,17 +15,21 @@ namespace PlanetarySurvival.Integration.Tests;
 /// <summary>The browser client of <c>samples/Play</c>, on a real mesh.</summary>
 [Collection(SharedMesh.Name)]
 [TestClass(DisableParallelization = true)]
-public sealed class PlayTests(MeshApplication mesh, Chromium chromium)
+[Trait("Tier", "2")]
+public sealed class PlayTests(MeshApplication mesh, Chromium chromium) : Phase
 {
     private const string Login = """{"type":"login","name":"tester","password":"a long password","detailMetres":25,"viewMetres":25}""";
 
     private Uri Address => mesh.App.GetEndpoint("play", "http");
 
+    protected override MeshApplication Application => mesh;
+
     [Fact]
     public async Task A_newcomer_walks_over_a_border_digs_survives_the_kill_of_its_server_with_an_SDK_player_and_sees_the_hole_again()
     {
         await using var visit = await Visit.OpenAsync(
-            await chromium.GetAsync(), new Uri(Address, "/?quality=low"), new() { ViewportSize = new() { Width = 640, Height = 400 } });
+            await chromium.GetAsync(), new Uri(Address, "/?quality=low"), new() { ViewportSize = new() { Width = 640, Height = 400 } },
+            PlayPage.FewFrames);
         var (page, player) = (visit.Page, new PlayPage(visit.Page));
         await player.UntilDrawnAsync();
         var name = await player.TextAsync("#name");

@@ -15,8 +15,11 @@ namespace PlanetarySurvival.Integration.Tests;
 /// <summary>What players find after all game servers were down.</summary>
 [Collection(SharedMesh.Name)]
 [TestClass(DisableParallelization = true)]
-public sealed class RestartTests(MeshApplication mesh)
+[Trait("Tier", "2")]
+public sealed class RestartTests(MeshApplication mesh) : Phase
 {
+    protected override MeshApplication Application => mesh;
+
     /// <summary>Nobody is left to be the backup: what the player was told to be safe is in the journals, and newer there than in the database.</summary>
     [Fact]
     public async Task After_the_death_of_all_game_servers_at_once_a_player_is_back_where_it_was_with_what_it_had()
@@ -56,6 +59,8 @@ public sealed class RestartTests(MeshApplication mesh)
             await founder.SettleAsync();
         }
 
+        // The later phases need the default lease. Changing it here saves them a restart.
+        mesh.Lease = null;
         await mesh.RestartAsync();
 
         await using var again = await Walker.EnterAsync(mesh, "founder");

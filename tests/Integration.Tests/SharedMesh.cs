@@ -17,7 +17,10 @@ public sealed class SharedMesh : ICollectionFixture<MeshApplication>, ITestClass
     public const string Name = "shared mesh";
 
     private static readonly Type[] Phases =
-        [typeof(LiveMapTests), typeof(FaultTests), typeof(PlayTests), typeof(SurvivalTests), typeof(RestartTests), typeof(CrashTests)];
+    [
+        typeof(LiveMapTests), typeof(RelayTests), typeof(PlayControlsTests), typeof(PlayTests), typeof(SurvivalTests),
+        typeof(RestartTests), typeof(FaultTests), typeof(CrashTests),
+    ];
 
     public IReadOnlyCollection<T?> OrderTestClasses<T>(IReadOnlyCollection<T?> testClasses) where T : ITestClass =>
         [.. testClasses.OrderBy(one => Array.FindIndex(Phases, phase => phase.FullName == one?.TestClassName))];
@@ -25,4 +28,10 @@ public sealed class SharedMesh : ICollectionFixture<MeshApplication>, ITestClass
 
 /// <summary>Tests that start a mesh or a control plane of their own. They run one at a time, after the shared mesh has stopped.</summary>
 [CollectionDefinition("whole mesh", DisableParallelization = true)]
-public sealed class OwnMesh;
+[TestClassOrderer<OwnMesh>]
+public sealed class OwnMesh : ITestClassOrderer
+{
+    /// <summary>The tests that build come first, before the compiler server has exited for being idle.</summary>
+    public IReadOnlyCollection<T?> OrderTestClasses<T>(IReadOnlyCollection<T?> testClasses) where T : ITestClass =>
+        [.. testClasses.OrderBy(one => one?.TestClassSimpleName is not (nameof(TemplateTests) or nameof(ReleasedServerTests)))];
+}

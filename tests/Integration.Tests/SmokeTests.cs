@@ -5,6 +5,7 @@ namespace PlanetarySurvival.Integration.Tests;
 
 /// <summary><c>ops smoke</c>, which <c>helm test</c> runs, against a real mesh.</summary>
 [Collection(SharedMesh.Name)]
+[Trait("Tier", "2")]
 public sealed class SmokeTests(MeshApplication mesh)
 {
     [Fact]

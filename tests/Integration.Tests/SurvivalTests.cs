@@ -9,12 +9,15 @@ namespace PlanetarySurvival.Integration.Tests;
 /// <summary>The survival game in the browser, on a real mesh.</summary>
 [Collection(SharedMesh.Name)]
 [TestClass(DisableParallelization = true)]
-public sealed class SurvivalTests(MeshApplication mesh, Chromium chromium)
+[Trait("Tier", "2")]
+public sealed class SurvivalTests(MeshApplication mesh, Chromium chromium) : Phase
 {
     private const string Name = "hunted";
 
     private IPage _page = null!;
     private PlayPage _player = null!;
+
+    protected override MeshApplication Application => mesh;
 
     [Fact]
     public async Task A_crawler_follows_the_player_over_a_border_and_both_keep_their_health_when_their_server_is_killed()
@@ -28,9 +31,9 @@ public sealed class SurvivalTests(MeshApplication mesh, Chromium chromium)
         // Crawlers leave a player near the spawn alone, so neither health changes now.
         var place = await _player.RestAsync();
         await mesh.UntilAsync(now => now.Regions.All(one => one.Players == 0 || one.Backup is not null), "the region has a replica");
-        var (server, health, before) = (await _player.TextAsync("#server"), await HealthAsync(), await FindAsync(crawler));
+        var (server, health) = (await _player.TextAsync("#server"), await HealthAsync());
         Assert.Equal("region 0:0,3,0", await _player.TextAsync("#region"));
-        Assert.True(before is { X: > 2, Y: < 8002 }, $"{before} is not in that region.");
+        await Wait.UntilAsync(async () => await FindAsync(crawler) is { X: > 2, Y: < 8002 }, "the crawler is in that region");
         var killed = mesh.Signal(server, "KILL");
         await Expect(_page.Locator("#changes .failover").First).ToContainTextAsync($"{server} → game-server-", new() { Timeout = 60_000 });
 
@@ -83,14 +86,21 @@ public sealed class SurvivalTests(MeshApplication mesh, Chromium chromium)
         await _page.Keyboard.PressAsync("x");
         await Wait.UntilAsync(async () => (await _player.CrawlersAsync()).Any(one => one.Health < 100), "the crawler is hurt");
         var crawler = (await _player.CrawlersAsync()).Single(one => one.Health < 100);
-        Assert.InRange(crawler.X, -30, -5);
+        await Wait.UntilAsync(async () => (await FindAsync(crawler.Id)).X is >= -30 and <= -5, "the crawler is west of the border");
 
         await _player.LookAheadAsync();
         await _player.RunAsync(() => Task.FromResult(Math.PI / 2), "the player is beyond the border", async () => (await _player.FeetAsync())[0] > 12);
         await Wait.UntilAsync(async () => (await FindAsync(crawler.Id)).X > 8, "the crawler follows");
-        await _player.RunAsync(() => Task.FromResult(Math.PI), "the player is safe", async () => (await _player.FeetAsync())[2] > -125);
+
+        // A crawler stops where it is once its prey is safe, so the player lets it catch up first.
+        await _player.RunAsync(SouthAsync, "the player is almost safe", async () => (await _player.FeetAsync())[2] > -165);
+        await Wait.UntilAsync(async () => await FindAsync(crawler.Id) is { X: > 8, Z: > -170 }, "the crawler catches up");
+        await _player.RunAsync(SouthAsync, "the player is safe", async () => (await _player.FeetAsync())[2] > -125);
         await _page.EvaluateAsync("clearInterval(healing)");
         return crawler.Id;
+
+        // Steers back to x = 14, however far the player has overshot.
+        async Task<double> SouthAsync() => Math.Atan2(14 - (await _player.FeetAsync())[0], -10);
     }
 
     private async Task DieAsync(string crawler)

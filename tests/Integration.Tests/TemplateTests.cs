@@ -20,7 +20,7 @@ public sealed partial class TemplateTests : IDisposable
     {
         await CreateAsync();
         FollowGuide(await File.ReadAllTextAsync(SourceRoot.Find("docs", "game.md")));
-        await ChildProcess.RunAsync(Game, ["dotnet", "build", "-warnaserror", "-m:1", "-v", "quiet", "--disable-build-servers"]);
+        await Dotnet.RunAsync(Game, "build", "-warnaserror");
         await ChildProcess.RunAsync(Game, ["dotnet", "test", "--no-build"]);
         await ChildProcess.RunAsync(Game, [.. Run("AppHost"), "--publisher", "kubernetes", "--output-path", "chart"]);
         Assert.True(File.Exists(Path.Combine(Game, "chart", "charts", "platform", "files", "monitoring", "alerts.yml")));
@@ -58,11 +58,9 @@ public sealed partial class TemplateTests : IDisposable
     {
         var (feed, configuration) = (Path.Combine(_folder, "packages"), new DirectoryInfo(AppContext.BaseDirectory).Parent!.Name);
         string[] hive = ["--debug:custom-hive", Path.Combine(_folder, "templates")];
-        await ChildProcess.RunAsync(SourceRoot.Find(),
-        [
-            "dotnet", "pack", "deploy/Packages.slnf", "--no-restore", "-c", configuration, $"-p:PackageOutputPath={feed}", $"-p:PackageVersion={_version}",
-            "-m:1", "-v", "quiet", "--disable-build-servers",
-        ]);
+        await Dotnet.RunAsync(
+            SourceRoot.Find(), "pack", "deploy/Packages.slnf", Dotnet.PackOption, "-c", configuration, $"-p:PackageOutputPath={feed}",
+            $"-p:PackageVersion={_version}");
         await ChildProcess.RunAsync(feed, ["dotnet", "new", "install", $"./PlanetarySurvival.Templates.{_version}.nupkg", .. hive]);
         await ChildProcess.RunAsync(Directory.CreateDirectory(Game).FullName, ["dotnet", "new", "planetary-game", .. hive]);
     }

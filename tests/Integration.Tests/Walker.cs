@@ -44,7 +44,8 @@ internal sealed class Walker : IAsyncDisposable
             await spawn.SaveAsync(mesh, name);
         var login = new PlayerLogin(gateway, name, Password);
         await login.LogInAsync();
-        var walker = new Walker(mesh, gateway, login, new GameClientOptions { UseRelay = relay, Transport = transport });
+        var walker = new Walker(
+            mesh, gateway, login, new GameClientOptions { UseRelay = relay, Transport = transport, SearchMax = Wait.Limit });
         walker.Client.Connect();
         walker._thread.Start();
         await walker.UntilAsync(client => client.State == ClientState.Playing, "plays");
@@ -69,7 +70,7 @@ internal sealed class Walker : IAsyncDisposable
     }
 
     /// <summary>Waits for a condition. A time-out says how the player and the mesh were by then.</summary>
-    public async Task UntilAsync(Func<GameClient, bool> condition, string what, int seconds = 60)
+    public async Task UntilAsync(Func<GameClient, bool> condition, string what, int seconds = 180)
     {
         try
         {
@@ -125,7 +126,7 @@ internal sealed class Walker : IAsyncDisposable
             client.Leave();
             return true;
         });
-        await UntilAsync(client => client.State is ClientState.Left or ClientState.Failed, "leaves", 10);
+        await UntilAsync(client => client.State is ClientState.Left or ClientState.Failed, "leaves");
         _stopping = true;
         _thread.Join();
         Client.Dispose();

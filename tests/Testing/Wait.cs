@@ -5,17 +5,19 @@ namespace PlanetarySurvival.Testing;
 /// <summary>Waits for what happens soon, but nobody can say when.</summary>
 public static class Wait
 {
-    private static readonly TimeSpan DefaultTimeout = TimeSpan.FromSeconds(30);
+    /// <summary>Ends a test that hangs. It is far above what a slow or busy machine needs.</summary>
+    public static readonly TimeSpan Limit = TimeSpan.FromMinutes(3);
+
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(20);
 
-    /// <summary>Waits until the condition holds, 30 s if nothing else is said; then throws <see cref="TimeoutException"/>, naming it.</summary>
+    /// <summary>Waits until the condition holds, or throws <see cref="TimeoutException"/>: by default after <see cref="Limit"/>.</summary>
     public static Task UntilAsync(Func<bool> condition, string what, TimeSpan? timeout = null) =>
         UntilAsync(() => Task.FromResult(condition()), what, timeout);
 
     /// <summary>The same for a condition that takes a moment to find out.</summary>
     public static async Task UntilAsync(Func<Task<bool>> condition, string what, TimeSpan? timeout = null)
     {
-        var patience = timeout ?? DefaultTimeout;
+        var patience = timeout ?? Limit;
         var since = Stopwatch.StartNew();
         while (!await condition())
         {

@@ -85,6 +85,7 @@ public class BodyWorldTests
     }
 
     [Fact]
+    [Trait("Tier", "2")]
     public void A_thousand_bodies_rained_on_hills_come_to_rest_without_sinking_in_or_gaining_energy()
     {
         var (world, field) = (new BodyWorld(BodyGround.Region), BodyGround.Of(BodyGround.HillsDepth));

@@ -23,6 +23,7 @@ public class TerrainBitsTests
 
     [Theory]
     [MemberData(nameof(Widths))]
+    [Trait("Tier", "2")]
     public async Task The_terrain_of_four_planets_is_the_same_bits_in_every_width(string settings, int lanesMost)
     {
         var (output, lanes) = await RunAsync(settings, "terrain");
@@ -32,6 +33,7 @@ public class TerrainBitsTests
 
     [Theory]
     [MemberData(nameof(Widths))]
+    [Trait("Tier", "2")]
     public async Task A_scripted_walk_ends_in_the_same_bits_in_every_width(string settings, int lanesMost)
     {
         var (output, lanes) = await RunAsync(settings, "walk", WalkTicks.ToString(System.Globalization.CultureInfo.InvariantCulture));

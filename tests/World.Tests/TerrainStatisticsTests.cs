@@ -8,6 +8,7 @@ namespace PlanetarySurvival.World.Tests;
 /// <summary>
 /// A planet has what a planet is promised to have: seas and land, mountains and plains, overhangs, caves that one can walk into, and every ore.
 /// </summary>
+[Trait("Tier", "2")]
 public class TerrainStatisticsTests
 {
     [Theory]

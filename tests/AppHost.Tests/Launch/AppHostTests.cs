@@ -9,6 +9,7 @@ namespace PlanetarySurvival.AppHost.Tests.Launch;
 public sealed partial class AppHostTests
 {
     [Fact]
+    [Trait("Tier", "2")]
     public async Task The_database_and_the_cache_start_anew_and_again_on_the_same_data()
     {
         var data = Directory.CreateTempSubdirectory("apphost-tests-").FullName;
@@ -36,6 +37,7 @@ public sealed partial class AppHostTests
     }
 
     [Fact]
+    [Trait("Tier", "2")]
     public async Task The_orchestrator_gets_a_certificate_that_does_not_outlive_the_run()
     {
         SystemPart.RequireLinux();
@@ -77,6 +79,7 @@ public sealed partial class AppHostTests
     }
 
     [Fact]
+    [Trait("Tier", "2")]
     public async Task Grafana_is_told_all_that_its_provisioning_asks_for()
     {
         SystemPart.RequireLinux();

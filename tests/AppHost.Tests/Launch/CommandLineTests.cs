@@ -59,6 +59,7 @@ public sealed class CommandLineTests : IAsyncDisposable
     [Theory]
     [InlineData(null)]
     [InlineData("mesh-coordinator-0")]
+    [Trait("Tier", "2")]
     public async Task A_start_that_is_interrupted_ends_quietly(string? started)
     {
         var process = _appHost.Start("--servers", "1");
@@ -77,6 +78,7 @@ public sealed class CommandLineTests : IAsyncDisposable
     }
 
     [Fact]
+    [Trait("Tier", "2")]
     public async Task A_server_that_cannot_start_or_keeps_crashing_is_named_with_its_cause()
     {
         // A file where the database needs a folder, and a cache that rejects its arguments.
@@ -94,6 +96,7 @@ public sealed class CommandLineTests : IAsyncDisposable
     }
 
     [Fact]
+    [Trait("Tier", "2")]
     public async Task Without_Redis_the_cache_is_embedded_a_second_start_is_refused_and_nothing_survives_a_kill()
     {
         File.CreateSymbolicLink(Path.Combine(_appHost.Programs, "redis-server"), "uninstalled");

@@ -2,6 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace PlanetarySurvival.AppHost.Tests.Watching;
 
+[Trait("Tier", "2")]
 public sealed class OrderedStopTests
 {
     [Fact]

@@ -6,6 +6,7 @@ using PlanetarySurvival.Testing;
 namespace PlanetarySurvival.AppHost.Tests.Watching;
 
 /// <summary>Crashes and the dashboard's commands. Each test has a resource of its own.</summary>
+[Trait("Tier", "2")]
 public sealed class WatcherTests(ScriptedMesh mesh) : IClassFixture<ScriptedMesh>
 {
     [Fact]

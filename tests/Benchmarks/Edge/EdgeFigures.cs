@@ -1,16 +1,14 @@
-extern alias Gateway;
-
 using System.Diagnostics;
 using System.Diagnostics.Metrics;
 using System.Globalization;
-using Gateway::PlanetarySurvival.Gateway.Edge;
-using Gateway::PlanetarySurvival.Gateway.Map;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
+using PlanetarySurvival.Gateway.Edge;
+using PlanetarySurvival.Gateway.Map;
 using PlanetarySurvival.ServiceDefaults;
 using PlanetarySurvival.Testing;
-using Mesh = Gateway::PlanetarySurvival.Contracts.Mesh;
+using Mesh = PlanetarySurvival.Contracts.Mesh;
 
 namespace PlanetarySurvival.Benchmarks.Edge;
 

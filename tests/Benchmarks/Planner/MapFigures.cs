@@ -1,13 +1,11 @@
-extern alias GameServer;
-
 using System.Globalization;
-using GameServer::PlanetarySurvival.GameServer.Mesh;
 using Google.Protobuf;
+using PlanetarySurvival.GameServer.Mesh;
 using PlanetarySurvival.MeshCoordinator.Mesh;
 using PlanetarySurvival.MeshCoordinator.Planning;
 using PlanetarySurvival.MeshCoordinator.Registration;
 using PlanetarySurvival.Simulation.State;
-using Wire = GameServer::PlanetarySurvival.Contracts.Mesh;
+using Wire = PlanetarySurvival.Contracts.Mesh;
 
 namespace PlanetarySurvival.Benchmarks.Planner;
 

@@ -7,6 +7,7 @@ using PlanetarySurvival.Contracts.Protocol;
 
 namespace PlanetarySurvival.Client.Tests.Crowds;
 
+[Trait("Tier", "2")]
 public sealed class CrowdTests
 {
     [Fact]

@@ -56,7 +56,7 @@ public sealed class NameTests
                 cache.Poll(now += TimeSpan.FromSeconds(1));
                 return unknown.Count == 0;
             },
-            "every name was known once", TimeSpan.FromSeconds(60));
+            "every name was known once");
 
         Assert.Equal(NameCache.KnownMax / NameCache.BatchMax + 1, stage.Gateway.NameRequests);
         Assert.Equal(NameCache.KnownMax, players.Count(player => cache.Find(player) is not null));

@@ -32,11 +32,9 @@ public sealed class PackageTests : IDisposable
         var (root, configuration) = (SourceRoot.Find(), Soak.Or(new DirectoryInfo(AppContext.BaseDirectory).Parent!.Name, "Release"));
         foreach (var package in Sdk)
         {
-            await ChildProcess.RunAsync(root,
-            [
-                "dotnet", "pack", package, package == Client ? "--no-restore" : "--no-build", "-c", configuration, "-o", Feed,
-                $"-p:PackageVersion={_version}", "-m:1", "-v", "quiet",
-            ]);
+            await Dotnet.RunAsync(
+                root, "pack", package, package == Client ? Dotnet.PackOption : "--no-build", "-c", configuration, "-o", Feed,
+                $"-p:PackageVersion={_version}");
         }
 
         var (client, contracts) = (Check(Client, [Game, World, "LiteNetLib"]), Check(Contracts, []));
@@ -50,7 +48,7 @@ public sealed class PackageTests : IDisposable
             <Solution><Project Path="Game/Game.csproj" /><Project Path="Bare/Bare.csproj" /><Project Path="Godot/GodotPlayer.csproj" /></Solution>
             """);
 
-        await ChildProcess.RunAsync(_folder, ["dotnet", "build", $"-p:SdkVersion={_version}", "-warnaserror", "-m:1", "-v", "quiet"]);
+        await Dotnet.RunAsync(_folder, "build", $"-p:SdkVersion={_version}", "-warnaserror");
 
         Assert.All(["Game/bin/Debug/net8.0", "Game/bin/Debug/net10.0", "Godot/.godot/mono/temp/bin/Debug"], output =>
             Assert.Equal(Sdk.Order(), SdkAssemblies(output)));

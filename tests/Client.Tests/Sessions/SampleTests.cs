@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Runtime.InteropServices;
 using PlanetarySurvival.Client.Tests.Stages;
 using PlanetarySurvival.Contracts.Protocol;
@@ -16,9 +17,11 @@ public sealed class SampleTests : IDisposable
     public void Dispose() => Directory.Delete(_game, recursive: true);
 
     [Fact]
+    [Trait("Tier", "2")]
     public Task The_sample_walks_digs_and_crosses_a_border_with_only_the_SDK_assemblies() => PlayAsync();
 
     [Fact]
+    [Trait("Tier", "2")]
     public async Task The_sample_plays_under_the_cipher_rules_of_Android_while_datagrams_are_damaged()
     {
         SystemPart.RequireLinux();
@@ -50,12 +53,19 @@ public sealed class SampleTests : IDisposable
         foreach (var file in (string[])["Walk.dll", "Walk.runtimeconfig.json", .. sdk, .. moreFiles])
             File.Copy(Path.Combine(AppContext.BaseDirectory, file), Path.Combine(_game, file));
 
+        // The sample runs on the wall clock, and gives up a server that stalls to compile its first ticks.
+        using (var warmUp = new Stage())
+        {
+            await warmUp.PlayAsync();
+            warmUp.Run(ProtocolLimits.TickRate);
+        }
+
         using var gateway = new TestGateway(Stage.Player);
         using var east = new TestGameServer("game-server-0", Stage.Player) { Begin = () => TestGameServer.AtSpawn(Stage.Player) };
         using var west = new TestGameServer("game-server-1", Stage.Player);
         gateway.Target = east;
         using var end = new CancellationTokenSource();
-        var ticking = Task.Run(() => Tick(east, west, end.Token), CancellationToken.None);
+        var ticking = Task.Factory.StartNew(() => Tick(east, west, end.Token), TaskCreationOptions.LongRunning);
         try
         {
             await using var sample = ChildProcess.Start(_game, ["dotnet", "Walk.dll", gateway.Address.AbsoluteUri]);
@@ -76,11 +86,12 @@ public sealed class SampleTests : IDisposable
         }
     }
 
-    // Two servers, and a border between them.
+    // Two servers, and a border between them. Their clock is the tick, so late ticks are made up for: the keep-alives depend on it.
     private static void Tick(TestGameServer from, TestGameServer to, CancellationToken end)
     {
         var offered = false;
-        while (!end.IsCancellationRequested)
+        var clock = Stopwatch.StartNew();
+        for (var tick = 1; !end.IsCancellationRequested; tick++)
         {
             from.Tick();
             to.Tick();
@@ -92,7 +103,7 @@ public sealed class SampleTests : IDisposable
 
             if (from.Acting is { } player && to.Peer is not null)
                 Cross(player, from, to);
-            Thread.Sleep(1000 / ProtocolLimits.TickRate);
+            Thread.Sleep((int)Math.Max(0, tick * 1000 / ProtocolLimits.TickRate - clock.ElapsedMilliseconds));
         }
     }
 

@@ -13,7 +13,7 @@ namespace PlanetarySurvival.Client.Tests.Stages;
 internal sealed class Stage : IDisposable
 {
     public static readonly PlayerId Player = new(0x1234_5678_9abc_def0);
-    private static readonly TimeSpan WallTimeMax = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan WallTimeMax = Wait.Limit;
 
     private readonly List<TestGameServer> _servers = [];
     private readonly GatewayClient _gatewayClient;

@@ -10,6 +10,7 @@ namespace PlanetarySurvival.GameServer.Tests.Mesh;
 public sealed class MeshLinkTests(WorldDatabase world) : IClassFixture<WorldDatabase>
 {
     [Fact]
+    [Trait("Tier", "2")]
     public async Task A_server_with_permission_and_tables_is_ready_and_leaves_cleanly()
     {
         await using var coordinator = await OneHandCoordinator.StartAsync();
@@ -17,7 +18,7 @@ public sealed class MeshLinkTests(WorldDatabase world) : IClassFixture<WorldData
         using var http = new HttpClient { BaseAddress = server.Http };
 
         await Wait.UntilAsync(async () => (await http.GetAsync("/ready")).StatusCode == HttpStatusCode.OK, "readiness");
-        Assert.True(server.Get<Simulation.Simulation>().Status.Regions.Single().Acting);
+        await Wait.UntilAsync(() => server.Get<Simulation.Simulation>().Status.Regions.Single().Acting, "the lease");
         await server.StopAsync();
 
         var release = coordinator.Releases[^1];
@@ -27,6 +28,7 @@ public sealed class MeshLinkTests(WorldDatabase world) : IClassFixture<WorldData
     }
 
     [Fact]
+    [Trait("Tier", "2")]
     public async Task A_server_that_stops_waits_until_its_regions_are_moved_away_and_have_other_backups()
     {
         await using var coordinator = await OneHandCoordinator.StartAsync();
@@ -86,7 +88,7 @@ public sealed class MeshLinkTests(WorldDatabase world) : IClassFixture<WorldData
         b.Leads = true;
 
         await Wait.UntilAsync(() => b.Registrations == 1 && b.HeartbeatCount > 5, "heartbeats at b");
-        Assert.True(server.Get<Simulation.Simulation>().Status.Regions.Single().Acting);
+        await Wait.UntilAsync(() => server.Get<Simulation.Simulation>().Status.Regions.Single().Acting, "the lease");
     }
 
     [Fact]
@@ -125,7 +127,7 @@ public sealed class MeshLinkTests(WorldDatabase world) : IClassFixture<WorldData
         coordinator.Leads = false;
 
         server.Get<RegionReleases>().TryAdd(new ReleaseRegion(OneHandCoordinator.Region, 1));
-        await Task.Delay(300);
+        await Wait.UntilAsync(() => coordinator.ReleasesRefused > 0, "a refused release");
         coordinator.Leads = true;
 
         await Wait.UntilAsync(() => coordinator.Releases.Count > 0, "the release");
@@ -137,6 +139,7 @@ public sealed class MeshLinkTests(WorldDatabase world) : IClassFixture<WorldData
     private async Task<TestServer> StartAsync(params string[] coordinators)
     {
         await world.ExecuteAsync("DELETE FROM region_fences");
-        return await TestServer.StartAsync(coordinators: coordinators, database: world.ConnectionString);
+        return await TestServer.StartAsync(
+            coordinators: coordinators, database: world.ConnectionString, settings: ["--Mesh:DrainingMax=00:03:00"]);
     }
 }

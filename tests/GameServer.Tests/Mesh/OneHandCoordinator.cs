@@ -63,6 +63,8 @@ internal sealed class OneHandCoordinator : Wire.MeshCoordinator.MeshCoordinatorB
 
     public List<Wire.ReleaseRequest> Releases { get; } = [];
 
+    public int ReleasesRefused { get; private set; }
+
     public int Registrations { get; private set; }
 
     public int HeartbeatCount
@@ -176,6 +178,8 @@ internal sealed class OneHandCoordinator : Wire.MeshCoordinator.MeshCoordinatorB
         {
             if (Leads)
                 Releases.Add(request);
+            else
+                ReleasesRefused++;
             return Task.FromResult(new Wire.ReleaseReply { Ok = Leads, Leadership = Leadership() });
         }
     }

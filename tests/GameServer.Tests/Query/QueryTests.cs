@@ -2,6 +2,7 @@ using System.Net.Sockets;
 using System.Text;
 using System.Text.Json.Nodes;
 using PlanetarySurvival.GameServer.Query;
+using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.GameServer.Tests.Query;
 
@@ -48,7 +49,7 @@ public class QueryTests
     private static async Task<List<JsonNode>> AskAsync(TcpClient client, string text, int lines)
     {
         await client.GetStream().WriteAsync(Encoding.UTF8.GetBytes(text));
-        using var timeout = new CancellationTokenSource(TimeSpan.FromSeconds(20));
+        using var timeout = new CancellationTokenSource(Wait.Limit);
         var reader = new StreamReader(client.GetStream());
         var answers = new List<JsonNode>();
         for (var i = 0; i < lines; i++)

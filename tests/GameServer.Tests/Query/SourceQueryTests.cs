@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Sockets;
 using System.Text;
 using PlanetarySurvival.GameServer.Query;
+using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.GameServer.Tests.Query;
 
@@ -104,6 +105,7 @@ public class SourceQueryTests
         using var client = new UdpClient("127.0.0.1", server.QueryPort);
         for (var i = 0; i < 2000; i++)
             await client.SendAsync(i % 2 == 0 ? Players : new byte[i % 1000]);
+        await Wait.UntilAsync(() => client.Available > 0, "the first answer");
         await Task.Delay(1100);
 
         var answers = 0;
@@ -144,7 +146,7 @@ public class SourceQueryTests
 
     private static async Task<byte[]> AskAsync(UdpClient client, byte[] question)
     {
-        using var timeout = new CancellationTokenSource(TimeSpan.FromSeconds(20));
+        using var timeout = new CancellationTokenSource(Wait.Limit);
         await client.SendAsync(question, timeout.Token);
         return (await client.ReceiveAsync(timeout.Token)).Buffer;
     }

@@ -140,6 +140,7 @@ public sealed class WorldCheckTests(WorldDatabase world) : IClassFixture<WorldDa
     }
 
     [Fact]
+    [Trait("Tier", "2")]
     public async Task A_refused_process_names_the_setting_and_exits_with_1()
     {
         await CheckAsync();

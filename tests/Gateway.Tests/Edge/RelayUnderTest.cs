@@ -53,7 +53,8 @@ internal sealed class RelayUnderTest : IDisposable
 
     public static Socket Open(int port = 0)
     {
-        var socket = new Socket(AddressFamily.InterNetwork, SocketType.Dgram, ProtocolType.Udp) { ReceiveTimeout = 10_000 };
+        var socket = new Socket(AddressFamily.InterNetwork, SocketType.Dgram, ProtocolType.Udp);
+        socket.ReceiveTimeout = (int)Wait.Limit.TotalMilliseconds;
         socket.Bind(new IPEndPoint(IPAddress.Loopback, port));
         return socket;
     }
@@ -75,7 +76,7 @@ internal sealed class RelayUnderTest : IDisposable
     {
         (from ?? Player).SendTo(datagram, _address);
         _sent++;
-        Assert.True(SpinWait.SpinUntil(() => Decided == _sent, TimeSpan.FromSeconds(10)), $"The relay has decided about {Decided} of {_sent} datagrams.");
+        Assert.True(SpinWait.SpinUntil(() => Decided == _sent, Wait.Limit), $"The relay has decided about {Decided} of {_sent} datagrams.");
     }
 
     /// <summary>What comes to a socket next, and from where.</summary>

@@ -10,6 +10,7 @@ using OidcDiscovery = PlanetarySurvival.Gateway.Providers.OidcDiscovery;
 namespace PlanetarySurvival.Gateway.Tests.SignIn;
 
 /// <summary>The SDK, a real gateway and a real OpenID Connect provider.</summary>
+[Trait("Tier", "2")]
 public sealed class OidcTests(GatewayFixture fixture) : IClassFixture<GatewayFixture>, IAsyncLifetime
 {
     private readonly OidcServer _provider = new();

@@ -11,6 +11,26 @@ namespace PlanetarySurvival.Integration.Tests.Browsers;
 /// </summary>
 internal sealed class PlayPage(IPage page)
 {
+    /// <summary>
+    /// Without a GPU, drawing every frame takes all cores. With this script the page updates its scene up to 20 times a second, but only
+    /// every 60th frame is rasterized.
+    /// </summary>
+    public const string FewFrames = """
+        {
+          const [gl, request] = [WebGL2RenderingContext.prototype, requestAnimationFrame];
+          let frames = 0;
+          for (const name of ['clear', 'drawArrays', 'drawElements', 'drawArraysInstanced', 'drawElementsInstanced']) {
+            const draw = gl[name];
+            gl[name] = function (...values) {
+              if (name === 'clear') frames++;
+              if (frames % 60 === 1) draw.apply(this, values);
+            };
+          }
+          window.requestAnimationFrame = frame => setTimeout(() => request(frame), 40);
+          window.cancelAnimationFrame = timer => clearTimeout(timer);
+        }
+        """;
+
     private const string Modules = """
         const [{ Raycaster, Vector3 }, { camera, horizon, rig, shared }, { ground }, { avatars, bodies }, { turn }] =
           await Promise.all(['three.module', 'stage', 'terrain', 'figures', 'keyboard'].map(name => import(`/${name}.js`)));
@@ -26,7 +46,8 @@ internal sealed class PlayPage(IPage page)
         var stored = new { origin = address.GetLeftPart(UriPartial.Authority), localStorage = new[] { new { name = "password", value = Walker.Password } } };
         return Visit.OpenAsync(
             browser, new Uri(address, $"/?quality=low&name={name}"),
-            new() { ViewportSize = new() { Width = width, Height = height }, StorageState = JsonSerializer.Serialize(new { origins = new[] { stored } }) });
+            new() { ViewportSize = new() { Width = width, Height = height }, StorageState = JsonSerializer.Serialize(new { origins = new[] { stored } }) },
+            FewFrames);
     }
 
     public async Task<string> TextAsync(string selector) => await page.Locator(selector).TextContentAsync() ?? "";

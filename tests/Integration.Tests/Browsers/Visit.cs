@@ -21,7 +21,8 @@ public sealed class Visit : IAsyncDisposable
     public IPage Page { get; }
 
     /// <summary>Opens an address; more than one page of the same visitor share cookies and storage.</summary>
-    public static async Task<Visit> OpenAsync(IBrowser browser, Uri address, BrowserNewContextOptions? options = null)
+    public static async Task<Visit> OpenAsync(
+        IBrowser browser, Uri address, BrowserNewContextOptions? options = null, string? script = null)
     {
         options ??= new();
         options.ViewportSize ??= new() { Width = 1366, Height = 768 };
@@ -30,6 +31,9 @@ public sealed class Visit : IAsyncDisposable
         var context = await browser.NewContextAsync(options);
         context.SetDefaultTimeout(PatienceMs);
         Assertions.SetDefaultExpectTimeout(PatienceMs);
+
+        if (script is not null)
+            await context.AddInitScriptAsync(script);
 
         var page = await context.NewPageAsync();
         var visit = new Visit(context, page);

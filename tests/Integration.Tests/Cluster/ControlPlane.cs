@@ -58,11 +58,12 @@ internal sealed class ControlPlane : IAsyncDisposable
     ]);
 
     /// <summary>Renders the chart with an environment's values into one file, and returns its path.</summary>
-    public async Task<string> RenderAsync(string environment)
+    public async Task<string> RenderAsync(string environment, string kubernetes = "1.35.0")
     {
         var file = Path.Combine(_folder, $"{environment}.yaml");
         await ChildProcess.RunAsync(
-            Chart, ["sh", "-c", "helm template planet . --is-upgrade --kube-version 1.35.0 --values values/$0.yaml > \"$1\"", environment, file]);
+            Chart, ["sh", "-c", "helm template planet . --is-upgrade --kube-version $2 --values values/$0.yaml > \"$1\"",
+                environment, file, kubernetes]);
         return file;
     }
 

@@ -23,7 +23,7 @@ public sealed class DrillTests(ITestOutputHelper output) : IAsyncDisposable
     private static readonly int ServersMax = int.Parse(Environment.GetEnvironmentVariable("PLANETARY_SERVERS") ?? "5", CultureInfo.InvariantCulture);
 
     private readonly ControlPlane _plane = new();
-    private readonly MeshApplication _mesh = new() { Servers = 0 };
+    private readonly MeshApplication _mesh = new() { Lease = null, Servers = 0 };
     private readonly List<Walker> _walkers = [];
     private LocalNode _node = null!;
 

@@ -17,37 +17,53 @@ public sealed class InstallTests : IAsyncDisposable
     private static readonly string[] KindsOfOperators =
     [
         "cert-manager.io/v1/Certificate", "cert-manager.io/v1/Issuer", "external-secrets.io/v1/ClusterSecretStore", "external-secrets.io/v1/ExternalSecret",
-        "keda.sh/v1alpha1/ScaledObject",
+        "cert-manager.io/v1/ClusterIssuer", "keda.sh/v1alpha1/ScaledObject",
     ];
 
     private readonly ControlPlane _plane = new();
 
     public ValueTask DisposeAsync() => _plane.DisposeAsync();
 
-    /// <summary>A pod that is not restricted would be a warning.</summary>
     [Fact]
-    public async Task Each_environment_is_taken_without_a_warning()
+    public async Task Each_environment_is_valid_secrets_are_drawn_once_and_services_have_only_their_own_rights()
     {
         await _plane.StartAsync();
+        await AssertEachEnvironmentIsTakenWithoutAWarningAsync();
+        await AssertInstallationAsync();
+    }
+
+    /// <summary>A pod that is not restricted would be a warning.</summary>
+    private async Task AssertEachEnvironmentIsTakenWithoutAWarningAsync()
+    {
         foreach (var kind in KindsOfOperators)
             await DefineAsync(kind.Split('/'));
         await _plane.RunAsync("kubectl", "wait", "crd", "--all", "--for=condition=Established");
-        string[] environments = [await _plane.RenderAsync("development"), await _plane.RenderAsync("staging"), await _plane.RenderAsync("production")];
+
+        // Rendered for 1.32, the cloud values also have the objects that only older clusters get.
+        string[] environments =
+        [
+            await _plane.RenderAsync("development"), await _plane.RenderAsync("staging"), await _plane.RenderAsync("production"),
+            await _plane.RenderAsync("eks", "1.32.0"), await _plane.RenderAsync("gke", "1.32.0"),
+        ];
         await _plane.RunAsync("kubectl", "apply", "-f", environments[0], "--selector=pod-security.kubernetes.io/enforce");
 
         // A pod is admitted only if its service account exists.
         await _plane.RunAsync("kubectl", "create", "serviceaccount", "ops", "--namespace", Namespace, "--save-config");
 
-        foreach (var environment in environments)
-            await _plane.RunAsync("kubectl", "apply", "-f", environment, "--dry-run=server", "--validate=strict", "--warnings-as-errors");
+        await Task.WhenAll(environments.Select(ValidateAsync));
+
+        File.WriteAllText(environments[0], File.ReadAllText(environments[0]).Replace("readinessProbe:", "readyProbe:"));
+        var refusal = await Assert.ThrowsAsync<InvalidOperationException>(() => ValidateAsync(environments[0]));
+        Assert.Contains("unknown field", refusal.Message, StringComparison.Ordinal);
+
+        Task ValidateAsync(string file) =>
+            _plane.RunAsync("kubectl", "apply", "-f", file, "--dry-run=server", "--validate=strict", "--warnings-as-errors");
     }
 
-    [Fact]
-    public async Task Secrets_are_drawn_once_services_have_only_their_own_rights_and_the_notes_follow_the_values()
+    private async Task AssertInstallationAsync()
     {
-        await _plane.StartAsync();
-
-        await _plane.DeployAsync();
+        // The validation has created the namespaces and a service account.
+        await _plane.DeployAsync("--take-ownership");
         var drawn = await SecretsAsync();
         await _plane.DeployAsync("--set", "platform.front.edgeHost=,platform.domain=example.org,platform.images.cockroachdb=cockroachdb/cockroach:v25.2.2");
         await _plane.DeployAsync("--set", "platform.front.edgeHost=");

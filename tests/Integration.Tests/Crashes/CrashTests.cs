@@ -5,10 +5,15 @@ namespace PlanetarySurvival.Integration.Tests.Crashes;
 
 [Collection(SharedMesh.Name)]
 [TestClass(DisableParallelization = true)]
-public sealed class CrashTests(MeshApplication mesh, ITestOutputHelper output)
+[Trait("Tier", "2")]
+public sealed class CrashTests(MeshApplication mesh, ITestOutputHelper output) : Phase
 {
+    protected override MeshApplication Application => mesh;
+
+    protected override bool NeedsDefaultLease => true;
+
     [Fact]
-    public async Task Nothing_acknowledged_is_lost_or_doubled_while_processes_are_killed()
+    public async Task Nothing_acknowledged_is_lost_or_doubled_while_processes_are_killed_or_paused()
     {
         Assert.SkipUnless(SystemPart.IsLinux, "The crash suite needs /proc and signals.");
         PostgresServer.Require();
@@ -23,5 +28,6 @@ public sealed class CrashTests(MeshApplication mesh, ITestOutputHelper output)
 
         Assert.True(run.Promises.Print(output.WriteLine), "A promise was broken; the output has the counts.");
         Assert.True(run.Promises.Report.Relogs > 0, "No bot logged out.");
+        Assert.True(run.FalseAlarms == 0, "A healthy server was failed over; the output names it.");
     }
 }

@@ -1,5 +1,7 @@
 using System.Diagnostics;
 using System.Globalization;
+using System.Text.Json;
+using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.Integration.Tests.Crashes;
 
@@ -43,8 +45,8 @@ internal sealed class FaultInjector(Action<string> report)
         var watching = alarms.WatchAsync(stop.Token);
         foreach (var turn in turns)
         {
-            await MeshMap.UntilAsync(coordinators, map => map.IsSettled, Patience);
-            await Task.Delay(turn.Calm);
+            await MeshMap.UntilAsync(coordinators, map => map.IsSettled && map.ReadyServers == mesh.Servers, Patience);
+            await Task.WhenAll(UntilTransfersAsync(mesh, turn.Transfers), Task.Delay(turn.Calm));
             var map = await MeshMap.UntilAsync(coordinators, map => map.IsSettled, Patience);
             hits.Add(await HitAsync(mesh, turn.Trial, map, coordinators, turn.Choice, alarms));
             report(string.Create(
@@ -54,12 +56,27 @@ internal sealed class FaultInjector(Action<string> report)
 
         await MeshMap.UntilAsync(coordinators, map => map.IsSettled, Patience);
         var areBack = await mesh.UntilPlayingAsync(bots, Patience);
-        await Task.Delay(Turn.CalmMax);
+        await Task.WhenAll(UntilTransfersAsync(mesh, Turn.TransfersMax), Task.Delay(turns[^1].Calm));
         await stop.CancelAsync();
         await watching;
         var promises = await Promises.CollectAsync(mesh, crowd, areBack, Patience);
-        mesh.KeepsFolder = !promises.AreKept;
+        mesh.KeepsFolder = !promises.AreKept || alarms.Count > 0;
         return new Run(hits, promises, alarms.Count);
+    }
+
+    private static async Task UntilTransfersAsync(RunningMesh mesh, int count)
+    {
+        using var gateway = mesh.App.CreateHttpClient("gateway", "http");
+        var lowest = long.MaxValue;
+        await Wait.UntilAsync(
+            async () =>
+            {
+                // The total falls if a leader has died with counts that it had not committed.
+                var total = JsonElement.Parse(await gateway.GetStringAsync("/v1/mesh")).GetProperty("transfers").GetInt64();
+                lowest = Math.Min(lowest, total);
+                return total - lowest >= count;
+            },
+            $"{count} more transfers");
     }
 
     private async Task<Hit> HitAsync(

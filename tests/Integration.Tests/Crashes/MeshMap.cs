@@ -12,6 +12,8 @@ internal sealed record MeshMap(
     /// <summary>Whether every region has an owner that may act and a backup that could go on.</summary>
     public bool IsSettled => Regions.Count > 0 && Regions.All(region => region is { Open: true, BackupSynced: true, Moving: false });
 
+    public int ReadyServers => Servers.Count(server => server.State == "ready");
+
     /// <summary>Asks the coordinators until one that leads satisfies.</summary>
     public static async Task<MeshMap> UntilAsync(IReadOnlyList<HttpClient> coordinators, Func<MeshMap, bool> satisfies, TimeSpan patience)
     {

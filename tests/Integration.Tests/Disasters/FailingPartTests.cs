@@ -18,7 +18,7 @@ public sealed class FailingPartTests(ITestOutputHelper output)
     public async Task A_failed_fsync_takes_a_journal_out_of_use_and_ends_a_coordinator()
     {
         SystemPart.Require(SystemPart.Find("cc") is not null, "cc");
-        await using var mesh = new MeshApplication();
+        await using var mesh = new MeshApplication { Lease = null };
         foreach (var program in Servers.Concat(Coordinators))
             await StrainTests.PreloadAsync(mesh, program, Path.Combine(mesh.Folder, program));
         await mesh.InitializeAsync();
@@ -61,7 +61,7 @@ public sealed class FailingPartTests(ITestOutputHelper output)
         await using var postgres = await PostgresServer.StartAsync(isWatched: false);
         var world = await postgres.CreateDatabaseAsync("world");
         await using var database = NpgsqlDataSource.Create(world);
-        await using var mesh = new MeshApplication { Database = world };
+        await using var mesh = new MeshApplication { Lease = null, Database = world };
         foreach (var program in Servers.Concat(Coordinators).Append("gateway"))
         {
             await ExecuteAsync($"CREATE ROLE \"{program}\" LOGIN SUPERUSER");

@@ -27,7 +27,7 @@ public sealed class LostCloudRegionTests
         var (carried, secrets) = await PlayAndLoseEverythingAsync(world, database);
 
         // The standby cluster has the same secrets, and nothing else.
-        await using var standby = new MeshApplication { Servers = 2, Database = world };
+        await using var standby = new MeshApplication { Servers = 2, HasOneCoordinator = true, Database = world };
         foreach (var (name, secret) in secrets)
             await File.WriteAllTextAsync(Path.Combine(Directory.CreateDirectory(Path.Combine(standby.Folder, "secrets")).FullName, name), secret);
         await standby.InitializeAsync();
@@ -50,7 +50,7 @@ public sealed class LostCloudRegionTests
     private static async Task<(Dictionary<string, Inventory> Carried, Dictionary<string, string> Secrets)> PlayAndLoseEverythingAsync(
         string world, NpgsqlDataSource database)
     {
-        await using var primary = new MeshApplication { Servers = 2, Database = world };
+        await using var primary = new MeshApplication { Servers = 2, HasOneCoordinator = true, Database = world };
         await primary.InitializeAsync();
         var secrets = Directory.GetFiles(Path.Combine(primary.Folder, "secrets")).ToDictionary(file => Path.GetFileName(file), File.ReadAllText);
 

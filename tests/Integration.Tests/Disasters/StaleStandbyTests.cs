@@ -22,7 +22,7 @@ public sealed class StaleStandbyTests
         await standby.StopAsync();
         var world = $"{await primary.CreateDatabaseAsync("world")};Host=127.0.0.1:{primary.Port},127.0.0.1:{standby.Port}";
         await using var database = NpgsqlDataSource.Create($"{world};Target Session Attributes=primary;Host Recheck Seconds=0;Pooling=false");
-        await using var mesh = new MeshApplication { Servers = 2, Database = world };
+        await using var mesh = new MeshApplication { Lease = null, Servers = 2, Database = world };
         await mesh.InitializeAsync();
         var walker = await Walker.EnterAsync(mesh, "collector", spawn: Spawn.At(30, 30));
         ulong drop;

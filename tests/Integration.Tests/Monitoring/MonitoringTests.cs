@@ -107,7 +107,7 @@ public sealed class MonitoringTests
     /// <summary>Its servers have hardly room for its players, and its certificate ends tomorrow.</summary>
     private static MeshApplication Prepare()
     {
-        var mesh = new MeshApplication { Bots = 14, Monitoring = true };
+        var mesh = new MeshApplication { Lease = null, Bots = 14, Monitoring = true };
         var folder = Directory.CreateDirectory(mesh.Folder).FullName;
         var (certificate, key) = (Path.Combine(folder, "tls.crt"), Path.Combine(folder, "tls.key"));
         var pair = CertificatePair.Make("localhost");

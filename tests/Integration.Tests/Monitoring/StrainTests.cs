@@ -44,7 +44,7 @@ public sealed class StrainTests
 
     private static async Task<MeshApplication> PrepareAsync()
     {
-        var mesh = new MeshApplication { Servers = 1, Monitoring = true };
+        var mesh = new MeshApplication { Lease = null, Servers = 1, Monitoring = true };
         await PreloadAsync(mesh, Server, mesh.Folder);
         mesh.Settings.Add((Server, "DOTNET_PROCESSOR_COUNT", "1"));
         return mesh;

@@ -1,5 +1,6 @@
 using System.Globalization;
 using PlanetarySurvival.Game;
+using PlanetarySurvival.Mesh_Tests.Whole;
 using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.Mesh_Tests.Games;
@@ -14,9 +15,11 @@ public sealed class GameSeedTests(ITestOutputHelper output)
     public void No_trouble_breaks_the_survival_game() => Run(SurvivalSeeds.Simulator());
 
     [Fact]
+    [Trait("Tier", "2")]
     public void Messages_take_effect_once_between_entities_of_all_kinds() => Run(Market.Simulator());
 
     [Fact]
+    [Trait("Tier", "2")]
     public void A_rolling_update_keeps_what_the_older_build_does_not_know() => Run(Market.Simulator().UpgradingFrom(GameDefinition.Of<Market.First>()));
 
     [Fact]
@@ -31,17 +34,14 @@ public sealed class GameSeedTests(ITestOutputHelper output)
     }
 
     [Theory]
-    [InlineData(Rule.TargetRefusesEntities)]
-    [InlineData(Rule.TargetTakesEntities)]
+    [InlineData(Rule.TargetRefusesEntities, 1)]
+    [InlineData(Rule.TargetTakesEntities, 1)]
     [Trait("Tier", "2")]
-    internal void Without_a_transfer_rule_messages_are_lost_or_doubled(Rule without)
+    internal void Without_a_transfer_rule_messages_are_lost_or_doubled(Rule without, int lastSeed)
     {
         var game = Market.Simulator();
-        var (seed, violation) = Enumerable.Range(1, 30).Select(seed => (seed, Violation: Swarm.Run(seed, without, out _, game: game)))
-            .FirstOrDefault(found => found.Violation?.Contains("G2:", StringComparison.Ordinal) is true);
+        var seed = Mutation.DetectingSeed(lastSeed, 30, "G2:", seed => Swarm.Run(seed, without, out _, game: game));
 
-        output.WriteLine($"{without}: {violation}");
-        Assert.NotNull(violation);
         Assert.Null(Swarm.Run(seed, Rule.None, out _, faultsFor: without, game: game));
     }
 

@@ -1,6 +1,7 @@
 namespace PlanetarySurvival.Mesh_Tests.Whole;
 
 /// <summary>The swarm of <see cref="WholeMeshTests"/> also runs each disaster, with more seeds.</summary>
+[Trait("Tier", "2")]
 public sealed class DisasterTests(ITestOutputHelper output)
 {
     private const int SeedsMax = 40;
@@ -91,18 +92,15 @@ public sealed class DisasterTests(ITestOutputHelper output)
 
     /// <summary>Some seed fails without the rule, as release 1.0 did, and passes with it.</summary>
     [Theory]
-    [InlineData(Disaster.BusyBorders, Rule.ConsistentCut, "I3: the database holds")]
-    [InlineData(Disaster.StandbyBehind, Rule.BaseIsChecked, "I3:")]
-    [InlineData(Disaster.ServerWithoutDatabase, Rule.GiveWay, "D1:")]
-    [InlineData(Disaster.LeaderWithoutDatabase, Rule.GiveWay, "D1:")]
-    [InlineData(Disaster.ZoneLost, Rule.ReplicaIsKept, "JournalUnavailable")]
-    internal void Each_rule_is_needed(Disaster disaster, Rule without, string expected)
+    [InlineData(Disaster.BusyBorders, Rule.ConsistentCut, "I3: the database holds", 1)]
+    [InlineData(Disaster.StandbyBehind, Rule.BaseIsChecked, "I3:", 1)]
+    [InlineData(Disaster.ServerWithoutDatabase, Rule.GiveWay, "D1:", 1)]
+    [InlineData(Disaster.LeaderWithoutDatabase, Rule.GiveWay, "D1:", 1)]
+    [InlineData(Disaster.ZoneLost, Rule.ReplicaIsKept, "JournalUnavailable", 1)]
+    internal void Each_rule_is_needed(Disaster disaster, Rule without, string expected, int lastSeed)
     {
-        var (seed, violation) = Enumerable.Range(1, SeedsMax).Select(seed => (seed, Violation: disaster.Run(seed, without, out _)))
-            .FirstOrDefault(found => found.Violation?.Contains(expected, StringComparison.Ordinal) is true);
+        var seed = Mutation.DetectingSeed(lastSeed, SeedsMax, expected, seed => disaster.Run(seed, without, out _));
 
-        output.WriteLine($"{without}: {violation}");
-        Assert.NotNull(violation);
         Assert.Null(disaster.Run(seed, Rule.None, out _));
     }
 }

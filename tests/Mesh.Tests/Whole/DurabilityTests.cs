@@ -7,6 +7,7 @@ using PlanetarySurvival.Testing;
 namespace PlanetarySurvival.Mesh_Tests.Whole;
 
 /// <summary>Fault schedules that are aimed at one way of losing or doubling acknowledged data, or of stalling players.</summary>
+[Trait("Tier", "2")]
 public sealed class DurabilityTests
 {
     private const long Second = Timeline.Second;

@@ -2,7 +2,8 @@ using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.Mesh_Tests.Whole;
 
-/// <summary>With <c>PLANETARY_SOAK=1</c> this is the example of the specification: 1,000 players on 25 servers, beside 100 on three.</summary>
+/// <summary>With <c>PLANETARY_SOAK=1</c> it compares 1,000 players on 25 servers with 100 on three.</summary>
+[Trait("Tier", "2")]
 public sealed class LargeRunTests(ITestOutputHelper output)
 {
     [Fact]

@@ -136,38 +136,35 @@ public sealed class WholeMeshTests(ITestOutputHelper output)
 
     /// <summary>Some seed makes the expected oracle report a violation, and the same seed and faults pass with the rule.</summary>
     [Theory]
-    [InlineData(Rule.NewIncarnation, "there is trouble left: RegionRecord")]
-    [InlineData(Rule.CountFromSending, "I1:")]
-    [InlineData(Rule.DeadlineOfOutput, "I1:")]
-    [InlineData(Rule.LeaseIsNamed, "I1:")]
-    [InlineData(Rule.ReadBarrier, "L2:")]
-    [InlineData(Rule.WaitBeforeOpening, "I1:")]
-    [InlineData(Rule.ProofOfDeath, "I1:")]
-    [InlineData(Rule.Fence, "I4:")]
-    [InlineData(Rule.FenceBySpace, "I4:")]
-    [InlineData(Rule.NewGeneration, "stalls at")]
-    [InlineData(Rule.HandOverIsAwaited, "I1:")]
-    [InlineData(Rule.ReservedEpochIsSkipped, "I1:")]
-    [InlineData(Rule.HandOverIsConfirmed, "I3:")]
-    [InlineData(Rule.SafeAtTheBackup, "I3:")]
-    [InlineData(Rule.SafeOnDisk, "I3:")]
-    [InlineData(Rule.HeirIsAsked, "I3:")]
-    [InlineData(Rule.JournalIsRead, "I3:")]
-    [InlineData(Rule.IntentIsSafe, "I3:")]
-    [InlineData(Rule.OpenTransfersAreAskedAbout, "I3:")]
-    [InlineData(Rule.ArrivalIsSafe, "I3:")]
-    [InlineData(Rule.TargetRefuses, "I2:")]
-    [InlineData(Rule.TargetAnswers, "I3:")]
-    [InlineData(Rule.JoinRaisesTheEpoch, "there is trouble left: player")]
-    [InlineData(Rule.FollowTheHighestEpoch, "I2:")]
+    [InlineData(Rule.NewIncarnation, "there is trouble left: RegionRecord", 1)]
+    [InlineData(Rule.CountFromSending, "I1:", 3)]
+    [InlineData(Rule.DeadlineOfOutput, "I1:", 2)]
+    [InlineData(Rule.LeaseIsNamed, "I1:", 1)]
+    [InlineData(Rule.ReadBarrier, "L2:", 1)]
+    [InlineData(Rule.WaitBeforeOpening, "I1:", 8)]
+    [InlineData(Rule.ProofOfDeath, "I1:", 1)]
+    [InlineData(Rule.Fence, "I4:", 1)]
+    [InlineData(Rule.FenceBySpace, "I4:", 1)]
+    [InlineData(Rule.NewGeneration, "stalls at", 1)]
+    [InlineData(Rule.HandOverIsAwaited, "I1:", 1)]
+    [InlineData(Rule.ReservedEpochIsSkipped, "I1:", 1)]
+    [InlineData(Rule.HandOverIsConfirmed, "I3:", 1)]
+    [InlineData(Rule.SafeAtTheBackup, "I3:", 2)]
+    [InlineData(Rule.SafeOnDisk, "I3:", 1)]
+    [InlineData(Rule.HeirIsAsked, "I3:", 3)]
+    [InlineData(Rule.JournalIsRead, "I3:", 1)]
+    [InlineData(Rule.IntentIsSafe, "I3:", 1)]
+    [InlineData(Rule.OpenTransfersAreAskedAbout, "I3:", 9)]
+    [InlineData(Rule.ArrivalIsSafe, "I3:", 6)]
+    [InlineData(Rule.TargetRefuses, "I2:", 1)]
+    [InlineData(Rule.TargetAnswers, "I3:", 1)]
+    [InlineData(Rule.JoinRaisesTheEpoch, "there is trouble left: player", 1)]
+    [InlineData(Rule.FollowTheHighestEpoch, "I2:", 2)]
     [Trait("Tier", "2")]
-    internal void Without_one_of_the_rules_the_mesh_breaks(Rule without, string expected)
+    internal void Without_one_of_the_rules_the_mesh_breaks(Rule without, string expected, int lastSeed)
     {
-        var (seed, violation) = Enumerable.Range(1, SoakSeeds).Select(seed => (seed, Violation: Swarm.Run(seed, without, out _)))
-            .FirstOrDefault(found => found.Violation?.Contains(expected, StringComparison.Ordinal) is true);
+        var seed = Mutation.DetectingSeed(lastSeed, SoakSeeds, expected, seed => Swarm.Run(seed, without, out _));
 
-        output.WriteLine($"{without}: {violation}");
-        Assert.NotNull(violation);
         Assert.Null(Swarm.Run(seed, Rule.None, out _, faultsFor: without));
     }
 

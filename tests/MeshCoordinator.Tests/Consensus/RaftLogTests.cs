@@ -149,7 +149,7 @@ public sealed class RaftLogTests
         await using var group = new RaftGroup();
         await group.StartAllAsync();
         var noise = new byte[4096];
-        Random.Shared.NextBytes(noise);
+        new Random(1).NextBytes(noise);
         for (var i = 0; i < 50; i++)
         {
             using var stranger = new TcpClient();

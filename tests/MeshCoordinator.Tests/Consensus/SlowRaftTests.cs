@@ -4,6 +4,7 @@ using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.MeshCoordinator.Tests.Consensus;
 
+[Trait("Tier", "2")]
 public sealed class SlowRaftTests
 {
     [Fact]

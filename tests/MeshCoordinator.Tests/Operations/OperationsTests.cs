@@ -19,11 +19,11 @@ public sealed class OperationsTests
         var servers = await StartServersAsync(cluster);
         using var http = Operator();
         var follower = cluster.HttpAddress((await cluster.LeaderAsync() + 1) % 3) + "/v1/mesh";
-        await Wait.UntilAsync(async () => await RegionsOfAsync("game-server-1") >= 2, "it has regions", TimeSpan.FromSeconds(40));
+        await Wait.UntilAsync(async () => await RegionsOfAsync("game-server-1") >= 2, "it has regions");
         var region = (await GetAsync(http, $"{follower}/regions?owner=game-server-1"))[0].GetProperty("id").GetString();
 
         Assert.Equal(HttpStatusCode.NoContent, (await http.PutAsync($"{follower}/servers/game-server-1/drain", null)).StatusCode);
-        await Wait.UntilAsync(async () => await RegionsOfAsync("game-server-1") == 0, "it is empty", TimeSpan.FromSeconds(40));
+        await Wait.UntilAsync(async () => await RegionsOfAsync("game-server-1") == 0, "it is empty");
         var drained = (await GetAsync(http, $"{follower}/servers")).EnumerateArray().Single(s => s.GetProperty("name").GetString() == "game-server-1");
         Assert.Equal(("draining", true), (drained.GetProperty("state").GetString(), drained.GetProperty("drained").GetBoolean()));
 
@@ -33,7 +33,7 @@ public sealed class OperationsTests
             "both owners are noted");
 
         Assert.Equal(HttpStatusCode.NoContent, (await http.DeleteAsync($"{follower}/servers/game-server-1/drain")).StatusCode);
-        await Wait.UntilAsync(async () => await RegionsOfAsync("game-server-1") > 0, "it has regions again", TimeSpan.FromSeconds(100));
+        await Wait.UntilAsync(async () => await RegionsOfAsync("game-server-1") > 0, "it has regions again");
         await Task.WhenAll(servers.Select(server => server.KillAsync()));
 
         async Task<int> RegionsOfAsync(string server) => (await GetAsync(http, $"{follower}/regions?owner={server}")).GetArrayLength();

@@ -30,7 +30,7 @@ public sealed class RandomMeshTests
             return ReferenceEquals(settled, mesh.State) && mesh.State.Regions.Values.All(r => r is { Open: true, BackupSynced: true } && r.Backup != r.Owner) &&
                 mesh.State.Regions.Values.Select(r => r.Owner).Distinct().Count() == made.Servers;
         },
-        iter: Soak.Or(1, 5), threads: 2);
+        iter: Soak.Or(1, 5));
 
     [Fact]
     public void Backups_are_in_another_zone_wherever_there_is_one() => Gen.Select(Gen.Int[2, 6], Gen.Int[2, 3]).Sample(

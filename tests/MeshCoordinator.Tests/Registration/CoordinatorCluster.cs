@@ -19,7 +19,7 @@ internal sealed class CoordinatorCluster : IAsyncDisposable
     private readonly int[] _grpc = Ports();
     private readonly int[] _http = Ports();
     // Those that have lost their logs wait for each other first, and busy machines make all of it longer.
-    private static readonly TimeSpan LeaderTimeMax = TimeSpan.FromSeconds(90);
+    private static readonly TimeSpan LeaderTimeMax = Wait.Limit;
 
     private readonly Task<InProcessService>?[] _services = new Task<InProcessService>?[Size];
     private readonly ChildProcess?[] _processes = new ChildProcess?[Size];

@@ -8,6 +8,7 @@ using Wire = PlanetarySurvival.Contracts.Mesh;
 namespace PlanetarySurvival.MeshCoordinator.Tests.Registration;
 
 /// <summary>Three real coordinators with a real database; the game servers are played.</summary>
+[Trait("Tier", "2")]
 public sealed class CoordinatorProcessTests(ITestOutputHelper output)
 {
     [Fact]

@@ -12,6 +12,7 @@ public sealed class MeshChannelTests
     private static readonly TimeSpan BetweenHeartbeats = TimeSpan.FromMilliseconds(100);
 
     [Fact]
+    [Trait("Tier", "2")]
     public async Task After_a_long_outage_a_channel_reconnects_within_fewer_heartbeats_than_make_a_server_suspect()
     {
         var port = FreePorts.Next();

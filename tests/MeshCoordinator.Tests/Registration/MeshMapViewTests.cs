@@ -1,13 +1,11 @@
-extern alias GameServer;
-
 using CsCheck;
-using GameServer::PlanetarySurvival.GameServer.Mesh;
 using Google.Protobuf;
+using PlanetarySurvival.GameServer.Mesh;
 using PlanetarySurvival.MeshCoordinator.Mesh;
 using PlanetarySurvival.MeshCoordinator.Registration;
 using PlanetarySurvival.MeshCoordinator.Tests.Mesh;
 using PlanetarySurvival.Simulation.State;
-using Wire = GameServer::PlanetarySurvival.Contracts.Mesh;
+using Wire = PlanetarySurvival.Contracts.Mesh;
 
 namespace PlanetarySurvival.MeshCoordinator.Tests.Registration;
 

@@ -30,6 +30,7 @@ public sealed class LeaseStormTests(ITestOutputHelper output)
     [InlineData(LeaseRule.WaitForConfirmations, 1)]
     [InlineData(LeaseRule.ConfirmationAtElection, 2377)]
     [InlineData(LeaseRule.RememberEveryHolder, 3068)]
+    [Trait("Tier", "2")]
     public void Without_one_of_the_rules_some_storm_breaks_the_mesh(LeaseRule without, int firstSeed)
     {
         // The first seed only spares the search through storms that are known to be mild.

@@ -1,12 +1,10 @@
-extern alias GameServer;
-
 using Microsoft.Extensions.Options;
 using Npgsql;
 using PlanetarySurvival.MeshCoordinator.Planning;
 using PlanetarySurvival.MeshCoordinator.Storage;
 using PlanetarySurvival.Storage;
 using PlanetarySurvival.Testing;
-using GameServerOptions = GameServer::PlanetarySurvival.GameServer.Terrain.PlanetOptions;
+using GameServerOptions = PlanetarySurvival.GameServer.Terrain.PlanetOptions;
 
 namespace PlanetarySurvival.MeshCoordinator.Tests.Storage;
 

@@ -29,7 +29,9 @@ public sealed class BackedUpWorld : IAsyncLifetime
     public async Task<string> CreateAsync()
     {
         var database = await CreateEmptyAsync();
-        await using var source = NpgsqlDataSource.Create(database);
+
+        // Without a pool, each statement of the migrations would start a PostgreSQL process.
+        await using var source = NpgsqlDataSource.Create(database + ";Pooling=true");
         foreach (var program in (string[])["MeshCoordinator", "GameServer", "Gateway"])
             await new MigrationRun(source, program, Migration.ReadAll(Assembly.Load(program))).ApplyAsync(default);
         return database;

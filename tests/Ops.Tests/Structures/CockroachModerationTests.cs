@@ -13,6 +13,7 @@ using static PlanetarySurvival.Ops.Tests.Structures.LitteredWorld;
 namespace PlanetarySurvival.Ops.Tests.Structures;
 
 /// <summary>The statements for blocks, mutes, teleports, removals and the history, on the database that deployments have.</summary>
+[Trait("Tier", "2")]
 public sealed class CockroachModerationTests
 {
     [Fact]

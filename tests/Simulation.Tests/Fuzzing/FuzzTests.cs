@@ -9,6 +9,7 @@ using PlanetarySurvival.World;
 namespace PlanetarySurvival.Simulation.Tests.Fuzzing;
 
 /// <summary>Mutates what a busy mesh sent and wrote. Whatever a server accepts of it must not make a later tick throw either.</summary>
+[Trait("Tier", "2")]
 public sealed class FuzzTests
 {
     private const long MicrosecondsPerTick = 11_111;

@@ -5,6 +5,7 @@ using PlanetarySurvival.Simulation.State;
 namespace PlanetarySurvival.Simulation.Tests.Scenarios;
 
 /// <summary>Players keep crossing between servers while all of them talk.</summary>
+[Trait("Tier", "2")]
 public class MovingChatTests
 {
     private const int Second = 90;

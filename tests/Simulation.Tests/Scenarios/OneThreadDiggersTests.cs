@@ -9,6 +9,7 @@ namespace PlanetarySurvival.Simulation.Tests.Scenarios;
 /// Players who dig, fill, drop and take while servers die, regions move and links and the database fail: by material, what is in the ground, lies about and is
 /// carried stays the same sum, so that no edit and no item is lost or there twice.
 /// </summary>
+[Trait("Tier", "2")]
 public class OneThreadDiggersTests
 {
     [Fact]

@@ -3,6 +3,7 @@ using PlanetarySurvival.Contracts.Space;
 namespace PlanetarySurvival.Simulation.Tests.Scenarios;
 
 /// <summary>Regions are divided and united while players play in them. The clients check that nothing acknowledged is taken back.</summary>
+[Trait("Tier", "2")]
 public class OneThreadDivisionTests
 {
     [Fact]

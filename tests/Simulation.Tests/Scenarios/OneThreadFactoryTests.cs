@@ -5,6 +5,7 @@ using PlanetarySurvival.Simulation.State;
 namespace PlanetarySurvival.Simulation.Tests.Scenarios;
 
 /// <summary>Machines go on working, whoever has their regions, wherever the borders lie and whether or not anybody is near.</summary>
+[Trait("Tier", "2")]
 public class OneThreadFactoryTests
 {
     private const uint IronPerPlate = 8;

@@ -10,6 +10,7 @@ namespace PlanetarySurvival.Simulation.Tests.Scenarios;
 /// All servers die at once, with whatever was not on their disks: what was acknowledged to players is there when they are back (invariant I3). The clients
 /// check it by themselves: no input is taken back, and what they carried is theirs.
 /// </summary>
+[Trait("Tier", "2")]
 public class OneThreadJournalTests
 {
     [Theory]

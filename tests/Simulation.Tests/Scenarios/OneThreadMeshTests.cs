@@ -152,6 +152,7 @@ public class OneThreadMeshTests
     [InlineData(2, 3, false)]
     [InlineData(3, 90, false)]
     [InlineData(3, 3, true)]
+    [Trait("Tier", "2")]
     public void Whoever_dies_right_after_a_planned_move_takes_nothing_with_it(int servers, int mapTicksMax, bool isCut)
     {
         foreach (var ticks in Sweep.Ticks(120))
@@ -341,6 +342,7 @@ public class OneThreadMeshTests
     }
 
     [Fact]
+    [Trait("Tier", "2")]
     public void Transfers_that_pile_up_in_a_database_outage_are_repeated_ever_less_often()
     {
         var mesh = new OneThreadMesh(servers: 3, seed: 8, hasDisks: true);
@@ -372,6 +374,7 @@ public class OneThreadMeshTests
     }
 
     [Fact]
+    [Trait("Tier", "2")]
     public void A_warm_tick_allocates_only_for_checkpoints_and_transfers()
     {
         var mesh = new OneThreadMesh(servers: 1, seed: 8);
@@ -412,6 +415,7 @@ public class OneThreadMeshTests
     [InlineData(1114, 1)]
     [InlineData(1392, 1)]
     [InlineData(1898, 1)]
+    [Trait("Tier", "2")]
     public void Random_trouble_never_takes_back_what_was_acknowledged(int firstSeed, int seeds)
     {
         foreach (var seed in Sweep.Seeds(firstSeed, seeds))

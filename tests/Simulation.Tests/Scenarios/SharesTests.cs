@@ -97,6 +97,7 @@ public class SharesTests
     }
 
     [Fact]
+    [Trait("Tier", "2")]
     public void A_region_full_of_item_drops_stops_neither_destruction_nor_a_dig_from_its_neighbour()
     {
         var mesh = new OneThreadMesh(servers: 1, seed: 75);

@@ -43,6 +43,7 @@ public sealed class WorldDatabaseTests : IAsyncLifetime
     }
 
     [Fact]
+    [Trait("Tier", "2")]
     public async Task A_host_that_hangs_is_left()
     {
         await AnswersAsync("first");
@@ -54,6 +55,7 @@ public sealed class WorldDatabaseTests : IAsyncLifetime
 
     /// <summary>As in a cluster, whose other nodes stand still until they have noticed.</summary>
     [Fact]
+    [Trait("Tier", "2")]
     public async Task A_host_that_hangs_is_left_also_if_the_other_one_hung_for_a_while()
     {
         await AnswersAsync("first");

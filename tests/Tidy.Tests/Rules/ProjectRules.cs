@@ -7,12 +7,15 @@ namespace PlanetarySurvival.Tidy.Tests.Rules;
 public static partial class ProjectRules
 {
     private static readonly string[] Programs = ["GameServer", "MeshCoordinator", "Gateway"];
+    private static readonly string[] ServiceLibraries =
+        ["PlanetarySurvival.MeshProtocol", "PlanetarySurvival.Storage", "PlanetarySurvival.ServiceDefaults"];
 
     /// <summary>The table of the conventions. Whatever lies in tests may use anything and be used by nothing but tests, Bots aside.</summary>
     private static readonly Dictionary<string, string[]> MayUse = new()
     {
         ["PlanetarySurvival.AppHost"] = [.. Programs, "PlanetarySurvival.Hosting", "Bots", "Play"],
-        ["PlanetarySurvival.Hosting"] = [],
+        ["PlanetarySurvival.Hosting"] = ["PlanetarySurvival.MeshProtocol"],
+        ["PlanetarySurvival.MeshProtocol"] = [],
         ["PlanetarySurvival.Templates"] = [],
         ["PlanetarySurvival.ServiceDefaults"] = [],
         ["PlanetarySurvival.Contracts"] = [],
@@ -29,10 +32,9 @@ public static partial class ProjectRules
         ["PlanetarySurvival.Simulator"] = ["PlanetarySurvival.Client", "GameServer", "MeshCoordinator"],
         ["PlanetarySurvival.Storage"] = ["PlanetarySurvival.ServiceDefaults"],
         ["PlanetarySurvival.Gossip"] = ["PlanetarySurvival.ServiceDefaults"],
-        ["GameServer"] =
-            ["PlanetarySurvival.Simulation", "PlanetarySurvival.Storage", "PlanetarySurvival.Gossip", "PlanetarySurvival.ServiceDefaults", "Survival"],
-        ["MeshCoordinator"] = ["PlanetarySurvival.Contracts", "PlanetarySurvival.Storage", "PlanetarySurvival.Gossip", "PlanetarySurvival.ServiceDefaults"],
-        ["Gateway"] = ["PlanetarySurvival.Contracts", "PlanetarySurvival.Storage", "PlanetarySurvival.ServiceDefaults"],
+        ["GameServer"] = [.. ServiceLibraries, "PlanetarySurvival.Simulation", "PlanetarySurvival.Gossip", "Survival"],
+        ["MeshCoordinator"] = [.. ServiceLibraries, "PlanetarySurvival.Contracts", "PlanetarySurvival.Gossip"],
+        ["Gateway"] = [.. ServiceLibraries, "PlanetarySurvival.Contracts"],
         ["Ops"] = ["PlanetarySurvival.Client", "PlanetarySurvival.Simulation", "PlanetarySurvival.Storage", "PlanetarySurvival.ServiceDefaults"],
     };
 

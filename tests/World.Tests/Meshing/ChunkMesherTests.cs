@@ -273,6 +273,7 @@ public class ChunkMesherTests
     [InlineData(1)]
     [InlineData(3)]
     [InlineData(5)]
+    [Trait("Tier", "2")]
     public void Cubes_of_a_coarse_level_meet_without_a_crack_and_follow_the_planet(int level)
     {
         var planet = new Planet(20261123, 8000);

@@ -1,0 +1,71 @@
+using PlanetarySurvival.Client;
+using PlanetarySurvival.Hosting.Watching;
+using PlanetarySurvival.Integration.Tests.Crashes;
+using PlanetarySurvival.Testing;
+
+namespace PlanetarySurvival.Integration.Tests;
+
+/// <summary>A real game server of release 1.0, built from the repository's history, beside one of this build.</summary>
+[Collection("whole mesh")]
+[Trait("Tier", "2")]
+public sealed class ReleasedServerTests
+{
+    private const string Release = "7fdf523";
+    private const string Old = "game-server-0";
+    private const string New = "game-server-1";
+
+    [Fact]
+    public async Task A_player_crosses_between_the_releases_and_loses_nothing_when_the_old_server_is_killed()
+    {
+        var program = await BuildAsync();
+        await using var mesh = new MeshApplication
+        {
+            Servers = 2,
+            HasOneCoordinator = true,
+            Customize = builder =>
+                builder.Resources.Single(one => one.Name == Old).Annotations.OfType<ExecutableAnnotation>().Last().Command = program,
+        };
+        mesh.Settings.Add((New, "Game__ActivateInNewWorld", "false"));
+        await mesh.InitializeAsync();
+        Assert.Equal(program, mesh.ExecutableOf(Old));
+        await using var walker = await Walker.EnterAsync(mesh, "ada", spawn: Spawn.BesideBorder);
+        walker.Behaviour = Walker.AroundThePole;
+        foreach (var server in (string[])[Old, New, Old])
+            await walker.UntilAsync(client => client.Server == server && client.Inventory.Total > 0, $"gathers on {server}");
+
+        await mesh.CommandAsync(New, DrainCommands.Drain);
+        await mesh.UntilAsync(now => now.Regions.All(region => region is { Owner: Old, Open: true }), "all regions have migrated");
+        await walker.SettleAsync();
+        Assert.Equal((0, 0), walker.Read(client => (client.Statistics.SessionsLost, client.Statistics.InputsLost)));
+        var (place, inventory) = walker.Read(client => (client.Position, client.Inventory));
+        await mesh.CommandAsync(New, DrainCommands.Undrain);
+        await MeshMap.UntilAsync(MeshMap.Coordinators(mesh.App, 1), map => map is { IsSettled: true, ReadyServers: 2 }, Wait.Limit);
+
+        mesh.Signal(Old, "KILL");
+
+        await walker.UntilAsync(client => client is { State: ClientState.Playing, Server: New }, "plays on the new server");
+        Assert.True(walker.Read(client => client.Position).DistanceMetres(place) < 0.01);
+        Assert.Equal(inventory, walker.Read(client => client.Inventory));
+        Assert.Equal(0, walker.Read(client => client.Statistics.InputsSafeBroken));
+    }
+
+    /// <summary>Builds the release once for each checkout, and returns the program.</summary>
+    private static async Task<string> BuildAsync()
+    {
+        SystemPart.RequireLinux();
+        var root = SourceRoot.Find();
+        var output = Path.Combine(root, "artifacts", $"release-{Release}");
+        if (!Directory.Exists(output))
+        {
+            var source = Directory.CreateTempSubdirectory("planetary-release-").FullName;
+            await ChildProcess.RunAsync(root, ["git", "archive", "-o", Path.Combine(source, "source.tar"), Release]);
+            await ChildProcess.RunAsync(source, ["tar", "-xf", "source.tar", "--exclude=global.json"]);
+            await Dotnet.RunAsync(
+                source, "build", "GameServer", "-o", $"{output}.new", "-p:RunAnalyzers=false", "-p:TreatWarningsAsErrors=false");
+            Directory.Move($"{output}.new", output);
+            Directory.Delete(source, recursive: true);
+        }
+
+        return Path.Combine(output, "GameServer");
+    }
+}
