@@ -258,7 +258,7 @@ public sealed class Engineer : IBehaviour
     }
 
     /// <summary>All that a factory takes, fuel, and ore for the smelter.</summary>
-    private static Inventory Wanted()
+    public static Inventory Wanted()
     {
         var wanted = FactoryPlan.Takes;
         foreach (var material in (ReadOnlySpan<Material>)[FactoryPlan.Fuel, Material.Iron, Material.Copper])

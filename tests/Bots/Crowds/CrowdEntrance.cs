@@ -28,7 +28,7 @@ internal sealed class CrowdEntrance(CrowdOptions options, Crew crew, LightCrowd 
     private async ValueTask EnterAsync(int number, CancellationToken cancellation)
     {
         var name = $"{options.Prefix}-{number}";
-        var password = $"{name} walks by night";
+        var password = CrowdOptions.PasswordOf(name);
         var login = new PlayerLogin(gateway, name, password);
 
         await PatientlyAsync(() => gateway.CreateAccountAsync(name, password, cancellation), cancellation);

@@ -50,4 +50,7 @@ public sealed class CrowdOptions
 
     /// <summary>What the network does to the players' datagrams.</summary>
     public NetworkConditions Network { get; init; } = new();
+
+    /// <summary>The password of a bot's account.</summary>
+    public static string PasswordOf(string name) => $"{name} walks by night";
 }

@@ -1,4 +1,7 @@
 using System.Globalization;
+using PlanetarySurvival.Bots.Behaviours;
+using PlanetarySurvival.Bots.Crowds;
+using PlanetarySurvival.Client;
 using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.Integration.Tests.Crashes;
@@ -8,6 +11,8 @@ namespace PlanetarySurvival.Integration.Tests.Crashes;
 [Trait("Tier", "2")]
 public sealed class CrashTests(MeshApplication mesh, ITestOutputHelper output) : Phase
 {
+    private const int Bots = 18;
+
     protected override MeshApplication Application => mesh;
 
     protected override bool NeedsDefaultLease => true;
@@ -22,12 +27,26 @@ public sealed class CrashTests(MeshApplication mesh, ITestOutputHelper output) :
             : Soak.Or(1, Random.Shared.Next(1, 100_000));
         output.WriteLine($"PLANETARY_CRASH_SEED={seed} repeats these faults.");
 
+        await EquipEngineersAsync();
+
         // Only here do bots log out and in: the benchmarks measure pauses, which a logout would hide.
         var turns = Soak.IsOn ? Turn.AtRandom(rounds: 4, seed) : Turn.Short(seed);
-        var run = await new FaultInjector(output.WriteLine).PlayAsync(mesh, turns, bots: 18, "--relog", "8", "--litenetlib", "50");
+        var run = await new FaultInjector(output.WriteLine).PlayAsync(mesh, turns, Bots, "--relog", "8", "--litenetlib", "50");
 
         Assert.True(run.Promises.Print(output.WriteLine), "A promise was broken; the output has the counts.");
         Assert.True(run.Promises.Report.Relogs > 0, "No bot logged out.");
         Assert.True(run.FalseAlarms == 0, "A healthy server was failed over; the output names it.");
+    }
+
+    // Digging for their ore would take most of a short run, and no machine would work during the faults.
+    private async Task EquipEngineersAsync()
+    {
+        using var gateway = new GatewayClient(mesh.Gateway.BaseAddress!);
+        var behaviours = BehaviourMix.Parse(FaultInjector.Behaviours).Deal(Bots);
+        foreach (var name in Enumerable.Range(1, Bots).Where(n => behaviours[n - 1] == Behaviour.Automate).Select(n => $"bot-{n}"))
+        {
+            await gateway.CreateAccountAsync(name, CrowdOptions.PasswordOf(name));
+            await (Spawn.At(20, 20) with { Carried = Engineer.Wanted(), Technologies = long.MaxValue }).SaveAsync(mesh, name);
+        }
     }
 }

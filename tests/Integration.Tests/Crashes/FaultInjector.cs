@@ -9,12 +9,12 @@ namespace PlanetarySurvival.Integration.Tests.Crashes;
 /// <param name="report">Receives a line for each fault.</param>
 internal sealed class FaultInjector(Action<string> report)
 {
+    /// <summary>Most bots cross borders, and some dig, build and fight, so that there is something to lose.</summary>
+    public const string Behaviours = "cross=12,dig=1,build=1,fight=1,crowd=1,automate=2";
+
     private const int Coordinators = 3;
     private const string Database = "postgres";
     private const string Cache = "redis";
-
-    // Most cross borders, some dig, build and fight, so that there is something to lose.
-    private static readonly string[] _crowd = ["--loss", "2", "--behaviours", "cross=12,dig=1,build=1,fight=1,crowd=1,automate=2"];
 
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
     private static readonly TimeSpan StoppedFor = TimeSpan.FromSeconds(10);
@@ -34,7 +34,7 @@ internal sealed class FaultInjector(Action<string> report)
     {
         mesh.KeepsFolder = true;
         report($"If this run fails, its world and logs stay in {mesh.Folder}.");
-        using var crowd = mesh.Begin(bots, "good", more: [.. _crowd, .. botOptions]);
+        using var crowd = mesh.Begin(bots, "good", more: ["--loss", "2", "--behaviours", Behaviours, .. botOptions]);
         var coordinators = MeshMap.Coordinators(mesh.App, Coordinators);
         await mesh.UntilPlayingAsync(bots, TimeSpan.FromSeconds(60 + 2 * bots));
         await using (var early = await mesh.OpenDatabaseAsync())
