@@ -15,7 +15,7 @@ public class CockroachTests
         await using var cockroach = await CockroachServer.StartAsync();
         await using var database = NpgsqlDataSource.Create(cockroach.ConnectionString);
         await using var mesh =
-            new MeshApplication { Bots = 8, Servers = 2, HasOneCoordinator = true, Database = cockroach.ConnectionString };
+            new MeshApplication { Bots = 8, Servers = 2, HasOneCoordinator = true, HasPlay = false, Database = cockroach.ConnectionString };
         await mesh.InitializeAsync();
         await mesh.UntilAsync(now => now.Players == 8, "eight players");
 

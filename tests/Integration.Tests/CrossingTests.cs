@@ -12,18 +12,16 @@ public sealed class CrossingTests
     [Fact]
     public async Task A_player_crosses_to_another_server_and_keeps_what_was_acknowledged_when_that_server_is_killed()
     {
-        await using var mesh = new MeshApplication { Servers = 2, HasOneCoordinator = true, Customize = ShareTheMachine };
+        await using var mesh = new MeshApplication { Servers = 2, HasOneCoordinator = true, HasPlay = false, Customize = ShareTheMachine };
         await mesh.InitializeAsync();
         await using var walker = await Walker.EnterAsync(mesh, "ada", spawn: Spawn.BesideBorder);
         walker.Behaviour = Walker.AroundThePole;
         await walker.UntilAsync(client => client is { Statistics.Transfers: > 0, Inventory.Total: > 0 }, "has gathered and crossed");
         await walker.SettleAsync();
-        var (server, place, inventory) = walker.Read(client => (client.Server, client.Position, client.Inventory));
-        var sessionsLost = walker.Read(client => client.Statistics.SessionsLost);
+        var (place, inventory) = walker.Read(client => (client.Position, client.Inventory));
 
-        mesh.Signal(server, "KILL");
+        await KillItsServerAsync(mesh, walker);
 
-        await walker.UntilAsync(client => client.Statistics.SessionsLost > sessionsLost && client.State == ClientState.Playing, "plays on");
         Assert.True(walker.Read(client => client.Position).DistanceMetres(place) < 0.01);
         Assert.Equal(inventory, walker.Read(client => client.Inventory));
         var acknowledged = walker.Read(client => client.Statistics.InputsSafe);
@@ -32,10 +30,26 @@ public sealed class CrossingTests
         Assert.Equal(0, walker.Read(client => client.Statistics.InputsSafeBroken));
     }
 
+    // A region can migrate at any moment. If the player gets away with its session, its next server is killed.
+    private static async Task KillItsServerAsync(MeshApplication mesh, Walker walker)
+    {
+        while (true)
+        {
+            var (server, lost, transfers) =
+                walker.Read(client => (client.Server, client.Statistics.SessionsLost, client.Statistics.Transfers));
+            mesh.Signal(server, "KILL");
+            await walker.UntilAsync(
+                client => client.State == ClientState.Playing &&
+                    (client.Statistics.SessionsLost > lost || (client.Statistics.Transfers > transfers && client.Server != server)),
+                "plays on");
+            if (walker.Read(client => client.Statistics.SessionsLost) > lost)
+                return;
+        }
+    }
+
     // With a scheduling group for each service, the starting mesh would starve the tests beside it.
     private static void ShareTheMachine(IDistributedApplicationTestingBuilder builder)
     {
-        builder.CreateResourceBuilder<ProjectResource>("play").WithExplicitStart();
         foreach (var program in builder.Resources.OfType<ProjectResource>())
             builder.CreateResourceBuilder(program).WithEnvironment("Process__OwnSession", "false");
     }

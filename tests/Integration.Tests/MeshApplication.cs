@@ -35,6 +35,9 @@ public sealed class MeshApplication : RunningMesh, IAsyncLifetime
     /// <summary>Saves a quarter of the start, for tests that are not about Raft.</summary>
     public bool HasOneCoordinator { get; init; }
 
+    /// <summary>Whether the browser client's server runs, from the next start on.</summary>
+    public bool HasPlay { get; set; } = true;
+
     /// <summary>Changes the resources before they start.</summary>
     public Action<IDistributedApplicationTestingBuilder>? Customize { get; init; }
 
@@ -175,6 +178,8 @@ public sealed class MeshApplication : RunningMesh, IAsyncLifetime
             StartOthersAfter(builder, first);
         if (HasOneCoordinator)
             KeepOneCoordinator(builder);
+        if (!HasPlay)
+            builder.CreateResourceBuilder<ProjectResource>("play").WithExplicitStart();
         Customize?.Invoke(builder);
     }
 

@@ -10,18 +10,20 @@ namespace PlanetarySurvival.Integration.Tests;
 [Trait("Tier", "2")]
 public sealed class ReleasedServerTests
 {
-    private const string Release = "7fdf523";
     private const string Old = "game-server-0";
     private const string New = "game-server-1";
 
     [Fact]
     public async Task A_player_crosses_between_the_releases_and_loses_nothing_when_the_old_server_is_killed()
     {
-        var program = await BuildAsync();
+        SystemPart.RequireLinux();
+        await ChildProcess.RunAsync("/", [SourceRoot.Find("tests", "build-released-server")]);
+        var program = SourceRoot.Find("artifacts", "release-1.0", "GameServer");
         await using var mesh = new MeshApplication
         {
             Servers = 2,
             HasOneCoordinator = true,
+            HasPlay = false,
             Customize = builder =>
                 builder.Resources.Single(one => one.Name == Old).Annotations.OfType<ExecutableAnnotation>().Last().Command = program,
         };
@@ -47,25 +49,5 @@ public sealed class ReleasedServerTests
         Assert.True(walker.Read(client => client.Position).DistanceMetres(place) < 0.01);
         Assert.Equal(inventory, walker.Read(client => client.Inventory));
         Assert.Equal(0, walker.Read(client => client.Statistics.InputsSafeBroken));
-    }
-
-    /// <summary>Builds the release once for each checkout, and returns the program.</summary>
-    private static async Task<string> BuildAsync()
-    {
-        SystemPart.RequireLinux();
-        var root = SourceRoot.Find();
-        var output = Path.Combine(root, "artifacts", $"release-{Release}");
-        if (!Directory.Exists(output))
-        {
-            var source = Directory.CreateTempSubdirectory("planetary-release-").FullName;
-            await ChildProcess.RunAsync(root, ["git", "archive", "-o", Path.Combine(source, "source.tar"), Release]);
-            await ChildProcess.RunAsync(source, ["tar", "-xf", "source.tar", "--exclude=global.json"]);
-            await Dotnet.RunAsync(
-                source, "build", "GameServer", "-o", $"{output}.new", "-p:RunAnalyzers=false", "-p:TreatWarningsAsErrors=false");
-            Directory.Move($"{output}.new", output);
-            Directory.Delete(source, recursive: true);
-        }
-
-        return Path.Combine(output, "GameServer");
     }
 }

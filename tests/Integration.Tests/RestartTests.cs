@@ -1,13 +1,8 @@
-using System.Buffers.Binary;
-using System.Net;
 using System.Numerics;
-using Npgsql;
 using PlanetarySurvival.Bots.Behaviours;
 using PlanetarySurvival.Client;
-using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.Testing;
 using PlanetarySurvival.World.Queries;
 
 namespace PlanetarySurvival.Integration.Tests;
@@ -61,6 +56,7 @@ public sealed class RestartTests(MeshApplication mesh) : Phase
 
         // The later phases need the default lease. Changing it here saves them a restart.
         mesh.Lease = null;
+        mesh.HasPlay = false;
         await mesh.RestartAsync();
 
         await using var again = await Walker.EnterAsync(mesh, "founder");
@@ -70,56 +66,6 @@ public sealed class RestartTests(MeshApplication mesh) : Phase
         await again.UntilAsync(client => Depth(client, hole) == Depth(founder.Client, hole), "sees the same hole");
         again.Behaviour = _ => default;
         await factory.AssertWorkedOnAsync(again);
-    }
-
-    /// <summary>As when another region of the cloud takes over: all programs die at once, and no journal and no log of Raft comes back.</summary>
-    [Fact]
-    public async Task With_nothing_left_but_the_database_the_world_stays_closed_until_a_forfeit_and_then_opens_as_it_was_saved()
-    {
-        var walker = await Walker.EnterAsync(mesh, "emigrant");
-        var programs = mesh.Members;
-        await using (walker)
-        {
-            walker.Behaviour = Walker.AroundThePole;
-            await walker.UntilAsync(client => client.Inventory.Total >= 2, "has gathered something");
-            await walker.SettleAsync();
-            await using var database = NpgsqlDataSource.Create((await mesh.App.GetConnectionStringAsync("world"))!);
-            await using var saved = database.CreateCommand("SELECT count(*) FROM players WHERE player = $1 AND inventory = $2");
-            saved.Parameters.Add(new NpgsqlParameter<long> { TypedValue = (long)walker.Client.Player.Value });
-            saved.Parameters.Add(new NpgsqlParameter<byte[]> { TypedValue = Stored(walker.Read(client => client.Inventory)) });
-            await Wait.UntilAsync(async () => await saved.ExecuteScalarAsync() is 1L, "the database has what was gathered");
-
-            programs.ForEach(program => mesh.Signal(program, "KILL"));
-
-            // The worst order: one server gets every region and can open none.
-            await mesh.RestartAsync(lostDisks: programs, firstServer: "game-server-2");
-        }
-
-        var waiting = await mesh.UntilAsync(
-            now => now.Regions.All(region => region.Open || region.Closed is not null) && now.Regions.Any(region => region.Closed?.Reason == "journal_damaged"),
-            "all regions have owners, and one says that its journal is lost");
-        using var coordinator = mesh.App.CreateHttpClient("mesh-coordinator-0", "http");
-        coordinator.DefaultRequestHeaders.Authorization = new("Bearer", mesh.SettingsOf("mesh-coordinator-0")["Mesh__Secret"]);
-        foreach (var region in waiting.Regions)
-        {
-            // A region that needs no journal has nothing to forfeit.
-            using var answer = await coordinator.PutAsync($"/v1/mesh/regions/{region.Id}/forfeit?by=ada", null);
-            Assert.Contains(answer.StatusCode, (HttpStatusCode[])[HttpStatusCode.NoContent, HttpStatusCode.NotFound]);
-        }
-
-        await mesh.UntilAsync(now => now.Regions.All(region => region.Open), "all regions are open");
-        await mesh.UntilAsync(now => now.Servers.Count(server => server is { State: "ready", Regions: > 0 }) == 3, "three ready servers with regions");
-        await using var again = await Walker.EnterAsync(mesh, "emigrant");
-        Assert.Equal(walker.Client.Inventory, again.Read(client => client.Inventory));
-    }
-
-    /// <summary>An inventory as the database has it.</summary>
-    internal static byte[] Stored(Inventory inventory)
-    {
-        var items = new byte[4 * Inventory.ItemCount];
-        for (var i = 0; i < Inventory.ItemCount; i++)
-            BinaryPrimitives.WriteUInt32LittleEndian(items.AsSpan(4 * i), inventory[i]);
-        return items;
     }
 
     /// <summary>The ground above or below a place: it may be a slope.</summary>

@@ -1,4 +1,5 @@
 using PlanetarySurvival.Integration.Tests.Crashes;
+using PlanetarySurvival.Integration.Tests.Disasters;
 using Xunit.Sdk;
 using Xunit.v3;
 
@@ -19,19 +20,19 @@ public sealed class SharedMesh : ICollectionFixture<MeshApplication>, ITestClass
     private static readonly Type[] Phases =
     [
         typeof(LiveMapTests), typeof(RelayTests), typeof(PlayControlsTests), typeof(PlayTests), typeof(SurvivalTests),
-        typeof(RestartTests), typeof(FaultTests), typeof(CrashTests),
+        typeof(RestartTests), typeof(LostCloudRegionTests), typeof(FaultTests), typeof(CrashTests),
     ];
 
     public IReadOnlyCollection<T?> OrderTestClasses<T>(IReadOnlyCollection<T?> testClasses) where T : ITestClass =>
         [.. testClasses.OrderBy(one => Array.FindIndex(Phases, phase => phase.FullName == one?.TestClassName))];
 }
 
-/// <summary>Tests that start a mesh or a control plane of their own. They run one at a time, after the shared mesh has stopped.</summary>
+/// <summary>Tests that start a mesh of their own. They run one at a time, after the shared mesh has stopped.</summary>
 [CollectionDefinition("whole mesh", DisableParallelization = true)]
 [TestClassOrderer<OwnMesh>]
 public sealed class OwnMesh : ITestClassOrderer
 {
-    /// <summary>The tests that build come first, before the compiler server has exited for being idle.</summary>
+    /// <summary>The test that builds comes first, before the compiler server has exited for being idle.</summary>
     public IReadOnlyCollection<T?> OrderTestClasses<T>(IReadOnlyCollection<T?> testClasses) where T : ITestClass =>
-        [.. testClasses.OrderBy(one => one?.TestClassSimpleName is not (nameof(TemplateTests) or nameof(ReleasedServerTests)))];
+        [.. testClasses.OrderBy(one => one?.TestClassSimpleName != nameof(TemplateTests))];
 }

@@ -19,7 +19,7 @@ public sealed class SideBySideTests(Chromium chromium)
         var first = new MeshApplication { Servers = 1, HasOneCoordinator = true };
         first.Settings.Add(("game-server-0", "Simulation__PlayersPerServerMax", "1"));
         await using var postgres = await PostgresServer.StartAsync();
-        var second = new MeshApplication { Servers = 2, IsPortable = true, Database = postgres.ConnectionString };
+        var second = new MeshApplication { Servers = 2, IsPortable = true, HasPlay = false, Database = postgres.ConnectionString };
         second.Settings.Add(("gateway", "Endpoints__TlsVersionMin", "1.2"));
 
         List<int> processes;
@@ -44,8 +44,7 @@ public sealed class SideBySideTests(Chromium chromium)
         }
         finally
         {
-            await first.DisposeAsync();
-            await second.DisposeAsync();
+            await Task.WhenAll(first.DisposeAsync().AsTask(), second.DisposeAsync().AsTask());
         }
 
         Assert.True(processes.Count >= 12, $"{processes.Count} processes ran");

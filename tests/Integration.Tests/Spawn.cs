@@ -28,6 +28,10 @@ internal sealed record Spawn(WorldPosition Place, RegionId Region)
         return new Spawn(place, RegionId.At(place, 0));
     }
 
+    /// <summary>An inventory as the database has it.</summary>
+    public static byte[] Stored(Inventory inventory) =>
+        [.. Enumerable.Range(0, Inventory.ItemCount).SelectMany(item => BitConverter.GetBytes(inventory[item]))];
+
     /// <summary>Writes the player's row for an account that has not played yet.</summary>
     public async Task SaveAsync(MeshApplication mesh, string name)
     {
@@ -36,8 +40,7 @@ internal sealed record Spawn(WorldPosition Place, RegionId Region)
             INSERT INTO players (player, epoch, session, x, y, z, region, inventory, technologies, updated_at)
             SELECT player, 1, 0, $1, $2, $3, $4, $5, $6, now() FROM accounts WHERE name = $7
             """);
-        var carried = Enumerable.Range(0, Inventory.ItemCount).SelectMany(item => BitConverter.GetBytes(Carried[item])).ToArray();
-        foreach (var value in (object[])[Place.X, Place.Y, Place.Z, (long)Region.Packed, carried, Technologies, name])
+        foreach (var value in (object[])[Place.X, Place.Y, Place.Z, (long)Region.Packed, Stored(Carried), Technologies, name])
             insert.Parameters.AddWithValue(value);
         Assert.Equal(1, await insert.ExecuteNonQueryAsync());
     }

@@ -9,9 +9,9 @@ namespace PlanetarySurvival.Integration.Tests;
 public sealed partial class TemplateTests : IDisposable
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("game template ").FullName;
+    private readonly PackageFeed _feed;
 
-    // One that no cache knows.
-    private readonly string _version = $"0.0.0-test.{DateTime.UtcNow.Ticks}";
+    public TemplateTests() => _feed = new(Path.Combine(_folder, "packages"));
 
     private string Game => Path.Combine(_folder, "farm");
 
@@ -44,24 +44,17 @@ public sealed partial class TemplateTests : IDisposable
     public void Dispose()
     {
         Directory.Delete(_folder, recursive: true);
-        var cache = Environment.GetEnvironmentVariable("NUGET_PACKAGES") is { Length: > 0 } folder
-            ? folder
-            : Path.Combine(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), ".nuget", "packages");
-        foreach (var cached in Directory.GetDirectories(cache, "planetarysurvival.*").Select(package => Path.Combine(package, _version)).Where(Path.Exists))
-            Directory.Delete(cached, recursive: true);
+        _feed.Dispose();
     }
 
     private static string[] Run(string project) => ["dotnet", $"{project}/bin/Debug/net10.0/Game.{project}.dll"];
 
-    // In the configuration of this test, everything is compiled already.
     private async Task CreateAsync()
     {
-        var (feed, configuration) = (Path.Combine(_folder, "packages"), new DirectoryInfo(AppContext.BaseDirectory).Parent!.Name);
         string[] hive = ["--debug:custom-hive", Path.Combine(_folder, "templates")];
-        await Dotnet.RunAsync(
-            SourceRoot.Find(), "pack", "deploy/Packages.slnf", Dotnet.PackOption, "-c", configuration, $"-p:PackageOutputPath={feed}",
-            $"-p:PackageVersion={_version}");
-        await ChildProcess.RunAsync(feed, ["dotnet", "new", "install", $"./PlanetarySurvival.Templates.{_version}.nupkg", .. hive]);
+        await _feed.FillAsync();
+        await ChildProcess.RunAsync(
+            _feed.Folder, ["dotnet", "new", "install", $"./PlanetarySurvival.Templates.{_feed.Version}.nupkg", .. hive]);
         await ChildProcess.RunAsync(Directory.CreateDirectory(Game).FullName, ["dotnet", "new", "planetary-game", .. hive]);
     }
 

@@ -8,8 +8,6 @@ public static class Wait
     /// <summary>Ends a test that hangs. It is far above what a slow or busy machine needs.</summary>
     public static readonly TimeSpan Limit = TimeSpan.FromMinutes(3);
 
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(20);
-
     /// <summary>Waits until the condition holds, or throws <see cref="TimeoutException"/>: by default after <see cref="Limit"/>.</summary>
     public static Task UntilAsync(Func<bool> condition, string what, TimeSpan? timeout = null) =>
         UntilAsync(() => Task.FromResult(condition()), what, timeout);
@@ -23,7 +21,9 @@ public static class Wait
         {
             if (since.Elapsed > patience)
                 throw new TimeoutException($"Waited {patience.TotalSeconds:0.#} s in vain: {what}.");
-            await Task.Delay(Pause);
+
+            // A long wait asks less often, because each question takes CPU time from what it waits for.
+            await Task.Delay((int)Math.Clamp(since.ElapsedMilliseconds / 20, 20, 100));
         }
     }
 }

@@ -17,38 +17,29 @@ public sealed class PackageTests : IDisposable
     private static readonly string[] Sdk = [Client, Game, World, Contracts];
 
     private readonly string _folder = Directory.CreateTempSubdirectory("sdk-package-").FullName;
+    private readonly PackageFeed _feed;
 
-    // One that no cache knows.
-    private readonly string _version = $"0.0.0-test.{DateTime.UtcNow.Ticks}";
+    public PackageTests() => _feed = new(Path.Combine(Godot, "packages"));
 
     private string Godot => Path.Combine(_folder, "Godot");
-
-    private string Feed => Path.Combine(Godot, "packages");
 
     [Fact]
     public async Task A_game_a_bare_client_and_the_Godot_sample_build_from_the_packages_and_their_READMEs()
     {
-        // In the configuration of this test, most is compiled already. Packing the client builds the others.
-        var (root, configuration) = (SourceRoot.Find(), Soak.Or(new DirectoryInfo(AppContext.BaseDirectory).Parent!.Name, "Release"));
-        foreach (var package in Sdk)
-        {
-            await Dotnet.RunAsync(
-                root, "pack", package, package == Client ? Dotnet.PackOption : "--no-build", "-c", configuration, "-o", Feed,
-                $"-p:PackageVersion={_version}");
-        }
+        await _feed.FillAsync();
 
         var (client, contracts) = (Check(Client, [Game, World, "LiteNetLib"]), Check(Contracts, []));
         Check(Game, [World]);
         Check(World, [Contracts]);
         WriteProject("Game", "net8.0;net10.0", client, FirstBlock(client, "csharp"));
         WriteProject("Bare", "net8.0", contracts, $"Console.WriteLine(new {Contracts}.Players.PlayerId(1));");
-        foreach (var file in Directory.GetFiles(Path.Combine(root, "samples", "Godot")))
+        foreach (var file in Directory.GetFiles(SourceRoot.Find("samples", "Godot")))
             File.Copy(file, Path.Combine(Godot, Path.GetFileName(file)));
         await File.WriteAllTextAsync(Path.Combine(_folder, "All.slnx"), """
             <Solution><Project Path="Game/Game.csproj" /><Project Path="Bare/Bare.csproj" /><Project Path="Godot/GodotPlayer.csproj" /></Solution>
             """);
 
-        await Dotnet.RunAsync(_folder, "build", $"-p:SdkVersion={_version}", "-warnaserror");
+        await Dotnet.RunAsync(_folder, "build", $"-p:SdkVersion={_feed.Version}", "-warnaserror");
 
         Assert.All(["Game/bin/Debug/net8.0", "Game/bin/Debug/net10.0", "Godot/.godot/mono/temp/bin/Debug"], output =>
             Assert.Equal(Sdk.Order(), SdkAssemblies(output)));
@@ -58,24 +49,20 @@ public sealed class PackageTests : IDisposable
     public void Dispose()
     {
         Directory.Delete(_folder, recursive: true);
-        var cache = Environment.GetEnvironmentVariable("NUGET_PACKAGES") is { Length: > 0 } folder
-            ? folder
-            : Path.Combine(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), ".nuget", "packages");
-        foreach (var cached in Sdk.Select(name => Path.Combine(cache, name.ToLowerInvariant(), _version)).Where(Path.Exists))
-            Directory.Delete(cached, recursive: true);
+        _feed.Dispose();
     }
 
     /// <summary>Checks a package and returns its README.</summary>
     private string Check(string package, string[] dependencies)
     {
-        using var archive = ZipFile.OpenRead(Path.Combine(Feed, $"{package}.{_version}.nupkg"));
+        using var archive = ZipFile.OpenRead(Path.Combine(_feed.Folder, $"{package}.{_feed.Version}.nupkg"));
         Assert.All(["net8.0", "net10.0"], framework => Assert.NotNull(archive.GetEntry($"lib/{framework}/{package}.xml")));
 
         var specification = XDocument.Parse(Read($"{package}.nuspec")).Descendants().ToLookup(element => element.Name.LocalName);
         var versions = specification["dependency"].ToLookup(element => element.Attribute("id")!.Value, element => element.Attribute("version")!.Value);
         Assert.Contains("Planetary Survival", specification["description"].Single().Value, StringComparison.Ordinal);
         Assert.Equal(dependencies.Order(), versions.Select(dependency => dependency.Key).Order());
-        Assert.All(Sdk.SelectMany(name => versions[name]), version => Assert.Equal($"[{_version}]", version));
+        Assert.All(Sdk.SelectMany(name => versions[name]), version => Assert.Equal($"[{_feed.Version}]", version));
 
         // The project has no public address, so any link to another file would be dead.
         var readme = Read("README.md");
@@ -92,7 +79,8 @@ public sealed class PackageTests : IDisposable
     private void WriteProject(string name, string frameworks, string readme, string program)
     {
         var folder = Directory.CreateDirectory(Path.Combine(_folder, name)).FullName;
-        var install = FirstBlock(readme, "xml").Replace("FOLDER", Feed, StringComparison.Ordinal).Replace("VERSION", _version, StringComparison.Ordinal);
+        var install = FirstBlock(readme, "xml").Replace("FOLDER", _feed.Folder, StringComparison.Ordinal)
+            .Replace("VERSION", _feed.Version, StringComparison.Ordinal);
         File.WriteAllText(Path.Combine(folder, "Program.cs"), program);
         File.WriteAllText(Path.Combine(folder, $"{name}.csproj"), $"""
             <Project Sdk="Microsoft.NET.Sdk">

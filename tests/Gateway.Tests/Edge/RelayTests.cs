@@ -81,7 +81,7 @@ public class RelayTests
             await Task.Run(() => relay.Clock.Advance(TimeSpan.FromSeconds(1)), TestContext.Current.CancellationToken);
         }
 
-        await stop.WaitAsync(TimeSpan.FromSeconds(10), TestContext.Current.CancellationToken);
+        await stop.WaitAsync(Wait.Limit, TestContext.Current.CancellationToken);
         Assert.Equal(playerStays ? 1 + stopsAfterSeconds : 1, relay.Metrics[RelayFate.ToServer]);
         Assert.Equal(playerStays, relay.Logs.Of(nameof(Relay)).Any(line => line.Level == LogLevel.Warning));
     }

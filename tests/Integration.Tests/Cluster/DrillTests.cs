@@ -4,9 +4,10 @@ using System.Net;
 using k8s;
 using k8s.Autorest;
 using k8s.Models;
+using PlanetarySurvival.AppHost.Tests.Cluster;
 using PlanetarySurvival.Client;
 using PlanetarySurvival.Testing;
-using static PlanetarySurvival.Integration.Tests.Cluster.ControlPlane;
+using static PlanetarySurvival.AppHost.Tests.Cluster.ControlPlane;
 
 namespace PlanetarySurvival.Integration.Tests.Cluster;
 
@@ -23,7 +24,7 @@ public sealed class DrillTests(ITestOutputHelper output) : IAsyncDisposable
     private static readonly int ServersMax = int.Parse(Environment.GetEnvironmentVariable("PLANETARY_SERVERS") ?? "5", CultureInfo.InvariantCulture);
 
     private readonly ControlPlane _plane = new();
-    private readonly MeshApplication _mesh = new() { Lease = null, Servers = 0 };
+    private readonly MeshApplication _mesh = new() { Lease = null, Servers = 0, HasPlay = false };
     private readonly List<Walker> _walkers = [];
     private LocalNode _node = null!;
 

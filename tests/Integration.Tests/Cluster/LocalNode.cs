@@ -1,7 +1,7 @@
 using k8s;
 using k8s.Models;
 using PlanetarySurvival.Testing;
-using static PlanetarySurvival.Integration.Tests.Cluster.ControlPlane;
+using static PlanetarySurvival.AppHost.Tests.Cluster.ControlPlane;
 
 namespace PlanetarySurvival.Integration.Tests.Cluster;
 

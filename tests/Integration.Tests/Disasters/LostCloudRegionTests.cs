@@ -1,3 +1,4 @@
+using System.Net;
 using Npgsql;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Storage;
@@ -5,58 +6,70 @@ using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.Integration.Tests.Disasters;
 
-/// <summary>Follows "A cloud region is lost" in docs/recovery.md with two meshes on one database.</summary>
-[Collection("whole mesh")]
+/// <summary>Follows "A cloud region is lost" in docs/recovery.md: all programs die, and only the database and the secrets remain.</summary>
+[Collection(SharedMesh.Name)]
+[TestClass(DisableParallelization = true)]
 [Trait("Tier", "2")]
-public sealed class LostCloudRegionTests
+public sealed class LostCloudRegionTests(MeshApplication mesh) : Phase
 {
+    private const string Emigrant = "emigrant";
+
     private static readonly Dictionary<string, Spawn> Players = new()
     {
+        [Emigrant] = Spawn.At(-20, -20),
         ["north"] = Spawn.At(20, 20),
         ["south"] = Spawn.Below(500, -8000, 500),
         ["east"] = Spawn.Below(8000, 900, 700),
         ["west"] = Spawn.Below(-5600, -700, 5600),
     };
 
+    protected override MeshApplication Application => mesh;
+
     [Fact]
-    public async Task After_one_command_players_all_over_the_planet_log_in_with_what_their_checkpoints_hold()
+    public async Task The_world_stays_closed_until_a_forfeit_and_then_players_all_over_the_planet_have_what_their_checkpoints_hold()
     {
-        await using var postgres = await PostgresServer.StartAsync();
-        var world = await postgres.CreateDatabaseAsync("world");
-        await using var database = NpgsqlDataSource.Create(world);
-        var (carried, secrets) = await PlayAndLoseEverythingAsync(world, database);
+        var programs = mesh.Members;
+        var carried = await PlayAndKillAsync(programs);
+        Assert.True(carried[Emigrant].Total > 0);
 
-        // The standby cluster has the same secrets, and nothing else.
-        await using var standby = new MeshApplication { Servers = 2, HasOneCoordinator = true, Database = world };
-        foreach (var (name, secret) in secrets)
-            await File.WriteAllTextAsync(Path.Combine(Directory.CreateDirectory(Path.Combine(standby.Folder, "secrets")).FullName, name), secret);
-        await standby.InitializeAsync();
-        await standby.UntilAsync(now => now.Regions.Any(region => region.Closed is not null), "regions at the pole are closed");
-        await using var ops = ChildProcess.Start(
-            "/", ["dotnet", Path.Combine(AppContext.BaseDirectory, "Ops.dll"), "forfeit", "--all", "--by", "ada", "--data", standby.Folder]);
-        await ops.WaitForExitAsync(TimeSpan.FromMinutes(1));
+        // The worst order: one server gets every region and can open none.
+        await mesh.RestartAsync(lostDisks: programs, firstServer: "game-server-2");
+        await mesh.UntilAsync(
+            now => now.Regions.All(region => region.Open || region.Closed is not null) &&
+                now.Regions.Any(region => region.Closed?.Reason == "journal_damaged"),
+            "all regions have owners, and one says that its journal is lost");
 
-        Assert.Contains(carried.Values, inventory => inventory.Total > 0);
-        Assert.True(ops.ExitCode == 0, ops.Output);
-        Assert.All(Players.Values, spawn => Assert.Contains($"for region {spawn.Region}.", ops.Output));
+        await ForfeitOneAsync(Players[Emigrant].Region.ToString());
+        var output = await mesh.OpsAsync("forfeit", "--all", "--by", "ada");
+
+        Assert.All(Players.Where(one => one.Key != Emigrant), one => Assert.Contains($"for region {one.Value.Region}.", output));
+        await mesh.UntilAsync(
+            now => now.Regions.All(region => region.Open) && now.Servers.Count(server => server is { State: "ready", Regions: > 0 }) == 3,
+            "all regions are open, on three servers");
         await Task.WhenAll(Players.Keys.Select(async name =>
         {
-            await using var again = await Walker.EnterAsync(standby, name);
+            await using var again = await Walker.EnterAsync(mesh, name);
             Assert.Equal(carried[name], again.Read(client => client.Inventory));
         }));
+        await using var database = await mesh.OpenDatabaseAsync();
         Assert.Single(await database.ReadRowsAsync("SELECT 1 FROM audit_log WHERE did LIKE '%/v1/mesh/forfeit%'", [], _ => true, default));
     }
 
-    private static async Task<(Dictionary<string, Inventory> Carried, Dictionary<string, string> Secrets)> PlayAndLoseEverythingAsync(
-        string world, NpgsqlDataSource database)
+    private async Task ForfeitOneAsync(string region)
     {
-        await using var primary = new MeshApplication { Servers = 2, HasOneCoordinator = true, Database = world };
-        await primary.InitializeAsync();
-        var secrets = Directory.GetFiles(Path.Combine(primary.Folder, "secrets")).ToDictionary(file => Path.GetFileName(file), File.ReadAllText);
+        using var coordinator = mesh.App.CreateHttpClient("mesh-coordinator-0", "http");
+        coordinator.DefaultRequestHeaders.Authorization = new("Bearer", mesh.SettingsOf("mesh-coordinator-0")["Mesh__Secret"]);
+        using var answer = await coordinator.PutAsync($"/v1/mesh/regions/{region}/forfeit?by=ada", null);
+        Assert.Equal(HttpStatusCode.NoContent, answer.StatusCode);
+        await mesh.UntilAsync(now => now.Regions.Any(one => one.Id == region && one.Open), $"{region} is open");
+    }
 
+    private async Task<Dictionary<string, Inventory>> PlayAndKillAsync(List<string> programs)
+    {
+        await using var database = await mesh.OpenDatabaseAsync();
         var walkers = await Task.WhenAll(Players.Select(async player =>
         {
-            var walker = await Walker.EnterAsync(primary, player.Key, spawn: player.Value);
+            var walker = await Walker.EnterAsync(mesh, player.Key, spawn: player.Value);
             walker.Behaviour = _ => new(0, 0, 0, 0, PlayerButtons.Gather);
             await walker.UntilAsync(client => client.Statistics.InputsSafe > 180, "has played for two seconds");
             await walker.SettleAsync();
@@ -65,14 +78,14 @@ public sealed class LostCloudRegionTests
         }));
 
         // Halted first, so that none takes over from another.
-        var programs = primary.Members;
-        programs.ForEach(program => primary.Signal(program, "STOP"));
+        programs.ForEach(program => mesh.Signal(program, "STOP"));
         await Task.WhenAll(walkers.Select(walker => walker.DisposeAsync().AsTask()));
-        programs.ForEach(program => primary.Signal(program, "KILL"));
-        return (walkers.ToDictionary(walker => walker.Client.Name, walker => walker.Client.Inventory), secrets);
+        programs.ForEach(program => mesh.Signal(program, "KILL"));
+        return walkers.ToDictionary(walker => walker.Client.Name, walker => walker.Client.Inventory);
     }
 
     private static async Task<bool> IsSavedAsync(NpgsqlDataSource database, Walker walker, Spawn spawn) => await database.ReadRowsAsync(
         "SELECT 1 FROM players, region_journals AS j WHERE player = $1 AND inventory = $2 AND j.region = $3 AND journal = 2",
-        [(long)walker.Client.Player.Value, RestartTests.Stored(walker.Read(client => client.Inventory)), (long)spawn.Region.Packed], _ => true, default) is [_];
+        [(long)walker.Client.Player.Value, Spawn.Stored(walker.Read(client => client.Inventory)), (long)spawn.Region.Packed],
+        _ => true, default) is [_];
 }

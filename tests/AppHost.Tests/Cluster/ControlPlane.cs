@@ -3,7 +3,7 @@ using k8s;
 using k8s.Models;
 using PlanetarySurvival.Testing;
 
-namespace PlanetarySurvival.Integration.Tests.Cluster;
+namespace PlanetarySurvival.AppHost.Tests.Cluster;
 
 /// <summary>Kubernetes without nodes, on loopback: its own API server with RBAC and admission, and its controllers of StatefulSets and budgets.</summary>
 internal sealed class ControlPlane : IAsyncDisposable

@@ -1,12 +1,11 @@
 using k8s;
 using k8s.Models;
 using PlanetarySurvival.Testing;
-using static PlanetarySurvival.Integration.Tests.Cluster.ControlPlane;
+using static PlanetarySurvival.AppHost.Tests.Cluster.ControlPlane;
 
-namespace PlanetarySurvival.Integration.Tests.Cluster;
+namespace PlanetarySurvival.AppHost.Tests.Cluster;
 
 /// <summary><c>deploy/restore</c> against Kubernetes' own API server and controllers. The test plays the kubelet, so no container runs.</summary>
-[Collection("whole mesh")]
 [Trait("Tier", "2")]
 public sealed class RestoreTests : IAsyncDisposable
 {

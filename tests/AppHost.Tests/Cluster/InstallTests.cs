@@ -5,12 +5,11 @@ using System.Text.Json.Nodes;
 using k8s;
 using k8s.Autorest;
 using k8s.Models;
-using static PlanetarySurvival.Integration.Tests.Cluster.ControlPlane;
+using static PlanetarySurvival.AppHost.Tests.Cluster.ControlPlane;
 
-namespace PlanetarySurvival.Integration.Tests.Cluster;
+namespace PlanetarySurvival.AppHost.Tests.Cluster;
 
 /// <summary>What Kubernetes' own API server makes of the chart.</summary>
-[Collection("whole mesh")]
 [Trait("Tier", "2")]
 public sealed class InstallTests : IAsyncDisposable
 {
@@ -45,7 +44,8 @@ public sealed class InstallTests : IAsyncDisposable
             await _plane.RenderAsync("development"), await _plane.RenderAsync("staging"), await _plane.RenderAsync("production"),
             await _plane.RenderAsync("eks", "1.32.0"), await _plane.RenderAsync("gke", "1.32.0"),
         ];
-        await _plane.RunAsync("kubectl", "apply", "-f", environments[0], "--selector=pod-security.kubernetes.io/enforce");
+        await _plane.RunAsync(
+            "kubectl", "apply", "-f", environments[0], "--validate=false", "--selector=pod-security.kubernetes.io/enforce");
 
         // A pod is admitted only if its service account exists.
         await _plane.RunAsync("kubectl", "create", "serviceaccount", "ops", "--namespace", Namespace, "--save-config");
@@ -55,9 +55,16 @@ public sealed class InstallTests : IAsyncDisposable
         File.WriteAllText(environments[0], File.ReadAllText(environments[0]).Replace("readinessProbe:", "readyProbe:"));
         var refusal = await Assert.ThrowsAsync<InvalidOperationException>(() => ValidateAsync(environments[0]));
         Assert.Contains("unknown field", refusal.Message, StringComparison.Ordinal);
+    }
 
-        Task ValidateAsync(string file) =>
-            _plane.RunAsync("kubectl", "apply", "-f", file, "--dry-run=server", "--validate=strict", "--warnings-as-errors");
+    // As one list, because kubectl parses the server's OpenAPI document again for each YAML document.
+    private Task ValidateAsync(string file)
+    {
+        var items = $"\n{File.ReadAllText(file)}".Split("\n---\n")
+            .Where(document => document.Split('\n').Any(line => line.Trim() is [not '#', ..]))
+            .Select(document => $"-\n  {document.Replace("\n", "\n  ")}");
+        File.WriteAllLines($"{file}.list", ["apiVersion: v1", "kind: List", "items:", .. items]);
+        return _plane.RunAsync("kubectl", "apply", "-f", $"{file}.list", "--dry-run=server", "--validate=strict", "--warnings-as-errors");
     }
 
     private async Task AssertInstallationAsync()
