@@ -1,4 +1,6 @@
 using PlanetarySurvival.Client;
+using PlanetarySurvival.Integration.Tests.Crashes;
+using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.Integration.Tests;
 
@@ -36,6 +38,10 @@ public sealed class FaultTests(MeshApplication mesh) : Phase
         await using var walker = await Walker.EnterAsync(mesh, "hermit");
         walker.Behaviour = Walker.AroundThePole;
         var before = await mesh.UntilAsync(now => now is { Leader: not null, Players: 1 }, "a leader and a player");
+
+        // A migration that has begun needs a leader to end (docs/limits.md), and earlier phases leave the mesh rebalancing.
+        await PauseBalancingAsync(true);
+        await MeshMap.UntilAsync(MeshMap.Coordinators(mesh.App, 3), map => map.IsSettled, Wait.Limit);
         var coordinators = Enumerable.Range(0, 3).Select(i => $"mesh-coordinator-{i}").ToArray();
         foreach (var coordinator in coordinators)
             mesh.Signal(coordinator, "STOP");
@@ -56,5 +62,20 @@ public sealed class FaultTests(MeshApplication mesh) : Phase
         await walker.SettleAsync();
         Assert.Equal(0, walker.Read(client => client.Statistics.SessionsLost));
         Assert.Equal(before.Disconnects, (await mesh.MeshAsync()).Disconnects);
+        await PauseBalancingAsync(false);
+    }
+
+    // Repeated, because coordinators that were stopped may hold another election.
+    private async Task PauseBalancingAsync(bool isPaused)
+    {
+        const string Route = "/v1/mesh/balancing/pause";
+        using var coordinator = mesh.CreateCoordinatorClient();
+        await Wait.UntilAsync(
+            async () =>
+            {
+                using var answer = await (isPaused ? coordinator.PutAsync(Route, null) : coordinator.DeleteAsync(Route));
+                return answer.IsSuccessStatusCode;
+            },
+            $"a leader answers {Route}");
     }
 }

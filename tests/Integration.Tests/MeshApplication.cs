@@ -111,6 +111,14 @@ public sealed class MeshApplication : RunningMesh, IAsyncLifetime
         return ops.Output;
     }
 
+    /// <summary>A client of the first coordinator, with the mesh secret.</summary>
+    public HttpClient CreateCoordinatorClient()
+    {
+        var client = App.CreateHttpClient("mesh-coordinator-0", "http");
+        client.DefaultRequestHeaders.Authorization = new("Bearer", SettingsOf("mesh-coordinator-0")["Mesh__Secret"]);
+        return client;
+    }
+
     public async Task<Mesh> MeshAsync() =>
         await Gateway.GetFromJsonAsync<Mesh>("/v1/mesh") ?? throw new InvalidOperationException("The gateway answered nothing.");
 

@@ -18,7 +18,9 @@ internal sealed record MeshMap(
     public static async Task<MeshMap> UntilAsync(IReadOnlyList<HttpClient> coordinators, Func<MeshMap, bool> satisfies, TimeSpan patience)
     {
         MeshMap? last = null;
-        for (var since = Stopwatch.StartNew(); since.Elapsed < patience; await Task.Delay(5))
+
+        // A long recovery is polled less often, so that it keeps the cores.
+        for (var since = Stopwatch.StartNew(); since.Elapsed < patience; await Task.Delay(5 + (int)since.ElapsedMilliseconds / 100))
         {
             foreach (var coordinator in coordinators)
             {

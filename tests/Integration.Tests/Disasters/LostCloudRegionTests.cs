@@ -57,8 +57,7 @@ public sealed class LostCloudRegionTests(MeshApplication mesh) : Phase
 
     private async Task ForfeitOneAsync(string region)
     {
-        using var coordinator = mesh.App.CreateHttpClient("mesh-coordinator-0", "http");
-        coordinator.DefaultRequestHeaders.Authorization = new("Bearer", mesh.SettingsOf("mesh-coordinator-0")["Mesh__Secret"]);
+        using var coordinator = mesh.CreateCoordinatorClient();
         using var answer = await coordinator.PutAsync($"/v1/mesh/regions/{region}/forfeit?by=ada", null);
         Assert.Equal(HttpStatusCode.NoContent, answer.StatusCode);
         await mesh.UntilAsync(now => now.Regions.Any(one => one.Id == region && one.Open), $"{region} is open");

@@ -64,6 +64,8 @@ internal sealed class CoordinatorCluster : IAsyncDisposable
 
     public Wire.MeshCoordinator.MeshCoordinatorClient Client(int index) => new(_channels[index]);
 
+    public string RaftAddress(int index) => $"127.0.0.1:{_raft[index]}";
+
     public string GrpcAddress(int index) => $"https://127.0.0.1:{_grpc[index]}";
 
     public string HttpAddress(int index) => $"http://127.0.0.1:{_http[index]}";
@@ -161,14 +163,14 @@ internal sealed class CoordinatorCluster : IAsyncDisposable
             ["Mesh__Secret"] = Secret,
             ["Endpoints__Http"] = $"{_http[index]}",
             ["Endpoints__Grpc"] = $"{_grpc[index]}",
-            ["Raft__Self"] = $"127.0.0.1:{_raft[index]}",
+            ["Raft__Self"] = RaftAddress(index),
             ["Raft__DataFolder"] = LogFolder(index),
             ["ConnectionStrings__world"] = _database,
             ["Logging__Console__FormatterName"] = "simple",
         };
         for (var i = 0; i < Size; i++)
         {
-            settings[$"Raft__Members__{i}"] = $"127.0.0.1:{_raft[i]}";
+            settings[$"Raft__Members__{i}"] = RaftAddress(i);
             settings[$"Mesh__Coordinators__{i}"] = GrpcAddress(i);
         }
 

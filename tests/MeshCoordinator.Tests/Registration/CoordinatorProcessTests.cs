@@ -104,11 +104,16 @@ public sealed class CoordinatorProcessTests(ITestOutputHelper output)
         var lost = await cluster.LeaderAsync();
 
         await cluster.KillAsync(lost);
+        var oldLines = cluster.Lines.Length;
         cluster.LoseLog(lost);
         cluster.Start(lost);
 
         var after = await UntilMapAsync(cluster, lost, map => map.Regions.Count == 8, "it has the map again");
         Assert.Equal(before.Regions.Select(r => (r.Region, r.Epoch)).Order(), after.Regions.Select(r => (r.Region, r.Epoch)).Order());
+
+        // It catches up before it gets its vote.
+        var added = $"Added {cluster.RaftAddress(lost)} to the Raft voters";
+        await Wait.UntilAsync(() => cluster.Lines.Skip(oldLines).Any(line => line.Contains(added, StringComparison.Ordinal)), "it votes");
 
         // It votes again: with one of the others dead it takes two of two.
         await cluster.KillAsync((lost + 1) % 3);

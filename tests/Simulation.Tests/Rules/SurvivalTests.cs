@@ -98,6 +98,18 @@ public sealed class SurvivalTests
     }
 
     [Fact]
+    public void A_crawler_follows_its_prey_over_a_border_and_kills_it()
+    {
+        var rig = new GameRig(Game, [GameRig.Entity(Game, Crawlers.Type, 7, GameRig.Beside(-15, 220))]);
+        var player = rig.Join(GameRig.Beside(12, 220), items: ("bandage", 2));
+
+        rig.RunUntil(() => player.Bodies.Any(body => body.Id == new BodyId(7) && body.Place.DistanceMetres(player.Place) < 2));
+        rig.RunUntil(() => player.Place.DistanceMetres(GameRig.Planet.SpawnPlace(player.Id)) < 1, seconds: 30);
+
+        Assert.Equal((new Deaths(1, Harm.Bite), Health.Full, 0u), (player.Own<Deaths>(), player.Own<Health>().Left, player["bandage"]));
+    }
+
+    [Fact]
     public void A_bandage_is_crafted_and_used_up_to_heal()
     {
         var rig = new GameRig(Game);
