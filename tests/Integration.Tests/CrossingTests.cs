@@ -9,6 +9,8 @@ namespace PlanetarySurvival.Integration.Tests;
 [Collection("whole mesh")]
 public sealed class CrossingTests
 {
+    private const int KillsMax = 3;
+
     [Fact]
     public async Task A_player_crosses_to_another_server_and_keeps_what_was_acknowledged_when_that_server_is_killed()
     {
@@ -30,10 +32,10 @@ public sealed class CrossingTests
         Assert.Equal(0, walker.Read(client => client.Statistics.InputsSafeBroken));
     }
 
-    // A region can migrate at any moment. If the player gets away with its session, its next server is killed.
+    // A region can migrate at any moment. If the player was transferred just before the kill, its next server is killed.
     private static async Task KillItsServerAsync(MeshApplication mesh, Walker walker)
     {
-        while (true)
+        for (var kills = 0; kills < KillsMax; kills++)
         {
             var (server, lost, transfers) =
                 walker.Read(client => (client.Server, client.Statistics.SessionsLost, client.Statistics.Transfers));
@@ -45,6 +47,8 @@ public sealed class CrossingTests
             if (walker.Read(client => client.Statistics.SessionsLost) > lost)
                 return;
         }
+
+        Assert.Fail($"The client counted no lost session after {KillsMax} kills of its server.");
     }
 
     // With a scheduling group for each service, the starting mesh would starve the tests beside it.

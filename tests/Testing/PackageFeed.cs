@@ -4,19 +4,21 @@ namespace PlanetarySurvival.Testing;
 public sealed class PackageFeed(string folder) : IDisposable
 {
     // tests/second-tier packs once for all tests, into a folder that is named after the version.
-    private static readonly string? Packed = Environment.GetEnvironmentVariable("PLANETARY_PACKAGES");
+    private static readonly string? SharedFolder = Environment.GetEnvironmentVariable("PLANETARY_PACKAGES");
 
     /// <summary>Where the packages are.</summary>
     public string Folder => folder;
 
     /// <summary>The version of all packages.</summary>
-    public string Version { get; } = Path.GetFileName(Packed) ?? $"0.0.0-test.{DateTime.UtcNow.Ticks}";
+    public string Version { get; } = Path.GetFileName(SharedFolder) ?? $"0.0.0-test.{DateTime.UtcNow.Ticks}";
 
     /// <summary>Fills the folder. Outside a soak run, the packages have the test's configuration, which is compiled already.</summary>
     public async Task FillAsync()
     {
-        if (Packed is null)
+        if (SharedFolder is null)
         {
+            // Restored separately, so that the temporary version stays out of the projects' restore output.
+            await Dotnet.RunAsync(SourceRoot.Find(), "restore", "deploy/Packages.slnf");
             await Dotnet.RunAsync(
                 SourceRoot.Find(), "pack", "deploy/Packages.slnf", $"-p:PackageOutputPath={folder}", $"-p:PackageVersion={Version}",
                 "-c", Soak.Or(new DirectoryInfo(AppContext.BaseDirectory).Parent!.Name, "Release"), "--no-restore");
@@ -24,7 +26,7 @@ public sealed class PackageFeed(string folder) : IDisposable
         }
 
         Directory.CreateDirectory(folder);
-        foreach (var package in Directory.GetFiles(Packed))
+        foreach (var package in Directory.GetFiles(SharedFolder))
             File.Copy(package, Path.Combine(folder, Path.GetFileName(package)));
     }
 

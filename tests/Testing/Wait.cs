@@ -22,7 +22,7 @@ public static class Wait
             if (since.Elapsed > patience)
                 throw new TimeoutException($"Waited {patience.TotalSeconds:0.#} s in vain: {what}.");
 
-            // A long wait asks less often, because each question takes CPU time from what it waits for.
+            // Polling backs off, because it takes CPU time from the processes under test.
             await Task.Delay((int)Math.Clamp(since.ElapsedMilliseconds / 20, 20, 100));
         }
     }

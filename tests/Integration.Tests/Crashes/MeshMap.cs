@@ -19,7 +19,7 @@ internal sealed record MeshMap(
     {
         MeshMap? last = null;
 
-        // A long recovery is polled less often, so that it keeps the cores.
+        // Polling backs off to leave CPU time for the recovery. That adds up to 1 % to a measured time.
         for (var since = Stopwatch.StartNew(); since.Elapsed < patience; await Task.Delay(5 + (int)since.ElapsedMilliseconds / 100))
         {
             foreach (var coordinator in coordinators)

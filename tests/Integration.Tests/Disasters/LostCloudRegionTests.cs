@@ -30,7 +30,7 @@ public sealed class LostCloudRegionTests(MeshApplication mesh) : Phase
     {
         var programs = mesh.Members;
         var carried = await PlayAndKillAsync(programs);
-        Assert.True(carried[Emigrant].Total > 0);
+        Assert.True(carried[Emigrant].Total >= 2);
 
         // The worst order: one server gets every region and can open none.
         await mesh.RestartAsync(lostDisks: programs, firstServer: "game-server-2");
@@ -71,6 +71,8 @@ public sealed class LostCloudRegionTests(MeshApplication mesh) : Phase
             var walker = await Walker.EnterAsync(mesh, player.Key, spawn: player.Value);
             walker.Behaviour = _ => new(0, 0, 0, 0, PlayerButtons.Gather);
             await walker.UntilAsync(client => client.Statistics.InputsSafe > 180, "has played for two seconds");
+            if (player.Key == Emigrant)
+                await walker.UntilAsync(client => client.Inventory.Total >= 2, "has gathered something");
             await walker.SettleAsync();
             await Wait.UntilAsync(() => IsSavedAsync(database, walker, player.Value), $"{player.Key} is saved, and its region needs a journal");
             return walker;
