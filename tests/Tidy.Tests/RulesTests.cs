@@ -10,7 +10,7 @@ public class RulesTests
     public void The_tree_is_the_whole_repository()
     {
         Assert.True(SourceTree.Repository.Projects.Count() >= 20);
-        Assert.Contains(SourceTree.Repository.CSharp, file => file.Path == "PlanetarySurvival.World/Planet.cs");
+        Assert.Contains(SourceTree.Repository.CSharp, file => file.Path == "libraries/PlanetarySurvival.World/Planet.cs");
         Assert.DoesNotContain(SourceTree.Repository.Files, file => file.Path.Contains("/obj/"));
     }
 
@@ -155,7 +155,7 @@ public class RulesTests
         LayerRules.SharedTables,
         "Gateway/A.cs:2: Several projects use bans: move its SQL to PlanetarySurvival.Storage/Tables.",
         ("Gateway/A.cs", "\"SELECT 1 FROM audit\"\n\"DELETE FROM bans\""),
-        ("PlanetarySurvival.Storage/B.cs", "\"UPDATE bans SET until = now()\""));
+        ("libraries/PlanetarySurvival.Storage/B.cs", "\"UPDATE bans SET until = now()\""));
 
     [Fact]
     public void SQL_outside_a_transaction_is_found() => AssertFound(
@@ -166,8 +166,8 @@ public class RulesTests
     [Fact]
     public void A_lock_in_deterministic_code_is_found() => AssertFound(
         CodeRules.LocksInDeterministicCode,
-        "PlanetarySurvival.Simulation/A.cs:2: Deterministic code runs on one thread and takes no lock.",
-        ("PlanetarySurvival.Simulation/A.cs", "// lock\nlock (this) { }"),
+        "libraries/PlanetarySurvival.Simulation/A.cs:2: Deterministic code runs on one thread and takes no lock.",
+        ("libraries/PlanetarySurvival.Simulation/A.cs", "// lock\nlock (this) { }"),
         ("GameServer/Mesh/B.cs", "lock (this) { }"));
 
     [Theory]

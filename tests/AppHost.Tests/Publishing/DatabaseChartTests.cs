@@ -16,7 +16,7 @@ public sealed partial class DatabaseChartTests : IDisposable
     /// <summary>Earlier patches have advisories for incomplete backups, lost data and privilege escalation.</summary>
     [Theory]
     [InlineData("deploy/kubernetes/charts/platform/values.yaml")]
-    [InlineData("PlanetarySurvival.Hosting/Database/DatabaseSetup.cs")]
+    [InlineData("libraries/PlanetarySurvival.Hosting/Database/DatabaseSetup.cs")]
     [InlineData("aspire-manifest.json")]
     public void CockroachDB_is_the_same_everywhere_and_at_least_25_2_19(string file)
     {

@@ -101,7 +101,8 @@ public static partial class CodeRules
         _ => null,
     };
 
-    [GeneratedRegex(@"^(?:PlanetarySurvival\.(?:Simulation|World|Contracts|Gossip/Membership)/|MeshCoordinator/(?:Mesh/|Leases/|Planning/|Cluster/ScaleDown))")]
+    [GeneratedRegex(@"^(?:libraries/PlanetarySurvival\.(?:Simulation|World|Contracts|Gossip/Membership)/"
+        + "|MeshCoordinator/(?:Mesh/|Leases/|Planning/|Cluster/ScaleDown))")]
     private static partial Regex DeterministicPath();
 
     // The id is the first argument, or a named one.

@@ -20,7 +20,7 @@ public static partial class LayerRules
     {
         foreach (var project in LayeredProjects)
         {
-            var nodes = tree.CSharp.Where(file => file.Path.StartsWith(project + "/", StringComparison.Ordinal)).ToLookup(file => file.Path.Split('/')[1]);
+            var nodes = tree.CSharp.Where(file => file.Parts[0] == project).ToLookup(file => file.Parts[1]);
             var root = "PlanetarySurvival." + project.Split('.')[^1];
             var mentions = nodes.ToDictionary(node => node.Key, node => MentionOf(root, node));
             var uses = nodes.ToDictionary(node => node.Key, node => mentions.Keys.Where(other => other != node.Key && Uses(node, mentions[other])).ToArray());
@@ -39,7 +39,7 @@ public static partial class LayerRules
         from file in tree.CSharp
         where !file.Path.StartsWith("tests/", StringComparison.Ordinal)
         from match in TableInStatement().Matches(file.Text)
-        group (File: file, match.Index, Project: file.Path.Split('/')[0]) by match.Groups["table"].Value into table
+        group (File: file, match.Index, Project: file.Parts[0]) by match.Groups["table"].Value into table
         where table.DistinctBy(use => use.Project).Count() > 1
         from use in table
         where use.Project != "PlanetarySurvival.Storage"
@@ -48,7 +48,7 @@ public static partial class LayerRules
     /// <summary>On PostgreSQL, a statement outside a SERIALIZABLE transaction is not ordered against the fences.</summary>
     public static IEnumerable<Problem> ImplicitTransactions(SourceTree tree) =>
         from file in tree.CSharp
-        where LayeredProjects.Contains(file.Path.Split('/')[0]) && !NeedNoIsolation.Contains(Path.GetFileNameWithoutExtension(file.Path))
+        where LayeredProjects.Contains(file.Parts[0]) && !NeedNoIsolation.Contains(Path.GetFileNameWithoutExtension(file.Path))
         from match in ImplicitStatement().Matches(file.Text)
         select new Problem(file.Path, file.LineAt(match.Index), "Use RunSerializableAsync, ReadRowsAsync or ChangeRowsAsync.");
 

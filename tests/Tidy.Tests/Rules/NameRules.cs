@@ -33,7 +33,7 @@ public static partial class NameRules
         foreach (var file in tree.CSharp.Where(file => !file.Path.StartsWith("tests/", StringComparison.Ordinal)))
         {
             // Options of a library's caller are given as an argument; those of a program come from its configuration and name a section.
-            if (!IsProgram(file.Path))
+            if (!IsProgram(file.Parts[0]))
                 continue;
 
             var code = string.Join('\n', file.CodeLines);
@@ -45,8 +45,8 @@ public static partial class NameRules
         }
     }
 
-    private static bool IsProgram(string path) =>
-        path.Split('/')[0] is "GameServer" or "MeshCoordinator" or "Gateway" or "PlanetarySurvival.ServiceDefaults"
+    private static bool IsProgram(string project) =>
+        project is "GameServer" or "MeshCoordinator" or "Gateway" or "PlanetarySurvival.ServiceDefaults"
             or "PlanetarySurvival.Simulation" or "PlanetarySurvival.Storage" or "PlanetarySurvival.Gossip";
 
     [GeneratedRegex(@"\b(?:class|struct|interface|enum|record(?: struct| class)?)\s+(\w+)")]

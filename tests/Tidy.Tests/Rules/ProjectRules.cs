@@ -14,10 +14,11 @@ public static partial class ProjectRules
     private static readonly Dictionary<string, string[]> MayUse = new()
     {
         ["PlanetarySurvival.AppHost"] = [.. Programs, "PlanetarySurvival.Hosting", "Bots", "Play"],
-        ["PlanetarySurvival.Hosting"] = ["PlanetarySurvival.MeshProtocol"],
+        ["PlanetarySurvival.Hosting"] = ["PlanetarySurvival.MeshProtocol", "PlanetarySurvival.Platform"],
         ["PlanetarySurvival.MeshProtocol"] = [],
         ["PlanetarySurvival.Templates"] = [],
-        ["PlanetarySurvival.ServiceDefaults"] = [],
+        ["PlanetarySurvival.Platform"] = [],
+        ["PlanetarySurvival.ServiceDefaults"] = ["PlanetarySurvival.Platform"],
         ["PlanetarySurvival.Contracts"] = [],
         ["PlanetarySurvival.World"] = ["PlanetarySurvival.Contracts"],
         ["PlanetarySurvival.Game"] = ["PlanetarySurvival.World"],

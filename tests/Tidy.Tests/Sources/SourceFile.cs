@@ -22,7 +22,10 @@ public sealed record SourceFile(string Path, string Text)
     /// <summary>How the name ends, with the dot.</summary>
     public string Extension => System.IO.Path.GetExtension(Path);
 
-    public bool IsTemplate => Path.StartsWith("PlanetarySurvival.Templates/Game/", StringComparison.Ordinal);
+    /// <summary>The parts of the path, from the project's folder on if the project is a library or at the top level.</summary>
+    public string[] Parts => [.. Path.Split('/').SkipWhile(part => part == "libraries")];
+
+    public bool IsTemplate => Path.StartsWith("libraries/PlanetarySurvival.Templates/Game/", StringComparison.Ordinal);
 
     /// <summary>The number of the line that a place in the text lies on, from 1.</summary>
     public int LineAt(int index) => Text.AsSpan(0, index).Count('\n') + 1;

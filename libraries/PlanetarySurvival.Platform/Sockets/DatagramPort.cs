@@ -69,7 +69,7 @@ public sealed class DatagramPort : IDisposable
 
     /// <summary>Takes a port; 0 takes a free one.</summary>
     /// <param name="port">Which.</param>
-    /// <param name="name">How <see cref="EndpointOptions"/> calls it.</param>
+    /// <param name="name">Its setting under <c>Endpoints</c>.</param>
     public void Bind(int port, string name)
     {
         try
@@ -80,7 +80,7 @@ public sealed class DatagramPort : IDisposable
         {
             throw new InvalidOperationException(
                 $"Cannot open UDP port {port} on {_address} ({exception.SocketErrorCode}); another process may be using it. " +
-                $"Set {EndpointOptions.Section}:{name} to another port.",
+                $"Set Endpoints:{name} to another port.",
                 exception);
         }
     }
@@ -150,13 +150,13 @@ public sealed class DatagramPort : IDisposable
         }
     }
 
-    /// <summary>The address to bind for <see cref="EndpointOptions.Host"/>.</summary>
+    /// <summary>The address to bind for <c>Endpoints:Host</c>.</summary>
     public static IPAddress AddressOf(string host) => host switch
     {
         "*" => Socket.OSSupportsIPv6 ? IPAddress.IPv6Any : IPAddress.Any,
         "localhost" => IPAddress.Loopback,
         _ when IPAddress.TryParse(host, out var address) => address,
-        _ => throw new InvalidOperationException($"{EndpointOptions.Section}:Host is '{host}'; it must be an IP address, localhost or *."),
+        _ => throw new InvalidOperationException($"Endpoints:Host is '{host}'; it must be an IP address, localhost or *."),
     };
 
     internal void CountReceived(int bytes)
