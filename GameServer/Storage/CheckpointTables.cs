@@ -10,6 +10,9 @@ namespace PlanetarySurvival.GameServer.Storage;
 /// <summary>The statements of a <see cref="CheckpointCommit"/>. They throw what the database throws.</summary>
 internal sealed class CheckpointTables(NpgsqlConnection connection, CancellationToken cancellation) : ICheckpointTables
 {
+    // CockroachDB refuses a message above 16 MiB.
+    private const int PartBytesMax = 4 << 20;
+
     /// <summary>A save is repeated unchanged, so with a fixed time-out one that has grown during an outage would fail for ever.</summary>
     public static TimeSpan ExtraTime(SaveRegion save) => StorageLimits.SaveTimePerRow * (save.Players.Count + save.Chunks.Count + save.Entities.Count);
 
@@ -33,21 +36,38 @@ internal sealed class CheckpointTables(NpgsqlConnection connection, Cancellation
 
     public async Task<Checkpoint?> ReadHeldAsync(LogPosition entry)
     {
-        await using var command = connection.Command(CheckpointsSql.ReadHeld, Packed(SharedSpace.Of(entry.Region)), (long)entry.Epoch, (long)entry.Number);
-        await using var reader = await command.ExecuteReaderAsync(cancellation);
-        return await reader.ReadAsync(cancellation) && HeldCheckpointFormat.TryRead(reader.GetFieldValue<byte[]>(2)) is { } save &&
-            save.Position.Includes(entry)
-            ? new Checkpoint(save, reader.GetString(0), reader.GetGuid(1))
-            : null;
+        var rows = await connection.ReadRowsAsync(
+            CheckpointsSql.ReadHeld, [Packed(SharedSpace.Of(entry.Region)), (long)entry.Epoch, (long)entry.Number],
+            row => (row.GetString(0), row.GetGuid(1), row.GetFieldValue<byte[]>(2), new[] { row[3], row[4], row[5] }), cancellation);
+        if (rows is not [var (server, incarnation, body, key)])
+            return null;
+
+        if (body.Length == 0)
+        {
+            var parts = await connection.ReadRowsAsync(CheckpointsSql.ReadHeldParts, key, row => (byte[])row[0], cancellation);
+            body = [.. parts.SelectMany(part => part)];
+        }
+
+        return HeldCheckpointFormat.TryRead(body) is { } save && save.Position.Includes(entry) ? new(save, server, incarnation) : null;
     }
 
+    /// <summary>A server that does not know the parts cannot read the empty body, and leaves the commit to this one's retry.</summary>
     public async Task HoldAsync(Checkpoint checkpoint)
     {
         var (save, server, incarnation) = checkpoint;
-        await using var command = connection.Command(
-            CheckpointsSql.Hold, (long)save.Region.Packed, (long)save.Epoch, (long)save.Number, server, incarnation, HeldCheckpointFormat.Write(save));
+        var (region, epoch, number) = ((long)save.Region.Packed, (long)save.Epoch, (long)save.Number);
+        var body = HeldCheckpointFormat.Write(save);
+        var isSplit = body.Length > PartBytesMax;
+        await using var command = connection.Command(CheckpointsSql.Hold, region, epoch, number, server, incarnation, isSplit ? [] : body);
         command.CommandTimeout += (int)ExtraTime(save).TotalSeconds;
-        await command.ExecuteNonQueryAsync(cancellation);
+        if (await command.ExecuteNonQueryAsync(cancellation) == 0 || !isSplit)
+            return;
+
+        await using var batch = new NpgsqlBatch(connection) { Timeout = command.CommandTimeout };
+        batch.BatchCommands.Add(Commands.ForBatch(CheckpointsSql.DeleteHeldParts, new[] { region }, epoch, number));
+        foreach (var (index, part) in body.Chunk(PartBytesMax).Index())
+            batch.BatchCommands.Add(Commands.ForBatch(CheckpointsSql.HoldPart, region, epoch, number, index, part));
+        await batch.ExecuteNonQueryAsync(cancellation);
     }
 
     public async Task<IReadOnlyList<PlayerId>> WriteAsync(IReadOnlyList<Checkpoint> group)
@@ -79,7 +99,11 @@ internal sealed class CheckpointTables(NpgsqlConnection connection, Cancellation
 
         // The first checkpoint of an epoch removes what earlier owners left.
         if (save.Needs.Count > 0 || !save.Bases.Any(position => position.Epoch == save.Epoch))
-            batch.BatchCommands.Add(Commands.ForBatch(CheckpointsSql.DeleteHeld, Packed(SharedSpace.Of(save.Region)), (long)save.Epoch, (long)save.Number));
+        {
+            object[] outdated = [Packed(SharedSpace.Of(save.Region)), (long)save.Epoch, (long)save.Number];
+            batch.BatchCommands.Add(Commands.ForBatch(CheckpointsSql.DeleteHeld, outdated));
+            batch.BatchCommands.Add(Commands.ForBatch(CheckpointsSql.DeleteHeldParts, outdated));
+        }
     }
 
     private static long[] Packed(IEnumerable<RegionId> regions) => [.. regions.Select(region => (long)region.Packed)];

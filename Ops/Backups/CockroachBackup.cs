@@ -19,8 +19,9 @@ internal sealed class CockroachBackup(Database world, string place, string passp
     /// <summary>The names of the full backups in a location, oldest first. Each includes the incremental backups that were added to it.</summary>
     public static async Task<IReadOnlyList<string>> ListAsync(Database world, string place, CancellationToken cancellation)
     {
-        await using var source = world.Server.Source();
-        var names = await source.ReadRowsAsync($"SHOW BACKUPS IN {Text(place)}", [], row => row.GetString(0).TrimStart('/'), cancellation);
+        await using var connection = await world.Server.OpenAsync(cancellation);
+        var names = await connection.ReadRowsAsync(
+            $"SHOW BACKUPS IN {Text(place)}", [], row => row.GetString(0).TrimStart('/'), cancellation);
         return [.. names.Order(StringComparer.Ordinal)];
     }
 

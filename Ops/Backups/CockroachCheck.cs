@@ -41,14 +41,15 @@ internal static class CockroachCheck
 
     private static async Task<HashSet<Fingerprint>> ReadAsync(Database database, string asOf, CancellationToken cancellation)
     {
-        await using var source = database.Server.Source();
-        var tables = await source.ReadRowsAsync(
+        // No transaction: its statements could not choose their own timestamp, and it has a deadline that a large table would miss.
+        await using var connection = await database.Server.OpenAsync(cancellation);
+        var tables = await connection.ReadRowsAsync(
             $"SELECT table_schema, table_name FROM {Quoted(database.Name)}.information_schema.tables {asOf} WHERE table_type = 'BASE TABLE'", [],
             row => $"{Quoted(row.GetString(0))}.{Quoted(row.GetString(1))}", cancellation);
         var found = new HashSet<Fingerprint>();
         foreach (var table in tables)
         {
-            found.UnionWith(await source.ReadRowsAsync(
+            found.UnionWith(await connection.ReadRowsAsync(
                 $"SELECT index_name, coalesce(fingerprint, '') FROM [SHOW EXPERIMENTAL_FINGERPRINTS FROM TABLE {Quoted(database.Name)}.{table}] {asOf}", [],
                 row => new Fingerprint(table, row.GetString(0), row.GetString(1)), cancellation));
         }

@@ -102,6 +102,16 @@ public static partial class CockroachSubset
         }
     }
 
+    /// <summary>Why CockroachDB would refuse a message that PostgreSQL or version 19.2 accepts; null if it would not.</summary>
+    /// <param name="bytes">The length of the message.</param>
+    /// <param name="statement">The statement that it contains or binds.</param>
+    /// <param name="isInTransaction">Whether an explicit transaction is open.</param>
+    public static string? ObjectionToMessage(int bytes, string statement, bool isInTransaction) =>
+        bytes > 16 << 20 ? $"a message of {bytes} bytes exceeds sql.conn.max_read_buffer_message_size, 16 MiB"
+        : isInTransaction && statement.Contains("AS OF SYSTEM TIME", StringComparison.OrdinalIgnoreCase)
+            ? "a statement in a transaction cannot have its own AS OF SYSTEM TIME"
+            : null;
+
     /// <summary>Whether it changes the schema. Beside others in a transaction it may fail there after they were committed.</summary>
     public static bool ChangesSchema(string statement) => SchemaChange().IsMatch(statement);
 

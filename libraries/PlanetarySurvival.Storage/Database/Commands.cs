@@ -14,7 +14,7 @@ public static class Commands
     public static NpgsqlBatchCommand ForBatch(string sql, params ReadOnlySpan<object> values) =>
         With(new NpgsqlBatchCommand(sql), command => command.Parameters, values);
 
-    /// <summary>Runs a statement in the connection's open transaction, and returns its rows.</summary>
+    /// <summary>Runs a statement in the connection's open transaction, if it has one, and returns its rows.</summary>
     public static async Task<List<T>> ReadRowsAsync<T>(
         this NpgsqlConnection connection, string sql, object[] values, Func<NpgsqlDataReader, T> read, CancellationToken cancellation)
     {

@@ -1,6 +1,6 @@
 namespace PlanetarySurvival.Storage;
 
-/// <summary>The statements on <c>region_journals</c>, <c>held_checkpoints</c> and <c>region_lumps</c>.</summary>
+/// <summary>The statements on <c>region_journals</c>, <c>held_checkpoints</c> with its parts, and <c>region_lumps</c>.</summary>
 public static class CheckpointsSql
 {
     public const string DeleteBodies = "DELETE FROM region_lumps WHERE region = ANY($1) AND lump = ANY($2)";
@@ -52,13 +52,20 @@ public static class CheckpointsSql
 
     public const string ReadHeld =
         """
-        SELECT h.server, h.incarnation, h.body FROM held_checkpoints AS h
+        SELECT h.server, h.incarnation, h.body, h.region, h.epoch, h.number FROM held_checkpoints AS h
         JOIN region_fences AS f ON f.region = h.region AND f.epoch = h.epoch AND f.incarnation = h.incarnation
         WHERE h.region = ANY($1) AND f.region = ANY($1) AND (h.epoch > $2 OR (h.epoch = $2 AND h.number >= $3))
         LIMIT 1
         """;
 
     public const string DeleteHeld = "DELETE FROM held_checkpoints WHERE region = ANY($1) AND (epoch <> $2 OR number <= $3)";
+
+    public const string HoldPart = "INSERT INTO held_checkpoint_parts (region, epoch, number, part, body) VALUES ($1, $2, $3, $4, $5)";
+
+    public const string ReadHeldParts =
+        "SELECT body FROM held_checkpoint_parts WHERE region = $1 AND epoch = $2 AND number = $3 ORDER BY part";
+
+    public const string DeleteHeldParts = "DELETE FROM held_checkpoint_parts WHERE region = ANY($1) AND (epoch <> $2 OR number <= $3)";
 
     public const string ReadMetadata =
         """

@@ -1,7 +1,9 @@
+using Npgsql;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.GameServer.Storage;
 using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.GameServer.Tests.Storage;
 
@@ -61,6 +63,36 @@ public sealed class CheckpointCommitTests(WorldDatabase world) : IClassFixture<W
         Assert.Equal((JournalUse.Needed, heir, $"{_a}", 4), (rows.Notes[_a].Use, rows.Notes[_a].Heir, rows.Notes[_a].Server, rows.Notes[_a].Transfers[0]));
         Assert.Equal(SaveOutcome.Committed, (await SaveAsync(first)).Outcome);
         Assert.Equal(0, await world.ScalarAsync<long>($"SELECT count(*) FROM held_checkpoints WHERE region IN ({Ids})"));
+    }
+
+    [Fact]
+    public async Task A_checkpoint_above_the_message_limit_of_CockroachDB_is_held_in_parts_and_committed_whole()
+    {
+        PostgresServer.Require();
+        await using var proxy = new StatementProxy(world.ConnectionString, Task.FromResult);
+        await using var source = NpgsqlDataSource.Create($"{proxy.ConnectionString};Pooling=false");
+        foreach (var region in (RegionId[])[_a, _b])
+            _tables[region] = new PlayerTable(source, $"{region}", Guid.NewGuid());
+        var (first, second) = (Large(Save(_a, 5, At(_b, 6))), Large(Save(_b, 6, At(_a, 5))));
+        var countParts = $"SELECT count(*) FROM held_checkpoint_parts WHERE region IN ({Ids})";
+
+        // An earlier checkpoint is replaced, and a repetition adds nothing.
+        foreach (var save in (SaveRegion[])[first with { Number = 4 }, first, first])
+            Assert.Equal((SaveOutcome.Held, 5), ((await SaveAsync(save)).Outcome, await world.ScalarAsync<long>(countParts)));
+        Assert.Equal((SaveOutcome.Committed, "5 6"), ((await SaveAsync(second)).Outcome, await NumbersAsync()));
+
+        var stored = (await Table(_a).LoadAsync(new LoadRegion(_a, 1), default)).Chunks.ToDictionary(chunk => chunk.Chunk);
+        Assert.All(first.Chunks, chunk => Assert.True(chunk.Delta.SequenceEqual(stored[chunk.Chunk].Delta)));
+        Assert.Equal(0, await world.ScalarAsync<long>(countParts));
+        Assert.Null(HeldCheckpointFormat.TryRead([]));
+
+        static SaveRegion Large(SaveRegion save) => save with
+        {
+            Chunks = [.. Enumerable.Range(0, 1000).Select(i => new ChunkEdits(
+                Offset(ChunkId.At(save.Region.Origin), i), 8, [.. Enumerable.Repeat((byte)i, 17_000)]))],
+        };
+
+        static ChunkId Offset(ChunkId corner, int i) => new(corner.X + i % 10, corner.Y + i / 10 % 10, corner.Z + i / 100);
     }
 
     [Fact]

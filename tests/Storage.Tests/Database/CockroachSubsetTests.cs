@@ -50,6 +50,18 @@ public sealed class CockroachSubsetTests
         Assert.Contains("not alone in its transaction", refusal.Message, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("SELECT $1", 16 << 20, "16 MiB")]
+    [InlineData("SELECT $1 FROM players AS OF SYSTEM TIME '-1s'", 1, "cannot have its own")]
+    public async Task The_proxy_refuses_what_the_log_does_not_show(string sql, int bytes, string reason)
+    {
+        var proxy = new StatementProxy(await SharedPostgres.CreateDatabaseAsync(), sent => Task.FromResult(sent.Split(" FROM ")[0]));
+        await using (var source = NpgsqlDataSource.Create($"{proxy.ConnectionString};Pooling=false"))
+            await source.ChangeRowsAsync(sql, [new byte[bytes]], default);
+
+        Assert.Contains(reason, (await Assert.ThrowsAsync<TrueException>(() => proxy.DisposeAsync().AsTask())).Message);
+    }
+
     private static async Task SendAsync(string sql)
     {
         await using var server = await PostgresServer.StartAsync();
