@@ -29,6 +29,7 @@ internal static class AdmissionSetup
     {
         var isDevelopment = builder.Environment.IsDevelopment();
 
+        builder.Services.AddSingleton(new ServiceKeys(builder.Configuration));
         builder.Services.AddAuthorizationBuilder()
             .AddPolicy(LocalDevelopmentOrToken, policy => policy.RequireAssertion(context =>
                 context.User.Identity?.IsAuthenticated == true || (isDevelopment && IsFromHere(context))))

@@ -22,8 +22,13 @@ internal sealed class ApiKeyHandler(
 {
     public const string Name = "ApiKey";
 
+    public static bool HasKey(HttpContext context) => Read(context.Request) is not null || ServiceOf(context) is not null;
+
+    private static (string Name, OperatorRole Role)? ServiceOf(HttpContext context) =>
+        context.RequestServices.GetRequiredService<ServiceKeys>().Find(context.Request);
+
     /// <summary>The key that a request shows, if any.</summary>
-    public static ApiKey? Read(HttpRequest request)
+    private static ApiKey? Read(HttpRequest request)
     {
         if (!AuthenticationHeaderValue.TryParse(request.Headers.Authorization, out var header) || header.Parameter is not { } value)
             return null;
@@ -49,13 +54,20 @@ internal sealed class ApiKeyHandler(
 
     protected override async Task<AuthenticateResult> HandleAuthenticateAsync()
     {
+        if (ServiceOf(Context) is { } service)
+            return Accept($"{service.Name} (service key)", service.Role);
         if (Read(Request) is not { } key)
             return AuthenticateResult.NoResult();
         if ((IsOfLocalRun(key) ? ("ops on this machine", OperatorRole.Admin) : await ApiKeyRows.UseAsync(database, key, Context.RequestAborted))
             is not var (name, role))
             return AuthenticateResult.Fail("The API key is unknown or has expired.");
 
-        var identity = new ClaimsIdentity([new Claim(ClaimTypes.Name, $"{name} ({key})"), new Claim(ClaimTypes.Role, $"{role}")], Name);
+        return Accept($"{name} ({key})", role);
+    }
+
+    private static AuthenticateResult Accept(string name, OperatorRole role)
+    {
+        var identity = new ClaimsIdentity([new Claim(ClaimTypes.Name, name), new Claim(ClaimTypes.Role, $"{role}")], Name);
         return AuthenticateResult.Success(new AuthenticationTicket(new ClaimsPrincipal(identity), Name));
     }
 

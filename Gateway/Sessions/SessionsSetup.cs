@@ -23,7 +23,7 @@ internal static class SessionsSetup
         builder.Services.AddSingleton<LoginStore>();
 
         builder.Services.AddAuthentication(JwtOrKey).AddJwtBearer().AddPolicyScheme(JwtOrKey, null, either => either.ForwardDefaultSelector =
-            context => ApiKeyHandler.Read(context.Request) is null ? JwtBearerDefaults.AuthenticationScheme : ApiKeyHandler.Name);
+            context => ApiKeyHandler.HasKey(context) ? ApiKeyHandler.Name : JwtBearerDefaults.AuthenticationScheme);
         builder.Services.AddOptions<JwtBearerOptions>(JwtBearerDefaults.AuthenticationScheme).Configure<PlayerTokens>((bearer, tokens) =>
         {
             bearer.MapInboundClaims = false;

@@ -44,6 +44,27 @@ public sealed class OperatorTests(GatewayFixture fixture) : IClassFixture<Gatewa
     }
 
     [Fact]
+    public async Task A_service_key_from_the_settings_has_its_role_and_its_name_in_the_audit_log()
+    {
+        var (shop, site) = (new string('s', 32), new string('w', 32));
+        await using var gateway = await GatewayUnderTest.StartAsync(fixture.Mesh, fixture.Database, new Dictionary<string, string>
+        {
+            ["ServiceKeys__Operator__shop"] = $"{shop}\r\n",
+            ["ServiceKeys__service__site"] = site,
+        });
+        await gateway.FollowsAsync(fixture.Mesh);
+
+        var answers = new List<int>();
+        foreach (var key in new[] { shop, site, shop[1..], $"{shop}s" })
+            answers.Add((int)(await gateway.SendAsync(HttpMethod.Put, "/coordinator/inside", null, key)).StatusCode);
+        using var audit = await SendAsync(HttpMethod.Get, "/v1/admin/audit", await KeyAsync(OperatorRole.Admin));
+
+        Assert.Equal([200, 403, 401, 401], answers);
+        Assert.Contains("shop (service key)", await audit.Content.ReadAsStringAsync());
+        Assert.Equal(HttpStatusCode.Forbidden, (await gateway.SendAsync(HttpMethod.Get, "/v1/admin/keys", null, shop)).StatusCode);
+    }
+
+    [Fact]
     public async Task Players_and_strangers_may_do_none_of_it()
     {
         var (_, token) = await fixture.Gateway.LogInAsync(fixture.NewName());

@@ -46,6 +46,8 @@ public sealed class TypedSettingsTests(GatewayFixture fixture) : IClassFixture<G
     [InlineData("Jwt__Lifetime", "15 months", "'Jwt:Lifetime' to type 'System.TimeSpan'. Expected a duration with a unit")]
     [InlineData("Gateway__TrustedProxies", "10.0.0.0/8, 10.1", "Gateway:TrustedProxies contains '10.1'")]
     [InlineData("Steam__ApiKey", "hunter2", "Steam:AppId and Steam:ApiKey must be set together")]
+    [InlineData("ServiceKeys__Operator__shop", "hunter2", "ServiceKeys:Operator:shop must be at least 32")]
+    [InlineData("ServiceKeys__shop", "hunter2", "ServiceKeys:shop must be ServiceKeys:ROLE:NAME")]
     [InlineData("Meta__Url", "http://meta.example", "Meta:Url must be an https URL")]
     [Trait("Tier", "2")]
     public async Task An_invalid_setting_is_named_without_a_secret_or_a_stack_trace(string name, string value, string reason)
