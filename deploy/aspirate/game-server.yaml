@@ -5,6 +5,7 @@ metadata:
   name: game-server
 spec:
   replicas: 3
+  strategy: { type: RollingUpdate, rollingUpdate: { maxSurge: 1, maxUnavailable: 0 } }
   template:
     spec:
       terminationGracePeriodSeconds: 60
@@ -23,6 +24,7 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: status.podIP
+            - { name: Tickets__Secret, valueFrom: { secretKeyRef: { name: mesh-secrets, key: ticket-secret } } }
           volumeMounts:
             - name: data
               mountPath: /data

@@ -1,5 +1,4 @@
-# What aspirate loses of the manifest, put back: docs/deploy.md. Apply it over its output:
-#   kubectl kustomize --load-restrictor LoadRestrictionsNone deploy/aspirate | kubectl apply -f -
+# Adds to the output of aspirate what the manifest cannot say. The script "apply" beside it applies this; see docs/deploy.md.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:
@@ -36,8 +35,30 @@ patches:
     patch: |
       - { op: test, path: /spec/ports/3/name, value: gossip }
       - { op: add, path: /spec/ports/3/protocol, value: UDP }
+  # Each "generate" draws new secrets, and puts them into ConfigMaps. The pods take theirs from the Secret that "apply" creates once.
+  - target:
+      kind: ConfigMap
+      name: .*-env
+    patch: |
+      apiVersion: v1
+      kind: ConfigMap
+      metadata: { name: any }
+      data: { Mesh__Secret: null, Tickets__Secret: null, Accounts__Keys: null }
+  - path: cockroachdb.yaml
+  - path: gateway.yaml
   - path: game-server.yaml
   - path: mesh-coordinators.yaml
+  - target:
+      kind: Deployment
+      name: (game-server|gateway|mesh-coordinator-.*)
+    patch: |
+      - { op: replace, path: /spec/minReadySeconds, value: 15 }
+      - op: add
+        path: /spec/template/spec/containers/0/readinessProbe
+        value: { httpGet: { path: /ready, port: http }, periodSeconds: 2, timeoutSeconds: 5, failureThreshold: 4 }
+      - op: add
+        path: /spec/template/spec/containers/0/env/-
+        value: { name: Mesh__Secret, valueFrom: { secretKeyRef: { name: mesh-secrets, key: mesh-secret } } }
   - target:
       kind: StatefulSet
       name: cockroachdb

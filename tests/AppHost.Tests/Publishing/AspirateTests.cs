@@ -5,10 +5,12 @@ using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.AppHost.Tests.Publishing;
 
-/// <summary>The patch in <c>deploy/aspirate</c>, over what aspirate 9.1 makes of the manifest: no protocols, one replica, 1 GiB.</summary>
+/// <summary>The overlay in <c>deploy/aspirate</c>, over the recorded output of aspirate 9.1.</summary>
 [Trait("Tier", "2")]
 public sealed class AspirateTests : IDisposable
 {
+    private static readonly string Recorded = SourceRoot.Find("tests", "Fixtures", "aspirate");
+
     private readonly string _folder = Directory.CreateTempSubdirectory("aspirate-").FullName;
 
     public void Dispose() => Directory.Delete(_folder, recursive: true);
@@ -23,7 +25,9 @@ public sealed class AspirateTests : IDisposable
         Assert.Equal(3, servers.Spec.Replicas);
         Assert.Equal(["game", "gossip"], container.Ports.Where(port => port.Protocol == "UDP").Select(port => port.Name));
         Assert.Equal(6, container.Ports.Count);
-        Assert.Equal(["metadata.name", "status.podIP", "status.podIP"], container.Env.Select(variable => variable.ValueFrom.FieldRef.FieldPath));
+        Assert.Equal(
+            ["metadata.name", "status.podIP", "status.podIP"],
+            container.Env.Select(variable => variable.ValueFrom.FieldRef?.FieldPath).OfType<string>());
         Assert.Equal("/data", container.VolumeMounts.Single().MountPath);
         var service = objects.OfType<V1Service>().Single(s => s.Name() == "game-server");
         Assert.Equal([7777, 7946], service.Spec.Ports.Where(port => port.Protocol == "UDP").Select(port => port.Port));
@@ -46,39 +50,50 @@ public sealed class AspirateTests : IDisposable
             objects.OfType<V1StatefulSet>().Select(s => $"{s.Name()} {s.Spec.VolumeClaimTemplates.Single().Spec.Resources.Requests["storage"]}").Order());
     }
 
+    [Fact]
+    public async Task No_generated_secret_is_applied_and_an_update_replaces_one_pod_at_a_time()
+    {
+        var objects = await ApplyAsync();
+
+        var secrets = (
+            from resource in Resources()
+            from variable in resource.Value!["env"]?.AsObject() ?? []
+            let parameter = Resources().SingleOrDefault(one => $"{variable.Value}" == $"{{{one.Key}.value}}").Key
+            where parameter is not null
+            select (Program: resource.Key, Variable: variable.Key, Key: parameter)).ToList();
+        Assert.Equal(8, secrets.Count);
+        foreach (var (program, variable, key) in secrets)
+        {
+            var container = Deployment(program).Template.Spec.Containers.Single();
+            Assert.DoesNotContain(variable, objects.OfType<V1ConfigMap>().Single(one => one.Name() == $"{program}-env").Data);
+            Assert.Equal(key, container.Env.Single(one => one.Name == variable).ValueFrom.SecretKeyRef.Key);
+            Assert.Equal("/ready", container.ReadinessProbe.HttpGet.Path);
+        }
+
+        Assert.All(["game-server", "gateway"], name => Assert.Equal("0", Deployment(name).Strategy.RollingUpdate.MaxUnavailable.Value));
+        var database = objects.OfType<V1StatefulSet>().Single(one => one.Name() == "cockroachdb").Spec.Template.Spec.Containers.Single();
+        Assert.Contains("CREATE DATABASE", database.StartupProbe.Exec.Command[^1]);
+
+        V1DeploymentSpec Deployment(string name) => objects.OfType<V1Deployment>().Single(one => one.Name() == name).Spec;
+    }
+
+    /// <summary>If this fails, generate it again as <c>tests/Fixtures/README.md</c> says.</summary>
+    [Fact]
+    public async Task The_recorded_output_has_the_resources_and_ports_of_the_manifest() => Assert.Equal(
+        Resources().Where(one => one.Value!["bindings"] is not null)
+            .Select(one => $"{one.Key}: {string.Join(' ', one.Value!["bindings"]!.AsObject().Select(port => port.Key))}").Order(),
+        new ClusterObjects(await Published.ToolAsync("kubectl", "kustomize", Recorded)).All.OfType<V1Service>()
+            .Select(one => $"{one.Name()}: {string.Join(' ', one.Spec.Ports.Select(port => port.Name))}").Order());
+
+    private static JsonObject Resources() =>
+        JsonNode.Parse(File.ReadAllText(SourceRoot.Find("aspire-manifest.json")))!["resources"]!.AsObject();
+
     private async Task<List<IKubernetesObject<V1ObjectMeta>>> ApplyAsync()
     {
         Copy(SourceRoot.Find("deploy", "aspirate"), Path.Combine(_folder, "deploy", "aspirate"));
-        var output = Directory.CreateDirectory(Path.Combine(_folder, "PlanetarySurvival.AppHost", "aspirate-output")).FullName;
-        var resources = JsonNode.Parse(File.ReadAllText(SourceRoot.Find("aspire-manifest.json")))!["resources"]!.AsObject();
-        File.WriteAllText(Path.Combine(output, "kustomization.yaml"), "resources: [objects.yaml]");
-        File.WriteAllLines(
-            Path.Combine(output, "objects.yaml"), resources.Where(one => one.Value!["bindings"] is not null).Select(one => Objects(one.Key, one.Value!)));
-
+        Copy(Recorded, Path.Combine(_folder, "PlanetarySurvival.AppHost", "aspirate-output"));
         return new ClusterObjects(await Published.ToolAsync(
             "kubectl", "kustomize", "--load-restrictor", "LoadRestrictionsNone", Path.Combine(_folder, "deploy", "aspirate"))).All;
-    }
-
-    /// <summary>The fields that the overlay depends on, with one port for each binding in the manifest's order.</summary>
-    private static string Objects(string name, JsonNode resource)
-    {
-        const string Claims = ", volumeClaimTemplates: [{ spec: { resources: { requests: { storage: 1Gi } } } }]";
-        var isStateful = resource["volumes"] is not null;
-        return $$"""
-            ---
-            apiVersion: apps/v1
-            kind: {{(isStateful ? "StatefulSet" : "Deployment")}}
-            metadata: { name: {{name}} }
-            spec: { replicas: 1, template: { spec: { containers: [{ name: {{name}}, ports: [{{Ports("containerPort")}}] }] } }{{(isStateful ? Claims : "")}} }
-            ---
-            apiVersion: v1
-            kind: Service
-            metadata: { name: {{name}} }
-            spec: { ports: [{{Ports("port")}}] }
-            """;
-
-        string Ports(string field) =>
-            string.Join(", ", resource["bindings"]!.AsObject().Select(binding => $"{{ name: {binding.Key}, {field}: {binding.Value!["targetPort"]} }}"));
     }
 
     private static void Copy(string from, string to)
@@ -87,5 +102,7 @@ public sealed class AspirateTests : IDisposable
 
         foreach (var file in Directory.EnumerateFiles(from))
             File.Copy(file, Path.Combine(to, Path.GetFileName(file)));
+        foreach (var folder in Directory.EnumerateDirectories(from))
+            Copy(folder, Path.Combine(to, Path.GetFileName(folder)));
     }
 }

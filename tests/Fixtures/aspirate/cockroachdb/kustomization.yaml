@@ -1,0 +1,12 @@
+resources:
+- statefulset.yaml
+- service.yaml
+
+generatorOptions:
+  disableNameSuffixHash: true
+
+configMapGenerator:
+- name: cockroachdb-env
+  literals:
+    - COCKROACH_DATABASE=world
+
