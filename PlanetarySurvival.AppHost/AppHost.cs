@@ -3,13 +3,23 @@ using PlanetarySurvival.AppHost.Playing;
 using PlanetarySurvival.AppHost.Precompiling;
 using PlanetarySurvival.Hosting;
 
-// MeshHost.cs describes the mesh itself: database, cache, coordinators, game servers, gateway and monitoring.
-return await MeshHost.RunAsync<Projects.GameServer, Projects.MeshCoordinator, Projects.Gateway>(args, mesh =>
-{
-    if (!mesh.Builder.ExecutionContext.IsRunMode)
-        return;
+var builder = DistributedApplication.CreateBuilder(MeshCommandLine.Parse(args));
+var mesh = builder.AddPlanetaryMesh("mesh");
 
-    mesh.Builder.AddBots<Projects.Bots>("bots", mesh.BotCount, mesh.Gateway, mesh.GameServers);
-    mesh.Builder.AddPlay<Projects.Play>("play", mesh.Gateway, mesh.Launch);
-    mesh.Builder.AddPrecompilation(mesh.Gateway.Resource, mesh.Launch);
-});
+var world = mesh.AddDatabase(); // CockroachDB, or PostgreSQL where no container engine runs
+var cache = mesh.AddCache(); // Redis
+
+var coordinators = mesh.AddCoordinators<Projects.MeshCoordinator>(world);
+var gameServers = mesh.AddGameServers<Projects.GameServer>(coordinators, world, cache);
+var gateway = mesh.AddGateway<Projects.Gateway>(coordinators, world, cache);
+
+mesh.WithMonitoring(); // Prometheus, Alertmanager and Grafana
+
+if (builder.ExecutionContext.IsRunMode)
+{
+    builder.AddBots<Projects.Bots>("bots", mesh.Resource.BotCount, gateway, gameServers);
+    builder.AddPlay<Projects.Play>("play", gateway, mesh.Resource.Launch);
+    builder.AddPrecompilation(gateway.Resource, mesh.Resource.Launch);
+}
+
+return await MeshCommandLine.RunAsync(builder);

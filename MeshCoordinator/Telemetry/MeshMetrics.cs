@@ -41,7 +41,7 @@ internal sealed class MeshMetrics
             "coordinator_changes_total", () => Reasons.Select((reason, i) => new Measurement<long>(Volatile.Read(ref _changes[i]), reason)),
             description: "Mesh changes planned by this coordinator, by reason.");
         _plan = meter.CreateHistogram(
-            "coordinator_plan_ms", description: "Duration of one planning round in milliseconds. The leader runs twenty a second.",
+            "coordinator_plan_ms", description: "Duration of one planning round in milliseconds. The leader runs 4 to 20 a second.",
             advice: new InstrumentAdvice<double> { HistogramBucketBoundaries = PlanBoundsMilliseconds });
         _players = meter.CreateHistogram(
             "coordinator_region_players", description: "Players per region, sampled by the leader every two seconds.",

@@ -1,5 +1,4 @@
 using System.Diagnostics.CodeAnalysis;
-using PlanetarySurvival.Hosting.Launch;
 
 namespace PlanetarySurvival.Hosting;
 
@@ -7,24 +6,20 @@ namespace PlanetarySurvival.Hosting;
 [Experimental("PSGAME")]
 public sealed class MeshResources
 {
-    internal MeshResources(LocalLaunch launch, IResourceBuilder<ProjectResource> gateway, IReadOnlyList<IResourceBuilder<ProjectResource>> gameServers)
-    {
-        Launch = launch;
-        Gateway = gateway;
-        GameServers = gameServers;
-    }
+    internal MeshResources(IResourceBuilder<PlanetaryMeshResource> mesh) => Mesh = mesh;
 
-    /// <summary>The application. Projects that are added to it stop before the mesh does, and are not part of the Helm chart.</summary>
+    /// <summary>The mesh, for <c>WithReference</c> and <c>WaitFor</c>.</summary>
+    public IResourceBuilder<PlanetaryMeshResource> Mesh { get; }
+
+    /// <summary>The application. Projects that are added to it stop before the mesh does.</summary>
     public IDistributedApplicationBuilder Builder => Gateway.ApplicationBuilder;
 
     /// <summary>The gateway. Clients and services use its endpoint <c>http</c>.</summary>
-    public IResourceBuilder<ProjectResource> Gateway { get; }
+    public IResourceBuilder<ProjectResource> Gateway => Mesh.Resource.Gateway;
 
     /// <summary>The game servers: locally one resource for each, and when publishing one with replicas.</summary>
-    public IReadOnlyList<IResourceBuilder<ProjectResource>> GameServers { get; }
+    public IReadOnlyList<IResourceBuilder<ProjectResource>> GameServers => Mesh.Resource.GameServers;
 
     /// <summary>The value of <c>--bots</c>, for a game that has bots.</summary>
-    public int BotCount => Launch.Bots;
-
-    internal LocalLaunch Launch { get; }
+    public int BotCount => Mesh.Resource.BotCount;
 }

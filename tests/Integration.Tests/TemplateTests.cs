@@ -16,16 +16,24 @@ public sealed partial class TemplateTests : IDisposable
     private string Game => Path.Combine(_folder, "farm");
 
     [Fact]
-    public async Task The_guide_adds_a_rule_to_a_new_game_which_runs_and_passes_its_simulator_test()
+    public async Task The_guide_adds_a_rule_to_a_new_game_which_passes_its_tests_and_runs_in_the_AppHost_of_a_studio()
     {
         await CreateAsync();
         FollowGuide(await File.ReadAllTextAsync(SourceRoot.Find("docs", "game.md")));
+        StudioProjects.AddTo(Game);
         await Dotnet.RunAsync(Game, "build", "-warnaserror");
         await ChildProcess.RunAsync(Game, ["dotnet", "test", "--no-build"]);
-        await ChildProcess.RunAsync(Game, [.. Run("AppHost"), "--publisher", "kubernetes", "--output-path", "chart"]);
+        Assert.False(Directory.Exists(Path.Combine(Game, ".data", "world")), "A test has opened the developer's world.");
+        await ChildProcess.RunAsync(Game, [.. Run("Studio"), "--publisher", "kubernetes", "--output-path", "chart"]);
         Assert.True(File.Exists(Path.Combine(Game, "chart", "charts", "platform", "files", "monitoring", "alerts.yml")));
 
-        await using var mesh = ChildProcess.Start(Game, [.. Run("AppHost"), "--ports", "free", "--servers", "2", "--no-monitoring"]);
+        await using var database = await PostgresServer.StartAsync();
+        var shopPort = FreePorts.Next();
+        await using var mesh = ChildProcess.Start(Game,
+        [
+            .. Run("Studio"), "--shop-port", $"{shopPort}", $"--ConnectionStrings:sql={database.ConnectionString}",
+            "--MeshHost:Ports=free", "--MeshHost:Servers=2", "--MeshHost:Monitoring=false",
+        ]);
         try
         {
             await Wait.UntilAsync(() => mesh.HasExited || GatewayLine().IsMatch(mesh.Output), "the mesh is up", TimeSpan.FromMinutes(4));
@@ -34,6 +42,9 @@ public sealed partial class TemplateTests : IDisposable
             await client.WaitForExitAsync(TimeSpan.FromMinutes(2));
 
             Assert.Matches(@"(?s)Cold: [6-9] degrees.*Cold: 0 degrees.*Left\.", client.Output);
+            using var http = new HttpClient();
+            Assert.Equal("Created", await http.GetStringAsync($"http://localhost:{shopPort}/buy"));
+            Assert.False(Directory.Exists(Path.Combine(Game, ".data", "world")), "The mesh has started a database of its own.");
         }
         finally
         {

@@ -2,12 +2,13 @@
 # The bots that play during the drill's steps, and what their reports must say. They log in over TLS and play through the relay.
 
 players=6
+gateway=https://$balancer
 
 # BUILD PREFIX
 start_players() {
   report=${log%.log}-$2.json
   # Real players have machines of their own. Without priority, the bots stall for seconds while the nodes are busy.
-  SSL_CERT_FILE=$work/pki/ca.crt nice -n -10 dotnet "$cache/bots-$1/Bots.dll" --gateway "https://$balancer" --count $players --relay 100 --prefix "$2" \
+  SSL_CERT_FILE=$work/pki/ca.crt nice -n -10 dotnet "$cache/bots-$1/Bots.dll" --gateway "$gateway" --count $players --relay 100 --prefix "$2" \
     --report "$report" > "${report%.json}.log" 2>&1 &
   crowd=$!
 

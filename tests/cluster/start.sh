@@ -96,7 +96,7 @@ create_volumes() {
   {
     echo "{ apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: { name: shared }, provisioner: kubernetes.io/no-provisioner }"
     for volume in $(seq 50); do
-      mkdir "$work/volumes/$volume"
+      mkdir -p "$work/volumes/$volume/lost+found"
       echo "---
 apiVersion: v1
 kind: PersistentVolume
@@ -109,11 +109,12 @@ spec: { storageClassName: shared, capacity: { storage: 100Gi }, accessModes: [Re
 
 # A layer 4 load balancer. It gives the Services its address, and hashes flows over the nodes whose health check reports a gateway.
 balance() {
-  local port hops node service
+  local port edge hops node service
   while sleep 1; do
     if [ -z "${port:-}" ]; then
-      port=$(k get service game-server-lb -o 'jsonpath={.spec.healthCheckNodePort}') || continue
-      for service in game-server-lb gateway-lb; do
+      edge=$(k get service game-server-lb gateway-edge --ignore-not-found -o name) && [ -n "$edge" ] || continue
+      port=$(k get "$edge" -o 'jsonpath={.spec.healthCheckNodePort}') || continue
+      for service in "${edge#*/}" gateway-lb; do
         k patch service "$service" --subresource=status -p "{\"status\": {\"loadBalancer\": {\"ingress\": [{\"ip\": \"$balancer\"}]}}}" || port=
       done
     fi

@@ -19,8 +19,9 @@ internal static class CacheSetup
     /// </summary>
     public static IResourceBuilder<ConnectionStringResource> AddCache(this IDistributedApplicationBuilder builder, string name, LocalLaunch launch)
     {
+        var server = launch.NamePart(builder, "redis");
         if (builder.ExecutionContext.IsPublishMode)
-            return launch.IsForKubernetes ? builder.AddOfPlatform(name) : builder.Connect(name, builder.AddDeployedCache());
+            return launch.IsForKubernetes ? builder.AddOfPlatform(name) : builder.Connect(name, builder.AddDeployedCache(server));
 
         var port = launch.Ports.TakeOrMove("cache", "tcp", Port);
 
@@ -28,16 +29,16 @@ internal static class CacheSetup
             launch.Remarks.Add($"The cache listens on port {port} because port {Port} is in use.");
 
         if (launch.Engine is not null)
-            return builder.Connect(name, builder.AddContainer("redis", Image, ImageTag).WithEndpoint(port, Port, "tcp", "tcp", isProxied: false));
+            return builder.Connect(name, builder.AddContainer(server, Image, ImageTag).WithEndpoint(port, Port, "tcp", "tcp", isProxied: false));
 
         var (command, arguments) = LocalServer(port, launch, builder.AppHostAssembly);
 
-        return builder.Connect(name, builder.AddExecutable("redis", command, "/", arguments).WithEndpoint(port, port, "tcp", "tcp", isProxied: false));
+        return builder.Connect(name, builder.AddExecutable(server, command, "/", arguments).WithEndpoint(port, port, "tcp", "tcp", isProxied: false));
     }
 
     /// <summary>When deployed, Redis persists its data, so that the cache need not be rebuilt after a restart.</summary>
-    private static IResourceBuilder<ContainerResource> AddDeployedCache(this IDistributedApplicationBuilder builder) =>
-        builder.AddContainer("redis", Image, ImageTag)
+    private static IResourceBuilder<ContainerResource> AddDeployedCache(this IDistributedApplicationBuilder builder, string server) =>
+        builder.AddContainer(server, Image, ImageTag)
             .WithEndpoint(Port, Port, "tcp", "tcp", isProxied: false)
             .WithArgs("--save", "60", "1", "--appendonly", "yes")
             .WithVolume(Volume, "/data");
@@ -53,7 +54,15 @@ internal static class CacheSetup
         }
 
         launch.Remarks.Add("Cache: embedded (Garnet).");
-        return (BuiltPrograms.Dotnet, ["exec", BuiltPrograms.AppHost(appHost), .. EmbeddedCache.Arguments(port)]);
+
+        // This assembly's entry point, with the AppHost's dependencies.
+        var host = BuiltPrograms.AppHost(appHost);
+        return (BuiltPrograms.Dotnet,
+        [
+            "exec", "--runtimeconfig", Path.ChangeExtension(host, "runtimeconfig.json"),
+            "--depsfile", Path.ChangeExtension(host, "deps.json"),
+            Path.Combine(Path.GetDirectoryName(host)!, "PlanetarySurvival.Hosting.dll"), number,
+        ]);
     }
 
     private static IResourceBuilder<ConnectionStringResource> Connect<T>(this IDistributedApplicationBuilder builder, string name, IResourceBuilder<T> server)

@@ -17,8 +17,8 @@ internal static class CoordinatorSetup
     private const string DeployedFolder = "/data";
 
     /// <summary>
-    /// Adds coordinators that know each other as members of one Raft group, in the order of their names, and returns those that others are to be told of. On
-    /// Kubernetes that is none: they are one StatefulSet, and the chart lists as many as it is installed with.
+    /// Adds coordinators that know each other as members of one Raft group, in the order of their names.
+    /// On Kubernetes they are one StatefulSet.
     /// </summary>
     public static IReadOnlyList<IResourceBuilder<ProjectResource>> AddCoordinators<TProject>(
         this IDistributedApplicationBuilder builder, string name, int count, LocalLaunch launch, Action<IResourceBuilder<ProjectResource>> configure)
@@ -26,8 +26,9 @@ internal static class CoordinatorSetup
     {
         if (launch.IsForKubernetes)
         {
-            configure(builder.AddCoordinator<TProject>(name, 0, launch).OnKubernetes(Shape));
-            return [];
+            var all = builder.AddCoordinator<TProject>(name, 0, launch).OnKubernetes(name, Shape);
+            configure(all);
+            return [all];
         }
 
         var coordinators = Enumerable.Range(0, count).Select(j => builder.AddCoordinator<TProject>($"{name}-{j}", j, launch)).ToList();
@@ -83,7 +84,7 @@ internal static class CoordinatorSetup
     {
         // One number for both: Raft speaks TCP, gossip UDP.
         var meshPort = launch.Port(name, "raft", RaftPort + PortStep * j, RaftPort);
-        return builder.AddProgram<TProject>(name)
+        return builder.AddProgram<TProject>(launch.NamePart(builder, name))
             .WithHttp(launch.Port(name, "http", HttpPort + PortStep * j, DeployedHttpPort))
             .WithGrpc(launch.Port(name, "grpc", GrpcPort + PortStep * j, DeployedGrpcPort))
             .WithTcp(meshPort, "raft")
@@ -91,7 +92,8 @@ internal static class CoordinatorSetup
             .WithProbes()
             .WithLink("Region map", "/v1/mesh/map")
             .WithLink("Metrics", "/metrics")
-            .WithEnvironment("Raft__DataFolder", builder.ExecutionContext.IsRunMode ? launch.FolderOf(name) : DeployedFolder + "/raft");
+            .WithEnvironment(start => start.EnvironmentVariables["Raft__DataFolder"] =
+                launch.Publishes ? DeployedFolder + "/raft" : launch.StateFolderOf(name));
     }
 
     /// <summary>Each keeps its name, its address and its log, wherever its pod goes.</summary>

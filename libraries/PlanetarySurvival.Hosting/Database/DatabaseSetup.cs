@@ -9,9 +9,10 @@ namespace PlanetarySurvival.Hosting.Database;
 
 internal static class DatabaseSetup
 {
+    private const string DatabaseName = "world";
     private const int Port = 26257;
     private const string Image = "cockroachdb/cockroach";
-    private const string ImageTag = "v25.2.19";
+    private const string ImageTag = "v25.4.14";
     private const string Volume = "planetary-survival-cockroachdb";
     private const int AdminPort = 8080;
 
@@ -25,12 +26,20 @@ internal static class DatabaseSetup
         if (builder.ExecutionContext.IsPublishMode)
             return launch.IsForKubernetes ? builder.AddOfPlatform(name) : builder.AddCockroach(name, launch, Port);
 
+        launch.World = launch.Settings.Spelling(() =>
+        {
+            var world = new WorldFolder(launch.DataFolder, launch.FindEngine, launch.Remarks);
+            if (launch.IsFresh)
+                world.Discard();
+            return world.Open().World;
+        });
+
         var port = launch.Ports.TakeOrMove("database", "tcp", Port);
 
         if (launch.Ports.HasMoved(port, Port))
             launch.Remarks.Add($"The database listens on port {port} because port {Port} is in use.");
 
-        if (launch.World!.Volume is { } volume)
+        if (launch.World.Volume is { } volume)
         {
             launch.Remarks.Add($"Database: CockroachDB, in {volume}.");
             return builder.AddCockroach(name, launch, port);
@@ -45,20 +54,20 @@ internal static class DatabaseSetup
     private static IResourceBuilder<ConnectionStringResource> AddCockroach(
         this IDistributedApplicationBuilder builder, string name, LocalLaunch launch, int port)
     {
-        var cockroach = builder.AddContainer("cockroachdb", Image, ImageTag)
+        var cockroach = builder.AddContainer(launch.NamePart(builder, "cockroachdb"), Image, ImageTag)
             .WithEndpoint(port, Port, "tcp", "tcp", isProxied: false)
             .WithArgs("start-single-node", "--insecure", "--store=/cockroach/cockroach-data")
             .WithVolume(launch.World?.Volume?.Name ?? Volume, "/cockroach/cockroach-data");
 
         // In a local run the health check creates the database. The image's entry point would exit if it lost a race with that.
         if (launch.Publishes)
-            cockroach.WithEnvironment("COCKROACH_DATABASE", name).WithHttpEndpoint(AdminPort, AdminPort, "http", isProxied: false);
+            cockroach.WithEnvironment("COCKROACH_DATABASE", DatabaseName).WithHttpEndpoint(AdminPort, AdminPort, "http", isProxied: false);
 
         // Locally, the port is open on 127.0.0.1 only. For "localhost", Windows would spend 2 s on ::1 at each connection.
         var endpoint = cockroach.GetEndpoint("tcp");
         var host = endpoint.Property(launch.Publishes ? EndpointProperty.Host : EndpointProperty.IPV4Host);
         var connection = builder.AddConnectionString(name, ReferenceExpression.Create(
-            $"Host={host};Port={endpoint.Property(EndpointProperty.Port)};Database={name};Username=root;SSL Mode=Disable"));
+            $"Host={host};Port={endpoint.Property(EndpointProperty.Port)};Database={DatabaseName};Username=root;SSL Mode=Disable"));
 
         return connection.CheckedBy(cockroach, DatabaseHealthCheck.CreateDatabaseFirst);
     }
@@ -70,7 +79,7 @@ internal static class DatabaseSetup
         var command = folder.ServerCommand(port);
 
         // To PostgreSQL, SIGTERM means "when the last client has gone" and SIGINT "now, but in order".
-        var postgres = builder.AddExecutable("postgres", command[0], folder.WorkingDirectory, command[1..])
+        var postgres = builder.AddExecutable(launch.NamePart(builder, "postgres"), command[0], folder.WorkingDirectory, command[1..])
             .WithEndpoint(port, port, "tcp", "tcp", isProxied: false)
             .WithAnnotation(StopSignal.Interrupt);
 
@@ -89,7 +98,7 @@ internal static class DatabaseSetup
         const string user = PostgresFolder.UserName;
         var (host, number) = (endpoint.Property(EndpointProperty.IPV4Host), endpoint.Property(EndpointProperty.Port));
         var connection = builder.AddConnectionString(name, ReferenceExpression.Create(
-            $"Host={host};Port={number};Database={name};Username={user};Password={password}"));
+            $"Host={host};Port={number};Database={DatabaseName};Username={user};Password={password}"));
 
         return connection.CheckedBy(postgres, DatabaseHealthCheck.ExpectDatabase);
 
@@ -101,7 +110,7 @@ internal static class DatabaseSetup
             await folder.Programs.InstallAsync(
                 () => notifications.PublishUpdateAsync(postgres.Resource, s => s with { State = new("Installing", KnownResourceStateStyles.Info) }),
                 log, token);
-            await folder.PrepareAsync(name, (await password.Resource.GetValueAsync(token))!, log, token);
+            await folder.PrepareAsync(DatabaseName, (await password.Resource.GetValueAsync(token))!, log, token);
         }
     }
 

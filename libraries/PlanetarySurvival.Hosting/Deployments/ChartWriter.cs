@@ -1,8 +1,6 @@
 using System.Text.Json;
-using System.Text.RegularExpressions;
 using k8s;
 using k8s.Models;
-using Microsoft.Extensions.Logging.Abstractions;
 using PlanetarySurvival.ServiceDefaults;
 using YamlDotNet.Core;
 using YamlDotNet.Core.Events;
@@ -11,23 +9,23 @@ using YamlDotNet.RepresentationModel;
 namespace PlanetarySurvival.Hosting.Deployments;
 
 /// <summary>Writes the programs of the graph as a Helm chart: their templates, <c>values.yaml</c> and <c>Chart.yaml</c>.</summary>
-internal sealed partial class ChartWriter(string folder, DistributedApplicationExecutionContext execution)
+internal sealed class ChartWriter(string folder, DistributedApplicationExecutionContext execution)
 {
     /// <summary>Replaces the templates of a chart that is in the folder already.</summary>
     /// <exception cref="DistributedApplicationException">A setting cannot be deployed, or the folder has templates of something that is no chart.</exception>
-    public async Task WriteAsync(IEnumerable<ProjectResource> programs, CancellationToken cancellationToken)
+    public async Task WriteAsync(ChartModel model, CancellationToken cancellationToken)
     {
         var (templates, chart) = (Path.Combine(folder, "templates"), Path.Combine(folder, "Chart.yaml"));
         if (Directory.Exists(templates) && !File.Exists(chart))
             throw new DistributedApplicationException($"Refusing to overwrite '{folder}': it has a templates folder but no Chart.yaml, so it is not a chart.");
 
-        var described = new List<(KubernetesResource Objects, Dictionary<string, string> Settings)>();
-        foreach (var program in programs.OrderBy(program => program.Name, StringComparer.Ordinal))
-            described.Add(await DescribeAsync(program, cancellationToken));
+        var described = new List<KubernetesResource>();
+        foreach (var (_, project) in model.Projects)
+            described.Add(await model.DescribeAsync(project, execution, cancellationToken));
 
         if (Directory.Exists(templates))
             Directory.Delete(templates, recursive: true);
-        foreach (var (objects, _) in described)
+        foreach (var objects in described)
             WriteTemplates(Path.Combine(templates, objects.Name), objects);
 
         Save(chart, Yaml(JsonSerializer.Serialize(new
@@ -42,37 +40,29 @@ internal sealed partial class ChartWriter(string folder, DistributedApplicationE
             appVersion = ProductVersion.Text,
             deprecated = false,
         })));
-        Save(Path.Combine(folder, "values.yaml"), Yaml(JsonSerializer.Serialize(new
+        var values = new Dictionary<string, object>
         {
-            parameters = described.Select(one => one.Objects).ToDictionary(
-                one => one.Key, one => new Dictionary<string, string> { [$"{one.Key}_image"] = $"{one.Name}:latest" }),
-            secrets = new { },
-            config = described.ToDictionary(one => one.Objects.Key, one => one.Settings),
-        })));
+            ["parameters"] = DefaultImages(model),
+            ["secrets"] = new { },
+            ["config"] = described.ToDictionary(one => one.Key, one => one.Settings),
+        };
+        if (model.Services.Count + model.ExternalStores.Count > 0)
+            values["platform"] = PlatformValues(model);
+        Save(Path.Combine(folder, "values.yaml"), Yaml(JsonSerializer.Serialize(values)));
     }
 
-    private async Task<(KubernetesResource, Dictionary<string, string>)> DescribeAsync(ProjectResource program, CancellationToken cancellationToken)
+    /// <summary>The value <c>parameters</c> with which all images follow <c>platform.registry</c> and <c>platform.tag</c>.</summary>
+    public static Dictionary<string, Dictionary<string, string>> DefaultImages(ChartModel model) => model.Projects
+        .Select(one => (one.Name, Key: one.Name.Replace('-', '_')))
+        .ToDictionary(one => one.Key, one => new Dictionary<string, string> { [$"{one.Key}_image"] = $"{one.Name}:latest" });
+
+    private static object PlatformValues(ChartModel model) => new
     {
-        var resolved = await ExecutionConfigurationBuilder.Create(program).WithEnvironmentVariablesConfig()
-            .BuildAsync(execution, NullLogger.Instance, cancellationToken);
-        if (resolved.Exception is { } problem)
-            throw new DistributedApplicationException($"Resource '{program.Name}': {problem.Message}", problem);
-
-        var variables = resolved.EnvironmentVariablesWithUnprocessed.ToLookup(one => ClusterSecrets.IsSecret(one.Key, one.Value.Unprocessed));
-        var settings = variables[false].ToDictionary(one => one.Key, one => Literal(program, one.Key, one.Value.Processed));
-
-        var objects = new KubernetesResource(program, settings);
-        foreach (var shape in program.Annotations.OfType<KubernetesShape>())
-            shape.Apply(objects);
-        objects.GiveSecrets(variables[true].Select(one => (one.Key, one.Value.Unprocessed)));
-        return (objects, settings);
-    }
-
-    /// <summary>Resolves the manifest expression for a port of the program itself. Addresses of other programs come from the platform's chart.</summary>
-    private static string Literal(ProjectResource program, string name, string value) => Expression().Replace(value, match =>
-        program.Annotations.OfType<EndpointAnnotation>().FirstOrDefault(one => match.Value == $"{{{program.Name}.bindings.{one.Name}.targetPort}}") is { } own
-            ? $"{own.TargetPort}"
-            : throw new DistributedApplicationException($"Resource '{program.Name}': the chart cannot express {match.Value} in {name}."));
+        services = model.Services,
+        sizes = model.Services.ToDictionary(name => name, _ => new { cpu = "50m", cpuMax = "1", memory = "128Mi", memoryMax = "1Gi" }),
+        external = model.ExternalStores.Keys.ToDictionary(name => name, _ => true),
+        database = model.ExternalStores.ContainsKey("world") ? new { replicas = 0 } : new object(),
+    };
 
     private static void WriteTemplates(string folder, KubernetesResource objects)
     {
@@ -81,7 +71,7 @@ internal sealed partial class ChartWriter(string folder, DistributedApplicationE
             (objects.Workload.Initialize().Kind.ToLowerInvariant(), objects.Workload), ("service", objects.Service), ("config", objects.ConfigMap),
             .. objects.AdditionalResources.Select(one => (one.Name(), one)),
         ];
-        foreach (var (file, value) in parts)
+        foreach (var (file, value) in parts.Where(part => part.Value is not V1Service { Spec.Ports: [] }))
         {
             value.Metadata.NamespaceProperty = Platform.Value("namespace");
             Save(Path.Combine(folder, $"{file}.yaml"), "---\n" + Yaml(KubernetesJson.Serialize(value.Initialize())));
@@ -114,7 +104,4 @@ internal sealed partial class ChartWriter(string folder, DistributedApplicationE
         Directory.CreateDirectory(Path.GetDirectoryName(path)!);
         File.WriteAllText(path, text);
     }
-
-    [GeneratedRegex(@"\{[A-Za-z][A-Za-z0-9-]*\.[A-Za-z0-9_.-]+\}")]
-    private static partial Regex Expression();
 }

@@ -13,31 +13,30 @@ internal static class ClusterSecrets
         ["ConnectionStrings__cache"] = ("cache-password", "redis-master:6379,ssl=true,checkCertificateRevocation=false,password="),
     };
 
-    public static bool IsSecret(string name, object value) => value is ParameterResource { Secret: true } || Connections.ContainsKey(name);
-
-    /// <summary>Gives a program the settings for which <see cref="IsSecret"/> holds.</summary>
-    public static void GiveSecrets(this KubernetesResource resource, IEnumerable<(string Name, object Value)> settings)
+    /// <summary>Gives a program of the mesh its certificates, and a folder for <see cref="AddSecretFile"/>.</summary>
+    public static void MountSecrets(this KubernetesResource resource)
     {
         resource.ReadSecret(Platform.Certificate, TrustFolder);
         resource.Set("SSL_CERT_FILE", $"{TrustFolder}/ca.crt");
-        var files = resource.ReadSecret(Platform.Secrets, Folder).Items = [];
+        resource.ReadSecret(Platform.Secrets, Folder).Items = [];
         resource.Set("Secrets__Folder", Folder);
 
         // Kubernetes changes these files by turning a link, which only polling notices.
         resource.Set("DOTNET_USE_POLLING_FILE_WATCHER", "true");
-        foreach (var (name, value) in settings.OrderBy(setting => setting.Name, StringComparer.Ordinal))
-        {
-            if (Connections.TryGetValue(name, out var connection))
-            {
-                var password = connection.Key.Replace('-', '_').ToUpperInvariant();
-                resource.Container.Env.Add(
-                    new() { Name = password, ValueFrom = new() { SecretKeyRef = new() { Name = Platform.Secrets, Key = connection.Key } } });
-                resource.Set(name, $"{connection.Before}$({password})");
-            }
-            else
-            {
-                files.Add(new() { Key = ((ParameterResource)value).Name, Path = name });
-            }
-        }
+    }
+
+    public static void AddSecretFile(this KubernetesResource resource, string setting, string key) =>
+        resource.Pod.Volumes.Single(volume => volume.Name == Platform.Secrets).Secret.Items.Add(new() { Key = key, Path = setting });
+
+    public static void SetFromSecret(this KubernetesResource resource, string variable, string secret, string key) =>
+        resource.Container.Env.Add(new() { Name = variable, ValueFrom = new() { SecretKeyRef = new() { Name = secret, Key = key } } });
+
+    /// <summary>Sets the connection string of the chart's own database or cache.</summary>
+    public static void ConnectToPlatform(this KubernetesResource resource, string variable)
+    {
+        var (key, before) = Connections[variable];
+        var password = key.Replace('-', '_').ToUpperInvariant();
+        resource.SetFromSecret(password, Platform.Secrets, key);
+        resource.Set(variable, $"{before}$({password})");
     }
 }

@@ -1,4 +1,5 @@
 using System.Net.Sockets;
+using System.Text;
 using k8s;
 using k8s.Models;
 
@@ -7,25 +8,30 @@ namespace PlanetarySurvival.Hosting.Deployments;
 /// <summary>A program in the chart: a Deployment, a Service and a ConfigMap, until its <see cref="KubernetesShape"/> changes them.</summary>
 internal sealed class KubernetesResource
 {
+    /// <param name="name">Its role in the chart.</param>
     /// <param name="program">Its endpoints and probes are taken from the graph.</param>
     /// <param name="settings">Its environment variables, which <c>values.yaml</c> can override.</param>
-    public KubernetesResource(ProjectResource program, Dictionary<string, string> settings)
+    public KubernetesResource(string name, ProjectResource program, Dictionary<string, string> settings)
     {
-        Name = program.Name;
-        var endpoints = program.Annotations.OfType<EndpointAnnotation>().ToList();
+        (Name, Settings) = (name, settings);
+        var endpoints = EndpointsOf(program);
 
         // The template repeats each default, because "helm upgrade --reuse-values" ignores keys that are new in values.yaml.
         ConfigMap = new()
         {
             Metadata = Metadata("config"),
-            Data = settings.ToDictionary(one => one.Key, one => $"{{{{ dig `{one.Key}` `{one.Value}` .Values.config.{Key} }}}}"),
+            Data = settings.ToDictionary(one => one.Key, one => IsPlain(one.Value)
+                ? $"{{{{ dig `{one.Key}` `{one.Value}` .Values.config.{Key} }}}}"
+                : $"{{{{ dig `{one.Key}` {Encoded(one.Value)} .Values.config.{Key} | include `platform.escaped` }}}}"),
         };
         Container = new()
         {
             Name = Name,
             Image = $"{{{{ include `platform.image` (list .Values.platform `{Name}` .Values.parameters.{Key}.{Key}_image) }}}}",
             ImagePullPolicy = "IfNotPresent",
-            Ports = [.. endpoints.Select(one => new V1ContainerPort { Name = one.Name, Protocol = Protocol(one), ContainerPort = one.TargetPort!.Value })],
+            Ports = [.. endpoints.Select(one =>
+                new V1ContainerPort { Name = one.Name, Protocol = Protocol(one), ContainerPort = PortOf(program, one) })],
+            StartupProbe = Probe(program, ProbeType.Startup),
             LivenessProbe = Probe(program, ProbeType.Liveness),
             ReadinessProbe = Probe(program, ProbeType.Readiness),
             EnvFrom = [new() { ConfigMapRef = new() { Name = ConfigMap.Metadata.Name } }],
@@ -53,13 +59,15 @@ internal sealed class KubernetesResource
                 Selector = Labels(),
                 Ports = [.. endpoints.Select(one => new V1ServicePort
                 {
-                    Name = one.Name, Protocol = Protocol(one), Port = one.Port!.Value, TargetPort = one.TargetPort!.Value,
+                    Name = one.Name, Protocol = Protocol(one), Port = PortOf(program, one), TargetPort = PortOf(program, one),
                 })],
             },
         };
     }
 
     public string Name { get; }
+
+    public Dictionary<string, string> Settings { get; }
 
     /// <summary>Its name as a key of the chart's values.</summary>
     public string Key => Name.Replace('-', '_');
@@ -79,9 +87,30 @@ internal sealed class KubernetesResource
 
     public List<IKubernetesObject<V1ObjectMeta>> AdditionalResources { get; } = [];
 
-    private static V1Probe Probe(ProjectResource program, ProbeType type)
+    /// <summary>A launch profile's HTTPS endpoint is left out, because a pod has no development certificate.</summary>
+    public static List<EndpointAnnotation> EndpointsOf(IResource program) =>
+        [.. program.Annotations.OfType<EndpointAnnotation>().Where(one => one.UriScheme != "https" || one.TargetPort is not null)];
+
+    /// <summary>The port of both pod and Service.</summary>
+    public static int PortOf(IResource program, EndpointAnnotation endpoint) => endpoint.TargetPort ?? Enumerable.Range(8080, 1000)
+        .Except(EndpointsOf(program).Select(one => one.TargetPort ?? 0))
+        .ElementAt(EndpointsOf(program).TakeWhile(one => one != endpoint).Count(one => one.TargetPort is null));
+
+    /// <summary>Adds an argument that neither Helm nor Kubernetes interprets.</summary>
+    public void AddArgument(string text) =>
+        (Container.Args ??= []).Add(IsPlain(text) ? text : $"{{{{ include `platform.escaped` {Encoded(text.Replace("$", "$$"))} }}}}");
+
+    private static bool IsPlain(string text) => text.All(one => char.IsAsciiLetterOrDigit(one) || " _-.,:;/*=+".Contains(one));
+
+    private static string Encoded(string text) => $"(b64dec `{Convert.ToBase64String(Encoding.UTF8.GetBytes(text))}`)";
+
+    private static V1Probe? Probe(ProjectResource program, ProbeType type)
     {
-        var probe = program.Annotations.OfType<EndpointProbeAnnotation>().Single(one => one.Type == type);
+        if (program.Annotations.OfType<EndpointProbeAnnotation>().LastOrDefault(one => one.Type == type) is not { } probe)
+            return null;
+
+        var endpoint = EndpointsOf(program).Find(one => one.Name == probe.EndpointReference.EndpointName)
+            ?? program.GetEndpoint("http").EndpointAnnotation;
         return new()
         {
             FailureThreshold = probe.FailureThreshold,
@@ -89,7 +118,7 @@ internal sealed class KubernetesResource
             InitialDelaySeconds = probe.InitialDelaySeconds,
             PeriodSeconds = probe.PeriodSeconds,
             TimeoutSeconds = probe.TimeoutSeconds,
-            HttpGet = new() { Scheme = probe.EndpointReference.Scheme.ToUpperInvariant(), Path = probe.Path, Port = probe.EndpointReference.TargetPort!.Value },
+            HttpGet = new() { Scheme = endpoint.UriScheme.ToUpperInvariant(), Path = probe.Path, Port = PortOf(program, endpoint) },
         };
     }
 
@@ -106,4 +135,4 @@ internal sealed class KubernetesResource
 }
 
 /// <summary>What a program needs on Kubernetes beyond what the graph says.</summary>
-internal sealed record KubernetesShape(Action<KubernetesResource> Apply) : IResourceAnnotation;
+internal sealed record KubernetesShape(string Role, Action<KubernetesResource> Apply) : IResourceAnnotation;

@@ -17,15 +17,45 @@ internal static class KubernetesShapes
     // Before an update takes the next pod: time for the one before to get its copies of regions, or of the log.
     private const int ReadySecondsMin = 10;
 
-    /// <summary>Gives a program what all have there, and then its own shape. Its name is its role.</summary>
-    public static IResourceBuilder<ProjectResource> OnKubernetes(this IResourceBuilder<ProjectResource> program, Action<KubernetesResource> shape) =>
-        program.WithAnnotation(new KubernetesShape(resource =>
+    /// <summary>Gives a program what all have there, and then its own shape.</summary>
+    public static IResourceBuilder<ProjectResource> OnKubernetes(
+        this IResourceBuilder<ProjectResource> program, string role, Action<KubernetesResource> shape) =>
+        program.WithAnnotation(new KubernetesShape(role, resource =>
         {
             resource.Restrict();
             resource.Spread();
             resource.Introduce();
             shape(resource);
         }));
+
+    /// <summary>A project of the application. It may connect anywhere; the mesh's own policies let it reach only the gateway.</summary>
+    public static KubernetesShape OfService(ProjectResource project) => new(project.Name.ToLowerInvariant(), resource =>
+    {
+        resource.Restrict();
+        resource.Spread();
+        resource.Set("OTEL_EXPORTER_OTLP_ENDPOINT", Platform.Value("monitoring", "otlp"));
+        resource.Template.Metadata.EnsureAnnotations()["planetary-survival/settings"] =
+            $"{{{{ .Values.config.{resource.Key} | toJson | sha256sum }}}}";
+        resource.Container.SecurityContext.ReadOnlyRootFilesystem = false;
+        resource.Pod.PriorityClassName = null;
+        var deployment = ((V1Deployment)resource.Workload).Spec;
+        (deployment.Replicas, deployment.Strategy.RollingUpdate.MaxUnavailable) = (project.GetReplicaCount(), 0);
+        if (resource.Container.Ports.FirstOrDefault(port => port.Protocol == "TCP") is { } first)
+            resource.Container.ReadinessProbe ??= new() { TcpSocket = new() { Port = first.ContainerPort } };
+
+        resource.AdditionalResources.Add(new V1NetworkPolicy
+        {
+            Metadata = new() { Name = $"{resource.Name}-open" },
+            Spec = new()
+            {
+                PodSelector = new() { MatchLabels = new Dictionary<string, string> { [RoleLabel] = resource.Name } },
+                PolicyTypes = ["Ingress", "Egress"],
+                Ingress = [.. resource.Container.Ports.Select(port =>
+                    new V1NetworkPolicyIngressRule { Ports = [new() { Port = port.ContainerPort, Protocol = port.Protocol }] })],
+                Egress = [new()],
+            },
+        });
+    });
 
     /// <summary>Pods with names of their own, and storage at a path, instead of pods that are all alike. They do not wait for each other.</summary>
     public static void BecomeStatefulSet(this KubernetesResource resource, string path)

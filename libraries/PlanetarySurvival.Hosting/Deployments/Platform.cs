@@ -8,6 +8,9 @@ internal static class Platform
     /// <summary>The secret that has each secret parameter under its name.</summary>
     public const string Secrets = "mesh-secrets";
 
+    /// <summary>The secret with the values of the application's parameters and connection strings.</summary>
+    public const string Supplied = "supplied-settings";
+
     /// <summary>The secret with the certificate that programs show to the database, and the authority that they trust.</summary>
     public const string Certificate = "mesh-tls";
 

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Text;
 using Microsoft.Extensions.Logging;
 
 namespace PlanetarySurvival.Hosting.Engines;
@@ -8,8 +9,10 @@ internal static partial class ShortCommand
 {
     private const int LastLinesMax = 12;
 
+    /// <summary>Returns its standard output.</summary>
     /// <exception cref="DistributedApplicationException">It fails; its last lines are in the message.</exception>
-    public static async Task RunAsync(string command, string[] arguments, string folder, string? input, ILogger log, CancellationToken cancellationToken)
+    public static async Task<string> RunAsync(
+        string command, string[] arguments, string folder, string? input, ILogger log, CancellationToken cancellationToken)
     {
         using var process = new Process
         {
@@ -39,6 +42,8 @@ internal static partial class ShortCommand
             }
         }
 
+        var output = new StringBuilder();
+        process.OutputDataReceived += (_, line) => output.AppendLine(line.Data);
         process.OutputDataReceived += Keep;
         process.ErrorDataReceived += Keep;
         process.Start();
@@ -61,6 +66,8 @@ internal static partial class ShortCommand
             throw new DistributedApplicationException(
                 $"'{Path.GetFileName(command)} {string.Join(' ', arguments)}' failed with exit code {process.ExitCode}:" +
                 $"{Environment.NewLine}{string.Join(Environment.NewLine, lines)}");
+
+        return output.ToString().Trim();
     }
 
     private static partial class Log

@@ -34,7 +34,7 @@ internal static class GameServerSetup
         where TProject : IProjectMetadata, new()
     {
         List<IResourceBuilder<ProjectResource>> servers = launch.Publishes
-            ? [builder.AddGameServer<TProject>(name, 0, launch).WithReplicas(count).OnKubernetes(Shape)]
+            ? [builder.AddGameServer<TProject>(name, 0, launch).WithReplicas(count).OnKubernetes(name, Shape)]
             : [.. Enumerable.Range(0, count).Select(i => builder.AddGameServer<TProject>($"{name}-{i}", i, launch))];
 
         // A deployed world runs the game only when an operator activates it.
@@ -51,14 +51,15 @@ internal static class GameServerSetup
 
     private static IResourceBuilder<ProjectResource> AddGameServer<TProject>(
         this IDistributedApplicationBuilder builder, string name, int i, LocalLaunch launch)
-        where TProject : IProjectMetadata, new() => builder.AddProgram<TProject>(name)
+        where TProject : IProjectMetadata, new() => builder.AddProgram<TProject>(launch.NamePart(builder, name))
             .WithGamePorts(launch.Publishes ? GamePort : launch.Ports.TakePair(name, "game", "litenetlib", GamePort + PortStep * i, LiteNetLibOffset), launch)
             .WithTcp(launch.Port(name, "query", QueryPort + PortStep * i, QueryPort), "query", "Endpoints__Query")
             .WithUdp(launch.Port(name, "gossip", GossipPort + PortStep * i, DeployedGossipPort), "gossip", "Endpoints__Gossip")
             .WithHttp(launch.Port(name, "http", HttpPort + PortStep * i, DeployedHttpPort))
             .WithHttp(launch.Port(name, "telemetry", TelemetryPort + PortStep * i, DeployedTelemetryPort), "telemetry", "Endpoints__Telemetry")
             .WithGrpc(launch.Port(name, "grpc", GrpcPort + PortStep * i, DeployedGrpcPort))
-            .WithEnvironment("Journal__Folder", launch.Publishes ? DeployedFolder + "/journal" : Path.Combine(launch.FolderOf(name), "journal"))
+            .WithEnvironment(start => start.EnvironmentVariables["Journal__Folder"] =
+                launch.Publishes ? DeployedFolder + "/journal" : launch.StateFolderOf(Path.Combine(name, "journal")))
             .WithProbes()
             .WithLink("Status", "/v1/server")
             .WithLink("Metrics", "/metrics", "telemetry");

@@ -26,8 +26,8 @@ internal static class GatewaySetup
     // Between a pod's deletion and its SIGTERM, load balancers must notice if the node has no other gateway.
     private const int PreStopSeconds = 20;
 
-    // After SIGTERM, three readiness probes ten seconds apart must fail before kube-proxy moves the remaining UDP flows to another pod.
-    // That takes about 30 s, and longer on a busy node. The gateway exits as soon as the flows have moved.
+    // After SIGTERM, four readiness probes two seconds apart must fail before kube-proxy moves the remaining UDP flows to another pod.
+    // That takes about 8 s, and longer on a busy node. The gateway exits as soon as the flows have moved.
     private const int LingerSeconds = 120;
     private const int ShutdownSeconds = 10;
 
@@ -42,7 +42,7 @@ internal static class GatewaySetup
             .WithLiteNetLibOffset()
             .WithEndpoint("http", endpoint => endpoint.IsExternal = true) // azd refuses a second external port
             .WithProbes(isFrontDoor: true)
-            .OnKubernetes(Shape)
+            .OnKubernetes("gateway", Shape)
             .WithLink("Live map", "/map")
             .WithLink("API reference", "/reference")
             .WithLink("Metrics", "/metrics");
@@ -55,6 +55,8 @@ internal static class GatewaySetup
         if (launch.Publishes)
             return gateway.WithEnvironment("Edge__Always", "true").WithEnvironment("Edge__Host", "");
 
+        if (UnderTest.IsActive)
+            gateway.AddTestClient();
         if (!HostPlatform.HasTls13)
             gateway.WithEnvironment("Endpoints__TlsVersionMin", "1.2");
 

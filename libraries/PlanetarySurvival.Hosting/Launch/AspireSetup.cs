@@ -33,14 +33,18 @@ internal static class AspireSetup
         Environment.SetEnvironmentVariable("NO_PROXY", direct);
 
         configuration["Logging:LogLevel:Default"] ??= nameof(LogLevel.Warning);
-        configuration["ASPNETCORE_URLS"] = launch.Dashboard.ToString();
+        configuration["ASPNETCORE_URLS"] = $"{launch.Dashboard}";
         configuration["ASPIRE_DASHBOARD_OTLP_ENDPOINT_URL"] = $"http://localhost:{launch.Ports.TakeOrMove("dashboard", "otlp-grpc", OtlpGrpcPort)}";
         configuration["ASPIRE_DASHBOARD_OTLP_HTTP_ENDPOINT_URL"] = $"http://localhost:{launch.Ports.TakeOrMove("dashboard", "otlp-http", OtlpHttpPort)}";
         configuration["AppHost:BrowserToken"] = launch.DashboardToken;
         configuration["ASPIRE_ALLOW_UNSECURED_TRANSPORT"] = "true";
         configuration["ASPIRE_DASHBOARD_PERSISTENCE_MODE"] ??= "None"; // else each run's telemetry stays in the user's home folder
-        configuration["DcpPublisher:RandomizePorts"] = "false"; // PortPlan chooses them, also in tests
         configuration["DcpPublisher:WaitForResourceCleanup"] = "true";
+
+        // PortPlan has chosen the dashboard's ports. Without a dashboard, a test keeps its random ports for the application's projects.
+        if (!builder.Services.Any(one => !one.IsKeyedService
+            && one.ImplementationInstance is DistributedApplicationOptions { DisableDashboard: true }))
+            configuration["DcpPublisher:RandomizePorts"] = "false";
 
         // Windows and macOS keep private keys in the user's certificate store, which this one should not enter.
         if (HostPlatform.IsLinux)
@@ -48,9 +52,6 @@ internal static class AspireSetup
             builder.Services.AddSingleton<OrchestratorCertificate>();
             builder.Services.AddSingleton<IDeveloperCertificateService>(services => services.GetRequiredService<OrchestratorCertificate>());
         }
-
-        // The default of 30 s could end during the ordered stop, and leave no time to clean up after it.
-        builder.Services.Configure<HostOptions>(host => host.ShutdownTimeout = TimeSpan.FromMinutes(3));
     }
 
     /// <summary>Merges lists of hosts that bypass the proxy, and adds this machine.</summary>

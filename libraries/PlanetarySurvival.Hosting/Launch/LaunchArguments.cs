@@ -36,6 +36,14 @@ internal static class LaunchArguments
 
     public static bool AskForHelp(string[] args) => args.Any(argument => argument is "--help" or "-h" or "-?" or "/?");
 
+    /// <summary>Repeats the options as settings. The testing builder appends the raw arguments, which override the short names.</summary>
+    public static string[] WithSection(string[] normalised) =>
+    [
+        $"--{LaunchSettings.Section}:Standalone=true",
+        .. normalised.Where(one => Known.Contains(one.Split('=')[0])).Select(one => $"--{LaunchSettings.Section}:{one[2..]}"),
+        .. normalised,
+    ];
+
     /// <exception cref="DistributedApplicationException">An argument is not known.</exception>
     public static string[] From(string[] args)
     {
@@ -45,7 +53,10 @@ internal static class LaunchArguments
         {
             var name = args[i].Split('=')[0];
 
-            if (!name.StartsWith("--", StringComparison.Ordinal) || (!Known.Contains(name) && !Passed.Contains(name) && !name.Contains(':')))
+            var isSetting = name.StartsWith("--", StringComparison.Ordinal)
+                ? name.Contains(':')
+                : name is [not '-', ..] && args[i].Contains('=');
+            if (!isSetting && !Known.Contains(name) && !Passed.Contains(name))
                 throw new DistributedApplicationException($"Unknown argument '{args[i]}'.{Environment.NewLine}{Environment.NewLine}{Help}");
 
             if (args[i].Contains('='))

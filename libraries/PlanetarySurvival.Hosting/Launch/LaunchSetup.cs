@@ -1,4 +1,4 @@
-using System.Globalization;
+using System.Collections.Concurrent;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using PlanetarySurvival.Hosting.Engines;
@@ -13,43 +13,55 @@ internal static class LaunchSetup
     private const int DashboardPort = 15888;
 
     /// <summary>Reads what this start is asked for, takes the data folder, and refuses a start that could not end well.</summary>
-    /// <exception cref="DistributedApplicationException">An option is wrong, another start holds the data folder, or its database is away.</exception>
-    public static LocalLaunch AddLaunch(this IDistributedApplicationBuilder builder)
+    /// <exception cref="DistributedApplicationException">An option is wrong, or another start holds the data folder.</exception>
+    public static LocalLaunch AddLaunch(this IDistributedApplicationBuilder builder, string name)
     {
-        var configuration = builder.Configuration;
+        var (configuration, settings, isTest) = (builder.Configuration, new LaunchSettings(builder.Configuration), UnderTest.IsActive);
         var standard = Path.GetFullPath(Path.Combine(builder.AppHostDirectory, "..", ".data"));
-        var ports = new PortPlan(chooseFree: IsFree(configuration["ports"]));
+        var (ports, data) = (new PortPlan(settings.HasFreePorts()), settings.Text("data"));
+        var engines = new ConcurrentDictionary<string, (ContainerEngine?, string)>();
 
         var launch = new LocalLaunch
         {
-            GameServers = Number(configuration, "servers", 3, 0, LocalLaunch.GameServersMax),
-            Bots = Number(configuration, "bots", 24, 0, LocalLaunch.BotsMax),
-            Monitoring = Switch(configuration, "monitoring", standard: true) && !Switch(configuration, "no-monitoring", standard: false),
-            DataFolder = Path.GetFullPath(configuration["data"] ?? standard),
-            HasDefaultDataFolder = configuration["data"] is null,
+            Name = name,
+            Settings = settings,
+            GameServers = settings.Number("servers", 3, LocalLaunch.GameServersMax),
+            Bots = settings.Number("bots", isTest ? 0 : 24, LocalLaunch.BotsMax),
+            Monitoring = settings.Switch("monitoring", standard: !isTest) && !settings.Switch("no-monitoring", standard: false),
+            IsFresh = settings.Switch("fresh", standard: false),
+            DataFolder = Path.GetFullPath(data ?? (isTest ? Path.Combine(Path.GetTempPath(), $"mesh-test-{Guid.NewGuid():n}") : standard)),
+            HasDefaultDataFolder = data is null && !isTest,
             ToolFolder = Path.Combine(standard, "tools"),
+            FindEngine = wanted => engines.GetOrAdd(wanted ?? "", _ => ContainerEngine.Find(wanted)),
             Ports = ports,
             Publishes = builder.ExecutionContext.IsPublishMode,
-            IsForKubernetes = builder.ExecutionContext.IsPublishMode && IsChartWanted(configuration),
-            Dashboard = new Uri($"http://localhost:{ports.Take("dashboard", "page", DashboardPort)}"),
+            IsForKubernetes = builder.ExecutionContext.IsPublishMode && IsChartWanted(configuration, settings),
+            Dashboard = settings.IsStandalone ? new Uri($"http://localhost:{ports.Take("dashboard", "page", DashboardPort)}") : null,
             DashboardToken = DashboardToken(configuration),
         };
 
-        builder.ConfigureAspire(launch);
-        if (builder.ExecutionContext.IsPublishMode)
+        if (settings.IsStandalone)
+            builder.ConfigureAspire(launch);
+        if (launch.Publishes)
             return launch;
 
-        var claim = DataFolderClaim.Take(launch.DataFolder);
-        builder.Services.AddEarlyService(_ => claim); // held until the application is disposed of
+        // Held until the application is disposed of.
+        var claim = settings.Spelling(() => DataFolderClaim.Take(launch.DataFolder));
+        var temporary = isTest && data is null ? new TemporaryWorld(launch.DataFolder, claim) : null;
+        builder.Services.AddEarlyService(_ => temporary is null ? claim : temporary);
 
-        var world = new WorldFolder(launch.DataFolder, ContainerEngine.Find, launch.Remarks);
-        if (Switch(configuration, "fresh", standard: false))
-            world.Discard();
-        (launch.World, launch.Engine) = world.Open();
+        // The folder holds secrets, and the application's repository may not ignore it.
+        if (launch.HasDefaultDataFolder)
+            File.WriteAllText(Path.Combine(launch.DataFolder, ".gitignore"), "*\n");
+
+        var known = launch.IsFresh ? null : settings.Spelling(() => WorldRecord.Read(launch.FolderOf("")));
+        launch.Engine = launch.FindEngine(known?.Volume?.Engine).Engine;
 
         // The orchestrator refuses to start with a name that it does not know, such as "false".
-        configuration["ASPIRE_CONTAINER_RUNTIME"] = launch.Engine?.Name ?? "";
-        launch.Remarks.AddRange(SettingNames.Warnings(configuration.AsEnumerable()).Select(warning => $"Warning: {warning}"));
+        if (launch.Engine is not null || configuration["ASPIRE_CONTAINER_RUNTIME"] is not ("docker" or "podman"))
+            configuration["ASPIRE_CONTAINER_RUNTIME"] = launch.Engine?.Name ?? "";
+        if (settings.IsStandalone)
+            launch.Remarks.AddRange(SettingNames.Warnings(configuration.AsEnumerable()).Select(warning => $"Warning: {warning}"));
         if (!HostPlatform.IsLinux)
             launch.Remarks.Add("docs/platforms.md lists what differs on this operating system.");
 
@@ -57,7 +69,8 @@ internal static class LaunchSetup
         builder.AddPortCheck(launch);
         builder.Services.AddEarlyService<StartScreen>();
         builder.Services.AddEarlyService<FailureReports>();
-        builder.Services.AddEarlyService<ParentWatch>();
+        if (settings.IsStandalone)
+            builder.Services.AddEarlyService<ParentWatch>();
         return launch;
     }
 
@@ -66,35 +79,12 @@ internal static class LaunchSetup
         .Select(provider => provider.TryGet("AppHost:BrowserToken", out var token) ? token : null).FirstOrDefault(token => !string.IsNullOrEmpty(token));
 
     // "aspire publish" names no publisher, only the step.
-    private static bool IsChartWanted(IConfiguration configuration) => configuration["Publishing:Publisher"] switch
+    private static bool IsChartWanted(IConfiguration configuration, LaunchSettings settings) => configuration["Publishing:Publisher"] switch
     {
         null or "default" => configuration["Pipeline:Step"] != "publish-manifest",
         "kubernetes" => true,
         "manifest" => false,
+        _ when !settings.IsStandalone => false,
         var other => throw new DistributedApplicationException($"'--publisher {other}' is invalid; expected 'manifest' or 'kubernetes'."),
     };
-
-    private static bool Switch(IConfiguration configuration, string name, bool standard) => configuration[name] switch
-    {
-        null => standard,
-        var text when bool.TryParse(text, out var isOn) => isOn,
-        var text => throw new DistributedApplicationException($"'--{name}={text}' is invalid; expected 'true' or 'false'."),
-    };
-
-    private static bool IsFree(string? ports) => ports switch
-    {
-        null or "fixed" => false,
-        "free" => true,
-        _ => throw new DistributedApplicationException($"'--ports {ports}' is invalid; expected 'fixed' or 'free'."),
-    };
-
-    private static int Number(IConfiguration configuration, string name, int standard, int min, int max)
-    {
-        if (configuration[name] is not { } text)
-            return standard;
-
-        return int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) && number >= min && number <= max
-            ? number
-            : throw new DistributedApplicationException($"'--{name} {text}' is invalid; expected a number from {min} to {max}.");
-    }
 }

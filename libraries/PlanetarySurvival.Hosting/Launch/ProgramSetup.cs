@@ -9,6 +9,8 @@ namespace PlanetarySurvival.Hosting.Launch;
 /// <summary>What all programs of the system have in common.</summary>
 internal static class ProgramSetup
 {
+    public const string ReloadVariable = "DOTNET_hostBuilder__reloadConfigOnChange";
+
     private const string Loopback = "127.0.0.1";
     private const string TlsScheme = "tls";
 
@@ -52,6 +54,7 @@ internal static class ProgramSetup
             .WithEnvironment("ASPNETCORE_ENVIRONMENT", environment)
             .WithEnvironment("DOTNET_ENVIRONMENT", environment)
             .WithEnvironment("Endpoints__Host", Loopback)
+            .WithEnvironment(ReloadVariable, "false")
             .WithEnvironment("Process__OwnSession", "true")
             .WithEnvironment("DOTNET_EnableWriteXorExecute", "0") // a tenth of the start; deployed services keep this protection
             .WithEnvironment(ConfigureTelemetry)

@@ -1,3 +1,5 @@
+using PlanetarySurvival.Hosting.Launch;
+
 namespace PlanetarySurvival.Hosting.Monitoring;
 
 /// <summary>Prometheus, Alertmanager and Grafana in the manifest: containers that read <c>deploy/monitoring</c> and are reached through the gateway.</summary>
@@ -5,15 +7,16 @@ internal static class DeployedMonitoring
 {
     private const string GrafanaFiles = "/etc/planetary-survival";
 
-    public static void AddDeployedMonitoring(this IDistributedApplicationBuilder builder, IResourceBuilder<ProjectResource> gateway)
+    public static void AddDeployedMonitoring(
+        this IDistributedApplicationBuilder builder, IResourceBuilder<ProjectResource> gateway, LocalLaunch launch)
     {
         // Mounted over the images' own settings, so that they still start with a tool that drops bind mounts.
         var files = MonitoringServer.FilesOf(builder);
-        var alertmanager = builder.Add(MonitoringServer.Alertmanager).WithBindMount(files, "/etc/alertmanager", isReadOnly: true);
-        var prometheus = builder.Add(MonitoringServer.Prometheus)
+        var alertmanager = Add(MonitoringServer.Alertmanager).WithBindMount(files, "/etc/alertmanager", isReadOnly: true);
+        var prometheus = Add(MonitoringServer.Prometheus)
             .WithBindMount(files, "/etc/prometheus", isReadOnly: true)
             .WithArgs("--config.file=/etc/prometheus/prometheus.yml", "--storage.tsdb.path=/prometheus", "--web.external-url=/prometheus");
-        var grafana = builder.Add(MonitoringServer.Grafana)
+        var grafana = Add(MonitoringServer.Grafana)
             .WithBindMount(Path.Combine(files, "grafana"), GrafanaFiles, isReadOnly: true)
             .WithEnvironment("PROMETHEUS_URL", ReferenceExpression.Create($"{prometheus.GetEndpoint("http")}/prometheus"))
             .WithEnvironment("PROMETHEUS_INTERVAL", "15s")
@@ -26,8 +29,8 @@ internal static class DeployedMonitoring
             .WithEnvironment("Monitoring__Prometheus", prometheus.GetEndpoint("http"))
             .WithEnvironment("Monitoring__AlertManager", alertmanager.GetEndpoint("http"))
             .WithEnvironment("Monitoring__Grafana", grafana.GetEndpoint("http"));
-    }
 
-    private static IResourceBuilder<ContainerResource> Add(this IDistributedApplicationBuilder builder, MonitoringServer server) =>
-        builder.AddContainer(server.Name, server.Image).WithHttpEndpoint(server.Port, server.Port, "http");
+        IResourceBuilder<ContainerResource> Add(MonitoringServer server) =>
+            builder.AddContainer(launch.NamePart(builder, server.Name), server.Image).WithHttpEndpoint(server.Port, server.Port, "http");
+    }
 }

@@ -20,18 +20,19 @@ internal sealed class LocalMonitor
         _folder = Directory.CreateDirectory(launch.FolderOf(server.Name)).FullName;
         var port = launch.Ports.TakeOrMove(server.Name, "http", server.Port);
         var files = MonitoringServer.FilesOf(builder);
+        var name = launch.NamePart(builder, server.Name);
         if (program is null)
         {
             // Copied, not mounted: that needs no file sharing with Docker Desktop, and no permissions for the image's user.
             var entries = ContainerDirectory.GetFileSystemItemsFromPath(files, searchOptions: SearchOption.AllDirectories);
-            _resource = _container = builder.AddContainer(server.Name, server.Image).WithImageRegistry("docker.io")
+            _resource = _container = builder.AddContainer(name, server.Image).WithImageRegistry("docker.io")
                 .WithContainerFiles("/etc", [new ContainerDirectory { Name = ContainerFolder, Entries = entries }]);
             Files = $"/etc/{ContainerFolder}";
             Listens = new IPEndPoint(IPAddress.Any, server.Port);
         }
         else
         {
-            _resource = builder.AddExecutable(server.Name, program, _folder);
+            _resource = builder.AddExecutable(name, program, _folder);
             Files = files;
             Listens = new IPEndPoint(IPAddress.Loopback, port);
         }

@@ -15,17 +15,17 @@ internal sealed record MonitoringServer(string Name, string Image, int Port, str
     public const string MissingState = "Not installed";
 
     public static readonly MonitoringServer Prometheus =
-        new("prometheus", "prom/prometheus:v3.5.0", 9090, "/prometheus/", "/prometheus/-/ready", "sudo apt-get install prometheus");
+        new("prometheus", "prom/prometheus:v3.13.2", 9090, "/prometheus/", "/prometheus/-/ready", "sudo apt-get install prometheus");
 
     public static readonly MonitoringServer Alertmanager =
-        new("alertmanager", "prom/alertmanager:v0.28.1", 9093, "/", "/-/ready", "sudo apt-get install prometheus-alertmanager");
+        new("alertmanager", "prom/alertmanager:v0.34.1", 9093, "/", "/-/ready", "sudo apt-get install prometheus-alertmanager");
 
     public static readonly MonitoringServer NodeExporter =
-        new("node-exporter", "prom/node-exporter:v1.9.1", 9100, "/metrics", "/", "sudo apt-get install prometheus-node-exporter");
+        new("node-exporter", "prom/node-exporter:v1.12.1", 9100, "/metrics", "/", "sudo apt-get install prometheus-node-exporter");
 
     // Debian and Ubuntu have no package of it.
     public static readonly MonitoringServer Grafana =
-        new("grafana", "grafana/grafana:12.1.0", 3000, "/grafana/", "/grafana/api/health", "sudo apt-get install podman # to run it in a container");
+        new("grafana", "grafana/grafana:12.4.9", 3000, "/grafana/", "/grafana/api/health", "sudo apt-get install podman # to run it in a container");
 
     /// <summary>The folder <c>deploy/monitoring</c>.</summary>
     public static string FilesOf(IDistributedApplicationBuilder builder) => Path.Combine(BuiltPrograms.DeployFolder(builder.AppHostAssembly), "monitoring");
@@ -44,7 +44,7 @@ internal sealed record MonitoringServer(string Name, string Image, int Port, str
     {
         var remedy = HostPlatform.IsLinux ? Install : "start Docker or Podman";
         launch.Remarks.Add($"{Name} is not installed. To add it: {remedy}");
-        builder.AddResource(new MissingServer(Name)).WithInitialState(new CustomResourceSnapshot
+        builder.AddResource(new MissingServer(launch.NamePart(builder, Name))).WithInitialState(new CustomResourceSnapshot
         {
             ResourceType = "Monitoring",
             State = new(MissingState, KnownResourceStateStyles.Info),

@@ -19,7 +19,7 @@ internal static class MonitoringSetup
 
         if (launch.Publishes)
         {
-            builder.AddDeployedMonitoring(gateway);
+            builder.AddDeployedMonitoring(gateway, launch);
             return;
         }
 

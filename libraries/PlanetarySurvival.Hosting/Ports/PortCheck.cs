@@ -18,6 +18,7 @@ internal static class PortCheck
             throw new DistributedApplicationException(
                 "Nothing was started, because required ports are in use:" + Environment.NewLine
                 + string.Join(Environment.NewLine, lines) + Environment.NewLine
-                + "Stop the processes that use them, or start with --ports free, which prints the chosen addresses.");
+                + launch.Settings.Spell(
+                    "Stop the processes that use them, or start with --ports free, which prints the chosen addresses."));
         });
 }

@@ -28,8 +28,8 @@ internal sealed class FailureReports(
         }
     }
 
-    private static string? FailureOf(ResourceEvent update) =>
-        update is not { Resource: ProjectResource or ExecutableResource or ContainerResource, Snapshot: { IsHidden: false, State.Text: var state } } ? null
+    private string? FailureOf(ResourceEvent update) =>
+        !launch.Supervises(update.Resource) || update.Snapshot is not { IsHidden: false, State.Text: var state } ? null
         : state == KnownResourceStates.FailedToStart ? "could not be started"
         : state == Watcher.CrashLoopState ? "keeps crashing"
         : null;

@@ -18,7 +18,8 @@ internal sealed class StartScreen(
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        Console.WriteLine($"Planetary Survival is starting. Dashboard: {launch.DashboardLogin}");
+        if (launch.Dashboard is not null)
+            Console.WriteLine($"Planetary Survival is starting. Dashboard: {launch.DashboardLogin}");
 
         try
         {
@@ -73,7 +74,7 @@ internal sealed class StartScreen(
         }
     }
 
-    private IEnumerable<IResource> Shown() => model.Resources.Where(r => r is ProjectResource or ExecutableResource or ContainerResource
+    private IEnumerable<IResource> Shown() => model.Resources.Where(r => launch.Supervises(r)
         && _snapshots.GetValueOrDefault(r.Name) is not { IsHidden: true });
 
     private static bool IsUp(IResource resource, CustomResourceSnapshot snapshot) =>
@@ -85,7 +86,7 @@ internal sealed class StartScreen(
 
     private IEnumerable<(string Name, int Port)> GameServers() =>
         from resource in model.Resources
-        where Port(resource.Name, "game") is not null
+        where launch.IsPart(resource) && Port(resource.Name, "game") is not null
         select (resource.Name, Port(resource.Name, "http")!.Value);
 
     private void Print(ClosureNotices closures, IReadOnlyList<string> closed)
@@ -99,9 +100,10 @@ internal sealed class StartScreen(
         if (Port("play", "http") is { } play)
             writer.WriteLine($"  Play        http://localhost:{play}");
 
-        writer.WriteLine($"  Dashboard   {launch.DashboardLogin}");
+        if (launch.Dashboard is not null)
+            writer.WriteLine($"  Dashboard   {launch.DashboardLogin}");
 
-        if (Port("gateway", "http") is { } gateway)
+        if (launch.Ports.Planned.FirstOrDefault(port => port.Endpoint == "edge") is { } edge && Port(edge.Resource, "http") is { } gateway)
         {
             writer.WriteLine($"  Live map    http://localhost:{gateway}/map");
             writer.WriteLine($"  Gateway     http://localhost:{gateway}   (curl -s localhost:{gateway}/v1/mesh)");
@@ -123,7 +125,9 @@ internal sealed class StartScreen(
         foreach (var remark in closed.Concat(launch.Remarks))
             writer.WriteLine($"  {remark}");
 
-        writer.WriteLine($"  World       {launch.DataFolder}   (--fresh discards it)");
+        writer.WriteLine(launch.External is null
+            ? $"  World       {launch.DataFolder}   {launch.Settings.Spell("(--fresh discards it)")}"
+            : $"  Journals    {Path.Combine(launch.DataFolder, "external")}");
         writer.WriteLine($"  Logs        {launch.LogFolder}");
         writer.WriteLine("  Stop        Ctrl+C");
 

@@ -10,15 +10,19 @@ internal static class RunFile
 {
     public static void AddRunFile(
         this IDistributedApplicationBuilder builder, LocalLaunch launch, IResourceBuilder<ProjectResource> gateway,
-        IResourceBuilder<ConnectionStringResource> world, IResourceBuilder<ConnectionStringResource> cache, IResourceBuilder<ParameterResource> meshSecret,
+        IResourceBuilder<IResourceWithConnectionString> world, IResourceBuilder<IResourceWithConnectionString> cache,
+        IResourceBuilder<ParameterResource> meshSecret,
         IResourceBuilder<ParameterResource> accountKeys) => gateway.OnBeforeResourceStarted(async (_, starting, cancellation) =>
     {
+        if (launch.External is { } external)
+            await external.OpenAsync(cancellation);
+
         var run = new JsonObject
         {
             ["process"] = Environment.ProcessId,
             ["gateway"] = $"http://127.0.0.1:{gateway.GetEndpoint("http").Port}",
-            ["database"] = await world.Resource.ConnectionStringExpression.GetValueAsync(cancellation),
-            ["cache"] = await cache.Resource.ConnectionStringExpression.GetValueAsync(cancellation),
+            ["database"] = await world.Resource.GetConnectionStringAsync(cancellation),
+            ["cache"] = await cache.Resource.GetConnectionStringAsync(cancellation),
             ["mesh_secret"] = await meshSecret.Resource.GetValueAsync(cancellation),
             ["account_keys"] = await accountKeys.Resource.GetValueAsync(cancellation),
         };

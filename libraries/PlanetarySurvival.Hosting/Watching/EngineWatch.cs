@@ -51,7 +51,7 @@ internal sealed partial class EngineWatch(
 
     private IEnumerable<(string Resource, string Container)> Expected()
     {
-        foreach (var resource in model.Resources.OfType<ContainerResource>())
+        foreach (var resource in model.Resources.OfType<ContainerResource>().Where(launch.Supervises))
         {
             if (notifications.TryGetCurrentState(resource.Name, out var now) && now.Snapshot.State?.Text is "Running" or "Unknown" or "RuntimeUnhealthy"
                 && now.Snapshot.Properties.FirstOrDefault(property => property.Name == "container.id")?.Value is string { Length: > 0 } id)

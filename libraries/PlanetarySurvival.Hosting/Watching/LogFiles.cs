@@ -18,8 +18,7 @@ internal sealed partial class LogFiles(LocalLaunch launch, ResourceNotificationS
         {
             await foreach (var update in notifications.WatchAsync(stoppingToken))
             {
-                if (update is { Resource: ProjectResource or ExecutableResource or ContainerResource, Snapshot.IsHidden: false }
-                    && !followed.ContainsKey(update.ResourceId))
+                if (launch.Supervises(update.Resource) && !update.Snapshot.IsHidden && !followed.ContainsKey(update.ResourceId))
                 {
                     followed[update.ResourceId] = FollowAsync(update, stoppingToken);
                 }

@@ -2,9 +2,9 @@ using Microsoft.Extensions.Hosting;
 
 namespace PlanetarySurvival.Hosting.Watching;
 
-/// <summary>Stops the application stage by stage, then all other processes. Aspire's orchestrator would stop the database together with its users.</summary>
+/// <summary>Stops the supervised processes stage by stage. Aspire's orchestrator would stop the database together with its users.</summary>
 internal sealed class OrderedStop(
-    IReadOnlyList<IReadOnlyList<IResource>> stages,
+    PlanetaryMeshResource mesh,
     DistributedApplicationModel model,
     GracefulStop graceful,
     Watcher watcher,
@@ -39,8 +39,8 @@ internal sealed class OrderedStop(
         // A restart that waits for the database may never end.
         await watcher.UntilRestartedAsync().WaitAsync(ReportTime).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 
-        var all = model.Resources.Where(resource => resource is ProjectResource or ExecutableResource).ToList();
-        foreach (var stage in stages.Append([.. all.Except(stages.SelectMany(stage => stage))]))
+        var all = model.Resources.Where(resource => resource is not ContainerResource && mesh.Launch.Supervises(resource)).ToList();
+        foreach (var stage in all.GroupBy(StageOf).OrderBy(stage => stage.Key))
             await Task.WhenAll(stage.Select(StopAsync));
 
         using var limit = new CancellationTokenSource(ReportTime);
@@ -48,6 +48,12 @@ internal sealed class OrderedStop(
             notifications.WaitForResourceAsync(resource.Name, KnownResourceStates.TerminalStates, limit.Token)));
         await reported.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
+
+    // Clients, then gateway and game servers, then coordinators, then the rest.
+    private int StageOf(IResource resource) => resource is not ProjectResource ? 3
+        : mesh.Coordinators.Any(coordinator => coordinator.Resource == resource) ? 2
+        : mesh.Launch.IsPart(resource) ? 1
+        : 0;
 
     private Task StopAsync(IResource resource) => !GracefulStop.CanStop(resource) && IsIn(resource, KnownResourceStates.Running)
         ? commands.ExecuteCommandAsync(resource, KnownResourceCommands.StopCommand)

@@ -1,6 +1,7 @@
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
+using PlanetarySurvival.Hosting.Launch;
 using PlanetarySurvival.ServiceDefaults;
 
 namespace PlanetarySurvival.Hosting.Watching;
@@ -8,8 +9,8 @@ namespace PlanetarySurvival.Hosting.Watching;
 /// <summary>Restarts a process or container that ended without being asked to. Aspire does not.</summary>
 [LogCategory("PlanetarySurvival.AppHost.Watching.Watcher")]
 internal sealed partial class Watcher(
-    ResourceNotificationService notifications, ResourceCommandService commands, IHostApplicationLifetime lifetime, ILogger<Watcher> logger)
-    : BackgroundService
+    LocalLaunch launch, ResourceNotificationService notifications, ResourceCommandService commands, IHostApplicationLifetime lifetime,
+    ILogger<Watcher> logger) : BackgroundService
 {
     /// <summary>The state between two starts of a process that never lasts; its log and its exit code say why.</summary>
     public const string CrashLoopState = "CrashLoop";
@@ -74,7 +75,7 @@ internal sealed partial class Watcher(
     /// </summary>
     private Run? RunOf(ResourceEvent update)
     {
-        if (update.Resource is not (ProjectResource or ExecutableResource or ContainerResource) || update.Snapshot.StartTimeStamp is not { } started)
+        if (!launch.Supervises(update.Resource) || update.Snapshot.StartTimeStamp is not { } started)
             return null;
 
         if (!_runs.TryGetValue(update.Resource, out var run) || started > run.Started)

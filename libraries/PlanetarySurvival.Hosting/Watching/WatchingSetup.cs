@@ -1,4 +1,5 @@
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
 using PlanetarySurvival.Hosting.Launch;
 using PlanetarySurvival.ServiceDefaults;
 
@@ -22,35 +23,39 @@ internal static class WatchingSetup
         var drain = new DrainCommands([.. coordinators.Select(c => c.GetEndpoint("http"))], meshSecret.Resource);
         foreach (var server in gameServers)
             drain.AddTo(server.WithEnvironment(Incarnations.Variable, () => Guid.NewGuid().ToString()));
-
-        foreach (var program in coordinators.Concat(gameServers))
-            program.WithKill();
+        foreach (var server in gameServers)
+            server.WithKill();
     }
 
-    /// <summary>Lets the services drain and save at a stop even on a system without signals.</summary>
-    public static void AddStopRequests(this LocalLaunch launch, IEnumerable<IResourceBuilder<ProjectResource>> services)
+    /// <summary>Lets a service drain and save at a stop even on a system without signals.</summary>
+    public static IResourceBuilder<ProjectResource> WithStopRequest(this IResourceBuilder<ProjectResource> service, LocalLaunch launch)
     {
-        if (HostPlatform.IsPosix)
-            return;
-
-        foreach (var service in services)
+        if (!HostPlatform.IsPosix && !launch.Publishes)
             StopRequest.AddTo(service, launch.DataFolder);
+        return service;
     }
 
-    /// <summary>Restarts what crashes and stops gracefully: one resource by the dashboard, and at the end these stages in order, then all the rest.</summary>
-    public static void AddSupervision(this IDistributedApplicationBuilder builder, IEnumerable<IResourceBuilder<IResource>>[] stopOrder)
+    /// <summary>Restarts what crashes and stops gracefully: one resource by the dashboard, and at the end all of them in order.</summary>
+    public static void AddSupervision(this IDistributedApplicationBuilder builder, PlanetaryMeshResource mesh)
     {
-        List<List<IResource>> stages = [.. stopOrder.Select(stage => stage.Select(one => one.Resource).ToList())];
+        // The default of 30 s could end during the ordered stop, and leave no time to clean up after it.
+        builder.Services.Configure<HostOptions>(host => host.ShutdownTimeout = TimeSpan.FromMinutes(3));
 
         // Without a dashboard, as in tests, Aspire would take a resource that has ended for one that never comes back.
-        builder.Services.Configure<ResourceNotificationServiceOptions>(waits => waits.DefaultWaitBehavior = WaitBehavior.WaitOnResourceUnavailable);
+        if (mesh.Launch.Settings.IsStandalone)
+        {
+            builder.Services.Configure<ResourceNotificationServiceOptions>(
+                waits => waits.DefaultWaitBehavior = WaitBehavior.WaitOnResourceUnavailable);
+        }
+
         builder.Services.AddSingleton<GracefulStop>();
         builder.Services.AddEarlyService<Watcher>();
         builder.Services.AddEarlyService<EngineWatch>();
-        builder.Services.AddEarlyService(services => ActivatorUtilities.CreateInstance<OrderedStop>(services, stages));
+        builder.Services.AddEarlyService(services => ActivatorUtilities.CreateInstance<OrderedStop>(services, mesh));
         builder.Eventing.Subscribe<BeforeResourceStartedEvent>((starting, _) =>
         {
-            GracefulStop.WrapCommands(starting.Resource);
+            if (mesh.Launch.Supervises(starting.Resource))
+                GracefulStop.WrapCommands(starting.Resource);
             return Task.CompletedTask;
         });
     }

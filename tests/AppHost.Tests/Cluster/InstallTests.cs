@@ -5,6 +5,9 @@ using System.Text.Json.Nodes;
 using k8s;
 using k8s.Autorest;
 using k8s.Models;
+using PlanetarySurvival.AppHost.Tests.Launch;
+using PlanetarySurvival.AppHost.Tests.Publishing;
+using PlanetarySurvival.Hosting.Deployments;
 using static PlanetarySurvival.AppHost.Tests.Cluster.ControlPlane;
 
 namespace PlanetarySurvival.AppHost.Tests.Cluster;
@@ -27,8 +30,48 @@ public sealed class InstallTests : IAsyncDisposable
     public async Task Each_environment_is_valid_secrets_are_drawn_once_and_services_have_only_their_own_rights()
     {
         await _plane.StartAsync();
+        await AssertDeploySaysWhatIsMissingAsync();
         await AssertEachEnvironmentIsTakenWithoutAWarningAsync();
         await AssertInstallationAsync();
+        await AssertRolloutWaitsForAllPodsAsync();
+    }
+
+    /// <summary>The steps before the images. The cluster drill runs the others.</summary>
+    private async Task AssertDeploySaysWhatIsMissingAsync()
+    {
+        await using var appHost = new AppHostProcess();
+        await AssertRefusedAsync("helm is not installed");
+        appHost.Install("helm", "kubectl");
+        await AssertRefusedAsync("No Kubernetes cluster is selected. Set Deploy:Context");
+        File.Copy(_plane.AdminAccess, Path.Combine(appHost.Folder, "kubeconfig"));
+        await AssertRefusedAsync(@"(?s)to the cluster 'here' \(https://127.0.0.1:.*Deploy:Values.*Set platform.front.edgeHost");
+        await AssertRefusedAsync("Set Deploy:Architecture", "--Deploy:Values=kind");
+
+        async Task AssertRefusedAsync(string pattern, params string[] more)
+        {
+            var (exitCode, output) = await appHost.RunAsync(
+                ["--step=deploy", "--clear-cache=true", "--Deploy:Registry=localhost", .. more]);
+            Assert.Matches(pattern, output);
+            Assert.Equal(1, exitCode);
+        }
+    }
+
+    private async Task AssertRolloutWaitsForAllPodsAsync()
+    {
+        var access = $"--kubeconfig={_plane.AdminAccess}";
+        var values = await Published.ToolAsync("helm", "get", "values", "planet", "--all", "--output=json", access);
+        var rollout = new Rollout(JsonNode.Parse(values)!["platform"]!, ["gateway"]);
+        await _plane.RunAsync("kubectl", "scale", "deployment/gateway", "--replicas=2", "-n", Namespace);
+
+        // Here no controller writes a Deployment's status. In the second case an old pod is left.
+        foreach (var (pods, updated, isReady) in new[] { (1, 1, false), (3, 2, false), (2, 2, true) })
+        {
+            var gateway = await _plane.Client.AppsV1.ReadNamespacedDeploymentAsync("gateway", Namespace);
+            gateway.Status = new() { Replicas = pods, UpdatedReplicas = updated, ReadyReplicas = pods, AvailableReplicas = pods };
+            gateway.Status.ObservedGeneration = gateway.Generation();
+            await _plane.Client.AppsV1.ReplaceNamespacedDeploymentStatusAsync(gateway, "gateway", Namespace);
+            Assert.Equal(isReady, rollout.Pending(await Published.ToolAsync("kubectl", [.. rollout.Query, access])) is null);
+        }
     }
 
     /// <summary>A pod that is not restricted would be a warning.</summary>
@@ -83,6 +126,14 @@ public sealed class InstallTests : IAsyncDisposable
         await AssertForbiddenAsync(coordinator.CoreV1.DeleteNamespacedPodAsync("game-server-0", Namespace));
         await AssertGameServersReadOnlyTheirZoneAsync();
         await AssertNotesAsync();
+
+        // The second deployment has left CockroachDB 25.2.
+        Assert.Contains(":v25.2.", await DatabaseImageAsync());
+        await _plane.DeployAsync("--set", "platform.database.upgrade=true");
+        Assert.Contains(":v25.4.", await DatabaseImageAsync());
+
+        async Task<string> DatabaseImageAsync() =>
+            (await _plane.Client.AppsV1.ReadNamespacedStatefulSetAsync("cockroachdb", Namespace)).Spec.Template.Spec.Containers[0].Image;
     }
 
     private async Task AssertGameServersReadOnlyTheirZoneAsync()

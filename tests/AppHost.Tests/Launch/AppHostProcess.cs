@@ -25,11 +25,21 @@ internal sealed class AppHostProcess : IAsyncDisposable
     /// <summary>The search path.</summary>
     public string Programs => Path.Combine(Folder, "bin");
 
+    /// <summary>Adds programs of this machine to the search path. Skips the test if one is missing.</summary>
+    public void Install(params string[] programs)
+    {
+        foreach (var program in programs)
+        {
+            SystemPart.Require(SystemPart.Find(program) is not null, program);
+            File.CreateSymbolicLink(Path.Combine(Programs, program), SystemPart.Find(program)!);
+        }
+    }
+
     public ChildProcess Start(params string[] arguments)
     {
         _started.Add(ChildProcess.Start(
             Folder, ["dotnet", BuiltPrograms.AppHost(typeof(Projects.PlanetarySurvival_AppHost).Assembly), "--data", "data", "--ports", "free", .. arguments],
-            new Dictionary<string, string> { ["PATH"] = Programs }));
+            new Dictionary<string, string> { ["PATH"] = Programs, ["KUBECONFIG"] = Path.Combine(Folder, "kubeconfig") }));
         return _started[^1];
     }
 

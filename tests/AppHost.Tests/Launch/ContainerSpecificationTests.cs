@@ -19,7 +19,7 @@ public sealed class ContainerSpecificationTests : IAsyncLifetime
         Environment.SetEnvironmentVariable("PATH", $"\"{_docker.Folder}\"");
         Environment.SetEnvironmentVariable("ASPIRE_CONTAINER_RUNTIME", null);
         _builder = await DistributedApplicationTestingBuilder.CreateAsync<Projects.PlanetarySurvival_AppHost>(
-            ["--data", Path.Combine(_docker.Folder, WindowsFolder), "--ports", "free"]);
+            ["--data", Path.Combine(_docker.Folder, WindowsFolder), "--ports", "free", "--monitoring"]);
     }
 
     public async ValueTask DisposeAsync()

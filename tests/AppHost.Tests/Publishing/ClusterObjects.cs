@@ -53,8 +53,8 @@ internal sealed partial class ClusterObjects(string yaml)
         return PoliciesOf(source).SelectMany(policy => policy.Egress ?? []).Any(rule => Fits(rule.To, target, rule.Ports)) &&
             PoliciesOf(target).SelectMany(policy => policy.Ingress ?? []).Any(rule => Fits(rule.FromProperty, source, rule.Ports));
 
-        bool Fits(IList<V1NetworkPolicyPeer>? peers, PlannedPod pod, IList<V1NetworkPolicyPort> ports) =>
-            ports.Any(open => open.Port.Value == $"{port}" && open.Protocol == protocol) && (peers is null || peers.Any(peer =>
+        bool Fits(IList<V1NetworkPolicyPeer>? peers, PlannedPod pod, IList<V1NetworkPolicyPort>? ports) =>
+            (ports?.Any(open => open.Port.Value == $"{port}" && open.Protocol == protocol) ?? true) && (peers is null || peers.Any(peer =>
                 peer.NamespaceSelector?.MatchLabels["kubernetes.io/metadata.name"] == pod.Namespace && pod.Has(peer.PodSelector?.MatchLabels)));
     }
 

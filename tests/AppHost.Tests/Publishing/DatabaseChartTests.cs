@@ -13,16 +13,16 @@ public sealed partial class DatabaseChartTests : IDisposable
 
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
-    /// <summary>Earlier patches have advisories for incomplete backups, lost data and privilege escalation.</summary>
+    /// <summary>Earlier versions are out of support, or have advisories for incomplete backups and lost data.</summary>
     [Theory]
     [InlineData("deploy/kubernetes/charts/platform/values.yaml")]
     [InlineData("libraries/PlanetarySurvival.Hosting/Database/DatabaseSetup.cs")]
     [InlineData("aspire-manifest.json")]
-    public void CockroachDB_is_the_same_everywhere_and_at_least_25_2_19(string file)
+    public void CockroachDB_is_the_same_everywhere_and_at_least_25_4_14(string file)
     {
         var pinned = Assert.Single(Release().Matches(File.ReadAllText(SourceRoot.Find(file))));
 
-        Assert.True(Version.Parse(pinned.Groups[1].Value) >= new Version(25, 2, 19), pinned.Value);
+        Assert.True(Version.Parse(pinned.Groups[1].Value) >= new Version(25, 4, 14), pinned.Value);
         Assert.EndsWith($":{pinned.Value}", Production.Pod("cockroachdb").Spec.Containers[0].Image, StringComparison.Ordinal);
     }
 

@@ -30,7 +30,7 @@ public sealed class ScriptedMesh : IAsyncLifetime
     {
         SystemPart.RequireLinux();
         var builder = await DistributedApplicationTestingBuilder.CreateAsync<Projects.PlanetarySurvival_AppHost>(
-            ["--data", Folder, "--ports", "free", "--servers", "5", "--monitoring=false", "--Steam:AppId=480", .. Arguments]);
+            ["--data", Folder, "--bots", "24", "--servers", "5", "--monitoring=false", "--Steam:AppId=480", .. Arguments]);
         builder.Services.AddLogging(logging => logging.ClearProviders());
         var programs = builder.Resources.Where(resource => resource.HasAnnotationOfType<ExecutableAnnotation>()).OfType<IResourceWithArgs>()
             .Where(resource => !resource.Name.EndsWith("-rebuilder", StringComparison.Ordinal)).ToList();

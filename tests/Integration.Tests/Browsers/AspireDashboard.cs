@@ -14,7 +14,7 @@ internal sealed class AspireDashboard : IDisposable
 
     public AspireDashboard(MeshApplication mesh)
     {
-        Login = mesh.App.Services.GetRequiredService<LocalLaunch>().DashboardLogin;
+        Login = mesh.App.Services.GetRequiredService<LocalLaunch>().DashboardLogin!;
         _api = new HttpClient { BaseAddress = new Uri(Login, "/api/telemetry/") };
         _api.DefaultRequestHeaders.Add("x-api-key", mesh.App.Services.GetRequiredService<IConfiguration>()["AppHost:DashboardApiKey"]);
     }

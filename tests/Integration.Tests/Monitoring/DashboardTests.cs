@@ -7,7 +7,7 @@ public sealed partial class DashboardTests
 {
     private const int Columns = 24;
 
-    // The newest that the chart's Grafana 12.1 knows.
+    // The newest that Grafana 12.1 knows. The chart's is later.
     private const int SchemaVersion = 41;
 
     // Prometheus makes it, for each program that it asks.

@@ -11,7 +11,8 @@ public sealed class SourceTree(IReadOnlyList<SourceFile> files, IReadOnlySet<str
 
     // What builds, tests and running leave behind.
     private static readonly HashSet<string> IgnoredFolders =
-        ["bin", "obj", ".git", ".godot", ".vs", ".idea", ".data", "node_modules", "artifacts", "TestResults"];
+        ["bin", "obj", ".git", ".godot", ".vs", ".idea", ".data", "node_modules", "artifacts", "TestResults", "aspire-output",
+            "aspirate-output"];
 
     private static readonly Lazy<SourceTree> Whole = new(Load);
 

@@ -23,6 +23,11 @@ settings: {}
 # True for a standby cluster, which runs its database nodes but no game servers, coordinators or gateways. Requires scaling.provider: keda.
 standby: false
 
+# The AppHost sets these two. services: the application's own projects, each of which gets an API key and may call the gateway.
+services: []
+# Whether the mesh was given a connection string in place of the chart's database or Redis. It is in the secret supplied-settings.
+external: { world: false, cache: false }
+
 front:
   # The host name or address of the UDP load balancer game-server-lb, which tickets give to players. Defaults to play.DOMAIN.
   edgeHost: ""
@@ -90,6 +95,8 @@ database:
   replicas: 3
   # The connection string, without the password. The secret mesh-tls is mounted at /trust.
   connection: "Host=cockroachdb-public;Port=26257;Database=world;Username=mesh;SSL Mode=VerifyFull;Root Certificate=/trust/ca.crt;SSL Certificate=/trust/tls.crt;SSL Key=/trust/tls.key"
+  # An installed CockroachDB 25.2 stays on that version until this is true. There is no way back: see docs/upgrading.md.
+  upgrade: false
   locality: region=primary
   # For several cloud regions: this cluster's DNS domain as the others resolve it, their nodes to join, and whether this cluster initialises the database.
   clusterDomain: cluster.local
@@ -117,6 +124,8 @@ networks:
   internet: [0.0.0.0/0]
   metadata: [169.254.0.0/16]
   database: []
+  # The servers behind `external`, on any TCP port from 1024.
+  external: [0.0.0.0/0]
   # The sign-in providers, for the gateways. Use [0.0.0.0/0] unless their addresses are fixed.
   sign-in: []
 
@@ -130,17 +139,17 @@ monitoring:
 
 images:
   ops: ops:latest
-  cockroachdb: cockroachdb/cockroach:v25.2.19
+  cockroachdb: cockroachdb/cockroach:v25.4.14
   redis: redis:8.2
   haproxy: haproxy:3.2
-  prometheus: prom/prometheus:v3.5.0
-  alertmanager: prom/alertmanager:v0.28.1
-  grafana: grafana/grafana:12.1.0
-  node-exporter: prom/node-exporter:v1.9.1
+  prometheus: prom/prometheus:v3.13.2
+  alertmanager: prom/alertmanager:v0.34.1
+  grafana: grafana/grafana:12.4.9
+  node-exporter: prom/node-exporter:v1.12.1
   kube-state-metrics: registry.k8s.io/kube-state-metrics/kube-state-metrics:v2.17.0
-  fluent-bit: fluent/fluent-bit:4.0.7
-  elasticsearch: elasticsearch:8.19.3
-  kibana: kibana:8.19.3
+  fluent-bit: fluent/fluent-bit:5.1.1
+  elasticsearch: elasticsearch:8.19.20
+  kibana: kibana:8.19.20
 
 # Per pod: resource requests (cpu, memory), limits (cpuMax, memoryMax) and volume size (storage).
 sizes:

@@ -2701,7 +2701,7 @@ spec:
       tolerations: [{ operator: Exists }]
       containers:
         - name: node-exporter
-          image: prom/node-exporter:v1.9.1
+          image: prom/node-exporter:v1.12.1
           imagePullPolicy: IfNotPresent
           resources:
             requests: { cpu: "20m", memory: 64Mi }
@@ -2736,7 +2736,7 @@ spec:
       tolerations: [{ operator: Exists }]
       containers:
         - name: fluent-bit
-          image: fluent/fluent-bit:4.0.7
+          image: fluent/fluent-bit:5.1.1
           imagePullPolicy: IfNotPresent
           resources:
             requests: { cpu: "20m", memory: 64Mi }
@@ -3018,7 +3018,7 @@ spec:
       securityContext: { runAsNonRoot: true, runAsUser: 1000, runAsGroup: 1000, fsGroup: 1000, fsGroupChangePolicy: OnRootMismatch, seccompProfile: { type: RuntimeDefault } }
       containers:
         - name: alertmanager
-          image: prom/alertmanager:v0.28.1
+          image: prom/alertmanager:v0.34.1
           imagePullPolicy: IfNotPresent
           resources:
             requests: { cpu: "20m", memory: 64Mi }
@@ -3067,7 +3067,7 @@ spec:
       securityContext: { runAsNonRoot: true, runAsUser: 1000, runAsGroup: 1000, fsGroup: 1000, fsGroupChangePolicy: OnRootMismatch, seccompProfile: { type: RuntimeDefault } }
       containers:
         - name: grafana
-          image: grafana/grafana:12.1.0
+          image: grafana/grafana:12.4.9
           imagePullPolicy: IfNotPresent
           resources:
             requests: { cpu: "500m", memory: 1Gi }
@@ -3130,7 +3130,7 @@ spec:
       securityContext: { runAsNonRoot: true, runAsUser: 1000, runAsGroup: 1000, fsGroup: 1000, fsGroupChangePolicy: OnRootMismatch, seccompProfile: { type: RuntimeDefault } }
       containers:
         - name: prometheus
-          image: prom/prometheus:v3.5.0
+          image: prom/prometheus:v3.13.2
           imagePullPolicy: IfNotPresent
           resources:
             requests: { cpu: "1", memory: 4Gi }
@@ -3182,7 +3182,7 @@ spec:
       terminationGracePeriodSeconds: 300
       containers:
         - name: cockroachdb
-          image: cockroachdb/cockroach:v25.2.19
+          image: cockroachdb/cockroach:v25.4.14
           imagePullPolicy: IfNotPresent
           resources:
             requests: { cpu: "2", memory: 8Gi }
@@ -3709,7 +3709,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: cockroachdb-init-169c9b61
+  name: cockroachdb-init-71999d3e
   namespace: planetary-survival
   labels: { planetary-survival/role: ops }
 spec:
@@ -3724,7 +3724,7 @@ spec:
       restartPolicy: OnFailure
       containers:
         - name: init
-          image: cockroachdb/cockroach:v25.2.19
+          image: cockroachdb/cockroach:v25.4.14
           imagePullPolicy: IfNotPresent
           resources:
             requests: { cpu: "20m", memory: 64Mi }
@@ -4020,7 +4020,7 @@ spec:
           restartPolicy: Never
           initContainers:
             - name: init
-              image: cockroachdb/cockroach:v25.2.19
+              image: cockroachdb/cockroach:v25.4.14
               imagePullPolicy: IfNotPresent
               resources:
                 requests: { cpu: "20m", memory: 64Mi }
@@ -4107,7 +4107,7 @@ spec:
               volumeMounts: [{ name: key, mountPath: /key }, { name: trust, mountPath: /trust }, { name: tmp, mountPath: /tmp }]
           containers:
             - name: owner
-              image: cockroachdb/cockroach:v25.2.19
+              image: cockroachdb/cockroach:v25.4.14
               imagePullPolicy: IfNotPresent
               resources:
                 requests: { cpu: "20m", memory: 64Mi }

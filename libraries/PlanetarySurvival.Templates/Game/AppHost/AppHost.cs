@@ -1,6 +1,18 @@
 using PlanetarySurvival.Hosting;
 
-return await MeshHost.RunAsync<Projects.Server, Projects.Coordinator, Projects.Gateway>(args, mesh =>
-{
-    // Your own services go here: mesh.Builder.AddProject<Projects.Shop>("shop").WithReference(mesh.Gateway);
-});
+var builder = DistributedApplication.CreateBuilder(MeshCommandLine.Parse(args));
+var mesh = builder.AddPlanetaryMesh("mesh");
+
+// Either can be your own: from AddPostgres, AddRedis or AddConnectionString.
+var world = mesh.AddDatabase();
+var cache = mesh.AddCache();
+
+var coordinators = mesh.AddCoordinators<Projects.Coordinator>(world);
+mesh.AddGameServers<Projects.Server>(coordinators, world, cache);
+mesh.AddGateway<Projects.Gateway>(coordinators, world, cache);
+mesh.WithMonitoring();
+
+// A service of your own gets MESH_URI and MESH_APIKEY, and is deployed with the mesh:
+// builder.AddProject<Projects.Shop>("shop").WithReference(mesh).WaitFor(mesh);
+
+return await MeshCommandLine.RunAsync(builder);

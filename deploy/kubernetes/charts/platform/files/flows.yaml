@@ -6,6 +6,9 @@ flows:
   - { from: [ingress, ops], to: [gateway], tcp: [8080] }
   - { from: [ops], to: [gateway], udp: [7777] }
   - { from: [anybody], to: [game-server], tcp: [7778], udp: [7778] }
+  {{- with .Values.services }}
+  - { from: {{ toJson . }}, to: [gateway], tcp: [8080] }
+  {{- end }}
 
   # OpenID Connect, Steam and Meta.
   - { from: [gateway], to: [sign-in], tcp: [443] }

@@ -25,7 +25,11 @@ Set platform.front.edgeHost to the address at which players reach UDP port 7777,
 {{- $_ := set $used "secrets" (dict "key" $values.secrets.key "stores" (pick $values.secrets.stores $values.secrets.provider)) }}
 {{- include "platform.placeholders" (list "platform" $used) }}
 {{- include "platform.placeholders" (list "parameters" .Values.parameters) }}
-{{- if and (not $values.database.replicas) (contains "Host=cockroachdb-public;" $values.database.connection) }}
+{{- if ($values.external).world }}
+{{- if $values.database.replicas }}
+Set platform.database.replicas to 0: the mesh uses the database of its connection string.
+{{- end }}
+{{- else if and (not $values.database.replicas) (contains "Host=cockroachdb-public;" $values.database.connection) }}
 Set platform.database.connection: with platform.database.replicas 0, the chart runs no database.
 {{- end }}
 {{- end }}

@@ -42,6 +42,10 @@ WARNING: No backups are configured. If the database is lost, so are the world an
 
 WARNING: CockroachDB 25.2.2 can lose data and write incomplete backups. --reuse-values keeps that old default; use --reset-then-reuse-values.
 {{- end }}
+{{- if include "platform.cockroachKept" $values }}
+
+WARNING: CockroachDB stays on 25.2, whose support is ending. Read docs/upgrading.md, then set platform.database.upgrade.
+{{- end }}
 {{- with $problems }}
 
 WARNING: Some values are missing.{{ . }}

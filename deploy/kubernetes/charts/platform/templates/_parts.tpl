@@ -3,6 +3,12 @@
 game-server mesh-coordinator gateway redis prometheus alertmanager grafana node-exporter kube-state-metrics fluent-bit ops
 {{- if .Values.database.replicas }} cockroachdb{{ end }}
 {{- if .Values.monitoring.elasticsearch }} elasticsearch kibana{{ end }}
+{{- range .Values.services }} {{ . }}{{ end }}
+{{- end }}
+
+{{/* Any text, for use between double quotes. */}}
+{{- define "platform.escaped" -}}
+{{ toString . | toJson | trimPrefix `"` | trimSuffix `"` }}
 {{- end }}
 
 {{/* Whether Helm has a cluster before it. Without one no secret is drawn: each rendering would give another. */}}
@@ -24,7 +30,7 @@ game-server mesh-coordinator gateway redis prometheus alertmanager grafana node-
 {{- $values := first . }}{{ $name := index . 1 }}
 {{- if eq (last .) (print $name ":latest") }}
 {{- with $values.registry }}{{ trimSuffix "/" . }}/{{ end }}{{ $name }}:{{ $values.tag | default "latest" }}
-{{- else }}{{ last . }}{{ end }}
+{{- else }}{{ or (and (eq $name "cockroachdb") (include "platform.cockroachKept" $values)) (last .) }}{{ end }}
 {{- end }}
 
 {{/* Takes a role. */}}
@@ -35,7 +41,8 @@ game-server mesh-coordinator gateway redis prometheus alertmanager grafana node-
 {{/* All that follow take (list $ ROLE …). */}}
 {{- define "platform.namespace" -}}
 {{- $values := (first .).Values -}}
-{{ has (index . 1) (list "game-server" "mesh-coordinator" "gateway" "redis" "cockroachdb" "ops") | ternary $values.namespace $values.monitoringNamespace }}
+{{- $roles := concat (list "game-server" "mesh-coordinator" "gateway" "redis" "cockroachdb" "ops") ($values.services | default list) -}}
+{{ has (index . 1) $roles | ternary $values.namespace $values.monitoringNamespace }}
 {{- end }}
 
 {{/* The beginning of an object, up to its labels: … API/KIND NAME; the name is the role's if there is none. */}}

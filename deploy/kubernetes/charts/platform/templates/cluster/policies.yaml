@@ -45,6 +45,19 @@ kind: NetworkPolicy
 metadata: { name: deny-by-default, namespace: {{ . }} }
 spec: { podSelector: {}, policyTypes: [Ingress, Egress] }
 {{- end }}
+{{- if or (.Values.external).world (.Values.external).cache }}
+{{- /* The chart does not see the connection strings, so it knows no port. The server may be a pod, whose own policy then decides. */}}
+{{ include "platform.object" (list $ "ops" "networking.k8s.io/v1/NetworkPolicy" "external-stores") }}
+spec:
+  podSelector:
+    matchExpressions: [{ key: planetary-survival/role, operator: In, values: [game-server, mesh-coordinator, gateway, ops] }]
+  policyTypes: [Egress]
+  egress:
+    - ports: [{ protocol: TCP, port: 1024, endPort: 65535 }]
+      to:
+        - namespaceSelector: {}
+        {{- include "platform.peers" (list $ "external") }}
+{{- end }}
 {{- $flows := (tpl (.Files.Get "files/flows.yaml") . | fromYaml).flows }}
 {{- range $role := include "platform.roles" . | splitList " " }}
 {{ include "platform.object" (list $ $role "networking.k8s.io/v1/NetworkPolicy") }}

@@ -1,6 +1,10 @@
 {{- /* By the role in whose namespace they lie: what can be drawn, and what only others can give. */}}
 {{- define "platform.secrets" }}
-mesh-secrets: { role: ops, drawn: [mesh-secret, ticket-secret, account-keys, database-password, cache-password, backup-key], given: [database-licence] }
+mesh-secrets:
+  role: ops
+  drawn: [mesh-secret, ticket-secret, account-keys, database-password, cache-password, backup-key
+    {{- range .Values.services }}, {{ . }}-api-key{{ end }}]
+  given: [database-licence]
 monitoring-secrets: { role: grafana, drawn: [grafana-password], given: [slack-url, pagerduty-key] }
 {{- end }}
 {{- $provider := .Values.secrets.provider }}

@@ -7,6 +7,15 @@
     items: [{ key: ca.crt, path: ca.crt }, { key: tls.crt, path: {{ last . }}.crt }, { key: tls.key, path: {{ last . }}.key }]
 {{- end }}
 
+{{/* Takes the values: the image that an installed CockroachDB keeps until database.upgrade is set. Empty if nothing is held back. */}}
+{{- define "platform.cockroachKept" -}}
+{{- if and .database.replicas (not .database.upgrade) (hasPrefix "cockroachdb/cockroach:v25.4." .images.cockroachdb) }}
+{{- range dig "spec" "template" "spec" "containers" list (lookup "apps/v1" "StatefulSet" .namespace "cockroachdb") }}
+{{- if hasPrefix "cockroachdb/cockroach:v25.2." .image }}cockroachdb/cockroach:v25.2.22{{ end }}
+{{- end }}
+{{- end }}
+{{- end }}
+
 {{/* Not empty if the database is one node on its own. */}}
 {{- define "platform.cockroachAlone" -}}
 {{ if and (eq (int .Values.database.replicas) 1) (not .Values.database.join) }}true{{ end }}

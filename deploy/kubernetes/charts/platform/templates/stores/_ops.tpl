@@ -12,11 +12,15 @@ It logs in as root on the chart's CockroachDB, and as the mesh's own user on an 
     - {{ printf "%s=%s/%s%s" (last $words) . (last $) $values.backups.query | quote }}
     {{- end }}
   env:
+    {{- if ($values.external).world }}
+    - { name: ConnectionStrings__world, valueFrom: { secretKeyRef: { name: supplied-settings, key: world } } }
+    {{- else }}
     {{- if not $values.database.replicas }}
     - { name: DATABASE_PASSWORD, valueFrom: { secretKeyRef: { name: mesh-secrets, key: database-password } } }
     {{- end }}
     {{- $login := empty $values.database.replicas | ternary "Password=$(DATABASE_PASSWORD)" "Username=root" }}
     - { name: ConnectionStrings__world, value: {{ print $values.database.connection ";" $login ";GSS Encryption Mode=Disable" | quote }} }
+    {{- end }}
     {{- if eq (first $words) "restore" }}
     - { name: Accounts__Keys, valueFrom: { secretKeyRef: { name: mesh-secrets, key: account-keys } } }
     {{- end }}

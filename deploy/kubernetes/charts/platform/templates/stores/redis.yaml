@@ -5,6 +5,7 @@ env:
 volumeMounts: [{ name: data, mountPath: /data }, { name: files, mountPath: /files }, { name: trust, mountPath: /trust }, { name: tmp, mountPath: /tmp }]
 ports: [{ containerPort: {{ . }} }]
 {{- end }}
+{{- if not (.Values.external).cache }}
 {{- $files := (.Files.Glob "files/{redis.sh,haproxy.cfg}").AsConfig }}
 {{ include "platform.object" (list $ "redis" "v1/ConfigMap") }}
 data: {{- $files | nindent 2 }}
@@ -34,3 +35,4 @@ spec:
         - { name: files, configMap: { name: redis } }
         - { name: trust, secret: { secretName: redis-tls } }
         - { name: tmp, emptyDir: {} }
+{{- end }}

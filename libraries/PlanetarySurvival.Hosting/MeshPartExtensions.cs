@@ -1,0 +1,126 @@
+using PlanetarySurvival.Hosting.Cache;
+using PlanetarySurvival.Hosting.Coordinators;
+using PlanetarySurvival.Hosting.Database;
+using PlanetarySurvival.Hosting.GameServers;
+using PlanetarySurvival.Hosting.Gateways;
+using PlanetarySurvival.Hosting.Launch;
+using PlanetarySurvival.Hosting.Monitoring;
+using PlanetarySurvival.Hosting.Secrets;
+using PlanetarySurvival.Hosting.Watching;
+
+namespace Aspire.Hosting;
+
+/// <summary>The parts of a mesh. Any resource with a connection string can be its database or its cache.</summary>
+public static class MeshPartExtensions
+{
+    /// <summary>Adds <c>world</c>: what <c>ConnectionStrings:world</c> names, else CockroachDB in a container, else PostgreSQL.</summary>
+    public static IResourceBuilder<IResourceWithConnectionString> AddDatabase(this IResourceBuilder<PlanetaryMeshResource> mesh) =>
+        mesh.AddConfigured("world") ?? mesh.ApplicationBuilder.AddWorldDatabase(mesh.NamePart("world"), mesh.Resource.Launch);
+
+    /// <summary>Adds <c>cache</c>: what <c>ConnectionStrings:cache</c> names, else Redis, else an embedded Garnet.</summary>
+    public static IResourceBuilder<IResourceWithConnectionString> AddCache(this IResourceBuilder<PlanetaryMeshResource> mesh) =>
+        mesh.AddConfigured("cache") ?? mesh.ApplicationBuilder.AddCache(mesh.NamePart("cache"), mesh.Resource.Launch);
+
+    /// <summary>Adds <c>mesh-coordinator-N</c>, the Raft group that assigns regions and fails them over.</summary>
+    /// <typeparam name="TProject">The project that calls <c>CoordinatorHost.RunAsync</c>.</typeparam>
+    public static IReadOnlyList<IResourceBuilder<ProjectResource>> AddCoordinators<TProject>(
+        this IResourceBuilder<PlanetaryMeshResource> mesh, IResourceBuilder<IResourceWithConnectionString> database)
+        where TProject : IProjectMetadata, new()
+    {
+        var (builder, launch) = (mesh.ApplicationBuilder, mesh.Resource.Launch);
+        if (!launch.Publishes && !launch.IsPart(database.Resource))
+            launch.External = ExternalWorld.AddTo(builder, launch, database.Resource);
+
+        return mesh.Resource.Coordinators = builder.AddCoordinators<TProject>(
+            "mesh-coordinator", launch.Coordinators, launch, coordinator => coordinator
+                .WithStore("world", database, mesh.Resource.KnownDatabase ??= database)
+                .WithMeshSecret(mesh.Resource.MeshSecret)
+                .WithKill()
+                .WithStopRequest(launch));
+    }
+
+    /// <summary>Adds <c>game-server-N</c>, which simulate the regions.</summary>
+    /// <typeparam name="TProject">The project that calls <c>GameServerHost.RunAsync</c>.</typeparam>
+    public static IReadOnlyList<IResourceBuilder<ProjectResource>> AddGameServers<TProject>(
+        this IResourceBuilder<PlanetaryMeshResource> mesh, IReadOnlyList<IResourceBuilder<ProjectResource>> coordinators,
+        IResourceBuilder<IResourceWithConnectionString> database, IResourceBuilder<IResourceWithConnectionString> cache)
+        where TProject : IProjectMetadata, new()
+    {
+        var (builder, launch) = (mesh.ApplicationBuilder, mesh.Resource.Launch);
+
+        // Nothing waits for the coordinators: programs find the leader by themselves, and must be able to restart while one is down.
+        var servers = builder.AddGameServers<TProject>("game-server", launch.GameServers, launch, server => mesh.WaitFor(server
+            .WithStore("world", database, mesh.Resource.Database)
+            .WithStore("cache", cache, mesh.Resource.KnownCache ??= cache)
+            .WithCoordinators(launch.Listed(coordinators))
+            .WithGossip(launch.Listed(coordinators))
+            .WithMeshSecret(mesh.Resource.MeshSecret)
+            .WithTicketSecret(mesh.Resource.TicketSecret)
+            .WithStopRequest(launch)));
+        if (!launch.Publishes)
+            builder.AddWatching(coordinators, servers, mesh.Resource.MeshSecret);
+        return mesh.Resource.GameServers = servers;
+    }
+
+    /// <summary>Adds <c>gateway</c>, which serves accounts, the HTTP API and the UDP relay.</summary>
+    /// <typeparam name="TProject">The project that calls <c>GatewayHost.RunAsync</c>.</typeparam>
+    public static IResourceBuilder<ProjectResource> AddGateway<TProject>(
+        this IResourceBuilder<PlanetaryMeshResource> mesh, IReadOnlyList<IResourceBuilder<ProjectResource>> coordinators,
+        IResourceBuilder<IResourceWithConnectionString> database, IResourceBuilder<IResourceWithConnectionString> cache)
+        where TProject : IProjectMetadata, new()
+    {
+        var (builder, launch) = (mesh.ApplicationBuilder, mesh.Resource.Launch);
+        var gateway = builder.AddGateway<TProject>(mesh.NamePart("gateway"), launch)
+            .WithStore("world", database, mesh.Resource.Database)
+            .WithStore("cache", cache, mesh.Resource.KnownCache ??= cache)
+            .WithCoordinators(launch.Listed(coordinators))
+            .WithCoordinatorHttp(launch.Listed(coordinators))
+            .WithMeshSecret(mesh.Resource.MeshSecret)
+            .WithTicketSecret(mesh.Resource.TicketSecret)
+            .WithAccountKeys(mesh.Resource.AccountKeys)
+            .WithStopRequest(launch);
+        mesh.WaitFor(gateway);
+        if (!launch.Publishes)
+            builder.AddRunFile(launch, gateway, database, cache, mesh.Resource.MeshSecret, mesh.Resource.AccountKeys);
+        return mesh.Resource.Gateway = gateway;
+    }
+
+    /// <summary>Adds Prometheus, Alertmanager and Grafana, unless <c>MeshHost:Monitoring</c> is false. The chart always has them.</summary>
+    public static IResourceBuilder<PlanetaryMeshResource> WithMonitoring(this IResourceBuilder<PlanetaryMeshResource> mesh)
+    {
+        var parts = mesh.Resource;
+        mesh.ApplicationBuilder.AddMonitoring(parts.Coordinators, parts.GameServers, parts.Gateway, parts.Launch);
+        return mesh;
+    }
+
+    // The chart lists as many coordinators as it is installed with.
+    private static IReadOnlyList<IResourceBuilder<ProjectResource>> Listed(
+        this LocalLaunch launch, IReadOnlyList<IResourceBuilder<ProjectResource>> all) => launch.IsForKubernetes ? [] : all;
+
+    private static string NamePart(this IResourceBuilder<PlanetaryMeshResource> mesh, string name) =>
+        mesh.Resource.Launch.NamePart(mesh.ApplicationBuilder, name);
+
+    private static IResourceBuilder<IResourceWithConnectionString>? AddConfigured(
+        this IResourceBuilder<PlanetaryMeshResource> mesh, string name)
+    {
+        var (builder, launch, key) = (mesh.ApplicationBuilder, mesh.Resource.Launch, $"ConnectionStrings:{name}");
+        if (builder.Resources.Any(other => other.Name.Equals(name, StringComparison.OrdinalIgnoreCase)))
+            return null;
+
+        // A deployment must not change its database because a setting was there one day and forgotten the next.
+        if (launch.Publishes && launch.Settings.ReadExplicit(key) is not null)
+        {
+            throw new DistributedApplicationException(
+                $"{key} applies only to a local run. To publish with it, give the mesh builder.AddConnectionString(\"{name}\").");
+        }
+
+        return launch.Publishes || string.IsNullOrWhiteSpace(launch.Settings.Read(key)) ? null : builder.AddConnectionString(name);
+    }
+
+    private static IResourceBuilder<ProjectResource> WithStore(
+        this IResourceBuilder<ProjectResource> program, string name, IResourceBuilder<IResourceWithConnectionString> store,
+        IResourceBuilder<IResourceWithConnectionString> ofMesh) => store.Resource == ofMesh.Resource
+        ? program.WithEnvironment($"ConnectionStrings__{name}", store).WaitFor(store)
+        : throw new DistributedApplicationException(
+            $"'{program.Resource.Name}' was given '{store.Resource.Name}', but the rest of the mesh uses '{ofMesh.Resource.Name}'.");
+}

@@ -1,0 +1,14 @@
+namespace Aspire.Hosting;
+
+/// <summary>What a service may do with its API key. Each role includes those before it.</summary>
+public enum MeshRole
+{
+    /// <summary>Reads the state of the mesh.</summary>
+    Service,
+
+    /// <summary>Grants items, moderates players and drains servers.</summary>
+    Operator,
+
+    /// <summary>Manages keys, activates a game and reads the audit log.</summary>
+    Admin,
+}

@@ -1,0 +1,46 @@
+namespace PlanetarySurvival.Integration.Tests;
+
+/// <summary>Adds to a game from the template what a studio has already: an ordinary AppHost with a database and a web project.</summary>
+internal static class StudioProjects
+{
+    public static void AddTo(string game)
+    {
+        Write("Shop/Shop.csproj", """<Project Sdk="Microsoft.NET.Sdk.Web" />""");
+        Write("Shop/Program.cs", """
+            var app = WebApplication.Create(args);
+            var mesh = new HttpClient { BaseAddress = new(app.Configuration["MESH_URI"]!) };
+            mesh.DefaultRequestHeaders.Authorization = new("Bearer", app.Configuration["MESH_APIKEY"]);
+            app.MapGet("/buy", async () =>
+                $"{(await mesh.PutAsJsonAsync("/v1/admin/players/ada/mail/order-1", new { items = new { wool = 1 } })).StatusCode}");
+            app.Run();
+            """);
+        Write("Studio/Studio.csproj", Read("AppHost/AppHost.csproj")
+            .Replace("</ItemGroup>", """<ProjectReference Include="../Shop/Shop.csproj" /></ItemGroup>"""));
+        Write("Studio/AppHost.cs", """
+            // The whole program of a game from the released template.
+            if (args is ["--publisher", ..])
+            {
+                return await PlanetarySurvival.Hosting.MeshHost.RunAsync<Projects.Server, Projects.Coordinator, Projects.Gateway>(
+                    args, mesh => mesh.Builder.AddProject<Projects.Shop>("shop").WithReference(mesh.Gateway));
+            }
+
+            var builder = DistributedApplication.CreateBuilder(new DistributedApplicationOptions { Args = args, DisableDashboard = true });
+            var sql = builder.AddConnectionString("sql");
+            var mesh = builder.AddPlanetaryMesh<Projects.Server, Projects.Coordinator, Projects.Gateway>("mesh", database: sql);
+            builder.AddProject<Projects.Shop>("shop").WithHttpEndpoint(int.Parse(builder.Configuration["shop-port"]!))
+                .WithReference(mesh).WaitFor(mesh);
+            builder.Build().Run();
+            return 0;
+            """);
+        Write("Game.slnx", Read("Game.slnx")
+            .Replace("</Solution>", """<Project Path="Shop/Shop.csproj" /><Project Path="Studio/Studio.csproj" /></Solution>"""));
+
+        string Read(string file) => File.ReadAllText(Path.Combine(game, file));
+
+        void Write(string file, string text)
+        {
+            Directory.CreateDirectory(Path.GetDirectoryName(Path.Combine(game, file))!);
+            File.WriteAllText(Path.Combine(game, file), text);
+        }
+    }
+}
