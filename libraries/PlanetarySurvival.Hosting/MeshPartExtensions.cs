@@ -33,7 +33,7 @@ public static class MeshPartExtensions
 
         return mesh.Resource.Coordinators = builder.AddCoordinators<TProject>(
             "mesh-coordinator", launch.Coordinators, launch, coordinator => coordinator
-                .WithStore("world", database, mesh.Resource.KnownDatabase ??= database)
+                .WithDatabase(database, mesh.Resource)
                 .WithMeshSecret(mesh.Resource.MeshSecret)
                 .WithKill()
                 .WithStopRequest(launch));
@@ -50,7 +50,7 @@ public static class MeshPartExtensions
 
         // Nothing waits for the coordinators: programs find the leader by themselves, and must be able to restart while one is down.
         var servers = builder.AddGameServers<TProject>("game-server", launch.GameServers, launch, server => mesh.WaitFor(server
-            .WithStore("world", database, mesh.Resource.Database)
+            .WithDatabase(database, mesh.Resource)
             .WithStore("cache", cache, mesh.Resource.KnownCache ??= cache)
             .WithCoordinators(launch.Listed(coordinators))
             .WithGossip(launch.Listed(coordinators))
@@ -71,7 +71,7 @@ public static class MeshPartExtensions
     {
         var (builder, launch) = (mesh.ApplicationBuilder, mesh.Resource.Launch);
         var gateway = builder.AddGateway<TProject>(mesh.NamePart("gateway"), launch)
-            .WithStore("world", database, mesh.Resource.Database)
+            .WithDatabase(database, mesh.Resource)
             .WithStore("cache", cache, mesh.Resource.KnownCache ??= cache)
             .WithCoordinators(launch.Listed(coordinators))
             .WithCoordinatorHttp(launch.Listed(coordinators))
@@ -115,6 +115,15 @@ public static class MeshPartExtensions
         }
 
         return launch.Publishes || string.IsNullOrWhiteSpace(launch.Settings.Read(key)) ? null : builder.AddConnectionString(name);
+    }
+
+    private static IResourceBuilder<ProjectResource> WithDatabase(
+        this IResourceBuilder<ProjectResource> program, IResourceBuilder<IResourceWithConnectionString> store, PlanetaryMeshResource mesh)
+    {
+        program.WithStore("world", store, mesh.KnownDatabase ??= store);
+        return mesh.Launch.External is { } external
+            ? program.WithEnvironment(start => start.EnvironmentVariables["ConnectionStrings__world"] = external.ConnectionString)
+            : program;
     }
 
     private static IResourceBuilder<ProjectResource> WithStore(

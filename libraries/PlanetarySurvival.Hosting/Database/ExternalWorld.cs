@@ -11,6 +11,14 @@ internal sealed class ExternalWorld(LocalLaunch launch, IResourceWithConnectionS
     private readonly Lock _lock = new();
     private IServiceProvider _services = null!;
     private Task<string>? _folder;
+    private ScratchDatabase? _scratch;
+    private string? _connectionString;
+
+    /// <summary>The connection string for the mesh's programs.</summary>
+    public IValueProvider ConnectionString => new OnceOpen(this, _ => _connectionString);
+
+    private bool EndsWithItsContainer => (database is IResourceWithParent child ? child.Parent : database) is ContainerResource server
+        && server.Annotations.OfType<ContainerMountAnnotation>().All(mount => mount.IsReadOnly);
 
     public static ExternalWorld AddTo(IDistributedApplicationBuilder builder, LocalLaunch launch, IResourceWithConnectionString database)
     {
@@ -19,6 +27,13 @@ internal sealed class ExternalWorld(LocalLaunch launch, IResourceWithConnectionS
         builder.Eventing.Subscribe<BeforeStartEvent>((start, cancellation) =>
         {
             world._services = start.Services;
+
+            // The database may be the developer's own, unless the test has named it.
+            if (launch.IsTemporary && launch.Settings.ReadExplicit($"ConnectionStrings:{database.Name}") is null)
+            {
+                world._scratch = new ScratchDatabase(database.Name);
+                return Task.CompletedTask;
+            }
 
             // A database that runs already can refuse the whole start.
             return database is ParameterResource && builder.Configuration.GetConnectionString(database.Name) is not null
@@ -30,19 +45,20 @@ internal sealed class ExternalWorld(LocalLaunch launch, IResourceWithConnectionS
         return world;
     }
 
-    /// <summary>Returns the world's folder once the database is up. After a refusal, the next start of a program asks again.</summary>
-    public Task<string> OpenAsync(CancellationToken cancellation)
-    {
-        lock (_lock)
-            return _folder = _folder is null or { IsFaulted: true } or { IsCanceled: true } ? WaitAndCheckAsync(cancellation) : _folder;
-    }
-
-    public IValueProvider FolderOf(string part) => new PartFolder(this, part);
+    public IValueProvider FolderOf(string part) => new OnceOpen(this, folder => Path.Combine(folder, part));
 
     /// <summary>Runs after the resources' start, and passes a refusal on to the test.</summary>
     public Task StartAsync(CancellationToken cancellationToken) => _folder ?? Task.CompletedTask;
 
-    public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+    /// <summary>Runs after the programs have stopped, and before the database does.</summary>
+    public Task StopAsync(CancellationToken cancellationToken) => _scratch?.DropAsync() ?? Task.CompletedTask;
+
+    /// <summary>Returns the world's folder once the database is up. After a refusal, the next start of a program asks again.</summary>
+    private Task<string> OpenAsync(CancellationToken cancellation)
+    {
+        lock (_lock)
+            return _folder = _folder is null or { IsFaulted: true } or { IsCanceled: true } ? WaitAndCheckAsync(cancellation) : _folder;
+    }
 
     private async Task<string> WaitAndCheckAsync(CancellationToken cancellation)
     {
@@ -53,20 +69,21 @@ internal sealed class ExternalWorld(LocalLaunch launch, IResourceWithConnectionS
 
     private async Task<string> CheckAsync(CancellationToken cancellation)
     {
-        var server = database is IResourceWithParent child ? child.Parent : database;
+        var given = await database.GetConnectionStringAsync(cancellation);
+        _connectionString = _scratch is null ? given : await _scratch.CreateAsync(given);
         var folder = new ExternalFolder(launch.DataFolder, database.Name)
         {
             IsFresh = launch.IsFresh,
             MayAdopt = launch.Settings.Switch("adopt", standard: false),
-            IsTemporary = server.IsContainer() && !server.Annotations.OfType<ContainerMountAnnotation>().Any(mount => !mount.IsReadOnly),
+            IsTemporary = EndsWithItsContainer,
             Spell = launch.Settings.Spell,
         };
-        return await folder.OpenAsync(await database.GetConnectionStringAsync(cancellation), cancellation);
+        return await folder.OpenAsync(_connectionString, cancellation);
     }
 
-    private sealed class PartFolder(ExternalWorld world, string part) : IValueProvider
+    private sealed class OnceOpen(ExternalWorld world, Func<string, string?> fromFolder) : IValueProvider
     {
         public async ValueTask<string?> GetValueAsync(CancellationToken cancellationToken) =>
-            Path.Combine(await world.OpenAsync(cancellationToken), part);
+            fromFolder(await world.OpenAsync(cancellationToken));
     }
 }

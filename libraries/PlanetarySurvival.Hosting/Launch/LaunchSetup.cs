@@ -31,6 +31,7 @@ internal static class LaunchSetup
             IsFresh = settings.Switch("fresh", standard: false),
             DataFolder = Path.GetFullPath(data ?? (isTest ? Path.Combine(Path.GetTempPath(), $"mesh-test-{Guid.NewGuid():n}") : standard)),
             HasDefaultDataFolder = data is null && !isTest,
+            IsTemporary = data is null && isTest,
             ToolFolder = Path.Combine(standard, "tools"),
             FindEngine = wanted => engines.GetOrAdd(wanted ?? "", _ => ContainerEngine.Find(wanted)),
             Ports = ports,
@@ -47,7 +48,7 @@ internal static class LaunchSetup
 
         // Held until the application is disposed of.
         var claim = settings.Spelling(() => DataFolderClaim.Take(launch.DataFolder));
-        var temporary = isTest && data is null ? new TemporaryWorld(launch.DataFolder, claim) : null;
+        var temporary = launch.IsTemporary ? new TemporaryWorld(launch.DataFolder, claim) : null;
         builder.Services.AddEarlyService(_ => temporary is null ? claim : temporary);
 
         // The folder holds secrets, and the application's repository may not ignore it.

@@ -45,6 +45,9 @@ internal sealed class LocalLaunch
     /// <summary>Whether <see cref="DataFolder"/> is the checkout's own.</summary>
     public bool HasDefaultDataFolder { get; init; }
 
+    /// <summary>Whether the world is a test's, and ends with it.</summary>
+    public bool IsTemporary { get; init; }
+
     /// <summary>Where programs lie that were fetched for this machine: kept when the world is discarded.</summary>
     public required string ToolFolder { get; init; }
 

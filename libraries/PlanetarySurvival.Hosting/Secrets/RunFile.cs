@@ -14,14 +14,11 @@ internal static class RunFile
         IResourceBuilder<ParameterResource> meshSecret,
         IResourceBuilder<ParameterResource> accountKeys) => gateway.OnBeforeResourceStarted(async (_, starting, cancellation) =>
     {
-        if (launch.External is { } external)
-            await external.OpenAsync(cancellation);
-
         var run = new JsonObject
         {
             ["process"] = Environment.ProcessId,
             ["gateway"] = $"http://127.0.0.1:{gateway.GetEndpoint("http").Port}",
-            ["database"] = await world.Resource.GetConnectionStringAsync(cancellation),
+            ["database"] = await (launch.External?.ConnectionString ?? world.Resource).GetValueAsync(cancellation),
             ["cache"] = await cache.Resource.GetConnectionStringAsync(cancellation),
             ["mesh_secret"] = await meshSecret.Resource.GetValueAsync(cancellation),
             ["account_keys"] = await accountKeys.Resource.GetValueAsync(cancellation),

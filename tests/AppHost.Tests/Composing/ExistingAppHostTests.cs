@@ -1,3 +1,4 @@
+using Npgsql;
 using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.AppHost.Tests.Composing;
@@ -34,6 +35,27 @@ public sealed class ExistingAppHostTests
 
         Assert.All(builder.Resources.Where(mesh.Launch.Supervises), resource => Assert.IsType<ProjectResource>(resource));
         Assert.Equal(["sql", "planet", "memory"], mesh.Gateway.Resource.Annotations.OfType<WaitAnnotation>().Select(w => w.Resource.Name));
+    }
+
+    [Fact]
+    [Trait("Tier", "2")]
+    public async Task A_test_leaves_the_database_of_the_application_empty_and_drops_its_own()
+    {
+        var (builder, theirs) = (StudioHost.Create(), await SharedPostgres.CreateDatabaseAsync());
+        var database = builder.AddConnectionString("sql", ReferenceExpression.Create($"{theirs}"));
+        var mesh = builder.AddMesh(database).Resource;
+        foreach (var process in builder.Resources.Where(mesh.Launch.Supervises).Append(mesh).ToList())
+            builder.Resources.Remove(process);
+        await using var application = builder.Build();
+        await application.StartAsync();
+        await using var source = NpgsqlDataSource.Create(theirs);
+
+        var used = new NpgsqlConnectionStringBuilder(await mesh.Launch.External!.ConnectionString.GetValueAsync()).Database;
+        await using var exists = source.CreateCommand($"SELECT count(*) FROM pg_database WHERE datname = '{used}'");
+        await using var tables = source.CreateCommand("SELECT count(*) FROM pg_tables WHERE schemaname = 'public'");
+        Assert.Equal((1L, 0L), (await exists.ExecuteScalarAsync(), await tables.ExecuteScalarAsync()));
+        await application.StopAsync();
+        Assert.Equal(0L, await exists.ExecuteScalarAsync());
     }
 
     [Fact]
