@@ -23,7 +23,9 @@ internal sealed class ChartModel
         _mesh = mesh;
         foreach (var program in mesh.Programs)
             _shapes[program.Resource] = program.Resource.Annotations.OfType<KubernetesShape>().Single();
-        foreach (var service in mesh.Clients.OfType<ProjectResource>().Where(one => !one.IsExcludedFromPublish()))
+
+        // The resource of AddDotnetProject is no ProjectResource.
+        foreach (var service in mesh.Clients.Where(one => one.HasAnnotationOfType<IProjectMetadata>() && !one.IsExcludedFromPublish()))
         {
             Services.Add((_shapes[service] = KubernetesShapes.OfService(service)).Role);
             if (PlatformRoles.Contains(Services[^1]))
@@ -48,8 +50,8 @@ internal sealed class ChartModel
     /// <summary>The values that must be in the cluster's secrets. <see cref="DescribeAsync"/> finds them.</summary>
     public Dictionary<(string Secret, string Key), IValueProvider> Supplied { get; } = [];
 
-    public IEnumerable<(string Name, ProjectResource Project)> Projects =>
-        _shapes.Select(one => (Name: one.Value.Role, (ProjectResource)one.Key)).OrderBy(one => one.Name, StringComparer.Ordinal);
+    public IEnumerable<(string Name, IResource Project)> Projects =>
+        _shapes.Select(one => (Name: one.Value.Role, one.Key)).OrderBy(one => one.Name, StringComparer.Ordinal);
 
     /// <summary>Whether a value consists of parameters and text only, so that it holds outside a local run.</summary>
     public bool IsPortable(object value) => value switch
@@ -63,7 +65,7 @@ internal sealed class ChartModel
 
     /// <exception cref="DistributedApplicationException">A setting cannot be deployed.</exception>
     public async Task<KubernetesResource> DescribeAsync(
-        ProjectResource project, DistributedApplicationExecutionContext execution, CancellationToken cancellation)
+        IResource project, DistributedApplicationExecutionContext execution, CancellationToken cancellation)
     {
         var resolved = await ExecutionConfigurationBuilder.Create(project).WithEnvironmentVariablesConfig().WithArgumentsConfig()
             .BuildAsync(execution, NullLogger.Instance, cancellation);

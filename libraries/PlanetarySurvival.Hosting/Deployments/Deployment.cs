@@ -46,7 +46,8 @@ internal sealed class Deployment(IDistributedApplicationBuilder builder, ChartMo
         }
         catch (DistributedApplicationException problem)
         {
-            throw new DistributedApplicationException($"Helm refuses the chart. Name your values files in Deploy:Values. {problem.Message}");
+            throw new DistributedApplicationException(
+                $"Helm refuses the chart. Name your values files in Deploy:Values. {problem.Message}");
         }
     }
 
@@ -56,7 +57,7 @@ internal sealed class Deployment(IDistributedApplicationBuilder builder, ChartMo
             () => _cluster.KubectlAsync(["get", "nodes", "--output=jsonpath={.items[*].status.nodeInfo.architecture}"]));
 
         // One at a time, because the projects share libraries.
-        var projects = model.Projects.Select(one => (one.Name, one.Project.GetProjectMetadata().ProjectPath));
+        var projects = model.Projects.Select(one => (one.Name, one.Project.Annotations.OfType<IProjectMetadata>().Last().ProjectPath));
         foreach (var (name, project) in projects.Append(("ops", MeshImages.OpsProject(builder))))
         {
             step.Logger.Say($"Building and pushing {_settings.Registry}/{name}:{_settings.Tag} for {architecture}.");
@@ -116,7 +117,8 @@ internal sealed class Deployment(IDistributedApplicationBuilder builder, ChartMo
             var metadata = new { name, @namespace = (string?)platform["namespace"] };
             var secret = new { apiVersion = "v1", kind = "Secret", metadata, data = new Dictionary<string, byte[]> { [key] = value } };
             await _cluster.KubectlAsync(
-                ["apply", "--server-side", "--force-conflicts", $"--field-manager={key}", "--filename=-"], JsonSerializer.Serialize(secret));
+                ["apply", "--server-side", "--force-conflicts", $"--field-manager={key}", "--filename=-"],
+                JsonSerializer.Serialize(secret));
         }
     }
 }

@@ -11,7 +11,7 @@ internal sealed class KubernetesResource
     /// <param name="name">Its role in the chart.</param>
     /// <param name="program">Its endpoints and probes are taken from the graph.</param>
     /// <param name="settings">Its environment variables, which <c>values.yaml</c> can override.</param>
-    public KubernetesResource(string name, ProjectResource program, Dictionary<string, string> settings)
+    public KubernetesResource(string name, IResource program, Dictionary<string, string> settings)
     {
         (Name, Settings) = (name, settings);
         var endpoints = EndpointsOf(program);
@@ -104,13 +104,13 @@ internal sealed class KubernetesResource
 
     private static string Encoded(string text) => $"(b64dec `{Convert.ToBase64String(Encoding.UTF8.GetBytes(text))}`)";
 
-    private static V1Probe? Probe(ProjectResource program, ProbeType type)
+    private static V1Probe? Probe(IResource program, ProbeType type)
     {
         if (program.Annotations.OfType<EndpointProbeAnnotation>().LastOrDefault(one => one.Type == type) is not { } probe)
             return null;
 
         var endpoint = EndpointsOf(program).Find(one => one.Name == probe.EndpointReference.EndpointName)
-            ?? program.GetEndpoint("http").EndpointAnnotation;
+            ?? probe.EndpointReference.Resource.GetEndpoint("http").EndpointAnnotation;
         return new()
         {
             FailureThreshold = probe.FailureThreshold,

@@ -29,7 +29,7 @@ internal static class KubernetesShapes
         }));
 
     /// <summary>A project of the application. It may connect anywhere; the mesh's own policies let it reach only the gateway.</summary>
-    public static KubernetesShape OfService(ProjectResource project) => new(project.Name.ToLowerInvariant(), resource =>
+    public static KubernetesShape OfService(IResource project) => new(project.Name.ToLowerInvariant(), resource =>
     {
         resource.Restrict();
         resource.Spread();
