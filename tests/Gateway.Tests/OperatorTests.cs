@@ -54,9 +54,10 @@ public sealed class OperatorTests(GatewayFixture fixture) : IClassFixture<Gatewa
         });
         await gateway.FollowsAsync(fixture.Mesh);
 
-        var answers = new List<int>();
-        foreach (var key in new[] { shop, site, shop[1..], $"{shop}s" })
-            answers.Add((int)(await gateway.SendAsync(HttpMethod.Put, "/coordinator/inside", null, key)).StatusCode);
+        using var changed = await gateway.SendAsync(HttpMethod.Put, "/coordinator/inside", null, shop);
+        var answers = new List<int> { (int)changed.StatusCode };
+        foreach (var key in new[] { site, shop[1..], $"{shop}s" })
+            answers.Add((int)(await gateway.SendAsync(HttpMethod.Get, "/v1/admin/game", null, key)).StatusCode);
         using var audit = await SendAsync(HttpMethod.Get, "/v1/admin/audit", await KeyAsync(OperatorRole.Admin));
 
         Assert.Equal([200, 403, 401, 401], answers);

@@ -32,7 +32,7 @@ internal static class MeshImages
         }
     }
 
-    /// <summary>The project of <c>ops</c>, which runs the chart's backups and its test. A game gets one around the tool's package.</summary>
+    /// <summary>The project of <c>ops</c>, which runs the chart's backups and test. A game gets one around the tool's package.</summary>
     public static string OpsProject(IDistributedApplicationBuilder builder)
     {
         // The checkout, or this package's folder, which is named after its version.
