@@ -4,8 +4,7 @@ namespace PlanetarySurvival.Testing;
 public static class DataFolder
 {
     /// <summary>
-    /// Waits until the AppHost has unlocked the folder. The test and the AppHost's entry point both dispose of the application, and the second of these
-    /// calls returns while the first is still at work.
+    /// Waits until the AppHost has unlocked the folder. Aspire's testing builder returns before the disposal has finished.
     /// </summary>
     public static Task UntilReleasedAsync(string folder) => Wait.UntilAsync(() => IsFree(Path.Combine(folder, "apphost.lock")), $"{folder} is unlocked");
 

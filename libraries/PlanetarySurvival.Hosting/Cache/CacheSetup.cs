@@ -29,11 +29,13 @@ internal static class CacheSetup
             launch.Remarks.Add($"The cache listens on port {port} because port {Port} is in use.");
 
         if (launch.Engine is not null)
-            return builder.Connect(name, builder.AddContainer(server, Image, ImageTag).WithEndpoint(port, Port, "tcp", "tcp", isProxied: false));
+            return builder.Connect(
+                name, builder.AddContainer(server, Image, ImageTag).WithEndpoint(port, Port, "tcp", "tcp", isProxied: false));
 
         var (command, arguments) = LocalServer(port, launch, builder.AppHostAssembly);
 
-        return builder.Connect(name, builder.AddExecutable(server, command, "/", arguments).WithEndpoint(port, port, "tcp", "tcp", isProxied: false));
+        return builder.Connect(
+            name, builder.AddExecutable(server, command, "/", arguments).WithEndpoint(port, port, "tcp", "tcp", isProxied: false));
     }
 
     /// <summary>When deployed, Redis persists its data, so that the cache need not be rebuilt after a restart.</summary>

@@ -31,7 +31,7 @@ internal static class DatabaseSetup
             var world = new WorldFolder(launch.DataFolder, launch.FindEngine, launch.Remarks);
             if (launch.IsFresh)
                 world.Discard();
-            return world.Open().World;
+            return world.Open();
         });
 
         var port = launch.Ports.TakeOrMove("database", "tcp", Port);

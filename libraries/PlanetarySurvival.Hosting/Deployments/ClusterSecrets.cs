@@ -1,6 +1,6 @@
 namespace PlanetarySurvival.Hosting.Deployments;
 
-/// <summary>No secret passes through a chart's values: each program reads those that the graph gives it, and no others, from the cluster's secret.</summary>
+/// <summary>Programs read only their own secrets, from the cluster. No secret passes through the chart's values.</summary>
 internal static class ClusterSecrets
 {
     private const string Folder = "/secrets";

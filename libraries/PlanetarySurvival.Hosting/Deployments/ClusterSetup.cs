@@ -45,7 +45,7 @@ internal static partial class ClusterSetup
         }
     }
 
-    /// <summary>Stands in the graph for a server of the platform's chart. <see cref="ClusterSecrets"/> tells programs the way there.</summary>
+    /// <summary>A placeholder for a server of the chart. <see cref="ClusterSecrets"/> sets its connection string.</summary>
     public static IResourceBuilder<ConnectionStringResource> AddOfPlatform(this IDistributedApplicationBuilder builder, string name) =>
         builder.AddConnectionString(name, ReferenceExpression.Create($"{name}"));
 

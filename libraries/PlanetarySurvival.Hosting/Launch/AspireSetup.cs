@@ -77,7 +77,10 @@ internal static class AspireSetup
     {
         var isOrchestratorUp = false;
         builder.Eventing.Subscribe<ResourceEndpointsAllocatedEvent>((_, _) => Task.FromResult(isOrchestratorUp = true));
-        await using var application = builder.Build();
+        var application = builder.Build();
+
+        // A test disposes of it itself. After a refused start, it could otherwise get ObjectDisposedException instead of the reason.
+        await using var owned = UnderTest.IsActive && builder.ExecutionContext.IsRunMode ? null : application;
         var stopping = application.Services.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping;
         var services = application.Services.GetServices<IHostedService>().OfType<BackgroundService>().ToList();
 

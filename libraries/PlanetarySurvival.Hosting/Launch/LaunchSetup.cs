@@ -77,7 +77,8 @@ internal static class LaunchSetup
 
     // Aspire draws a token and adds it last, which hides one that the user has configured.
     private static string? DashboardToken(IConfigurationRoot configuration) => configuration.Providers
-        .Select(provider => provider.TryGet("AppHost:BrowserToken", out var token) ? token : null).FirstOrDefault(token => !string.IsNullOrEmpty(token));
+        .Select(provider => provider.TryGet("AppHost:BrowserToken", out var token) ? token : null)
+        .FirstOrDefault(token => !string.IsNullOrEmpty(token));
 
     // "aspire publish" names no publisher, only the step.
     private static bool IsChartWanted(IConfiguration configuration, LaunchSettings settings) => configuration["Publishing:Publisher"] switch

@@ -28,9 +28,9 @@ internal sealed class WorldFolder(string dataFolder, Func<string?, (ContainerEng
     // Releases up to 1.0 kept no record, and named the volume after the folder's path.
     private string ReleasedVolume => VolumeName(Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(dataFolder)))[..10]);
 
-    /// <summary>Returns the folder's world, which may be new, and the engine for this run.</summary>
+    /// <summary>Returns the folder's world, which may be new.</summary>
     /// <exception cref="DistributedApplicationException">The world's database is not available. Nothing was changed.</exception>
-    public (WorldRecord World, ContainerEngine? Engine) Open()
+    public WorldRecord Open()
     {
         var known = WorldRecord.Read(_folder);
         var (engine, reason) = findEngine(known?.Volume?.Engine);
@@ -53,7 +53,7 @@ internal sealed class WorldFolder(string dataFolder, Func<string?, (ContainerEng
             world.Write();
         if (world.Volume is null && HasPostgres && ReadStamp() is null)
             Stamp(Postgres, world.Id);
-        return (world, engine);
+        return world;
     }
 
     /// <summary>Deletes the world, with its volume.</summary>

@@ -25,7 +25,8 @@ internal sealed record MonitoringServer(string Name, string Image, int Port, str
 
     // Debian and Ubuntu have no package of it.
     public static readonly MonitoringServer Grafana =
-        new("grafana", "grafana/grafana:12.4.9", 3000, "/grafana/", "/grafana/api/health", "sudo apt-get install podman # to run it in a container");
+        new("grafana", "grafana/grafana:12.4.9", 3000, "/grafana/", "/grafana/api/health",
+            "sudo apt-get install podman # to run it in a container");
 
     /// <summary>The folder <c>deploy/monitoring</c>.</summary>
     public static string FilesOf(IDistributedApplicationBuilder builder) => Path.Combine(BuiltPrograms.DeployFolder(builder.AppHostAssembly), "monitoring");

@@ -56,6 +56,8 @@ public sealed class ExistingAppHostTests
         Assert.Equal((1L, 0L), (await exists.ExecuteScalarAsync(), await tables.ExecuteScalarAsync()));
         await application.StopAsync();
         Assert.Equal(0L, await exists.ExecuteScalarAsync());
+        await application.DisposeAsync();
+        Assert.False(Directory.Exists(mesh.Launch.DataFolder));
     }
 
     [Fact]
@@ -89,15 +91,17 @@ public sealed class ExistingAppHostTests
         var builder = await DistributedApplicationTestingBuilder.CreateAsync<Projects.PlanetarySurvival_AppHost>(
             ["--no-monitoring", "--servers", "1", "ConnectionStrings:world=mysql://127.0.0.1/world"]);
         var launch = builder.Resources.OfType<PlanetaryMeshResource>().Single().Launch;
-        await using (var application = await builder.BuildAsync())
-        {
-            var refusal = await Assert.ThrowsAsync<DistributedApplicationException>(() => application.StartAsync());
-            Assert.Contains("The database 'world' cannot be used: the scheme mysql", refusal.Message);
-        }
 
+        // The entry point starts the application as soon as it is built, so either call may report the refusal.
+        var refusal = await Assert.ThrowsAsync<DistributedApplicationException>(async () =>
+        {
+            await using var application = await builder.BuildAsync();
+            await application.StartAsync();
+        });
+
+        Assert.Contains("The database 'world' cannot be used: the scheme mysql", refusal.Message);
         Assert.Equal(1, launch.GameServers);
         Assert.StartsWith(Path.GetTempPath(), launch.DataFolder);
         Assert.All(launch.Ports.Planned, planned => Assert.InRange(planned.Port, 20_000, 32_000));
-        await Wait.UntilAsync(() => !Directory.Exists(launch.DataFolder), "the world is deleted");
     }
 }

@@ -47,7 +47,7 @@ public sealed class WorldFolderTests : IDisposable
     public void After_a_start_that_found_no_database_the_world_takes_a_volume()
     {
         _docker.Write("system");
-        Assert.Null(Folder("data").Open().World.Volume);
+        Assert.Null(Folder("data").Open().Volume);
 
         _docker.Write("system", "linux");
         _docker.Write($"volumes/{ReleasedVolume}");
@@ -127,7 +127,7 @@ public sealed class WorldFolderTests : IDisposable
     // Leaves what a start of the AppHost leaves.
     private WorldRecord Run(string data)
     {
-        var world = Folder(data).Open().World;
+        var world = Folder(data).Open();
         Write($"{data}/world/mesh-coordinator-0/log");
         Write(world.Volume is null ? $"{data}/world/postgres/PG_VERSION" : $"volumes/{world.Volume.Name}");
         if (world.Volume is null)

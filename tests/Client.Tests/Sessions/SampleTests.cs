@@ -42,7 +42,8 @@ public sealed class SampleTests : IDisposable
     {
         var root = SourceRoot.Find();
         var sample = File.ReadAllText(Path.Combine(root, "samples", "Walk", "Program.cs"));
-        Assert.Contains(sample, File.ReadAllText(Path.Combine(root, "libraries", "PlanetarySurvival.Client", "README.md")), StringComparison.Ordinal);
+        Assert.Contains(
+            sample, File.ReadAllText(Path.Combine(root, "libraries", "PlanetarySurvival.Client", "README.md")), StringComparison.Ordinal);
         Assert.InRange(sample.Split('\n').Length, 1, LinesMax);
     }
 

@@ -113,7 +113,8 @@ public partial class DocumentTests
     private static Dictionary<string, string> CodeLayouts()
     {
         var layouts = new Dictionary<string, string>();
-        foreach (var file in Directory.EnumerateFiles(SourceRoot.Find("libraries", "PlanetarySurvival.Contracts"), "*.cs", SearchOption.AllDirectories))
+        var contracts = SourceRoot.Find("libraries", "PlanetarySurvival.Contracts");
+        foreach (var file in Directory.EnumerateFiles(contracts, "*.cs", SearchOption.AllDirectories))
         {
             foreach (Match match in Remarks().Matches(File.ReadAllText(file)))
             {
