@@ -27,7 +27,7 @@ internal static class ServerProcess
 
         var ticks = app.Services.GetRequiredService<TickLoop>();
         var gate = app.Services.GetRequiredService<MigrationGate>();
-        var mesh = app.Services.GetRequiredService<MeshLink>();
+        var mesh = app.Services.GetRequiredService<ServerNode>();
         await app.WaitForShutdownAsync();
         await ServiceStart.ReportAsync(Name, gate.Conflicts);
         var code = gate.Conflicts.Count > 0 ? ServiceStart.Refused : ticks.Failure is not null ? TickFailed : mesh.IsRetired ? Retired : Stopped;

@@ -1,3 +1,5 @@
+using Google.Protobuf;
+using Grpc.Core;
 using Grpc.Net.Client;
 using Microsoft.Extensions.Options;
 using PlanetarySurvival.ServiceDefaults;
@@ -5,29 +7,15 @@ using Wire = PlanetarySurvival.Contracts.Mesh;
 
 namespace PlanetarySurvival.GameServer.Mesh;
 
-/// <summary>A channel to each coordinator, and which of them to ask: the leader as far as it is known. Safe for use by several threads.</summary>
+/// <summary>A channel to each coordinator. Safe for use by several threads.</summary>
 internal sealed class CoordinatorChannels : IDisposable
 {
     private readonly Coordinator[] _coordinators;
-    private int _current;
 
     public CoordinatorChannels(IOptions<MeshOptions> mesh, IOptions<MeshSecretOptions> secret) =>
         _coordinators = [.. mesh.Value.Coordinators.Select(address => new Coordinator(address, secret.Value.Secret))];
 
-    /// <summary>Whom to ask next.</summary>
-    public Coordinator Current => _coordinators[Volatile.Read(ref _current)];
-
-    /// <summary>
-    /// The asked one did not answer, or is not the leader: ask the one that it names, else the next in the list. Calls that were already under
-    /// way to another one change nothing.
-    /// </summary>
-    public void TurnFrom(Coordinator asked, Wire.Leadership? leadership)
-    {
-        var from = Array.IndexOf(_coordinators, asked);
-        var named = Array.FindIndex(_coordinators, coordinator => coordinator.IsAt(leadership?.LeaderAddress));
-        var to = named >= 0 && named != from ? named : (from + 1) % _coordinators.Length;
-        Interlocked.CompareExchange(ref _current, to, from);
-    }
+    public Coordinator this[int index] => _coordinators[index];
 
     /// <inheritdoc/>
     public void Dispose()
@@ -40,18 +28,26 @@ internal sealed class CoordinatorChannels : IDisposable
     internal sealed class Coordinator(string address, string secret) : IDisposable
     {
         private readonly GrpcChannel _channel = MeshChannel.Create(address, secret);
-        private Wire.MeshCoordinator.MeshCoordinatorClient? _client;
 
         /// <summary>Its gRPC address.</summary>
         public string Address { get; } = address.TrimEnd('/');
 
-        /// <summary>To call it with.</summary>
-        public Wire.MeshCoordinator.MeshCoordinatorClient Client => _client ??= new(_channel);
+        private Wire.MeshCoordinator.MeshCoordinatorClient Client => field ??= new(_channel);
 
-        public CallStream<Wire.HeartbeatRequest, Wire.HeartbeatReply> Heartbeats => field ??= new(Client.Heartbeats, Client.HeartbeatAsync);
+        private CallStream<Wire.HeartbeatRequest, Wire.HeartbeatReply> Heartbeats =>
+            field ??= new(Client.Heartbeats, Client.HeartbeatAsync);
 
-        /// <summary>Whether this is its address.</summary>
-        public bool IsAt(string? other) => string.Equals(Address, other?.TrimEnd('/'), StringComparison.OrdinalIgnoreCase);
+        /// <exception cref="RpcException">There was no reply in time.</exception>
+        public async Task<IMessage> CallAsync(IMessage request, CancellationToken cancellation)
+        {
+            var options = new CallOptions(deadline: DateTime.UtcNow + ServerNode.CallDeadline, cancellationToken: cancellation);
+            return request switch
+            {
+                Wire.RegisterRequest register => await Client.RegisterAsync(register, options),
+                Wire.ReleaseRequest release => await Client.ReleaseAsync(release, options),
+                _ => await Heartbeats.SendAsync((Wire.HeartbeatRequest)request, ServerNode.CallDeadline, cancellation),
+            };
+        }
 
         /// <inheritdoc/>
         public void Dispose() => _channel.Dispose();

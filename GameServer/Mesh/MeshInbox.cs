@@ -20,8 +20,8 @@ internal sealed class MeshInbox(ServerMetrics metrics)
     /// <summary>The newest map that was received.</summary>
     public MeshView Map => _map;
 
-    /// <summary>Set when a heartbeat is due: by a timer, and by each tick while a region is on its way to this server.</summary>
-    public AsyncSignal HeartbeatDue { get; } = new();
+    /// <summary>Set when the <see cref="ServerNode"/> has something to do.</summary>
+    public AsyncSignal StepDue { get; } = new();
 
     /// <summary>Raised after the map changed, on the thread that received it.</summary>
     public event Action? MapChanged;

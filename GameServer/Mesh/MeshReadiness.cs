@@ -8,7 +8,7 @@ namespace PlanetarySurvival.GameServer.Mesh;
 /// an operator: a start or a rolling update would otherwise wait for ever.
 /// </summary>
 internal sealed class MeshReadiness(
-    ServerIdentity identity, MeshLink mesh, MeshInbox inbox, TickLoop ticks, ProbationTrials trials, Simulation.Simulation simulation)
+    ServerIdentity identity, ServerNode mesh, MeshInbox inbox, TickLoop ticks, ProbationTrials trials, Simulation.Simulation simulation)
     : IHealthCheck
 {
     /// <inheritdoc/>

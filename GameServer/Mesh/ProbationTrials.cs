@@ -10,7 +10,7 @@ namespace PlanetarySurvival.GameServer.Mesh;
 /// <summary>Runs the trials of the <see cref="Probation"/>, before the server registers.</summary>
 internal sealed partial class ProbationTrials(
     ServerIdentity identity, IOptions<MeshOptions> mesh, CoordinatorChannels coordinators, IStorageTrial storage, TickMeter meter,
-    ProcessLoad load, ILogger<ProbationTrials> logger)
+    ProcessLoad load, ServerNode node, ILogger<ProbationTrials> logger)
 {
     private readonly Probation _probation = new(mesh.Value.Lease);
 
@@ -55,7 +55,7 @@ internal sealed partial class ProbationTrials(
         if (problems.OfType<string>().FirstOrDefault() is { } problem)
         {
             _probation.Fail(problem);
-            await Task.Delay(HeartbeatPace.Interval, cancellation);
+            await Task.Delay(4 * Probation.Interval, cancellation);
         }
         else
         {
@@ -66,7 +66,7 @@ internal sealed partial class ProbationTrials(
     // A leader answers that it does not know this incarnation, and changes nothing.
     private async Task<string?> SendHeartbeatAsync(CancellationToken cancellation)
     {
-        var coordinator = coordinators.Current;
+        var coordinator = coordinators[node.Coordinator];
         var request = new Wire.HeartbeatRequest
         {
             Server = identity.Name,
@@ -77,17 +77,17 @@ internal sealed partial class ProbationTrials(
         };
         try
         {
-            var reply = await coordinator.Heartbeats.SendAsync(request, MeshLink.Deadline, cancellation);
+            var reply = (Wire.HeartbeatReply)await coordinator.CallAsync(request, cancellation);
             _lastMap = reply.Map ?? _lastMap;
             if (reply.Unknown)
                 return null;
 
-            coordinators.TurnFrom(coordinator, reply.Leadership);
+            node.TurnFrom(node.Coordinator, reply.Leadership);
             return "no coordinator leader has answered";
         }
         catch (RpcException exception)
         {
-            coordinators.TurnFrom(coordinator, leadership: null);
+            node.TurnFrom(node.Coordinator, leadership: null);
             return $"a heartbeat to {coordinator.Address} failed ({exception.StatusCode})";
         }
     }

@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using PlanetarySurvival.GameServer.Runtime;
 using PlanetarySurvival.Simulation.State;
 using Wire = PlanetarySurvival.Contracts.Mesh;
 
@@ -12,16 +11,20 @@ internal sealed class RegionReleases
     public const int PendingMax = 4096;
 
     private readonly ConcurrentDictionary<(ulong Region, ulong Epoch), ReleaseRegion> _pending = new();
-    private readonly AsyncSignal _added = new();
+    private int _count;
+
+    /// <summary>Takes no lock, unlike the dictionary's own property.</summary>
+    public bool IsEmpty => Volatile.Read(ref _count) <= 0;
 
     /// <summary>Takes a region. Called by the tick thread, rarely. False if too many wait.</summary>
     public bool TryAdd(ReleaseRegion request)
     {
-        if (_pending.Count >= PendingMax)
+        if (_count >= PendingMax)
             return false;
 
-        _pending[(request.Region.Packed, request.Epoch)] = request;
-        _added.Set();
+        var key = (request.Region.Packed, request.Epoch);
+        if (_pending.TryAdd(key, request))
+            Interlocked.Increment(ref _count);
         return true;
     }
 
@@ -35,14 +38,6 @@ internal sealed class RegionReleases
     /// <summary>A leader has committed these.</summary>
     public void Done(IEnumerable<Wire.RegionEpoch> released)
     {
-        foreach (var pair in released)
-            _pending.TryRemove((pair.Region, pair.Epoch), out _);
-    }
-
-    /// <summary>Waits until something was added, or until cancelled. One caller at a time.</summary>
-    public async Task WaitAsync(CancellationToken cancellation)
-    {
-        await using var wakeAtEnd = cancellation.Register(_added.Set);
-        await _added.WaitAsync();
+        Interlocked.Add(ref _count, -released.Count(pair => _pending.TryRemove((pair.Region, pair.Epoch), out _)));
     }
 }

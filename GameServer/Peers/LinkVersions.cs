@@ -1,6 +1,7 @@
 using System.Globalization;
 using Grpc.Core;
 using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Simulation.State;
 
 namespace PlanetarySurvival.GameServer.Peers;
 
@@ -11,25 +12,13 @@ namespace PlanetarySurvival.GameServer.Peers;
 /// <remarks>The range is not in the hello because releases without negotiation refuse a hello with more bytes. They ignore the header.</remarks>
 internal sealed record LinkVersions(VersionRange Range)
 {
-    /// <summary>The only version of the releases that do not negotiate.</summary>
-    public const int Legacy = 4;
-
-    /// <summary>The first version in which logs and terrain lists name paged-out chunks.</summary>
-    public const int Paging = 5;
-
-    /// <summary>The first version with <see cref="LinkFrameKind.Batch"/>.</summary>
-    public const int Batches = 6;
-
-    /// <summary>The first version in which logs and transfers name what a checkpoint depends on.</summary>
-    public const int Dependencies = 7;
-
     /// <summary>What this build speaks. A release that changes a frame raises the maximum and keeps speaking the previous release's version.</summary>
     public static readonly LinkVersions Supported = new(new VersionRange(4, 7));
 
     private const string Key = "link-versions";
 
     /// <summary>The version in the dialling side's hello: the one that a peer without negotiation expects, as long as this server speaks it.</summary>
-    public int Opening => Math.Clamp(Legacy, Range.Min, Range.Max);
+    public int Opening => Math.Clamp((int)LinkVersion.Legacy, Range.Min, Range.Max);
 
     /// <summary>The range as a header or trailer.</summary>
     public Metadata ToMetadata() => new() { { Key, Range.ToString() } };

@@ -18,7 +18,7 @@ namespace PlanetarySurvival.GameServer.Peers;
 
 /// <summary>What a game server answers to the others and to the Gateway.</summary>
 internal sealed class PeerEndpoint(
-    PeerLinks links, Simulation.Simulation simulation, PlayerStore store, RegionRecovery recovery, Planet planet, AwaitedRegions awaited,
+    PeerLinks links, Simulation.Simulation simulation, PlayerStore store, RegionRecovery recovery, Planet planet, MeshLink mesh,
     KickInbox kicks, TickMeter ticks, LoadGovernor governor, LoginQueue logins, HealthMetrics health, IOptions<SimulationOptions> options,
     IHostApplicationLifetime lifetime) : Wire.GameServer.GameServerBase
 {
@@ -49,7 +49,7 @@ internal sealed class PeerEndpoint(
         else if (request.ReadRecord && await store.ReadPlaceAsync(player, context.CancellationToken) is { } record)
         {
             var region = record.Region ?? RegionId.At(options.Value.SpawnPlace(planet, player), RegionId.LevelMax);
-            awaited.Add(region.Around(0));
+            mesh.Want(region.Around(0));
             reply.RecordRead = true;
             reply.Region = region.Packed;
         }

@@ -73,9 +73,7 @@ internal sealed partial class PeerLinks : BackgroundService
             switch (inbound.Kind)
             {
                 case PeerEventKind.Up:
-                    simulation.PeerUp(
-                        link.Peer, link.Incarnation, pagesTerrain: link.Version >= LinkVersions.Paging,
-                        readsDependencies: link.Version >= LinkVersions.Dependencies);
+                    simulation.PeerUp(link.Peer, new Peer(link.Incarnation, (LinkVersion)link.Version));
                     break;
                 case PeerEventKind.Frame when link.IsUpForSimulation:
                     simulation.PeerMessage(link.Peer, link.Incarnation, inbound.Content);
@@ -280,7 +278,7 @@ internal sealed partial class PeerLinks : BackgroundService
 
     // The peer's versions if they are why it refused; otherwise null.
     private VersionRange? VersionsIn(RpcException refusal) => LinkVersions.In(refusal.Trailers) ??
-        (refusal.Status.Detail == NoHello && _versions.Opening != LinkVersions.Legacy ? new VersionRange(LinkVersions.Legacy, LinkVersions.Legacy) : null);
+        (refusal.Status.Detail == NoHello && _versions.Opening != (int)LinkVersion.Legacy ? new VersionRange((int)LinkVersion.Legacy, (int)LinkVersion.Legacy) : null);
 
     private void WarnOfMismatch(string peer, Guid incarnation, VersionRange spoken)
     {

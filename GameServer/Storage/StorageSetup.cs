@@ -40,7 +40,7 @@ internal static class StorageSetup
         builder.Services.AddHostedService(services => services.GetRequiredService<StructureHistory>());
         builder.Services.AddHostedService<PresenceCache>();
         builder.Services.AddHostedService<BoundaryCache>();
-        builder.Services.AddHostedService<LeaseProlonging>();
+        builder.Services.AddSingleton<IFenceReader, FenceReader>();
         builder.Services.AddHealthChecks().AddCheck<DatabaseReadiness>("database", HealthStatus.Degraded, tags: [], timeout: CheckTimeout);
         return builder;
     }

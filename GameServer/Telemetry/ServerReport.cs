@@ -58,7 +58,7 @@ internal sealed record PlayerReport(
 
 /// <summary>Makes <see cref="ServerReport"/>s.</summary>
 internal sealed class ServerReporter(
-    ServerIdentity identity, Simulation.Simulation simulation, TickMeter ticks, MeshLink mesh, ClientConnections connections)
+    ServerIdentity identity, Simulation.Simulation simulation, TickMeter ticks, ServerNode mesh, ClientConnections connections)
 {
     /// <summary>As it is now.</summary>
     public ServerReport Report()

@@ -2,6 +2,7 @@ using Microsoft.Extensions.Options;
 using PlanetarySurvival.GameServer.Mesh;
 using PlanetarySurvival.GameServer.Runtime;
 using PlanetarySurvival.Gossip;
+using PlanetarySurvival.ServiceDefaults;
 
 namespace PlanetarySurvival.GameServer.Ticking;
 
@@ -29,7 +30,7 @@ internal static class MeshSetup
             return new GossipIdentity(identity.Name, GossipKind.GameServer, identity.Incarnation);
         });
         builder.Services.AddSingleton<MeshInbox>();
-        builder.Services.AddSingleton<AwaitedRegions>();
+        builder.Services.AddSingleton(CreateNode);
         builder.Services.AddSingleton<RegionReleases>();
         builder.Services.AddSingleton<CoordinatorChannels>();
         builder.Services.AddSingleton<ProbationTrials>();
@@ -39,5 +40,21 @@ internal static class MeshSetup
         builder.Services.AddHostedService<Departure>();
         builder.Services.AddHealthChecks().AddCheck<MeshReadiness>("mesh");
         return builder;
+    }
+
+    private static ServerNode CreateNode(IServiceProvider services)
+    {
+        var mesh = services.GetRequiredService<IOptions<MeshOptions>>().Value;
+        var endpoints = services.GetRequiredService<IOptions<EndpointOptions>>().Value;
+        var addresses = new Contracts.Mesh.ServerAddresses
+        {
+            GameHost = mesh.AdvertisedHost,
+            GamePort = (uint)endpoints.Game,
+            Grpc = $"https://{mesh.AdvertisedHost}:{endpoints.Grpc}",
+            Http = $"http://{mesh.AdvertisedHost}:{endpoints.Http}",
+        };
+        var node = ActivatorUtilities.CreateInstance<ServerNode>(services, addresses, mesh);
+        node.Load = services.GetRequiredService<ProcessLoad>().Read;
+        return node;
     }
 }

@@ -18,7 +18,8 @@ namespace PlanetarySurvival.GameServer.Ticking;
 internal sealed class ServerTick(
     Simulation.Simulation simulation, MeshInbox mesh, PeerLinks peers, PlayerStore storage, TransferLog transfers, ClientConnections connections,
     RegionReleases releases, Chronicle chronicle, ChunkWorker terrain, Journal journal, AnnouncementInbox announcements, KickInbox kicks,
-    StructureHistory history, HostedGame game, StatusWatch watch, LoadGovernor governor, TickMeter meter, ServerMetrics metrics, TimeProvider time)
+    StructureHistory history, HostedGame game, StatusWatch watch, LoadGovernor governor, TickMeter meter, ServerMetrics metrics,
+    TimeProvider time, ServerNode node)
 {
     /// <summary>The whole tick, in order.</summary>
     public void Run(long nowMicroseconds)
@@ -37,8 +38,8 @@ internal sealed class ServerTick(
         metrics.PhysicsTook(simulation.PhysicsMicroseconds);
         HandOut();
         watch.Check();
-        if (simulation.ExpectsRegion)
-            mesh.HeartbeatDue.Set();
+        if (node.Ticked(MonotonicClock.NowMicroseconds))
+            mesh.StepDue.Set();
     }
 
     /// <summary>Between two ticks, when a peer has sent something that players are waiting for.</summary>
@@ -67,7 +68,6 @@ internal sealed class ServerTick(
     {
         var output = simulation.Output;
 
-        // Read once more: the tick may have been paused in its midst for longer than its permission lasts (invariant I1).
         var now = MonotonicClock.NowMicroseconds;
         var entries = output.Entries;
         for (var i = 0; i < entries.Count; i++)
@@ -75,12 +75,12 @@ internal sealed class ServerTick(
             var entry = entries[i];
             if (entry.Connection == OutputEntry.Journal)
                 journal.Add(output.Bytes(entry));
+            else if (!node.MayLeave(entry, now))
+                metrics.PacketDropped(DropReason.PermissionGone);
             else if (entry.Peer is null)
                 connections.Send(entry.Connection, output.Bytes(entry), entry.Delivery, entry.Deadline);
-            else if (now < entry.Deadline)
-                peers.Send(entry.Peer, output.Bytes(entry));
             else
-                metrics.PacketDropped(DropReason.PermissionGone);
+                peers.Send(entry.Peer, output.Bytes(entry));
         }
 
         foreach (var request in output.Requests)

@@ -1,7 +1,6 @@
 using Grpc.Core;
 using PlanetarySurvival.MeshCoordinator.Consensus;
 using PlanetarySurvival.MeshCoordinator.Leadership;
-using PlanetarySurvival.MeshCoordinator.Leases;
 using PlanetarySurvival.MeshCoordinator.Mesh;
 using PlanetarySurvival.ServiceDefaults;
 using Wire = PlanetarySurvival.Contracts.Mesh;
@@ -19,33 +18,15 @@ internal sealed partial class MeshCoordinatorService(
 
     public override async Task<Wire.RegisterReply> Register(Wire.RegisterRequest request, ServerCallContext context)
     {
+        var command = MeshRequests.Register(request, desk);
+        var isCommitted = log.Leading is not null && await log.ProposeAsync([command], context.CancellationToken);
         var holder = MeshRequests.Holder(request.Server, request.Incarnation);
-        var addresses = MeshRequests.Addresses(request.Addresses);
-
-        var replaced = default(ServerCounters);
-        var led = desk.TryLead((state, memory, _) =>
-        {
-            if (state.Servers.GetValueOrDefault(holder.Server) is { } known && known.Incarnation != holder.Incarnation)
-                replaced = memory.Reports.Of(known.Incarnation)?.Counters ?? default;
-        });
-
-        var command = new MeshCommand.Register(holder, addresses, request.PlayersMax, request.RegionsMax, replaced);
-        if (!led || !await log.ProposeAsync([command], context.CancellationToken))
-            return new Wire.RegisterReply { Leadership = leaderships.Current() };
-
-        var state = log.Applied;
-        if (state.IsLive(holder.Incarnation))
-        {
+        var reply = MeshReplies.Register(holder, isCommitted ? log.Applied : null, leaderships.Current());
+        if (reply.Ok)
             Log.Registered(logger, holder.Server, holder.Incarnation);
-            return new Wire.RegisterReply { Ok = true, Leadership = leaderships.Current() };
-        }
-
-        var isRetired = state.Retired.Contains(holder.Incarnation);
-        var problem = isRetired
-            ? $"This incarnation of {holder.Server} was replaced, has left, or was reported dead. Restart the server to get a new incarnation."
-            : $"The mesh has reached its limit of {state.Servers.Count} servers.";
-        Log.Refused(logger, holder.Server, holder.Incarnation, problem);
-        return new Wire.RegisterReply { Problem = problem, Retired = isRetired, Leadership = leaderships.Current() };
+        else if (isCommitted)
+            Log.Refused(logger, holder.Server, holder.Incarnation, reply.Problem);
+        return reply;
     }
 
     public override Task<Wire.HeartbeatReply> Heartbeat(Wire.HeartbeatRequest request, ServerCallContext context) =>
@@ -60,40 +41,7 @@ internal sealed partial class MeshCoordinatorService(
     {
         var holder = MeshRequests.Holder(request.Server, request.Incarnation);
         var report = MeshRequests.Report(request, holder.Incarnation, desk.Now);
-        var reply = new Wire.HeartbeatReply { Request = request.Request };
-
-        if (await desk.HeartbeatAsync(report, isUrgent, cancellation) is not { } answer)
-        {
-            reply.Leadership = leaderships.Current();
-            return reply;
-        }
-
-        reply.Ok = answer.IsKnown;
-        reply.Unknown = !answer.IsKnown;
-        reply.Leadership = leaderships.Current();
-        reply.Map = maps.IfNewer(answer.State, request.MapRevision, request.MapMark);
-        reply.Advises = true;
-        reply.OthersReachDatabase = answer.OthersReachDatabase;
-        reply.ReplicaChanges.AddRange(answer.ReplicaChanges.Select(MeshMapView.Entry));
-        foreach (var (sender, payload) in answer.Relayed)
-            reply.Relay.Add(new Wire.RelayedFrame { Server = sender, Payload = Google.Protobuf.UnsafeByteOperations.UnsafeWrap(payload) });
-        foreach (var (asked, decision) in answer.Leases)
-        {
-            reply.Leases.Add(new Wire.Lease
-            {
-                Region = asked.Region.Packed,
-                Epoch = asked.Epoch,
-                Answer = decision switch
-                {
-                    LeaseDecision.Granted => Wire.LeaseAnswer.Granted,
-                    LeaseDecision.Refused => Wire.LeaseAnswer.Refused,
-                    LeaseDecision.Reserved => Wire.LeaseAnswer.Reserved,
-                    _ => Wire.LeaseAnswer.NotYet,
-                },
-            });
-        }
-
-        return reply;
+        return MeshReplies.Heartbeat(request, await desk.HeartbeatAsync(report, isUrgent, cancellation), maps, leaderships.Current());
     }
 
     public override async Task<Wire.ReleaseReply> Release(Wire.ReleaseRequest request, ServerCallContext context)

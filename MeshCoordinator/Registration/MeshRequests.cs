@@ -3,6 +3,7 @@ using System.Diagnostics.CodeAnalysis;
 using System.Text;
 using Grpc.Core;
 using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.MeshCoordinator.Leadership;
 using PlanetarySurvival.MeshCoordinator.Leases;
 using PlanetarySurvival.MeshCoordinator.Mesh;
 using PlanetarySurvival.MeshCoordinator.Planning;
@@ -33,6 +34,19 @@ internal static class MeshRequests
     public static IncarnationId Incarnation(Google.Protobuf.ByteString bytes) =>
         IncarnationId.TryRead(bytes.Span, out var incarnation) ? incarnation
             : Refuse<IncarnationId>("An incarnation must be the 16 bytes of a non-empty GUID.");
+
+    /// <summary>The command carries the last counters of the incarnation that it replaces.</summary>
+    public static MeshCommand.Register Register(Wire.RegisterRequest request, LeaderDesk desk)
+    {
+        var holder = Holder(request.Server, request.Incarnation);
+        var replaced = default(ServerCounters);
+        desk.TryLead((state, memory, _) =>
+        {
+            if (state.Servers.GetValueOrDefault(holder.Server) is { } known && known.Incarnation != holder.Incarnation)
+                replaced = memory.Reports.Of(known.Incarnation)?.Counters ?? default;
+        });
+        return new MeshCommand.Register(holder, Addresses(request.Addresses), request.PlayersMax, request.RegionsMax, replaced);
+    }
 
     public static ServerAddresses Addresses(Wire.ServerAddresses? addresses)
     {

@@ -246,21 +246,17 @@ public sealed class Simulation
     public void ClientMessage(int connection, ReadOnlySpan<byte> message) => _sessions.Message(connection, message);
 
     /// <summary>A link to a peer is up; frames of a former link do not arrive any more.</summary>
-    public void PeerUp(string peer, Guid peerIncarnation, bool pagesTerrain = true, bool readsDependencies = true)
+    public void PeerUp(string peer, Guid peerIncarnation, bool pagesTerrain = true, bool readsDependencies = true) => PeerUp(
+        peer,
+        new Peer(peerIncarnation, !pagesTerrain ? LinkVersion.Legacy : readsDependencies ? LinkVersion.Extended : LinkVersion.Paging));
+
+    internal void PeerUp(string peer, Peer link)
     {
         // Such a server cannot read the extended records. Without a link it gets no replica and no transfer.
-        if (_world.IsExtended && !readsDependencies)
+        if (_world.IsExtended && link.Version < LinkVersion.Extended)
             return;
 
-        _world.Peers[peer] = peerIncarnation;
-        if (pagesTerrain)
-            _world.OldPeers.Remove(peer);
-        else
-            _world.OldPeers.Add(peer);
-        if (readsDependencies)
-            _world.PeersWithoutDependencies.Remove(peer);
-        else
-            _world.PeersWithoutDependencies.Add(peer);
+        _world.SetPeer(peer, link);
         _backups.PeerUp(peer);
         _feeds.PeerUp(peer);
         _ghosts.PeerUp();
@@ -273,18 +269,14 @@ public sealed class Simulation
     /// <summary>A link broke.</summary>
     public void PeerDown(string peer, Guid peerIncarnation)
     {
-        if (_world.Peers.GetValueOrDefault(peer) != peerIncarnation)
-            return;
-
-        _world.Peers.Remove(peer);
-        _world.OldPeers.Remove(peer);
-        _world.PeersWithoutDependencies.Remove(peer);
+        if (_world.Peers.GetValueOrDefault(peer).Incarnation == peerIncarnation)
+            _world.SetPeer(peer, null);
     }
 
     /// <summary>A peer's simulation sent something.</summary>
     public void PeerMessage(string peer, Guid peerIncarnation, ReadOnlySpan<byte> frame)
     {
-        if (frame.IsEmpty || _world.Peers.GetValueOrDefault(peer) != peerIncarnation)
+        if (frame.IsEmpty || _world.Peers.GetValueOrDefault(peer).Incarnation != peerIncarnation)
             return;
 
         switch ((PeerFrameKind)frame[0])
@@ -395,8 +387,8 @@ public sealed class Simulation
     public void Activate(bool runsGame)
     {
         _world.IsExtended = true;
-        foreach (var peer in _world.PeersWithoutDependencies.ToArray())
-            PeerDown(peer, _world.Peers[peer]);
+        foreach (var (peer, _) in _world.Peers.Where(peer => peer.Value.Version < LinkVersion.Extended).ToArray())
+            _world.SetPeer(peer, null);
         if (runsGame)
             _game.Activate(_world.BuiltGame ?? throw new InvalidOperationException("This server was built without a game."));
     }

@@ -7,15 +7,15 @@ namespace PlanetarySurvival.Simulator;
 /// The coordinators' log without Raft, but with all that Raft allows: leaders that are deposed and still believe, proposals of which nobody knows whether
 /// they will be committed, and that are committed by the next leader or never, members that lag.
 /// </summary>
-internal sealed class AgreedLog(Timeline time, Network network, Rule without)
+internal sealed class AgreedLog(Timeline time, Network network, Rule without, ulong generation)
 {
-    private readonly List<MeshState> _states = [MeshState.Empty.Apply(new MeshCommand.Begin(1))];
+    private readonly List<MeshState> _states = [MeshState.Empty.Apply(new MeshCommand.Begin(generation))];
     private readonly List<long> _agreedAt = [0];
     private readonly List<Proposal> _open = [];
     private readonly List<Member> _members = [];
     private Member? _leader;
     private ulong _term;
-    private ulong _generation = 1;
+    private ulong _generation = generation;
     private long _lastCommit;
 
     /// <summary>After everything that was committed.</summary>
@@ -99,6 +99,13 @@ internal sealed class AgreedLog(Timeline time, Network network, Rule without)
 
     /// <summary>A restore raises the generation in the database, which the next log begins above.</summary>
     public ulong RaiseGeneration() => _generation += 16;
+
+    /// <summary>Commits at once, for a directed test.</summary>
+    public void Impose(params IReadOnlyCollection<MeshCommand> commands)
+    {
+        Append(commands);
+        _leader?.CatchUp(_states.Count - 1);
+    }
 
     private void Propose(Member member, IReadOnlyCollection<MeshCommand> commands, Action<bool> done)
     {

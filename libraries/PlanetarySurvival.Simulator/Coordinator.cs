@@ -10,6 +10,7 @@ using PlanetarySurvival.MeshCoordinator.Planning;
 using PlanetarySurvival.MeshCoordinator.Registration;
 using PlanetarySurvival.MeshCoordinator.Telemetry;
 using PlanetarySurvival.ServiceDefaults;
+using Wire = PlanetarySurvival.Contracts.Mesh;
 
 namespace PlanetarySurvival.Simulator;
 
@@ -24,7 +25,6 @@ internal sealed class Coordinator : Process
     private const long FenceRetry = 250 * Timeline.Millisecond;
 
     private static readonly IOptions<PlanningOptions> Planning = Options.Create(new PlanningOptions { SettleFor = TimeSpan.FromMilliseconds(300) });
-    private static readonly IOptions<PlanetOptions> Planet = Options.Create(new PlanetOptions { RadiusMetres = ThinWorld.RadiusMetres });
 
     private readonly WholeMesh _mesh;
     private readonly AgreedLog.Member _log;
@@ -46,7 +46,8 @@ internal sealed class Coordinator : Process
         _desk = new LeaderDesk(log, new ProcessTime(this), Planning);
         _leader = new MeshLeader(
             log, _desk, new GossipView(), new MeshMetrics(UnseenMeters.Factory, log),
-            new OwnerTraces(new SharedTraces(new ConfigurationBuilder().Build()), TimeProvider.System), Planning, Planet, NullLogger<MeshLeader>.Instance);
+            new OwnerTraces(new SharedTraces(new ConfigurationBuilder().Build()), TimeProvider.System), Planning,
+            Options.Create(new PlanetOptions { RadiusMetres = mesh.Planet.RadiusMetres }), NullLogger<MeshLeader>.Instance);
 
         // It has no store: this class asks the simulated database.
         _fences = new FenceLoop(log, _desk, store: null!, NullLogger<FenceLoop>.Instance);
@@ -67,44 +68,28 @@ internal sealed class Coordinator : Process
     /// <summary>As far as this coordinator knows, which may be long past.</summary>
     public MeshState Known => _log.Applied;
 
-    /// <summary>A game server wants to be known.</summary>
-    public void Register(Holder holder, int playersMax, Action<(bool Ok, bool IsRetired, int? Leader)> answer)
+    private Wire.Leadership Leadership => new() { LeaderAddress = _log.LeaderIndex is { } index ? _mesh.Coordinators[index].Name : "" };
+
+    /// <summary>As the gRPC service. With the reply to a heartbeat comes what it was made from, for the oracles.</summary>
+    public void Serve(IMessage request, Action<IMessage, HeartbeatAnswer?> answer)
     {
-        var replaced = default(ServerCounters);
-        var leads = _desk.TryLead((state, memory, _) =>
+        switch (request)
         {
-            if (state.Servers.GetValueOrDefault(holder.Server) is { } known && known.Incarnation != holder.Incarnation)
-                replaced = memory.Reports.Of(known.Incarnation)?.Counters ?? default;
-        });
-        if (!leads)
-        {
-            answer((false, false, _log.LeaderIndex));
-            return;
+            case Wire.RegisterRequest register:
+                var holder = MeshRequests.Holder(register.Server, register.Incarnation);
+                Commit(
+                    [MeshRequests.Register(register, _desk)],
+                    (ok, _) => answer(MeshReplies.Register(holder, ok ? Known : null, Leadership), null));
+                break;
+            case Wire.ReleaseRequest release:
+                Commit(
+                    MeshRequests.Release(release, MeshRequests.Incarnation(release.Incarnation)),
+                    (ok, _) => answer(new Wire.ReleaseReply { Ok = ok, Leadership = Leadership }, null));
+                break;
+            case Wire.HeartbeatRequest heartbeat:
+                Hear(heartbeat, judged => answer(MeshReplies.Heartbeat(heartbeat, judged, _maps, Leadership), judged));
+                break;
         }
-
-        var addresses = new ServerAddresses("127.0.0.1", 7777, "https://127.0.0.1:9190", "http://127.0.0.1:8180");
-        var command = new MeshCommand.Register(holder, addresses, (uint)playersMax, 0, replaced);
-        _log.Propose([command], ok => answer(
-            (ok && _log.Applied.IsLive(holder.Incarnation), ok && _log.Applied.Retired.Contains(holder.Incarnation), _log.LeaderIndex)));
-    }
-
-    /// <summary>A heartbeat. The map is null if the asker has it already; the whole answer, if this coordinator does not lead.</summary>
-    public void Heartbeat(ServerReport report, bool isUrgent, ulong knownRevision, ulong knownMark, Action<HeartbeatAnswer?, byte[]?, int?> answer)
-    {
-        report = report with { At = _desk.Now };
-        if (!_desk.TryHear(report))
-        {
-            answer(null, null, _log.LeaderIndex);
-            return;
-        }
-
-        // As ReadBarriers.ShareAsync does, a routine heartbeat waits for the next shared round.
-        var shared = (long)ReadBarriers.SharedInterval.TotalMicroseconds;
-        Later(isUrgent ? 0 : shared - Clock % shared, () => _log.Barrier(term =>
-        {
-            var reply = term is null ? null : _desk.Answer(term, report);
-            answer(reply, reply is null ? null : _maps.IfNewer(reply.State, knownRevision, knownMark)?.ToByteArray(), _log.LeaderIndex);
-        }));
     }
 
     /// <summary>Releases, reports of exits: what is only to be committed.</summary>
@@ -114,6 +99,18 @@ internal sealed class Coordinator : Process
             answer(false, _log.LeaderIndex);
         else
             _log.Propose(commands, ok => answer(ok, _log.LeaderIndex));
+    }
+
+    // As ReadBarriers.ShareAsync does, a routine heartbeat waits for the next shared round.
+    private void Hear(Wire.HeartbeatRequest request, Action<HeartbeatAnswer?> answer)
+    {
+        var report = MeshRequests.Report(request, MeshRequests.Incarnation(request.Incarnation), _desk.Now);
+        var shared = (long)ReadBarriers.SharedInterval.TotalMicroseconds;
+        var wait = request.Urgent ? 0 : shared - Clock % shared;
+        if (_desk.TryHear(report))
+            Later(wait, () => _log.Barrier(term => answer(term is null ? null : _desk.Answer(term, report))));
+        else
+            answer(null);
     }
 
     private void Wake()

@@ -26,6 +26,9 @@ internal sealed partial class Database(Timeline time, Observer observer, Rule wi
     /// <summary>The longest that a statement takes.</summary>
     public long MicrosecondsMax { get; set; } = 4 * Timeline.Millisecond;
 
+    /// <summary>The longest until a failure is known.</summary>
+    public long FailureMicrosecondsMax { get; set; } = Timeline.Second;
+
     public double AnswersLost { get; set; }
 
     /// <summary>The share of transactions that time out for the caller and are committed up to three seconds later.</summary>
@@ -129,7 +132,7 @@ internal sealed partial class Database(Timeline time, Observer observer, Rule wi
             if (result is not null && time.Chance(AnswersLost))
                 result = null;
 
-            var patience = result is null ? Timeline.Second : MicrosecondsMax;
+            var patience = result is null ? FailureMicrosecondsMax : MicrosecondsMax;
             time.After(time.Between(100L, patience), () => asker.Do(() => answer(result)));
         });
     }
@@ -234,5 +237,5 @@ internal sealed partial class Database(Timeline time, Observer observer, Rule wi
 
     internal sealed record PlayerRow(
         ulong Epoch, ulong Session, RegionId Cell, WorldPosition Place, Inventory Inventory, Progress Progress = default,
-        PlayerExtension Extension = default);
+        PlayerExtension Extension = default, bool IsOnline = false);
 }

@@ -37,6 +37,7 @@ internal sealed partial class GameServerProcess
             return;
 
         _disk.Write(record);
+        _mesh.Script?.Journaled?.Invoke(record.ToArray());
         if (_mesh.Lacks(Rule.SafeOnDisk) && JournalRecord.TryRead(record, out var read))
         {
             var (region, epoch, number) = (read.Region, read.Epoch, read.Number);
@@ -46,7 +47,7 @@ internal sealed partial class GameServerProcess
 
     private void Flush()
     {
-        if (_isFlushing || !_disk.HasUnflushed)
+        if (_isFlushing || !_disk.HasUnflushed || _mesh.Script is { DisksAnswer: false })
             return;
 
         var count = _disk.Unflushed;
@@ -71,7 +72,7 @@ internal sealed partial class GameServerProcess
     /// <summary>The rows of a region, with what the journals that they name have beyond them (rule R2).</summary>
     private void Complete(RegionLoad rows)
     {
-        var plan = new RecoveryPlan(rows, ThinWorld.Planet);
+        var plan = new RecoveryPlan(rows, _mesh.Planet);
         if (rows.Outcome != SaveOutcome.Committed || _mesh.Lacks(Rule.JournalIsRead))
             Loaded(rows);
         else
@@ -95,6 +96,7 @@ internal sealed partial class GameServerProcess
             return;
         }
 
+        _mesh.Count("journal replays");
         _mesh.Database.Ask(this, () => _mesh.Database.Take(PlayerWhereabouts.In(whole)), elsewhere =>
         {
             foreach (var player in elsewhere ?? [])

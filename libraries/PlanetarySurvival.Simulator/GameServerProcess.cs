@@ -18,57 +18,46 @@ using ServerMetrics = PlanetarySurvival.GameServer.Runtime.ServerMetrics;
 namespace PlanetarySurvival.Simulator;
 
 /// <summary>
-/// A game server: the real simulation, tick schedule, inbox of the coordinators' answers and list of releases. Here is what <c>ServerTick</c> and
-/// <c>MeshLink</c> do between them, with a timeline instead of threads.
+/// A game server: the real simulation, node and tick schedule, driven by a timeline instead of threads.
 /// </summary>
 internal sealed partial class GameServerProcess : Process
 {
     private const long CallMax = 500 * Timeline.Millisecond;
-    private const int HeartbeatsUnderWayMax = 2;
     private const long WakeTakes = 50;
-    private const long TickSilenceMax = Timeline.Second;
 
-    private static readonly long HeartbeatEvery = (long)HeartbeatPace.Interval.TotalMicroseconds;
-    private static readonly long HurriedEvery = (long)HeartbeatPace.HurriedInterval.TotalMicroseconds;
     private static readonly ServerMetrics Metrics = new(UnseenMeters.Factory);
 
     private readonly WholeMesh _mesh;
     private readonly Simulation.Simulation _simulation;
     private readonly TickSchedule _schedule;
-    private readonly Lease _lease;
+    private readonly MutableNode _node;
     private readonly ServerUsage? _usage;
     private readonly MeshInbox _inbox = new(Metrics);
-    private readonly HeartbeatPace _pace = new();
     private readonly RegionReleases _releases = new();
     private readonly Queue<Action> _arrived = new();
     private readonly Queue<Action> _fromPeers = new();
     private readonly Dictionary<string, PeerLink> _links = [];
     private readonly Dictionary<int, PlayerPath> _clients = [];
-    private readonly Dictionary<RegionId, long> _awaitedUntil = [];
-    private int _coordinator;
-    private int _underWay;
-    private bool _isRegistered;
-    private bool _releasing;
+    private long _ticksDue;
     private bool _isWoken;
-    private long _lastAnswer;
-    private long _lastTick = long.MinValue / 2;
+    private bool _hasLastTickRun;
 
     public GameServerProcess(WholeMesh mesh, Timeline time, string name, Guid incarnation) : base(time, name)
     {
         _mesh = mesh;
         Incarnation = incarnation;
-        _simulation = new Simulation.Simulation(name, Incarnation, ThinWorld.Planet, mesh.OptionsOf(name), mesh.Terrain, mesh.NextBuild());
+        _simulation = new Simulation.Simulation(name, Incarnation, mesh.Planet, mesh.OptionsOf(name), mesh.Terrain, mesh.NextBuild());
         _simulation.World.ArrivalInferred = transfer => mesh.Matter.OnArrivalInferred(transfer);
-        _lease = mesh.LeaseOf(name);
+        _node = new MutableNode(mesh, Options = mesh.MeshOptionsOf(name), _simulation, _inbox, _releases);
         _usage = mesh.Usage.GetValueOrDefault(name);
         _schedule = new TickSchedule(Clock, ProtocolLimits.TickRate);
-        _coordinator = time.Pick(mesh.Coordinators.Length);
         _disk = mesh.DiskOf(name);
-        BeginJournal();
+        if (mesh.Script is not { HasDisks: false })
+            BeginJournal();
         ActivateInTime();
         TickInTime();
-        HeartbeatInTime();
-        ProlongInTime();
+        _node.Join();
+        StepNode();
     }
 
     public Guid Incarnation { get; }
@@ -80,7 +69,7 @@ internal sealed partial class GameServerProcess : Process
     public SimulationStatus Status => _simulation.Status;
 
     /// <summary>It wants to be emptied.</summary>
-    public bool Drains { get; set; }
+    public bool Drains { get => _node.IsDraining; set => _node.IsDraining = value; }
 
     /// <summary>The next tick is interrupted between its end and its messages, for so long.</summary>
     public long StopsInTickFor { get; set; }
@@ -100,6 +89,10 @@ internal sealed partial class GameServerProcess : Process
 
     /// <summary>All that it holds, for the oracles.</summary>
     public ServerWorld World => _simulation.World;
+
+    public Simulation.Simulation Simulation => _simulation;
+
+    public PeerLink? LinkTo(string peer) => _links.GetValueOrDefault(peer);
 
     public void Kick(PlayerId player) => _arrived.Enqueue(() => _simulation.Kick(player));
 
@@ -128,7 +121,7 @@ internal sealed partial class GameServerProcess : Process
             if (_links.GetValueOrDefault(peer.Name) == link)
                 _simulation.PeerMessage(peer.Name, peer.Incarnation, frame);
         });
-        if (_isWoken || !Simulation.Simulation.IsUrgent(frame))
+        if (_isWoken || !PlanetarySurvival.Simulation.Simulation.IsUrgent(frame))
             return;
 
         _isWoken = true;
@@ -171,7 +164,7 @@ internal sealed partial class GameServerProcess : Process
         var now = Clock;
         if (_hasLastTickRun)
             return;
-        if (_schedule.TryBegin(now))
+        if (_schedule.TryBegin(now) && ++_ticksDue % (_mesh.Script?.TicksPerStep ?? 1) == 0)
             Tick(now);
         if (IsAlive)
             Later(Math.Max(0, _schedule.DueMicroseconds - Clock), TickInTime);
@@ -187,19 +180,27 @@ internal sealed partial class GameServerProcess : Process
             World.Regions.ForEach(region => region.View = region.View with { IsProvisional = false });
         _mesh.Ledger.Check(this);
         var (regions, players) = (World.Regions.ToArray(), World.Players.Values.ToArray());
-        _simulation.Step(now, DateTimeOffset.UnixEpoch.AddMicroseconds(Time.Now));
+        var allocated = GC.GetAllocatedBytesForCurrentThread();
+        _simulation.Step(now, Time.Date);
+        _mesh.Script?.BytesAllocated += GC.GetAllocatedBytesForCurrentThread() - allocated;
+        if (_mesh.Script?.Stalls(this) == true)
+            SkipClock(_node.Lease.HeldMicroseconds);
         _mesh.Ledger.NoteCommits(regions, World.Tick);
         _mesh.Ledger.NoteHandedOver(this, players);
         _mesh.Ledger.Check(this);
         _usage?.Ticks.Add(ServerUsage.Clock - began);
-        _lastTick = now;
         if (StopsInTickFor > 0)
         {
             Stop(StopsInTickFor);
             StopsInTickFor = 0;
         }
 
-        Do(HandOut);
+        Do(() =>
+        {
+            HandOut();
+            if (IsAlive && _node.Ticked(Clock))
+                StepNode();
+        });
     }
 
     private void React()
@@ -242,7 +243,7 @@ internal sealed partial class GameServerProcess : Process
                 continue;
             }
 
-            if (i >= last || (now >= entry.Deadline && !_mesh.Lacks(Rule.DeadlineOfOutput)))
+            if (i >= last || !_node.MayLeave(entry, now))
                 continue;
 
             var bytes = output.Bytes(entry).ToArray();
@@ -251,7 +252,7 @@ internal sealed partial class GameServerProcess : Process
                 if (_clients.TryGetValue(entry.Connection, out var client))
                     client.ToClient(bytes, entry.Delivery);
             }
-            else if (_links.TryGetValue(entry.Peer, out var link))
+            else if (_links.TryGetValue(entry.Peer, out var link) && _mesh.Script?.Carries(this, entry.Peer, bytes) != false)
             {
                 _mesh.Observer.Sent(this, bytes);
                 link.Send(this, bytes);
@@ -283,6 +284,8 @@ internal sealed partial class GameServerProcess : Process
 
     private void Handle(SimulationRequest request)
     {
+        if (request is Happening happening)
+            _mesh.Script?.Happenings.Add(happening);
         switch (request)
         {
             case DisconnectClient disconnect:
@@ -311,7 +314,7 @@ internal sealed partial class GameServerProcess : Process
             case ReplicaUnreadable replica:
                 _mesh.Observer.Fail($"{Name} cannot read the log of {replica.Region} from {replica.Owner}");
                 break;
-            case ChunkNotLoaded missing:
+            case ChunkNotLoaded missing when _mesh.Script is null:
                 _mesh.Observer.Fail($"{Name} finds no readable row of the paged-out chunk {missing.Chunk}");
                 break;
             case SaveRegion save:
@@ -341,14 +344,13 @@ internal sealed partial class GameServerProcess : Process
             case GenerateChunk { Blank: var chunk }:
                 Later(Time.Between(Timeline.Millisecond, 50 * Timeline.Millisecond), () =>
                 {
-                    ThinWorld.Generate(chunk);
+                    ThinWorld.Generate(chunk, _mesh.Planet);
                     _arrived.Enqueue(() => _simulation.ChunkGenerated(chunk));
                 });
                 break;
             case ReleaseRegion release:
                 Time.Tell($"{Name} releases {release.Region} at epoch {release.Epoch}");
                 _releases.TryAdd(release);
-                Release();
                 break;
             case TransferTaken taken:
                 _mesh.Observer.Taken(this, taken);
@@ -357,198 +359,5 @@ internal sealed partial class GameServerProcess : Process
                 _mesh.Observer.Ended(this, ended);
                 break;
         }
-    }
-
-    private void HeartbeatInTime()
-    {
-        if (_hasLastTickRun)
-            return;
-        if (!_isRegistered)
-        {
-            Register();
-            return;
-        }
-
-        if (_underWay < HeartbeatsUnderWayMax)
-            Heartbeat();
-        Pause((long)_pace.Next(Status, Drains || IsTerminating).TotalMicroseconds);
-    }
-
-    private void Pause(long left) => Later(HurriedEvery, () =>
-    {
-        if (left > HurriedEvery && !Status.ExpectsRegion)
-            Pause(left - HurriedEvery);
-        else
-            HeartbeatInTime();
-    });
-
-    private void Register()
-    {
-        var holder = new Holder(Name, new IncarnationId(Incarnation));
-        Call<(bool Ok, bool IsRetired, int? Leader)>(
-            (coordinator, answer) => coordinator.Register(holder, World.Options.PlayersPerServerMax, answer),
-            (asked, reply) =>
-            {
-                if (reply is { IsRetired: true })
-                {
-                    ExitAsRetired();
-                    return;
-                }
-
-                _isRegistered |= reply is { Ok: true };
-                if (!_isRegistered)
-                    TurnFrom(asked, reply?.Leader);
-                Later(HeartbeatEvery, HeartbeatInTime);
-            });
-    }
-
-    /// <summary>As <c>AwaitedRegions</c>: has a region activated in which a player wants to log in.</summary>
-    public void Await(RegionId region) => _awaitedUntil[region] = Clock + 60 * Timeline.Second;
-
-    private void Heartbeat()
-    {
-        _underWay++;
-        var status = Status;
-        var ticks = Clock - _lastTick < TickSilenceMax;
-        var held = (ticks ? status.Regions : []).Where(region => !region.IsProvisional).Select(region => new HeldReport(
-            region.Region, region.Epoch, (uint)region.Players, new IncarnationId(region.SyncedBackup), region.PreparedChange)).ToImmutableArray();
-        var awaited = _awaitedUntil.Where(region => Clock < region.Value).Select(region => region.Key);
-        var report = new ServerReport(
-            new IncarnationId(Incarnation), default, new ReportedLoad((uint)status.Players, 1, 0.1, 100),
-            new ServerCounters(status.Transfers, status.Disconnects), held,
-            [.. status.Wanted.Union(awaited).Where(region => region.Level == 0)], [.. status.Playing.Select(player => player.Value)],
-            Drains || IsTerminating)
-        {
-            Expected = [.. (ticks ? status.Expected : []).Select(expected => new RegionEpochPair(expected.Region, expected.Epoch))],
-            AppliedRevision = status.MapRevision,
-            Lease = _mesh.Lacks(Rule.LeaseIsNamed) ? _lease.Length / 3 : _lease.Length,
-            Zone = _mesh.ZoneOf(Name),
-            FollowsAdvice = !_mesh.Lacks(Rule.ReplicaIsKept),
-            Database = _mesh.Lacks(Rule.GiveWay) ? default : (MeshCoordinator.Planning.DatabaseContact)status.Database,
-            Unreachable = [.. status.Unreachable],
-            Relay = [.. status.Relay.Select(frame => new RelayFrame(frame.Server, frame.Payload))],
-        };
-        if (_mesh.OlderRelease.Contains(Name))
-            report = report with { AppliedRevision = 0, Unreachable = [], Relay = [], FollowsAdvice = false, Database = default, Lease = LeaseRules.LeaseMax };
-        var known = Map;
-        var isUrgent = HeartbeatPace.IsUrgent(status, Drains || IsTerminating) || _mesh.OlderRelease.Contains(Name);
-
-        // Permission is counted from here (rule L1).
-        var (sent, askedAt) = (Clock, Time.Now);
-        Call<(HeartbeatAnswer? Answer, byte[]? Map, int? Leader)>(
-            (coordinator, answer) => coordinator.Heartbeat(report, isUrgent, known.Revision, known.Mark, (reply, map, leader) => answer((reply, map, leader))),
-            (asked, reply) =>
-            {
-                _underWay--;
-                _pace.Ended(wasRoutine: reply is { Answer: { IsKnown: true } routine, Map: null } && routine.Relayed.Count + routine.ReplicaChanges.Count == 0);
-                if (reply?.Answer is not { } answer)
-                    TurnFrom(asked, reply?.Leader);
-                else if (!answer.IsKnown)
-                    _isRegistered = false;
-                else
-                    Take(answer, reply.Value.Map, known, _mesh.Lacks(Rule.CountFromSending) ? Clock : sent, askedAt);
-            });
-        if (StopsInHeartbeatFor > 0)
-        {
-            Stop(StopsInHeartbeatFor);
-            StopsInHeartbeatFor = 0;
-        }
-    }
-
-    private void Take(HeartbeatAnswer answer, byte[]? map, MeshView known, long sent, long askedAt)
-    {
-        foreach (var (asked, decision) in answer.Leases)
-            _mesh.Check(this, asked, decision, askedAt);
-        var grants = answer.Leases.Select(lease => new LeaseGrant(lease.Asked.Region, lease.Asked.Epoch, Said(lease.Decision), sent, _lease.HeldMicroseconds));
-        var relayed = answer.Relayed.Where(_ => !_mesh.OlderRelease.Contains(Name)).Select(frame => new RelayedFrame(frame.Server, frame.Payload.ToArray()));
-        _lastAnswer = Clock;
-        var advice = MeshMapReading.Advice(new()
-        {
-            ReplicaChanges = { answer.ReplicaChanges.Select(MeshMapView.Entry) },
-            Advises = !_mesh.IsLeaderOlder,
-            OthersReachDatabase = answer.OthersReachDatabase,
-        });
-        _inbox.Add(map is null ? null : _mesh.Read(map, known, answer.State, Incarnation), [.. grants], [.. relayed], new TimedAdvice(advice, sent, Clock));
-    }
-
-    /// <summary>As <c>LeaseProlonging</c>: while no leader answers, the database renews the leases.</summary>
-    private void ProlongInTime()
-    {
-        Later((long)_lease.ProlongEvery.TotalMicroseconds, ProlongInTime);
-        var (sent, held) = (Clock, Status.Regions.Where(region => region.WasGranted).ToArray());
-        if (held.Length == 0 || sent - _lastTick >= TickSilenceMax || sent - _lastAnswer <= _lease.ProlongAfter.TotalMicroseconds)
-            return;
-
-        _mesh.Database.Ask(this, () => held.Select(Ask).ToArray(), grants => _inbox.Add(map: null, grants ?? []));
-
-        LeaseGrant Ask(RegionStatus region) =>
-            new(region.Region, region.Epoch, _mesh.Database.Prolong(region.Region, region.Epoch, Incarnation), sent, _lease.ProlongedMicroseconds);
-    }
-
-    private static LeaseAnswer Said(LeaseDecision decision) => decision switch
-    {
-        LeaseDecision.Granted => LeaseAnswer.Granted,
-        LeaseDecision.Refused => LeaseAnswer.Refused,
-        LeaseDecision.Reserved => LeaseAnswer.Reserved,
-        _ => LeaseAnswer.NotYet,
-    };
-
-    private void Release()
-    {
-        if (_releasing || _releases.Pending() is not { Length: > 0 } pending)
-            return;
-
-        _releasing = true;
-        var request = new Contracts.Mesh.ReleaseRequest();
-        request.Regions.AddRange(pending);
-        var commands = MeshRequests.Release(request, new IncarnationId(Incarnation));
-        Call<(bool Ok, int? Leader)>(
-            (coordinator, answer) => coordinator.Commit(commands, (ok, leader) => answer((ok, leader))),
-            (asked, reply) =>
-            {
-                _releasing = false;
-                if (reply is { Ok: true })
-                    _releases.Done(pending);
-                else
-                    TurnFrom(asked, reply?.Leader);
-                Later(reply is { Ok: true } ? 0 : HeartbeatEvery, Release);
-            });
-    }
-
-    /// <summary>Asks the coordinator that is taken for the leader. The answer is null if none came in time; one that comes later is not heard.</summary>
-    private void Call<T>(Action<Coordinator, Action<T>> ask, Action<int, T?> answered) where T : struct
-    {
-        var asked = _coordinator;
-        var name = _mesh.Coordinators[asked].Name;
-        var isOver = false;
-        if (!_mesh.Network.IsCut(Name, name))
-        {
-            Time.After(_mesh.Network.Near(), () =>
-            {
-                var coordinator = _mesh.Coordinators[asked];
-                coordinator.Do(() => ask(coordinator, reply =>
-                {
-                    if (!_mesh.Network.IsCut(name, Name))
-                        Time.After(_mesh.Network.Near(), () => Do(() => End(reply)));
-                }));
-            });
-        }
-
-        Later(CallMax, () => End(null));
-
-        void End(T? reply)
-        {
-            if (isOver)
-                return;
-
-            isOver = true;
-            answered(asked, reply);
-        }
-    }
-
-    private void TurnFrom(int asked, int? leader)
-    {
-        if (_coordinator == asked)
-            _coordinator = leader is { } named && named != asked ? named : (asked + 1) % _mesh.Coordinators.Length;
     }
 }

@@ -1,12 +1,12 @@
 namespace PlanetarySurvival.Simulator;
 
 /// <summary>How long messages take, and who cannot reach whom. Links are cut in one direction or in both.</summary>
-internal sealed class Network(Timeline time)
+internal sealed class Network(Timeline time, Script? script)
 {
     private readonly Dictionary<(string From, string To), int> _cuts = [];
 
     /// <summary>Whether some messages, those of Raft included, are held up for tens of milliseconds.</summary>
-    public bool HasSpikes { get; set; } = true;
+    public bool HasSpikes { get; set; } = script is null;
 
     /// <summary>Added to the time that each frame between two game servers takes.</summary>
     public long PeerDelay { get; set; }
@@ -15,7 +15,14 @@ internal sealed class Network(Timeline time)
     public long Near() => IsSpike(0.01) ? time.Between(5 * Timeline.Millisecond, 80 * Timeline.Millisecond) : time.Between(50L, 600);
 
     /// <summary>To players: some 10 ms with jitter, so that one datagram may overtake another.</summary>
-    public long Far() => IsSpike(0.02) ? time.Between(30 * Timeline.Millisecond, 150 * Timeline.Millisecond) : time.Between(5_000L, 20_000);
+    public long Far() => script is not null ? script.ClientTicks * Script.TickLength - Script.TickLength / 2
+        : IsSpike(0.02) ? time.Between(30 * Timeline.Millisecond, 150 * Timeline.Millisecond) : time.Between(5_000L, 20_000);
+
+    public long BetweenPeers() =>
+        Near() + PeerDelay + (script is null ? 0 : Math.Max(0, time.Pick(script.LinkTicksMax + 1) - 1) * Script.TickLength);
+
+    /// <summary>Whether a datagram to or from a player is lost.</summary>
+    public bool Loses() => script is null && time.Chance(0.02);
 
     public bool IsCut(string from, string to) => _cuts.ContainsKey((from, to));
 

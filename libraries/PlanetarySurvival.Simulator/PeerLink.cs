@@ -47,6 +47,9 @@ internal sealed class PeerLink(Timeline time, Network network, GameServerProcess
             Carry(side, frame);
     }
 
+    /// <summary>What a server sends from now on arrives no sooner than after this time.</summary>
+    public void HoldUp(GameServerProcess from, long microseconds) => (from == one ? _one : _other).LastArrival = time.Now + microseconds;
+
     /// <summary>Time passes: what waited goes on, and who heard nothing for too long ends the link.</summary>
     public void Tend()
     {
@@ -93,7 +96,7 @@ internal sealed class PeerLink(Timeline time, Network network, GameServerProcess
 
     private void Carry(Side side, byte[] frame)
     {
-        side.LastArrival = Math.Max(side.LastArrival + 1, time.Now + network.Near() + network.PeerDelay);
+        side.LastArrival = Math.Max(side.LastArrival + 1, time.Now + network.BetweenPeers());
         time.At(side.LastArrival, () =>
         {
             if (!IsBroken)

@@ -11,7 +11,6 @@ namespace PlanetarySurvival.Simulator;
 /// </summary>
 internal sealed class PlayerPath(WholeMesh mesh, SimulatedPlayer player, GameServerProcess server, int connection)
 {
-    private const double Loss = 0.02;
     private const long SilenceMax = 5 * Timeline.Second;
     private const long RepeatEvery = 60 * Timeline.Millisecond;
 
@@ -47,7 +46,7 @@ internal sealed class PlayerPath(WholeMesh mesh, SimulatedPlayer player, GameSer
     /// <summary>Inputs: the next packet repeats what is lost.</summary>
     public void Send(byte[] message)
     {
-        if (_time.Chance(Loss) || mesh.Network.IsCut(player.Name, Server.Name))
+        if (mesh.Network.Loses() || mesh.Network.IsCut(player.Name, Server.Name))
             return;
 
         _time.After(mesh.Network.Far(), () => Server.Do(() => Server.ClientMessage(this, message)));
@@ -68,7 +67,7 @@ internal sealed class PlayerPath(WholeMesh mesh, SimulatedPlayer player, GameSer
         var leftAt = _time.Now;
         if (delivery != Delivery.Unreliable)
             ToClient((int)delivery, () => player.Receive(this, leftAt, message));
-        else if (!_time.Chance(Loss) && !mesh.Network.IsCut(Server.Name, player.Name))
+        else if (!mesh.Network.Loses() && !mesh.Network.IsCut(Server.Name, player.Name))
             _time.After(mesh.Network.Far(), () => player.Receive(this, leftAt, message));
     }
 
@@ -94,7 +93,7 @@ internal sealed class PlayerPath(WholeMesh mesh, SimulatedPlayer player, GameSer
         if (HasTimedOut)
             return;
 
-        if (mesh.Network.IsCut(Server.Name, player.Name) || _time.Chance(Loss))
+        if (mesh.Network.IsCut(Server.Name, player.Name) || mesh.Network.Loses())
         {
             if (Server.IsAlive && !_isOver)
                 _time.After(RepeatEvery, () => ToClient(channel, arrive));
@@ -107,7 +106,7 @@ internal sealed class PlayerPath(WholeMesh mesh, SimulatedPlayer player, GameSer
 
     private void ToServer(Action arrive)
     {
-        if (mesh.Network.IsCut(player.Name, Server.Name) || _time.Chance(Loss))
+        if (mesh.Network.IsCut(player.Name, Server.Name) || mesh.Network.Loses())
         {
             if (Server.IsAlive)
                 _time.After(RepeatEvery, () => ToServer(arrive));

@@ -7,7 +7,7 @@ namespace PlanetarySurvival.Simulator;
 internal abstract class Process(Timeline time, string name)
 {
     private readonly double _rate = time.Between(1 - time.ClockError, 1 + time.ClockError);
-    private readonly long _offset = time.Between(1_000 * Timeline.Second, 2_000 * Timeline.Second);
+    private long _offset = time.Between(1_000 * Timeline.Second, 2_000 * Timeline.Second);
     private readonly Queue<Action> _waiting = new();
 
     public string Name { get; } = name;
@@ -50,6 +50,9 @@ internal abstract class Process(Timeline time, string name)
         IsAlive = IsStopped = false;
         _waiting.Clear();
     }
+
+    /// <summary>Its clock goes forward, as after a pause that nobody else has noticed.</summary>
+    protected void SkipClock(long microseconds) => _offset += microseconds;
 
     /// <summary>After a time by its own clock.</summary>
     protected void Later(long microseconds, Action action) => Time.After((long)(microseconds / _rate) + 1, () => Do(action));

@@ -9,11 +9,9 @@ using PlanetarySurvival.Simulation.State;
 namespace PlanetarySurvival.Simulator;
 
 /// <summary>A client that keeps the protocol's rules: it follows the highest epoch, and repeats every input until it is applied.</summary>
-internal sealed class SimulatedPlayer
+internal class SimulatedPlayer
 {
     private const long StepEvery = 33_333;
-    private const int InputsPerStep = 3;
-    private const int PacketsPerStepMax = 4;
     private const long SilenceMax = 2 * Timeline.Second;
     private const long StandbyGrace = 3 * Timeline.Second;
     private const long JoinEvery = 500 * Timeline.Millisecond;
@@ -34,7 +32,8 @@ internal sealed class SimulatedPlayer
     public SimulatedPlayer(WholeMesh mesh, ulong id, Role role)
     {
         (_mesh, Role, Id, Name) = (mesh, role, new PlayerId(id), $"player-{id}");
-        StepInTime();
+        if (mesh.Script is null)
+            StepInTime();
     }
 
     public PlayerId Id { get; }
@@ -42,6 +41,11 @@ internal sealed class SimulatedPlayer
     public string Name { get; }
 
     public Role Role { get; }
+
+    public int InputsPerStep { get; set; } = 3;
+
+    /// <summary>Makes the input of a sequence; null for that of its role.</summary>
+    public Func<uint, PlayerInput>? Behaviour { get; set; }
 
     /// <summary>Moves its head and hands, given its speed; null if they rest.</summary>
     public Func<float, QuantisedPose>? Motion { get; set; }
@@ -80,6 +84,13 @@ internal sealed class SimulatedPlayer
 
     public WorldPosition Place => WorldPosition.From(_last.Region.Origin, _last.Body.Position);
 
+    protected PlayerPath? Primary => _primary;
+
+    protected int PacketsPerStepMax { get; init; } = 4;
+
+    /// <summary>The input of a sequence, as it was made.</summary>
+    public PlayerInput Input(uint sequence) => _inputs[(int)sequence - 1];
+
     /// <summary>The nearest thing to pick up; 0 if none is in sight.</summary>
     public ulong NearestBody(Func<BodyState, bool> isMeant)
     {
@@ -100,7 +111,7 @@ internal sealed class SimulatedPlayer
     }
 
     /// <summary>Its network is gone for a moment and it comes back with a new session.</summary>
-    public void LoseEverything(long microseconds)
+    public virtual void LoseEverything(long microseconds = Timeline.Second)
     {
         foreach (var path in _paths.Values)
             path.Close();
@@ -142,9 +153,12 @@ internal sealed class SimulatedPlayer
 
     public void Receive(PlayerPath path, long leftAt, byte[] message)
     {
-        if (_paths.GetValueOrDefault(path.Server.Name) != path)
-            return;
+        if (_paths.GetValueOrDefault(path.Server.Name) == path)
+            Take(path, leftAt, message);
+    }
 
+    protected virtual void Take(PlayerPath path, long leftAt, byte[] message)
+    {
         if (Welcome.TryRead(message, out var welcome))
         {
             // As the SDK: when two logins in a row are welcomed at an older epoch, a forfeit has rolled the player back.
@@ -188,7 +202,7 @@ internal sealed class SimulatedPlayer
         Open(server, new Ticket(Id, offer.Session, DateTimeOffset.MaxValue, _mesh.Time.Id(), default, true, offer.Server, Name), ConnectReason.Standby);
     }
 
-    public void Ended(PlayerPath path, DenyReason reason)
+    public virtual void Ended(PlayerPath path, DenyReason reason)
     {
         if (_paths.GetValueOrDefault(path.Server.Name) != path)
             return;
@@ -207,15 +221,21 @@ internal sealed class SimulatedPlayer
         _mesh.Time.After(StepEvery, StepInTime);
     }
 
-    private void Step()
+    /// <summary>Its server is gone. The standby connections come first, then the gateway.</summary>
+    public virtual void LoseServer()
+    {
+        _mesh.Time.Tell($"{Name} hears nothing from {Server?.Name}");
+        _primary = null;
+        _joinAt = _mesh.Time.Now + StandbyGrace;
+    }
+
+    protected virtual void Send(PlayerPath path, byte[] inputs) => path.Send(inputs);
+
+    public virtual void Step()
     {
         var now = _mesh.Time.Now;
-        if (_primary is not null && now - _heardAt > SilenceMax)
-        {
-            _mesh.Time.Tell($"{Name} hears nothing from {_primary.Server.Name}");
-            _primary = null;
-            _joinAt = now + StandbyGrace;
-        }
+        if (_primary is not null && now - _heardAt > SilenceMax && _mesh.Script is null)
+            LoseServer();
 
         if (_logsOutFor is { } away && _last.Tick > 0 && IsSettled)
             LogOut(away, waits: false);
@@ -225,7 +245,7 @@ internal sealed class SimulatedPlayer
         var plays = !IsDone && _logsOutFor is null && _last.Tick > 0;
         for (var i = 0; i < InputsPerStep && plays && _inputs.Count - _last.SafeInput < ProtocolLimits.InputsOutstandingMax - 1; i++)
         {
-            _inputs.Add(Behaviours.Input(this, (uint)_inputs.Count + 1));
+            _inputs.Add(Behaviour?.Invoke(Inputs + 1) ?? Behaviours.Input(this, Inputs + 1));
             _pose = Motion?.Invoke(_last.Body.Velocity.Length()) ?? _pose;
         }
 
@@ -238,13 +258,13 @@ internal sealed class SimulatedPlayer
         {
             var waiting = _inputs.Skip((int)first - 1).Take(ProtocolLimits.InputsPerPacketMax).ToArray();
             var buffer = new byte[InputPacket.SizeMax];
-            primary.Send(buffer[..new InputPacket(primary.Seen, _pose, first, waiting).Write(buffer)]);
+            Send(primary, buffer[..new InputPacket(primary.Seen, _pose, first, waiting).Write(buffer)]);
             first += (uint)waiting.Length;
         }
     }
 
     // As the gateway sends it: to whoever says that it has the player, else to the owner of the place where the player was last.
-    private void Join()
+    protected virtual void Join()
     {
         _joinAt = _mesh.Time.Now + JoinEvery;
         if (_mesh.Time.Now < BannedUntil || _mesh.FindServerFor(this) is not { } server)

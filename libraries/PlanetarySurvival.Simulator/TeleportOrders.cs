@@ -13,6 +13,8 @@ internal sealed class TeleportOrders(WholeMesh mesh)
     private readonly Dictionary<PlayerId, TeleportOrder> _open = [];
     private ulong _count;
 
+    public IReadOnlyCollection<TeleportOrder> Open => _open.Values;
+
     /// <summary>
     /// A gatherer goes to the other pole, whose regions are inactive and whose servers may have no link. A digger goes to the other side of a border, so
     /// that its edits stay in the regions where they are counted.
@@ -28,16 +30,21 @@ internal sealed class TeleportOrders(WholeMesh mesh)
         Order(player, place);
     }
 
+    public void Add(TeleportOrder order) => _open[order.Player] = order;
+
     /// <summary>To a place, or to the player's spawn point.</summary>
     public void Order(SimulatedPlayer player, WorldPosition? place)
     {
         mesh.Time.Tell($"{player.Name} is to be teleported to {place?.ToString() ?? "its spawn point"}");
-        _open[player.Id] = new TeleportOrder(player.Id, ++_count, place);
+        Add(new TeleportOrder(player.Id, ++_count, place));
         mesh.Observer.Destinations.Remove(player.Id);
     }
 
-    public Directives Read(LoadDirectives load) =>
-        new() { Teleports = [.. _open.Values.Where(order => load.Players.Contains(order.Player))], Mail = mesh.Mailbox.Read(load) };
+    public Directives Read(LoadDirectives load) => (mesh.Script?.Read(load) ?? new Directives()) with
+    {
+        Teleports = [.. _open.Values.Where(order => load.Players.Contains(order.Player))],
+        Mail = mesh.Mailbox.Read(load),
+    };
 
     public FinishTeleport Finish(FinishTeleport finish)
     {

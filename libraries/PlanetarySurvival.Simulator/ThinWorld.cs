@@ -14,16 +14,16 @@ internal static class ThinWorld
     /// <summary>Chunks at or below this height are far from every player; tests put old edits there.</summary>
     public const int OldEditsY = 330;
 
-    private static readonly ConcurrentDictionary<ChunkId, ChunkVoxels> Chunks = new();
+    private static readonly ConcurrentDictionary<(int Radius, ChunkId Id), ChunkVoxels> Chunks = new();
 
     public static Planet Planet { get; } = new(7, RadiusMetres);
 
     /// <summary>The four regions that meet at the pole.</summary>
     public static RegionId[] Regions { get; } = [.. from x in new[] { 1, -1 } from z in new[] { 1, -1 } select RegionId.At(Beside(x, z), 0)];
 
-    public static void Generate(ChunkVoxels blank)
+    public static void Generate(ChunkVoxels blank, Planet planet)
     {
-        var made = Chunks.GetOrAdd(blank.Id, id => ChunkVoxels.Generate(Planet, id));
+        var made = Chunks.GetOrAdd((planet.RadiusMetres, blank.Id), key => ChunkVoxels.Generate(planet, key.Id));
         made.Density.CopyTo(blank.Density, 0);
         made.Material.CopyTo(blank.Material, 0);
     }

@@ -15,6 +15,9 @@ internal sealed class Timeline(int seed, TextWriter? trace)
     /// <summary>True time; every process has a clock of its own.</summary>
     public long Now { get; private set; }
 
+    /// <summary>The true time of day. A test may set it ahead.</summary>
+    public DateTimeOffset Date { get => field.AddTicks(10 * Now); set => field = value.AddTicks(-10 * Now); } = DateTimeOffset.UnixEpoch;
+
     /// <summary>By what share the clock of a process may run fast or slow.</summary>
     public double ClockError { get; init; }
 

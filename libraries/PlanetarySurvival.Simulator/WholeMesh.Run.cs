@@ -23,6 +23,9 @@ internal sealed partial class WholeMesh
     private bool _isOperatorPresent;
     private long? _forfeitsAllAt;
 
+    /// <summary>Whether the run's last stop has begun, after which no server is restarted.</summary>
+    public bool IsEnding { get; private set; }
+
     /// <summary>Players beside the usual six.</summary>
     public int MoreDiggers { get; init; }
 
@@ -161,6 +164,7 @@ internal sealed partial class WholeMesh
         // After the coordinators have lost their logs, a region recovers only when somebody wants it again. That may be just now.
         var unrecovered = Database.Notes.Where(note => note.Value.Epoch >> MeshLimits.GenerationShift < Map.Generation &&
             !Owned.Any(region => region is { IsAuthoritative: true } && region.Id.Overlaps(note.Key))).ToHashSet();
+        IsEnding = true;
         foreach (var server in Servers.Values)
             Time.After(Time.Between(0, 200 * Timeline.Millisecond), server.Terminate);
         RunUntil(Recovery, () => Servers.Values.Where(server => server.IsAlive).Select(server => server.Name), "servers do not stop");

@@ -5,7 +5,6 @@ using PlanetarySurvival.MeshCoordinator.Leases;
 using PlanetarySurvival.MeshCoordinator.Mesh;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Simulation.Terrain;
-using Wire = PlanetarySurvival.Contracts.Mesh;
 
 namespace PlanetarySurvival.Simulator;
 
@@ -38,9 +37,11 @@ internal sealed partial class WholeMesh
 
     public WholeMesh(
         int seed, Rule without = Rule.None, TextWriter? story = null, int servers = 3, int zones = 0, bool isMeasured = false, TimeSpan? lease = null,
-        MeshSimulator? game = null)
+        MeshSimulator? game = null, Script? script = null)
     {
         Game = game;
+        Script = script;
+        var isExact = isMeasured || script is not null;
         IsActivated = game is not null && seed % 6 != 5;
         Mailbox = new Mailbox(this);
         (_zones, IsMeasured, _lease) = (zones, isMeasured, lease);
@@ -48,23 +49,25 @@ internal sealed partial class WholeMesh
 
         // Every fourth seed pages out as much terrain as it can.
         var pages = seed % 4 == 3;
-        Terrain = isMeasured ? new() : new() { RadiusMetres = 0, ChunksMax = 64, EditedChunksKept = pages ? 0 : new TerrainOptions().EditedChunksKept };
-        Time = new Timeline(seed, story) { ClockError = isMeasured ? 0 : 0.1 };
-        Network = new Network(Time);
+        Terrain = script?.Terrain ?? (isMeasured
+            ? new()
+            : new() { RadiusMetres = 0, ChunksMax = 64, EditedChunksKept = pages ? 0 : new TerrainOptions().EditedChunksKept });
+        Time = new Timeline(seed, story) { ClockError = isExact ? 0 : 0.1 };
+        Network = new Network(Time, script);
         Observer = new Observer(Time, Count);
-        Ledger = new PlayerLedger(Observer, isOn: !isMeasured);
+        Ledger = new PlayerLedger(Observer, isOn: !isExact);
         Matter = new Matter(this);
         Teleports = new TeleportOrders(this);
         _liveness = new Liveness(this);
         _lingerSeconds = Time.Chance(0.5) ? 1 : 30;
         Database = new Database(Time, Observer, without);
-        _log = new AgreedLog(Time, Network, without);
+        _log = new AgreedLog(Time, Network, without, generation: script is null ? 1ul : 0);
         Coordinators = [.. Enumerable.Range(0, CoordinatorCount).Select(i => new Coordinator(this, Time, _log.Add($"mesh-coordinator-{i}"), Database))];
         for (var i = 0; i < servers; i++)
             Start($"game-server-{i}");
         _log.Elect(Coordinators[0].Log);
         TendInTime();
-        if (isMeasured)
+        if (isExact)
             return;
 
         Database.Committed += CheckCut;
@@ -81,6 +84,13 @@ internal sealed partial class WholeMesh
 
     /// <summary>What each server has used, by name, in a measured run.</summary>
     public Dictionary<string, ServerUsage> Usage { get; } = [];
+
+    /// <summary>Null unless this is a directed test.</summary>
+    public Script? Script { get; }
+
+    public World.Planet Planet => Script?.Planet ?? ThinWorld.Planet;
+
+    public AgreedLog Log => _log;
 
     public Timeline Time { get; }
 
@@ -142,10 +152,8 @@ internal sealed partial class WholeMesh
     }
 
     /// <summary>The map of a state as a game server reads it, which has another one already and is told what is new.</summary>
-    public MeshView Read(byte[] map, MeshView known, MeshState state, Guid reader)
+    public MeshView Read(MeshView read, MeshView known, MeshState state, Guid reader)
     {
-        if (!MeshMapReading.TryRead(Wire.MeshMap.Parser.ParseFrom(map), known, out var read))
-            throw new InvalidOperationException($"Revision {state.Revision} of the map cannot be read with revision {known.Revision}.");
         if (read.Revision != state.Revision || !read.Servers.Select(server => (server.Name, server.Incarnation, server.Alive)).SequenceEqual(
             state.Servers.Values.Select(server => (server.Name, server.Incarnation.Value, server.IsLive))) ||
             !read.Regions.Select(region => (region.Region, region.Epoch, region.OwnerIncarnation, region.BackupIncarnation)).SequenceEqual(
@@ -194,11 +202,18 @@ internal sealed partial class WholeMesh
 
     /// <summary>Snapshots get the least bandwidth allowed: encoding and decoding them is otherwise a third of a run.</summary>
     public SimulationOptions OptionsOf(string server) => IsMeasured ? new() { PlayersPerServerMax = MeasuredPlayersPerServerMax }
+        : Script is not null ? new()
         : new() { LingerSeconds = _lingerSeconds, PlayersPerServerMax = PlayerLimits.GetValueOrDefault(server, 50), SnapshotBytesPerSecondMax = 8_000 };
 
     /// <summary>Most servers have the default lease. In every third seed, their leases differ.</summary>
-    public Lease LeaseOf(string server) =>
-        new(_lease ?? (_seed % 3 == 1 && _without == Rule.None ? TimeSpan.FromSeconds(1 + server[^1] % 3) : new MeshOptions().Lease));
+    public MeshOptions MeshOptionsOf(string server)
+    {
+        var options = new MeshOptions { Zone = ZoneOf(server), DrainingMax = TimeSpan.FromMicroseconds(DrainingMax) };
+        options.Lease = _lease ?? (_seed % 3 == 1 && _without == Rule.None ? TimeSpan.FromSeconds(1 + server[^1] % 3) : options.Lease);
+        foreach (var index in Enumerable.Range(Script is null ? Time.Pick(CoordinatorCount) : 0, CoordinatorCount))
+            options.Coordinators.Add(Coordinators[index % CoordinatorCount].Name);
+        return options;
+    }
 
     public PlayerPath Connect(SimulatedPlayer player, GameServerProcess server) => new(this, player, server, ++_connections);
 
@@ -363,7 +378,7 @@ internal sealed partial class WholeMesh
         Start(former.Name);
     }
 
-    private void Start(string name)
+    public void Start(string name)
     {
         var incarnation = Lacks(Rule.NewIncarnation) && Servers.TryGetValue(name, out var former) ? former.Incarnation : Time.Id();
         if (IsMeasured)
@@ -419,7 +434,8 @@ internal sealed partial class WholeMesh
                 Tend(servers[i], servers[j]);
         }
 
-        _liveness.Check();
+        if (Script is null)
+            _liveness.Check();
         Time.After(TendEvery, TendInTime);
     }
 

@@ -70,7 +70,8 @@ internal sealed class Errands(ServerWorld world, GroundEdits edits)
                 return ActionRefusal.Full;
 
             player.Inventory[action.Item.Number] -= units;
-            region.Transfers.Send((action.Item, units), Above(player.Place), target, new DropOrder(player.Id, errand.Sequence, action.Size, place));
+            var fill = new TransferPayload.Fill(player.Id, errand.Sequence, action.Size, place);
+            region.Transfers.Send((action.Item, units), Above(player.Place), target, fill);
             (errand.IsSent, errand.Awaited) = (true, 1);
         }
 
@@ -100,21 +101,17 @@ internal sealed class Errands(ServerWorld world, GroundEdits edits)
             OnAnswer(frame);
     }
 
-    /// <summary>An item drop arrives to be filled in, or for a player. False if that cannot be: then it stays where it was.</summary>
-    public bool TryTake(OwnedRegion region, string from, RegionId source, in EntityRecord drop, in DropOrder order) =>
-        order.Fills ? TryFill(region, from, source, drop, order) : TryGive(region, drop, order);
-
     /// <summary>An item drop that was sent has arrived.</summary>
-    public void Arrived(in DropOrder order)
+    public void Arrived(TransferPayload payload)
     {
-        if (order.Fills)
-            CountDown(order);
+        if (payload is TransferPayload.Fill fill)
+            CountDown(new TransferPayload.Items(fill.Player, fill.Sequence));
     }
 
     /// <summary>An item drop that was sent has not arrived. False if it stays and lies here.</summary>
-    public bool TryPutBack(OwnedRegion region, in EntityRecord drop, in DropOrder order)
+    public bool TryPutBack(OwnedRegion region, in EntityRecord drop, TransferPayload payload)
     {
-        if (!order.Fills || !TryGive(region, drop, order))
+        if (payload is not TransferPayload.Fill order || !TryGive(region, drop, new TransferPayload.Items(order.Player, order.Sequence)))
             return false;
 
         // Without an answer it was never sent.
@@ -184,7 +181,7 @@ internal sealed class Errands(ServerWorld world, GroundEdits edits)
             (world.Players.TryGetValue(player, out var present) && present.Epoch > playerEpoch))
             return;
 
-        var order = new DropOrder(player, sequence, 0, default);
+        var order = new TransferPayload.Items(player, sequence);
         var answer = new ActionAnswer(sequence, ActionRefusal.Unreachable, 0, 0, default);
         var drops = 0;
         if (world.Region(target) is { IsAuthoritative: true } region)
@@ -200,7 +197,7 @@ internal sealed class Errands(ServerWorld world, GroundEdits edits)
         Answer(from, player, answer, drops);
     }
 
-    private static (ActionAnswer Answer, int Entities) Take(OwnedRegion region, RegionId source, BodyId id, in DropOrder order)
+    private static (ActionAnswer Answer, int Entities) Take(OwnedRegion region, RegionId source, BodyId id, TransferPayload.Items order)
     {
         if (!region.Entities.TryGet(id, out var drop) || !drop.IsDrop || region.Entities.IsFrozen(id) || region.Transfers.IsLeaving(id))
             return (new ActionAnswer(order.Sequence, ActionRefusal.Gone, 0, 0, default), 0);
@@ -219,7 +216,8 @@ internal sealed class Errands(ServerWorld world, GroundEdits edits)
         return new ActionAnswer(sequence, isHere ? ActionRefusal.Elsewhere : ActionRefusal.Gone, 0, 0, default);
     }
 
-    private (ActionAnswer Answer, int Entities) Dig(OwnedRegion region, RegionId source, in PlayerAction action, WorldPosition place, in DropOrder order)
+    private (ActionAnswer Answer, int Entities) Dig(
+        OwnedRegion region, RegionId source, in PlayerAction action, WorldPosition place, TransferPayload.Items order)
     {
         var (amounts, unearned) = (new MaterialAmounts(), 0L);
         var refusal = action.Kind != PlayerActionKind.Dig || !region.Id.Contains(place) || !GroundEdits.TryBall(place, action.Size, out var ball)
@@ -238,7 +236,8 @@ internal sealed class Errands(ServerWorld world, GroundEdits edits)
 
     /// <summary>Makes an item drop of each material and sends them. There is room.</summary>
     /// <returns>How many.</returns>
-    private static int Send(OwnedRegion region, in MaterialAmounts amounts, WorldPosition place, RegionId target, in DropOrder order, long unearned = 0)
+    private static int Send(
+        OwnedRegion region, in MaterialAmounts amounts, WorldPosition place, RegionId target, TransferPayload.Items order, long unearned = 0)
     {
         var drops = 0;
         for (var i = 0; i < Inventory.MaterialCount; i++)
@@ -295,7 +294,7 @@ internal sealed class Errands(ServerWorld world, GroundEdits edits)
         End(errand, answer);
     }
 
-    private void CountDown(in DropOrder order)
+    private void CountDown(TransferPayload.Items order)
     {
         if (Find(order.Player, order.Sequence) is not { } errand)
             return;
@@ -317,7 +316,8 @@ internal sealed class Errands(ServerWorld world, GroundEdits edits)
             ActionStage.Tell(world, player, answer);
     }
 
-    private bool TryGive(OwnedRegion region, in EntityRecord drop, in DropOrder order)
+    /// <summary>An item drop arrives for a player. False if that cannot be: it then stays where it was.</summary>
+    public bool TryGive(OwnedRegion region, in EntityRecord drop, TransferPayload.Items order)
     {
         if (!world.Players.TryGetValue(order.Player, out var player) || player.Region != region || player.IsFrozen || ActionStage.IsFull(player.Inventory))
             return false;
@@ -331,7 +331,8 @@ internal sealed class Errands(ServerWorld world, GroundEdits edits)
         return true;
     }
 
-    private bool TryFill(OwnedRegion region, string from, RegionId source, in EntityRecord drop, in DropOrder order)
+    /// <summary>The same for one that is to be filled in.</summary>
+    public bool TryFill(OwnedRegion region, string from, RegionId source, in EntityRecord drop, TransferPayload.Fill order)
     {
         if (!drop.Item.IsMaterial)
             return false;
@@ -348,7 +349,7 @@ internal sealed class Errands(ServerWorld world, GroundEdits edits)
         }
 
         // What is left comes back, and with it whatever gave way.
-        var drops = Send(region, carried, order.Place, source, order with { Size = 0 });
+        var drops = Send(region, carried, order.Place, source, new TransferPayload.Items(order.Player, order.Sequence));
         var spent = drop.Units - (uint)carried[drop.Item.Number];
         carried[drop.Item.Number] = 0;
         Answer(from, order.Player, new ActionAnswer(order.Sequence, refusal, 0, spent, Gained(carried)), drops);

@@ -55,7 +55,7 @@ internal sealed class ChatForwarding(ServerWorld world)
         if (peer is null || !world.Peers.ContainsKey(peer) || !_sentTo.Add(peer))
             return;
 
-        var isOld = world.PeersWithoutDependencies.Contains(peer);
+        var isOld = world.Peers[peer].Version < LinkVersion.Extended;
         if (isOld && isRepeat)
             return;
 

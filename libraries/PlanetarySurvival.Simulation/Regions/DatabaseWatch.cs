@@ -13,6 +13,9 @@ internal sealed class DatabaseWatch(ServerWorld world, SaveSchedule saves)
     private const uint TicksPerRetry = ProtocolLimits.TickRate / 2;
     private const uint SilenceTicksMax = 2 * TicksPerProbe;
 
+    // One probe is in flight at a time, so the request is used again.
+    private readonly List<LogPosition> _checkpoints = [];
+    private ProbeDatabase? _probe;
     private uint? _ticksToProbe = TicksPerRetry;
     private uint _silentTicks;
 
@@ -24,7 +27,14 @@ internal sealed class DatabaseWatch(ServerWorld world, SaveSchedule saves)
             return;
 
         _ticksToProbe = null;
-        world.Output.Requests.Add(new ProbeDatabase([.. world.Regions.Where(IsSaving).SelectMany(region => region.Unsaved.Bases.Values)]));
+        _checkpoints.Clear();
+        foreach (var region in world.Regions)
+        {
+            if (IsSaving(region))
+                _checkpoints.AddRange(region.Unsaved.Bases.Values);
+        }
+
+        world.Output.Requests.Add(_probe ??= new ProbeDatabase(_checkpoints));
     }
 
     public void Probed(DatabaseProbed answer)

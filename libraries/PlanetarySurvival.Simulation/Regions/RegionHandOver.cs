@@ -176,6 +176,7 @@ internal sealed class RegionHandOver(ServerWorld world, SaveSchedule saves)
 
     public static void Release(OwnedRegion region, ServerWorld world, bool isSettled)
     {
+        Invariant.Holds(region.Lifecycle.IsLogClosed, "a running region is released only after its last log entry (L4)");
         region.Lease.End();
         world.Output.Requests.Add(new ReleaseRegion(region.Id, region.Epoch, isSettled));
         if (!isSettled)

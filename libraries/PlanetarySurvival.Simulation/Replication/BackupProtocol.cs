@@ -62,7 +62,7 @@ internal sealed class BackupProtocol(ServerWorld world)
     // The owner may seal the log before the next replica has heard that it was named.
     private bool Expects(RegionId id, Replica replica) =>
         world.Map.Region(id) is { Owner: { } owner } view && view.BackupIncarnation == world.Incarnation
-            ? replica.Sealed || world.Peers.GetValueOrDefault(owner) != view.OwnerIncarnation
+            ? replica.Sealed || world.Peers.GetValueOrDefault(owner).Incarnation != view.OwnerIncarnation
             : replica.Sealed && IsNextReplica(id);
 
     /// <summary>Sends each region's log to the backup that the map names, as soon as the link to that very process is up.</summary>
@@ -362,7 +362,7 @@ internal sealed class BackupProtocol(ServerWorld world)
 
     private Heir? Running(Heir? peer) => peer is not null && world.StoppedPeers.GetValueOrDefault(peer.Server) == peer.Incarnation ? null : peer;
 
-    private bool IsLinked(Heir? peer) => peer is not null && world.Peers.GetValueOrDefault(peer.Server) == peer.Incarnation;
+    private bool IsLinked(Heir? peer) => peer is not null && world.Peers.GetValueOrDefault(peer.Server).Incarnation == peer.Incarnation;
 
     private void Answer(string peer, RegionId region, ulong epoch, ulong number, bool lost)
     {

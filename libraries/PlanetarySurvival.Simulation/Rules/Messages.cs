@@ -109,7 +109,7 @@ internal sealed class Messages(ServerWorld world, Surroundings surroundings)
         if (!region.Lifecycle.IsQuiescing && surroundings.TryFind(to, out var found) && found.Region != region.Id &&
             (world.Map.RegionAround(found.Region) ?? world.Map.RegionAt(found.Entity.Place)) is { Open: true, Owner: { } owner } target &&
             target.Region != region.Id && world.IsLinkedAndCurrent(owner))
-            region.Transfers.Queue(message, target.Region, default);
+            region.Transfers.Queue(message, target.Region, new TransferPayload.Message());
     }
 
     // A recipient with an open transfer takes nothing: its commit would have to wait for each new entry.

@@ -12,6 +12,13 @@ internal static class Invariant
             Fail(low, high, rule);
     }
 
+    /// <exception cref="InvalidOperationException">The rule is broken.</exception>
+    public static void Holds([DoesNotReturnIf(false)] bool isTrue, string rule)
+    {
+        if (!isTrue)
+            throw new InvalidOperationException($"Broken invariant: {rule}.");
+    }
+
     [DoesNotReturn]
     private static void Fail(ulong low, ulong high, string rule) => throw new InvalidOperationException($"Broken invariant: {rule}, but {low} > {high}.");
 }

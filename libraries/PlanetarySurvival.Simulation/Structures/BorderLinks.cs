@@ -106,7 +106,7 @@ internal sealed class BorderLinks(ServerWorld world, KnownStructures structures,
         {
             if (TargetOf(part.Region, destination) is { } target)
             {
-                var order = new DropOrder(default, 0, 0, destination.Place) { Structure = destination.Id };
+                var order = new TransferPayload.Parcel(destination.Id, destination.Place);
                 part.Region.Transfers.Send((item, units), source.Place, target.Region, order, source.Id);
                 hasSent = true;
             }
@@ -124,7 +124,7 @@ internal sealed class BorderLinks(ServerWorld world, KnownStructures structures,
     {
         var underWay = 0;
         foreach (var transfer in region.Transfers.Outgoing.Values)
-            underWay += transfer.Order.Structure == destination.Id ? 1 : 0;
+            underWay += (transfer.Payload as TransferPayload.Parcel)?.Structure == destination.Id ? 1 : 0;
 
         return underWay < ParcelsMax && !region.Lifecycle.IsQuiescing && region.Entities.RoomInTransit > 0 &&
             world.Map.RegionAt(destination.Place) is { Open: true, Owner: { } owner } target && target.Region != region.Id && world.IsLinkedAndCurrent(owner)

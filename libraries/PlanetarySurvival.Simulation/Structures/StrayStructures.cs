@@ -14,7 +14,7 @@ internal sealed class StrayStructures(ServerWorld world, MachineNetworks network
 
     public void Step()
     {
-        if (world.Tick % ProtocolLimits.TickRate != 0 || world.PeersWithoutDependencies.Count > 0)
+        if (world.Tick % ProtocolLimits.TickRate != 0 || world.OldestLink < LinkVersion.Extended)
             return;
 
         foreach (var region in world.Regions)
@@ -41,7 +41,7 @@ internal sealed class StrayStructures(ServerWorld world, MachineNetworks network
         foreach (var (part, entity, home) in leaving)
         {
             part.Sleep();
-            region.Transfers.Queue(entity.Body.Id, home.Region, default);
+            region.Transfers.Queue(entity.Body.Id, home.Region, OutgoingTransfer.Plain);
         }
     }
 }

@@ -49,14 +49,14 @@ internal sealed class TerrainPaging(ServerWorld world, GroundCopies copies, Grou
     public int ChunksPerLoadMax => HasOldPeer ? VoxelField.EditedChunksMax : options.EditedChunksKept / Math.Max(1, world.Regions.Count);
 
     /// <summary>Older releases can neither replicate nor recover a region with paged-out chunks.</summary>
-    private bool HasOldPeer => world.OldPeers.Count > 0 || world.Tick < _oldPeerUntilTick;
+    private bool HasOldPeer => world.OldestLink < LinkVersion.Paging || world.Tick < _oldPeerUntilTick;
 
     private bool IsOverBudget =>
         !HasOldPeer && (world.Ground.Chunks.Count > options.EditedChunksKept || world.Field.EditedBlocks > BlocksPerChunk * options.EditedChunksKept);
 
     public void Step()
     {
-        if (world.OldPeers.Count > 0)
+        if (world.OldestLink < LinkVersion.Paging)
             _oldPeerUntilTick = world.Tick + OldPeerTicks;
 
         var (bytesLeft, pagedOut, isDatabaseSlow) = (BytesPerTick, 0, false);

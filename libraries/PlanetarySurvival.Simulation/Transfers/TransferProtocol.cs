@@ -17,8 +17,7 @@ namespace PlanetarySurvival.Simulation.Transfers;
 /// <code>
 /// commit    target cell (8), the player's packed TimeBudget (4), PlayerRecord with the source's epoch and the body relative to the target region;
 ///           for a teleport then its id (8) and whether it leads to a spawn point (1)
-/// entity      target cell (8), EntityRecord, DropOrder (37): the commit of anything but a player; for a parcel or an owned item drop then who
-///           dropped it (8) and the structure that it goes into (8)
+/// entity    target cell (8), EntityRecord, TransferPayload: the commit of anything but a player
 /// arrived   nothing: a player's arrival is durable, and the answer waits for the database
 /// answer    arrived (1), Traveller (16)
 /// close     lowest open id of the source region (20)
@@ -82,7 +81,7 @@ internal sealed class TransferProtocol
                 _target.OnPlayerCommit(from, id, ref reader);
                 break;
             case PeerFrameKind.EntityCommit:
-                _target.OnDropCommit(from, id, ref reader);
+                _target.OnEntityCommit(from, id, ref reader);
                 break;
             case PeerFrameKind.TransferArrived when reader.Complete:
                 _source.OnArrived(from, id);

@@ -92,21 +92,21 @@ internal sealed class TransferSource(
 
     private void BeginQueued(OwnedRegion region)
     {
-        foreach (var (drop, target, order) in region.Transfers.QueuedDrops)
+        foreach (var (drop, target, payload) in region.Transfers.QueuedDrops)
         {
             if (!region.Entities.TryGet(drop, out var sent))
                 continue;
 
-            var isParcel = order.Structure != default;
-            var transfer = Begin(region, Traveller.Of(drop), target, order.Fills || isParcel ? order.Place : sent.Body.Place, order);
-            transfer.NeedsCurrentPeer = isParcel || sent.Structure is not null;
+            var transfer = Begin(region, Traveller.Of(drop), target, payload.Destination ?? sent.Body.Place, payload);
+            transfer.NeedsCurrentPeer = payload is TransferPayload.Parcel || sent.Structure is not null;
         }
 
         region.Transfers.QueuedDrops.Clear();
     }
 
-    private OutgoingTransfer Begin(OwnedRegion region, Traveller traveller, RegionId target, WorldPosition place, in DropOrder order = default) =>
-        region.Transfers.Begin(new TransferIntent(traveller, target.PartAt(place, RegionId.LevelMax)), order, world.Tick);
+    private OutgoingTransfer Begin(
+        OwnedRegion region, Traveller traveller, RegionId target, WorldPosition place, TransferPayload? payload = null) =>
+        region.Transfers.Begin(new(traveller, target.PartAt(place, RegionId.LevelMax)), payload ?? OutgoingTransfer.Plain, world.Tick);
 
     private void Continue(OwnedRegion region)
     {
@@ -202,6 +202,8 @@ internal sealed class TransferSource(
 
     private void Commit(OwnedRegion region, OutgoingTransfer transfer, string owner, byte[] commit)
     {
+        Invariant.Holds(transfer.State == TransferState.Intended, "a transfer is committed once");
+        Invariant.AtMost(transfer.Number, region.Durability.DurableNumber, "an intent is durable before its commit (T1)");
         transfer.State = TransferState.Committed;
         transfer.CommittedTick = world.Tick;
         transfer.Commit = commit;
@@ -249,14 +251,7 @@ internal sealed class TransferSource(
         writer.Byte((byte)PeerFrameKind.EntityCommit);
         transfer.Id.Write(ref writer);
         writer.UInt64(transfer.Target.Packed);
-        drop.Write(ref writer);
-        transfer.Order.Write(ref writer);
-        if (transfer.NeedsCurrentPeer)
-        {
-            writer.UInt64(drop.DroppedBy.Value);
-            writer.UInt64(transfer.Order.Structure.Value);
-        }
-
+        transfer.Payload.Write(ref writer, drop, isExtended: transfer.NeedsCurrentPeer);
         return buffer[..writer.Length].ToArray();
     }
 
@@ -344,18 +339,19 @@ internal sealed class TransferSource(
         if (!arrived)
         {
             KeepDrop(region, transfer);
-            if (transfer.Order.IsNone && region.Entities.Game.Find(transfer.Traveller.Entity) is not { Record.IsMessage: true })
+            if (transfer.Payload is TransferPayload.Entity &&
+                region.Entities.Game.Find(transfer.Traveller.Entity) is not { Record.IsMessage: true })
                 region.Transfers.DropsLeaveAtTick = world.Tick + DropRetryTicks;
             return;
         }
 
         region.Entities.Remove(transfer.Traveller.Entity);
-        errands.Arrived(transfer.Order);
+        errands.Arrived(transfer.Payload);
     }
 
     private void KeepDrop(OwnedRegion region, OutgoingTransfer transfer)
     {
-        if (region.Entities.TryGet(transfer.Traveller.Entity, out var drop) && !errands.TryPutBack(region, drop, transfer.Order) &&
+        if (region.Entities.TryGet(transfer.Traveller.Entity, out var drop) && !errands.TryPutBack(region, drop, transfer.Payload) &&
             !links.TryPutBack(region, drop))
             region.Entities.Thaw(drop.Body.Id);
     }

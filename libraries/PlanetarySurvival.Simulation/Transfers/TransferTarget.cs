@@ -61,24 +61,17 @@ internal sealed class TransferTarget(
             Arrive(region, id, record.In(region.Id), time, from).Landing = teleport;
     }
 
-    public void OnDropCommit(string from, TransferId id, ref WireReader reader)
+    public void OnEntityCommit(string from, TransferId id, ref WireReader reader)
     {
         var packed = reader.UInt64();
-        var drop = EntityFormat.Read(ref reader);
-        var order = DropOrder.Read(ref reader);
-        if (reader.Remaining > 0)
-        {
-            drop = drop with { DroppedBy = new PlayerId(reader.UInt64()) };
-            order = order with { Structure = new BodyId(reader.UInt64()) };
-        }
-
-        if (!reader.Complete || (!drop.IsDrop && !order.IsNone) || Undecided(from, id, packed) is not { } region)
+        var payload = TransferPayload.Read(ref reader, out var entity);
+        if (!reader.Complete || Undecided(from, id, packed) is not { } region)
             return;
 
         causes.Accept(region, id, from);
 
         // An item drop that returns before its departure was answered proves that it arrived.
-        var traveller = Traveller.Of(drop.Body.Id);
+        var traveller = Traveller.Of(entity.Body.Id);
         if (region.Transfers.Outgoing.Values.FirstOrDefault(transfer => transfer.Traveller == traveller &&
             transfer.State != TransferState.Intended) is { } left)
         {
@@ -86,10 +79,14 @@ internal sealed class TransferTarget(
             outgoing.End(region, left, from, arrived: true);
         }
 
-        var arrived = drop.IsMessage ? messages.TryReceive(region, drop)
-            : order.IsNone ? TryAdd(region, drop.Motion == EntityMotion.None ? drop : drop with { Revision = drop.Revision + 1 })
-            : order.Structure != default ? links.TryDeliver(region, drop, order.Structure)
-            : errands.TryTake(region, from, id.Source, drop, order);
+        var arrived = payload switch
+        {
+            TransferPayload.Message => messages.TryReceive(region, entity),
+            TransferPayload.Parcel parcel => links.TryDeliver(region, entity, parcel.Structure),
+            TransferPayload.Items items => errands.TryGive(region, entity, items),
+            TransferPayload.Fill fill => errands.TryFill(region, from, id.Source, entity, fill),
+            _ => TryAdd(region, entity.Motion == EntityMotion.None ? entity : entity with { Revision = entity.Revision + 1 }),
+        };
         Decide(region, id, arrived, traveller);
     }
 

@@ -56,7 +56,7 @@ public sealed class MeshLinkTests(WorldDatabase world) : IClassFixture<WorldData
         (coordinator.Retires, coordinator.Forgets) = (true, true);
 
         await Wait.UntilAsync(() => server.Lifetime.ApplicationStopping.IsCancellationRequested, "the stop");
-        Assert.True(server.Get<MeshLink>().IsRetired);
+        Assert.True(server.Get<ServerNode>().IsRetired);
     }
 
     [Fact]
@@ -115,7 +115,7 @@ public sealed class MeshLinkTests(WorldDatabase world) : IClassFixture<WorldData
 
         coordinator.Forgets = true;
 
-        await Wait.UntilAsync(() => coordinator.Registrations == 2 && server.Get<MeshLink>().IsRegistered, "the second registration");
+        await Wait.UntilAsync(() => coordinator.Registrations == 2 && server.Get<ServerNode>().IsRegistered, "the second registration");
     }
 
     [Fact]

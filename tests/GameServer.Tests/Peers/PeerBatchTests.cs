@@ -3,6 +3,7 @@ using Google.Protobuf;
 using Grpc.Core;
 using PlanetarySurvival.GameServer.Peers;
 using PlanetarySurvival.GameServer.Runtime;
+using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Testing;
 using Wire = PlanetarySurvival.Contracts.Mesh;
 
@@ -11,10 +12,10 @@ namespace PlanetarySurvival.GameServer.Tests.Peers;
 public sealed class PeerBatchTests
 {
     [Theory]
-    [InlineData(LinkVersions.Batches, new[] { 1, 200, 3000 }, 1)]
-    [InlineData(LinkVersions.Batches, new[] { 1, 2, 100_000, 3, 4 }, 3)]
-    [InlineData(LinkVersions.Batches, new[] { 65_532, 65_533, 40_000, 40_001 }, 4)]
-    [InlineData(LinkVersions.Paging, new[] { 1, 200, 3000 }, 3)]
+    [InlineData((int)LinkVersion.Batches, new[] { 1, 200, 3000 }, 1)]
+    [InlineData((int)LinkVersion.Batches, new[] { 1, 2, 100_000, 3, 4 }, 3)]
+    [InlineData((int)LinkVersion.Batches, new[] { 65_532, 65_533, 40_000, 40_001 }, 4)]
+    [InlineData((int)LinkVersion.Paging, new[] { 1, 200, 3000 }, 3)]
     public async Task The_frames_of_a_tick_share_a_message_if_they_fit_and_the_peer_reads_batches(int version, int[] sizes, int messages)
     {
         var received = Channel.CreateUnbounded<byte[]>();
@@ -40,7 +41,7 @@ public sealed class PeerBatchTests
     public async Task A_malformed_batch_ends_the_link(string hex)
     {
         var frames = 0;
-        var link = new PeerLink("peer", Guid.NewGuid(), new BufferPool(), (_, _) => ++frames > 0) { Version = LinkVersions.Batches };
+        var link = new PeerLink("peer", Guid.NewGuid(), new BufferPool(), (_, _) => ++frames > 0) { Version = (int)LinkVersion.Batches };
         var echo = new Echo();
         await echo.WriteAsync(new Wire.PeerFrame { Payload = ByteString.CopyFrom(Convert.FromHexString(hex)) });
 

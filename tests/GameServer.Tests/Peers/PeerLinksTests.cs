@@ -295,7 +295,7 @@ public class PeerLinksTests
     private static byte[] Hello(string name, Guid? incarnation = null)
     {
         var bytes = new byte[PeerHello.SizeMax];
-        return bytes[..new PeerHello(name, incarnation ?? Guid.NewGuid(), LinkVersions.Legacy).Write(bytes)];
+        return bytes[..new PeerHello(name, incarnation ?? Guid.NewGuid(), (int)LinkVersion.Legacy).Write(bytes)];
     }
 
     /// <summary>Links two servers and returns their inboxes. The story of each begins with the link that both ends have.</summary>

@@ -258,7 +258,8 @@ public sealed class DurabilityTests
         {
             var owner = PlayedRegion(mesh).Owner;
             replaced = mesh.Servers[owner.Server].Incarnation;
-            mesh.Leader!.Register(owner with { Incarnation = new IncarnationId(mesh.Time.Id()) }, playersMax: 50, _ => { });
+            var late = owner with { Incarnation = new IncarnationId(mesh.Time.Id()) };
+            mesh.Order(new MeshCommand.Register(late, mesh.Map.Servers[owner.Server].Addresses, 50, 0, default));
         }));
         Assert.DoesNotContain(mesh.Servers.Values, server => server.Incarnation == replaced);
     }

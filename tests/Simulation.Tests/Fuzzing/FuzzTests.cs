@@ -21,7 +21,7 @@ public sealed class FuzzTests
         foreach (var seed in Sweep.Seeds(60, 2))
         {
             var (frames, random) = (new Dictionary<PeerFrameKind, List<byte[]>>(), new Random(seed));
-            var mesh = new OneThreadMesh(servers: 2, seed, editedChunksKept: 0);
+            var mesh = new Scenario(servers: 2, seed, editedChunksKept: 0);
             var (sender, victim) = (mesh.Servers["game-server-0"], mesh.Servers["game-server-1"].Simulation);
             mesh.Carries = (from, _, frame) =>
             {
@@ -50,7 +50,7 @@ public sealed class FuzzTests
     public void No_journal_record_makes_recovery_or_the_recovered_region_throw()
     {
         var (copies, opened) = (new List<byte[]>(), 0);
-        var mesh = new OneThreadMesh(servers: 1, seed: 5, hasDisks: true);
+        var mesh = new Scenario(servers: 1, seed: 5, hasDisks: true);
         mesh.Journaled = bytes =>
         {
             if (JournalRecord.TryRead(bytes, out var record) && record is { BeginsCopy: true, CompletesCopy: true, Count: > 3 })
@@ -71,7 +71,7 @@ public sealed class FuzzTests
     public void No_journal_file_makes_its_reader_throw_or_return_a_record_that_was_not_written()
     {
         var (records, file) = (new HashSet<string>(), new List<byte>([.. JournalFormat.Beginning, .. JournalFormat.CommitMarker(1)]));
-        var mesh = new OneThreadMesh(servers: 1, seed: 5, hasDisks: true);
+        var mesh = new Scenario(servers: 1, seed: 5, hasDisks: true);
         mesh.Journaled = bytes =>
         {
             byte[] frame = [.. new byte[JournalFormat.FrameHeaderSize], .. bytes];
@@ -89,10 +89,10 @@ public sealed class FuzzTests
         }
     }
 
-    private static void Play(OneThreadMesh mesh)
+    private static void Play(Scenario mesh)
     {
         for (var id = 1ul; id <= 6; id++)
-            OneThreadDiggersTests.Digger(mesh, id);
+            DiggersTests.Digger(mesh, id);
         mesh.Run(12 * 90);
     }
 

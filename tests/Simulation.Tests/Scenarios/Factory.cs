@@ -22,7 +22,7 @@ internal sealed class Factory
 
     /// <param name="mesh">Where it is built.</param>
     /// <param name="sites">The places that are tried for the smelter, in turn.</param>
-    public Factory(OneThreadMesh mesh, Func<int, (double X, double Z)> sites)
+    public Factory(Scenario mesh, Func<int, (double X, double Z)> sites)
     {
         Owner = new Settler(mesh, 1);
         _middle = Settler.Site(mesh, sites, Plan);

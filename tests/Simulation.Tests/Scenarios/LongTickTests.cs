@@ -7,7 +7,7 @@ namespace PlanetarySurvival.Simulation.Tests.Scenarios;
 /// <summary>A tick outlasts the lease, which is then renewed. No message that is sent only once may be lost.</summary>
 public class LongTickTests
 {
-    private readonly OneThreadMesh _mesh = new(servers: 3, seed: 31);
+    private readonly Scenario _mesh = new(servers: 3, seed: 31);
     private int _stalls;
 
     [Fact]
@@ -41,11 +41,11 @@ public class LongTickTests
     [Fact]
     public void A_trading_partner_gets_the_offer()
     {
-        var (ada, bob) = OneThreadTradersTests.Together(_mesh, -20f, -22.4f);
+        var (ada, bob) = TradersTests.Together(_mesh, -20f, -22.4f);
         var gift = new Goods(Material.Iron, 2);
         StallOn(MessageKind.TradeOffer);
 
-        OneThreadErrandsTests.Do(_mesh, ada, PlayerAction.Trade(bob.Id, gift, default));
+        ErrandsTests.Do(_mesh, ada, PlayerAction.Trade(bob.Id, gift, default));
 
         Assert.Equal(1, _stalls);
         Assert.Equal(new TradeOffer(ada.Id, gift, default, IsDone: true), Assert.Single(bob.Offers));
@@ -56,7 +56,7 @@ public class LongTickTests
     {
         var client = DigWithStall(() => StallOn(MessageKind.GroundDelta), isAcrossBorder: false);
 
-        OneThreadDiggersTests.AssertSameGround(_mesh, client);
+        DiggersTests.AssertSameGround(_mesh, client);
     }
 
     [Fact]
@@ -64,7 +64,7 @@ public class LongTickTests
     {
         DigWithStall(() => StallOn(PeerFrameKind.Ground), isAcrossBorder: false);
 
-        foreach (var (chunk, stamp) in OneThreadDiggersTests.Ground(_mesh))
+        foreach (var (chunk, stamp) in DiggersTests.Ground(_mesh))
             Assert.All(_mesh.Servers.Values, node => Assert.Equal(stamp, node.Simulation.World.Ground.StampOf(chunk)));
     }
 
@@ -91,16 +91,16 @@ public class LongTickTests
         Assert.Equivalent(_mesh.Acting().SelectMany(owned => owned.Region.Borders.Select(border => (border.Peer, owned.Region.Id.Packed))), listed);
     }
 
-    private OneThreadClient DigWithStall(Action stall, bool isAcrossBorder)
+    private ScriptedPlayer DigWithStall(Action stall, bool isAcrossBorder)
     {
         _mesh.Run(100);
-        var (client, way) = OneThreadErrandsTests.StandingBeforeTheFace(_mesh);
+        var (client, way) = ErrandsTests.StandingBeforeTheFace(_mesh);
         stall();
         var dig = new PlayerAction(PlayerActionKind.Dig, Hand.Right, default, 16, isAcrossBorder ? way : default, 0, 0, 0);
-        OneThreadErrandsTests.Do(_mesh, client, dig);
+        ErrandsTests.Do(_mesh, client, dig);
 
         Assert.True(_stalls > 0);
-        Assert.NotEmpty(OneThreadDiggersTests.Ground(_mesh));
+        Assert.NotEmpty(DiggersTests.Ground(_mesh));
         return client;
     }
 

@@ -11,7 +11,7 @@ public class MovingChatTests
     private const int Second = 90;
 
     private readonly Dictionary<PlayerId, List<string>> _said = [];
-    private OneThreadMesh _mesh = null!;
+    private Scenario _mesh = null!;
     private bool _crosses = true;
 
     public static TheoryData<int, bool> SeedsAndClients => new MatrixTheoryData<int, bool>([1, 2, 3], [true, false]);
@@ -75,7 +75,7 @@ public class MovingChatTests
         Begin(8, _ => true);
         Restrict();
         _mesh.Run(Second);
-        _mesh.DatabaseAnswers = false;
+        _mesh.Database.Answers = false;
         Talk(2 * Second);
         _mesh.Clients.ForEach(client => client.LoseEverything());
         Talk(6 * Second);
@@ -103,7 +103,7 @@ public class MovingChatTests
         Begin(10, _ => true);
         var kinds = new HashSet<PeerFrameKind>();
         foreach (var node in _mesh.Servers.Values)
-            node.Simulation.World.PeersWithoutDependencies.UnionWith(_mesh.Servers.Keys);
+            node.World.Peers.ToList().ForEach(peer => node.World.SetPeer(peer.Key, peer.Value with { Version = LinkVersion.Paging }));
         _mesh.Carries = (_, _, frame) => kinds.Add((PeerFrameKind)frame[0]) | true;
         Talk(3 * Second);
 
@@ -122,7 +122,7 @@ public class MovingChatTests
 
     private void Begin(int seed, Func<ulong, bool> isNumbered, int settle = 3 * Second)
     {
-        _mesh = new OneThreadMesh(servers: 3, seed) { LinkTicksMax = 6 };
+        _mesh = new Scenario(servers: 3, seed) { LinkTicksMax = 6 };
         for (var id = 1ul; id <= 6; id++)
         {
             var client = _mesh.Join(id);
@@ -146,11 +146,11 @@ public class MovingChatTests
     // Each says two lines in a row, a little below the rate limit.
     private void Talk(int ticks) => _mesh.Run(ticks, () =>
     {
-        foreach (var client in _mesh.Clients.Where(client => client.Playing && (_mesh.Tick + 17 * client.Id.Value) % 97 is 0 or 9))
+        foreach (var client in _mesh.Clients.Where(client => client.IsPlaying && (_mesh.Tick + 17 * client.Id.Value) % 97 is 0 or 9))
             Say(client);
     });
 
-    private void Say(OneThreadClient client)
+    private void Say(ScriptedPlayer client)
     {
         var text = $"line {_said[client.Id].Count}";
         if (client.Say(text))

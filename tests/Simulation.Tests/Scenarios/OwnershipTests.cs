@@ -14,7 +14,7 @@ public class OwnershipTests
     [InlineData(true)]
     public void A_conveyor_takes_from_another_players_storage_only_while_they_are_friends(bool isAcrossBorder)
     {
-        var mesh = new OneThreadMesh(servers: 3, seed: 61);
+        var mesh = new Scenario(servers: 3, seed: 61);
         var (owner, other) = (new Settler(mesh, 1), new Settler(mesh, 2));
         var (x, z) = Settler.Site(mesh, i => (30 + i, isAcrossBorder ? 1 : 40), Line);
         var (source, target) = (owner.Build("storage", x, z - 2.8), other.Build("storage", x, z + 2.8));
@@ -36,7 +36,7 @@ public class OwnershipTests
     [Fact]
     public void A_strangers_conveyor_that_was_there_first_takes_nothing()
     {
-        var mesh = new OneThreadMesh(servers: 1, seed: 62);
+        var mesh = new Scenario(servers: 1, seed: 62);
         var (owner, stranger) = (new Settler(mesh, 1), new Settler(mesh, 2));
         var (x, z) = Settler.Site(mesh, i => (30 + i, 40), Line);
         var target = stranger.Build("storage", x, z + 2.8);
@@ -51,7 +51,7 @@ public class OwnershipTests
     [Fact]
     public void A_stranger_cannot_divert_a_conveyor_with_a_nearer_storage()
     {
-        var mesh = new OneThreadMesh(servers: 1, seed: 63);
+        var mesh = new Scenario(servers: 1, seed: 63);
         var (owner, stranger) = (new Settler(mesh, 1), new Settler(mesh, 2));
         var (x, z) = Settler.Site(mesh, i => (30 + i, 40), [.. Line, ("storage", -1, 3.1), ("storage", 0.4, 2.5)]);
         mesh.Friends[stranger.Id] = [owner.Id];
@@ -69,7 +69,7 @@ public class OwnershipTests
     [Fact]
     public void A_machine_gets_power_from_another_players_pole_only_as_a_friend()
     {
-        var mesh = new OneThreadMesh(servers: 1, seed: 64);
+        var mesh = new Scenario(servers: 1, seed: 64);
         var (owner, other) = (new Settler(mesh, 1), new Settler(mesh, 2));
         var (x, z) = Settler.Site(mesh, i => (30 + i, 40), ("generator", 0, 0), ("power pole", 0, 3), ("smelter", 0, 6));
         owner.Use(owner.Build("generator", x, z), PlayerActionKind.Store, Material.Coal, 1);
@@ -88,7 +88,7 @@ public class OwnershipTests
     [Fact]
     public void A_conveyor_that_could_never_carry_anything_is_refused()
     {
-        var mesh = new OneThreadMesh(servers: 1, seed: 65);
+        var mesh = new Scenario(servers: 1, seed: 65);
         var owner = new Settler(mesh, 1);
         var (x, z) = Settler.Site(mesh, i => (30 + i, 40), ("generator", 0, -2.8), ("conveyor", 0, 0), ("storage", 0, 2.8));
         owner.Build("generator", x, z - 2.8);
@@ -103,7 +103,7 @@ public class OwnershipTests
     [InlineData(2, false, ActionRefusal.TooSoon)]
     public void A_removed_friend_fetches_nothing(int seconds, bool databaseAnswers, ActionRefusal expected)
     {
-        var mesh = new OneThreadMesh(servers: 2, seed: 66, hasDisks: true);
+        var mesh = new Scenario(servers: 2, seed: 66, hasDisks: true);
         var (owner, friend) = (new Settler(mesh, 1), new Settler(mesh, 2));
         var (x, z) = Settler.Site(mesh, i => (30 + i, 40), ("storage", 0, 0));
         var storage = owner.Build("storage", x, z);
@@ -112,7 +112,7 @@ public class OwnershipTests
         Assert.Equal(ActionRefusal.None, friend.Use(storage, PlayerActionKind.Fetch, Material.Iron, 1).Refusal);
 
         mesh.Friends.Clear();
-        mesh.DatabaseAnswers = databaseAnswers;
+        mesh.Database.Answers = databaseAnswers;
         mesh.Run(90 * seconds - PlayerAction.TicksBetween);
 
         Assert.Equal(expected, friend.Do(PlayerActionKind.Fetch, storage, Material.Iron, 255).Refusal);
@@ -122,7 +122,7 @@ public class OwnershipTests
     [Fact]
     public void A_habitat_protects_what_is_in_it()
     {
-        var mesh = new OneThreadMesh(servers: 1, seed: 67);
+        var mesh = new Scenario(servers: 1, seed: 67);
         var (owner, stranger) = (new Settler(mesh, 1), new Settler(mesh, 2));
         var (x, z) = Settler.Site(mesh, i => (30 + i, 40), ("habitat", 0, 0), ("storage", 0.8, 1));
         owner.Build("habitat", x, z);
@@ -144,7 +144,7 @@ public class OwnershipTests
     [Fact]
     public void Operators_learn_who_built_emptied_and_destroyed_a_structure()
     {
-        var mesh = new OneThreadMesh(servers: 1, seed: 68);
+        var mesh = new Scenario(servers: 1, seed: 68);
         var (owner, other) = (new Settler(mesh, 1), new Settler(mesh, 2));
         var (x, z) = Settler.Site(mesh, i => (30 + i, 40), ("storage", 0, 0));
         owner.Use(owner.Build("storage", x, z), PlayerActionKind.Dismantle);

@@ -76,7 +76,7 @@ public class SeamlessMoveTests
         var gaps = Array.ConvertAll([1, 9], clientTicks =>
         {
             var (mesh, client) = Playing(clientTicks, walks: true);
-            RunUntil(mesh, () => mesh.TransfersBetweenServers >= 2);
+            mesh.RunUntil(() => mesh.TransfersBetweenServers >= 2);
             mesh.Run(45);
             return client.LongestGap;
         });
@@ -90,7 +90,7 @@ public class SeamlessMoveTests
     {
         var (mesh, walker) = Playing(clientTicks: 1, walks: true);
         mesh.DiskTicksMax = 20;
-        RunUntil(mesh, () => mesh.Servers.Values.Any(node => Arriving(node) is not null));
+        mesh.RunUntil(() => mesh.Servers.Values.Any(node => Arriving(node) is not null));
         var target = mesh.Servers.Values.Single(node => Arriving(node) is not null);
         var player = Arriving(target)!;
         var applied = player.Inputs.Applied;
@@ -101,9 +101,9 @@ public class SeamlessMoveTests
         mesh.Run(1);
 
         Assert.Equal((false, applied), (player.Client.Welcomed, player.Inputs.Applied));
-        RunUntil(mesh, () => walker.SafeMax > applied);
+        mesh.RunUntil(() => walker.SafeMax > applied);
 
-        Player? Arriving(OneThreadMesh.Node node) =>
+        Player? Arriving(GameServerProcess node) =>
             node.Simulation.World.Players.GetValueOrDefault(walker.Id) is { ArrivalUnconfirmed: true, Client.Welcomed: false } arrived ? arrived : null;
     }
 
@@ -112,10 +112,10 @@ public class SeamlessMoveTests
     {
         var (mesh, walker) = Playing(clientTicks: 1, walks: true);
         var watchers = Enumerable.Range(2, 8).Select(id => mesh.Join((ulong)id)).ToArray();
-        RunUntil(mesh, () => watchers.All(client => client.Playing));
-        mesh.DatabaseAnswers = false;
+        mesh.RunUntil(() => watchers.All(client => client.IsPlaying));
+        mesh.Database.Answers = false;
 
-        RunUntil(mesh, () => mesh.Servers.Values.Count(node => node.Simulation.World.Players.ContainsKey(walker.Id)) == 2);
+        mesh.RunUntil(() => mesh.Servers.Values.Count(node => node.Simulation.World.Players.ContainsKey(walker.Id)) == 2);
         mesh.Run(90);
 
         Assert.Equal(2, mesh.Servers.Values.Count(node => node.Simulation.World.Players.ContainsKey(walker.Id)));
@@ -128,7 +128,7 @@ public class SeamlessMoveTests
     public void A_busy_server_sends_fewer_snapshots_and_applies_every_input()
     {
         var (mesh, client) = Playing(clientTicks: 1);
-        var other = OneThreadMeshTests.Walker(mesh, 2);
+        var other = WalkersTests.Walker(mesh, 2);
         mesh.Run(90);
         foreach (var node in mesh.Servers.Values)
             node.Simulation.SnapshotInterval = 3;
@@ -142,10 +142,10 @@ public class SeamlessMoveTests
         Assert.InRange(client.AvatarsSeen.Single().Place.DistanceMetres(place), 0, 1.5);
     }
 
-    private static (OneThreadMesh Mesh, OneThreadClient Client) Playing(int clientTicks, bool walks = false)
+    private static (Scenario Mesh, ScriptedPlayer Client) Playing(int clientTicks, bool walks = false)
     {
-        var mesh = new OneThreadMesh(servers: 3, seed: 11, hasDisks: true) { ClientTicks = clientTicks, LinkTicksMax = 0, DiskTicksMax = 1 };
-        var client = walks ? OneThreadMeshTests.Walker(mesh, 1) : mesh.Join(1);
+        var mesh = new Scenario(servers: 3, seed: 11, hasDisks: true) { ClientTicks = clientTicks, LinkTicksMax = 0, DiskTicksMax = 1 };
+        var client = walks ? WalkersTests.Walker(mesh, 1) : mesh.Join(1);
         if (!walks)
             client.Behaviour = _ => new PlayerInput(0, 0, 0, 0, PlayerButtons.Gather);
         mesh.Run(walks ? 180 : 450);
@@ -153,18 +153,9 @@ public class SeamlessMoveTests
         return (mesh, client);
     }
 
-    private static void Migrate(OneThreadMesh mesh, OneThreadClient client)
+    private static void Migrate(Scenario mesh, ScriptedPlayer client)
     {
         mesh.Move(client.Last.Region);
-        RunUntil(mesh, () => client.Last.RegionEpoch == 2);
-    }
-
-    private static void RunUntil(OneThreadMesh mesh, Func<bool> condition)
-    {
-        for (var left = 90 * 60; !condition(); left--)
-        {
-            Assert.True(left > 0, mesh.At);
-            mesh.Run(1);
-        }
+        mesh.RunUntil(() => client.Last.RegionEpoch == 2);
     }
 }

@@ -13,9 +13,9 @@ namespace PlanetarySurvival.Simulation.Tests.Scenarios;
 /// <summary>A player who knows every technology, carries plenty of everything, and steps beside what it works on. Places are metres from the pole.</summary>
 internal sealed class Settler
 {
-    private readonly OneThreadMesh _mesh;
+    private readonly Scenario _mesh;
 
-    public Settler(OneThreadMesh mesh, ulong id)
+    public Settler(Scenario mesh, ulong id)
     {
         _mesh = mesh;
         Client = mesh.Join(id);
@@ -23,7 +23,7 @@ internal sealed class Settler
         Refill();
     }
 
-    public OneThreadClient Client { get; }
+    public ScriptedPlayer Client { get; }
 
     public PlayerId Id => Client.Id;
 
@@ -33,13 +33,13 @@ internal sealed class Settler
 
     public static Item Item(string name) => GameContent.Standard.Items.Single(kind => kind.Name == name).Item;
 
-    public static WorldPosition Ground(OneThreadMesh mesh, double x, double z) =>
+    public static WorldPosition Ground(Scenario mesh, double x, double z) =>
         GroundQueries.TryFloor(mesh.Acting().First().World.Field, WorldPosition.FromMetres(x, 8020, z), 100, out var floor)
             ? floor
             : throw new InvalidOperationException($"There is no ground at {x}, {z}.");
 
     /// <summary>The first of the places <paramref name="at"/>(0), (1), … around which the ground bears all of a plan.</summary>
-    public static (double X, double Z) Site(OneThreadMesh mesh, Func<int, (double X, double Z)> at, params (string Kind, double X, double Z)[] plan) =>
+    public static (double X, double Z) Site(Scenario mesh, Func<int, (double X, double Z)> at, params (string Kind, double X, double Z)[] plan) =>
         Enumerable.Range(0, 1000).Select(at).First(middle => plan.All(part => BuildRules.Check(
             mesh.Acting().First().World.Field,
             BuildRules.Standing(Kind(part.Kind), new BodyId(1), Ground(mesh, middle.X + part.X, middle.Z + part.Z), yaw: 0)) == ActionRefusal.None));
@@ -47,7 +47,7 @@ internal sealed class Settler
     public void Refill() => Give([.. GameContent.Standard.Items.Select(
         kind => (kind.Item, kind.Item.IsMaterial ? 1024u : kind.Name is "brick" or "glass" or "iron plate" or "copper wire" ? 150u : 0))]);
 
-    public void Give(params (Item Item, uint Units)[] items) => OneThreadCraftersTests.Give(_mesh, Client, items, new Progress(0, ulong.MaxValue));
+    public void Give(params (Item Item, uint Units)[] items) => CraftersTests.Give(_mesh, Client, items, new Progress(0, ulong.MaxValue));
 
     public void Stand(double x, double z)
     {
@@ -89,7 +89,7 @@ internal sealed class Settler
         for (var attempt = 1; ; attempt++)
         {
             var way = place.RelativeTo(Player.Place) * WorldPosition.UnitsPerMetre;
-            var answer = OneThreadCraftersTests.Do(
+            var answer = CraftersTests.Do(
                 _mesh, Client, new PlayerAction(kind, Hand.Right, item, size, (short)way.X, (short)way.Y, (short)way.Z, target));
             if (answer.Refusal is not (ActionRefusal.Elsewhere or ActionRefusal.TooSoon) || attempt == 8)
                 return answer;

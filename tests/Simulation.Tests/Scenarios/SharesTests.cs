@@ -16,7 +16,7 @@ public class SharesTests
     [Fact]
     public void What_a_player_drops_in_one_place_becomes_one_pile()
     {
-        var mesh = new OneThreadMesh(servers: 1, seed: 71);
+        var mesh = new Scenario(servers: 1, seed: 71);
         var (player, other) = (new Settler(mesh, 1), new Settler(mesh, 2));
         player.Stand(40, 40);
         other.Stand(43, 40);
@@ -36,7 +36,7 @@ public class SharesTests
     [InlineData("it is divided")]
     public void A_player_whose_share_of_item_drops_is_used_up_hinders_nobody(string what)
     {
-        var mesh = new OneThreadMesh(servers: 3, seed: 72, hasDisks: true);
+        var mesh = new Scenario(servers: 3, seed: 72, hasDisks: true);
         var (litterer, other) = (new Settler(mesh, 1), new Settler(mesh, 2));
         litterer.Stand(200, 200);
         other.Stand(200, 204);
@@ -45,7 +45,7 @@ public class SharesTests
         Assert.Equal(ActionRefusal.None, Drop(mesh, litterer, Material.Iron));
 
         mesh.Run(180);
-        OneThreadBuildersTests.Afflict(mesh, region, what);
+        BuildersTests.Afflict(mesh, region, what);
         mesh.Run(90 * 12);
 
         Assert.Equal(ActionRefusal.Full, Drop(mesh, litterer, Material.Coal));
@@ -56,7 +56,7 @@ public class SharesTests
     [Fact]
     public void Litter_that_rolls_over_a_border_counts_there()
     {
-        var mesh = new OneThreadMesh(servers: 2, seed: 73);
+        var mesh = new Scenario(servers: 2, seed: 73);
         var litterer = new Settler(mesh, 1);
         litterer.Stand(200, 1);
         var neighbour = RegionId.At(Settler.Ground(mesh, 200, -3));
@@ -74,7 +74,7 @@ public class SharesTests
     [Fact]
     public void Accounts_that_build_all_they_can_leave_room_for_the_next()
     {
-        var mesh = new OneThreadMesh(servers: 1, seed: 74);
+        var mesh = new Scenario(servers: 1, seed: 74);
         var newcomer = new Settler(mesh, 1);
         var (x, z) = Settler.Site(mesh, i => (200 + i, 180), ("storage", 0, 0), ("storage", 0, 3));
         newcomer.Stand(x - 3, z);
@@ -100,7 +100,7 @@ public class SharesTests
     [Trait("Tier", "2")]
     public void A_region_full_of_item_drops_stops_neither_destruction_nor_a_dig_from_its_neighbour()
     {
-        var mesh = new OneThreadMesh(servers: 1, seed: 75);
+        var mesh = new Scenario(servers: 1, seed: 75);
         var player = new Settler(mesh, 1);
         var (x, z) = Settler.Site(mesh, i => (200 + i, 40), ("storage", 0, 0));
         var storage = player.Build("storage", x, z);
@@ -124,7 +124,7 @@ public class SharesTests
     [Fact]
     public void Litter_without_an_owner_is_merged_and_none_of_it_is_lost()
     {
-        var mesh = new OneThreadMesh(servers: 1, seed: 76);
+        var mesh = new Scenario(servers: 1, seed: 76);
         var player = new Settler(mesh, 1);
         player.Stand(200, 200);
         var region = player.Player.Region;
@@ -141,7 +141,7 @@ public class SharesTests
     [Fact]
     public void Players_and_structures_are_seen_through_any_amount_of_litter()
     {
-        var mesh = new OneThreadMesh(servers: 1, seed: 77);
+        var mesh = new Scenario(servers: 1, seed: 77);
         var (player, other) = (new Settler(mesh, 1), new Settler(mesh, 2));
         var (x, z) = Settler.Site(mesh, i => (300 + i, 250), ("storage", 0, 0));
         player.Stand(252, 252);
@@ -151,15 +151,15 @@ public class SharesTests
         var storage = other.Build("storage", x, z);
         mesh.Run(90);
 
-        Assert.Equal(1, player.Client.EntitiesSeen);
+        Assert.Equal(1, player.Client.AvatarsSeen.Length);
         Assert.Contains(player.Client.BodiesSeen, body => body.Id.Value == storage);
-        Assert.InRange(player.Client.BodiesSeen.Count(), 200, 254);
+        Assert.InRange(player.Client.BodiesSeen.Length, 200, 254);
     }
 
     [Fact]
     public void An_operator_removes_structures_and_item_drops_for_good()
     {
-        var mesh = new OneThreadMesh(servers: 3, seed: 78, hasDisks: true);
+        var mesh = new Scenario(servers: 3, seed: 78, hasDisks: true);
         var factory = new Factory(mesh, i => (30 + i, 1.5));
         factory.Put(10);
         Drop(mesh, factory.Owner, Material.Iron);
@@ -169,7 +169,7 @@ public class SharesTests
         mesh.Directives = new Directives { Removals = [.. mesh.AllLumps().Where(lump => !lump.Owner.IsNone).Select(lump => lump.Body.Id.Value)] };
         mesh.Run(90 * 3);
         mesh.Directives = new Directives();
-        OneThreadJournalTests.KillAll(mesh);
+        TotalCrashTests.KillAll(mesh);
         mesh.Run(90 * 12);
 
         Assert.Equal(others, mesh.AllLumps().Count());
@@ -180,7 +180,7 @@ public class SharesTests
     [InlineData(-3)]
     public void Digging_up_what_was_filled_in_earns_nothing(double z)
     {
-        var mesh = new OneThreadMesh(servers: 2, seed: 79);
+        var mesh = new Scenario(servers: 2, seed: 79);
         var player = new Settler(mesh, 1);
         player.Stand(200, z);
         var place = Settler.Ground(mesh, 200, z + 4.5).Offset(0, 300, 0);
@@ -197,7 +197,7 @@ public class SharesTests
         Assert.Equal(earned, player.Client.Last.Progress.Experience);
     }
 
-    private static ActionRefusal Drop(OneThreadMesh mesh, Settler player, Item item)
+    private static ActionRefusal Drop(Scenario mesh, Settler player, Item item)
     {
         player.Refill();
         var feet = player.Player.Place;
@@ -205,7 +205,7 @@ public class SharesTests
     }
 
     // Sleeping bricks in rows that begin at x = 250.
-    private static void Litter(OneThreadMesh mesh, RegionId region, int count, PlayerId owner, double metresApart = 2, double z = 250)
+    private static void Litter(Scenario mesh, RegionId region, int count, PlayerId owner, double metresApart = 2, double z = 250)
     {
         for (var i = 0; i < count; i++)
         {

@@ -19,12 +19,12 @@ public class StrayStructuresTests
     {
         foreach (var tick in what == "" ? [0] : Sweep.Ticks(13))
         {
-            var mesh = new OneThreadMesh(servers: 3, seed: 81, hasDisks: true);
+            var mesh = new Scenario(servers: 3, seed: 81, hasDisks: true);
             var owner = new Settler(mesh, 1);
             var (region, material) = (Lay(mesh, owner), mesh.Material());
             mesh.Run(90 - (int)(mesh.Tick % 90) + tick / 3);
             if (what != "")
-                OneThreadBuildersTests.Afflict(mesh, region, what);
+                BuildersTests.Afflict(mesh, region, what);
 
             mesh.Run(90 * 30);
 
@@ -40,7 +40,7 @@ public class StrayStructuresTests
     [Fact]
     public void Nothing_moves_while_a_server_of_an_earlier_release_is_linked()
     {
-        var mesh = new OneThreadMesh(servers: 2, seed: 82);
+        var mesh = new Scenario(servers: 2, seed: 82);
         var owner = new Settler(mesh, 1);
         foreach (var (one, other) in mesh.Servers.Values.Zip(mesh.Servers.Values.Reverse()))
             one.Simulation.PeerUp(other.Name, other.Incarnation, readsDependencies: false);
@@ -53,7 +53,7 @@ public class StrayStructuresTests
     }
 
     // A storage with iron, a conveyor and an empty storage, of which the first stands 3 m beyond the border z = 0.
-    private static RegionId Lay(OneThreadMesh mesh, Settler owner)
+    private static RegionId Lay(Scenario mesh, Settler owner)
     {
         owner.Stand(195, 0.5);
         mesh.Run(180);

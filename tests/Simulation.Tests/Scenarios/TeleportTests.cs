@@ -14,7 +14,7 @@ public class TeleportTests
     [InlineData(3, -900, -700)]
     public void A_player_is_moved_once_to_any_region(int servers, double x, double z)
     {
-        var mesh = new OneThreadMesh(servers, seed: 91, hasDisks: true);
+        var mesh = new Scenario(servers, seed: 91, hasDisks: true);
         var (player, witness) = (new Settler(mesh, 1), new Settler(mesh, 2));
         player.Stand(200, 200);
         witness.Stand(205, 200);
@@ -25,8 +25,8 @@ public class TeleportTests
         mesh.Run(135);
 
         Assert.InRange(Seen(player).DistanceMetres(surface), 0, 1.5);
-        Assert.Equal((carried, 0, 0), (player.Client.Last.Inventory, player.Client.Losses, witness.Client.EntitiesSeen));
-        Assert.Empty(mesh.Teleports);
+        Assert.Equal((carried, 0, 0), (player.Client.Last.Inventory, player.Client.Losses, witness.Client.AvatarsSeen.Length));
+        Assert.Empty(mesh.Teleports.Open);
         player.Client.Behaviour = _ => new PlayerInput(0, 127, 0, 0, 0);
         mesh.Run(270);
         Assert.True(Seen(player).DistanceMetres(surface) > 4);
@@ -37,7 +37,7 @@ public class TeleportTests
     [InlineData(3)]
     public void A_player_is_sent_the_terrain_edits_at_the_destination(int servers)
     {
-        var mesh = new OneThreadMesh(servers, seed: 95);
+        var mesh = new Scenario(servers, seed: 95);
         var (player, digger) = (new Settler(mesh, 1), new Settler(mesh, 2));
         var hole = Settler.Ground(mesh, -202, -200);
         player.Stand(200, 200);
@@ -55,7 +55,7 @@ public class TeleportTests
     [Fact]
     public void A_player_whose_spawn_point_is_built_over_returns_to_the_roof()
     {
-        var mesh = new OneThreadMesh(servers: 3, seed: 92);
+        var mesh = new Scenario(servers: 3, seed: 92);
         var (player, griefer) = (new Settler(mesh, 1), new Settler(mesh, 2));
         var spawn = mesh.Acting().First().World.Planet.SpawnPlace(player.Id);
         player.Stand(-300, 300);
@@ -70,7 +70,7 @@ public class TeleportTests
     [Fact]
     public void An_order_that_the_database_does_not_finish_is_not_carried_out_again()
     {
-        var mesh = new OneThreadMesh(servers: 1, seed: 93);
+        var mesh = new Scenario(servers: 1, seed: 93);
         var player = new Settler(mesh, 1);
         var order = new TeleportOrder(player.Id, 1, Settler.Ground(mesh, 200, 200));
         mesh.Teleports.Add(order);
@@ -81,7 +81,7 @@ public class TeleportTests
         mesh.Run(135);
 
         Assert.InRange(Seen(player).DistanceMetres(Settler.Ground(mesh, 220, 200)), 0, 1);
-        Assert.Empty(mesh.Teleports);
+        Assert.Empty(mesh.Teleports.Open);
     }
 
     [Theory]
@@ -91,7 +91,7 @@ public class TeleportTests
     {
         foreach (var tick in Sweep.Ticks(65))
         {
-            var mesh = new OneThreadMesh(servers: 3, seed: 94, hasDisks: true);
+            var mesh = new Scenario(servers: 3, seed: 94, hasDisks: true);
             var player = new Settler(mesh, 1);
             player.Stand(200, 200);
             mesh.Run(180);
@@ -104,7 +104,7 @@ public class TeleportTests
             mesh.Kill(mesh.RegionAt(sourceDies ? Settler.Ground(mesh, 200, 200) : place)!.Owner!);
             mesh.Run(90 * 12);
 
-            Assert.True(Seen(player).DistanceMetres(place) < 1 && mesh.Teleports.Count == 0, $"{mesh.At}: not at the destination");
+            Assert.True(Seen(player).DistanceMetres(place) < 1 && mesh.Teleports.Open.Count == 0, $"{mesh.At}: not at the destination");
             Assert.Equal(material, mesh.Material());
         }
     }

@@ -11,8 +11,8 @@ namespace PlanetarySurvival.Simulation.Tests.Scenarios;
 /// </summary>
 public sealed class TransferRulesTests
 {
-    private readonly OneThreadMesh _mesh = new(servers: 3, seed: 1);
-    private readonly OneThreadClient _client;
+    private readonly Scenario _mesh = new(servers: 3, seed: 1);
+    private readonly ScriptedPlayer _client;
     private readonly HashSet<(PeerFrameKind Kind, string? From, string? To)> _held = [];
     private readonly List<(PeerFrameKind Kind, string From, string To, byte[] Frame)> _sent = [];
     private readonly string _source;
@@ -21,7 +21,7 @@ public sealed class TransferRulesTests
     /// <summary>Runs until the player is about to be handed over to another server: the intent was made in the last tick.</summary>
     public TransferRulesTests()
     {
-        _client = OneThreadMeshTests.Walker(_mesh, 1);
+        _client = WalkersTests.Walker(_mesh, 1);
         _mesh.Carries = (node, to, frame) =>
         {
             _sent.Add(((PeerFrameKind)frame[0], node.Name, to, frame));
@@ -35,7 +35,7 @@ public sealed class TransferRulesTests
     }
 
     private string? Holder => _mesh.Servers.Values
-        .FirstOrDefault(node => node.Alive && node.Simulation.Authorities().Any(held => held.Player == _client.Id))?.Name;
+        .FirstOrDefault(node => node.IsAlive && node.Simulation.Authorities().Any(held => held.Player == _client.Id))?.Name;
 
     private string? Leaving => _mesh.Acting().SelectMany(owned => owned.Region.Transfers.Outgoing.Values)
         .Select(transfer => _mesh.Regions.First(view => view.Region.Overlaps(transfer.Target)).Owner).FirstOrDefault(owner => owner != Holder);
@@ -73,7 +73,7 @@ public sealed class TransferRulesTests
     {
         var region = _mesh.Servers[_source].Simulation.World.Players[_client.Id].Region;
         _mesh.Run(90 * 20);
-        _mesh.DatabaseAnswers = false;
+        _mesh.Database.Answers = false;
         _mesh.Run(10);
         var last = region.Unsaved.Bases[region.Id];
 
@@ -147,7 +147,7 @@ public sealed class TransferRulesTests
         RunUntilSent(PeerFrameKind.TransferCommit, _source);
         _mesh.Run(10);
         _held.UnionWith(_mesh.Servers.Keys.Select(server => (PeerFrameKind.ReplicaAnswer, (string?)null, (string?)server)));
-        _mesh.DatabaseAnswers = false;
+        _mesh.Database.Answers = false;
         _mesh.Kill(_target);
         _mesh.Run(90);
 
@@ -156,10 +156,10 @@ public sealed class TransferRulesTests
         Assert.True(Assert.Single(promoted.Transfers.Outcomes).Value.Number > promoted.Durability.DurableNumber);
 
         _held.Clear();
-        _mesh.DatabaseAnswers = true;
+        _mesh.Database.Answers = true;
         var (epoch, safe) = (_client.Last.PlayerEpoch, _client.SafeMax);
         _mesh.Run(90 * 5);
-        Assert.True(_client.Playing && _client.Last.PlayerEpoch > epoch && _client.SafeMax > safe, $"{_client.Last} after {safe} safe inputs");
+        Assert.True(_client.IsPlaying && _client.Last.PlayerEpoch > epoch && _client.SafeMax > safe, $"{_client.Last} after {safe} safe inputs");
     }
 
     [Fact]
@@ -181,13 +181,13 @@ public sealed class TransferRulesTests
     [Fact]
     public void T6_a_target_answers_once_the_row_has_the_next_epoch_and_a_commit_that_comes_again_moves_nobody()
     {
-        _mesh.DatabaseAnswers = false;
+        _mesh.Database.Answers = false;
         RunUntilSent(PeerFrameKind.TransferCommit, _source);
         _mesh.Run(60);
         Assert.Equal(_target, Holder);
         Assert.Equal(0, Sent(PeerFrameKind.TransferAnswer, _target));
 
-        _mesh.DatabaseAnswers = true;
+        _mesh.Database.Answers = true;
         RunUntilSent(PeerFrameKind.TransferClose, _source);
         _mesh.Run(5);
         var (commit, epoch) = (_sent.First(sent => sent.Kind == PeerFrameKind.TransferCommit).Frame, _client.Last.PlayerEpoch);
@@ -300,7 +300,7 @@ public sealed class TransferRulesTests
     [Fact]
     public void T6_a_late_answer_does_not_take_a_player_that_has_left_again_out_of_the_log()
     {
-        var mesh = new OneThreadMesh(servers: 3, seed: 1);
+        var mesh = new Scenario(servers: 3, seed: 1);
         var client = mesh.Join(1);
         var source = new RegionId(0, -1, 4, 0);
         mesh.Run(90);
@@ -308,7 +308,7 @@ public sealed class TransferRulesTests
         mesh.Carries = (_, _, frame) => frame[0] != (byte)PeerFrameKind.TransferAnswer;
         GoTo(10, 10);
         GoTo(-10, 10);
-        mesh.DatabaseAnswers = false;
+        mesh.Database.Answers = false;
         GoTo(10, -10);
         Assert.Equal(2, Source().Transfers.Outgoing.Count);
         var left = Source().Records().Last();
@@ -354,7 +354,7 @@ public sealed class TransferRulesTests
         var (transfers, safe) = (_mesh.TransfersBetweenServers, _client.SafeMax);
         _mesh.Run(90 * 20);
 
-        Assert.True(_client.Playing);
+        Assert.True(_client.IsPlaying);
         Assert.True(_client.SafeMax > safe + 90 * 10, $"{_client.SafeMax} inputs are safe, and {safe} were");
         Assert.True(_mesh.TransfersBetweenServers > transfers || Holder != _source);
     }

@@ -44,13 +44,26 @@ internal sealed class RegionLog
     private int _pendingCount;
     private Queue<(ChunkId Chunk, bool IsGroup)>? _toCopy;
     private Queue<BodyId> _entitiesToCopy = [];
-    private uint _writtenTick;
-    private bool _isWriting;
-    private bool _writeAll;
-    private bool _isWritingAll;
+    private JournalState _journal;
+
+    // Since when the disk owes an answer; null if it has just given one.
+    private uint? _writtenTick;
 
     // The journal's answers count from here on: the end of its first copy.
-    private ulong _journalFrom = ulong.MaxValue;
+    private ulong? _journalFrom;
+
+    private enum JournalState
+    {
+        /// <summary>There is no journal, or its disk has failed.</summary>
+        Off,
+
+        /// <summary>The next flush begins a complete copy.</summary>
+        CopyDue,
+        Copying,
+
+        /// <summary>It takes each entry as it comes.</summary>
+        Following,
+    }
 
     /// <summary>The number of the last entry.</summary>
     public ulong Number { get; private set; }
@@ -72,7 +85,7 @@ internal sealed class RegionLog
         NextReplica is { IsSynced: true } next ? Math.Min(next.Acknowledged, (Replica ?? next).Acknowledged) : Replica?.Acknowledged ?? 0;
 
     /// <summary>Entries go into the journal.</summary>
-    public bool IsJournaled { get; private set; }
+    public bool IsJournaled => _journal != JournalState.Off;
 
     /// <summary>What is safe must be in the journal. False after the disk failed or kept the region waiting for a second, until it answers again.</summary>
     public bool JournalCounts { get; private set; }
@@ -118,16 +131,25 @@ internal sealed class RegionLog
     }
 
     /// <summary>The region opens: it is written into the journal from its first entry on.</summary>
-    public void BeginJournal() => (IsJournaled, JournalCounts, _writeAll, _isWriting) = (true, true, true, true);
+    public void BeginJournal()
+    {
+        _journal = JournalState.CopyDue;
+        JournalCounts = true;
+    }
 
     /// <summary>
     /// A new file begins, with everything; or the disk is there again. A copy that is under way goes on in the new file: one of much ground would never end
     /// otherwise.
     /// </summary>
-    public void WriteAll() => (_writeAll, IsJournaled) = (_writeAll || !_isWritingAll, true);
+    public void WriteAll() => _journal = _journal == JournalState.Copying ? _journal : JournalState.CopyDue;
 
     /// <summary>The disk takes nothing any more, or something got lost on the way to it.</summary>
-    public void StopJournal() => (IsJournaled, JournalCounts, _isWritingAll, _journalFrom) = (false, false, false, ulong.MaxValue);
+    public void StopJournal()
+    {
+        _journal = JournalState.Off;
+        _journalFrom = null;
+        JournalCounts = false;
+    }
 
     /// <summary>The disk is slow: the database takes the journal's place until the disk's next answer.</summary>
     public void BypassJournal() => JournalCounts = false;
@@ -136,11 +158,12 @@ internal sealed class RegionLog
     public void Written(ulong number, bool keepsBypass = false)
     {
         Invariant.AtMost(number, Number, "the journal holds only entries that were logged");
-        if (number < _journalFrom)
+        if (_journalFrom is null || number < _journalFrom)
             return;
 
         Journaled = Math.Max(Journaled, number);
-        (JournalCounts, _isWriting) = (JournalCounts || !keepsBypass, true);
+        JournalCounts |= !keepsBypass;
+        _writtenTick = null;
     }
 
     public ulong Player(in PlayerRecord player) => Player(player, player.Extension.Bytes, isExtensionLogged: false);
@@ -287,8 +310,8 @@ internal sealed class RegionLog
     /// <returns>Bytes of entries that were handed out.</returns>
     public int Flush(OwnedRegion region, GroundLedger ground, OutputBuffer output, uint tick, int room = CopyBytesPerTick)
     {
-        if (_isWriting || Journaled >= Number)
-            (_writtenTick, _isWriting) = (tick, false);
+        if (_writtenTick is null || Journaled >= Number)
+            _writtenTick = tick;
         else if (tick - _writtenTick > AnswerTicksMax)
             JournalCounts = false;
 
@@ -302,13 +325,13 @@ internal sealed class RegionLog
                 TellNamed(region, output, stream, isNamed);
         }
 
-        var rewrite = IsJournaled && _writeAll;
+        var rewrite = _journal == JournalState.CopyDue;
         if (resets > 0 || rewrite)
         {
             // Entries of this tick are contained in the copy; but who is not copied to needs them.
             if (resets == Streams.Count && (rewrite || !IsJournaled))
                 (_pendingLength, _pendingCount) = (0, 0);
-            (_writeAll, _isWritingAll) = (false, _isWritingAll || rewrite);
+            _journal = rewrite ? JournalState.Copying : _journal;
             BeginCopy(region, ground);
         }
 
@@ -319,11 +342,13 @@ internal sealed class RegionLog
         // What was wanted anew meanwhile had no room: this is no beginning, and no end.
         for (var i = 0; i < Streams.Count && _pendingCount > 0; i++)
             Write(region, output, Streams[i], _pendingCount, _pending.AsSpan(0, _pendingLength));
+        var isWhole = _journal != JournalState.CopyDue;
         if (IsJournaled && _pendingCount > 0)
-            Write(region, output, begins: rewrite && !_writeAll, completes: copies && _toCopy is null && !_writeAll);
+            Write(region, output, begins: rewrite && isWhole, completes: copies && _toCopy is null && isWhole);
         var length = _pendingLength;
         (_pendingLength, _pendingCount) = (0, 0);
-        _isWritingAll &= _toCopy is not null;
+        if (_journal == JournalState.Copying && _toCopy is null)
+            _journal = JournalState.Following;
         return length;
     }
 
@@ -407,8 +432,8 @@ internal sealed class RegionLog
     /// <summary>Into the journal, where it claims nothing: it may be written when permission is long over.</summary>
     private void Write(OwnedRegion region, OutputBuffer output, bool begins, bool completes)
     {
-        if (completes && _journalFrom == ulong.MaxValue)
-            _journalFrom = ResetNumber;
+        if (completes)
+            _journalFrom ??= ResetNumber;
         output.CommitJournal(new JournalRecord
         {
             Region = region.Id,
@@ -435,7 +460,8 @@ internal sealed class RegionLog
             // Nobody takes them, or far too many at once: backup and journal get everything at the next flush instead.
             (_pendingLength, _pendingCount, _toCopy) = (0, 0, null);
             Streams.ForEach(stream => stream.NeedsCopy = true);
-            (_writeAll, _isWritingAll, _journalFrom) = (IsJournaled, false, ulong.MaxValue);
+            _journal = IsJournaled ? JournalState.CopyDue : JournalState.Off;
+            _journalFrom = null;
         }
 
         if (_pendingLength + sizeMax > _pending.Length)

@@ -66,7 +66,7 @@ internal sealed class OwnedRegion
 
     public void BeginTick(long nowMicroseconds)
     {
-        Log.NamesDropOwners = _world.PeersWithoutDependencies.Count == 0;
+        Log.NamesDropOwners = _world.OldestLink >= LinkVersion.Extended;
         Lease.Check(nowMicroseconds);
         Lifecycle.BeginTick();
         Durability.BeginTick();

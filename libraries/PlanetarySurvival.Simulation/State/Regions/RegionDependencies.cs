@@ -57,13 +57,13 @@ internal sealed class RegionDependencies(OwnedRegion region, ServerWorld world)
 
     private void Log(FormerPlayer player)
     {
-        if (world.PeersWithoutDependencies.Count == 0)
+        if (world.OldestLink >= LinkVersion.Extended)
             region.Log.FormerPlayer(player);
     }
 
     private void Log(in LogPosition position)
     {
-        if (world.PeersWithoutDependencies.Count == 0)
+        if (world.OldestLink >= LinkVersion.Extended)
             region.Log.Dependency(position);
     }
 }

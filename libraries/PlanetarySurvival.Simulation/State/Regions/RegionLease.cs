@@ -17,6 +17,7 @@ internal sealed class RegionLease(ulong epoch)
 
     public void Apply(in LeaseGrant grant)
     {
+        Invariant.Holds(grant.Answer != LeaseAnswer.Reserved, "a reserved lease counts only after the handover (L8)");
         if (grant.Epoch != epoch)
             return;
 

@@ -18,6 +18,8 @@ internal enum TransferState : byte
 /// <summary>A transfer out of a region of ours.</summary>
 internal sealed class OutgoingTransfer(TransferId id, TransferIntent intent, TransferState state)
 {
+    public static readonly TransferPayload Plain = new TransferPayload.Entity();
+
     public TransferId Id { get; } = id;
 
     /// <summary>What the log says of it.</summary>
@@ -28,8 +30,8 @@ internal sealed class OutgoingTransfer(TransferId id, TransferIntent intent, Tra
     /// <summary>The cell that it goes to; the region around it is asked.</summary>
     public RegionId Target => Intent.Target;
 
-    /// <summary>What an entity goes there for.</summary>
-    public DropOrder Order { get; init; }
+    /// <summary>What the traveller is to the target.</summary>
+    public TransferPayload Payload { get; init; } = Plain;
 
     /// <summary>Where a player is put; null if it keeps its place.</summary>
     public Teleport? Teleport { get; set; }

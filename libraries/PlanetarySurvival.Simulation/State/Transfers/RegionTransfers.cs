@@ -19,7 +19,7 @@ internal sealed class RegionTransfers(OwnedRegion region, ServerWorld world)
     public ulong DropClosedNumber { get; private set; } = 1;
 
     /// <summary>Item drops whose transfers begin in this tick.</summary>
-    public List<(BodyId Entity, RegionId Target, DropOrder Order)> QueuedDrops { get; } = [];
+    public List<(BodyId Entity, RegionId Target, TransferPayload Payload)> QueuedDrops { get; } = [];
 
     /// <summary>The earliest tick at which item drops roll out again, after a neighbour had no room for one.</summary>
     public uint DropsLeaveAtTick { get; set; }
@@ -31,43 +31,50 @@ internal sealed class RegionTransfers(OwnedRegion region, ServerWorld world)
     public Dictionary<RegionId, TransferId> Watermarks { get; } = [];
 
     /// <summary>Queues an item drop for another region and freezes it, so that nobody picks it up here.</summary>
-    public void Queue(BodyId drop, RegionId target, in DropOrder order)
+    public void Queue(BodyId drop, RegionId target, TransferPayload payload)
     {
         region.Entities.Freeze(drop);
-        QueuedDrops.Add((drop, target, order));
+        QueuedDrops.Add((drop, target, payload));
     }
 
     /// <summary>Creates an item drop that leaves at once. The caller has checked <see cref="RegionEntities.RoomInTransit"/>.</summary>
     /// <param name="goods">What it holds.</param>
     /// <param name="place">Where it lies if it stays.</param>
     /// <param name="target">The region that it goes to.</param>
-    /// <param name="order">What it goes there for.</param>
+    /// <param name="payload">What it goes there for.</param>
     /// <param name="source">The structure that a conveyor took it from, if any.</param>
-    public void Send((ItemId Item, uint Units) goods, WorldPosition place, RegionId target, in DropOrder order, BodyId source = default)
+    public void Send((ItemId Item, uint Units) goods, WorldPosition place, RegionId target, TransferPayload payload, BodyId source = default)
     {
         EntityRecord drop;
         do
         {
-            drop = EntityRecord.AtRest(region.NextBody(), goods.Item, goods.Units, place, world.Content) with { DroppedBy = order.Player };
+            drop = EntityRecord.AtRest(region.NextBody(), goods.Item, goods.Units, place, world.Content) with { DroppedBy = payload.Owner };
             if (source != default)
                 drop = drop with { Body = drop.Body with { Island = source } };
         }
         while (!region.Entities.TryAddInTransit(drop));
 
-        Queue(drop.Body.Id, target, order);
+        Queue(drop.Body.Id, target, payload);
     }
 
-    public OutgoingTransfer Begin(in TransferIntent intent, in DropOrder order, uint tick)
+    public OutgoingTransfer Begin(in TransferIntent intent, TransferPayload payload, uint tick)
     {
+        Invariant.Holds(region.IsAuthoritative, "a transfer begins only under a lease (T1)");
         var id = new TransferId(region.Id, region.Epoch, ++_count);
-        var transfer = new OutgoingTransfer(id, intent, TransferState.Intended) { Number = region.Log.Intent(id, intent), BeganTick = tick, Order = order };
+        var transfer = new OutgoingTransfer(id, intent, TransferState.Intended)
+        {
+            Number = region.Log.Intent(id, intent),
+            BeganTick = tick,
+            Payload = payload,
+        };
         Outgoing.Add(id, transfer);
         return transfer;
     }
 
     public void Close(OutgoingTransfer transfer, string? to)
     {
-        Outgoing.Remove(transfer.Id);
+        Invariant.Holds(to is not null || transfer.State == TransferState.Intended, "only the target ends a committed transfer (T5)");
+        Invariant.Holds(Outgoing.Remove(transfer.Id), "a transfer ends once");
         Closing.Enqueue((transfer.Id, to, region.Log.IntentClosed(transfer.Id)));
         if (transfer.Traveller.IsEntity && to is not null)
             DropClosedNumber = region.Log.Number;
@@ -87,6 +94,8 @@ internal sealed class RegionTransfers(OwnedRegion region, ServerWorld world)
     /// <summary>Records a decision. An arriving player's state is the next entry and an item drop's an earlier one; the answer waits for both.</summary>
     public void Decide(TransferId id, in TransferDecision decision, uint tick)
     {
+        Invariant.Holds(region.IsAuthoritative, "a transfer is decided only under a lease (T2)");
+        Invariant.Holds(!Outcomes.ContainsKey(id) && !IsBelowWatermark(id), "a transfer is decided once (T6)");
         var number = region.Log.Outcome(id, decision);
         Outcomes[id] = new TransferOutcome(decision, decision.Arrived && !decision.Traveller.IsEntity ? number + 1 : number, tick);
     }

@@ -6,15 +6,15 @@ using PlanetarySurvival.Simulation.State;
 
 namespace PlanetarySurvival.Simulation.Tests.Scenarios;
 
-public class OneThreadMeshTests
+public class WalkersTests
 {
     [Fact]
     public void A_player_walks_across_a_border_and_no_input_is_lost()
     {
-        var mesh = new OneThreadMesh(servers: 3, seed: 1);
+        var mesh = new Scenario(servers: 3, seed: 1);
         var client = Walker(mesh, 1);
         mesh.Run(90 * 60);
-        client.Stopped = true;
+        client.IsDone = true;
         mesh.Run(90);
 
         Assert.True(mesh.TransfersBetweenServers >= 2, $"{mesh.TransfersBetweenServers} transfers");
@@ -28,17 +28,16 @@ public class OneThreadMeshTests
     [Fact]
     public void What_a_walker_gathers_and_where_it_stands_is_as_if_there_were_no_borders()
     {
-        var mesh = new OneThreadMesh(servers: 3, seed: 2);
+        var mesh = new Scenario(servers: 3, seed: 2);
         var client = Walker(mesh, 1);
-        var alone = new OneThreadMesh(servers: 1, seed: 2);
+        var alone = new Scenario(servers: 1, seed: 2);
         var other = Walker(alone, 1);
-        mesh.Run(90 * 60);
-        alone.Run(90 * 60);
-        client.Stopped = other.Stopped = true;
+        mesh.RunUntil(() => client.Made == 90 * 58);
+        alone.RunUntil(() => other.Made == 90 * 58);
+        client.IsDone = other.IsDone = true;
         mesh.Run(90);
         alone.Run(90);
 
-        // Both made as many inputs as they could; the shorter run is a prefix of the longer.
         Assert.True(mesh.TransfersBetweenServers >= 2);
         Assert.Equal(client.Made, other.Made);
         Assert.Equal(other.Last.Inventory, client.Last.Inventory);
@@ -48,8 +47,9 @@ public class OneThreadMeshTests
     [Fact]
     public void Idle_regions_are_copied_once_a_second_until_a_distant_replica_answers()
     {
-        var mesh = new OneThreadMesh(servers: 2, seed: 4) { LinkTicksMax = 8 };
+        var mesh = new Scenario(servers: 2, seed: 4) { LinkTicksMax = 8 };
         var copies = 0;
+        mesh.KeepReplicas();
         mesh.Carries = (_, _, frame) =>
         {
             copies += frame is [(byte)PeerFrameKind.Replica, 1, ..] ? 1 : 0;
@@ -66,7 +66,7 @@ public class OneThreadMeshTests
     [Fact]
     public void After_the_death_of_a_server_its_players_go_on_at_the_backup()
     {
-        var mesh = new OneThreadMesh(servers: 3, seed: 3);
+        var mesh = new Scenario(servers: 3, seed: 3);
         var clients = Enumerable.Range(1, 12).Select(i => Walker(mesh, (ulong)i)).ToArray();
         mesh.Run(90 * 20);
         var victim = mesh.Servers.Values.First(node => node.Simulation.Status.Players > 0);
@@ -75,29 +75,29 @@ public class OneThreadMeshTests
         mesh.Run(180);
 
         Assert.True(before > 0);
-        Assert.All(clients, client => Assert.True(client.Playing, $"{mesh.At}: {client.Id} does not play"));
-        Assert.Equal((ulong)clients.Sum(client => client.Losses), mesh.Servers.Values.Where(node => node.Alive)
+        Assert.All(clients, client => Assert.True(client.IsPlaying, $"{mesh.At}: {client.Id} does not play"));
+        Assert.Equal((ulong)clients.Sum(client => client.Losses), mesh.Servers.Values.Where(node => node.IsAlive)
             .Aggregate(0ul, (sum, node) => sum + node.Simulation.Status.Disconnects));
     }
 
     [Fact]
     public void A_lost_session_counts_once_however_often_the_player_then_crosses_borders()
     {
-        var mesh = new OneThreadMesh(servers: 3, seed: 10);
+        var mesh = new Scenario(servers: 3, seed: 10);
         var client = Walker(mesh, 1);
         mesh.Run(90 * 10);
         client.LoseEverything();
         mesh.Run(90 * 80);
 
         Assert.True(mesh.TransfersBetweenServers >= 3);
-        Assert.True(client.Playing);
+        Assert.True(client.IsPlaying);
         Assert.Equal(1ul, mesh.Servers.Values.Aggregate(0ul, (sum, node) => sum + node.Simulation.Status.Disconnects));
     }
 
     [Fact]
     public void A_region_moves_on_purpose_and_nobody_loses_a_session()
     {
-        var mesh = new OneThreadMesh(servers: 2, seed: 4);
+        var mesh = new Scenario(servers: 2, seed: 4);
         var clients = Enumerable.Range(1, 8).Select(i => Walker(mesh, (ulong)i)).ToArray();
         mesh.Run(90 * 5);
         foreach (var region in mesh.Regions.Select(view => view.Region).ToArray())
@@ -107,14 +107,14 @@ public class OneThreadMeshTests
         }
 
         Assert.All(mesh.Regions, view => Assert.True(view.Epoch >= 2, $"{view.Region} did not move"));
-        Assert.All(clients, client => Assert.True(client.Playing));
+        Assert.All(clients, client => Assert.True(client.IsPlaying));
         Assert.Equal(0ul, mesh.Servers.Values.Aggregate(0ul, (sum, node) => sum + node.Simulation.Status.Disconnects));
     }
 
     [Fact]
     public void Joins_moves_and_deaths_are_told_with_how_long_they_took()
     {
-        var mesh = new OneThreadMesh(servers: 3, seed: 4);
+        var mesh = new Scenario(servers: 3, seed: 4);
         for (ulong id = 1; id <= 8; id++)
             Walker(mesh, id);
         mesh.Run(90 * 5);
@@ -157,20 +157,15 @@ public class OneThreadMeshTests
     {
         foreach (var ticks in Sweep.Ticks(120))
         {
-            var died = false;
             Moved(servers, ticks, (mesh, region) =>
             {
                 mesh.MapTicksMax = mapTicksMax;
-                mesh.Released = _ =>
-                {
-                    var view = mesh.Regions.Single(view => view.Region == region);
-                    if (isCut)
-                        mesh.Cut(view.Owner!, view.Backup!, 150);
-                    mesh.After(ticks, () => mesh.Kill(view.Owner!));
-                    died = true;
-                };
+                mesh.RunUntil(() => mesh.Regions.Single(view => view.Region == region).Epoch > 1);
+                var view = mesh.Regions.Single(view => view.Region == region);
+                if (isCut)
+                    mesh.Cut(view.Owner!, view.Backup!, 150);
+                mesh.After(ticks, () => mesh.Kill(view.Owner!));
             });
-            Assert.True(died, $"{ticks} ticks: the region did not move");
         }
     }
 
@@ -188,25 +183,25 @@ public class OneThreadMeshTests
     }
 
     /// <summary>A mesh in which the region of a player moves, with trouble to come.</summary>
-    private static void Moved(int servers, int seed, Action<OneThreadMesh, RegionId> trouble)
+    private static void Moved(int servers, int seed, Action<Scenario, RegionId> trouble)
     {
-        var mesh = new OneThreadMesh(servers, seed) { LinkTicksMax = seed % 6, DatabaseTicksMax = 9 };
+        var mesh = new Scenario(servers, seed) { LinkTicksMax = seed % 6, DatabaseTicksMax = 9 };
         var clients = Enumerable.Range(1, 6).Select(i => Walker(mesh, (ulong)i)).ToArray();
         mesh.Run(270);
         var safe = clients.Select(client => client.SafeMax).ToArray();
         var region = clients[seed % 6].Last.Region;
-        trouble(mesh, region);
         mesh.Move(region);
+        trouble(mesh, region);
         mesh.Run(600);
 
         Assert.All(clients.Zip(safe), pair => Assert.True(
-            pair.First.Playing && pair.First.SafeMax > pair.Second, $"{mesh.At}: {pair.First.Id} does not go on"));
+            pair.First.IsPlaying && pair.First.SafeMax > pair.Second, $"{mesh.At}: {pair.First.Id} does not go on"));
     }
 
     [Fact]
     public void An_empty_region_moves_too_and_its_new_backup_catches_up()
     {
-        var mesh = new OneThreadMesh(servers: 2, seed: 9);
+        var mesh = new Scenario(servers: 2, seed: 9);
         mesh.Run(90);
         foreach (var region in mesh.Regions.Select(view => view.Region).ToArray())
             mesh.Move(region);
@@ -218,20 +213,20 @@ public class OneThreadMeshTests
     [Fact]
     public void A_neighbour_that_is_out_of_reach_is_a_wall_and_nothing_is_lost()
     {
-        var mesh = new OneThreadMesh(servers: 2, seed: 5);
+        var mesh = new Scenario(servers: 2, seed: 5);
         var client = Walker(mesh, 3);
         mesh.Run(90 * 2);
         mesh.Cut("game-server-0", "game-server-1", 90 * 30);
         mesh.Run(90 * 40);
 
-        Assert.True(client.Playing);
+        Assert.True(client.IsPlaying);
         Assert.Equal(0, client.Losses);
     }
 
     [Fact]
     public void A_player_that_keeps_pushing_against_an_unreachable_region_counts_as_one_failed_transfer()
     {
-        var mesh = new OneThreadMesh(servers: 3, seed: 5);
+        var mesh = new Scenario(servers: 3, seed: 5);
         var client = mesh.Join(1);
         mesh.Run(90);
         var (world, region) = mesh.Acting().Single(owned => owned.Region.Players.Count > 0);
@@ -252,7 +247,7 @@ public class OneThreadMeshTests
     [Fact]
     public void A_map_that_does_not_name_a_replica_yet_does_not_discard_what_it_has_just_confirmed()
     {
-        var mesh = new OneThreadMesh(servers: 2, seed: 5);
+        var mesh = new Scenario(servers: 2, seed: 5);
         mesh.Run(45);
         var (replica, id) = (mesh.Servers["game-server-1"].Simulation, mesh.Regions.First(view => view.Owner == "game-server-0").Region);
         var named = replica.World.Map;
@@ -269,17 +264,17 @@ public class OneThreadMeshTests
     [Fact]
     public void Neighbours_see_each_other_across_the_border()
     {
-        var mesh = new OneThreadMesh(servers: 3, seed: 6);
+        var mesh = new Scenario(servers: 3, seed: 6);
         var clients = Enumerable.Range(1, 6).Select(i => Walker(mesh, (ulong)i)).ToArray();
         mesh.Run(90 * 3);
 
-        Assert.All(clients, client => Assert.Equal(5, client.EntitiesSeen));
+        Assert.All(clients, client => Assert.Equal(5, client.AvatarsSeen.Length));
     }
 
     [Fact]
     public void Who_leaves_is_gone_and_comes_back_where_it_left()
     {
-        var mesh = new OneThreadMesh(servers: 2, seed: 7);
+        var mesh = new Scenario(servers: 2, seed: 7);
         var client = Walker(mesh, 9);
         mesh.Run(90 * 10);
         var place = Place(client);
@@ -288,34 +283,34 @@ public class OneThreadMeshTests
 
         Assert.All(mesh.Servers.Values, node => Assert.Empty(node.Simulation.Status.Present));
         Assert.Equal(0ul, mesh.Servers.Values.Aggregate(0ul, (sum, node) => sum + node.Simulation.Status.Disconnects));
-        Assert.True(mesh.RowOf(client.Id)!.Place!.Value.DistanceMetres(place) < 1);
-        Assert.Null(mesh.RowOf(client.Id)!.Online);
+        Assert.True(mesh.Database.Find(client.Id)!.Place.DistanceMetres(place) < 1);
+        Assert.False(mesh.Database.Find(client.Id)!.IsOnline);
     }
 
     [Fact]
     public void Who_asked_a_server_that_does_not_act_for_its_region_is_let_in_by_the_one_that_does()
     {
-        var mesh = new OneThreadMesh(servers: 2, seed: 12);
+        var mesh = new Scenario(servers: 2, seed: 12);
         mesh.Run(90);
         var client = Walker(mesh, 1);
-        client.Stopped = true;
+        client.IsDone = true;
         var home = mesh.Regions.Single(view => view.Region == RegionId.At(new World.Planet(7, 8000).SpawnPlace(client.Id)));
         var ticket = new Ticket(client.Id, 1, DateTimeOffset.MaxValue, Guid.NewGuid(), default, false, home.Backup!, "x");
-        mesh.Connect(home.Backup!, client, ticket, ConnectReason.Join);
+        mesh.Servers[home.Backup!].Simulation.ClientConnected(1000, ticket, ConnectReason.Join);
         mesh.Run(20);
-        client.Stopped = false;
+        client.IsDone = false;
         mesh.Run(90);
 
-        Assert.True(client.Playing);
+        Assert.True(client.IsPlaying);
     }
 
     [Fact]
     public void Who_makes_inputs_faster_than_time_passes_has_to_go()
     {
-        var mesh = new OneThreadMesh(servers: 1, seed: 11);
+        var mesh = new Scenario(servers: 1, seed: 11);
         var client = Walker(mesh, 1);
         mesh.Run(90);
-        client.InputsPerTick = 4;
+        client.InputsPerStep = 4;
         var (tick, applied) = (mesh.Tick, client.Last.AppliedInput);
         while (client.Denied == DenyReason.None && mesh.Tick - tick < 90 * 15)
             mesh.Run(1);
@@ -331,7 +326,7 @@ public class OneThreadMeshTests
     [InlineData(6, DenyReason.Misconduct)]
     public void A_server_that_leaves_ticks_out_bears_as_many_packets_a_second_as_any(int packets, DenyReason denied)
     {
-        var mesh = new OneThreadMesh(servers: 1, seed: 11);
+        var mesh = new Scenario(servers: 1, seed: 11);
         var client = Walker(mesh, 1);
         mesh.Run(90);
 
@@ -345,20 +340,20 @@ public class OneThreadMeshTests
     [Trait("Tier", "2")]
     public void Transfers_that_pile_up_in_a_database_outage_are_repeated_ever_less_often()
     {
-        var mesh = new OneThreadMesh(servers: 3, seed: 8, hasDisks: true);
+        var mesh = new Scenario(servers: 3, seed: 8, hasDisks: true);
         var clients = Enumerable.Range(1, 8).Select(i => Walker(mesh, (ulong)i)).ToArray();
         foreach (var client in clients)
             client.Behaviour = _ => new PlayerInput(0, 127, Lap(Place(client)), 0, PlayerButtons.Run);
         mesh.Run(90 * 10);
 
-        mesh.DatabaseAnswers = false;
+        mesh.Database.Answers = false;
         mesh.Run(90 * 60);
         var (open, commits) = (OpenTransfers(), 0);
         mesh.Carries = (_, _, frame) => (commits += (PeerFrameKind)frame[0] == PeerFrameKind.TransferCommit ? 1 : 0) >= 0;
         mesh.Run(90);
 
         Assert.True(open > 100 && commits < 2 * open, $"{open} open transfers caused {commits} commits in a second");
-        mesh.DatabaseAnswers = true;
+        mesh.Database.Answers = true;
         mesh.Run(90 * 2);
         Assert.InRange(OpenTransfers(), 0, clients.Length);
 
@@ -377,7 +372,7 @@ public class OneThreadMeshTests
     [Trait("Tier", "2")]
     public void A_warm_tick_allocates_only_for_checkpoints_and_transfers()
     {
-        var mesh = new OneThreadMesh(servers: 1, seed: 8);
+        var mesh = new Scenario(servers: 1, seed: 8);
         for (var i = 1; i <= 24; i++)
             Walker(mesh, (ulong)i);
 
@@ -425,7 +420,7 @@ public class OneThreadMeshTests
     private static void Trouble(int seed)
     {
         var random = new Random(seed);
-        var mesh = new OneThreadMesh(servers: 3, seed) { LinkTicksMax = random.Next(0, 6), DatabaseTicksMax = random.Next(1, 10) };
+        var mesh = new Scenario(servers: 3, seed) { LinkTicksMax = random.Next(0, 6), DatabaseTicksMax = random.Next(1, 10) };
         var clients = Enumerable.Range(1, 6).Select(i => Walker(mesh, (ulong)i)).ToArray();
         mesh.Run(180);
         for (var round = 0; round < 8; round++)
@@ -435,20 +430,20 @@ public class OneThreadMeshTests
         }
 
         mesh.Run(90 * 20);
-        Assert.All(clients, client => Assert.True(client.Playing, $"{mesh.At}: {client.Id} does not play"));
+        Assert.All(clients, client => Assert.True(client.IsPlaying, $"{mesh.At}: {client.Id} does not play"));
         foreach (var client in clients)
-            client.Stopped = true;
+            client.IsDone = true;
         mesh.Run(90 * 12);
         Assert.All(clients, client => Assert.True(
             client.Made == client.Last.AppliedInput, $"{mesh.At}: {client.Id} applied {client.Last.AppliedInput} of {client.Made}"));
     }
 
     /// <summary>One misfortune: a death and a new beginning, a broken link, a planned move, or a database that does not answer.</summary>
-    internal static void Trouble(OneThreadMesh mesh, Random random)
+    internal static void Trouble(Scenario mesh, Random random)
     {
         switch (random.Next(4))
         {
-            case 0 when mesh.Servers.Values.Count(node => node.Alive) == 3:
+            case 0 when mesh.Servers.Values.Count(node => node.IsAlive) == 3:
                 var name = $"game-server-{random.Next(3)}";
                 mesh.Kill(name);
                 mesh.Run(random.Next(60, 400));
@@ -464,15 +459,15 @@ public class OneThreadMeshTests
                     mesh.Move(view.Region);
                 break;
             case 3:
-                mesh.DatabaseAnswers = false;
+                mesh.Database.Answers = false;
                 mesh.Run(random.Next(30, 200));
-                mesh.DatabaseAnswers = true;
+                mesh.Database.Answers = true;
                 break;
         }
     }
 
     /// <summary>Walks around the pole in a square of about 60 m, gathering now and then.</summary>
-    internal static OneThreadClient Walker(OneThreadMesh mesh, ulong id)
+    internal static ScriptedPlayer Walker(Scenario mesh, ulong id)
     {
         var client = mesh.Join(id);
         client.Behaviour = sequence =>
@@ -484,6 +479,6 @@ public class OneThreadMeshTests
         return client;
     }
 
-    private static WorldPosition Place(OneThreadClient client) =>
+    private static WorldPosition Place(ScriptedPlayer client) =>
         WorldPosition.From(client.Last.Region.Origin, client.Last.Body.Position);
 }

@@ -4,12 +4,12 @@ namespace PlanetarySurvival.Simulation.Tests.Scenarios;
 
 /// <summary>Regions are divided and united while players play in them. The clients check that nothing acknowledged is taken back.</summary>
 [Trait("Tier", "2")]
-public class OneThreadDivisionTests
+public class DivisionTests
 {
     [Fact]
     public void A_region_is_divided_and_united_under_its_players_and_nobody_loses_a_session_or_an_input()
     {
-        var mesh = new OneThreadMesh(servers: 2, seed: 1);
+        var mesh = new Scenario(servers: 2, seed: 1);
         var clients = Walkers(mesh);
         mesh.Run(90 * 5);
         var region = clients[0].Last.Region;
@@ -26,7 +26,7 @@ public class OneThreadDivisionTests
         }
 
         foreach (var client in clients)
-            client.Stopped = true;
+            client.IsDone = true;
         mesh.Run(90 * 3);
 
         Assert.All(clients, client => Assert.Equal((uint)client.Made, client.Last.AppliedInput));
@@ -43,7 +43,7 @@ public class OneThreadDivisionTests
     {
         foreach (var ticks in Sweep.Ticks(60))
         {
-            var mesh = new OneThreadMesh(servers: 3, seed: ticks) { LinkTicksMax = ticks % 6, DatabaseTicksMax = 9 };
+            var mesh = new Scenario(servers: 3, seed: ticks) { LinkTicksMax = ticks % 6, DatabaseTicksMax = 9 };
             var clients = Walkers(mesh);
             mesh.Run(270);
             var safe = clients.Select(client => client.SafeMax).ToArray();
@@ -53,18 +53,18 @@ public class OneThreadDivisionTests
             mesh.Run(600);
 
             Assert.All(clients.Zip(safe), pair => Assert.True(
-                pair.First.Playing && pair.First.SafeMax > pair.Second, $"{mesh.At}: {pair.First.Id} does not go on"));
+                pair.First.IsPlaying && pair.First.SafeMax > pair.Second, $"{mesh.At}: {pair.First.Id} does not go on"));
         }
     }
 
     [Fact]
     public void A_region_that_cannot_be_settled_plays_on_and_is_divided_later()
     {
-        var mesh = new OneThreadMesh(servers: 2, seed: 3);
+        var mesh = new Scenario(servers: 2, seed: 3);
         var clients = Walkers(mesh);
         mesh.Run(270);
         var region = clients[0].Last.Region;
-        mesh.DatabaseAnswers = false;
+        mesh.Database.Answers = false;
         mesh.Divide(region);
         mesh.Run(90 * 4);
         var applied = clients.Select(client => client.Last.AppliedInput).ToArray();
@@ -73,7 +73,7 @@ public class OneThreadDivisionTests
         Assert.Contains(mesh.Regions, view => view.Region == region);
         Assert.All(clients.Zip(applied), pair => Assert.True(pair.First.Last.AppliedInput > pair.Second + 90, $"{pair.First.Id} stands still"));
 
-        mesh.DatabaseAnswers = true;
+        mesh.Database.Answers = true;
         mesh.Run(90 * 12);
         Assert.DoesNotContain(mesh.Regions, view => view.Region == region);
         Assert.All(clients, client => Assert.Equal(0, client.Losses));
@@ -87,21 +87,21 @@ public class OneThreadDivisionTests
         foreach (var seed in Sweep.Seeds(firstSeed, seeds))
         {
             var random = new Random(seed);
-            var mesh = new OneThreadMesh(servers: 3, seed) { LinkTicksMax = random.Next(0, 6), DatabaseTicksMax = random.Next(1, 10) };
+            var mesh = new Scenario(servers: 3, seed) { LinkTicksMax = random.Next(0, 6), DatabaseTicksMax = random.Next(1, 10) };
             mesh.Run(60);
             var before = mesh.Material();
-            var clients = Enumerable.Range(1, 6).Select(i => OneThreadDiggersTests.Digger(mesh, (ulong)i)).ToArray();
+            var clients = Enumerable.Range(1, 6).Select(i => DiggersTests.Digger(mesh, (ulong)i)).ToArray();
             mesh.Run(180);
             for (var round = 0; round < 8; round++)
             {
                 Reshape(mesh, random);
                 mesh.Run(random.Next(1, 250));
-                OneThreadMeshTests.Trouble(mesh, random);
+                WalkersTests.Trouble(mesh, random);
             }
 
             mesh.Run(90 * 20);
-            Assert.All(clients, client => Assert.True(client.Playing, $"{mesh.At}: {client.Id} does not play"));
-            OneThreadDiggersTests.Settle(mesh, clients);
+            Assert.All(clients, client => Assert.True(client.IsPlaying, $"{mesh.At}: {client.Id} does not play"));
+            DiggersTests.Settle(mesh, clients);
             Assert.True(before.SequenceEqual(mesh.Material()), $"{mesh.At}: {string.Join(' ', before)} became {string.Join(' ', mesh.Material())}");
         }
     }
@@ -114,33 +114,33 @@ public class OneThreadDivisionTests
         foreach (var seed in Sweep.Seeds(firstSeed, seeds))
         {
             var random = new Random(seed);
-            var mesh = new OneThreadMesh(servers: 3, seed, hasDisks: true)
+            var mesh = new Scenario(servers: 3, seed, hasDisks: true)
             {
                 DatabaseTicksMax = random.Next(1, 10),
                 DiskTicksMax = random.Next(1, 12),
             };
             mesh.Run(60);
             var before = mesh.Material();
-            var clients = Enumerable.Range(1, 6).Select(i => OneThreadDiggersTests.Digger(mesh, (ulong)i)).ToArray();
+            var clients = Enumerable.Range(1, 6).Select(i => DiggersTests.Digger(mesh, (ulong)i)).ToArray();
             mesh.Run(180);
             for (var round = 0; round < 4; round++)
             {
                 Reshape(mesh, random);
                 mesh.Run(random.Next(1, 300));
-                OneThreadJournalTests.KillAll(mesh, beginsAnew: random.Next(2) == 0);
+                TotalCrashTests.KillAll(mesh, beginsAnew: random.Next(2) == 0);
                 mesh.Run(random.Next(400, 900));
             }
 
             mesh.Run(90 * 8);
-            OneThreadDiggersTests.Settle(mesh, clients);
+            DiggersTests.Settle(mesh, clients);
             Assert.True(before.SequenceEqual(mesh.Material()), $"{mesh.At}: {string.Join(' ', before)} became {string.Join(' ', mesh.Material())}");
         }
     }
 
-    private static OneThreadClient[] Walkers(OneThreadMesh mesh) => [.. Enumerable.Range(1, 6).Select(i => OneThreadMeshTests.Walker(mesh, (ulong)i))];
+    private static ScriptedPlayer[] Walkers(Scenario mesh) => [.. Enumerable.Range(1, 6).Select(i => WalkersTests.Walker(mesh, (ulong)i))];
 
     /// <summary>Some region around the pole is divided, or united with its siblings, if that can be.</summary>
-    private static void Reshape(OneThreadMesh mesh, Random random)
+    private static void Reshape(Scenario mesh, Random random)
     {
         var regions = mesh.Regions.Where(view => view is { BackupSynced: true, Moving: false, Dividing: false, Uniting: false }).ToArray();
         if (regions.Length == 0)

@@ -10,10 +10,10 @@ using PlanetarySurvival.World.Structures;
 namespace PlanetarySurvival.Simulation.Tests.Scenarios;
 
 /// <summary>
-/// Players build a storage and keep things in it. Those of <see cref="OneThreadDiggersTests"/> do so too: thus other tests have structures in all kinds of
+/// Players build a storage and keep things in it. Those of <see cref="DiggersTests"/> do so too: thus other tests have structures in all kinds of
 /// trouble.
 /// </summary>
-public class OneThreadBuildersTests
+public class BuildersTests
 {
     private const int Iron = (int)Material.Iron;
     private const int Soil = (int)Material.Soil;
@@ -23,7 +23,7 @@ public class OneThreadBuildersTests
     [Fact]
     public void What_is_kept_in_a_storage_comes_back_and_so_does_what_it_was_built_of()
     {
-        var mesh = new OneThreadMesh(servers: 1, seed: 41);
+        var mesh = new Scenario(servers: 1, seed: 41);
         var client = Builder(mesh, 1);
         var (material, carried) = (mesh.Material(), client.Last.Inventory);
 
@@ -48,7 +48,7 @@ public class OneThreadBuildersTests
     [Fact]
     public void Others_look_into_it_and_put_things_in_and_take_nothing_out()
     {
-        var mesh = new OneThreadMesh(servers: 1, seed: 42);
+        var mesh = new Scenario(servers: 1, seed: 42);
         var (owner, other) = (Builder(mesh, 1), Builder(mesh, 2));
         var storage = Build(mesh, owner).Body;
 
@@ -62,7 +62,7 @@ public class OneThreadBuildersTests
     [Fact]
     public void Nobody_digs_away_the_ground_that_bears_a_structure_or_fills_where_it_stands()
     {
-        var mesh = new OneThreadMesh(servers: 1, seed: 48);
+        var mesh = new Scenario(servers: 1, seed: 48);
         var client = Builder(mesh, 1);
         Build(mesh, client);
         var material = mesh.Material();
@@ -76,7 +76,7 @@ public class OneThreadBuildersTests
     [Fact]
     public void Friends_take_things_out_and_leave_the_storage_where_it_is()
     {
-        var mesh = new OneThreadMesh(servers: 1, seed: 47);
+        var mesh = new Scenario(servers: 1, seed: 47);
         var (owner, friend) = (Builder(mesh, 1), Builder(mesh, 2));
         var storage = Build(mesh, owner).Body;
         mesh.Friends[owner.Id] = [friend.Id];
@@ -92,7 +92,7 @@ public class OneThreadBuildersTests
     [Fact]
     public void A_storage_that_is_struck_often_enough_falls_apart_into_all_that_it_was()
     {
-        var mesh = new OneThreadMesh(servers: 1, seed: 49);
+        var mesh = new Scenario(servers: 1, seed: 49);
         var (owner, other) = (Builder(mesh, 1), Builder(mesh, 2));
         var storage = Build(mesh, owner).Body;
         Do(mesh, owner, PlayerActionKind.Store, storage, Material.Iron, 5);
@@ -122,7 +122,7 @@ public class OneThreadBuildersTests
     [Fact]
     public void Who_runs_against_a_storage_is_stopped_by_the_server_as_the_client_predicts()
     {
-        var mesh = new OneThreadMesh(servers: 2, seed: 50);
+        var mesh = new Scenario(servers: 2, seed: 50);
         var client = Builder(mesh, 1);
         var storage = Build(mesh, client).Body;
         var stands = mesh.AllLumps().Single(lump => lump.Body.Id.Value == storage).Body;
@@ -147,7 +147,7 @@ public class OneThreadBuildersTests
     [Fact]
     public void What_cannot_be_is_refused_and_changes_nothing()
     {
-        var mesh = new OneThreadMesh(servers: 1, seed: 43);
+        var mesh = new Scenario(servers: 1, seed: 43);
         var client = Builder(mesh, 1);
         var storage = Build(mesh, client).Body;
         var lump = Do(mesh, client, new PlayerAction(PlayerActionKind.Drop, Hand.Right, Material.Iron, 1, 0, 1200, 1000, 0)).Body;
@@ -169,10 +169,10 @@ public class OneThreadBuildersTests
     [Fact]
     public void A_storage_holds_so_many_stacks_and_is_only_dismantled_by_who_can_carry_all_of_it()
     {
-        var mesh = new OneThreadMesh(servers: 1, seed: 44);
+        var mesh = new Scenario(servers: 1, seed: 44);
         var client = Builder(mesh, 1);
         var storage = Build(mesh, client).Body;
-        OneThreadCraftersTests.Give(mesh, client, [(Material.Iron, 30_000)], default);
+        CraftersTests.Give(mesh, client, [(Material.Iron, 30_000)], default);
 
         var (full, size) = (Storage.Stacks * 1024, byte.MaxValue * 64u);
         Assert.Equal(size, Do(mesh, client, PlayerActionKind.Store, storage, Material.Iron, 255).Spent);
@@ -190,7 +190,7 @@ public class OneThreadBuildersTests
     [InlineData(3)]
     public void Who_reaches_for_a_storage_beyond_a_face_goes_over_first(int servers)
     {
-        var mesh = new OneThreadMesh(servers, seed: 45);
+        var mesh = new Scenario(servers, seed: 45);
         var storage = Build(mesh, Builder(mesh, 1, x: -5), x: 3500, z: 0).Body;
         var client = Builder(mesh, 3, x: 1);
         var home = client.Last.Region;
@@ -216,7 +216,7 @@ public class OneThreadBuildersTests
     [InlineData("it moves")]
     public void Whatever_happens_to_the_region_the_storage_has_what_was_put_in(string what)
     {
-        var mesh = new OneThreadMesh(servers: 3, seed: 46, hasDisks: true);
+        var mesh = new Scenario(servers: 3, seed: 46, hasDisks: true);
         var client = Builder(mesh, 1);
         var storage = Build(mesh, client).Body;
         Do(mesh, client, PlayerActionKind.Store, storage, Material.Iron, 5);
@@ -239,7 +239,7 @@ public class OneThreadBuildersTests
     [Fact]
     public void A_structure_that_another_server_would_put_into_a_players_hands_is_not_heard_of()
     {
-        var mesh = new OneThreadMesh(servers: 2, seed: 44);
+        var mesh = new Scenario(servers: 2, seed: 44);
         var client = Builder(mesh, 1);
         var storage = Build(mesh, client).Body;
         var built = mesh.AllLumps().Single(lump => lump.Body.Id.Value == storage);
@@ -251,8 +251,7 @@ public class OneThreadBuildersTests
         writer.Byte((byte)PeerFrameKind.EntityCommit);
         new TransferId(mesh.Regions.First(view => view.Owner == sender.Name).Region, 1, 1).Write(ref writer);
         writer.UInt64(here.Region.PartAt(here.Region.Origin, RegionId.LevelMax).Packed);
-        built.Write(ref writer);
-        new DropOrder(client.Id, 1, 0, default).Write(ref writer);
+        new TransferPayload.Items(client.Id, 1).Write(ref writer, built, isExtended: false);
         mesh.Servers[here.Owner!].Simulation.PeerMessage(sender.Name, sender.Incarnation, frame.AsSpan(0, writer.Length));
         mesh.Run(10);
 
@@ -260,12 +259,12 @@ public class OneThreadBuildersTests
     }
 
     /// <summary>What can happen to a region, in words.</summary>
-    internal static void Afflict(OneThreadMesh mesh, RegionId region, string what)
+    internal static void Afflict(Scenario mesh, RegionId region, string what)
     {
         if (what == "the owner dies")
             mesh.Kill(mesh.Regions.Single(view => view.Region == region).Owner!);
         else if (what == "all die")
-            OneThreadJournalTests.KillAll(mesh);
+            TotalCrashTests.KillAll(mesh);
         else if (what == "it moves")
             mesh.Move(region);
         else
@@ -273,10 +272,10 @@ public class OneThreadBuildersTests
     }
 
     /// <summary>Stands 20 m from the faces, or x metres from one, and has soil and iron.</summary>
-    private static OneThreadClient Builder(OneThreadMesh mesh, ulong id, int x = 20)
+    private static ScriptedPlayer Builder(Scenario mesh, ulong id, int x = 20)
     {
         var client = mesh.Join(id);
-        OneThreadCraftersTests.Give(mesh, client, [(Material.Soil, 1000), (Material.Iron, 1000)], default);
+        CraftersTests.Give(mesh, client, [(Material.Soil, 1000), (Material.Iron, 1000)], default);
         var player = mesh.Acting().SelectMany(owned => owned.Region.Players).Single(player => player.Id == client.Id);
         var place = player.Place with { X = x * WorldPosition.UnitsPerMetre, Z = (20 + 2 * (long)id) * WorldPosition.UnitsPerMetre };
         player.Body = player.Body with { Position = place.RelativeTo(player.Region.Origin) + new Vector3(0, 2, 0) };
@@ -284,15 +283,15 @@ public class OneThreadBuildersTests
         return client;
     }
 
-    private static ActionAnswer Build(OneThreadMesh mesh, OneThreadClient client, short x = 0, short y = 0, short z = -2000, ulong? kind = null) =>
+    private static ActionAnswer Build(Scenario mesh, ScriptedPlayer client, short x = 0, short y = 0, short z = -2000, ulong? kind = null) =>
         Do(mesh, client, new PlayerAction(PlayerActionKind.Build, Hand.Right, default, 0, x, y, z, kind ?? Storage.Item.Number));
 
-    private static ActionAnswer Do(OneThreadMesh mesh, OneThreadClient client, PlayerActionKind kind, ulong target, Item item = default, byte size = 0) =>
+    private static ActionAnswer Do(Scenario mesh, ScriptedPlayer client, PlayerActionKind kind, ulong target, Item item = default, byte size = 0) =>
         Do(mesh, client, new PlayerAction(kind, Hand.Right, item, size, 0, 0, 0, target));
 
     /// <summary>Once more if the player has to go over first: at the pole a face lies about as high as the ground.</summary>
-    private static ActionAnswer Do(OneThreadMesh mesh, OneThreadClient client, PlayerAction action) =>
-        OneThreadCraftersTests.Do(mesh, client, action) is { Refusal: not ActionRefusal.Elsewhere } answer
+    private static ActionAnswer Do(Scenario mesh, ScriptedPlayer client, PlayerAction action) =>
+        CraftersTests.Do(mesh, client, action) is { Refusal: not ActionRefusal.Elsewhere } answer
             ? answer
-            : OneThreadCraftersTests.Do(mesh, client, action);
+            : CraftersTests.Do(mesh, client, action);
 }

@@ -8,14 +8,14 @@ using PlanetarySurvival.World.Bodies;
 namespace PlanetarySurvival.Simulation.Tests.Scenarios;
 
 /// <summary>Entities that lie or roll beyond their region's faces, at the pole, where eight regions of three servers meet.</summary>
-public class OneThreadLumpsTests
+public class ItemDropTests
 {
     [Theory]
     [InlineData(1)]
     [InlineData(3)]
     public void A_lump_that_rolls_over_a_face_belongs_to_the_region_there_and_nobody_loses_sight_of_it(int servers)
     {
-        var mesh = new OneThreadMesh(servers, seed: 21);
+        var mesh = new Scenario(servers, seed: 21);
         var clients = Enumerable.Range(1, 4).Select(i => mesh.Join((ulong)i)).ToArray();
         mesh.Run(200);
         var from = mesh.RegionAt(Above(-1.5, 1))!.Region;
@@ -37,7 +37,7 @@ public class OneThreadLumpsTests
     [InlineData(3)]
     public void The_status_lists_what_is_near_the_regions_of_other_servers(int servers)
     {
-        var mesh = new OneThreadMesh(servers, seed: 21);
+        var mesh = new Scenario(servers, seed: 21);
         mesh.Join(1);
         mesh.Run(200);
         foreach (var (id, place) in new[] { (77ul, Above(-1.5, 1)), (78ul, Above(-700, 700).Offset(0, -300 * WorldPosition.UnitsPerMetre, 0)) })
@@ -54,7 +54,7 @@ public class OneThreadLumpsTests
     [Fact]
     public void A_player_who_walks_up_to_a_sleeping_item_drop_pushes_it()
     {
-        var mesh = new OneThreadMesh(servers: 1, seed: 21);
+        var mesh = new Scenario(servers: 1, seed: 21);
         var client = mesh.Join(1);
         mesh.Run(300);
         var start = Feet();
@@ -79,7 +79,7 @@ public class OneThreadLumpsTests
     [Fact]
     public void Lumps_that_lie_on_each_other_go_together()
     {
-        var mesh = new OneThreadMesh(servers: 2, seed: 22);
+        var mesh = new Scenario(servers: 2, seed: 22);
         mesh.Run(100);
         var region = mesh.RegionAt(Above(-5, 1))!.Region;
         for (var i = 0; i < 4; i++)
@@ -98,14 +98,14 @@ public class OneThreadLumpsTests
         foreach (var seed in Sweep.Seeds(firstSeed, seeds))
         {
             var random = new Random(seed);
-            var mesh = new OneThreadMesh(servers: 3, seed) { LinkTicksMax = random.Next(0, 6), DatabaseTicksMax = random.Next(1, 10) };
+            var mesh = new Scenario(servers: 3, seed) { LinkTicksMax = random.Next(0, 6), DatabaseTicksMax = random.Next(1, 10) };
             mesh.Run(60);
             var before = Entities(mesh);
             for (var round = 0; round < 8; round++)
             {
                 mesh.Kick(lump => ToThePole(lump) + new Vector3(random.Next(-9, 10), 3, random.Next(-9, 10)));
                 mesh.Run(random.Next(10, 150));
-                OneThreadMeshTests.Trouble(mesh, random);
+                WalkersTests.Trouble(mesh, random);
             }
 
             mesh.Run(90 * 12);
@@ -116,10 +116,10 @@ public class OneThreadLumpsTests
         }
     }
 
-    private static (BodyId, byte, uint)[] Entities(OneThreadMesh mesh) =>
+    private static (BodyId, byte, uint)[] Entities(Scenario mesh) =>
         [.. mesh.AllLumps().Select(lump => (lump.Body.Id, (byte)lump.Item.Number, lump.Units)).Order()];
 
-    private static IEnumerable<RegionId> Holders(OneThreadMesh mesh, ulong lump) =>
+    private static IEnumerable<RegionId> Holders(Scenario mesh, ulong lump) =>
         mesh.Acting().Where(owned => owned.Region.Entities.TryGet(new BodyId(lump), out _)).Select(owned => owned.Region.Id);
 
     private static Vector3 ToThePole(in EntityRecord lump) => new((float)Math.Clamp(-lump.Body.X, -8, 8), 0, (float)Math.Clamp(-lump.Body.Z, -8, 8));

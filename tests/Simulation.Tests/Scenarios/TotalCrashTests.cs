@@ -11,7 +11,7 @@ namespace PlanetarySurvival.Simulation.Tests.Scenarios;
 /// check it by themselves: no input is taken back, and what they carried is theirs.
 /// </summary>
 [Trait("Tier", "2")]
-public class OneThreadJournalTests
+public class TotalCrashTests
 {
     [Theory]
     [InlineData(1)]
@@ -20,7 +20,7 @@ public class OneThreadJournalTests
     {
         foreach (var seed in Sweep.Seeds(0, 12))
         {
-            var mesh = new OneThreadMesh(servers, seed, hasDisks: true) { DiskTicksMax = 1 + seed % 5, DatabaseTicksMax = 1 + seed % 7 };
+            var mesh = new Scenario(servers, seed, hasDisks: true) { DiskTicksMax = 1 + seed % 5, DatabaseTicksMax = 1 + seed % 7 };
             var clients = Enumerable.Range(1, 6).Select(i => Gatherer(mesh, (ulong)i)).ToArray();
             mesh.Run(300 + seed * 37);
             var safe = clients.Select(client => client.SafeMax).ToArray();
@@ -29,7 +29,7 @@ public class OneThreadJournalTests
 
             Assert.True(mesh.Replays > 0, $"{mesh.At}: no journal was read");
             Assert.All(clients.Zip(safe), pair => Assert.True(
-                pair.First.Playing && pair.Second > 0 && pair.First.SafeMax > pair.Second,
+                pair.First.IsPlaying && pair.Second > 0 && pair.First.SafeMax > pair.Second,
                 $"{mesh.At}: {pair.First.Id} had {pair.Second} and has {pair.First.SafeMax}"));
         }
     }
@@ -44,7 +44,7 @@ public class OneThreadJournalTests
         foreach (var seed in Sweep.Seeds(firstSeed, seeds))
         {
             var random = new Random(seed);
-            var mesh = new OneThreadMesh(servers: 3, seed, hasDisks: true)
+            var mesh = new Scenario(servers: 3, seed, hasDisks: true)
             {
                 LinkTicksMax = random.Next(0, 6),
                 DatabaseTicksMax = random.Next(1, 10),
@@ -52,18 +52,18 @@ public class OneThreadJournalTests
             };
             mesh.Run(60);
             var before = mesh.Material();
-            var clients = Enumerable.Range(1, 6).Select(i => OneThreadDiggersTests.Digger(mesh, (ulong)i)).ToArray();
+            var clients = Enumerable.Range(1, 6).Select(i => DiggersTests.Digger(mesh, (ulong)i)).ToArray();
             for (var round = 0; round < 3; round++)
             {
                 mesh.Run(random.Next(200, 700));
                 if (random.Next(2) == 0)
-                    OneThreadMeshTests.Trouble(mesh, random);
+                    WalkersTests.Trouble(mesh, random);
                 KillAll(mesh);
                 mesh.Run(random.Next(400, 900));
             }
 
             mesh.Run(90 * 8);
-            OneThreadDiggersTests.Settle(mesh, clients);
+            DiggersTests.Settle(mesh, clients);
             Assert.True(before.SequenceEqual(mesh.Material()), $"{mesh.At}: {string.Join(' ', before)} became {string.Join(' ', mesh.Material())}");
         }
     }
@@ -73,7 +73,7 @@ public class OneThreadJournalTests
     {
         for (var seed = 0; seed < Soak.Or(1, 6); seed++)
         {
-            var mesh = new OneThreadMesh(servers: 3, seed, hasDisks: true);
+            var mesh = new Scenario(servers: 3, seed, hasDisks: true);
             var clients = Enumerable.Range(1, 6).Select(i => Gatherer(mesh, (ulong)i)).ToArray();
             mesh.Run(400 + seed * 50);
             mesh.DisksAnswer = false;
@@ -88,7 +88,7 @@ public class OneThreadJournalTests
             mesh.Run(300);
             KillAll(mesh);
             mesh.Run(1200);
-            Assert.All(clients, client => Assert.True(client.Playing, $"{mesh.At}: {client.Id} does not play"));
+            Assert.All(clients, client => Assert.True(client.IsPlaying, $"{mesh.At}: {client.Id} does not play"));
         }
     }
 
@@ -97,10 +97,10 @@ public class OneThreadJournalTests
     {
         for (var ticks = 1; ticks < 16; ticks += 2)
         {
-            var mesh = new OneThreadMesh(servers: 3, seed: ticks, hasDisks: true) { DatabaseTicksMax = 12 };
+            var mesh = new Scenario(servers: 3, seed: ticks, hasDisks: true) { DatabaseTicksMax = 12 };
             var client = Gatherer(mesh, 1);
             mesh.Run(500);
-            client.Stopped = true;
+            client.IsDone = true;
             mesh.Run(40);
             Assert.Equal((uint)client.Made, client.SafeMax);
             client.Leave();
@@ -109,9 +109,9 @@ public class OneThreadJournalTests
 
             // Whoever is in the world without a client leaves it after half a minute.
             mesh.Run(90 * 33);
-            var row = mesh.RowOf(client.Id)!;
+            var row = mesh.Database.Find(client.Id)!;
             Assert.Equal(client.Last.Inventory, row.Inventory);
-            Assert.True(row.Place!.Value.DistanceMetres(WorldPosition.From(client.Last.Region.Origin, client.Last.Body.Position)) < 0.1, mesh.At);
+            Assert.True(row.Place.DistanceMetres(WorldPosition.From(client.Last.Region.Origin, client.Last.Body.Position)) < 0.1, mesh.At);
         }
     }
 
@@ -148,11 +148,12 @@ public class OneThreadJournalTests
     [Fact]
     public void A_region_waits_for_the_server_that_has_its_journal()
     {
-        var mesh = new OneThreadMesh(servers: 3, seed: 2, hasDisks: true);
+        var mesh = new Scenario(servers: 3, seed: 2, hasDisks: true);
         var clients = Enumerable.Range(1, 6).Select(i => Gatherer(mesh, (ulong)i)).ToArray();
         mesh.Run(500);
         foreach (var name in mesh.Servers.Keys.ToArray())
             mesh.Kill(name);
+        mesh.Run(30);
         mesh.Start("game-server-0");
         mesh.Run(900);
         var closed = mesh.Regions.Select(view => view.Region).Except(mesh.Acting().Select(owned => owned.Region.Id)).Count();
@@ -161,18 +162,18 @@ public class OneThreadJournalTests
         mesh.Run(1200);
 
         Assert.InRange(closed, 1, 7);
-        Assert.All(clients, client => Assert.True(client.Playing, $"{client.Id}"));
+        Assert.All(clients, client => Assert.True(client.IsPlaying, $"{client.Id}"));
         Assert.Equal(8, mesh.Acting().Count());
     }
 
     [Fact]
     public void A_region_whose_journal_is_gone_for_good_stays_closed_until_it_is_forfeited()
     {
-        var mesh = new OneThreadMesh(servers: 3, seed: 3, hasDisks: true);
+        var mesh = new Scenario(servers: 3, seed: 3, hasDisks: true);
         mesh.Run(500);
         foreach (var name in mesh.Servers.Keys.ToArray())
             mesh.Kill(name);
-        foreach (var disk in mesh.Disks.Values)
+        foreach (var disk in mesh.Servers.Keys.Select(mesh.DiskOf))
             disk.Lose();
         foreach (var name in mesh.Servers.Keys.ToArray())
             mesh.Start(name);
@@ -183,14 +184,14 @@ public class OneThreadJournalTests
             mesh.Servers.Values.SelectMany(server => server.Simulation.Status.Regions),
             region => Assert.Equal(ClosureReason.JournalDamaged, region.Closure?.Reason));
 
-        mesh.Forfeit();
+        mesh.Regions.ToList().ForEach(view => mesh.Database.Forfeit(view.Region));
         mesh.Run(300);
 
         Assert.Equal(0, mesh.Replays);
         Assert.Equal(8, mesh.Acting().Count());
     }
 
-    internal static void KillAll(OneThreadMesh mesh, bool beginsAnew = false)
+    internal static void KillAll(Scenario mesh, bool beginsAnew = false)
     {
         var names = mesh.Servers.Keys.ToArray();
         foreach (var name in names)
@@ -201,7 +202,7 @@ public class OneThreadJournalTests
             mesh.Start(name);
     }
 
-    private static OneThreadClient Gatherer(OneThreadMesh mesh, ulong id)
+    private static ScriptedPlayer Gatherer(Scenario mesh, ulong id)
     {
         var client = mesh.Join(id);
         client.Behaviour = sequence =>

@@ -4,20 +4,23 @@ using PlanetarySurvival.Simulation.State;
 namespace PlanetarySurvival.Simulation.Tests.Scenarios;
 
 /// <summary>Delays inside the mesh never count against a player.</summary>
-public class OneThreadStallTests
+public class StallTests
 {
     [Theory]
     [InlineData(2.6)]
     [InlineData(5)]
     public void A_player_whose_transfer_is_held_up_on_the_link_catches_up_without_a_violation(double seconds)
     {
-        var mesh = new OneThreadMesh(servers: 3, seed: 11);
-        var client = OneThreadMeshTests.Walker(mesh, 1);
+        var mesh = new Scenario(servers: 3, seed: 11);
+        var client = WalkersTests.Walker(mesh, 1);
         var heldUntil = 0u;
         mesh.Carries = (from, to, frame) =>
         {
-            if (heldUntil == 0 && (PeerFrameKind)frame[0] == PeerFrameKind.TransferCommit)
-                from.LinkTick[to] = heldUntil = mesh.Tick + (uint)(90 * seconds);
+            if (heldUntil != 0 || (PeerFrameKind)frame[0] != PeerFrameKind.TransferCommit)
+                return true;
+
+            heldUntil = mesh.Tick + (uint)(90 * seconds);
+            from.LinkTo(to)!.HoldUp(from, (long)(seconds * Timeline.Second));
             return true;
         };
         while (heldUntil == 0 && mesh.Tick < 90 * 60)
@@ -32,8 +35,8 @@ public class OneThreadStallTests
     [Fact]
     public void The_packets_of_a_five_second_stall_may_arrive_at_once()
     {
-        var mesh = new OneThreadMesh(servers: 1, seed: 11);
-        var client = OneThreadMeshTests.Walker(mesh, 1);
+        var mesh = new Scenario(servers: 1, seed: 11);
+        var client = WalkersTests.Walker(mesh, 1);
         mesh.Run(90);
 
         client.PacketsPerTick = 0;
@@ -46,7 +49,7 @@ public class OneThreadStallTests
         AssertBlameless(mesh, client);
     }
 
-    private static void AssertBlameless(OneThreadMesh mesh, OneThreadClient client)
+    private static void AssertBlameless(Scenario mesh, ScriptedPlayer client)
     {
         Assert.Equal(DenyReason.None, client.Denied);
         Assert.InRange(client.Made - client.Last.AppliedInput, 0, 16);

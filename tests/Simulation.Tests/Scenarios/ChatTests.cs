@@ -3,12 +3,12 @@ using PlanetarySurvival.Contracts.Protocol;
 
 namespace PlanetarySurvival.Simulation.Tests.Scenarios;
 
-public class OneThreadChatTests
+public class ChatTests
 {
     [Fact]
     public void Who_is_near_hears_each_line_once_and_in_order_on_whichever_server()
     {
-        var mesh = new OneThreadMesh(servers: 3, seed: 20);
+        var mesh = new Scenario(servers: 3, seed: 20);
         var clients = Enumerable.Range(1, 6).Select(i => mesh.Join((ulong)i)).ToArray();
         mesh.Run(180);
         clients[0].Say("one");
@@ -23,7 +23,7 @@ public class OneThreadChatTests
     [Fact]
     public void What_an_operator_says_is_heard_once_by_everybody_from_nobody()
     {
-        var mesh = new OneThreadMesh(servers: 3, seed: 22);
+        var mesh = new Scenario(servers: 3, seed: 22);
         var clients = Enumerable.Range(1, 6).Select(i => mesh.Join((ulong)i)).ToArray();
         mesh.Run(90);
         foreach (var server in mesh.Servers.Values)
@@ -36,7 +36,7 @@ public class OneThreadChatTests
     [Fact]
     public void Who_talks_without_end_is_passed_on_twice_a_second()
     {
-        var mesh = new OneThreadMesh(servers: 1, seed: 21);
+        var mesh = new Scenario(servers: 1, seed: 21);
         var clients = Enumerable.Range(1, 2).Select(i => mesh.Join((ulong)i)).ToArray();
         mesh.Run(90);
         mesh.Run(900, () => clients[0].Say("more"));

@@ -10,7 +10,7 @@ namespace PlanetarySurvival.Simulation.Tests.Scenarios;
 /// Players make things and learn while they walk over borders and servers die. What they have in the end follows from their inputs alone: so what was done
 /// twice, in another order, or not at all shows.
 /// </summary>
-public class OneThreadCraftersTests
+public class CraftersTests
 {
     private const uint InputsPerAction = 20;
     private static readonly GameContent Content = GameContent.Standard;
@@ -18,7 +18,7 @@ public class OneThreadCraftersTests
     [Fact]
     public void Who_walks_over_borders_has_made_and_learned_everything_once()
     {
-        var mesh = new OneThreadMesh(servers: 3, seed: 31);
+        var mesh = new Scenario(servers: 3, seed: 31);
         var client = Crafter(mesh, 1);
         mesh.Run(90 * 60);
         Settle(mesh, [client]);
@@ -35,12 +35,12 @@ public class OneThreadCraftersTests
         foreach (var seed in Sweep.Seeds(0, 15))
         {
             var random = new Random(seed);
-            var mesh = new OneThreadMesh(servers: 3, seed) { LinkTicksMax = random.Next(0, 6), DatabaseTicksMax = random.Next(1, 10) };
+            var mesh = new Scenario(servers: 3, seed) { LinkTicksMax = random.Next(0, 6), DatabaseTicksMax = random.Next(1, 10) };
             var clients = Enumerable.Range(1, 4).Select(i => Crafter(mesh, (ulong)i)).ToArray();
             for (var round = 0; round < 6; round++)
             {
                 mesh.Run(random.Next(60, 300));
-                OneThreadMeshTests.Trouble(mesh, random);
+                WalkersTests.Trouble(mesh, random);
             }
 
             mesh.Run(90 * 10);
@@ -52,11 +52,11 @@ public class OneThreadCraftersTests
     [Fact]
     public void What_was_made_and_learned_is_there_after_everything_was_killed_and_started_again()
     {
-        var mesh = new OneThreadMesh(servers: 3, seed: 32, hasDisks: true);
+        var mesh = new Scenario(servers: 3, seed: 32, hasDisks: true);
         var client = Crafter(mesh, 1);
         mesh.Run(90 * 10);
         var before = client.SafeMax;
-        OneThreadJournalTests.KillAll(mesh);
+        TotalCrashTests.KillAll(mesh);
         mesh.Run(90 * 15);
         Settle(mesh, [client]);
 
@@ -67,7 +67,7 @@ public class OneThreadCraftersTests
     [Fact]
     public void Who_carries_too_much_can_only_lay_things_down()
     {
-        var mesh = new OneThreadMesh(servers: 1, seed: 33);
+        var mesh = new Scenario(servers: 1, seed: 33);
         var client = mesh.Join(1);
         mesh.Run(200);
         var lump = mesh.AllLumps().First().Body.Id.Value;
@@ -84,7 +84,7 @@ public class OneThreadCraftersTests
     [Fact]
     public void What_was_made_can_be_laid_down_and_picked_up()
     {
-        var mesh = new OneThreadMesh(servers: 1, seed: 34);
+        var mesh = new Scenario(servers: 1, seed: 34);
         var client = mesh.Join(1);
         var motor = Content.Items.Single(kind => kind.Name == "motor");
         Give(mesh, client, [(motor.Item, 5)], default);
@@ -103,7 +103,7 @@ public class OneThreadCraftersTests
     }
 
     /// <summary>Walks about, and now learns something, now makes something: also what it cannot.</summary>
-    private static OneThreadClient Crafter(OneThreadMesh mesh, ulong id)
+    private static ScriptedPlayer Crafter(Scenario mesh, ulong id)
     {
         var client = mesh.Join(id);
         Give(mesh, client, Begun, BegunProgress);
@@ -125,7 +125,7 @@ public class OneThreadCraftersTests
 
     private static Progress BegunProgress => new((uint)Content.Technologies.Sum(technology => technology.Experience), 0);
 
-    internal static void Give(OneThreadMesh mesh, OneThreadClient client, (Item Item, uint Units)[] items, Progress progress)
+    internal static void Give(Scenario mesh, ScriptedPlayer client, (Item Item, uint Units)[] items, Progress progress)
     {
         while (client.Last.AppliedInput == 0)
             mesh.Run(1);
@@ -139,7 +139,7 @@ public class OneThreadCraftersTests
 
     private static PlayerAction Action(PlayerActionKind kind, int number, byte times) => new(kind, Hand.Right, default, times, 0, 0, 0, (ulong)number);
 
-    internal static ActionAnswer Do(OneThreadMesh mesh, OneThreadClient client, PlayerAction action)
+    internal static ActionAnswer Do(Scenario mesh, ScriptedPlayer client, PlayerAction action)
     {
         var acts = (uint)client.Made + PlayerAction.TicksBetween;
         client.Behaviour = sequence => sequence == acts ? new PlayerInput(0, 0, 0, 0, 0, action) : default;
@@ -147,14 +147,14 @@ public class OneThreadCraftersTests
         return client.Answers[acts];
     }
 
-    private static void Settle(OneThreadMesh mesh, OneThreadClient[] clients)
+    private static void Settle(Scenario mesh, ScriptedPlayer[] clients)
     {
         foreach (var client in clients)
-            client.Stopped = true;
+            client.IsDone = true;
         mesh.Run(90 * 12);
     }
 
-    private static void AssertAsItsInputsMake(OneThreadMesh mesh, OneThreadClient client)
+    private static void AssertAsItsInputsMake(Scenario mesh, ScriptedPlayer client)
     {
         var (inventory, progress) = (new Inventory(), BegunProgress);
         foreach (var (item, units) in Begun)

@@ -7,7 +7,7 @@ using PlanetarySurvival.World.Bodies;
 namespace PlanetarySurvival.Simulation.Tests.Scenarios;
 
 /// <summary>Terrain edits that are paged out to the database and back in (rule P1). The servers keep no chunk that nothing is near.</summary>
-public class OneThreadPagingTests
+public class PagingTests
 {
     private const int Second = 90;
 
@@ -29,7 +29,7 @@ public class OneThreadPagingTests
         mesh.Run(3 * Second);
         Assert.Equal(stamps, Stamps(mesh));
         Assert.Equal(material, mesh.Material());
-        Assert.All(returned, client => OneThreadDiggersTests.AssertSameGround(mesh, client));
+        Assert.All(returned, client => DiggersTests.AssertSameGround(mesh, client));
     }
 
     [Fact]
@@ -40,20 +40,20 @@ public class OneThreadPagingTests
         var (player, material) = (region.Players[0], mesh.Material());
         var drop = EntityRecord.AtRest(new BodyId(77), Material.Stone, 1, player.Place.Offset(0, 5 * WorldPosition.UnitsPerMetre, 0)).Awake();
 
-        mesh.DatabaseAnswers = false;
+        mesh.Database.Answers = false;
         mesh.EvictTerrain();
         mesh.Lay(region.Id, drop);
         var applied = player.Inputs.Applied;
-        Array.ForEach(diggers, digger => digger.Stopped = false);
+        Array.ForEach(diggers, digger => digger.IsDone = false);
         mesh.Run(Second);
 
         Assert.Equal((applied, Vector3.Zero), (player.Inputs.Applied, Velocity()));
         Assert.True(mesh.Servers.Values.Single().Simulation.Status.PlayersAwaitingTerrain > 0);
-        mesh.DatabaseAnswers = true;
+        mesh.Database.Answers = true;
         mesh.Run(Second / 3);
         Assert.True(player.Inputs.Applied > applied);
         Assert.NotEqual(Vector3.Zero, Velocity());
-        OneThreadDiggersTests.Settle(mesh, diggers);
+        DiggersTests.Settle(mesh, diggers);
         material[(int)Material.Stone]++;
         Assert.Equal(material, mesh.Material());
         Assert.NotEmpty(world.Ground.Chunks);
@@ -66,16 +66,16 @@ public class OneThreadPagingTests
     {
         var (mesh, _) = Dug(seed: 23, servers: 1);
         var stamps = Stamps(mesh);
-        var row = mesh.ChunkRows.Values.First();
-        mesh.ChunkRows[row.Chunk] = row with { Delta = [9, 9] };
+        var row = mesh.Database.Chunks.First();
+        mesh.Database.Add(row with { Delta = [9, 9] });
 
         mesh.EvictTerrain();
         mesh.Run(5 * Second);
 
         Assert.Equal(stamps.Keys.Except([row.Chunk]), Stamps(mesh).Keys);
         Assert.Contains(new ChunkNotLoaded(row.Chunk.Region(), row.Chunk, IsDeleted: false), mesh.Happenings);
-        Assert.Equal([9, 9], mesh.ChunkRows[row.Chunk].Delta);
-        mesh.ChunkRows[row.Chunk] = row;
+        Assert.Equal([9, 9], mesh.Database.Read([row.Chunk])[0].Delta);
+        mesh.Database.Add(row);
         mesh.Run(11 * Second);
         Assert.Equal(stamps, Stamps(mesh));
     }
@@ -105,34 +105,34 @@ public class OneThreadPagingTests
         foreach (var seed in Sweep.Seeds(100, 8))
         {
             var random = new Random(seed);
-            var mesh = new OneThreadMesh(servers: 3, seed, hasDisks: seed % 2 == 0, editedChunksKept: 0) { LinkTicksMax = random.Next(0, 6) };
+            var mesh = new Scenario(servers: 3, seed, hasDisks: seed % 2 == 0, editedChunksKept: 0) { LinkTicksMax = random.Next(0, 6) };
             mesh.Run(60);
             var before = mesh.Material();
-            var clients = Enumerable.Range(1, 6).Select(i => OneThreadDiggersTests.Digger(mesh, (ulong)i)).ToArray();
+            var clients = Enumerable.Range(1, 6).Select(i => DiggersTests.Digger(mesh, (ulong)i)).ToArray();
             for (var round = 0; round < 6; round++)
             {
                 mesh.Run(random.Next(180, 300), () => mesh.EvictTerrain(_ => random.Next(60) == 0));
-                OneThreadMeshTests.Trouble(mesh, random);
+                WalkersTests.Trouble(mesh, random);
             }
 
             mesh.Run(10 * Second);
-            OneThreadDiggersTests.Settle(mesh, clients);
+            DiggersTests.Settle(mesh, clients);
             Assert.True(before.SequenceEqual(mesh.Material()), $"{mesh.At}: {string.Join(' ', before)} became {string.Join(' ', mesh.Material())}");
-            Assert.All(clients, client => OneThreadDiggersTests.AssertSameGround(mesh, client));
+            Assert.All(clients, client => DiggersTests.AssertSameGround(mesh, client));
         }
     }
 
-    private static (OneThreadMesh Mesh, OneThreadClient[] Diggers) Dug(int seed, int servers = 3)
+    private static (Scenario Mesh, ScriptedPlayer[] Diggers) Dug(int seed, int servers = 3)
     {
-        var mesh = new OneThreadMesh(servers, seed, editedChunksKept: 0);
-        var diggers = Enumerable.Range(1, 6).Select(i => OneThreadDiggersTests.Digger(mesh, (ulong)i)).ToArray();
+        var mesh = new Scenario(servers, seed, editedChunksKept: 0);
+        var diggers = Enumerable.Range(1, 6).Select(i => DiggersTests.Digger(mesh, (ulong)i)).ToArray();
         mesh.Run(10 * Second);
-        OneThreadDiggersTests.Settle(mesh, diggers);
+        DiggersTests.Settle(mesh, diggers);
         Assert.True(Stamps(mesh).Count > 3);
         return (mesh, diggers);
     }
 
-    private static void LogOut(OneThreadMesh mesh, OneThreadClient[] clients)
+    private static void LogOut(Scenario mesh, ScriptedPlayer[] clients)
     {
         mesh.Clients.Clear();
         foreach (var (node, client) in from node in mesh.Servers.Values from client in clients select (node, client))
@@ -140,7 +140,7 @@ public class OneThreadPagingTests
         mesh.Run(15 * Second);
     }
 
-    private static IEnumerable<ServerWorld> Worlds(OneThreadMesh mesh) => mesh.Servers.Values.Where(node => node.Alive).Select(node => node.Simulation.World);
+    private static IEnumerable<ServerWorld> Worlds(Scenario mesh) => mesh.Servers.Values.Where(node => node.IsAlive).Select(node => node.Simulation.World);
 
-    private static SortedDictionary<ChunkId, ulong> Stamps(OneThreadMesh mesh) => OneThreadDiggersTests.Ground(mesh);
+    private static SortedDictionary<ChunkId, ulong> Stamps(Scenario mesh) => DiggersTests.Ground(mesh);
 }

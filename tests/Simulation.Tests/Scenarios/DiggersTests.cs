@@ -10,12 +10,12 @@ namespace PlanetarySurvival.Simulation.Tests.Scenarios;
 /// carried stays the same sum, so that no edit and no item is lost or there twice.
 /// </summary>
 [Trait("Tier", "2")]
-public class OneThreadDiggersTests
+public class DiggersTests
 {
     [Fact]
     public void Players_dig_drop_and_take_and_the_material_stays_the_same()
     {
-        var mesh = new OneThreadMesh(servers: 3, seed: 11);
+        var mesh = new Scenario(servers: 3, seed: 11);
         mesh.Run(60);
         var before = mesh.Material();
         var clients = Enumerable.Range(1, 8).Select(i => Digger(mesh, (ulong)i)).ToArray();
@@ -39,7 +39,7 @@ public class OneThreadDiggersTests
     [Fact]
     public void Clients_have_the_ground_around_them_as_its_owner_has_it()
     {
-        var mesh = new OneThreadMesh(servers: 3, seed: 12);
+        var mesh = new Scenario(servers: 3, seed: 12);
         var clients = Enumerable.Range(1, 6).Select(i => Digger(mesh, (ulong)i)).ToArray();
         mesh.Run(90 * 20);
         var late = mesh.Join(99);
@@ -53,7 +53,7 @@ public class OneThreadDiggersTests
     [Fact]
     public void No_hole_closes_when_a_server_that_has_just_started_gets_a_region()
     {
-        var mesh = new OneThreadMesh(servers: 3, seed: 16);
+        var mesh = new Scenario(servers: 3, seed: 16);
         var clients = Enumerable.Range(1, 8).Select(i => Digger(mesh, (ulong)i)).ToArray();
         mesh.Run(90 * 20);
         Settle(mesh, clients);
@@ -88,7 +88,7 @@ public class OneThreadDiggersTests
     [Fact]
     public void A_copy_over_the_border_that_missed_a_change_becomes_whole_with_the_next()
     {
-        var mesh = new OneThreadMesh(servers: 3, seed: 15);
+        var mesh = new Scenario(servers: 3, seed: 15);
         var clients = Enumerable.Range(1, 8).Select(i => Digger(mesh, (ulong)i)).ToArray();
         mesh.Run(90 * 10);
         var forgotten = 0;
@@ -113,7 +113,7 @@ public class OneThreadDiggersTests
     [Fact]
     public void Of_several_who_reach_for_one_lump_in_the_same_tick_one_gets_it()
     {
-        var mesh = new OneThreadMesh(servers: 1, seed: 13);
+        var mesh = new Scenario(servers: 1, seed: 13);
         mesh.Run(200);
         var lump = mesh.AllLumps().First();
         var takers = Enumerable.Range(1, 6).Select(i => mesh.Join((ulong)i)).ToArray();
@@ -150,7 +150,7 @@ public class OneThreadDiggersTests
     [Fact]
     public void After_everything_was_killed_and_started_again_the_ground_is_as_it_was()
     {
-        var mesh = new OneThreadMesh(servers: 3, seed: 14);
+        var mesh = new Scenario(servers: 3, seed: 14);
         var clients = Enumerable.Range(1, 6).Select(i => Digger(mesh, (ulong)i)).ToArray();
         mesh.Run(90 * 20);
         Settle(mesh, clients);
@@ -176,7 +176,7 @@ public class OneThreadDiggersTests
         foreach (var seed in Sweep.Seeds(firstSeed, seeds))
         {
             var random = new Random(seed);
-            var mesh = new OneThreadMesh(servers: 3, seed) { LinkTicksMax = random.Next(0, 6), DatabaseTicksMax = random.Next(1, 10) };
+            var mesh = new Scenario(servers: 3, seed) { LinkTicksMax = random.Next(0, 6), DatabaseTicksMax = random.Next(1, 10) };
             mesh.Run(60);
             var before = mesh.Material();
             var clients = Enumerable.Range(1, 6).Select(i => Digger(mesh, (ulong)i)).ToArray();
@@ -184,7 +184,7 @@ public class OneThreadDiggersTests
             for (var round = 0; round < 6; round++)
             {
                 mesh.Run(random.Next(90, 300));
-                OneThreadMeshTests.Trouble(mesh, random);
+                WalkersTests.Trouble(mesh, random);
             }
 
             mesh.Run(90 * 10);
@@ -194,16 +194,16 @@ public class OneThreadDiggersTests
         }
     }
 
-    internal static void Settle(OneThreadMesh mesh, OneThreadClient[] clients)
+    internal static void Settle(Scenario mesh, ScriptedPlayer[] clients)
     {
         foreach (var client in clients)
-            client.Stopped = true;
+            client.IsDone = true;
         mesh.Run(90 * 8);
         Assert.All(clients, client => Assert.True(
             client.Made == client.Last.AppliedInput, $"{mesh.At}: {client.Id} applied {client.Last.AppliedInput} of {client.Made}"));
     }
 
-    internal static void AssertSameGround(OneThreadMesh mesh, OneThreadClient client)
+    internal static void AssertSameGround(Scenario mesh, ScriptedPlayer client)
     {
         var place = WorldPosition.From(client.Last.Region.Origin, client.Last.Body.Position);
         var near = Ground(mesh).Where(chunk => chunk.Key.Origin.DistanceMetres(place) < 40).ToArray();
@@ -217,14 +217,14 @@ public class OneThreadDiggersTests
     }
 
     /// <summary>What servers have of the ground of others.</summary>
-    private static IEnumerable<(ServerWorld World, ChunkId Chunk, ServerWorld Owner)> Copies(OneThreadMesh mesh) =>
+    private static IEnumerable<(ServerWorld World, ChunkId Chunk, ServerWorld Owner)> Copies(Scenario mesh) =>
         from owned in mesh.Acting()
         from node in mesh.Servers.Values
         where node.Simulation.World != owned.World
         from chunk in node.Simulation.World.Ground.Of(owned.Region.Id)
         select (node.Simulation.World, chunk, owned.World);
 
-    internal static SortedDictionary<ChunkId, ulong> Ground(OneThreadMesh mesh)
+    internal static SortedDictionary<ChunkId, ulong> Ground(Scenario mesh)
     {
         var ground = new SortedDictionary<ChunkId, ulong>();
         foreach (var (world, region) in mesh.Acting())
@@ -236,13 +236,13 @@ public class OneThreadDiggersTests
         return ground;
     }
 
-    private static int Done(OneThreadClient client, PlayerActionKind kind) => Refusals(client, kind).Count(refusal => refusal == ActionRefusal.None);
+    private static int Done(ScriptedPlayer client, PlayerActionKind kind) => Refusals(client, kind).Count(refusal => refusal == ActionRefusal.None);
 
-    private static IEnumerable<ActionRefusal> Refusals(OneThreadClient client, PlayerActionKind kind) =>
+    private static IEnumerable<ActionRefusal> Refusals(ScriptedPlayer client, PlayerActionKind kind) =>
         client.Answers.Values.Where(answer => client.Input(answer.Sequence).Action.Kind == kind).Select(answer => answer.Refusal);
 
     /// <summary>Walks about and does something with its hands every 20th tick.</summary>
-    internal static OneThreadClient Digger(OneThreadMesh mesh, ulong id)
+    internal static ScriptedPlayer Digger(Scenario mesh, ulong id)
     {
         var client = mesh.Join(id);
         client.Behaviour = sequence =>

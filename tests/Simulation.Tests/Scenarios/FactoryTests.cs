@@ -6,7 +6,7 @@ namespace PlanetarySurvival.Simulation.Tests.Scenarios;
 
 /// <summary>Machines go on working, whoever has their regions, wherever the borders lie and whether or not anybody is near.</summary>
 [Trait("Tier", "2")]
-public class OneThreadFactoryTests
+public class FactoryTests
 {
     private const uint IronPerPlate = 8;
     private const int SecondsPerPlate = 10;
@@ -26,7 +26,7 @@ public class OneThreadFactoryTests
     [InlineData("where four regions meet", 3)]
     public void Iron_becomes_plates(string site, int servers)
     {
-        var mesh = new OneThreadMesh(servers, seed: 51);
+        var mesh = new Scenario(servers, seed: 51);
         var factory = Build(mesh, site);
 
         factory.Put(10);
@@ -43,7 +43,7 @@ public class OneThreadFactoryTests
     [InlineData("where four regions meet", 3, 82)]
     public void Who_comes_back_finds_what_was_made_meanwhile(string site, int servers, int secondsToCatchUp)
     {
-        var mesh = new OneThreadMesh(servers, seed: 52);
+        var mesh = new Scenario(servers, seed: 52);
         var factory = Build(mesh, site);
         factory.Put(200);
         factory.Leave();
@@ -60,13 +60,13 @@ public class OneThreadFactoryTests
     [MemberData(nameof(Troubles))]
     public void Whatever_happens_to_the_region_its_machines_go_on(string site, string what)
     {
-        var mesh = new OneThreadMesh(servers: 3, seed: 53, hasDisks: true);
+        var mesh = new Scenario(servers: 3, seed: 53, hasDisks: true);
         var factory = Build(mesh, site);
         factory.Put(100);
         mesh.Run(90 * 20);
 
         var region = mesh.Acting().Single(owned => owned.Region.Entities.TryGet(new(factory.Smelter), out _)).Region.Id;
-        OneThreadBuildersTests.Afflict(mesh, region, what);
+        BuildersTests.Afflict(mesh, region, what);
         mesh.Run(90 * 40);
 
         AssertMade(factory, iron: 6400, seconds: 60);
@@ -77,10 +77,10 @@ public class OneThreadFactoryTests
     [InlineData(300)]
     public void A_network_does_not_catch_up_without_the_generator_of_a_neighbour_that_is_late(int secondsBehind)
     {
-        var mesh = new OneThreadMesh(servers: 3, seed: 58, hasDisks: true);
+        var mesh = new Scenario(servers: 3, seed: 58, hasDisks: true);
         var factory = Build(mesh, "with a border before the generator");
         factory.Put(100);
-        OneThreadJournalTests.KillAll(mesh);
+        TotalCrashTests.KillAll(mesh);
         mesh.Time += TimeSpan.FromSeconds(secondsBehind);
         mesh.Carries = (_, _, frame) => (PeerFrameKind)frame[0] != PeerFrameKind.Entities;
         mesh.Run(90 * 4);
@@ -102,7 +102,7 @@ public class OneThreadFactoryTests
     [InlineData(3600, ActionRefusal.None)]
     public void A_network_across_a_border_catches_up_before_it_is_used_unless_that_takes_long(int secondsBehind, ActionRefusal refusal)
     {
-        var mesh = new OneThreadMesh(servers: 3, seed: 56);
+        var mesh = new Scenario(servers: 3, seed: 56);
         var factory = Build(mesh, "with a border before the generator");
         factory.Put(100);
         factory.Owner.Use(factory.Smelter, PlayerActionKind.Store);
@@ -110,8 +110,8 @@ public class OneThreadFactoryTests
 
         mesh.Time += TimeSpan.FromSeconds(secondsBehind);
 
-        Assert.Equal(refusal, OneThreadCraftersTests.Do(mesh, factory.Owner.Client, look).Refusal);
-        Assert.Equal(ActionRefusal.None, OneThreadCraftersTests.Do(mesh, factory.Owner.Client, look).Refusal);
+        Assert.Equal(refusal, CraftersTests.Do(mesh, factory.Owner.Client, look).Refusal);
+        Assert.Equal(ActionRefusal.None, CraftersTests.Do(mesh, factory.Owner.Client, look).Refusal);
     }
 
     [Theory]
@@ -119,7 +119,7 @@ public class OneThreadFactoryTests
     [InlineData(false)]
     public void A_conveyor_waits_for_a_neighbour_that_is_cut_off_or_of_an_earlier_release(bool isCutOff)
     {
-        var mesh = new OneThreadMesh(servers: 3, seed: 54, hasDisks: true);
+        var mesh = new Scenario(servers: 3, seed: 54, hasDisks: true);
         var factory = Build(mesh, "with a border before the smelter");
         factory.Put(10);
         var isAway = true;
@@ -141,7 +141,7 @@ public class OneThreadFactoryTests
         }
     }
 
-    private static Factory Build(OneThreadMesh mesh, string site)
+    private static Factory Build(Scenario mesh, string site)
     {
         var factory = new Factory(mesh, site switch
         {

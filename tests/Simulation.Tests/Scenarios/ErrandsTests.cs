@@ -7,14 +7,14 @@ using PlanetarySurvival.Simulation.State;
 namespace PlanetarySurvival.Simulation.Tests.Scenarios;
 
 /// <summary>Players who stand in one region and dig, fill and take in the next.</summary>
-public class OneThreadErrandsTests
+public class ErrandsTests
 {
     [Theory]
     [InlineData(1)]
     [InlineData(3)]
     public void Who_reaches_over_a_face_digs_fills_and_takes_there(int servers)
     {
-        var mesh = new OneThreadMesh(servers, seed: 31);
+        var mesh = new Scenario(servers, seed: 31);
         mesh.Run(100);
         var before = mesh.Material();
         var (client, way) = StandingBeforeTheFace(mesh);
@@ -45,7 +45,7 @@ public class OneThreadErrandsTests
     [Fact]
     public void Who_reaches_for_what_cannot_be_reached_is_told_and_keeps_everything()
     {
-        var mesh = new OneThreadMesh(servers: 3, seed: 32);
+        var mesh = new Scenario(servers: 3, seed: 32);
         mesh.Run(100);
         var (client, way) = StandingBeforeTheFace(mesh);
         Do(mesh, client, new PlayerAction(PlayerActionKind.Dig, Hand.Right, default, 8, 0, 0, 3000, 0));
@@ -64,7 +64,7 @@ public class OneThreadErrandsTests
     [InlineData(true)]
     public void A_dig_or_fill_either_moves_material_or_is_refused_and_changes_no_terrain(bool isBeyondTheFace)
     {
-        var mesh = new OneThreadMesh(servers: 1, seed: 33);
+        var mesh = new Scenario(servers: 1, seed: 33);
         mesh.Run(100);
         var (client, way) = StandingBeforeTheFace(mesh);
         var x = isBeyondTheFace ? way : (short)(-way / 2);
@@ -101,7 +101,7 @@ public class OneThreadErrandsTests
         foreach (var seed in Sweep.Seeds(firstSeed, seeds))
         {
             var random = new Random(seed);
-            var mesh = new OneThreadMesh(servers: 3, seed) { LinkTicksMax = random.Next(0, 6), DatabaseTicksMax = random.Next(1, 10) };
+            var mesh = new Scenario(servers: 3, seed) { LinkTicksMax = random.Next(0, 6), DatabaseTicksMax = random.Next(1, 10) };
             mesh.Run(60);
             var before = mesh.Material();
             var clients = Enumerable.Range(1, 6).Select(i => Reacher(mesh, (ulong)i)).ToArray();
@@ -109,11 +109,11 @@ public class OneThreadErrandsTests
             for (var round = 0; round < 6; round++)
             {
                 mesh.Run(random.Next(30, 200));
-                OneThreadMeshTests.Trouble(mesh, random);
+                WalkersTests.Trouble(mesh, random);
             }
 
             mesh.Run(90 * 10);
-            OneThreadDiggersTests.Settle(mesh, clients);
+            DiggersTests.Settle(mesh, clients);
             Assert.True(before.SequenceEqual(mesh.Material()), $"{mesh.At}: {string.Join(' ', before)} became {string.Join(' ', mesh.Material())}");
             done += clients.Sum(client => client.Answers.Values.Count(answer => answer.Refusal == ActionRefusal.None));
         }
@@ -122,7 +122,7 @@ public class OneThreadErrandsTests
     }
 
     /// <summary>Walks a little to and fro, and works 4 m away.</summary>
-    private static OneThreadClient Reacher(OneThreadMesh mesh, ulong id)
+    private static ScriptedPlayer Reacher(Scenario mesh, ulong id)
     {
         var client = mesh.Join(id);
         client.Behaviour = sequence =>
@@ -147,7 +147,7 @@ public class OneThreadErrandsTests
 
     /// <summary>Three metres before the face between east and west, in its own region.</summary>
     /// <returns>The client, and the way over the face: 4.6 m in units.</returns>
-    internal static (OneThreadClient Client, short Way) StandingBeforeTheFace(OneThreadMesh mesh)
+    internal static (ScriptedPlayer Client, short Way) StandingBeforeTheFace(Scenario mesh)
     {
         var client = mesh.Join(1);
         mesh.Run(60);
@@ -162,7 +162,7 @@ public class OneThreadErrandsTests
     private static Material Most(Inventory inventory) => (Material)Enumerable.Range(0, Inventory.MaterialCount).MaxBy(i => inventory[i]);
 
     /// <summary>One action, and its answer.</summary>
-    internal static ActionAnswer Do(OneThreadMesh mesh, OneThreadClient client, PlayerAction action)
+    internal static ActionAnswer Do(Scenario mesh, ScriptedPlayer client, PlayerAction action)
     {
         var sequence = (uint)client.Made + 20;
         client.Behaviour = now => now == sequence ? new PlayerInput(0, 0, 0, 0, 0, action) : default;

@@ -8,7 +8,7 @@ using PlanetarySurvival.World.Content;
 namespace PlanetarySurvival.Simulation.Tests.Scenarios;
 
 /// <summary>Players who stand together and give each other what they carry.</summary>
-public class OneThreadTradersTests
+public class TradersTests
 {
     private static readonly Item Motor = GameContent.Standard.Items.Single(kind => kind.Name == "motor").Item;
     private static readonly Goods Iron = new(Material.Iron, 2);
@@ -23,7 +23,7 @@ public class OneThreadTradersTests
     [InlineData(3, -1.8f, 0.6f)]
     public void Who_offers_and_who_accepts_have_what_was_agreed_also_over_a_face(int servers, float east, float west)
     {
-        var mesh = new OneThreadMesh(servers, seed: 41);
+        var mesh = new Scenario(servers, seed: 41);
         var (ada, bob) = Together(mesh, east, west);
         var isOverFace = east * west < 0;
         Assert.Equal(isOverFace, ada.Last.Region != bob.Last.Region);
@@ -44,7 +44,7 @@ public class OneThreadTradersTests
     [Fact]
     public void A_gift_needs_no_answer_and_who_asks_for_one_may_get_it()
     {
-        var mesh = new OneThreadMesh(servers: 3, seed: 42);
+        var mesh = new Scenario(servers: 3, seed: 42);
         var (ada, bob) = Together(mesh, 0.6f, -1.8f);
 
         Assert.Equal((ActionRefusal.None, 128u), Trade(mesh, ada, bob, Iron, default) is var given ? (given.Refusal, given.Spent) : default);
@@ -60,7 +60,7 @@ public class OneThreadTradersTests
     [Fact]
     public void Two_who_offer_at_once_over_a_face_meet_on_one_side()
     {
-        var mesh = new OneThreadMesh(servers: 3, seed: 43);
+        var mesh = new Scenario(servers: 3, seed: 43);
         var (ada, bob) = Together(mesh, 1.2f, -1.2f);
         for (var tries = 0; tries < 3; tries++)
         {
@@ -77,7 +77,7 @@ public class OneThreadTradersTests
     [Fact]
     public void What_cannot_be_traded_is_refused_and_changes_nothing()
     {
-        var mesh = new OneThreadMesh(servers: 3, seed: 44);
+        var mesh = new Scenario(servers: 3, seed: 44);
         var (ada, bob) = Together(mesh, 20, 22);
         var far = mesh.Join(3);
         mesh.Run(200);
@@ -105,7 +105,7 @@ public class OneThreadTradersTests
     [Fact]
     public void An_offer_that_is_old_or_another_one_now_or_that_cannot_be_kept_is_not_accepted()
     {
-        var mesh = new OneThreadMesh(servers: 1, seed: 45);
+        var mesh = new Scenario(servers: 1, seed: 45);
         var (ada, bob) = Together(mesh, 20, 22);
 
         Trade(mesh, ada, bob, Iron, Motors);
@@ -137,7 +137,7 @@ public class OneThreadTradersTests
         var swapped = new HashSet<bool>();
         for (var moment = PlayerAction.TicksBetween; moment < 55; moment += Soak.Or(9, 1))
         {
-            var mesh = new OneThreadMesh(servers: 3, seed: moment) { LinkTicksMax = 2 };
+            var mesh = new Scenario(servers: 3, seed: moment) { LinkTicksMax = 2 };
             var (ada, bob) = !overFace ? Together(mesh, 20, 22) : moment % 2 == 0 ? Together(mesh, 0.6f, -1.8f) : Together(mesh, 1.8f, -0.6f);
             var (offers, accepts) = ((uint)ada.Made + PlayerAction.TicksBetween, (uint)bob.Made + PlayerAction.TicksBetween + 26);
             ada.Behaviour = sequence => sequence == offers || sequence == offers + 20 ? Input(PlayerAction.Trade(bob.Id, Iron, Motors)) : default;
@@ -159,7 +159,7 @@ public class OneThreadTradersTests
         {
             for (var moment = 40; moment < 44; moment++)
             {
-                var mesh = new OneThreadMesh(servers: 3, seed: moment) { LinkTicksMax = 2 };
+                var mesh = new Scenario(servers: 3, seed: moment) { LinkTicksMax = 2 };
                 var (ada, bob) = Together(mesh, 0.8f, 1.8f);
                 var (home, offers, digs, accepts) = (ada.Last.Region, (uint)ada.Made + 15, (uint)ada.Made + leaves, (uint)bob.Made + 40);
                 ada.Behaviour = sequence => sequence == offers ? Input(PlayerAction.Trade(bob.Id, Iron, Motors))
@@ -178,12 +178,12 @@ public class OneThreadTradersTests
     [Fact]
     public void The_database_never_has_one_side_of_a_swap()
     {
-        var mesh = new OneThreadMesh(servers: 1, seed: 47);
+        var mesh = new Scenario(servers: 1, seed: 47);
         var (ada, bob) = Together(mesh, 20, 22);
         Trade(mesh, ada, bob, Iron, Motors);
         Act(bob, PlayerAction.Trade(ada.Id, Motors, Iron));
         var motors = new HashSet<(uint, uint)>();
-        mesh.Run(90, () => motors.Add((mesh.RowOf(ada.Id)!.Inventory[Motor.Number], mesh.RowOf(bob.Id)!.Inventory[Motor.Number])));
+        mesh.Run(90, () => motors.Add((mesh.Database.Find(ada.Id)!.Inventory[Motor.Number], mesh.Database.Find(bob.Id)!.Inventory[Motor.Number])));
 
         Assert.Equal([(0u, 10u), (3u, 7u)], motors);
     }
@@ -191,11 +191,11 @@ public class OneThreadTradersTests
     [Fact]
     public void What_was_swapped_is_so_after_everything_was_killed_and_started_again()
     {
-        var mesh = new OneThreadMesh(servers: 3, seed: 46, hasDisks: true);
+        var mesh = new Scenario(servers: 3, seed: 46, hasDisks: true);
         var (ada, bob) = Together(mesh, 0.6f, -1.8f);
         Trade(mesh, ada, bob, Iron, Motors);
         Trade(mesh, bob, ada, Motors, Iron);
-        OneThreadJournalTests.KillAll(mesh);
+        TotalCrashTests.KillAll(mesh);
         mesh.Run(90 * 15);
 
         Assert.True(mesh.Replays > 0);
@@ -210,7 +210,7 @@ public class OneThreadTradersTests
         foreach (var seed in seeds)
         {
             var random = new Random(seed);
-            var mesh = new OneThreadMesh(servers: 3, seed) { LinkTicksMax = random.Next(0, 6), DatabaseTicksMax = random.Next(1, 10) };
+            var mesh = new Scenario(servers: 3, seed) { LinkTicksMax = random.Next(0, 6), DatabaseTicksMax = random.Next(1, 10) };
             var (ada, bob) = Together(mesh, 1, -1);
             var before = mesh.Material();
             Trader(ada, bob);
@@ -218,11 +218,11 @@ public class OneThreadTradersTests
             for (var round = 0; round < 6; round++)
             {
                 mesh.Run(random.Next(30, 300));
-                OneThreadMeshTests.Trouble(mesh, random);
+                WalkersTests.Trouble(mesh, random);
             }
 
             mesh.Run(90 * 10);
-            OneThreadDiggersTests.Settle(mesh, [ada, bob]);
+            DiggersTests.Settle(mesh, [ada, bob]);
             Assert.True(before.SequenceEqual(mesh.Material()), $"{mesh.At}: {string.Join(' ', before)} became {string.Join(' ', mesh.Material())}");
             done += ada.Offers.Concat(bob.Offers).Count(offer => offer.IsDone);
         }
@@ -231,7 +231,7 @@ public class OneThreadTradersTests
     }
 
     /// <summary>Walks a little to and fro over the face; offers, accepts what was offered last, or gives.</summary>
-    private static void Trader(OneThreadClient client, OneThreadClient other) => client.Behaviour = sequence =>
+    private static void Trader(ScriptedPlayer client, ScriptedPlayer other) => client.Behaviour = sequence =>
     {
         var way = (ushort)(sequence / 180 % 2 * 32768 + 16384);
         var random = new Random((int)(sequence + client.Id.Value));
@@ -243,7 +243,7 @@ public class OneThreadTradersTests
     };
 
     /// <summary>Ada with 1000 units of iron and Bob with ten motors, east and west of the face at 0 by so many metres.</summary>
-    internal static (OneThreadClient Ada, OneThreadClient Bob) Together(OneThreadMesh mesh, float ada, float bob)
+    internal static (ScriptedPlayer Ada, ScriptedPlayer Bob) Together(Scenario mesh, float ada, float bob)
     {
         var clients = (Ada: mesh.Join(1), Bob: mesh.Join(2));
         clients.Ada.Trades = clients.Bob.Trades = true;
@@ -263,7 +263,7 @@ public class OneThreadTradersTests
         return clients;
     }
 
-    private static void Carry(OneThreadMesh mesh, OneThreadClient client, Item item, uint units)
+    private static void Carry(Scenario mesh, ScriptedPlayer client, Item item, uint units)
     {
         var player = PlayerOf(mesh, client);
         player.Inventory[item.Number] = units;
@@ -271,7 +271,7 @@ public class OneThreadTradersTests
     }
 
     /// <summary>Kills the owner of a region, whose backup has not heard of its last ticks.</summary>
-    private static void Die(OneThreadMesh mesh, RegionId region)
+    private static void Die(Scenario mesh, RegionId region)
     {
         var view = mesh.Regions.Single(view => view.Region == region);
         mesh.Cut(view.Owner!, view.Backup!, 1000);
@@ -280,47 +280,47 @@ public class OneThreadTradersTests
     }
 
     /// <summary>Whether the swap has happened in the end.</summary>
-    private static bool AssertBothOrNeither(OneThreadMesh mesh, OneThreadClient ada, OneThreadClient bob)
+    private static bool AssertBothOrNeither(Scenario mesh, ScriptedPlayer ada, ScriptedPlayer bob)
     {
         mesh.Run(30);
-        OneThreadDiggersTests.Settle(mesh, [ada, bob]);
+        DiggersTests.Settle(mesh, [ada, bob]);
         var carried = Carried(mesh, ada, bob);
         Assert.True(carried == (872u, 3u, 128u, 7u) || carried == (1000u, 0u, 0u, 10u), $"{mesh.At}: {carried}");
         return carried.AdasMotors > 0;
     }
 
     /// <summary>Puts a player onto the ground, so many metres east of the face.</summary>
-    private static void Stand(OneThreadMesh mesh, OneThreadClient client, float metres)
+    private static void Stand(Scenario mesh, ScriptedPlayer client, float metres)
     {
         var (player, planet) = (PlayerOf(mesh, client), mesh.Servers.Values.First().Simulation.World.Planet);
         var place = planet.Surface(WorldPosition.FromMetres(metres, planet.RadiusMetres, 20));
         player.Body = player.Body with { Position = place.RelativeTo(player.Region.Origin), Velocity = default };
     }
 
-    private static Player PlayerOf(OneThreadMesh mesh, OneThreadClient client) =>
+    private static Player PlayerOf(Scenario mesh, ScriptedPlayer client) =>
         mesh.Acting().SelectMany(owned => owned.Region.Players).Single(player => player.Id == client.Id);
 
-    private static (uint AdasIron, uint AdasMotors, uint BobsIron, uint BobsMotors) Carried(OneThreadMesh mesh, OneThreadClient ada, OneThreadClient bob)
+    private static (uint AdasIron, uint AdasMotors, uint BobsIron, uint BobsMotors) Carried(Scenario mesh, ScriptedPlayer ada, ScriptedPlayer bob)
     {
         var (adas, bobs) = (PlayerOf(mesh, ada).Inventory, PlayerOf(mesh, bob).Inventory);
         return (adas[(int)Material.Iron], adas[Motor.Number], bobs[(int)Material.Iron], bobs[Motor.Number]);
     }
 
     /// <summary>Trades, and once more if one of the two had to go over first.</summary>
-    private static ActionAnswer Trade(OneThreadMesh mesh, OneThreadClient client, OneThreadClient other, Goods given, Goods asked)
+    private static ActionAnswer Trade(Scenario mesh, ScriptedPlayer client, ScriptedPlayer other, Goods given, Goods asked)
     {
         var action = PlayerAction.Trade(other.Id, given, asked);
         return Do(mesh, client, action) is { Refusal: not ActionRefusal.Elsewhere } answer ? answer : Do(mesh, client, action);
     }
 
-    private static ActionAnswer Do(OneThreadMesh mesh, OneThreadClient client, PlayerAction action)
+    private static ActionAnswer Do(Scenario mesh, ScriptedPlayer client, PlayerAction action)
     {
         var sequence = Act(client, action);
         mesh.Run(60);
         return client.Answers[sequence];
     }
 
-    private static uint Act(OneThreadClient client, PlayerAction action)
+    private static uint Act(ScriptedPlayer client, PlayerAction action)
     {
         var acts = (uint)client.Made + PlayerAction.TicksBetween;
         client.Behaviour = sequence => sequence == acts ? Input(action) : default;

@@ -1,0 +1,129 @@
+using Google.Protobuf;
+using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Status;
+using PlanetarySurvival.Simulation.Transfers;
+using Wire = PlanetarySurvival.Contracts.Mesh;
+
+namespace PlanetarySurvival.GameServer.Mesh;
+
+// Heartbeats: five to ten a second, and more while players wait for a lease.
+internal partial class ServerNode
+{
+    private const long Interval = 100_000;
+    private const long CalmInterval = 200_000;
+    private const long HurriedInterval = 15_000;
+
+    /// <summary>After so many replies without news, heartbeats take the calm interval.</summary>
+    private const int CalmAfter = 5;
+
+    /// <summary>A slow reply must not delay the next request.</summary>
+    private const int HeartbeatsAwaitedMax = 2;
+
+    private const long WantedFor = 60_000_000;
+    private const int WantedMax = 64;
+
+    private readonly Dictionary<RegionId, long> _wantedUntil = [];
+
+    // By request: the map that the reply's delta builds on.
+    private readonly Dictionary<ulong, MeshView> _knownMaps = [];
+    private ulong _lastRequest;
+    private long _heartbeatSentAt;
+    private int _routineReplies;
+    private bool _isMapUnreadable;
+
+    /// <summary>Measures the process's load, given its players.</summary>
+    public Func<int, Wire.Load> Load { get; set; } = players => new Wire.Load { Players = (uint)players };
+
+    /// <summary>Has a region activated in which a player is about to log in. At the limit, it waits for the gateway's next call.</summary>
+    public void Want(RegionId region, long now)
+    {
+        if (_wantedUntil.Count < WantedMax || _wantedUntil.ContainsKey(region))
+            _wantedUntil[region] = now + WantedFor;
+    }
+
+    private void SendHeartbeat()
+    {
+        var status = simulation.Status;
+        var isCalm = _routineReplies >= CalmAfter && !IsDraining && status.Relay.Count + status.Unreachable.Count == 0;
+        var interval = status.ExpectsRegion ? HurriedInterval : isCalm ? CalmInterval : Interval;
+        if (!IsRegistered || Awaited<Wire.HeartbeatRequest>() >= HeartbeatsAwaitedMax ||
+            !IsDue(_heartbeatSentAt + interval))
+            return;
+
+        foreach (var (region, _) in _wantedUntil.Where(wanted => wanted.Value <= _now))
+            _wantedUntil.Remove(region);
+        _heartbeatSentAt = _now;
+        _nextStep = Math.Min(_nextStep, _now + interval);
+        Call(Heartbeat(status, _knownMaps[++_lastRequest] = _isMapUnreadable ? MeshView.Empty : inbox.Map));
+    }
+
+    private Wire.HeartbeatRequest Heartbeat(SimulationStatus status, MeshView known) => new()
+    {
+        Server = _self.Server,
+        Incarnation = _self.Incarnation,
+        Request = _lastRequest,
+        Load = Load(status.Players),
+        Counters = Counters(),
+        MapRevision = known.Revision,
+        MapMark = known.Mark,
+        Draining = IsDraining,
+        Urgent = status.ExpectsRegion || IsDraining,
+        Zone = options.Zone,
+        AppliedRevision = status.MapRevision,
+        FollowsAdvice = true,
+        LeaseMilliseconds = (uint)Math.Ceiling(NamedLease.TotalMilliseconds),
+        Database = (Wire.DatabaseContact)status.Database,
+        Unreachable = { status.Unreachable },
+        Relay = { status.Relay.Select(one => new Wire.RelayedFrame { Server = one.Server, Payload = ByteString.CopyFrom(one.Payload) }) },
+        Regions = { (IsTicking ? status.Regions : []).Where(region => !region.IsProvisional).Select(Held) },
+        Expected = { (IsTicking ? status.Expected : []).Select(expected => Pair(expected.Region, expected.Epoch)) },
+        Wanted = { status.Wanted.Union(_wantedUntil.Keys).Select(region => region.Packed) },
+        Playing = { status.Playing.Select(player => player.Value) },
+    };
+
+    private void OnHeartbeat(CallCoordinator call, Wire.HeartbeatRequest request, Wire.HeartbeatReply? reply)
+    {
+        _knownMaps.Remove(request.Request, out var known);
+        var isRoutine = reply is { Ok: true, Map: null, Relay.Count: 0, ReplicaChanges.Count: 0 };
+        _routineReplies = isRoutine ? Math.Min(_routineReplies + 1, CalmAfter) : 0;
+        if (reply is not { Ok: true } || reply.Request != request.Request)
+        {
+            if (reply is not { Unknown: true })
+                TurnFrom(call.Coordinator, reply?.Leadership);
+            else if (IsRegistered)
+                _membership = Membership.Registering;
+            return;
+        }
+
+        MeshView? map = null;
+        if (reply.Map is not null && (_isMapUnreadable = !TryReadMap(reply.Map, known!, out map)))
+        {
+            // Leases count only with the map that they were granted for. The next request asks for the whole map.
+            LogMapUnreadable(_logger, options.Coordinators[call.Coordinator], reply.Map.Revision);
+            return;
+        }
+
+        _leaderHeardAt = _now;
+        inbox.Add(
+            map, Grants(request, reply, LeaseStart(call.SentAt, _now)),
+            [.. reply.Relay.Select(frame => new RelayedFrame(frame.Server, frame.Payload.ToByteArray()))],
+            new TimedAdvice(MeshMapReading.Advice(reply), call.SentAt, _now));
+    }
+
+    protected virtual bool TryReadMap(Wire.MeshMap map, MeshView known, out MeshView? view) => MeshMapReading.TryRead(map, known, out view);
+
+    private static Wire.RegionEpoch Pair(RegionId region, ulong epoch) => new() { Region = region.Packed, Epoch = epoch };
+
+    private static Wire.HeldRegion Held(RegionStatus region) => new()
+    {
+        Region = region.Region.Packed,
+        Epoch = region.Epoch,
+        Players = (uint)region.Players,
+        PreparedChange = region.PreparedChange,
+        SyncedBackup = region.SyncedBackup == default ? ByteString.Empty : ByteString.CopyFrom(region.SyncedBackup.ToByteArray()),
+    };
+
+    [LoggerMessage(2142, LogLevel.Error, "Ignored an unreadable region map (revision {Revision}) from the coordinator at {Address}.")]
+    private static partial void LogMapUnreadable(ILogger logger, string address, ulong revision);
+}

@@ -1,0 +1,55 @@
+using Google.Protobuf;
+using PlanetarySurvival.MeshCoordinator.Leadership;
+using PlanetarySurvival.MeshCoordinator.Leases;
+using PlanetarySurvival.MeshCoordinator.Mesh;
+using PlanetarySurvival.MeshCoordinator.Voting;
+using Wire = PlanetarySurvival.Contracts.Mesh;
+
+namespace PlanetarySurvival.MeshCoordinator.Registration;
+
+/// <summary>Writes the replies to game servers, for the gRPC service and the simulator.</summary>
+internal static class MeshReplies
+{
+    /// <summary>The state is null if the registration was not committed.</summary>
+    public static Wire.RegisterReply Register(Holder holder, MeshState? state, Wire.Leadership leadership)
+    {
+        if (state is null || state.IsLive(holder.Incarnation))
+            return new Wire.RegisterReply { Ok = state is not null, Leadership = leadership };
+
+        var isRetired = state.Retired.Contains(holder.Incarnation);
+        var problem = isRetired
+            ? $"This incarnation of {holder.Server} was replaced, has left, or was reported dead. " +
+                "Restart the server to get a new incarnation."
+            : $"The mesh has reached its limit of {state.Servers.Count} servers.";
+        return new Wire.RegisterReply { Problem = problem, Retired = isRetired, Leadership = leadership };
+    }
+
+    /// <summary>The answer is null if this coordinator does not lead.</summary>
+    public static Wire.HeartbeatReply Heartbeat(
+        Wire.HeartbeatRequest request, HeartbeatAnswer? answer, MeshMapView maps, Wire.Leadership leadership)
+    {
+        var reply = new Wire.HeartbeatReply { Request = request.Request, Leadership = leadership };
+        if (answer is null)
+            return reply;
+
+        reply.Ok = answer.IsKnown;
+        reply.Unknown = !answer.IsKnown;
+        reply.Map = maps.IfNewer(answer.State, request.MapRevision, request.MapMark);
+        reply.Advises = true;
+        reply.OthersReachDatabase = answer.OthersReachDatabase;
+        reply.ReplicaChanges.AddRange(answer.ReplicaChanges.Select(MeshMapView.Entry));
+        foreach (var (sender, payload) in answer.Relayed)
+            reply.Relay.Add(new Wire.RelayedFrame { Server = sender, Payload = UnsafeByteOperations.UnsafeWrap(payload) });
+        foreach (var (asked, decision) in answer.Leases)
+            reply.Leases.Add(new Wire.Lease { Region = asked.Region.Packed, Epoch = asked.Epoch, Answer = Answer(decision) });
+        return reply;
+    }
+
+    private static Wire.LeaseAnswer Answer(LeaseDecision decision) => decision switch
+    {
+        LeaseDecision.Granted => Wire.LeaseAnswer.Granted,
+        LeaseDecision.Refused => Wire.LeaseAnswer.Refused,
+        LeaseDecision.Reserved => Wire.LeaseAnswer.Reserved,
+        _ => Wire.LeaseAnswer.NotYet,
+    };
+}

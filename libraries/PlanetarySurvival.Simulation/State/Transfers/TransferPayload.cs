@@ -1,0 +1,78 @@
+using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Game;
+using PlanetarySurvival.World.Bodies;
+
+namespace PlanetarySurvival.Simulation.State;
+
+/// <summary>
+/// What the entity in a transfer is to its target. Only the commit says so. The source's next owner takes it for an <see cref="Entity"/>:
+/// it then has arrived already, or stays where it is.
+/// </summary>
+/// <remarks>
+/// On the wire: player (8), sequence (4), size (1), X, Y, Z (24), with zeros where a kind has no such field. The unearned units are in X.
+/// From link version 7 on, who dropped the entity (8) and the structure (8) may follow.
+/// </remarks>
+internal abstract record TransferPayload
+{
+    /// <summary>An entity that goes on in the target region.</summary>
+    public sealed record Entity : TransferPayload;
+
+    /// <summary>A message of the game, which the target delivers.</summary>
+    public sealed record Message : TransferPayload;
+
+    /// <summary>Items for a player, who asked for them with that input. Unearned units give no experience.</summary>
+    public sealed record Items(PlayerId Player, uint Sequence, uint UnearnedUnits = 0) : TransferPayload;
+
+    /// <summary>Material with which a player fills a ball. Its size is the radius in 1/16 m.</summary>
+    public sealed record Fill(PlayerId Player, uint Sequence, byte Size, WorldPosition Place) : TransferPayload;
+
+    /// <summary>A conveyor's load for a structure.</summary>
+    public sealed record Parcel(BodyId Structure, WorldPosition Place) : TransferPayload;
+
+    /// <summary>The player that the items belong to; none for the other kinds.</summary>
+    public PlayerId Owner => (this as Items)?.Player ?? (this as Fill)?.Player ?? default;
+
+    /// <summary>Where it is used; null if that is where the entity is.</summary>
+    public WorldPosition? Destination => (this as Fill)?.Place ?? (this as Parcel)?.Place;
+
+    public static TransferPayload Read(ref WireReader reader, out EntityRecord entity)
+    {
+        entity = EntityFormat.Read(ref reader);
+        var fill = new Fill(
+            new PlayerId(reader.UInt64()), reader.UInt32(), reader.Byte(), new(reader.Int64(), reader.Int64(), reader.Int64()));
+        var structure = default(BodyId);
+        if (reader.Remaining > 0)
+        {
+            entity = entity with { DroppedBy = new PlayerId(reader.UInt64()) };
+            structure = new BodyId(reader.UInt64());
+        }
+
+        TransferPayload payload = structure != default ? new Parcel(structure, fill.Place)
+            : fill.Size > 0 ? fill
+            : !fill.Player.IsNone ? new Items(fill.Player, fill.Sequence, (uint)fill.Place.X)
+            : entity.IsMessage ? new Message()
+            : new Entity();
+        if (!entity.IsDrop && payload is not (Entity or Message))
+            reader.Fail();
+        return payload;
+    }
+
+    public void Write(ref WireWriter writer, in EntityRecord entity, bool isExtended)
+    {
+        var place = Destination ?? new WorldPosition((this as Items)?.UnearnedUnits ?? 0, 0, 0);
+        entity.Write(ref writer);
+        writer.UInt64(Owner.Value);
+        writer.UInt32((this as Items)?.Sequence ?? (this as Fill)?.Sequence ?? 0);
+        writer.Byte((this as Fill)?.Size ?? 0);
+        writer.Int64(place.X);
+        writer.Int64(place.Y);
+        writer.Int64(place.Z);
+        if (!isExtended)
+            return;
+
+        writer.UInt64(entity.DroppedBy.Value);
+        writer.UInt64((this as Parcel)?.Structure.Value ?? 0);
+    }
+}

@@ -1,0 +1,56 @@
+using Microsoft.Extensions.Logging.Abstractions;
+using PlanetarySurvival.GameServer.Mesh;
+using PlanetarySurvival.MeshCoordinator.Mesh;
+using PlanetarySurvival.Simulation;
+using PlanetarySurvival.Simulation.State;
+using Wire = PlanetarySurvival.Contracts.Mesh;
+
+namespace PlanetarySurvival.Simulator;
+
+/// <summary>The shipped node, without the <see cref="Rule"/> that the mesh lacks.</summary>
+internal sealed class MutableNode(WholeMesh mesh, MeshOptions options, Simulation.Simulation core, MeshInbox inbox, RegionReleases releases)
+    : ServerNode(new() { GameHost = "127.0.0.1", GamePort = 7777 }, options, core, inbox, releases, NullLoggerFactory.Instance)
+{
+    private readonly ServerWorld _world = core.World;
+    private MeshState _expected = MeshState.Empty;
+
+    protected override TimeSpan NamedLease => mesh.Lacks(Rule.LeaseIsNamed) ? base.NamedLease / 3 : base.NamedLease;
+
+    private bool IsOlder => mesh.OlderRelease.Contains(_world.Server);
+
+    public override bool MayLeave(in OutputEntry entry, long now) => mesh.Lacks(Rule.DeadlineOfOutput) || base.MayLeave(entry, now);
+
+    /// <summary>Removes the fields that an older release, or a server without the rule, does not send.</summary>
+    public void Downgrade(Wire.HeartbeatRequest request)
+    {
+        request.FollowsAdvice &= !IsOlder && !mesh.Lacks(Rule.ReplicaIsKept);
+        request.Database = IsOlder || mesh.Lacks(Rule.GiveWay) ? default : request.Database;
+        if (!IsOlder)
+            return;
+
+        request.AppliedRevision = request.LeaseMilliseconds = 0;
+        request.Urgent = true;
+        request.Unreachable.Clear();
+        request.Relay.Clear();
+    }
+
+    /// <summary>The same for the next reply, whose map must read as this state.</summary>
+    public void Expect(Wire.HeartbeatReply reply, MeshState state)
+    {
+        _expected = state;
+        reply.Advises = !mesh.IsLeaderOlder;
+        if (IsOlder)
+            reply.Relay.Clear();
+    }
+
+    protected override long LeaseStart(long sentAt, long receivedAt) =>
+        mesh.Lacks(Rule.CountFromSending) ? receivedAt : base.LeaseStart(sentAt, receivedAt);
+
+    protected override bool TryReadMap(Wire.MeshMap map, MeshView known, out MeshView? view)
+    {
+        view = base.TryReadMap(map, known, out var read)
+            ? mesh.Read(read!, known, _expected, _world.Incarnation)
+            : throw new InvalidOperationException($"Revision {map.Revision} of the map cannot be read with revision {known.Revision}.");
+        return true;
+    }
+}
