@@ -19,7 +19,7 @@ internal static class OpenedWorld
     private static readonly RegionId[] s_regions =
         [.. from x in new[] { -1, 0 } from y in new[] { 3, 4 } from z in new[] { -1, 0 } select new RegionId(0, x, y, z)];
 
-    /// <summary>One line for each edited chunk, item drop, structure and player. The time of day stands still, so machines do not work.</summary>
+    /// <summary>Lines for each edited chunk, entity, player and mail. The time of day stands still, so machines do not work.</summary>
     public static async Task<string[]> DescribeAsync(string database, string journalFolder, bool activatesGame = false)
     {
         await using var server = await TestServer.StartAsync(
@@ -47,11 +47,27 @@ internal static class OpenedWorld
             var request = new LoadPlayer(1, new PlayerId(id), long.MaxValue, s_regions[0], s_regions.ToDictionary(region => region, _ => Epoch));
             var row = await table.ClaimAsync(request, default);
             lines.Add($"row of player {id}: {row.Outcome} at {row.Place?.X} {row.Place?.Y} {row.Place?.Z}, {Describe(row.Inventory, row.Progress)}");
+            lines.AddRange(DescribeGame($"row of player {id}", PlayerGameState.Of(row.Extension)));
+        }
+
+        if (Entities().Any(entity => entity.IsMessage))
+        {
+            lines.AddRange(await DescribeMailAsync(server));
+            server.Get<HostedGame>().DrainInto(simulation);
+            foreach (var region in s_regions)
+                simulation.LeaseAnswered(new LeaseGrant(region, Epoch, LeaseAnswer.Granted, now, 1_000_000));
+            for (var i = 0; i < 30; i++)
+                Tick();
+            lines.AddRange(Entities().Where(entity => entity.IsOutsidePhysics).Select(entity => $"after 30 ticks: {DescribeGame(entity)}")
+                .Order(StringComparer.Ordinal));
         }
 
         return [.. lines];
 
-        // No lease is granted, so nothing moves.
+        IEnumerable<EntityRecord> Entities() =>
+            simulation.World.Regions.SelectMany(region => Enumerable.Range(0, region.Entities.Count).Select(row => region.Entities[row]));
+
+        // Until a lease is granted, nothing moves.
         bool Tick()
         {
             store.DrainInto(simulation);
@@ -101,13 +117,47 @@ internal static class OpenedWorld
 
         foreach (var lump in Enumerable.Range(0, region.Entities.Count).Select(row => region.Entities[row]))
         {
+            if (lump.Motion != EntityMotion.None)
+            {
+                yield return $"{DescribeGame(lump)} at {lump.Body.Place.X} {lump.Body.Place.Y} {lump.Body.Place.Z}";
+                continue;
+            }
+
             yield return lump.Structure is { } built
                 ? $"structure {lump.Body.Id.Value}: kind {lump.Item.Number} of {built.Owner.Value}, recipe {built.State.Recipe}, {Describe(built.Contents)}"
                 : $"drop {lump.Body.Id.Value}: {lump.Units} of item {lump.Item.Number}";
         }
 
+        foreach (var line in region.Players.SelectMany(player => DescribeGame($"player {player.Id.Value}", player.Game)))
+            yield return line;
         foreach (var player in region.Players)
             yield return $"player {player.Id.Value}: {Describe(player.Inventory, player.Progress)}";
+    }
+
+    private static async Task<IEnumerable<string>> DescribeMailAsync(TestServer server)
+    {
+        var tables = new DirectiveTables(server.Get<Npgsql.NpgsqlDataSource>(), hasMailbox: () => true);
+        var read = await tables.ReadAsync(new LoadDirectives([new(1), new(2), new(3)], [], []), default);
+        return read.Mail.Select(mail => $"mail {mail.Number} to {mail.Player.Value}: {Describe(mail.Items!.Value)}");
+    }
+
+    private static string DescribeGame(in EntityRecord entity)
+    {
+        var components = entity.Components;
+        return $"{entity.Motion} {entity.Body.Id.Value}: type {entity.Type}, {Convert.ToHexStringLower(components.Bytes)}";
+    }
+
+    private static string[] DescribeGame(string whose, PlayerGameState game) => game.Encoded.IsEmpty ? [] :
+    [
+        $"{whose}: last mail {game.MailNumber}, {Describe(new Stock(default, game.Bag))}, {Convert.ToHexStringLower(game.Components)}",
+    ];
+
+    private static string Describe(Stock items)
+    {
+        var text = "items";
+        foreach (var (item, units) in items)
+            text += $" {item.Number}:{units}";
+        return text;
     }
 
     private static string Describe(Inventory inventory, Progress progress) =>

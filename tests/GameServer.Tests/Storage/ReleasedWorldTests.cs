@@ -10,6 +10,8 @@ public sealed class ReleasedWorldTests
     [InlineData("dd1dfa4", "rows")]
     [InlineData("7fdf523", "journal")]
     [InlineData("7fdf523", "rows")]
+    [InlineData("e97e50fd", "journal")]
+    [InlineData("e97e50fd", "rows")]
     [InlineData("dd1dfa4", "journal", true)]
     [InlineData("7fdf523", "journal", true)]
     public async Task A_released_world_opens_with_everything_that_its_own_build_found(string release, string source, bool activatesGame = false)

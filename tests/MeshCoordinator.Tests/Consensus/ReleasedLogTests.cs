@@ -11,6 +11,7 @@ public sealed class ReleasedLogTests
     [Theory]
     [InlineData("dd1dfa4")]
     [InlineData("7fdf523")]
+    [InlineData("e97e50fd")]
     public async Task A_released_snapshot_and_log_give_the_map_that_their_own_build_had(string release)
     {
         await using var group = new RaftGroup(size: 1) { Voters = 1 };

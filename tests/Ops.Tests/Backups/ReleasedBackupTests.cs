@@ -1,5 +1,7 @@
 using Npgsql;
+using PlanetarySurvival.Game;
 using PlanetarySurvival.GameServer.Storage;
+using PlanetarySurvival.Samples;
 using PlanetarySurvival.Storage;
 using PlanetarySurvival.Testing;
 using PlanetarySurvival.World;
@@ -13,6 +15,7 @@ public sealed class ReleasedBackupTests(BackedUpWorld world) : IClassFixture<Bac
     [Theory]
     [InlineData("dd1dfa4", "3 players, 6 chunks, 42 bodies")]
     [InlineData("7fdf523", "3 players, 11 chunks, 43 bodies")]
+    [InlineData("e97e50fd", "3 players, 11 chunks, 43 bodies")]
     public async Task A_released_backup_is_restored_and_the_next_backup_carries_its_planet(string release, string content)
     {
         var (database, place) = (await world.CreateEmptyAsync(), world.NewPlace());
@@ -41,6 +44,7 @@ public sealed class ReleasedBackupTests(BackedUpWorld world) : IClassFixture<Bac
     {
         await using var source = NpgsqlDataSource.Create(database);
         await new MigrationRun(source, "GameServer", Migration.ReadAll(typeof(WorldCheck).Assembly)).ApplyAsync(default);
-        return await new WorldCheck(source, new Planet(seed, 8000), GameContent.Standard).FindConflictsAsync(default);
+        return await new WorldCheck(source, new Planet(seed, 8000), GameContent.Standard) { Game = new(GameDefinition.Of<Survival>()) }
+            .FindConflictsAsync(default);
     }
 }
