@@ -11,7 +11,7 @@ internal static class ServerProcess
     /// <summary>It was stopped.</summary>
     public const int Stopped = 0;
 
-    /// <summary>A tick failed.</summary>
+    /// <summary>A tick threw or hung.</summary>
     public const int TickFailed = 70;
 
     /// <summary>The coordinators no longer accept this incarnation. A restart helps.</summary>

@@ -21,6 +21,7 @@ namespace PlanetarySurvival.Ops;
 [JsonSerializable(typeof(MeshMap))]
 [JsonSerializable(typeof(RegionHistory))]
 [JsonSerializable(typeof(Plan))]
+[JsonSerializable(typeof(IReadOnlyList<Part>))]
 [JsonSerializable(typeof(IReadOnlyList<Forfeit>))]
 [JsonSerializable(typeof(CapacityPlan))]
 [JsonSerializable(typeof(TopReport))]

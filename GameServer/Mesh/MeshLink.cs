@@ -19,7 +19,7 @@ internal sealed partial class MeshLink(
     /// <summary>Stops the node, and ends when it has left the mesh.</summary>
     public Task LeaveAsync(CancellationToken cancellation)
     {
-        Tell(node.Stop);
+        Tell(ticks.Failure is null ? node.Stop : node.TickFailed);
         return Task.WhenAny(_ended.Task, ExecuteTask ?? Task.CompletedTask).WaitAsync(cancellation);
     }
 
@@ -34,6 +34,9 @@ internal sealed partial class MeshLink(
             lock (_lock)
             {
                 var now = MonotonicClock.NowMicroseconds;
+                node.IsDebugged = System.Diagnostics.Debugger.IsAttached;
+                if (ticks.Failure is not null)
+                    node.TickFailed(now);
                 timer.Change((node.Step(now) - now) / 1000 + 1, Timeout.Infinite);
                 while (node.Requests.TryDequeue(out var request))
                     running.Add(Task.Run(() => RunAsync(request, stoppingToken), CancellationToken.None));
@@ -69,7 +72,9 @@ internal sealed partial class MeshLink(
                 await ticks.StopAsync(cancellation);
                 Tell(node.TicksEnded);
                 break;
-            case Exit:
+            case Exit exit:
+                if (exit.IsTickHung)
+                    ticks.Abandon();
                 _ended.SetResult();
                 lifetime.StopApplication();
                 break;

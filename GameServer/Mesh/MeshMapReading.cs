@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Diagnostics.CodeAnalysis;
+using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Simulation.State;
 using Wire = PlanetarySurvival.Contracts.Mesh;
@@ -56,7 +57,7 @@ internal static class MeshMapReading
     /// <summary>The advice in a reply. A change that names no valid region or incarnation is left out, so it is never reported as prepared.</summary>
     public static LeaderAdvice Advice(Wire.HeartbeatReply reply)
     {
-        if (reply is { ReplicaChanges.Count: 0, OthersReachDatabase: false })
+        if (reply is { ReplicaChanges.Count: 0, Isolations.Count: 0, OthersReachDatabase: false })
             return reply.Advises ? LeaderAdvice.None : LeaderAdvice.None with { IsOfOlderRelease = true };
 
         var changes = ImmutableArray.CreateBuilder<ReplicaChange>();
@@ -66,7 +67,9 @@ internal static class MeshMapReading
                 changes.Add(new ReplicaChange(region, change.Epoch, change.Id, change.Next.Length == 0 ? null : new Heir(change.Next, next)));
         }
 
-        return new LeaderAdvice(changes.ToImmutable(), reply.OthersReachDatabase);
+        var isolations = reply.Isolations.Select(one => new Isolation(
+            RegionId.TryUnpack(one.Region, out var id) ? id : default, new PlayerId(one.Player), one.Handler, one.Detail, one.Suspect));
+        return new LeaderAdvice(changes.ToImmutable(), reply.OthersReachDatabase) { Isolations = [.. isolations] };
     }
 
     // In the order of their keys, so that it does not matter by which steps a map came. What is gone is null.

@@ -19,6 +19,9 @@ public sealed class MeshOptions : IValidatableObject
     /// <summary>A file into which the incarnation is written at the start, for a parent that shows it after the exit: the kubelet does.</summary>
     public string? IncarnationFile { get; set; }
 
+    /// <summary>A folder, best in memory, in which the server keeps the place of its tick for a parent to read after a crash.</summary>
+    public string? TrailFolder { get; set; }
+
     /// <summary>A server that is asked to end gives its regions up where they are after this time. Its parent must wait longer.</summary>
     [Range(typeof(TimeSpan), "00:00:00", "00:10:00")]
     public TimeSpan DrainingMax { get; set; } = TimeSpan.FromSeconds(8);

@@ -19,4 +19,4 @@ internal sealed record RenewLeases((RegionId Region, ulong Epoch)[] Regions, lon
 internal sealed record EndTicks : NodeRequest;
 
 /// <summary>End the process.</summary>
-internal sealed record Exit : NodeRequest;
+internal sealed record Exit(bool IsTickHung = false) : NodeRequest;

@@ -46,6 +46,9 @@ internal partial class ServerNode
     /// <summary>The answer to <see cref="EndTicks"/>.</summary>
     public void TicksEnded(long now)
     {
+        if (Phase >= NodePhase.Failing)
+            return;
+
         Invariant.Holds(Phase == NodePhase.LastTick, "a server releases all its leases only after its last tick (L4)");
         _hasLeft = !IsRegistered;
         _awaited.Clear();
@@ -71,6 +74,8 @@ internal partial class ServerNode
 
         if (Ends(NodePhase.Saving, status.IsClosed))
             Enter(NodePhase.LastTick, request: new EndTicks());
+        if (Ends(NodePhase.Failing, _isFaultReported))
+            Enter(NodePhase.Ended, request: new Exit());
         if (Ends(NodePhase.Leaving, _hasLeft))
         {
             LogLeft(_departureLogger, status.Regions.Count, status.IsClosed, _hasLeft);
@@ -113,5 +118,8 @@ internal enum NodePhase
 
     /// <summary>It releases what is left. If no leader takes that in time, the coordinators find out by themselves.</summary>
     Leaving,
+
+    /// <summary>Its tick threw and left half a state, so it saves and releases nothing.</summary>
+    Failing,
     Ended,
 }

@@ -31,6 +31,8 @@ internal partial class ServerNode
     private long _heartbeatSentAt;
     private int _routineReplies;
     private bool _isMapUnreadable;
+    private ulong _term;
+    private bool _areHandlersKnown;
 
     /// <summary>Measures the process's load, given its players.</summary>
     public Func<int, Wire.Load> Load { get; set; } = players => new Wire.Load { Players = (uint)players };
@@ -72,6 +74,10 @@ internal partial class ServerNode
         Zone = options.Zone,
         AppliedRevision = status.MapRevision,
         FollowsAdvice = true,
+        Stalled = _stalledFor >= StalledAfter,
+        MachineTime = clock.MachineTime,
+        MeshTime = clock.AgreedTime,
+        Handlers = { _areHandlersKnown ? [] : simulation.World.BuiltGame?.Handlers.Select(handler => handler.Name) ?? [] },
         LeaseMilliseconds = (uint)Math.Ceiling(NamedLease.TotalMilliseconds),
         Database = (Wire.DatabaseContact)status.Database,
         Unreachable = { status.Unreachable },
@@ -89,6 +95,7 @@ internal partial class ServerNode
         _routineReplies = isRoutine ? Math.Min(_routineReplies + 1, CalmAfter) : 0;
         if (reply is not { Ok: true } || reply.Request != request.Request)
         {
+            _areHandlersKnown = false;
             if (reply is not { Unknown: true })
                 TurnFrom(call.Coordinator, reply?.Leadership);
             else if (IsRegistered)
@@ -105,6 +112,9 @@ internal partial class ServerNode
         }
 
         _leaderHeardAt = _now;
+        _areHandlersKnown = request.Handlers.Count > 0 || (_areHandlersKnown && _term == reply.Leadership?.Term);
+        _term = reply.Leadership?.Term ?? 0;
+        clock.Follow(reply.MeshTime, TimeSpan.FromMicroseconds(_now - call.SentAt));
         inbox.Add(
             map, Grants(request, reply, LeaseStart(call.SentAt, _now)),
             [.. reply.Relay.Select(frame => new RelayedFrame(frame.Server, frame.Payload.ToByteArray()))],
@@ -121,6 +131,9 @@ internal partial class ServerNode
         Epoch = region.Epoch,
         Players = (uint)region.Players,
         PreparedChange = region.PreparedChange,
+        Drops = (uint)region.Contents.Drops,
+        Structures = (uint)region.Contents.Structures,
+        GameEntities = (uint)region.Contents.GameEntities,
         SyncedBackup = region.SyncedBackup == default ? ByteString.Empty : ByteString.CopyFrom(region.SyncedBackup.ToByteArray()),
     };
 

@@ -1,5 +1,5 @@
 using Google.Protobuf;
-using PlanetarySurvival.Simulation;
+using PlanetarySurvival.ServiceDefaults;
 using PlanetarySurvival.Simulation.State;
 using Wire = PlanetarySurvival.Contracts.Mesh;
 
@@ -12,7 +12,7 @@ namespace PlanetarySurvival.GameServer.Mesh;
 /// <remarks>One thread at a time, except where a member says otherwise. The simulator's mutations override the virtual members.</remarks>
 internal partial class ServerNode(
     Wire.ServerAddresses addresses, MeshOptions options, Simulation.Simulation simulation, MeshInbox inbox, RegionReleases releases,
-    ILoggerFactory loggers)
+    MeshClock clock, ILoggerFactory loggers)
 {
     /// <summary>If a coordinator needs longer, the next one is asked. Its reply still counts, so a slow leader is no dead one.</summary>
     public static readonly TimeSpan Patience = TimeSpan.FromMilliseconds(500);
@@ -38,6 +38,7 @@ internal partial class ServerNode(
     private long _registerAt;
     private long _releaseAt;
     private long _now;
+    private long _lastStep;
     private long _nextStep;
 
     /// <summary>The host takes these after each <see cref="Step"/>.</summary>
@@ -66,8 +67,10 @@ internal partial class ServerNode(
             TurnFrom(oldest.Coordinator, leadership: null);
         }
 
+        WatchTick(now - _lastStep);
+        _lastStep = now;
         Depart();
-        if (Phase < NodePhase.Leaving)
+        if (Phase < NodePhase.Leaving && _fault is null)
         {
             if (_membership == Membership.Registering && Awaited<Wire.RegisterRequest>() == 0 && IsDue(_registerAt))
                 Call(_self);
@@ -130,7 +133,8 @@ internal partial class ServerNode(
     private void Release()
     {
         var isLeaving = Phase == NodePhase.Leaving;
-        if (Phase > NodePhase.Leaving || (releases.IsEmpty && !isLeaving) || Awaited<Wire.ReleaseRequest>() > 0 || !IsDue(_releaseAt))
+        var hasNews = !releases.IsEmpty || isLeaving || (_fault is not null && !_isFaultReported);
+        if (Phase == NodePhase.Ended || !hasNews || Awaited<Wire.ReleaseRequest>() > 0 || !IsDue(_releaseAt))
             return;
 
         var held = (isLeaving ? simulation.Status.Regions : []).Select(region => Pair(region.Region, region.Epoch));
@@ -139,6 +143,7 @@ internal partial class ServerNode(
             Server = _self.Server,
             Incarnation = _self.Incarnation,
             Leaving = isLeaving,
+            Fault = _fault,
             Counters = Counters(),
             Regions = { releases.Pending().Union(held) },
         });
@@ -150,6 +155,7 @@ internal partial class ServerNode(
         {
             releases.Done(request.Regions);
             _hasLeft |= request.Leaving;
+            _isFaultReported |= ReferenceEquals(request.Fault, _fault);
             return;
         }
 

@@ -278,7 +278,9 @@ internal sealed partial class PeerLinks : BackgroundService
 
     // The peer's versions if they are why it refused; otherwise null.
     private VersionRange? VersionsIn(RpcException refusal) => LinkVersions.In(refusal.Trailers) ??
-        (refusal.Status.Detail == NoHello && _versions.Opening != (int)LinkVersion.Legacy ? new VersionRange((int)LinkVersion.Legacy, (int)LinkVersion.Legacy) : null);
+        (refusal.Status.Detail == NoHello && _versions.Opening != (int)LinkVersion.Legacy
+            ? new VersionRange((int)LinkVersion.Legacy, (int)LinkVersion.Legacy)
+            : null);
 
     private void WarnOfMismatch(string peer, Guid incarnation, VersionRange spoken)
     {

@@ -1,5 +1,6 @@
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.ServiceDefaults;
+using PlanetarySurvival.Simulation.State;
 
 namespace PlanetarySurvival.GameServer.Runtime;
 
@@ -30,6 +31,9 @@ internal sealed partial class TickLoop(
     /// <summary>Completes when the first tick is about to run at full speed.</summary>
     public Task Warm => _warm.Task;
 
+    /// <summary>Keeps the place at which a tick threw.</summary>
+    public TickTrail? Trail { get; init; }
+
     /// <summary>What a tick threw; null if none did.</summary>
     public Exception? Failure => _failure;
 
@@ -48,6 +52,14 @@ internal sealed partial class TickLoop(
         return _thread is null ? Task.CompletedTask : _ended.Task.WaitAsync(cancellationToken);
     }
 
+    /// <summary>The process ends without waiting for a tick that hangs.</summary>
+    public void Abandon()
+    {
+        _failure = new TimeoutException("The tick hangs.");
+        _stopping = true;
+        _ended.TrySetResult();
+    }
+
     private void Run()
     {
         try
@@ -59,7 +71,7 @@ internal sealed partial class TickLoop(
             RunTicks();
             last();
         }
-        catch (Exception exception)
+        catch (Exception exception) when (Trail?.Freeze() != false)
         {
             _failure = exception;
             Log.Failed(logger, exception, meter.Ticks);

@@ -1,5 +1,6 @@
 using Npgsql;
 using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.ServiceDefaults;
 using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.GameServer.Storage;
@@ -31,7 +32,7 @@ internal sealed class RemovalOrders(NpgsqlDataSource database, MigrationGate mig
     internal async Task PollAsync(CancellationToken cancellation)
     {
         _ids = await ReadAsync(_regions, cancellation);
-        if (time.GetUtcNow() < _cleanUpAt)
+        if (!MeshClock.IsConfirmed(time) || time.GetUtcNow() < _cleanUpAt)
             return;
 
         _cleanUpAt = time.GetUtcNow() + StorageLimits.BetweenDeletions;

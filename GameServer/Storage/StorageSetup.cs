@@ -39,6 +39,7 @@ internal static class StorageSetup
         builder.Services.AddSingleton<StructureHistory>();
         builder.Services.AddHostedService(services => services.GetRequiredService<StructureHistory>());
         builder.Services.AddHostedService<PresenceCache>();
+        builder.Services.AddHostedService<DatabaseClock>();
         builder.Services.AddHostedService<BoundaryCache>();
         builder.Services.AddSingleton<IFenceReader, FenceReader>();
         builder.Services.AddHealthChecks().AddCheck<DatabaseReadiness>("database", HealthStatus.Degraded, tags: [], timeout: CheckTimeout);

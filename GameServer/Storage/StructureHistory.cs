@@ -2,6 +2,7 @@ using Microsoft.Extensions.Options;
 using Npgsql;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.GameServer.Runtime;
+using PlanetarySurvival.ServiceDefaults;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Storage;
 
@@ -46,7 +47,7 @@ internal sealed partial class StructureHistory(
                 _batch.Clear();
             }
 
-            if (time.GetUtcNow() >= _deleteAt)
+            if (MeshClock.IsConfirmed(time) && time.GetUtcNow() >= _deleteAt)
                 await DeleteOldAsync(cancellation);
             _isFailing = false;
         }

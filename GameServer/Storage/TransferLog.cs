@@ -1,6 +1,7 @@
 using Npgsql;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.GameServer.Runtime;
+using PlanetarySurvival.ServiceDefaults;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Storage;
 
@@ -55,7 +56,7 @@ internal sealed partial class TransferLog(ServerIdentity identity, NpgsqlDataSou
             try
             {
                 await WriteAsync(entries, cancellation);
-                if (time.GetUtcNow() >= _deleteAt)
+                if (MeshClock.IsConfirmed(time) && time.GetUtcNow() >= _deleteAt)
                     await DeleteOldAsync(cancellation);
                 _failing = false;
             }

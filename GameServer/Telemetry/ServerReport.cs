@@ -39,7 +39,7 @@ internal sealed record ServerReport(
 internal sealed record RegionReport(string Id, ulong Epoch, bool Acting, int Players, bool BackupSynced, ClosureReport? Closed);
 
 /// <summary>Why a region stays closed.</summary>
-/// <param name="Reason">journal_unavailable, journal_damaged or unreadable_data.</param>
+/// <param name="Reason">journal_unavailable, journal_damaged, unreadable_data or isolated.</param>
 /// <param name="Detail">One sentence that names the server, file or row.</param>
 internal sealed record ClosureReport(string Reason, string Detail);
 

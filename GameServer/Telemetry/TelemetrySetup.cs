@@ -10,7 +10,8 @@ internal static class TelemetrySetup
 {
     public static WebApplicationBuilder AddTelemetry(this WebApplicationBuilder builder)
     {
-        builder.Services.AddSingleton(TimeProvider.System);
+        builder.Services.AddSingleton(services => ActivatorUtilities.CreateInstance<MeshClock>(services, TimeProvider.System));
+        builder.Services.AddSingleton<TimeProvider>(services => services.GetRequiredService<MeshClock>());
         builder.Services.AddSingleton<ProcessLoad>();
         builder.Services.AddSingleton<ServerMetrics>();
         builder.Services.AddSingleton<ServerGauges>();

@@ -1,16 +1,14 @@
 using PlanetarySurvival.GameServer.Mesh;
 using PlanetarySurvival.GameServer.Peers;
-using PlanetarySurvival.GameServer.Runtime;
 
 namespace PlanetarySurvival.GameServer.Ticking;
 
 /// <summary>Keeps all other services running until the server has left the mesh.</summary>
-internal sealed class Departure(MeshLink mesh, PeerLinks peers, TickLoop ticks) : IHostedLifecycleService
+internal sealed class Departure(MeshLink mesh, PeerLinks peers) : IHostedLifecycleService
 {
     public async Task StoppingAsync(CancellationToken cancellationToken)
     {
-        if (ticks.Failure is null)
-            await mesh.LeaveAsync(cancellationToken);
+        await mesh.LeaveAsync(cancellationToken);
 
         // Their streams would hold up the web server's end.
         await peers.StopAsync(cancellationToken);

@@ -19,11 +19,12 @@ internal sealed class ServerTick(
     Simulation.Simulation simulation, MeshInbox mesh, PeerLinks peers, PlayerStore storage, TransferLog transfers, ClientConnections connections,
     RegionReleases releases, Chronicle chronicle, ChunkWorker terrain, Journal journal, AnnouncementInbox announcements, KickInbox kicks,
     StructureHistory history, HostedGame game, StatusWatch watch, LoadGovernor governor, TickMeter meter, ServerMetrics metrics,
-    TimeProvider time, ServerNode node)
+    TimeProvider time, ServerNode node, TrailFile trail)
 {
     /// <summary>The whole tick, in order.</summary>
     public void Run(long nowMicroseconds)
     {
+        trail.Follow(mesh.Map);
         game.DrainInto(simulation);
         DrainMesh();
         storage.DrainInto(simulation);

@@ -1,4 +1,5 @@
 using Microsoft.Extensions.Options;
+using PlanetarySurvival.GameServer.Mesh;
 using PlanetarySurvival.GameServer.Runtime;
 using PlanetarySurvival.GameServer.Storage;
 using PlanetarySurvival.GameServer.Terrain;
@@ -36,6 +37,7 @@ internal static class SimulationSetup
             };
         });
         builder.Services.AddSingleton<TickMeter>();
+        builder.Services.AddSingleton<TrailFile>();
         builder.Services.AddSingleton<TickTimer>();
         builder.Services.AddSingleton<LoadGovernor>();
         builder.Services.AddSingleton<StatusWatch>();
@@ -48,7 +50,8 @@ internal static class SimulationSetup
                 tick.Run, tick.React, () => WarmUp.Run(planet), tick.RunLast, services.GetRequiredService<TickTimer>(),
                 services.GetRequiredService<TickMeter>(),
                 services.GetRequiredService<ServerMetrics>(), services.GetRequiredService<IHostApplicationLifetime>(),
-                services.GetRequiredService<ILogger<TickLoop>>());
+                services.GetRequiredService<ILogger<TickLoop>>())
+            { Trail = services.GetRequiredService<Simulation.Simulation>().World.Trail };
         });
         builder.Services.AddHostedService(services => services.GetRequiredService<TickLoop>());
         builder.Services.AddHostedService<TickWatch>();

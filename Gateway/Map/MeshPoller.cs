@@ -7,8 +7,8 @@ namespace PlanetarySurvival.Gateway.Map;
 
 /// <summary>Asks each coordinator for the map, again and again, each on its own so that a hanging one holds up none.</summary>
 internal sealed partial class MeshPoller(
-    IOptions<MeshOptions> options, IOptions<MeshSecretOptions> secret, MeshBoard board, CallTimeouts timeouts, ILogger<MeshPoller> logger)
-    : BackgroundService
+    IOptions<MeshOptions> options, IOptions<MeshSecretOptions> secret, MeshBoard board, CallTimeouts timeouts, MeshClock clock,
+    ILogger<MeshPoller> logger) : BackgroundService
 {
     /// <summary>While the leader answers, the others have nothing to add, and are asked only once in this many intervals.</summary>
     private const int FollowerIntervals = 10;
@@ -31,7 +31,9 @@ internal sealed partial class MeshPoller(
             {
                 // One that did not answer may have been started anew with another history: then the whole map is asked for.
                 var request = new GetMapRequest { KnownRevision = view?.Map?.Revision ?? 0 };
+                var sent = clock.GetTimestamp();
                 var reply = await deadline.SendAsync(timeout => maps.SendAsync(request, timeout, cancellation));
+                clock.Follow(reply.MeshTime, clock.GetElapsedTime(sent));
                 view = CoordinatorView.After(view, reply);
                 if (isAway)
                     Log.Back(logger, address);

@@ -39,5 +39,7 @@ internal sealed record ServerReport(string Name, string State, uint Players, int
 /// <summary>A region. Owner and backup (its replica) are null if absent. It is not open while it changes owner or its owner keeps it closed.</summary>
 internal sealed record RegionReport(string Id, string? Owner, string? Backup, ulong Epoch, uint Players, bool Open, ClosureReport? Closed);
 
-/// <summary>Why an owner keeps a region closed: journal_unavailable, journal_damaged or unreadable_data. The detail is null without an API key.</summary>
+/// <summary>
+/// Why an owner keeps a region closed: journal_unavailable, journal_damaged, unreadable_data or isolated. The detail needs an API key.
+/// </summary>
 internal sealed record ClosureReport(string Reason, string? Detail);

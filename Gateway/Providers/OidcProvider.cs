@@ -42,7 +42,8 @@ internal sealed class OidcProvider(IOptions<OidcOptions> options, OidcDiscovery 
             ValidAudiences = options.Value.Clients,
             IssuerSigningKeys = provider.SigningKeys,
             ValidAlgorithms = Algorithms,
-            ClockSkew = ClockSkew,
+            LifetimeValidator = (notBefore, expires, _, _) =>
+                time.GetUtcNow().UtcDateTime is var now && expires >= now - ClockSkew && !(notBefore > now + ClockSkew),
         });
     }
 

@@ -6,6 +6,7 @@ using PlanetarySurvival.Gateway.Admission;
 using PlanetarySurvival.Gateway.Passwords;
 using PlanetarySurvival.Gateway.Providers;
 using PlanetarySurvival.Gateway.Tokens;
+using PlanetarySurvival.ServiceDefaults;
 
 namespace PlanetarySurvival.Gateway.Sessions;
 
@@ -17,7 +18,8 @@ internal static class SessionsSetup
     public static void AddSessions(this WebApplicationBuilder builder)
     {
         builder.Services.AddOptions<JwtOptions>().BindConfiguration(JwtOptions.Section).ValidateDataAnnotations().ValidateOnStart();
-        builder.Services.AddSingleton(TimeProvider.System);
+        builder.Services.AddSingleton(services => ActivatorUtilities.CreateInstance<MeshClock>(services, TimeProvider.System));
+        builder.Services.AddSingleton<TimeProvider>(services => services.GetRequiredService<MeshClock>());
         builder.Services.AddSingleton<TokenKeys>();
         builder.Services.AddSingleton<PlayerTokens>();
         builder.Services.AddSingleton<LoginStore>();

@@ -24,16 +24,19 @@ internal sealed partial class TokenKeys(
     private readonly SemaphoreSlim _turn = new(1);
     private volatile Known _known = new([], DateTimeOffset.MinValue);
 
+    // A date further ahead is from before the clock was set back.
+    private bool IsFresh => _known.Until - time.GetUtcNow() is { Ticks: > 0 } left && left <= ReadEvery;
+
     /// <summary>All keys whose tokens may still be good, the newest first; at least one. Throws what the database throws.</summary>
     public async Task<IReadOnlyList<TokenKey>> AllAsync(CancellationToken cancellation)
     {
-        if (time.GetUtcNow() < _known.Until)
+        if (IsFresh)
             return _known.Keys;
 
         await _turn.WaitAsync(cancellation);
         try
         {
-            if (time.GetUtcNow() >= _known.Until)
+            if (!IsFresh)
                 _known = new Known(await database.RunSerializableAsync(ReadAsync, cancellation), time.GetUtcNow() + ReadEvery);
         }
         catch (NpgsqlException problem) when (_known.Keys.Count > 0)

@@ -5,6 +5,7 @@ using Microsoft.Extensions.Options;
 using PlanetarySurvival.MeshCoordinator.Consensus;
 using PlanetarySurvival.MeshCoordinator.Leadership;
 using PlanetarySurvival.MeshCoordinator.Mesh;
+using PlanetarySurvival.MeshCoordinator.Planning;
 
 namespace PlanetarySurvival.MeshCoordinator.Cluster;
 
@@ -19,12 +20,13 @@ internal sealed partial class ExitWatch(IKubernetes cluster, IMeshLog log, Leade
     private const int WatchSeconds = 60;
 
     /// <summary>The incarnations that have ended in a pod, and that the mesh still counts on or waits for.</summary>
-    public static IEnumerable<(IncarnationId Incarnation, int ExitCode)> News(V1Pod pod, MeshState state) =>
+    public static IEnumerable<(IncarnationId Incarnation, int ExitCode, string Trail)> News(V1Pod pod, MeshState state) =>
         from container in pod.Status?.ContainerStatuses ?? []
         from end in new[] { container.LastState?.Terminated, container.State?.Terminated }
-        let incarnation = Guid.TryParse(end?.Message, out var id) && id != IncarnationId.Earlier.Value ? new IncarnationId(id) : default
+        let id = Guid.TryParse(end?.Message?.Trim().Split(' ')[0], out var parsed) ? parsed : default
+        let incarnation = id != IncarnationId.Earlier.Value ? new IncarnationId(id) : default
         where !incarnation.IsNone && Matters(incarnation, state)
-        select (incarnation, end.ExitCode);
+        select (incarnation, end.ExitCode, end.Message);
 
     protected override async Task LeadAsync(CancellationToken cancellation)
     {
@@ -37,8 +39,9 @@ internal sealed partial class ExitWatch(IKubernetes cluster, IMeshLog log, Leade
         {
             var state = MeshState.Empty;
             desk.TryLead((applied, _, _) => state = applied);
-            foreach (var (incarnation, exitCode) in News(pod, state))
+            foreach (var (incarnation, exitCode, trail) in News(pod, state))
             {
+                desk.Note(TickFault.OfTrail(new Holder(pod.Metadata.Name, incarnation), trail, exitCode));
                 if (await desk.DeclareDeadAsync(incarnation, cancellation))
                     Log.Died(logger, pod.Metadata.Name, incarnation, exitCode);
             }

@@ -78,6 +78,8 @@ internal sealed partial class RaftLog : BackgroundService, IMeshLog, IAsyncDispo
             await cluster.StopAsync(cancellationToken);
     }
 
+    public bool HasOlderMember => _known.All.Values.Any(member => member.Card.EntryVersion < MeshLogEntry.Version);
+
     public async Task<bool> ProposeAsync(IReadOnlyCollection<MeshCommand> commands, CancellationToken cancellation) =>
         Leading is { } leading && await TryAppendAsync(commands, leading.Ended, cancellation);
 

@@ -44,6 +44,21 @@ internal sealed class LeaderDesk(IMeshLog log, TimeProvider time, IOptions<Plann
         return log.ProposeAsync([new MeshCommand.DeclareDead(incarnation, counters)], cancellation);
     }
 
+    /// <summary>Notes where a server's tick has ended, if that is known and this coordinator leads.</summary>
+    public void Note(TickFault? fault)
+    {
+        if (fault is not null && TryLead((_, memory, now) => memory.Reports.Faults.Note(fault, now)))
+            Nudge();
+    }
+
+    /// <summary>The mesh's time of day in Unix milliseconds; 0 unless this coordinator leads and knows it.</summary>
+    public long MeshTime()
+    {
+        var agreed = 0L;
+        TryLead((state, memory, now) => agreed = memory.Clock.Read(state, memory.Reports, now, time.GetUtcNow()));
+        return agreed;
+    }
+
     /// <summary>Makes the planner look now.</summary>
     public void Nudge() => Learned?.Invoke();
 
@@ -94,6 +109,9 @@ internal sealed class LeaderDesk(IMeshLog log, TimeProvider time, IOptions<Plann
         {
             Relayed = memory.Reports.RelayedTo(server.Name, state, Now),
             ReplicaChanges = memory.Reports.Changes.For(server.Incarnation),
+            Isolations = [.. memory.Reports.Faults.Isolations(state)],
+            Suspects = [.. memory.Reports.Faults.Suspects],
+            MeshTime = memory.Clock.Read(state, memory.Reports, Now, time.GetUtcNow()),
             OthersReachDatabase = memory.Reports.Database.HasLostAlone(server.Incarnation, Now),
         };
 
@@ -133,6 +151,13 @@ internal sealed record HeartbeatAnswer(MeshState State, bool IsKnown, IReadOnlyL
 
     /// <summary>The asker has lost the database, and others have not.</summary>
     public bool OthersReachDatabase { get; init; }
+
+    public IReadOnlyList<Isolation> Isolations { get; init; } = [];
+
+    public IReadOnlyList<WorldPart> Suspects { get; init; } = [];
+
+    /// <inheritdoc cref="LeaderDesk.MeshTime"/>
+    public long MeshTime { get; init; }
 }
 
 /// <summary>Whether an incarnation may act for what it asked for.</summary>

@@ -11,6 +11,8 @@ internal sealed class LeaderMemory(LeadingTerm term, TimeSpan electedAt, int pla
 
     public MeshReports Reports { get; } = new(electedAt, playersPerRegionMax);
 
+    public ClockVote Clock { get; } = new();
+
     public LeaseBook Leases { get; } = new(electedAt);
 
     /// <summary>When the database last confirmed a transaction of the <see cref="FenceLoop"/>; null before the first.</summary>

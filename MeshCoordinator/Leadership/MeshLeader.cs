@@ -88,6 +88,9 @@ internal sealed partial class MeshLeader(
                     commands.Add(new MeshCommand.Open(region.Id, region.Epoch));
             }
 
+            if (memory.Reports.Faults.Due(state, now) is [var verdict, ..] && !log.HasOlderMember)
+                commands.Add(new MeshCommand.Isolate(verdict));
+
             var opened = state.Apply(commands);
             var changes = MeshPlanner.Explain(opened, memory.Reports, _rules, now).Take(MeshLimits.CommandsPerEntryMax - commands.Count).ToArray();
             foreach (var (command, reason) in changes)
@@ -173,6 +176,9 @@ internal sealed partial class MeshLeader(
                 case MeshCommand.ReplaceByWhole c:
                     Log.United(logger, c.Region.ToString(), c.Epoch);
                     break;
+                case MeshCommand.Isolate { Isolation: var (part, detail) }:
+                    Log.Isolated(logger, part.Kind, part.Name, detail);
+                    break;
                 case MeshCommand.SetState c:
                     Log.State(logger, c.Incarnation, c.State);
                     break;
@@ -201,6 +207,9 @@ internal sealed partial class MeshLeader(
 
         [LoggerMessage(3145, LogLevel.Information, "Server incarnation {Incarnation} is now {State}.")]
         public static partial void State(ILogger logger, IncarnationId incarnation, ServerState state);
+
+        [LoggerMessage(3147, LogLevel.Error, "Isolated the {Kind} {Name}. {Detail} See StateIsolated in the runbook.")]
+        public static partial void Isolated(ILogger logger, string kind, string name, string detail);
 
         [LoggerMessage(3146, LogLevel.Error,
             "The database has not answered this coordinator for {Seconds:0} s, although game servers reach it. Resigning as the Raft leader.")]

@@ -97,6 +97,11 @@ internal abstract record MeshCommand
     /// <summary>An operator wants regions to stay where they are unless they must go, or does not any more.</summary>
     public sealed record PauseBalancing(bool Paused) : MeshCommand;
 
+    /// <summary>No server may run a part of the world until <see cref="Reopen"/>. Both need version 2 of the log entry.</summary>
+    public sealed record Isolate(Isolation Isolation) : MeshCommand;
+
+    public sealed record Reopen(WorldPart Part) : MeshCommand;
+
     /// <summary>Remembers what an incarnation has counted so far.</summary>
     public sealed record Count(IncarnationId Incarnation, ServerCounters Counters) : MeshCommand;
 }

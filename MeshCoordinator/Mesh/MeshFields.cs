@@ -1,3 +1,4 @@
+using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 
@@ -60,6 +61,36 @@ internal static class MeshFields
     }
 
     public static ServerCounters ReadCounters(ref WireReader r) => new(r.UInt64(), r.UInt64());
+
+    public static void Write(ref WireWriter w, WorldPart part)
+    {
+        w.UInt64(part.Region.Packed);
+        w.UInt64(part.Player.Value);
+        w.Text(part.Handler);
+    }
+
+    public static WorldPart ReadPart(ref WireReader r)
+    {
+        var packed = r.UInt64();
+        if (!RegionId.TryUnpack(packed, out var region) && packed != 0)
+            r.Fail();
+        return new WorldPart(region, new PlayerId(r.UInt64()), r.Text(MeshLimits.TextBytesMax));
+    }
+
+    public static void Write(ref WireWriter w, Isolation isolation)
+    {
+        Write(ref w, isolation.Part);
+        w.Text(isolation.Detail);
+    }
+
+    public static Isolation ReadIsolation(ref WireReader r) => new(ReadPart(ref r), r.Text(MeshLimits.TextBytesMax));
+
+    /// <summary>As much of a text as fits into a field.</summary>
+    public static string Shortened(string text)
+    {
+        System.Text.Unicode.Utf8.FromUtf16(text, stackalloc byte[MeshLimits.TextBytesMax], out var length, out _);
+        return text[..length];
+    }
 
     public static ServerState ReadState(ref WireReader r)
     {

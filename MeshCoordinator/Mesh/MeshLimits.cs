@@ -29,4 +29,16 @@ internal static class MeshLimits
 
     /// <summary>UTF-8 bytes of a host or URL.</summary>
     public const int AddressBytesMax = 200;
+
+    /// <summary>Of each kind: item drops, structures and a game's entities. The game servers enforce it.</summary>
+    public const int EntitiesPerRegionMax = 1024;
+
+    /// <summary>Isolated regions and players, and handlers that are switched off. Every reply to a heartbeat lists them.</summary>
+    public const int IsolationsMax = 256;
+
+    /// <summary>A handler's name, and the reason for an isolation.</summary>
+    public const int TextBytesMax = 255;
+
+    /// <summary>Names of handlers that a leader remembers.</summary>
+    public const int HandlersMax = 4096;
 }

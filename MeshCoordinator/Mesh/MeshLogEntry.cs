@@ -7,7 +7,7 @@ namespace PlanetarySurvival.MeshCoordinator.Mesh;
 /// <summary>The bytes of one entry of the log: commands that are applied together, in order.</summary>
 /// <remarks><code>
 /// size  field
-///    1  Version   of this layout
+///    1  Version   the lowest that has all its commands
 ///    2  Count     at most CommandsPerEntryMax
 ///       Commands  kind (1), then its fields in the order of its constructor
 /// </code>
@@ -15,7 +15,7 @@ namespace PlanetarySurvival.MeshCoordinator.Mesh;
 internal static class MeshLogEntry
 {
     // A new command or field needs a new version, written only once every coordinator reads it: an entry that cannot be read stops a coordinator.
-    private const byte Version = 1;
+    public const byte Version = 2;
 
     // Name, address and every fixed field of the largest command fit several times over.
     private const int CommandBytesMax = 1024;
@@ -46,6 +46,8 @@ internal static class MeshLogEntry
         Settle = 21,
         ReplaceByParts = 22,
         ReplaceByWhole = 23,
+        Isolate = 24,
+        Reopen = 25,
     }
 
     /// <summary>Writes commands, at most <see cref="MeshLimits.CommandsPerEntryMax"/>.</summary>
@@ -57,7 +59,7 @@ internal static class MeshLogEntry
         var size = 3 + commands.Sum(c => CommandBytesMax + (c is MeshCommand.Release release ? release.Regions.Length * ItemBytes : 0));
         var buffer = new byte[size];
         var writer = new WireWriter(buffer);
-        writer.Byte(Version);
+        writer.Byte(commands.Any(command => command is MeshCommand.Isolate or MeshCommand.Reopen) ? Version : (byte)1);
         writer.UInt16((ushort)commands.Count);
         foreach (var command in commands)
             Write(ref writer, command);
@@ -70,7 +72,7 @@ internal static class MeshLogEntry
     {
         commands = [];
         var reader = new WireReader(bytes);
-        if (reader.Byte() != Version || reader.UInt16() is not (<= MeshLimits.CommandsPerEntryMax and var count))
+        if (reader.Byte() is 0 or > Version || reader.UInt16() is not (<= MeshLimits.CommandsPerEntryMax and var count))
             return false;
 
         var read = ImmutableArray.CreateBuilder<MeshCommand>();
@@ -189,6 +191,14 @@ internal static class MeshLogEntry
                 w.Byte((byte)Kind.PauseBalancing);
                 MeshFields.Write(ref w, c.Paused);
                 break;
+            case MeshCommand.Isolate c:
+                w.Byte((byte)Kind.Isolate);
+                MeshFields.Write(ref w, c.Isolation);
+                break;
+            case MeshCommand.Reopen c:
+                w.Byte((byte)Kind.Reopen);
+                MeshFields.Write(ref w, c.Part);
+                break;
             case MeshCommand.Divide c:
                 w.Byte((byte)Kind.Divide);
                 Write(ref w, c.Region, c.Epoch);
@@ -258,6 +268,10 @@ internal static class MeshLogEntry
                 return new MeshCommand.Drain(r.Text(MeshLimits.NameBytesMax), MeshFields.ReadBoolean(ref r));
             case Kind.PauseBalancing:
                 return new MeshCommand.PauseBalancing(MeshFields.ReadBoolean(ref r));
+            case Kind.Isolate:
+                return new MeshCommand.Isolate(MeshFields.ReadIsolation(ref r));
+            case Kind.Reopen:
+                return new MeshCommand.Reopen(MeshFields.ReadPart(ref r));
             case Kind.Divide:
                 return new MeshCommand.Divide(MeshFields.ReadRegion(ref r), r.UInt64());
             case Kind.Unite:

@@ -18,24 +18,27 @@ namespace PlanetarySurvival.MeshCoordinator.Mesh;
 /// From version 3 on a region says whether it is Dividing, Uniting and Settled (1 each), after its former owners.
 /// From version 4 on it then says whether it is Cold (1).
 /// From version 5 on it then says whether it has a Reservation (1), and which. Before, only a region that is Moving has one.
+/// From version 6 on the Isolations come last: count (2), each its part and detail.
 /// The lowest version that can hold the state is written, at least 3, so that older coordinators can read it.
 /// </code></remarks>
 internal static class MeshSnapshot
 {
-    private const byte Version = 5;
+    private const byte Version = 6;
     private const int HeaderBytes = 64;
     private const int NameBytes = 1 + MeshLimits.NameBytesMax;
     private const int ServerBytesMax = 1024;
     private const int RegionBytesMax = 256;
     private const int FormerBytes = 24;
+    private const int IsolationBytesMax = 18 + 2 * MeshLimits.TextBytesMax;
 
     public static byte[] Write(MeshState state)
     {
         var size = HeaderBytes + state.Retired.Count * IncarnationId.Size + state.Servers.Count * ServerBytesMax + state.Drained.Count * NameBytes +
             state.Regions.Values.Sum(r => RegionBytesMax + (r.FormerOwners.Length + 1) * FormerBytes);
-        var buffer = new byte[size];
+        var buffer = new byte[size + state.Isolations.Length * IsolationBytesMax];
         var w = new WireWriter(buffer);
-        var version = state.Regions.Values.Any(region => region.Reservation != region.ReservationOfMove) ? Version
+        var version = !state.Isolations.IsEmpty ? Version
+            : state.Regions.Values.Any(region => region.Reservation != region.ReservationOfMove) ? (byte)5
             : state.Regions.Values.Any(region => region.Cold) ? (byte)4
             : (byte)3;
         w.Byte(version);
@@ -60,6 +63,10 @@ internal static class MeshSnapshot
         foreach (var name in state.Drained)
             w.Text(name);
 
+        if (version >= 6)
+            w.UInt16((ushort)state.Isolations.Length);
+        foreach (var isolation in state.Isolations)
+            MeshFields.Write(ref w, isolation);
         return buffer[..w.Length];
     }
 
@@ -98,6 +105,9 @@ internal static class MeshSnapshot
         for (var left = version >= 2 ? Count(ref r, MeshLimits.ServersMax) : 0; left > 0 && !r.Failed; left--)
             drained.Add(r.Text(MeshLimits.NameBytesMax));
 
+        var isolations = state.Isolations;
+        for (var left = version >= 6 ? Count(ref r, MeshLimits.IsolationsMax) : 0; left > 0 && !r.Failed; left--)
+            isolations = isolations.Add(MeshFields.ReadIsolation(ref r));
         if (!r.Complete)
             return false;
 
@@ -112,6 +122,7 @@ internal static class MeshSnapshot
             Regions = regions.ToImmutable(),
             BalancingPaused = paused,
             Drained = drained.ToImmutable(),
+            Isolations = isolations,
         };
         return true;
     }

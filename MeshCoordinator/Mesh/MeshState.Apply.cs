@@ -37,6 +37,10 @@ internal sealed partial record MeshState
             MeshCommand.Drain c => Drain(c),
             MeshCommand.PauseBalancing c => c.Paused == BalancingPaused ? this : this with { BalancingPaused = c.Paused },
             MeshCommand.Count c => Count(c),
+            MeshCommand.Isolate c when Isolations.Length < MeshLimits.IsolationsMax && Isolations.All(i => i.Part != c.Isolation.Part) =>
+                this with { Isolations = Isolations.Add(c.Isolation) },
+            MeshCommand.Reopen c when Isolations.Any(i => i.Part == c.Part) =>
+                this with { Isolations = Isolations.RemoveAll(i => i.Part == c.Part) },
             _ => this,
         };
 

@@ -40,6 +40,9 @@ internal sealed partial record MeshState
     /// <summary>Operators want regions to stay where they are unless they must go.</summary>
     public bool BalancingPaused { get; init; }
 
+    /// <summary>What no server may run, oldest first.</summary>
+    public ImmutableArray<Isolation> Isolations { get; init; } = [];
+
     /// <summary>The name of each incarnation in <see cref="Servers"/>.</summary>
     public ImmutableDictionary<IncarnationId, string> Names { get; init; } = ImmutableDictionary<IncarnationId, string>.Empty;
 

@@ -44,5 +44,6 @@ internal static class OperationsSetup
         mesh.MapServers();
         mesh.MapRegions();
         mesh.MapBalancing();
+        mesh.MapIsolations();
     }
 }

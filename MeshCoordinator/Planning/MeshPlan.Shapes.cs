@@ -66,6 +66,8 @@ internal sealed partial class MeshPlan
     private void Unite(RegionId region, RegionRecord[] parts)
     {
         var isCalm = reports.CalmFor(region, now) > rules.RestFor && parts.All(part => part is { Dividing: false, Retiring: false } && IsCalm(part.Owner));
+        isCalm = isCalm && IsNeeded(region) && FitOneRegion(parts) &&
+            !reports.Faults.Isolations(_state).Any(isolation => isolation.Covers(region));
         if (parts.Any(part => part.Uniting))
         {
             foreach (var part in parts.Where(part => part is { Uniting: true, OwnerGone: false } && !(isCalm && parts.All(other => other.Uniting))))
@@ -95,6 +97,14 @@ internal sealed partial class MeshPlan
 
         if (!parts.Any(IsChanging))
             Do(new MeshCommand.Unite(region, parts.Max(part => part.Epoch)), PlanReason.Calm);
+    }
+
+    private bool FitOneRegion(RegionRecord[] parts)
+    {
+        var all = parts.SelectMany(part => (reports.Of(part.Owner.Incarnation)?.Contents ?? []).Where(one => one.Region == part.Id))
+            .ToArray();
+        return Math.Max(all.Sum(one => one.Drops), Math.Max(all.Sum(one => one.Structures), all.Sum(one => one.GameEntities))) <=
+            MeshLimits.EntitiesPerRegionMax;
     }
 
     private bool IsCalm(Holder owner) => reports.TickMillisecondsOf(owner.Incarnation) <= PlanRules.TickMillisecondsCalm;

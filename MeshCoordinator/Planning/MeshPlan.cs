@@ -36,7 +36,8 @@ internal sealed partial class MeshPlan(MeshState state, MeshReports reports, Pla
                 case ServerState.Ready or ServerState.Draining when reports.IsMissed(server.Incarnation, rules, now):
                     Do(new MeshCommand.SetState(server.Incarnation, ServerState.Suspect), PlanReason.Silence);
                     break;
-                case ServerState.Suspect when report is not null && reports.IsRecent(server.Incarnation, now):
+                case ServerState.Suspect when report is not null && reports.IsRecent(server.Incarnation, now) &&
+                    !reports.Faults.IsDown(server.Incarnation):
                     var next = drained || report.Draining ? ServerState.Draining : ServerState.Ready;
                     Do(new MeshCommand.SetState(server.Incarnation, next), PlanReason.HeardAgain);
                     break;
@@ -137,8 +138,8 @@ internal sealed partial class MeshPlan(MeshState state, MeshReports reports, Pla
     }
 
     /// <summary>
-    /// Asks for the release of regions that nobody wants, and takes it back where somebody does again. One that is divided is united first: its space has an
-    /// owner everywhere or nowhere.
+    /// Asks for the release of regions that nobody wants, and takes it back where somebody does again. The parts of a split
+    /// region retire when nobody wants any of them, since they may hold too much to merge.
     /// </summary>
     public void RetireQuietRegions()
     {
@@ -149,7 +150,7 @@ internal sealed partial class MeshPlan(MeshState state, MeshReports reports, Pla
                 if (!region.OwnerGone && IsNeeded(region.Id))
                     Do(new MeshCommand.Stay(region.Id, region.Epoch), region.Id, PlanReason.Needed);
             }
-            else if (region is { Open: true, IsAsked: false, Id.Level: 0 } && !IsNeeded(region.Id) && reports.Held(region) is { Players: 0 })
+            else if (region is { Open: true, IsAsked: false } && !IsNeeded(region.Id) && reports.Held(region) is { Players: 0 })
             {
                 ChangeReplica(region, null, PlanReason.Quiet);
             }
@@ -186,10 +187,21 @@ internal sealed partial class MeshPlan(MeshState state, MeshReports reports, Pla
     // An owner of an older release may be releasing already. With another replica, the region would then wait for the target's reserved lease (rule L8).
     private bool MustFinishMove(RegionRecord region) => region.Moving && !CanPrepare(region);
 
+    // If some parts of it have retired, those are activated.
     private void Activate(RegionId region)
     {
-        if (!_state.Overlaps(region) && BestOwner(region, except: default) is { } owner)
+        if (_state.Regions.ContainsKey(region))
+            return;
+
+        if (_state.Overlaps(region))
+        {
+            for (var i = 0; i < 8; i++)
+                Activate(region.Child(i));
+        }
+        else if (BestOwner(region, except: default) is { } owner)
+        {
             Do(new MeshCommand.Activate(region, owner.Server.Incarnation), region, PlanReason.Needed);
+        }
     }
 
     /// <summary>
@@ -224,7 +236,8 @@ internal sealed partial class MeshPlan(MeshState state, MeshReports reports, Pla
         return BestOwner(region.Id, region.Owner.Incarnation) ?? BestOwner(region.Id, except: default);
     }
 
-    private bool IsNeeded(RegionId region) => reports.UnwantedFor(region, now) <= rules.QuietAfter || rules.Spawn.Contains(region);
+    private bool IsNeeded(RegionId region) =>
+        reports.UnwantedFor(region.Around(0), now) <= rules.QuietAfter || rules.Spawn.Contains(region.Around(0));
 
     private ServerShare? ShareOf(Holder? holder) => holder is { } server ? _shares.GetValueOrDefault(server.Incarnation) : null;
 
@@ -246,9 +259,11 @@ internal sealed partial class MeshPlan(MeshState state, MeshReports reports, Pla
 
     private void Do(MeshCommand command, RegionId region, PlanReason reason)
     {
-        // An owner that is not heard may have crashed, though it is no suspect yet. Only its in-sync replica could then open the region without its journal.
+        // An owner that is not heard may have crashed, and a stalled one may hang, though neither is a suspect yet. Only the in-sync
+        // replica could then open the region without the journal.
         var before = _state.Regions.GetValueOrDefault(region);
-        if (command is MeshCommand.SetBackup && before is { BackupSynced: true } && !reports.IsRecent(before.Owner.Incarnation, now))
+        if (command is MeshCommand.SetBackup && before is { BackupSynced: true } &&
+            (!reports.IsRecent(before.Owner.Incarnation, now) || reports.Of(before.Owner.Incarnation)!.IsStalled))
             return;
 
         if (!Do(command, reason))

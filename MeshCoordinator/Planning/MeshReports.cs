@@ -45,6 +45,11 @@ internal sealed class MeshReports(TimeSpan electedAt, int playersPerRegionMax = 
     /// <summary>Which servers reach the database.</summary>
     public DatabaseContacts Database { get; } = new();
 
+    public FaultBook Faults { get; } = new();
+
+    /// <summary>The names of the handlers in the games of the servers.</summary>
+    public SortedSet<string> Handlers { get; } = new(StringComparer.Ordinal);
+
     /// <summary>The replicas that are about to be replaced.</summary>
     public ReplicaChanges Changes { get; } = new();
 
@@ -76,6 +81,8 @@ internal sealed class MeshReports(TimeSpan electedAt, int playersPerRegionMax = 
 
         _servers[report.Incarnation] = report;
         Database.Observe(report);
+        Faults.Heard(report.Incarnation, report.At);
+        Handlers.UnionWith(report.Handlers.Take(MeshLimits.HandlersMax - Handlers.Count));
         if (report.Relay.IsEmpty)
             _relaying.Remove(report.Incarnation);
         else
@@ -125,7 +132,7 @@ internal sealed class MeshReports(TimeSpan electedAt, int playersPerRegionMax = 
 
         foreach (var (region, at) in _wanted.ToArray())
         {
-            if (at < oldest && !state.Regions.ContainsKey(region))
+            if (at < oldest && !state.Overlaps(region))
                 _wanted.Remove(region);
         }
     }
@@ -183,7 +190,7 @@ internal sealed class MeshReports(TimeSpan electedAt, int playersPerRegionMax = 
         var answersOthers = Gossip.GetValueOrDefault(incarnation.Value) is { State: GossipState.Alive };
         var lease = LeaseOf(incarnation);
         var silenceMax = (rules.SuspectAfter ?? lease * PlanRules.SuspectAfterLeases) + lease * (answersOthers ? PlanRules.HeardByOthersGraceLeases : 0);
-        return SilenceOf(incarnation, now) > silenceMax;
+        return SilenceOf(incarnation, now) > silenceMax || Faults.IsDown(incarnation);
     }
 
     /// <summary>How long the leases of an incarnation last at most.</summary>

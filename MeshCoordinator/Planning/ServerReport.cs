@@ -40,6 +40,18 @@ internal sealed record ServerReport(
 
     public DatabaseContact Database { get; init; }
 
+    /// <summary>What its regions hold.</summary>
+    public ImmutableArray<(RegionId Region, uint Drops, uint Structures, uint GameEntities)> Contents { get; init; } = [];
+
+    /// <summary>Its machine's time of day, and the mesh's as it knows it, in Unix milliseconds; 0 if it does not say.</summary>
+    public (long Machine, long Mesh) Time { get; init; }
+
+    /// <summary>Its game's handlers. Only the first heartbeats to a leader have them.</summary>
+    public ImmutableArray<string> Handlers { get; init; } = [];
+
+    /// <summary>Whether its tick stands still.</summary>
+    public bool IsStalled { get; init; }
+
     /// <summary>Whether it tells the planner nothing new, apart from the load.</summary>
     public bool Repeats(ServerReport? before) =>
         before is not null && (Draining, Zone, AppliedRevision, Database) == (before.Draining, before.Zone, before.AppliedRevision, before.Database) &&

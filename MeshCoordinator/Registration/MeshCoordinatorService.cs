@@ -2,6 +2,7 @@ using Grpc.Core;
 using PlanetarySurvival.MeshCoordinator.Consensus;
 using PlanetarySurvival.MeshCoordinator.Leadership;
 using PlanetarySurvival.MeshCoordinator.Mesh;
+using PlanetarySurvival.MeshCoordinator.Planning;
 using PlanetarySurvival.ServiceDefaults;
 using Wire = PlanetarySurvival.Contracts.Mesh;
 
@@ -47,6 +48,7 @@ internal sealed partial class MeshCoordinatorService(
     public override async Task<Wire.ReleaseReply> Release(Wire.ReleaseRequest request, ServerCallContext context)
     {
         var holder = MeshRequests.Holder(request.Server, request.Incarnation);
+        desk.Note(MeshRequests.Fault(request));
         var ok = await log.ProposeAsync(MeshRequests.Release(request, holder.Incarnation), context.CancellationToken);
         if (ok)
             Log.Released(logger, holder.Server, holder.Incarnation, request.Regions.Count, request.Leaving);
@@ -57,6 +59,7 @@ internal sealed partial class MeshCoordinatorService(
     public override async Task<Wire.ReportExitReply> ReportExit(Wire.ReportExitRequest request, ServerCallContext context)
     {
         var incarnation = MeshRequests.Incarnation(request.Incarnation);
+        desk.Note(TickFault.OfTrail(new Holder(request.Server, incarnation), request.Trail, request.ExitCode));
         var ok = await desk.DeclareDeadAsync(incarnation, context.CancellationToken);
         if (ok)
             Log.Died(logger, request.Server, incarnation, request.ExitCode);
@@ -78,6 +81,7 @@ internal sealed partial class MeshCoordinatorService(
             Leadership = leaderships.Current(),
             Map = maps.IfNewer(log.Applied, request.KnownRevision, knownMark: 0),
             Totals = totals,
+            MeshTime = desk.MeshTime(),
         };
     }
 

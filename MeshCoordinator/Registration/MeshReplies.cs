@@ -2,7 +2,6 @@ using Google.Protobuf;
 using PlanetarySurvival.MeshCoordinator.Leadership;
 using PlanetarySurvival.MeshCoordinator.Leases;
 using PlanetarySurvival.MeshCoordinator.Mesh;
-using PlanetarySurvival.MeshCoordinator.Voting;
 using Wire = PlanetarySurvival.Contracts.Mesh;
 
 namespace PlanetarySurvival.MeshCoordinator.Registration;
@@ -36,6 +35,9 @@ internal static class MeshReplies
         reply.Unknown = !answer.IsKnown;
         reply.Map = maps.IfNewer(answer.State, request.MapRevision, request.MapMark);
         reply.Advises = true;
+        reply.MeshTime = answer.MeshTime;
+        reply.Isolations.AddRange(answer.Isolations.Select(isolation => Entry(isolation.Part, isolation.Detail, isSuspect: false)));
+        reply.Isolations.AddRange(answer.Suspects.Select(part => Entry(part, "", isSuspect: true)));
         reply.OthersReachDatabase = answer.OthersReachDatabase;
         reply.ReplicaChanges.AddRange(answer.ReplicaChanges.Select(MeshMapView.Entry));
         foreach (var (sender, payload) in answer.Relayed)
@@ -44,6 +46,9 @@ internal static class MeshReplies
             reply.Leases.Add(new Wire.Lease { Region = asked.Region.Packed, Epoch = asked.Epoch, Answer = Answer(decision) });
         return reply;
     }
+
+    private static Wire.Isolation Entry(WorldPart part, string detail, bool isSuspect) =>
+        new() { Region = part.Region.Packed, Player = part.Player.Value, Handler = part.Handler, Detail = detail, Suspect = isSuspect };
 
     private static Wire.LeaseAnswer Answer(LeaseDecision decision) => decision switch
     {

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Diagnostics.CodeAnalysis;
 using System.Text;
 using Grpc.Core;
+using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.MeshCoordinator.Leadership;
 using PlanetarySurvival.MeshCoordinator.Leases;
@@ -81,6 +82,10 @@ internal static class MeshRequests
                 : request.LeaseMilliseconds <= LeaseRules.LeaseMax.TotalMilliseconds ? TimeSpan.FromMilliseconds(request.LeaseMilliseconds)
                 : Refuse<TimeSpan>($"A lease may last at most {LeaseRules.LeaseMax.TotalMilliseconds} ms."),
             FollowsAdvice = request.FollowsAdvice,
+            IsStalled = request.Stalled,
+            Time = (request.MachineTime, request.MeshTime),
+            Handlers = [.. request.Handlers.Where(name => name == MeshFields.Shortened(name))],
+            Contents = [.. request.Regions.Select(one => (Region(one.Region), one.Drops, one.Structures, one.GameEntities))],
             Database = Enum.IsDefined(request.Database) ? (DatabaseContact)request.Database : DatabaseContact.Unknown,
             Unreachable = [.. request.Unreachable.Take(MeshLimits.ServersMax).Select(Name)],
             Relay = [.. request.Relay.Take(RelayedMax).Select(Relayed)],
@@ -119,6 +124,10 @@ internal static class MeshRequests
             .. release,
         ];
     }
+
+    public static TickFault? Fault(Wire.ReleaseRequest request) => request.Fault is not { } fault ? null : new TickFault(
+        Holder(request.Server, request.Incarnation), fault.Hangs ? FaultKind.Hung : FaultKind.Crashed,
+        fault.Region == 0 ? default : Region(fault.Region), new PlayerId(fault.Player), fault.Place);
 
     public static ServerCounters Counters(Wire.Counters? counters) => counters is null ? default : new(counters.Transfers, counters.Disconnects);
 

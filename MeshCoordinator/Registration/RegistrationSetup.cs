@@ -1,4 +1,6 @@
+using System.Diagnostics.Metrics;
 using PlanetarySurvival.MeshCoordinator.Consensus;
+using PlanetarySurvival.MeshCoordinator.Leadership;
 using PlanetarySurvival.MeshCoordinator.Telemetry;
 using PlanetarySurvival.MeshCoordinator.Voting;
 
@@ -21,6 +23,12 @@ internal static class RegistrationSetup
     {
         // Made here, so that its gauges exist from the start.
         app.Services.GetRequiredService<MeshMetrics>();
+
+        var desk = app.Services.GetRequiredService<LeaderDesk>();
+        app.Services.GetRequiredService<IMeterFactory>().Create(MeshMetrics.MeterName).CreateObservableGauge(
+            "clock_offset_seconds",
+            () => desk.MeshTime() is not 0 and var agreed ? (DateTimeOffset.UtcNow.ToUnixTimeMilliseconds() - agreed) / 1000.0 : 0,
+            description: "How far this machine's clock is ahead of the mesh's time.");
 
         // Whoever follows notes what changes, too: when it leads, a thousand servers need not be told everything at once.
         var (log, maps) = (app.Services.GetRequiredService<IMeshLog>(), app.Services.GetRequiredService<MeshMapView>());

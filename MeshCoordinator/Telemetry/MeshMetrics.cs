@@ -12,6 +12,7 @@ internal sealed class MeshMetrics
     public const string MeterName = "PlanetarySurvival.MeshCoordinator";
 
     private static readonly double[] PlanBoundsMilliseconds = [0.1, 0.25, 0.5, 1, 2.5, 5, 10, 25, 50, 100, 250];
+    private static readonly string[] IsolatedKinds = ["region", "player", "handler"];
     private static readonly long[] PlayersBounds = [0, 1, 2, 5, 10, 20, 40, 80, 160];
 
     private static readonly KeyValuePair<string, object?>[] Reasons =
@@ -32,6 +33,12 @@ internal sealed class MeshMetrics
         meter.CreateObservableGauge(
             "coordinator_servers", () => log.Applied.Servers.Values.Count(s => s.IsLive), description: "Game servers that are ready or draining.");
         meter.CreateObservableGauge("coordinator_regions", () => log.Applied.Regions.Count, description: "Active regions.");
+
+        meter.CreateObservableGauge(
+            "coordinator_isolations",
+            () => IsolatedKinds.Select(kind => new Measurement<int>(
+                log.Applied.Isolations.Count(isolation => isolation.Part.Kind == kind), KeyValuePair.Create("kind", (object?)kind))),
+            description: "Regions and players that are isolated, and handlers that are switched off.");
 
         // Told from 0 on: of a counter that first appears with a new leader's first failover, no rate would show that one.
         meter.CreateObservableCounter(

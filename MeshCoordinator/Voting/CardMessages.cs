@@ -16,6 +16,7 @@ internal static class CardMessages
             Leads = card.Leads,
             Life = Write(card.Life),
             Beat = card.Beat,
+            EntryVersion = card.EntryVersion,
             Process = Write(card.Process),
         };
         message.Voters.AddRange(card.Voters.Select(seat => (uint)seat));
@@ -39,6 +40,7 @@ internal static class CardMessages
             Leads = message.Leads,
             Life = life,
             Beat = message.Beat,
+            EntryVersion = message.EntryVersion,
             Process = process,
         };
     }

@@ -11,7 +11,8 @@ internal sealed class BackupRun(Database world, string passphrase, TimeProvider 
     /// <summary>Puts a backup into each of these places, whatever becomes of the others, and deletes those from more than so many days ago.</summary>
     public async Task MakeAsync(string[] places, int? keepDays, bool incremental, CancellationToken cancellation)
     {
-        var now = time.GetUtcNow();
+        // One clock that is ahead must not expire the backups, or give this one a name that stays the newest.
+        var now = new[] { time.GetUtcNow(), new((DateTime)(await world.ReadAsync("SELECT now()", cancellation))!) }.Min();
         if (await CockroachBackup.IsForAsync(world, cancellation))
         {
             await ForEachAsync(places, async place =>

@@ -27,3 +27,6 @@ internal sealed record PlanStep(string What, string Reason);
 
 /// <summary>A journal that <c>ops forfeit --all</c> gave up.</summary>
 internal sealed record Forfeit(string Region, string Server);
+
+/// <summary>An isolated region or player, or a handler.</summary>
+internal sealed record Part(string Kind, string Id, string Detail);

@@ -3,9 +3,7 @@ using Spectre.Console;
 
 namespace PlanetarySurvival.Ops.Coordinators;
 
-/// <summary>
-/// What operators ask of the coordinators: <c>ops map</c>, <c>region</c>, <c>forfeit</c>, <c>drain</c>, <c>undrain</c>, <c>balancing</c> and <c>plan</c>.
-/// </summary>
+/// <summary>What operators ask of the coordinators.</summary>
 internal static class CoordinatorCommands
 {
     /// <param name="output">For tables and what was done.</param>
@@ -80,6 +78,32 @@ internal static class CoordinatorCommands
             new Command("plan", "Shows the planner's next steps and their reasons (a dry run).") { Showing.Json },
             async (coordinator, parsed, cancellation) => output.Show(
                 parsed, await coordinator.ReadAsync("plan", OpsJson.Default.Plan, cancellation), OpsJson.Default.Plan, CoordinatorTables.Of));
+
+        yield return Listing(new Command("isolated", "Lists the isolated regions and players."), "isolations", "Nothing is isolated.");
+        var part = new Argument<string>("id") { Description = "The id of the region or player, as 'ops isolated' shows it." };
+        yield return Doing(
+            new Command("reopen", "Lets servers run an isolated region or player again. Remove the cause first.") { part },
+            HttpMethod.Delete, parsed => $"isolations/{Escaped(parsed, part)}", parsed => $"{parsed.GetValue(part)} is reopened.");
+
+        var handler = new Argument<string>("name") { Description = "The handler's name, or a part of it that no other has." };
+        yield return new Command("handler", "Switches the game's handlers off and on.")
+        {
+            Listing(new Command("list", "Lists the handlers."), "handlers", "No server has reported a handler."),
+            Switching(new Command("off", "Switches a handler off on all servers, also after restarts.") { handler }, HttpMethod.Put),
+            Switching(new Command("on", "Switches it on again.") { handler }, HttpMethod.Delete),
+        };
+
+        Command Listing(Command command, string path, string none) =>
+            Asking(command.Asking([Showing.Json]), async (coordinator, parsed, cancellation) => output.Show(
+                parsed, await coordinator.ReadAsync(path, OpsJson.Default.IReadOnlyListPart, cancellation),
+                OpsJson.Default.IReadOnlyListPart, parts => CoordinatorTables.Of(parts, none)));
+
+        Command Switching(Command command, HttpMethod method) =>
+            Changing(command, method, parsed => $"handlers/{Escaped(parsed, handler)}/off", async (coordinator, _, path, cancellation) =>
+            {
+                var changed = await coordinator.AskAsync(method, path, null, OpsJson.Default.IReadOnlyListPart, cancellation);
+                return string.Join(' ', changed.Select(one => $"{one.Id} is {one.Detail}."));
+            });
 
         string Drain(ParseResult parsed) => $"servers/{Escaped(parsed, server)}/drain";
 

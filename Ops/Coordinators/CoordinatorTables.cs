@@ -10,6 +10,9 @@ internal static class CoordinatorTables
 {
     public static IRenderable Of(MeshMap map, bool knowsClosures) => new Rows(Of(map.Servers), Of(map.Regions, knowsClosures));
 
+    public static IRenderable Of(IReadOnlyList<Part> parts, string none) =>
+        new Rows(parts.Select(part => $"{part.Kind} {part.Id}: {part.Detail}").DefaultIfEmpty(none).Select(line => new Text(line)));
+
     public static IRenderable Of(IEnumerable<Server> servers)
     {
         // Twelve columns fit a terminal of 80 only without a frame.

@@ -247,6 +247,48 @@ tests:
             exp_annotations: { summary: "The game's handler Hunt fails on game-server-0." }
       - { alertname: GameHandlerFails, eval_time: 20m }
 
+  - name: A region is isolated and reopened, and a handler is switched off
+    interval: 15s
+    input_series:
+      - { series: 'coordinator_isolations{instance="mesh-coordinator-0", kind="region"}', values: '0 1+0x8 0+0x8' }
+      - { series: 'coordinator_isolations{instance="mesh-coordinator-1", kind="region"}', values: '0 1+0x8 0+0x8' }
+      - { series: 'coordinator_isolations{instance="mesh-coordinator-0", kind="handler"}', values: '0 2+0x20' }
+      - { series: 'closed_regions{instance="game-server-0", reason="isolated"}', values: '0 1+0x8 0+0x8' }
+    alert_rule_test:
+      - alertname: StateIsolated
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: { severity: critical, kind: region }
+            exp_annotations: { summary: 'A region has ended game servers and is isolated (1 in all).' }
+      - { alertname: RegionClosed, eval_time: 2m }
+      - { alertname: StateIsolated, eval_time: 4m }
+      - { alertname: GameHandlerOff, eval_time: 0s }
+      - alertname: GameHandlerOff
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: { severity: info }
+            exp_annotations: { summary: "An operator has switched off 2 of the game's handlers." }
+
+  - name: Clocks that are wrong, and one that is nearly right
+    interval: 15s
+    input_series:
+      - { series: 'clock_offset_seconds{job="game-server", instance="game-server-0"}', values: '-8+0x20' }
+      - { series: 'clock_offset_seconds{job="game-server", instance="game-server-1"}', values: '0.9+0x20' }
+      - { series: 'database_clock_offset_seconds{job="game-server", instance="game-server-1"}', values: '35+0x20' }
+    alert_rule_test:
+      - { alertname: ClockWrong, eval_time: 30s }
+      - alertname: ClockWrong
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: { severity: warning, job: game-server, instance: game-server-0 }
+            exp_annotations: { summary: 'The clock of game-server-0 is off by 8s.' }
+      - { alertname: DatabaseClockWrong, eval_time: 30s }
+      - alertname: DatabaseClockWrong
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: { severity: warning }
+            exp_annotations: { summary: "The database's clock is off by 35s." }
+
   - name: A certificate that expires within two weeks
     interval: 15s
     input_series:

@@ -68,6 +68,9 @@ public sealed class Simulation
     private readonly TerrainStage _terrain;
     private readonly DirectivePoll _directives;
     private readonly StatusBoard _board;
+    private readonly IsolationStage _isolation;
+    private readonly Action[] _stages;
+    private long _physicsBegan;
     private volatile StopPhase _stopPhase;
 
     /// <summary>A server that knows nothing of the mesh yet.</summary>
@@ -96,7 +99,9 @@ public sealed class Simulation
         _feeds = new GroundFeeds(_world);
         _paging = new TerrainPaging(_world, _copies, _feeds, _ghosts, terrain);
         _loading = new RegionLoading(_world, _paging);
-        _assignment = new RegionAssignment(_world, _backups, _loading, new RegionPromotion(_world, _loading, _sessions, _handOvers));
+        var promotion = new RegionPromotion(_world, _loading, _sessions, _handOvers);
+        _isolation = new IsolationStage(_world, _sessions, promotion);
+        _assignment = new RegionAssignment(_world, _backups, _loading, promotion, _isolation);
         _ground = new GroundStage(_world, _copies, _feeds);
         _structures = new KnownStructures(_world, _entities);
         var edits = new GroundEdits(_world, _ground, _ghosts, _structures);
@@ -120,6 +125,16 @@ public sealed class Simulation
         _terrain = new TerrainStage(_world, terrain);
         _directives = new DirectivePoll(_world, _sessions, _access, _chat, _teleports, networks, structureActions);
         _board = new StatusBoard(_world, _sessions, _backups, _handOver, _handOvers, _migrationTarget, relay, _transferLinks);
+        _stages =
+        [
+            _isolation.Step, _loading.Step, _structures.Step, BeginRegions, _paging.Step, _access.Step, _teleports.Step,
+            ApplyInputs, _bases.Step, _strays.Step, _piles.Step, MoveBodies, _game.Step, _errands.Step, _transfers.Step,
+            _handOver.Step, _saves.Step, _checkpointRequests.Step, _database.Step, _directives.Step,
+
+            // The log leaves before anything that acknowledges it, and a handover follows the last snapshots.
+            _backups.Flush, NoteSafeStates, _transfers.SendDurableCloses, _ghosts.Step, _entities.Step, _feeds.Step, _sessions.Step,
+            SendSnapshots, _ground.Step, _terrain.Step, _migrationTarget.Step, _migrationSource.Step, FollowMap, _board.Step,
+        ];
     }
 
     /// <summary>What the ticks want to happen outside; the caller hands it out after each and clears it.</summary>
@@ -153,7 +168,7 @@ public sealed class Simulation
     /// <summary>Changes with the players that are present and the regions that are closed in <see cref="Status"/>. For the thread that steps.</summary>
     public ulong RosterFingerprint => _board.RosterFingerprint;
 
-    /// <summary>One tick: 1/90 s. The stages stand in the order in which they happen.</summary>
+    /// <summary>One tick: 1/90 s.</summary>
     /// <param name="nowMicroseconds">The lease clock.</param>
     /// <param name="time">The time of day.</param>
     public void Step(long nowMicroseconds, DateTimeOffset time)
@@ -163,54 +178,13 @@ public sealed class Simulation
         _world.Date = time;
         _world.StopPhase = _stopPhase;
         _world.Time = time.ToUnixTimeMilliseconds() * Base.TicksPerSecond / 1000;
-        _loading.Step();
-        _structures.Step();
-        foreach (var region in _world.Regions)
-            region.BeginTick(nowMicroseconds);
-
-        if (_world.Tick - _world.ArrivalTick <= ArrivalTicks)
+        for (byte stage = 1; stage <= _stages.Length; stage++)
         {
-            NoteSafeStates();
-            _sessions.GreetArrivals();
+            _world.Trail.BeginStage(stage);
+            _stages[stage - 1]();
         }
 
-        _paging.Step();
-        _access.Step();
-        _teleports.Step();
-        var physicsBegan = Stopwatch?.Invoke() ?? 0;
-        foreach (var region in _world.Regions)
-        {
-            if (region.IsAuthoritative)
-                InputStage.Step(region, _world, _actions);
-        }
-
-        _bases.Step();
-        _strays.Step();
-        _piles.Step();
-        _bodies.Step();
-        PhysicsMicroseconds = (Stopwatch?.Invoke() ?? 0) - physicsBegan;
-        _game.Step();
-        _errands.Step();
-        _transfers.Step();
-        _handOver.Step();
-        _saves.Step();
-        _checkpointRequests.Step();
-        _database.Step();
-        _directives.Step();
-        _backups.Flush();
-        NoteSafeStates();
-        _transfers.SendDurableCloses();
-        _ghosts.Step();
-        _entities.Step();
-        _feeds.Step();
-        _sessions.Step();
-        _snapshots.Step(_sessions.HasClients);
-        _ground.Step();
-        _terrain.Step();
-        _migrationTarget.Step();
-        _migrationSource.Step();
-        FollowMap();
-        _board.Step();
+        _world.Trail.BeginStage(0);
     }
 
     /// <summary>
@@ -282,7 +256,8 @@ public sealed class Simulation
         switch ((PeerFrameKind)frame[0])
         {
             case PeerFrameKind.Replica:
-                _backups.OnReplica(peer, frame);
+                using (_world.Trail.Enter(RegionLog.RegionOf(frame)))
+                    _backups.OnReplica(peer, frame);
                 break;
             case PeerFrameKind.ReplicaAnswer:
                 _backups.OnAnswer(peerIncarnation, frame);
@@ -306,6 +281,9 @@ public sealed class Simulation
                 break;
             case PeerFrameKind.ForwardedInputs:
                 _sessions.OnForwardedInputs(frame);
+                break;
+            case PeerFrameKind.TeleportFinished:
+                _teleports.OnFinished(frame);
                 break;
             case PeerFrameKind.Hurry:
                 break;
@@ -457,6 +435,40 @@ public sealed class Simulation
         from player in region.Players
         where !player.IsFrozen
         select (player.Id, region.Id);
+
+    /// <summary>The stage, handler and entity at which the tick stands still, for another thread.</summary>
+    internal string Describe(TickPlace place) =>
+        (place.Stage > 0 && _stages[place.Stage - 1].Method is var stage ? $"{stage.DeclaringType!.Name}.{stage.Name}" : "the tick's I/O") +
+        (RunningHandler is { } handler ? $", handler {handler}" : "") + (place.Entity != 0 ? $", entity {place.Entity:x16}" : "");
+
+    private void BeginRegions()
+    {
+        foreach (var region in _world.Regions)
+            region.BeginTick(_world.Now);
+        if (_world.Tick - _world.ArrivalTick > ArrivalTicks)
+            return;
+
+        NoteSafeStates();
+        _sessions.GreetArrivals();
+    }
+
+    private void ApplyInputs()
+    {
+        _physicsBegan = Stopwatch?.Invoke() ?? 0;
+        foreach (var region in _world.Regions)
+        {
+            if (region.IsAuthoritative)
+                InputStage.Step(region, _world, _actions);
+        }
+    }
+
+    private void MoveBodies()
+    {
+        _bodies.Step();
+        PhysicsMicroseconds = (Stopwatch?.Invoke() ?? 0) - _physicsBegan;
+    }
+
+    private void SendSnapshots() => _snapshots.Step(_sessions.HasClients);
 
     private void FollowMap()
     {

@@ -43,7 +43,7 @@ internal sealed class Coordinator : Process
     {
         (_mesh, _log, _database) = (mesh, log, database);
         log.Open(this);
-        _desk = new LeaderDesk(log, new ProcessTime(this), Planning);
+        _desk = new LeaderDesk(log, Machine, Planning);
         _leader = new MeshLeader(
             log, _desk, new GossipView(), new MeshMetrics(UnseenMeters.Factory, log),
             new OwnerTraces(new SharedTraces(new ConfigurationBuilder().Build()), TimeProvider.System), Planning,
@@ -59,6 +59,8 @@ internal sealed class Coordinator : Process
     }
 
     public AgreedLog.Member Log => _log;
+
+    public LeaderDesk Desk => _desk;
 
     public TimeSpan NextRoundAfter => _leader.NextRoundAfter;
 
@@ -82,6 +84,7 @@ internal sealed class Coordinator : Process
                     (ok, _) => answer(MeshReplies.Register(holder, ok ? Known : null, Leadership), null));
                 break;
             case Wire.ReleaseRequest release:
+                _desk.Note(MeshRequests.Fault(release));
                 Commit(
                     MeshRequests.Release(release, MeshRequests.Incarnation(release.Incarnation)),
                     (ok, _) => answer(new Wire.ReleaseReply { Ok = ok, Leadership = Leadership }, null));
@@ -199,13 +202,6 @@ internal sealed class Coordinator : Process
             _fencing = false;
             Wake();
         }
-    }
-
-    private sealed class ProcessTime(Process process) : TimeProvider
-    {
-        public override long TimestampFrequency => Timeline.Second;
-
-        public override long GetTimestamp() => process.Clock;
     }
 }
 

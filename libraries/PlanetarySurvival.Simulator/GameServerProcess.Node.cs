@@ -57,6 +57,9 @@ internal sealed partial class GameServerProcess
                 _mesh.Database.Ask(this, () => Array.ConvertAll(
                     renewal.Regions, pair => _mesh.Database.Prolong(pair.Region, pair.Epoch, Incarnation)), renewed);
                 break;
+            case EndTicks when !IsTicking:
+                Later(Script.TickLength, () => Handle(request));
+                break;
             case EndTicks:
                 _hasLastTickRun = true;
                 _simulation.Shutdown();
@@ -64,9 +67,9 @@ internal sealed partial class GameServerProcess
                 _node.TicksEnded(Clock);
                 Later(0, StepNode);
                 break;
-            case Exit:
+            case Exit exit:
                 Die();
-                if (_node.IsRetired && !_mesh.IsEnding)
+                if ((_node.IsRetired || exit.IsTickHung) && !_mesh.IsEnding)
                     _mesh.Restart(this, Timeline.Second, isReported: true);
                 break;
         }

@@ -1,18 +1,19 @@
 using System.Collections.Immutable;
+using Microsoft.Extensions.Logging.Abstractions;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
-using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Contracts.Tickets;
+using PlanetarySurvival.Game;
 using PlanetarySurvival.GameServer.Mesh;
 using PlanetarySurvival.GameServer.Runtime;
-using PlanetarySurvival.MeshCoordinator.Leadership;
 using PlanetarySurvival.MeshCoordinator.Leases;
 using PlanetarySurvival.MeshCoordinator.Mesh;
 using PlanetarySurvival.MeshCoordinator.Planning;
 using PlanetarySurvival.MeshCoordinator.Registration;
+using PlanetarySurvival.ServiceDefaults;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Simulation.Status;
-using PlanetarySurvival.Simulation.Transfers;
+using PlanetarySurvival.World.Automation;
 using ServerMetrics = PlanetarySurvival.GameServer.Runtime.ServerMetrics;
 
 namespace PlanetarySurvival.Simulator;
@@ -48,7 +49,10 @@ internal sealed partial class GameServerProcess : Process
         Incarnation = incarnation;
         _simulation = new Simulation.Simulation(name, Incarnation, mesh.Planet, mesh.OptionsOf(name), mesh.Terrain, mesh.NextBuild());
         _simulation.World.ArrivalInferred = transfer => mesh.Matter.OnArrivalInferred(transfer);
-        _node = new MutableNode(mesh, Options = mesh.MeshOptionsOf(name), _simulation, _inbox, _releases);
+        MeshTime = new MeshClock(Machine, UnseenMeters.Factory, NullLogger<MeshClock>.Instance);
+        _node = new MutableNode(mesh, Options = mesh.MeshOptionsOf(name), _simulation, _inbox, _releases, MeshTime);
+        World.Trail.Moved = () => mesh.Poison?.Check(World);
+        World.OutcomeUnknown = mesh.Answers.OutcomeUnknown;
         _usage = mesh.Usage.GetValueOrDefault(name);
         _schedule = new TickSchedule(Clock, ProtocolLimits.TickRate);
         _disk = mesh.DiskOf(name);
@@ -61,6 +65,8 @@ internal sealed partial class GameServerProcess : Process
     }
 
     public Guid Incarnation { get; }
+
+    public MeshClock MeshTime { get; }
 
     /// <summary>The newest map that reached it.</summary>
     public MeshView Map => _inbox.Map;
@@ -164,7 +170,7 @@ internal sealed partial class GameServerProcess : Process
         var now = Clock;
         if (_hasLastTickRun)
             return;
-        if (_schedule.TryBegin(now) && ++_ticksDue % (_mesh.Script?.TicksPerStep ?? 1) == 0)
+        if (_schedule.TryBegin(now) && IsTicking && ++_ticksDue % (_mesh.Script?.TicksPerStep ?? 1) == 0)
             Tick(now);
         if (IsAlive)
             Later(Math.Max(0, _schedule.DueMicroseconds - Clock), TickInTime);
@@ -172,6 +178,7 @@ internal sealed partial class GameServerProcess : Process
 
     private void Tick(long now)
     {
+        _tickedAt = Time.Now;
         var began = ServerUsage.Clock;
         Drain(_fromPeers);
         _inbox.DrainInto(_simulation);
@@ -181,7 +188,9 @@ internal sealed partial class GameServerProcess : Process
         _mesh.Ledger.Check(this);
         var (regions, players) = (World.Regions.ToArray(), World.Players.Values.ToArray());
         var allocated = GC.GetAllocatedBytesForCurrentThread();
-        _simulation.Step(now, Time.Date);
+        if (!TryStep(now))
+            return;
+
         _mesh.Script?.BytesAllocated += GC.GetAllocatedBytesForCurrentThread() - allocated;
         if (_mesh.Script?.Stalls(this) == true)
             SkipClock(_node.Lease.HeldMicroseconds);
@@ -206,7 +215,7 @@ internal sealed partial class GameServerProcess : Process
     private void React()
     {
         _isWoken = false;
-        if (_hasLastTickRun || _simulation.Output.Entries.Count > 0)
+        if (_hasLastTickRun || !IsTicking || _simulation.Output.Entries.Count > 0)
             return;
 
         Drain(_fromPeers);
@@ -307,6 +316,9 @@ internal sealed partial class GameServerProcess : Process
             case LoadChunks load:
                 _mesh.Database.Ask(
                     this, () => _mesh.Database.Read(load.Chunks), rows => _arrived.Enqueue(() => _simulation.ChunksLoaded(new ChunksLoad(load, rows))));
+                break;
+            case HandlerFailed { Cause: HandlerOverrunException } when _mesh.Game!.HasEndlessHandlers:
+                _mesh.Count("endless handlers");
                 break;
             case HandlerFailed failed:
                 _mesh.Observer.Fail($"the handler {failed.Handler} failed on {failed.Entity}: {failed.Cause}");

@@ -17,6 +17,13 @@ internal sealed class Liveness(WholeMesh mesh)
 
     public void Check()
     {
+        var merging = mesh.Owned.Where(part => part is { View.Uniting: true, Lifecycle.IsQuiescing: true });
+        foreach (var parts in merging.GroupBy(part => part!.Id.Parent))
+        {
+            if (parts.Sum(part => part!.Entities.DropCount) > 2 * RegionEntities.CountMax)
+                mesh.Observer.Fail($"the parts of {parts.Key} close their borders for a merge that cannot succeed");
+        }
+
         var now = mesh.Time.Now;
         var able = mesh.Map.Regions.Values.Where(record => CanProgress(record, mesh.Database.IsHealthy)).ToDictionary(record => record.Id);
 
@@ -52,13 +59,15 @@ internal sealed class Liveness(WholeMesh mesh)
         Reaches(record.Owner, leader.Name) && (record.Backup is not { } replica || (Reaches(replica, leader.Name) && Reaches(replica, record.Owner.Server))) &&
         (Held(record)?.Log.NextReplica?.Replica is not { } next ||
             Reaches(new Holder(next.Server, new IncarnationId(next.Incarnation)), record.Owner.Server)) &&
-        Held(record)?.Lifecycle.Closure is null &&
+        Held(record)?.Lifecycle.Closure is null && Held(record)?.Lifecycle.HeldFor is null &&
         (hasDatabase || Held(record) is { Lifecycle.IsLoaded: true, Durability: { IsDurableWithoutDatabase: true, IsFinal: false } });
 
     // A player in a transfer depends on the target region too.
     private bool CanProgress(SimulatedPlayer player, Dictionary<RegionId, RegionRecord> able)
     {
         if (player.Server is not { } server || player.Inputs <= player.Last.SafeInput || server.World.Players.GetValueOrDefault(player.Id) is not { } avatar)
+            return false;
+        if (server.World.HeldPlayers.Contains(player.Id))
             return false;
         if (!mesh.Database.IsHealthy && avatar.Region.Paging.PagedOut.IsNear(avatar.Place))
             return false;
@@ -73,7 +82,8 @@ internal sealed class Liveness(WholeMesh mesh)
     }
 
     private bool Reaches(Holder holder, string other) =>
-        mesh.Servers[holder.Server] is { IsRunning: true, IsTerminating: false } server && server.Incarnation == holder.Incarnation.Value &&
+        mesh.Servers[holder.Server] is { IsRunning: true, IsTerminating: false, IsTicking: true } server &&
+        server.Incarnation == holder.Incarnation.Value &&
         !mesh.Network.IsAnyCut(holder.Server, other);
 
     private OwnedRegion? Held(RegionRecord record) =>

@@ -46,6 +46,7 @@ internal sealed class Matter(WholeMesh mesh)
     public void CheckOwners()
     {
         var regions = mesh.Map.Regions.Values.Select(record => mesh.Servers[record.Owner.Server] is { IsAlive: true } server &&
+            !server.IsPoisoned &&
             server.World.Region(record.Id) is { Lifecycle.IsLoaded: true, Lease.WasGranted: true } region &&
                 region.Epoch == record.Epoch ? region : null).ToArray();
         if (regions.Contains(null) || !ThinWorld.Regions.All(mesh.Map.Overlaps) ||

@@ -19,6 +19,9 @@ public sealed class MeshSimulator(GameDefinition game)
 
     internal GameDefinition Game { get; } = game;
 
+    /// <summary>Whether handlers are meant to loop or recurse without end, which then is no violation.</summary>
+    internal bool HasEndlessHandlers { get; set; }
+
     internal GameDefinition? Previous { get; private set; }
 
     internal List<(double X, double Z, Func<Bot, PlayerInput> Play, Stock Items)> Bots { get; } = [];

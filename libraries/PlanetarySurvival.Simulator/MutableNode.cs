@@ -1,15 +1,16 @@
 using Microsoft.Extensions.Logging.Abstractions;
 using PlanetarySurvival.GameServer.Mesh;
 using PlanetarySurvival.MeshCoordinator.Mesh;
-using PlanetarySurvival.Simulation;
+using PlanetarySurvival.ServiceDefaults;
 using PlanetarySurvival.Simulation.State;
 using Wire = PlanetarySurvival.Contracts.Mesh;
 
 namespace PlanetarySurvival.Simulator;
 
 /// <summary>The shipped node, without the <see cref="Rule"/> that the mesh lacks.</summary>
-internal sealed class MutableNode(WholeMesh mesh, MeshOptions options, Simulation.Simulation core, MeshInbox inbox, RegionReleases releases)
-    : ServerNode(new() { GameHost = "127.0.0.1", GamePort = 7777 }, options, core, inbox, releases, NullLoggerFactory.Instance)
+internal sealed class MutableNode(
+    WholeMesh mesh, MeshOptions options, Simulation.Simulation core, MeshInbox inbox, RegionReleases releases, MeshClock clock)
+    : ServerNode(new() { GameHost = "127.0.0.1", GamePort = 7777 }, options, core, inbox, releases, clock, NullLoggerFactory.Instance)
 {
     private readonly ServerWorld _world = core.World;
     private MeshState _expected = MeshState.Empty;
@@ -29,6 +30,7 @@ internal sealed class MutableNode(WholeMesh mesh, MeshOptions options, Simulatio
             return;
 
         request.AppliedRevision = request.LeaseMilliseconds = 0;
+        request.MachineTime = request.MeshTime = 0;
         request.Urgent = true;
         request.Unreachable.Clear();
         request.Relay.Clear();

@@ -24,6 +24,8 @@ internal sealed class Network(Timeline time, Script? script)
     /// <summary>Whether a datagram to or from a player is lost.</summary>
     public bool Loses() => script is null && time.Chance(0.02);
 
+    public bool HasCuts => _cuts.Count > 0;
+
     public bool IsCut(string from, string to) => _cuts.ContainsKey((from, to));
 
     /// <summary>In either direction.</summary>

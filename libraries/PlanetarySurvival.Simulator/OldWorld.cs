@@ -75,7 +75,7 @@ internal static class OldWorld
         void Add(string name, double x, double z, ushort yaw, MachineState state)
         {
             var kind = GameContent.Standard.Structures.Single(kind => kind.Name == name);
-            var time = kind.Machine is null ? 0 : 1;
+            var time = kind.Machine is null ? 0 : mesh.Time.Date.ToUnixTimeSeconds() * Base.TicksPerSecond;
             var lump = new EntityRecord(
                 BuildRules.Standing(kind, new BodyId(id++), ThinWorld.Beside(x, z), yaw), kind.Item, 1, new Structure(new PlayerId(5), state, time, time));
             Save(mesh, lump, mesh.Time.Chance(0.2) ? ThinWorld.Beside(-x, z) : null);

@@ -24,6 +24,9 @@ internal abstract class Process(Timeline time, string name)
 
     protected Timeline Time { get; } = time;
 
+    /// <summary>Its clock, and its machine's time of day.</summary>
+    protected TimeProvider Machine => new MachineTime(this);
+
     /// <summary>Something happens in the process as soon as it runs.</summary>
     public void Do(Action action)
     {
@@ -66,5 +69,14 @@ internal abstract class Process(Timeline time, string name)
         IsStopped = false;
         while (IsRunning && _waiting.TryDequeue(out var action))
             action();
+    }
+
+    private sealed class MachineTime(Process process) : TimeProvider
+    {
+        public override long TimestampFrequency => Timeline.Second;
+
+        public override long GetTimestamp() => process.Clock;
+
+        public override DateTimeOffset GetUtcNow() => process.Time.Date + process.Time.DateErrors.GetValueOrDefault(process.Name);
     }
 }

@@ -1,6 +1,6 @@
 namespace PlanetarySurvival.Simulator;
 
-/// <summary>A rule of docs/replication.md that a mesh can be run without, to show that the observer misses it. The seams are all in the simulator.</summary>
+/// <summary>A rule of docs/replication.md that a mesh can be run without, to show that the observer misses it.</summary>
 internal enum Rule
 {
     /// <summary>All rules hold.</summary>

@@ -104,6 +104,8 @@ internal class SimulatedPlayer
         return nearest;
     }
 
+    public bool Has(PlayerPath path) => _paths.GetValueOrDefault(path.Server.Name) == path;
+
     public void Tend()
     {
         foreach (var path in _paths.Values)
@@ -147,13 +149,14 @@ internal class SimulatedPlayer
 
     private void Forget()
     {
+        _mesh.Answers.SessionEnded(Id);
         _inputs.Clear();
         (_last, Turn) = (default, (Turn.Yaw, 0));
     }
 
     public void Receive(PlayerPath path, long leftAt, byte[] message)
     {
-        if (_paths.GetValueOrDefault(path.Server.Name) == path)
+        if (Has(path))
             Take(path, leftAt, message);
     }
 
@@ -184,9 +187,11 @@ internal class SimulatedPlayer
             _mesh.Observer.Shown(this, path.Server, leftAt, snapshot);
             Follow(path, leftAt, snapshot);
         }
-        else if (ActionAnswer.TryRead(message, out var answer) && answer is { Refusal: ActionRefusal.None, Sequence: > 0 } && answer.Sequence <= _inputs.Count)
+        else if (ActionAnswer.TryRead(message, out var answer))
         {
-            _mesh.Observer.Actions.Add(_inputs[(int)answer.Sequence - 1].Action.Kind);
+            _mesh.Answers.Answered(Id, answer.Sequence);
+            if (answer is { Refusal: ActionRefusal.None, Sequence: > 0 } && answer.Sequence <= _inputs.Count)
+                _mesh.Observer.Actions.Add(Input(answer.Sequence).Action.Kind);
         }
     }
 
@@ -246,6 +251,8 @@ internal class SimulatedPlayer
         for (var i = 0; i < InputsPerStep && plays && _inputs.Count - _last.SafeInput < ProtocolLimits.InputsOutstandingMax - 1; i++)
         {
             _inputs.Add(Behaviour?.Invoke(Inputs + 1) ?? Behaviours.Input(this, Inputs + 1));
+            if (_inputs[^1].Action.Kind != PlayerActionKind.None)
+                _mesh.Answers.Made(this, _primary);
             _pose = Motion?.Invoke(_last.Body.Velocity.Length()) ?? _pose;
         }
 
@@ -305,6 +312,7 @@ internal class SimulatedPlayer
 
         if (_primary != path)
         {
+            _mesh.Answers.Resumed(this, path, shown.AppliedInput);
             SayHello(path);
             _mesh.Time.Tell(
                 $"{Name} follows {path.Server.Name} at its epoch {shown.PlayerEpoch} into {shown.Region}@{shown.RegionEpoch}, from input {shown.AppliedInput}");

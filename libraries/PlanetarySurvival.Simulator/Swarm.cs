@@ -29,6 +29,8 @@ internal static class Swarm
                 OldWorld.AddEdits(mesh, perRegion: 1 + mesh.Time.Pick(VoxelField.EditedChunksMax / 3));
             if (seed % 19 == 18 && game is null)
                 OldWorld.FillRegion(mesh, RegionEntities.CountMax - 4 + mesh.Time.Pick(6));
+            if (isMixed && seed % 95 == 54 && game is null)
+                OldWorld.FillParts(mesh);
             if (isMixed && seed % 3 != 0)
                 OldWorld.AddConveyors(mesh);
             return mesh.Run(seed % 5 == 4 ? 2 * StormLength : StormLength, storm => Begin(storm, faultsFor ?? without));

@@ -16,7 +16,11 @@ internal sealed class Timeline(int seed, TextWriter? trace)
     public long Now { get; private set; }
 
     /// <summary>The true time of day. A test may set it ahead.</summary>
-    public DateTimeOffset Date { get => field.AddTicks(10 * Now); set => field = value.AddTicks(-10 * Now); } = DateTimeOffset.UnixEpoch;
+    public DateTimeOffset Date { get => field.AddTicks(10 * Now); set => field = value.AddTicks(-10 * Now); } =
+        new(2026, 1, 1, 0, 0, 0, TimeSpan.Zero);
+
+    /// <summary>By how much the time of day is wrong on the machines of these processes.</summary>
+    public Dictionary<string, TimeSpan> DateErrors { get; } = [];
 
     /// <summary>By what share the clock of a process may run fast or slow.</summary>
     public double ClockError { get; init; }

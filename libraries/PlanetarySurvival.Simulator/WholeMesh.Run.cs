@@ -26,6 +26,17 @@ internal sealed partial class WholeMesh
     /// <summary>Whether the run's last stop has begun, after which no server is restarted.</summary>
     public bool IsEnding { get; private set; }
 
+    /// <summary>What the leader keeps from running.</summary>
+    public MeshCoordinator.Mesh.Isolation[] Isolations
+    {
+        get
+        {
+            MeshCoordinator.Mesh.Isolation[] all = [];
+            Leader?.Desk.TryLead((state, memory, _) => all = [.. memory.Reports.Faults.Isolations(state)]);
+            return all;
+        }
+    }
+
     /// <summary>Players beside the usual six.</summary>
     public int MoreDiggers { get; init; }
 
@@ -51,6 +62,7 @@ internal sealed partial class WholeMesh
         foreach (var player in Players)
             player.IsDone = true;
         RunUntil(Settling, Unsettled, "not everything was settled");
+        RunUntil(Settling, () => Answers.IsSettled ? [] : ["actions"], "there is no answer to");
         if (Observer.Violation is null)
             StopAll();
         return Observer.Violation is { } violation ? $"seed {_seed}, {Time.Now / 1e6:0.000} s: {violation}" : null;
@@ -118,6 +130,9 @@ internal sealed partial class WholeMesh
             _forfeitsAllAt = null;
         }
 
+        if (_isOperatorPresent)
+            ReopenAll();
+
         var closed = Owned.Where(region => region is not { IsAuthoritative: true }).ToArray();
         if (_isOperatorPresent && _forfeitsAllAt is null && closed.All(region => region?.Lifecycle.Closure is { } closure && IsHopeless(closure)))
         {
@@ -130,6 +145,19 @@ internal sealed partial class WholeMesh
         }
 
         Time.After(ForfeitEvery, ForfeitInTime);
+    }
+
+    /// <summary>As <c>ops reopen</c>, for all that is isolated.</summary>
+    public void ReopenAll()
+    {
+        foreach (var (part, _) in Isolations)
+        {
+            Count("isolations");
+            if (!Figures.ContainsKey("poisoned servers"))
+                Observer.Fail($"F3: the {part.Kind} {part.Name} is isolated, although it has ended no server");
+            Leader!.Desk.TryLead((_, memory, _) => memory.Reports.Faults.Forgive(part));
+            Order(new MeshCommand.Reopen(part));
+        }
     }
 
     private bool IsHopeless(RegionClosure closure) =>
@@ -182,6 +210,7 @@ internal sealed partial class WholeMesh
     // A region that waits for a journal across the partition stays closed, and transfers into it wait.
     private IEnumerable<string> Stalled(long since) =>
         from player in Players
+        where Isolations.Length == 0
         where player.AcknowledgedAt < since + Timeline.Second && !Owned.Any(region => region?.Lifecycle.Closure is not null)
         select $"{player.Name} has input {player.Last.AppliedInput} applied and {player.Last.SafeInput} safe";
 
@@ -192,6 +221,8 @@ internal sealed partial class WholeMesh
 
     public IEnumerable<string> Troubles()
     {
+        foreach (var (part, _) in Isolations)
+            yield return $"{part.Name} is isolated";
         if (Map.Regions.Count < 4)
             yield return $"only {Map.Regions.Count} regions are active";
         foreach (var (id, region) in Map.Regions)
@@ -205,7 +236,8 @@ internal sealed partial class WholeMesh
         }
 
         var servers = Servers.Values.Where(server => !_gone.Contains(server.Name)).ToArray();
-        foreach (var server in servers.Where(server => server is not { IsRunning: true, IsTerminating: false, DiesInTick: false }))
+        foreach (var server in servers.Where(server => server is not { IsRunning: true, IsTerminating: false, DiesInTick: false } ||
+            !server.IsTicking))
             yield return $"{server.Name} does not run";
         foreach (var server in Map.Servers.Values.Where(server => server.State == ServerState.Suspect && !_gone.Contains(server.Name)))
             yield return $"{server.Name} is suspected";

@@ -3,6 +3,7 @@ using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.GameServer.Mesh;
 using PlanetarySurvival.MeshCoordinator.Leases;
 using PlanetarySurvival.MeshCoordinator.Mesh;
+using PlanetarySurvival.MeshCoordinator.Planning;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Simulation.Terrain;
 
@@ -44,6 +45,7 @@ internal sealed partial class WholeMesh
         var isExact = isMeasured || script is not null;
         IsActivated = game is not null && seed % 6 != 5;
         Mailbox = new Mailbox(this);
+        Answers = new AnswerLedger(this);
         (_zones, IsMeasured, _lease) = (zones, isMeasured, lease);
         (_seed, _without) = (seed, without);
 
@@ -103,6 +105,10 @@ internal sealed partial class WholeMesh
     public PlayerLedger Ledger { get; }
 
     public Matter Matter { get; }
+
+    public AnswerLedger Answers { get; }
+
+    public Poison? Poison { get; set; }
 
     public TeleportOrders Teleports { get; }
 
@@ -348,6 +354,8 @@ internal sealed partial class WholeMesh
             return;
         }
 
+        Coordinators[coordinator].Do(() => Coordinators[coordinator].Desk.Note(
+            TickFault.OfTrail(new Holder(server.Name, new IncarnationId(server.Incarnation)), server.Trail, exitCode: -1)));
         var death = new MeshCommand.DeclareDead(new IncarnationId(server.Incarnation), default);
         Coordinators[coordinator].Do(() => Coordinators[coordinator].Commit([death], (ok, _) =>
         {
@@ -435,7 +443,11 @@ internal sealed partial class WholeMesh
         }
 
         if (Script is null)
+        {
             _liveness.Check();
+            Answers.Check();
+        }
+
         Time.After(TendEvery, TendInTime);
     }
 
@@ -449,6 +461,7 @@ internal sealed partial class WholeMesh
                 return;
 
             _links.Remove(pair);
+            Answers.NoteBroken();
         }
         else if (one.IsRunning && other.IsRunning && !Network.IsAnyCut(one.Name, other.Name) && PeerLink.IsWanted(one, other))
         {

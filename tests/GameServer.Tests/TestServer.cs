@@ -5,6 +5,7 @@ using Microsoft.Extensions.Logging;
 using PlanetarySurvival.Game;
 using PlanetarySurvival.GameServer.Runtime;
 using PlanetarySurvival.GameServer.Ticking;
+using PlanetarySurvival.ServiceDefaults;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Testing;
 
@@ -77,6 +78,11 @@ internal sealed class TestServer : IAsyncDisposable
                     services.Remove(service);
             }
         }, game);
+
+        // Without a coordinator, nobody would confirm the time of day.
+        var clock = app.Services.GetRequiredService<MeshClock>();
+        if (coordinators is null)
+            clock.Follow(DateTimeOffset.UtcNow.ToUnixTimeMilliseconds(), roundTrip: TimeSpan.FromSeconds(1));
         await app.StartAsync();
         return new TestServer(app, name, id, ports);
     }

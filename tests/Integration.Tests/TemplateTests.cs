@@ -22,6 +22,8 @@ public sealed partial class TemplateTests : IDisposable
         FollowGuide(await File.ReadAllTextAsync(SourceRoot.Find("docs", "game.md")));
         StudioProjects.AddTo(Game);
         await Dotnet.RunAsync(Game, "build", "-warnaserror");
+        var rules = await File.ReadAllBytesAsync(Path.Combine(Game, "Server/bin/Debug/net10.0/Game.Rules.dll"));
+        Assert.True(rules.AsSpan().IndexOf("HandlerGuard"u8) > 0, "The game's handlers have no guards.");
         await ChildProcess.RunAsync(Game, ["dotnet", "test", "--no-build"]);
         Assert.False(Directory.Exists(Path.Combine(Game, ".data", "world")), "A test has opened the developer's world.");
         await ChildProcess.RunAsync(Game, [.. Run("Studio"), "--publisher", "kubernetes", "--output-path", "chart"]);

@@ -1,6 +1,7 @@
 using PlanetarySurvival.Client;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Game;
 using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.Integration.Tests;
@@ -36,7 +37,8 @@ internal sealed class Walker : IAsyncDisposable
     public volatile Func<GameClient, PlayerInput>? Behaviour;
 
     public static async Task<Walker> EnterAsync(
-        MeshApplication mesh, string name, bool relay = false, GameTransport transport = GameTransport.Native, Spawn? spawn = null)
+        MeshApplication mesh, string name, bool relay = false, GameTransport transport = GameTransport.Native, Spawn? spawn = null,
+        GameDefinition? game = null)
     {
         var gateway = new GatewayClient(mesh.Gateway.BaseAddress!);
         await gateway.CreateAccountAsync(name, Password);
@@ -45,7 +47,7 @@ internal sealed class Walker : IAsyncDisposable
         var login = new PlayerLogin(gateway, name, Password);
         await login.LogInAsync();
         var walker = new Walker(
-            mesh, gateway, login, new GameClientOptions { UseRelay = relay, Transport = transport, SearchMax = Wait.Limit });
+            mesh, gateway, login, new GameClientOptions { UseRelay = relay, Transport = transport, SearchMax = Wait.Limit, Game = game });
         walker.Client.Connect();
         walker._thread.Start();
         await walker.UntilAsync(client => client.State == ClientState.Playing, "plays");

@@ -142,9 +142,9 @@ public sealed class ServerHandshake : IDisposable
         if (ticket.Expires <= date)
             return DenyReason.TicketExpired;
 
-        // Longer than any that we make, and the memory of used ones would have no bound.
+        // The memory of used ones would have no bound. The ticket is genuine, so a clock is wrong, and the client should try again.
         if (ticket.Expires > date + Ticket.LifetimeMax + ClockSkew)
-            return DenyReason.TicketInvalid;
+            return DenyReason.TicketExpired;
         return ticket.Server == _server ? DenyReason.None : DenyReason.TicketElsewhere;
     }
 

@@ -93,6 +93,7 @@ internal sealed partial class ExitReporter(
             Server = death.Server,
             Incarnation = Google.Protobuf.ByteString.CopyFrom(death.Incarnation.ToByteArray()),
             ExitCode = UnknownExitCode,
+            Trail = death.Trail,
         };
 
         // All at once: only the leader says ok, and who leads may be changing just now.

@@ -17,6 +17,9 @@ internal sealed class Incarnations(ResourceNotificationService notifications, IC
     private readonly Channel<Death> _deaths = Channel.CreateBounded<Death>(
         new BoundedChannelOptions(DeathsMax) { FullMode = BoundedChannelFullMode.DropOldest });
 
+    /// <summary>Where game servers note what their tick works on.</summary>
+    public static string TrailFolder { get; } = Directory.Exists("/dev/shm") ? "/dev/shm" : Path.GetTempPath();
+
     /// <summary>Deaths that are not reported yet, each once.</summary>
     public ChannelReader<Death> Deaths => _deaths.Reader;
 
@@ -45,9 +48,20 @@ internal sealed class Incarnations(ResourceNotificationService notifications, IC
         if (process is not null)
             await process.WaitForExitAsync(cancellationToken);
 
+        var trail = Path.Combine(TrailFolder, $"planetary-{death.Incarnation}");
+        try
+        {
+            death = death with { Trail = await File.ReadAllTextAsync(trail, cancellationToken) };
+            File.Delete(trail);
+        }
+        catch (Exception problem) when (problem is IOException or UnauthorizedAccessException)
+        {
+            // A server that stopped in order has left none. The death counts without it.
+        }
+
         _deaths.Writer.TryWrite(death);
     }
 }
 
 /// <summary>The end of one start of a game server.</summary>
-internal sealed record Death(string Server, Guid Incarnation);
+internal sealed record Death(string Server, Guid Incarnation, string Trail = "");

@@ -24,7 +24,7 @@ internal static class WatchingSetup
         foreach (var server in gameServers)
             drain.AddTo(server.WithEnvironment(Incarnations.Variable, () => Guid.NewGuid().ToString()));
         foreach (var server in gameServers)
-            server.WithKill();
+            server.WithEnvironment("Mesh__TrailFolder", Incarnations.TrailFolder).WithKill();
     }
 
     /// <summary>Lets a service drain and save at a stop even on a system without signals.</summary>

@@ -258,6 +258,11 @@ internal sealed class ActionStage(
             return;
 
         client.Components?.SendOwn(world, player);
+        Tell(world, client, answer);
+    }
+
+    public static void Tell(ServerWorld world, Client client, ActionAnswer answer)
+    {
         if (!client.KnowsGame)
             answer = answer with { GainedBag = default, ContentsBag = default };
         var length = answer.Write(world.Output.Reserve(ActionAnswer.SizeMax + answer.GainedBag.Size + answer.ContentsBag.Size));

@@ -58,6 +58,10 @@ internal sealed class Errands(ServerWorld world, GroundEdits edits)
         if (world.Map.Region(target) is not { Open: true, Owner: { } owner } || !world.IsLinked(owner) || _open.Count == OpenMax)
             return ActionRefusal.Unreachable;
 
+        // The client repeats it at the next owner.
+        if (player.Region.Lifecycle.IsWindingDown)
+            return ActionRefusal.TooSoon;
+
         // The player's state is the next entry of the log: with it the input is safe that asks.
         var region = player.Region;
         var errand = new Errand(player, target, action, place) { Number = region.Log.Number + 1, UntilTick = world.Tick + OpenTicksMax };
@@ -76,17 +80,21 @@ internal sealed class Errands(ServerWorld world, GroundEdits edits)
         }
 
         _open.Add(errand);
+        region.Transfers.OpenErrands++;
         return ActionRefusal.None;
     }
 
-    /// <summary>Sends what is safe, and forgets what nobody answers.</summary>
+    /// <summary>Sends what is safe, and ends what cannot go on.</summary>
     public void Step()
     {
         for (var i = _open.Count - 1; i >= 0; i--)
         {
             var errand = _open[i];
-            if (world.Tick >= errand.UntilTick)
-                _open.RemoveAt(i);
+            var isLate = world.Tick >= errand.UntilTick;
+            if (!errand.IsSent && (isLate || errand.Region.Lease.HasEnded))
+                Close(errand, new ActionAnswer(errand.Sequence, isLate ? ActionRefusal.Unreachable : ActionRefusal.TooSoon, 0, 0, default));
+            else if (isLate || (errand.Answer is not null && errand.Region.Lease.HasEnded))
+                Close(errand, errand.Answer);
             else if (!errand.IsSent && errand.Region.IsAuthoritative && errand.Region.Durability.DurableNumber >= errand.Number)
                 Send(errand);
         }
@@ -111,14 +119,17 @@ internal sealed class Errands(ServerWorld world, GroundEdits edits)
     /// <summary>An item drop that was sent has not arrived. False if it stays and lies here.</summary>
     public bool TryPutBack(OwnedRegion region, in EntityRecord drop, TransferPayload payload)
     {
-        if (payload is not TransferPayload.Fill order || !TryGive(region, drop, new TransferPayload.Items(order.Player, order.Sequence)))
+        if (payload is not TransferPayload.Fill order)
             return false;
+
+        var isBack = TryGive(region, drop, new TransferPayload.Items(order.Player, order.Sequence));
+        if (isBack)
+            region.Entities.Remove(drop.Body.Id);
 
         // Without an answer it was never sent.
         if (Find(order.Player, order.Sequence) is { } errand)
-            End(errand, new ActionAnswer(errand.Sequence, ActionRefusal.Unreachable, 0, 0, default));
-        region.Entities.Remove(drop.Body.Id);
-        return true;
+            Close(errand, errand.Answer ?? new ActionAnswer(errand.Sequence, ActionRefusal.Unreachable, 0, 0, default));
+        return isBack;
     }
 
     private Errand? Find(PlayerId player, uint sequence)
@@ -177,14 +188,17 @@ internal sealed class Errands(ServerWorld world, GroundEdits edits)
         var (player, playerEpoch, sequence) = (new PlayerId(reader.UInt64()), reader.UInt64(), reader.UInt32());
         var action = PlayerAction.Read(ref reader);
         var place = new WorldPosition(reader.Int64(), reader.Int64(), reader.Int64());
-        if (!reader.Complete || !isSource || !isTarget || player.IsNone || !world.IsCurrent(source, sourceEpoch) ||
-            (world.Players.TryGetValue(player, out var present) && present.Epoch > playerEpoch))
+        if (!reader.Complete || !isSource || !isTarget || player.IsNone)
             return;
 
         var order = new TransferPayload.Items(player, sequence);
-        var answer = new ActionAnswer(sequence, ActionRefusal.Unreachable, 0, 0, default);
+        var region = world.Region(target);
+        var isMoving = region is not { Lifecycle.IsWindingDown: false } || !world.IsCurrent(source, sourceEpoch) ||
+            world.Players.GetValueOrDefault(player)?.Epoch > playerEpoch;
+        var answer = new ActionAnswer(sequence, isMoving ? ActionRefusal.TooSoon : ActionRefusal.Unreachable, 0, 0, default);
         var drops = 0;
-        if (world.Region(target) is { IsAuthoritative: true } region)
+        using var visit = world.Trail.Enter(target, player);
+        if (!isMoving && region is { IsAuthoritative: true })
         {
             (answer, drops) = action.Kind switch
             {
@@ -237,7 +251,8 @@ internal sealed class Errands(ServerWorld world, GroundEdits edits)
     /// <summary>Makes an item drop of each material and sends them. There is room.</summary>
     /// <returns>How many.</returns>
     private static int Send(
-        OwnedRegion region, in MaterialAmounts amounts, WorldPosition place, RegionId target, TransferPayload.Items order, long unearned = 0)
+        OwnedRegion region, in MaterialAmounts amounts, WorldPosition place, RegionId target, TransferPayload.Items order,
+        long unearned = 0)
     {
         var drops = 0;
         for (var i = 0; i < Inventory.MaterialCount; i++)
@@ -308,12 +323,23 @@ internal sealed class Errands(ServerWorld world, GroundEdits edits)
     private void End(Errand errand, in ActionAnswer answer)
     {
         errand.Answer = answer;
-        if (errand.Awaited > 0)
+        if (errand.Awaited <= 0)
+            Close(errand, answer);
+    }
+
+    /// <summary>Without an answer the action may or may not have been done, and the client reports just that.</summary>
+    private void Close(Errand errand, ActionAnswer? answer)
+    {
+        if (!_open.Remove(errand))
             return;
 
-        _open.Remove(errand);
-        if (world.Players.TryGetValue(errand.Player, out var player))
-            ActionStage.Tell(world, player, answer);
+        errand.Region.Transfers.OpenErrands--;
+        if (answer is null)
+            world.OutcomeUnknown?.Invoke(errand.Player, errand.Sequence);
+        else if (world.Players.GetValueOrDefault(errand.Player) is { Client: not null } player)
+            ActionStage.Tell(world, player, answer.Value);
+        else if (errand.Client is { } client)
+            ActionStage.Tell(world, client, answer.Value);
     }
 
     /// <summary>An item drop arrives for a player. False if that cannot be: it then stays where it was.</summary>
@@ -341,6 +367,7 @@ internal sealed class Errands(ServerWorld world, GroundEdits edits)
         carried[drop.Item.Number] = drop.Units;
         var refusal = !region.Id.Contains(order.Place) || !GroundEdits.TryBall(order.Place, order.Size, out var ball)
             ? ActionRefusal.Impossible
+            : region.Lifecycle.IsWindingDown ? ActionRefusal.TooSoon
             : IsCrowded(region) ? ActionRefusal.Full : edits.Fill(region, ball, (Material)drop.Item.Number, ref carried);
         if (refusal != ActionRefusal.None)
         {
@@ -360,6 +387,9 @@ internal sealed class Errands(ServerWorld world, GroundEdits edits)
     {
         public PlayerId Player { get; } = player.Id;
 
+        /// <summary>It stands by here if the player moves on, and still takes the answer.</summary>
+        public Client? Client { get; } = player.Client;
+
         public ulong PlayerEpoch { get; } = player.Epoch;
 
         /// <summary>The player's.</summary>
@@ -378,7 +408,7 @@ internal sealed class Errands(ServerWorld world, GroundEdits edits)
 
         public bool IsSent { get; set; }
 
-        /// <summary>Not answered by then, it is forgotten.</summary>
+        /// <summary>It ends then, with or without an answer.</summary>
         public uint UntilTick { get; init; }
 
         /// <summary>What is to arrive before the player is told.</summary>

@@ -32,6 +32,10 @@ internal static class InputStage
 
     private static void Step(Player player, OwnedRegion region, ServerWorld world, ActionStage actions)
     {
+        if (world.HeldPlayers.Contains(player.Id))
+            return;
+
+        using var visit = world.Trail.Enter(region.Id, player.Id);
         if (player.Stance.Take(player.Body, player.Yaw, world.Field, region.Origin, world.Tick) is { } refusal)
             world.Refuse(player, refusal);
 

@@ -44,11 +44,11 @@ internal sealed class DirectivePoll(
     {
         _isInFlight = false;
         chat.Follow(load);
+        teleports.Follow(load.Directives?.Teleports);
         if (load.Directives is not { } directives)
             return;
 
         access.Loaded(load.Request.Owners, directives.Friends, _askedAt);
-        teleports.Follow(directives.Teleports);
         MailDelivery.Deliver(world, directives.Mail);
         if (directives.Removals.Count > 0)
             Remove(directives.Removals);
@@ -61,6 +61,8 @@ internal sealed class DirectivePoll(
         foreach (var player in world.Players.Keys)
             _players.Add(player);
         foreach (var player in sessions.Connected())
+            _players.Add(player);
+        foreach (var (player, _) in teleports.Finished)
             _players.Add(player);
         var players = Shared(_players, _request.Players);
 

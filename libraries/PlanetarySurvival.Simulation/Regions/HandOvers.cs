@@ -47,6 +47,13 @@ internal sealed class HandOvers(ServerWorld world)
             ConcernUs |= view.OwnerIncarnation == world.Incarnation || handOver.ToIncarnation == world.Incarnation;
         }
 
+        // No transfer or action goes to a region that is not open, so an isolated one is a wall.
+        foreach (var isolation in _committed.Advice.Isolations.Where(isolation => !isolation.IsSuspect))
+        {
+            foreach (var view in _committed.Regions.Where(view => isolation.Covers(view.Region)))
+                next.TryAdd(view.Region, view with { Open = false });
+        }
+
         return next.Count == 0 ? _committed : _committed.With(next);
     }
 }

@@ -38,6 +38,7 @@ internal sealed class MigrationSource(ServerWorld world, BackupProtocol replicat
         {
             if (region.IsAuthoritative && Applies(region, world) && IsTargetReady(region) && region.Log.IsReplicaFollowing &&
                 RegionHandOver.MayMove(region, world) && !RegionHandOver.IsReplicaBeingNamed(region) &&
+                !(region.Lifecycle.IsWindingDown && region.Transfers.HasErrands) &&
                 (AreArrivalsDurable(region) || world.Tick - region.Lifecycle.SuccessorReady!.Value.SinceTick >= ArrivalTicksMax))
                 Migrate(region);
         }

@@ -6,7 +6,8 @@ using PlanetarySurvival.Simulation.State;
 namespace PlanetarySurvival.Simulation.Regions;
 
 /// <summary>Applies the region map: drops the regions that it takes from this process, and opens new ones from a replica, journals or the database.</summary>
-internal sealed class RegionAssignment(ServerWorld world, BackupProtocol replication, RegionLoading loading, RegionPromotion promotion)
+internal sealed class RegionAssignment(
+    ServerWorld world, BackupProtocol replication, RegionLoading loading, RegionPromotion promotion, IsolationStage isolation)
 {
     public void Apply(MeshView map)
     {
@@ -37,6 +38,7 @@ internal sealed class RegionAssignment(ServerWorld world, BackupProtocol replica
         if (world.Region(load.Region) is not { Lifecycle.IsLoaded: false, Lease.HasEnded: false } region || region.Epoch != load.Epoch)
             return;
 
+        using var visit = world.Trail.Enter(region.Id);
         foreach (var (id, note) in load.Outcome == SaveOutcome.Committed ? load.Notes : ReadOnlyDictionary<RegionId, JournalNote>.Empty)
             region.Unsaved.Depend(region.Id, new LogPosition(id, note.Epoch, note.Number), 0);
         if (load.Journaled is not { } replica)
@@ -56,11 +58,8 @@ internal sealed class RegionAssignment(ServerWorld world, BackupProtocol replica
         var replica = replication.Take(view);
         if (previous?.Owner is { } previousOwner)
             region.Lifecycle.PreviousOwner = new Inheritance(previousOwner, world.Tick, replica?.HeardTick, WasReleased(previous, view));
-        if (replica is null)
-            return;
-
-        region.Durability.IsHeir = replication.IsHeirOf(view);
-        promotion.Run(region, replica);
+        region.Durability.IsHeir = replica is not null && replication.IsHeirOf(view);
+        isolation.Open(region, replica);
     }
 
     /// <summary>A region that was to migrate opens at once, and its former owner lives. Such a map can overtake the end of that owner's log.</summary>
@@ -80,7 +79,9 @@ internal sealed class RegionAssignment(ServerWorld world, BackupProtocol replica
         if (next is null ? region.Lifecycle.IsLogClosed && world.Map.Epochs.Of(region.Id) > region.Epoch : IsStateNeeded(region, next))
         {
             // A region that was still loading from the database can be loaded from there again.
-            var replica = region.Lifecycle.IsLoaded ? Replica.Of(region, world.Planet, world.Ground) : region.Lifecycle.LoadingReplica;
+            var replica = region.Lifecycle.IsLoaded
+                ? Replica.Of(region, world.Planet, world.Ground)
+                : region.Lifecycle.LoadingReplica ?? region.Lifecycle.HeldReplica;
             if (replica is not null)
                 replication.Keep(replica);
         }

@@ -110,12 +110,13 @@ internal sealed class RegionHandOver(ServerWorld world, SaveSchedule saves)
         if (_group.Count != (isWhole ? 1 : 8) || world.Tick < _group[0].Lifecycle.QuiesceAgainTick)
             return;
 
-        if (!_group[0].Lifecycle.IsQuiescing)
+        if (!isWhole && !_group[0].Lifecycle.IsLogClosed && !FitsOneRegion())
+            GiveUp();
+        else if (!_group[0].Lifecycle.IsQuiescing)
             Begin();
         else if (world.Tick - _group[0].Lifecycle.QuiescingSinceTick > SettleTicksMax)
             GiveUp();
-        else if (!_group[0].Lifecycle.IsLogClosed && _group.TrueForAll(CanBeSealed) &&
-            (isWhole || FitsOneRegion()))
+        else if (!_group[0].Lifecycle.IsLogClosed && _group.TrueForAll(CanBeSealed))
             _group.ForEach(SealWhole);
         else if (_group[0].Lifecycle.IsLogClosed)
             Finish();
@@ -142,7 +143,7 @@ internal sealed class RegionHandOver(ServerWorld world, SaveSchedule saves)
 
     /// <summary>Whoever has the parts later could not answer for a transfer that names this region.</summary>
     private static bool CanBeSealed(OwnedRegion region) =>
-        region is { IsAuthoritative: true, Transfers: { Outgoing.Count: 0, QueuedDrops.Count: 0, Closing.Count: 0 } } &&
+        region is { IsAuthoritative: true, Transfers: { Outgoing.Count: 0, QueuedDrops.Count: 0, Closing.Count: 0, OpenErrands: 0 } } &&
         region.Durability is { HasInSyncReplica: true, PendingSave: null, IsDatabaseSlow: false };
 
     private void SealWhole(OwnedRegion region)

@@ -53,14 +53,16 @@ internal sealed class RegionLoading(ServerWorld world, TerrainPaging paging)
         return true;
     }
 
+    public void Step() => Step(GroundArrival.BytesPerTick);
+
     /// <param name="bytesLeft">Terrain edits that may be taken in.</param>
-    public void Step(int bytesLeft = GroundArrival.BytesPerTick)
+    public void Step(int bytesLeft)
     {
         foreach (var region in world.Regions)
         {
             if (region is { IsAuthoritative: true, Lifecycle.PreviousOwner: { } former })
                 TellTakenOver(region, former);
-            if (region.Lifecycle.IsLoaded || region.Lease.HasEnded)
+            if (region.Lifecycle.IsLoaded || region.Lease.HasEnded || region.Lifecycle.HeldFor is not null)
                 continue;
 
             if (world.IsAloneWithoutDatabase && region is { View: { Open: true, Cold: true }, Lifecycle.LoadingReplica: null })

@@ -28,6 +28,7 @@ internal sealed class GameStage(ServerWorld world, Surroundings surroundings, Me
         if (world.Game is not { } game)
             return;
 
+        Transaction!.Overruns.BeginTick();
         _wakefulness.Step(game);
         RunPlayerSystems(game);
         RunEntitySystems(game);

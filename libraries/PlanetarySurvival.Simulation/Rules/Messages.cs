@@ -20,12 +20,16 @@ internal sealed class Messages(ServerWorld world, Surroundings surroundings)
     /// <summary>Attempts for pending messages in each region and tick.</summary>
     private const int AttemptsMax = 128;
 
+    /// <summary>One sender's share of them.</summary>
+    private const int AttemptsPerSenderMax = 16;
+
     private const uint RetryTicks = 6;
 
     /// <summary>A failed handler of an expired message is tried again every ten seconds: a later build may repair it.</summary>
     private const uint FailedRetryTicks = 10 * ProtocolLimits.TickRate;
 
     private readonly List<GameEntity> _due = [];
+    private readonly Dictionary<EntityId, int> _attempts = [];
 
     /// <summary>Runs the handlers; null until the world runs a game.</summary>
     public Transaction? Transaction { get; set; }
@@ -34,27 +38,36 @@ internal sealed class Messages(ServerWorld world, Surroundings surroundings)
     public void Step(OwnedRegion region)
     {
         _due.Clear();
-        foreach (var message in region.Entities.Game.Messages)
+        _attempts.Clear();
+
+        // Each tick begins at another row, so that many busy senders cannot keep a quiet one from its turn.
+        var pending = region.Entities.Game.Messages;
+        for (var i = 0; i < pending.Length && _due.Count < AttemptsMax; i++)
         {
-            if (!message.IsFrozen && world.Tick >= message.RetryTick && _due.Count < AttemptsMax)
+            var message = pending[pending.Length > AttemptsMax ? (int)((world.Tick * 61L + i) % pending.Length) : i];
+            if (message.IsFrozen || world.Tick < message.RetryTick)
+                continue;
+
+            var sender = Envelope.Of(message.Record.Components).From;
+            if ((_attempts[sender] = _attempts.GetValueOrDefault(sender) + 1) <= AttemptsPerSenderMax)
                 _due.Add(message);
         }
 
         foreach (var message in _due)
         {
             Attempt(region, message);
-            Flush();
+            Flush(Math.Max(1, ChainMax / _due.Count));
         }
     }
 
     /// <summary>Delivers what the last handler sent, and logs what cannot be delivered at once.</summary>
-    public void Flush()
+    public void Flush(int chainMax = ChainMax)
     {
         for (var chain = 0; Transaction!.Outbox.TryPeek(out var next); chain++)
         {
             // It stays in the queue meanwhile, which keeps its room in the region.
             var (region, message) = next;
-            var isDelivered = chain < ChainMax && TryDeliver(region, message);
+            var isDelivered = chain < chainMax && TryDeliver(region, message);
             Transaction.Outbox.Dequeue();
             if (isDelivered)
                 continue;
@@ -87,7 +100,8 @@ internal sealed class Messages(ServerWorld world, Surroundings surroundings)
             return;
         }
 
-        if (world.Date.ToUnixTimeMilliseconds() < envelope.ExpiresAt)
+        // A date far ahead is from before the clock was set back.
+        if (envelope.ExpiresAt - world.Date.ToUnixTimeMilliseconds() is > 0 and < 2 * Transaction.MessageMilliseconds)
         {
             Transfer(region, message.Body.Id, envelope.To);
             return;

@@ -13,7 +13,7 @@ namespace PlanetarySurvival.Simulation.Rules;
 // What a handler changes.
 internal sealed partial class Transaction
 {
-    private const long MessageMilliseconds = 10_000;
+    public const long MessageMilliseconds = 10_000;
 
     /// <summary>Further outside its region, a new body would have no physics.</summary>
     private const double OutsideMetresMax = BodyWorld.MarginMetres - 10;
@@ -121,6 +121,9 @@ internal sealed partial class Transaction
         if (_region.Entities.RoomForMessages <= Outbox.Count + _sent.Count + _created.Count)
             throw Exceeded($"sends {message.Name} from a region in which {RegionEntities.CountMax} messages are pending");
 
+        if (IsShareUsedUp())
+            throw Exceeded($"sends {message.Name}, but its entity has used up its share of the region's pending messages");
+
         _sent.Add(new Envelope(to, _self.Id, Now + MessageMilliseconds).Seal(_region.NextBody(), message.Number, payload, _self.Place));
     }
 
@@ -141,6 +144,19 @@ internal sealed partial class Transaction
         _created.Add(EntityRecord.Spawned(_region.NextBody(), kind, place) with { Components = new EntityComponents(block[..length]) });
         _effects.Spawned++;
         return _created[^1].Body.Id;
+    }
+
+    // The share shrinks as the region fills, so several busy senders leave room too. One without pending messages needs only room.
+    private bool IsShareUsedUp()
+    {
+        var share = (_region.Entities.RoomForMessages - Outbox.Count) / 4;
+        var pending = _region.Entities.Game.MessagesFrom(_self.Id);
+        if (pending + Outbox.Count + _sent.Count < share)
+            return false;
+
+        foreach (var (_, message) in Outbox)
+            pending += Envelope.Of(message.Components).From == _self.Id ? 1 : 0;
+        return pending > 0 && pending + _sent.Count >= share;
     }
 
     private void PutDown(ItemId item, uint units, string name)

@@ -38,6 +38,8 @@ internal sealed partial class Transaction(ServerWorld world, GameDefinition game
     /// <summary>The messages of committed handlers. <see cref="Messages"/> delivers or logs them before the tick ends.</summary>
     public Queue<(OwnedRegion Region, EntityRecord Message)> Outbox { get; } = new();
 
+    public Overruns Overruns => field ??= new(world);
+
     /// <summary>The name of the handler that runs now. Other threads may read it.</summary>
     public string? Running { get; private set; }
 
@@ -47,6 +49,10 @@ internal sealed partial class Transaction(ServerWorld world, GameDefinition game
     /// <summary>Runs those of the handlers whose component a player has. Returns why nothing changed, if so.</summary>
     public ActionRefusal Run(Player player, ReadOnlySpan<Handler> handlers, in Trigger trigger = default, ReadOnlySpan<byte> payload = default)
     {
+        if (world.HeldPlayers.Contains(player.Id))
+            return ActionRefusal.TooSoon;
+
+        using var visit = world.Trail.Enter(player.Region.Id, player.Id);
         _region = player.Region;
         _player = player;
         _entity = default;
@@ -61,6 +67,7 @@ internal sealed partial class Transaction(ServerWorld world, GameDefinition game
     public ActionRefusal Run(
         OwnedRegion region, in EntityRecord entity, ReadOnlySpan<Handler> handlers, in Trigger trigger = default, ReadOnlySpan<byte> payload = default)
     {
+        using var visit = world.Trail.Enter(region.Id, entity: entity.Body.Id);
         _region = region;
         _player = null;
         _entity = entity;
@@ -75,6 +82,7 @@ internal sealed partial class Transaction(ServerWorld world, GameDefinition game
     {
         Begin(trigger, payload);
         var last = default(Handler);
+        HandlerGuard.Begin();
         try
         {
             foreach (var handler in handlers)
@@ -89,12 +97,15 @@ internal sealed partial class Transaction(ServerWorld world, GameDefinition game
         }
         catch (Exception exception) when (last is not null)
         {
-            Report(last, exception);
+            if (HandlerGuard.Overrun is not null)
+                Overruns.Note(last, _self.Id, trigger);
+            Report(last, HandlerGuard.Overrun ?? exception);
             return ActionRefusal.Impossible;
         }
         finally
         {
             Running = null;
+            HandlerGuard.End();
         }
 
         if (last is null && !_entity.IsMessage)
@@ -123,11 +134,16 @@ internal sealed partial class Transaction(ServerWorld world, GameDefinition game
     private void Call(Handler handler)
     {
         Running = handler.Name;
-        handler.Run(this);
+        if (world.HandlersOff.Count > 0 && world.HandlersOff.Contains(handler.Name))
+            _refusal = ActionRefusal.Impossible;
+        else if (Overruns.MustRest(handler, _self.Id, _trigger.Sender))
+            _refusal = ActionRefusal.TooSoon;
+        else
+            handler.Run(this);
 
         // The handler may have caught it.
-        if (_exceeded is not null)
-            throw _exceeded;
+        if ((_exceeded ?? HandlerGuard.Overrun) is { } exceeded)
+            throw exceeded;
     }
 
     private void Report(Handler handler, Exception cause)

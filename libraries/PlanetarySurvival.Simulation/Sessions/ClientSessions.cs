@@ -60,6 +60,12 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
             Chat = new ClientChat(world.Tick),
             SinceTick = world.Tick,
         };
+        if (world.Map.Advice.Isolations.Any(isolation => isolation.Player == client.Id && !isolation.IsSuspect))
+        {
+            TurnAway(client, DenyReason.Kicked);
+            return;
+        }
+
         if (_byPlayer.TryGetValue(client.Id, out var former))
         {
             if (former.Session > client.Session)
@@ -127,6 +133,7 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
         if (message.IsEmpty || !_clients.TryGetValue(connection, out var client))
             return;
 
+        using var visit = world.Trail.Enter(default, client.Id);
         switch ((MessageKind)message[0])
         {
             case MessageKind.Input when !LacksRequiredGame(client):
@@ -201,6 +208,7 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
             return;
         }
 
+        using var visit = world.Trail.Enter(default, load.Player);
         var place = load.Place ?? world.Options.SpawnPlace(world.Planet, load.Player);
         var player = new Player(load.Player, client.Name, client.Session, load.Epoch, region)
         {

@@ -143,6 +143,10 @@ internal sealed class SnapshotStage(ServerWorld world, GhostExchange ghosts, Ent
 
     private void Send(Player player)
     {
+        if (world.HeldPlayers.Contains(player.Id))
+            return;
+
+        using var visit = world.Trail.Enter(player.Region.Id, player.Id);
         var client = player.Client!;
         var region = player.Region;
         var own = new Snapshot(

@@ -19,6 +19,7 @@ internal sealed class ServerWorld(string server, Guid incarnation, VoxelField fi
 
     private readonly SpaceEpochs _knownEpochs = new();
     private readonly Dictionary<RegionId, OwnedRegion> _regionsById = [];
+    private OwnedRegions? _regions;
 
     public string Server { get; } = server;
 
@@ -56,6 +57,9 @@ internal sealed class ServerWorld(string server, Guid incarnation, VoxelField fi
     /// <summary>Tells the simulator of each transfer that ends because its entity has come back, without the target's answer.</summary>
     public Action<OutgoingTransfer>? ArrivalInferred { get; set; }
 
+    /// <summary>Tells the simulator of each input whose action went to another region, which never said what came of it.</summary>
+    public Action<PlayerId, uint>? OutcomeUnknown { get; set; }
+
     public MeshView Map { get; set; } = MeshView.Empty;
 
     /// <summary>The present tick; the first is 1.</summary>
@@ -71,7 +75,15 @@ internal sealed class ServerWorld(string server, Guid incarnation, VoxelField fi
     public long Time { get; set; }
 
     /// <summary>Regions that the map gives to this process, whether or not a lease stands.</summary>
-    public List<OwnedRegion> Regions { get; } = [];
+    public OwnedRegions Regions => _regions ??= new(Trail);
+
+    public TickTrail Trail { get; } = new();
+
+    /// <summary>Players for whom neither inputs nor handlers run, because they are isolated or suspected (rule F3).</summary>
+    public HashSet<PlayerId> HeldPlayers { get; } = [];
+
+    /// <summary>The handlers that an operator has switched off.</summary>
+    public HashSet<string> HandlersOff { get; } = new(StringComparer.Ordinal);
 
     /// <summary>Players that this server has authority over.</summary>
     public Dictionary<PlayerId, Player> Players { get; } = [];

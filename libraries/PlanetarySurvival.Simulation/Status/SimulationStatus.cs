@@ -97,6 +97,9 @@ public readonly record struct RegionStatus(RegionId Region, ulong Epoch, bool Ac
 
     /// <summary>It was handed over and the coordinators do not know yet, so its lease is asked for as an expected one.</summary>
     public bool IsProvisional { get; init; }
+
+    /// <summary>Parts merge only if each of these sums fits one region.</summary>
+    internal (int Drops, int Structures, int GameEntities) Contents { get; init; }
 }
 
 /// <summary>Where a player is.</summary>

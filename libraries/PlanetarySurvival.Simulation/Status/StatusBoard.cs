@@ -80,6 +80,7 @@ internal sealed class StatusBoard(
                     Closure = region.Lifecycle.Closure,
                     PreparedChange = PreparedChange(region),
                     IsProvisional = region.View.IsProvisional,
+                    Contents = (region.Entities.DropCount, region.Entities.StructureCount, region.Entities.Game.Count),
                 });
                 WantCounterparts(region, draft.Wanted);
             }

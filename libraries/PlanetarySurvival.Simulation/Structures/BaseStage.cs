@@ -32,6 +32,8 @@ internal sealed class BaseStage(ServerWorld world, MachineNetworks networks, Bor
             if (!part.Region.IsAuthoritative)
                 continue;
 
+            using var visit = world.Trail.Enter(part.Region.Id);
+
             // One that somebody only passed by catches up all the same: so its next day is counted from now.
             var isNear = looks && IsNear(part);
             if (!(isNear || part.IsAwake) || !networks.TryPrepare(part, ref jumps))

@@ -22,8 +22,8 @@ internal sealed class Teleports(ServerWorld world, KnownStructures structures)
     /// <summary>After a refusal, as by a full server. Each attempt freezes the player for a moment.</summary>
     private const uint RetryTicks = 5 * ProtocolLimits.TickRate;
 
-    /// <summary>How long a finished order is remembered after the last poll that returned it.</summary>
-    private const uint FinishedTicks = 60 * ProtocolLimits.TickRate;
+    /// <summary>A finished order is remembered until the database has answered this many polls in a row without it.</summary>
+    private const int ForgetAfterPolls = 120;
 
     /// <summary>A spawn point is searched for the ground from so far above.</summary>
     private const int SkyMetres = 48;
@@ -31,19 +31,41 @@ internal sealed class Teleports(ServerWorld world, KnownStructures structures)
     /// <summary>More than the relief of any planet.</summary>
     private const int RockMetresMax = 1000;
 
-    private readonly Dictionary<PlayerId, (ulong Id, uint Tick)> _finished = [];
+    private readonly Dictionary<(PlayerId Player, ulong Id), int> _finished = [];
     private readonly List<(Player Player, ulong Id, ulong Number)> _landed = [];
 
     /// <summary>The same body, at rest at another place.</summary>
     public static PlayerBody At(in PlayerBody body, WorldPosition place, WorldPosition origin) =>
         body with { Position = place.RelativeTo(origin), Velocity = default };
 
-    /// <summary>Takes over the open orders of some players.</summary>
-    public void Follow(IReadOnlyList<TeleportOrder> orders)
+    /// <summary>The orders that are known to be finished. The poll asks about their players wherever they are.</summary>
+    public Dictionary<(PlayerId Player, ulong Id), int>.KeyCollection Finished => _finished.Keys;
+
+    public void OnFinished(ReadOnlySpan<byte> frame)
     {
-        foreach (var order in orders)
+        var reader = new WireReader(frame[1..]);
+        var (player, id) = (new PlayerId(reader.UInt64()), reader.UInt64());
+        if (reader.Complete && id != 0)
+            _finished.TryAdd((player, id), 0);
+    }
+
+    /// <summary>Takes over the open orders of some players; null if the database did not answer.</summary>
+    public void Follow(IReadOnlyList<TeleportOrder>? orders)
+    {
+        // During an outage a player can reach any server, which must not take its order for a new one.
+        foreach (var ((player, id), polls) in _finished)
         {
-            if (_finished.GetValueOrDefault(order.Player).Id == order.Id)
+            if (orders is null && polls <= 1)
+                TellPeers(player, id);
+            else if (polls == ForgetAfterPolls)
+                _finished.Remove((player, id));
+            else if (orders is not null)
+                _finished[(player, id)] = polls + 1;
+        }
+
+        foreach (var order in orders ?? [])
+        {
+            if (_finished.ContainsKey((order.Player, order.Id)))
                 Finish(order.Player, order.Id);
             else if (world.Players.TryGetValue(order.Player, out var player) && player.Teleport?.Id != order.Id && player.Landing?.Id != order.Id &&
                 !_landed.Exists(landed => landed.Player.Id == order.Player && landed.Id == order.Id))
@@ -70,12 +92,6 @@ internal sealed class Teleports(ServerWorld world, KnownStructures structures)
                 Finish(player.Id, id);
             if (isDurable || player.Region.Lease.HasEnded)
                 _landed.RemoveAt(i);
-        }
-
-        foreach (var (player, (_, tick)) in _finished)
-        {
-            if (world.Tick - tick > FinishedTicks)
-                _finished.Remove(player);
         }
     }
 
@@ -109,7 +125,11 @@ internal sealed class Teleports(ServerWorld world, KnownStructures structures)
 
     private void Step(Player player)
     {
+        if (world.HeldPlayers.Contains(player.Id))
+            return;
+
         var region = player.Region;
+        using var visit = world.Trail.Enter(region.Id, player.Id);
         if (player.Teleport is { } teleport && region.Id.Contains(teleport.Place))
         {
             player.Body = At(player.Body, teleport.Place, region.Origin);
@@ -143,12 +163,25 @@ internal sealed class Teleports(ServerWorld world, KnownStructures structures)
 
     private bool IsBuiltOver(WorldPosition feet) => structures.Any(structure => BuildRules.Overlap(structure.Body, KinematicCapsule.Of(default, feet)));
 
+    private void TellPeers(PlayerId player, ulong id)
+    {
+        foreach (var peer in world.Peers.Keys)
+        {
+            var writer = new WireWriter(world.Output.Reserve(17));
+            writer.Byte((byte)PeerFrameKind.TeleportFinished);
+            writer.UInt64(player.Value);
+            writer.UInt64(id);
+            world.Output.CommitPeer(peer, writer.Length, Deadline.None);
+        }
+    }
+
     private void Finish(PlayerId player, ulong id)
     {
         if (id == 0)
             return;
 
-        _finished[player] = (id, world.Tick);
+        _finished[(player, id)] = 0;
+        TellPeers(player, id);
         world.Output.Requests.Add(new FinishTeleport(player, id));
     }
 }

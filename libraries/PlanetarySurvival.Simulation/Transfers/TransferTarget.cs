@@ -1,4 +1,3 @@
-using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
@@ -54,6 +53,7 @@ internal sealed class TransferTarget(
             return;
 
         causes.Accept(region, id, from);
+        using var visit = world.Trail.Enter(id.Source, record.Id);
         var room = world.Population < world.Options.PlayersPerServerMax || from == world.Server;
         if (!room || world.Players.GetValueOrDefault(record.Id) is { } present && present.Epoch > record.Epoch)
             Decide(region, id, arrived: false, Traveller.Of(record.Id, record.Epoch));
@@ -79,6 +79,8 @@ internal sealed class TransferTarget(
             outgoing.End(region, left, from, arrived: true);
         }
 
+        // The source would send it to each next owner of this region.
+        using var visit = world.Trail.Enter(id.Source, entity: entity.Body.Id);
         var arrived = payload switch
         {
             TransferPayload.Message => messages.TryReceive(region, entity),

@@ -32,7 +32,7 @@ public class HandshakeTests
     public void What_is_no_good_ticket_is_refused_with_its_reason()
     {
         AssertRefused(DenyReason.TicketExpired, Ends.Ticket(lifetime: TimeSpan.Zero));
-        AssertRefused(DenyReason.TicketInvalid, Ends.Ticket(lifetime: TimeSpan.FromMinutes(1)));
+        AssertRefused(DenyReason.TicketExpired, Ends.Ticket(lifetime: TimeSpan.FromMinutes(1)));
         AssertRefused(DenyReason.TicketElsewhere, Ends.Ticket("game-server-1"));
         AssertRefused(DenyReason.TicketInvalid, Ends.Ticket(standby: true));
         AssertRefused(DenyReason.TicketInvalid, Ends.Ticket(), ConnectReason.Standby);

@@ -1,8 +1,10 @@
+using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Transport;
 using PlanetarySurvival.GameServer.Connections;
 using PlanetarySurvival.GameServer.Runtime;
+using PlanetarySurvival.ServiceDefaults;
 using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.GameServer.Tests.Connections;
@@ -43,6 +45,19 @@ public class ClientConnectionsTests
             server.Logs.Of(nameof(ClientConnections)).Where(line => line.Level >= LogLevel.Warning));
     }
 
+    [Theory]
+    [InlineData(-8)]
+    [InlineData(86_400)]
+    public async Task A_server_whose_clock_is_wrong_admits_players_and_warns(int secondsAhead)
+    {
+        await using var server = await TestServer.StartAsync(ticks: false, configure: services => services.AddSingleton(
+            all => ActivatorUtilities.CreateInstance<MeshClock>(all, new WrongClock(secondsAhead))));
+        using var client = new UdpClient(server.GamePort, UdpClient.Ticket());
+
+        Assert.Null(await client.OutcomeAsync());
+        Assert.Contains("off the mesh's time", Assert.Single(server.Logs.Of(nameof(MeshClock))).Text);
+    }
+
     [Fact]
     public async Task What_is_no_good_ticket_is_refused_with_its_reason()
     {
@@ -53,7 +68,7 @@ public class ClientConnectionsTests
         {
             (new(server.GamePort, good, secret: "somebody else's long secret"), DenyReason.TicketInvalid),
             (new(server.GamePort, UdpClient.Ticket(lifetime: TimeSpan.FromSeconds(-1))), DenyReason.TicketExpired),
-            (new(server.GamePort, UdpClient.Ticket(lifetime: TimeSpan.FromHours(1))), DenyReason.TicketInvalid),
+            (new(server.GamePort, UdpClient.Ticket(lifetime: TimeSpan.FromHours(1))), DenyReason.TicketExpired),
             (new(server.GamePort, UdpClient.Ticket(server: "game-server-1")), DenyReason.TicketElsewhere),
             (new(server.GamePort, good, ConnectReason.Standby), DenyReason.TicketInvalid),
             (new(server.GamePort, UdpClient.Ticket(standby: true)), DenyReason.TicketInvalid),
@@ -202,5 +217,10 @@ public class ClientConnectionsTests
         Assert.InRange(
             server.Get<ClientConnections>().Waiting, ConnectionLimits.MessagesQueuedPerClientMax,
             ConnectionLimits.MessagesQueuedPerClientMax + TransportLimits.ReliableWindow);
+    }
+
+    private sealed class WrongClock(int secondsAhead) : TimeProvider
+    {
+        public override DateTimeOffset GetUtcNow() => base.GetUtcNow().AddSeconds(secondsAhead);
     }
 }

@@ -35,7 +35,7 @@ public sealed class ClosedRegionTests(WorldDatabase world) : IClassFixture<World
         Assert.Contains(closed.Detail, server.Logs.Of(nameof(ClosureLog))[0].Text);
         Assert.Equal(new ClosureReport(closed.Reason, closed.Detail), (await http.GetFromJsonAsync<ServerReport>("/v1/server"))!.Regions.Single().Closed);
         Assert.Equal((HealthStatus.Degraded, $"Region {region} stays closed: {closed.Detail}"), await HealthAsync());
-        Assert.Equal(["journal_unavailable 1", "journal_damaged 0", "unreadable_data 0"], Gauge(server));
+        Assert.Equal(["journal_unavailable 1", "journal_damaged 0", "unreadable_data 0", "isolated 0"], Gauge(server));
 
         // This is the server's only region. The AppHost and Kubernetes must not wait for what only an operator can resolve.
         await server.Get<TickLoop>().Warm;

@@ -84,8 +84,9 @@ public sealed class MonitoringTests
         var alerts = File.ReadLines(SourceRoot.Find("deploy", "monitoring", "alerts.yml"))
             .Where(line => line.Contains("- alert: ")).Select(line => line.Split(": ")[1]);
 
-        // No handler of the stock game fails. alerts.test.yml tests that rule.
-        Assert.Equal(alerts.Except([.. StrainTests.Alerts, "GameHandlerFails"]).Order(), (await watch.AlertsAsync(began)).Order());
+        // These need a faulty game or a wrong clock. alerts.test.yml tests their rules.
+        string[] unprovoked = ["GameHandlerFails", "GameHandlerOff", "StateIsolated", "ClockWrong", "DatabaseClockWrong"];
+        Assert.Equal(alerts.Except([.. StrainTests.Alerts, .. unprovoked]).Order(), (await watch.AlertsAsync(began)).Order());
         Assert.Empty(await watch.StillAsync(began));
     }
 

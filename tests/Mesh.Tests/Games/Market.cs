@@ -14,7 +14,7 @@ namespace PlanetarySurvival.Mesh_Tests.Games;
 /// </summary>
 internal static class Market
 {
-    public static MeshSimulator Simulator() => MeshSimulator.For<Second>()
+    public static MeshSimulator Simulator() => new MeshSimulator(GameDefinition.Of<Second>()) { HasEndlessHandlers = true }
         .WithBot(-1, 30, Trade, ("stone", 640)).WithBot(3, 34, Trade, ("stone", 640))
         .WithEntity("trader", -3, 28).WithEntity("trader", 3, 36).WithEntity("ball", 1, 40).WithEntity("stall", -5, 32).WithEntity("stall", 5, 32)
         .Always("coins add up", census => census.All<Second.Purse>().Sum(one => one.Value.Coins) + census.Pending<Pay>().Count() == 0)
@@ -54,6 +54,12 @@ internal static class Market
         {
             if (c.Near<TPurse>(20) is { Length: > 0 } others && c.Random(3) > 0)
                 Send(c, others[c.Random(others.Length)]);
+        });
+        game.Every<Roll>(200, (c, ref _) =>
+        {
+            // The coin would show if any of this took effect.
+            for (c.Get<TPurse>() = add(c.Get<TPurse>(), 1); ;)
+                continue;
         });
         game.OnMessage<Pay, TPurse>((_, _, ref purse) => purse = add(purse, 1));
         game.OnUndelivered<Pay>((c, _) => Keep(c, add(default, 1)));

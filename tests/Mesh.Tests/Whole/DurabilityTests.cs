@@ -81,9 +81,13 @@ public sealed class DurabilityTests
     }
 
     [Fact]
-    public void A_checkpoint_that_waits_for_a_neighbour_is_not_given_up_for_a_slow_disk()
+    public void A_checkpoint_that_waits_for_a_neighbour_is_not_given_up_for_a_slow_disk() =>
+        Assert.Contains(Enumerable.Range(1, 20), HoldsCheckpointWithSlowDisks);
+
+    // Only some seeds get a region into that state.
+    private static bool HoldsCheckpointWithSlowDisks(int seed)
     {
-        var mesh = new WholeMesh(1, servers: 3);
+        var mesh = new WholeMesh(seed, servers: 3);
         var (waiting, seen) = (new HashSet<OwnedRegion>(), 0);
 
         Assert.Null(mesh.Run(12 * Second, _ =>
@@ -93,7 +97,7 @@ public sealed class DurabilityTests
             for (var at = 0L; at < 12 * Second; at += 5 * Timeline.Millisecond)
                 mesh.Time.After(at, Look);
         }));
-        Assert.NotEqual(0, seen);
+        return seen > 0;
 
         void Look()
         {

@@ -13,7 +13,7 @@ public sealed class ExitWatchTests
         var restarted = Given.OwnedRegion().Apply(Given.Registration(0, start: 2));
         var pod = Ended($"{Given.Incarnation(0).Value}");
 
-        Assert.Equal([(Given.Incarnation(0), 137)], ExitWatch.News(pod, restarted));
+        Assert.Equal([(Given.Incarnation(0), 137, $"{Given.Incarnation(0).Value}")], ExitWatch.News(pod, restarted));
         Assert.Empty(ExitWatch.News(pod, restarted.Apply(new MeshCommand.DeclareDead(Given.Incarnation(0), default))));
     }
 

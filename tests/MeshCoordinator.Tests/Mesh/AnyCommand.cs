@@ -14,7 +14,12 @@ internal static class AnyCommand
     private static readonly Gen<ulong> Epoch = Gen.ULong[1, 6];
     private static readonly Gen<ServerCounters> Counters = Gen.Select(Gen.ULong[0, 9], Gen.ULong[0, 9], (t, d) => new ServerCounters(t, d));
 
+    private static readonly Gen<WorldPart> Part =
+        Gen.Int[0, 2].Select(i => new WorldPart[] { new(Given.Region), new(Player: new(7)), new(Handler: "Hunt") }[i]);
+
     public static readonly Gen<MeshCommand> Any = Gen.OneOf<MeshCommand>(
+        Part.Select(part => (MeshCommand)new MeshCommand.Isolate(new Isolation(part, "why"))),
+        Part.Select(part => (MeshCommand)new MeshCommand.Reopen(part)),
         Gen.Select(Gen.Int[0, 2], Gen.Int[1, 3], Counters, (server, start, c) => (MeshCommand)Given.Registration(server, start, c)),
         Gen.Select(Incarnations, Gen.Int[0, 5], (i, state) => (MeshCommand)new MeshCommand.SetState(i, (ServerState)Math.Clamp(state, 1, 4))),
         Gen.Select(Incarnations, Counters, (i, c) => (MeshCommand)new MeshCommand.DeclareDead(i, c)),

@@ -10,8 +10,8 @@ using PlanetarySurvival.World.Structures;
 namespace PlanetarySurvival.Simulation.Tests.Scenarios;
 
 /// <summary>
-/// Players build a storage and keep things in it. Those of <see cref="DiggersTests"/> do so too: thus other tests have structures in all kinds of
-/// trouble.
+/// Players build a storage and keep things in it. Those of <see cref="DiggersTests"/> do so too: thus other tests have
+/// structures in all kinds of trouble.
 /// </summary>
 public class BuildersTests
 {
@@ -283,10 +283,12 @@ public class BuildersTests
         return client;
     }
 
-    private static ActionAnswer Build(Scenario mesh, ScriptedPlayer client, short x = 0, short y = 0, short z = -2000, ulong? kind = null) =>
+    private static ActionAnswer Build(
+        Scenario mesh, ScriptedPlayer client, short x = 0, short y = 0, short z = -2000, ulong? kind = null) =>
         Do(mesh, client, new PlayerAction(PlayerActionKind.Build, Hand.Right, default, 0, x, y, z, kind ?? Storage.Item.Number));
 
-    private static ActionAnswer Do(Scenario mesh, ScriptedPlayer client, PlayerActionKind kind, ulong target, Item item = default, byte size = 0) =>
+    private static ActionAnswer Do(
+        Scenario mesh, ScriptedPlayer client, PlayerActionKind kind, ulong target, Item item = default, byte size = 0) =>
         Do(mesh, client, new PlayerAction(kind, Hand.Right, item, size, 0, 0, 0, target));
 
     /// <summary>Once more if the player has to go over first: at the pole a face lies about as high as the ground.</summary>

@@ -236,7 +236,8 @@ public class DiggersTests
         return ground;
     }
 
-    private static int Done(ScriptedPlayer client, PlayerActionKind kind) => Refusals(client, kind).Count(refusal => refusal == ActionRefusal.None);
+    private static int Done(ScriptedPlayer client, PlayerActionKind kind) =>
+        Refusals(client, kind).Count(refusal => refusal == ActionRefusal.None);
 
     private static IEnumerable<ActionRefusal> Refusals(ScriptedPlayer client, PlayerActionKind kind) =>
         client.Answers.Values.Where(answer => client.Input(answer.Sequence).Action.Kind == kind).Select(answer => answer.Refusal);

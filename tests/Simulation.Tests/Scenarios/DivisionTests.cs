@@ -1,4 +1,9 @@
+using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.MeshCoordinator.Mesh;
+using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.World.Bodies;
+using PlanetarySurvival.World.Structures;
 
 namespace PlanetarySurvival.Simulation.Tests.Scenarios;
 
@@ -135,6 +140,38 @@ public class DivisionTests
             DiggersTests.Settle(mesh, clients);
             Assert.True(before.SequenceEqual(mesh.Material()), $"{mesh.At}: {string.Join(' ', before)} became {string.Join(' ', mesh.Material())}");
         }
+    }
+
+    [Fact]
+    public void Parts_that_hold_too_much_to_merge_keep_their_borders_open_retire_when_unused_and_return_whole()
+    {
+        var mesh = new Scenario(servers: 2, seed: 7, hasDisks: true);
+        var whole = new RegionId(0, 0, -4, 0);
+        mesh.Servers["game-server-0"].Await(whole);
+        mesh.RunUntil(() => mesh.Regions.Any(view => view.Region == whole && view.BackupSynced));
+        mesh.Divide(whole);
+        mesh.RunUntil(() => Parts().Count() == 8);
+        var kind = Settler.Kind("storage");
+        for (var i = 0; i < 1100; i++)
+        {
+            var part = whole.Child(i % 2);
+            var place = part.Origin.Offset(900 * (i + 9), 99_000, 9000 * (i % 99 + 1));
+            var body = BuildRules.Standing(kind, new BodyId((ulong)i + 1), place, 0);
+            mesh.Lay(part, new EntityRecord(body, kind.Item, 1, new Structure(new PlayerId(1))));
+        }
+
+        mesh.Mesh.Log.Impose(new MeshCommand.PauseBalancing(false));
+        for (var left = 90 * 900; left > 0 && mesh.Mesh.Map.Overlaps(whole); left -= 45)
+        {
+            mesh.Run(45);
+            Assert.DoesNotContain(Parts(), part => part.View.Uniting || part.Lifecycle.IsQuiescing);
+        }
+
+        Assert.False(mesh.Mesh.Map.Overlaps(whole));
+        mesh.Servers["game-server-0"].Await(whole);
+        mesh.RunUntil(() => Parts().Sum(part => part.Entities.StructureCount) == 1100);
+
+        IEnumerable<OwnedRegion> Parts() => mesh.Acting().Select(owned => owned.Region).Where(region => region.Id.Overlaps(whole));
     }
 
     private static ScriptedPlayer[] Walkers(Scenario mesh) => [.. Enumerable.Range(1, 6).Select(i => WalkersTests.Walker(mesh, (ulong)i))];

@@ -121,6 +121,32 @@ public class ErrandsTests
         Assert.True(done > 10 * Sweep.Seeds(firstSeed, seeds).Length);
     }
 
+    [Fact]
+    public void Every_action_across_a_border_gets_a_true_answer_while_both_regions_migrate()
+    {
+        var mesh = new Scenario(servers: 3, seed: 34, hasDisks: true);
+        mesh.Run(100);
+        var (client, way) = StandingBeforeTheFace(mesh);
+        RegionId[] regions = [client.Last.Region, mesh.RegionAt(client.Place.Offset(way, 0, 0))!.Region];
+        var first = client.Made / 16 + 1;
+        client.Behaviour = sequence => sequence % 16 != 0 ? default : new PlayerInput(0, 0, 0, 0, 0, new PlayerAction(
+            sequence % 32 == 0 ? PlayerActionKind.Dig : PlayerActionKind.Fill, Hand.Right, Most(client.Last.Inventory), 12, way, 0, 0, 0));
+
+        for (var i = 0; i < 24; i++)
+        {
+            mesh.Move(regions[i % 2]);
+            mesh.Run(75);
+        }
+
+        DiggersTests.Settle(mesh, [client]);
+        var answers = client.Answers.Values;
+        Assert.InRange(mesh.Happenings.OfType<RegionHandedOver>().Count(), 20, 24);
+        Assert.Equal(client.Made / 16 + 1 - first, answers.Count);
+        Assert.DoesNotContain(answers, answer => answer.Refusal == ActionRefusal.Unreachable);
+        Assert.InRange(answers.Count(answer => answer.Refusal == ActionRefusal.None), answers.Count / 2, answers.Count);
+        Assert.Equal(answers.Sum(answer => (long)answer.Gained.Total - answer.Spent), (long)client.Last.Inventory.Total);
+    }
+
     /// <summary>Walks a little to and fro, and works 4 m away.</summary>
     private static ScriptedPlayer Reacher(Scenario mesh, ulong id)
     {

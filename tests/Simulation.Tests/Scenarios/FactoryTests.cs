@@ -56,6 +56,19 @@ public class FactoryTests
         AssertMade(factory, iron: 12_800, seconds: 7200 + secondsToCatchUp);
     }
 
+    [Fact]
+    public void Machines_go_on_after_all_clocks_were_set_back()
+    {
+        var mesh = new Scenario(servers: 1, seed: 57);
+        var factory = Build(mesh, "in one region");
+        factory.Put(10);
+
+        mesh.Time -= TimeSpan.FromDays(365);
+        mesh.Run(90 * 60);
+
+        AssertMade(factory, iron: 640, seconds: 60);
+    }
+
     [Theory]
     [MemberData(nameof(Troubles))]
     public void Whatever_happens_to_the_region_its_machines_go_on(string site, string what)

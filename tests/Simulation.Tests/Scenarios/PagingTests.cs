@@ -140,7 +140,8 @@ public class PagingTests
         mesh.Run(15 * Second);
     }
 
-    private static IEnumerable<ServerWorld> Worlds(Scenario mesh) => mesh.Servers.Values.Where(node => node.IsAlive).Select(node => node.Simulation.World);
+    private static IEnumerable<ServerWorld> Worlds(Scenario mesh) =>
+        mesh.Servers.Values.Where(node => node.IsAlive).Select(node => node.Simulation.World);
 
     private static SortedDictionary<ChunkId, ulong> Stamps(Scenario mesh) => DiggersTests.Ground(mesh);
 }

@@ -1,7 +1,5 @@
-using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Simulation.State;
-using PlanetarySurvival.Simulator;
 using PlanetarySurvival.World;
 using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Content;
@@ -57,8 +55,8 @@ internal sealed partial class Scenario
     }
 
     /// <summary>
-    /// By material: all that is carried or lies about, as what it is or was made of, and what edits took out of the ground, less. It never changes unless
-    /// somebody gathers.
+    /// The total of each material in inventories, entities and terrain edits. It never changes
+    /// unless somebody gathers.
     /// </summary>
     public long[] Material()
     {

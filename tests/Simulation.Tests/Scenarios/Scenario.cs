@@ -3,7 +3,6 @@ using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.MeshCoordinator.Mesh;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Simulation.Terrain;
-using PlanetarySurvival.Simulator;
 using PlanetarySurvival.World;
 
 namespace PlanetarySurvival.Simulation.Tests.Scenarios;
@@ -24,7 +23,6 @@ internal sealed partial class Scenario : Script
         _mesh.RunFor(100 * Timeline.Millisecond);
         _beganAt = _mesh.Time.Now;
         At = $"seed {seed}";
-        Time = new DateTimeOffset(2026, 1, 1, 0, 0, 0, TimeSpan.Zero);
         DatabaseTicksMax = 3;
         DiskTicksMax = 2;
         for (var i = 0; i < servers; i++)
@@ -48,6 +46,8 @@ internal sealed partial class Scenario : Script
     public Dictionary<string, GameServerProcess> Servers => _mesh.Servers;
 
     public List<ScriptedPlayer> Clients { get; } = [];
+
+    public WholeMesh Mesh => _mesh;
 
     public Database Database => _mesh.Database;
 
@@ -150,9 +150,9 @@ internal sealed partial class Scenario : Script
             Clients.ForEach(client => client.Step());
             Assert.True(_mesh.Observer.Violation is null, $"{At}: {_mesh.Observer.Violation}");
 
-            // Invariant I2.
-            Assert.Distinct(Servers.Values.Where(server => server.IsAlive).SelectMany(server => server.Simulation.Authorities())
-                .Select(held => held.Player));
+            // Invariant I2. A server whose tick stood still acts on nothing until its next tick has checked the leases.
+            Assert.Distinct(Servers.Values.Where(server => server is { IsRunning: true, HasSkippedTick: false })
+                .SelectMany(server => server.Simulation.Authorities()).Select(held => held.Player));
         }
     }
 

@@ -2,9 +2,7 @@ using PlanetarySurvival.Client.Chat;
 using PlanetarySurvival.Client.Snapshots;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
-using PlanetarySurvival.Simulation.Actions;
 using PlanetarySurvival.Simulation.State;
-using PlanetarySurvival.Simulator;
 using PlanetarySurvival.World.Voxels;
 
 namespace PlanetarySurvival.Simulation.Tests.Scenarios;
@@ -141,7 +139,7 @@ internal sealed class ScriptedPlayer : SimulatedPlayer
             _chat!.Hear(numbered, Now);
         else if (_chat is not null && ChatLine.TryRead(message, out var plain))
             _chat.Hear(plain, Id, isFromPrimary: path == Primary, Now);
-        else if (ActionAnswer.TryRead(message, out var answer) && path == Primary)
+        else if (ActionAnswer.TryRead(message, out var answer))
             Answers[answer.Sequence] = answer;
         else if (path != Primary)
             return;

@@ -39,7 +39,8 @@ internal sealed class Settler
             : throw new InvalidOperationException($"There is no ground at {x}, {z}.");
 
     /// <summary>The first of the places <paramref name="at"/>(0), (1), … around which the ground bears all of a plan.</summary>
-    public static (double X, double Z) Site(Scenario mesh, Func<int, (double X, double Z)> at, params (string Kind, double X, double Z)[] plan) =>
+    public static (double X, double Z) Site(
+        Scenario mesh, Func<int, (double X, double Z)> at, params (string Kind, double X, double Z)[] plan) =>
         Enumerable.Range(0, 1000).Select(at).First(middle => plan.All(part => BuildRules.Check(
             mesh.Acting().First().World.Field,
             BuildRules.Standing(Kind(part.Kind), new BodyId(1), Ground(mesh, middle.X + part.X, middle.Z + part.Z), yaw: 0)) == ActionRefusal.None));

@@ -84,6 +84,31 @@ public class TeleportTests
         Assert.Empty(mesh.Teleports.Open);
     }
 
+    [Fact]
+    public void A_teleport_is_not_repeated_after_a_long_database_outage_in_which_the_player_has_reached_a_third_server()
+    {
+        var mesh = new Scenario(servers: 3, seed: 96, hasDisks: true);
+        var player = new Settler(mesh, 1);
+        player.Stand(200, 200);
+        mesh.Run(180);
+        var visited = new HashSet<string> { player.Client.Server!.Name };
+        mesh.Teleports.Add(new TeleportOrder(player.Id, 1, Settler.Ground(mesh, 200, -200)));
+        mesh.RunUntil(() => player.Player.Teleport is not null);
+        mesh.Database.Answers = false;
+        mesh.Run(180, () => visited.Add(player.Client.Server!.Name));
+        var z = Enumerable.Range(-9, 18).Select(i => 20 * i + 10)
+            .First(z => !visited.Contains(mesh.RegionAt(Settler.Ground(mesh, -200, z))!.Owner!));
+        player.Stand(-200, z);
+
+        mesh.Run(90 * 70);
+        Assert.DoesNotContain(player.Client.Server!.Name, visited);
+        mesh.Database.Answers = true;
+        mesh.Run(270);
+
+        Assert.InRange(Seen(player).DistanceMetres(Settler.Ground(mesh, -200, z)), 0, 2);
+        Assert.Empty(mesh.Teleports.Open);
+    }
+
     [Theory]
     [InlineData(true)]
     [InlineData(false)]

@@ -183,7 +183,8 @@ public class TradersTests
         Trade(mesh, ada, bob, Iron, Motors);
         Act(bob, PlayerAction.Trade(ada.Id, Motors, Iron));
         var motors = new HashSet<(uint, uint)>();
-        mesh.Run(90, () => motors.Add((mesh.Database.Find(ada.Id)!.Inventory[Motor.Number], mesh.Database.Find(bob.Id)!.Inventory[Motor.Number])));
+        mesh.Run(90, () => motors.Add(
+            (mesh.Database.Find(ada.Id)!.Inventory[Motor.Number], mesh.Database.Find(bob.Id)!.Inventory[Motor.Number])));
 
         Assert.Equal([(0u, 10u), (3u, 7u)], motors);
     }
@@ -300,7 +301,8 @@ public class TradersTests
     private static Player PlayerOf(Scenario mesh, ScriptedPlayer client) =>
         mesh.Acting().SelectMany(owned => owned.Region.Players).Single(player => player.Id == client.Id);
 
-    private static (uint AdasIron, uint AdasMotors, uint BobsIron, uint BobsMotors) Carried(Scenario mesh, ScriptedPlayer ada, ScriptedPlayer bob)
+    private static (uint AdasIron, uint AdasMotors, uint BobsIron, uint BobsMotors) Carried(
+        Scenario mesh, ScriptedPlayer ada, ScriptedPlayer bob)
     {
         var (adas, bobs) = (PlayerOf(mesh, ada).Inventory, PlayerOf(mesh, bob).Inventory);
         return (adas[(int)Material.Iron], adas[Motor.Number], bobs[(int)Material.Iron], bobs[Motor.Number]);

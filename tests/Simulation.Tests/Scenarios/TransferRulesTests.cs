@@ -159,7 +159,8 @@ public sealed class TransferRulesTests
         _mesh.Database.Answers = true;
         var (epoch, safe) = (_client.Last.PlayerEpoch, _client.SafeMax);
         _mesh.Run(90 * 5);
-        Assert.True(_client.IsPlaying && _client.Last.PlayerEpoch > epoch && _client.SafeMax > safe, $"{_client.Last} after {safe} safe inputs");
+        Assert.True(
+            _client.IsPlaying && _client.Last.PlayerEpoch > epoch && _client.SafeMax > safe, $"{_client.Last} after {safe} safe inputs");
     }
 
     [Fact]

@@ -10,7 +10,10 @@ public static partial class LayerRules
 
     // History, diagnostics, checks at start, and polls that write nothing of the world.
     private static readonly string[] NeedNoIsolation =
-        ["ContentUsage", "DatabaseReadiness", "DirectiveTables", "OwnerStore", "RadiusCheck", "RemovalOrders", "RevisionMirror", "TransferLog"];
+    [
+        "ContentUsage", "DatabaseClock", "DatabaseReadiness", "DirectiveTables", "OwnerStore", "RadiusCheck", "RemovalOrders",
+        "RevisionMirror", "TransferLog",
+    ];
 
     /// <summary>
     /// A node is a project's top-level folder with its subfolders, or a file at its root. A folder is a namespace, so code can only reach it by a using

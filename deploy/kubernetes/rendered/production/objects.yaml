@@ -1871,11 +1871,31 @@ data:
   
           # A restarting server makes regions wait for its journal for a few seconds.
           - alert: RegionClosed
-            expr: closed_regions > 0
+            expr: closed_regions{reason!="isolated"} > 0
             for: 1m
             labels: { severity: critical }
             annotations:
               summary: "{{ $labels.instance }} keeps {{ $value }} of its regions closed: {{ $labels.reason }}."
+  
+          - alert: StateIsolated
+            expr: max by (kind) (coordinator_isolations{kind!="handler"}) > 0
+            labels: { severity: critical }
+            annotations:
+              summary: "A {{ $labels.kind }} has ended game servers and is isolated ({{ $value }} in all)."
+  
+          - alert: ClockWrong
+            expr: abs(clock_offset_seconds) > 2
+            for: 1m
+            labels: { severity: warning }
+            annotations:
+              summary: "The clock of {{ $labels.instance }} is off by {{ $value | humanizeDuration }}."
+  
+          - alert: DatabaseClockWrong
+            expr: max(abs(database_clock_offset_seconds)) > 2
+            for: 1m
+            labels: { severity: warning }
+            annotations:
+              summary: "The database's clock is off by {{ $value | humanizeDuration }}."
   
           # Fencing rejected the write, so no data is damaged.
           - alert: FenceRefused
@@ -1955,6 +1975,12 @@ data:
             labels: { severity: warning }
             annotations:
               summary: "The game's handler {{ $labels.handler }} fails on {{ $labels.instance }}."
+  
+          - alert: GameHandlerOff
+            expr: max(coordinator_isolations{kind="handler"}) > 0
+            labels: { severity: info }
+            annotations:
+              summary: "An operator has switched off {{ $value }} of the game's handlers."
   
           - alert: BackupOld
             expr: time() - max(backup_last_success_timestamp_seconds) > 26 * 3600
@@ -3123,7 +3149,7 @@ spec:
   template:
     metadata:
       labels: { planetary-survival/role: prometheus }
-      annotations: { planetary-survival/settings: "a2cd7d57125caad71074f70822892df283e7bb649d27a156b28dc7e059ed937a" }
+      annotations: { planetary-survival/settings: "ae0bf4dc9276cbe2c532527a1702b7343aa9eaf7c61172764bbda39130d1b6dc" }
     spec:
       serviceAccountName: prometheus
       enableServiceLinks: false

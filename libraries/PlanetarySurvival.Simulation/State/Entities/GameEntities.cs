@@ -19,6 +19,7 @@ internal sealed class GameEntities
     // Those that are awake come first.
     private readonly List<GameEntity> _entities = [];
     private readonly List<GameEntity> _messages = [];
+    private readonly Dictionary<EntityId, int> _messagesBySender = [];
 
     // The first sleeper of each cell. The others are linked to it.
     private readonly Dictionary<(long X, long Y, long Z), GameEntity?> _cells = [];
@@ -41,6 +42,8 @@ internal sealed class GameEntities
 
     public GameEntity? Find(BodyId id) => _byId.Count == 0 ? null : _byId.GetValueOrDefault(id);
 
+    public int MessagesFrom(EntityId sender) => _messagesBySender.GetValueOrDefault(sender);
+
     public void Add(in EntityRecord record, bool isAwake)
     {
         var list = record.IsMessage ? _messages : _entities;
@@ -48,9 +51,8 @@ internal sealed class GameEntities
         _byId.Add(record.Body.Id, entity);
         list.Add(entity);
         if (record.IsMessage)
-            return;
-
-        if (isAwake)
+            CountMessage(record, 1);
+        else if (isAwake)
             Swap(_entities, entity.Row, AwakeCount++);
         else
             Link(entity);
@@ -66,6 +68,8 @@ internal sealed class GameEntities
             Swap(list, entity.Row, --AwakeCount);
         else if (list == _entities)
             Unlink(entity);
+        else
+            CountMessage(entity.Record, -1);
         Swap(list, entity.Row, list.Count - 1);
         list.RemoveAt(list.Count - 1);
         return true;
@@ -113,6 +117,13 @@ internal sealed class GameEntities
             Unlink(entity);
             Swap(_entities, entity.Row, AwakeCount++);
         }
+    }
+
+    private void CountMessage(in EntityRecord message, int change)
+    {
+        var sender = Envelope.Of(message.Components).From;
+        if ((_messagesBySender[sender] = MessagesFrom(sender) + change) == 0)
+            _messagesBySender.Remove(sender);
     }
 
     private void Link(GameEntity entity)

@@ -29,6 +29,9 @@ internal sealed class RunningBase(GameContent content, OwnedRegion region, BaseM
 
     private const uint TicksPerStep = 100;
 
+    /// <summary>Machines wait for a clock that is behind by less, so that its correction does not make them work twice.</summary>
+    private const long AheadMax = 5 * 60 * Base.TicksPerSecond;
+
     private Base? _machines;
 
     public OwnedRegion Region => region;
@@ -80,6 +83,9 @@ internal sealed class RunningBase(GameContent content, OwnedRegion region, BaseM
     /// <summary>Goes on from the logged state, but from no more than a day ago.</summary>
     public void Wake(long now, uint tick)
     {
+        // The clock was set back. The machines go on from now, instead of standing still until that date comes again.
+        if (Math.Max(KeptAt, IsAwake ? Time : 0) > now + AheadMax)
+            KeptAt = Time = now;
         if (_machines is not null)
             return;
 

@@ -104,6 +104,10 @@ internal sealed class RegionLog
 
     private ulong ResetNumber { get; set; }
 
+    /// <summary>The region that a replica frame names; none if it is malformed.</summary>
+    public static RegionId RegionOf(ReadOnlySpan<byte> frame) =>
+        frame.Length >= HeaderSize && RegionId.TryUnpack(new WireReader(frame[2..]).UInt64(), out var region) ? region : default;
+
     /// <summary>Sends the log to another replica from now on, or to none. Unless that was the next replica, it gets a complete copy first.</summary>
     public void SendTo(Heir? replica)
     {

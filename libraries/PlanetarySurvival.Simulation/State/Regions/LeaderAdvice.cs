@@ -14,10 +14,12 @@ public sealed record LeaderAdvice(ImmutableArray<ReplicaChange> ReplicaChanges, 
     /// <summary>The leader's release gives no advice, and may not mark regions as cold either.</summary>
     public bool IsOfOlderRelease { get; init; }
 
+    internal ImmutableArray<Isolation> Isolations { get; init; } = [];
+
     /// <summary>By value.</summary>
     public bool Equals(LeaderAdvice? other) =>
         other is not null && (OthersReachDatabase, IsOfOlderRelease) == (other.OthersReachDatabase, other.IsOfOlderRelease) &&
-        ReplicaChanges.AsSpan().SequenceEqual(other.ReplicaChanges.AsSpan());
+        ReplicaChanges.AsSpan().SequenceEqual(other.ReplicaChanges.AsSpan()) && Isolations.SequenceEqual(other.Isolations);
 
     /// <inheritdoc/>
     public override int GetHashCode() => ReplicaChanges.Length;

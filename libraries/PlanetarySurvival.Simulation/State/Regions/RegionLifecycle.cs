@@ -1,8 +1,15 @@
+using PlanetarySurvival.Contracts.Protocol;
+
 namespace PlanetarySurvival.Simulation.State;
 
 /// <summary>The phases of an owned region: it loads, runs, may quiesce for a split or merge, and closes its log before it is released.</summary>
 internal sealed class RegionLifecycle(OwnedRegion region, ServerWorld world)
 {
+    /// <summary>A migration waits this long for the actions across the region's borders.</summary>
+    public const uint WindDownTicksMax = ProtocolLimits.TickRate;
+
+    private RegionClosure? _refusal;
+
     /// <summary>The previous owner, until the takeover has been reported.</summary>
     public Inheritance? PreviousOwner { get; set; }
 
@@ -15,8 +22,21 @@ internal sealed class RegionLifecycle(OwnedRegion region, ServerWorld world)
     /// <summary>The replica that the region is loading from. If the region is lost meanwhile, this is still its only state here.</summary>
     public Replica? LoadingReplica { get; private set; }
 
-    /// <summary>Why the last load was refused; null once the region is loaded.</summary>
-    public RegionClosure? Closure { get; private set; }
+    /// <summary>Why it is isolated, or why the last load was refused; null once the region is loaded.</summary>
+    public RegionClosure? Closure => HeldFor is { IsSuspect: false } ? new(ClosureReason.Isolated, HeldFor.Detail) : _refusal;
+
+    /// <summary>Why the region neither loads nor runs (rule F3); null if it may.</summary>
+    public Isolation? HeldFor { get; set; }
+
+    /// <summary>The replica that it will load from when it is no longer held.</summary>
+    public Replica? HeldReplica { get; set; }
+
+    /// <summary>For how many ticks under a lease its suspects may still wait for this server's regions to get replicas.</summary>
+    public int ProbationTicks { get; set; } = ProtocolLimits.TickRate;
+
+    /// <summary>Whether it is about to close its log, and takes no new actions across its borders.</summary>
+    public bool IsWindingDown => IsQuiescing || IsLogClosed ||
+        (region.View.Moving && world.Tick - SuccessorReady?.SinceTick < WindDownTicksMax);
 
     public bool IsLoaded { get; private set; }
 
@@ -42,15 +62,16 @@ internal sealed class RegionLifecycle(OwnedRegion region, ServerWorld world)
     /// <summary>When the target of its migration began to say that it is ready, and when it last did; null if it has not.</summary>
     public (uint SinceTick, uint LastTick)? SuccessorReady { get; set; }
 
-    public void BeginTick() => IsRunning = IsLoaded && !IsLogClosed;
+    public void BeginTick() => IsRunning = IsLoaded && !IsLogClosed && HeldFor is null;
 
     public void BeginLoad(GroundArrival terrain, Replica? replica = null) => (LoadingTerrain, LoadingReplica) = (terrain, replica ?? LoadingReplica);
 
-    public void FailLoad(RegionClosure? closure, uint retryTicks) => (Closure, LoadAtTick) = (closure ?? Closure, world.Tick + retryTicks);
+    public void FailLoad(RegionClosure? closure, uint retryTicks) =>
+        (_refusal, LoadAtTick) = (closure ?? _refusal, world.Tick + retryTicks);
 
     public void DiscardTerrain() => LoadingTerrain = null;
 
-    public void CompleteLoad() => (IsLoaded, LoadingTerrain, LoadingReplica, Closure) = (true, null, null, null);
+    public void CompleteLoad() => (IsLoaded, LoadingTerrain, LoadingReplica, _refusal) = (true, null, null, null);
 
     public void BeginQuiescing() => (IsQuiescing, QuiescingSinceTick) = (true, world.Tick);
 

@@ -30,6 +30,13 @@ internal sealed class RegionTransfers(OwnedRegion region, ServerWorld world)
     /// <summary>By source region: lower ids are refused and forgotten (rule T6).</summary>
     public Dictionary<RegionId, TransferId> Watermarks { get; } = [];
 
+    /// <summary>Actions of the region's players that wait for another region.</summary>
+    public int OpenErrands { get; set; }
+
+    /// <summary>Whether an action across a border is under way, in either direction. The next owner could not finish it.</summary>
+    public bool HasErrands => OpenErrands + QueuedDrops.Count(queued => !queued.Payload.Owner.IsNone) > 0 ||
+        Outgoing.Values.Any(transfer => !transfer.Payload.Owner.IsNone);
+
     /// <summary>Queues an item drop for another region and freezes it, so that nobody picks it up here.</summary>
     public void Queue(BodyId drop, RegionId target, TransferPayload payload)
     {
@@ -43,7 +50,8 @@ internal sealed class RegionTransfers(OwnedRegion region, ServerWorld world)
     /// <param name="target">The region that it goes to.</param>
     /// <param name="payload">What it goes there for.</param>
     /// <param name="source">The structure that a conveyor took it from, if any.</param>
-    public void Send((ItemId Item, uint Units) goods, WorldPosition place, RegionId target, TransferPayload payload, BodyId source = default)
+    public void Send(
+        (ItemId Item, uint Units) goods, WorldPosition place, RegionId target, TransferPayload payload, BodyId source = default)
     {
         EntityRecord drop;
         do

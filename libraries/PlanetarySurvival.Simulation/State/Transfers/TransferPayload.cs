@@ -1,7 +1,6 @@
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.Game;
 using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Simulation.State;

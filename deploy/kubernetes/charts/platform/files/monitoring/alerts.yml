@@ -48,11 +48,31 @@ groups:
 
       # A restarting server makes regions wait for its journal for a few seconds.
       - alert: RegionClosed
-        expr: closed_regions > 0
+        expr: closed_regions{reason!="isolated"} > 0
         for: 1m
         labels: { severity: critical }
         annotations:
           summary: "{{ $labels.instance }} keeps {{ $value }} of its regions closed: {{ $labels.reason }}."
+
+      - alert: StateIsolated
+        expr: max by (kind) (coordinator_isolations{kind!="handler"}) > 0
+        labels: { severity: critical }
+        annotations:
+          summary: "A {{ $labels.kind }} has ended game servers and is isolated ({{ $value }} in all)."
+
+      - alert: ClockWrong
+        expr: abs(clock_offset_seconds) > 2
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: "The clock of {{ $labels.instance }} is off by {{ $value | humanizeDuration }}."
+
+      - alert: DatabaseClockWrong
+        expr: max(abs(database_clock_offset_seconds)) > 2
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: "The database's clock is off by {{ $value | humanizeDuration }}."
 
       # Fencing rejected the write, so no data is damaged.
       - alert: FenceRefused
@@ -132,6 +152,12 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "The game's handler {{ $labels.handler }} fails on {{ $labels.instance }}."
+
+      - alert: GameHandlerOff
+        expr: max(coordinator_isolations{kind="handler"}) > 0
+        labels: { severity: info }
+        annotations:
+          summary: "An operator has switched off {{ $value }} of the game's handlers."
 
       - alert: BackupOld
         expr: time() - max(backup_last_success_timestamp_seconds) > 26 * 3600

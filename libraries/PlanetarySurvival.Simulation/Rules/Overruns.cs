@@ -1,0 +1,39 @@
+using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Game;
+using PlanetarySurvival.Simulation.State;
+
+namespace PlanetarySurvival.Simulation.Rules;
+
+/// <summary>An endless handler costs its whole budget each time. This keeps a thousand such runs from adding up to a hung tick.</summary>
+internal sealed class Overruns(ServerWorld world)
+{
+    private const int PerTickMax = 2;
+    private const uint RestTicks = 10 * ProtocolLimits.TickRate;
+
+    private readonly Dictionary<(string Handler, EntityId Self, EntityId Sender), uint> _restsUntil = [];
+    private readonly Dictionary<string, int> _inThisTick = new(StringComparer.Ordinal);
+
+    public void BeginTick()
+    {
+        _inThisTick.Clear();
+        if (world.Tick % ProtocolLimits.TickRate != 0)
+            return;
+
+        foreach (var (key, until) in _restsUntil)
+        {
+            if (world.Tick >= until)
+                _restsUntil.Remove(key);
+        }
+    }
+
+    public bool MustRest(Handler handler, EntityId self, EntityId sender) => _restsUntil.Count + _inThisTick.Count > 0 &&
+        (_inThisTick.GetValueOrDefault(handler.Name) >= PerTickMax || _restsUntil.ContainsKey((handler.Name, self, sender)));
+
+    /// <summary>An action needs no rest: a player sends only a few each second, and the next one may be harmless.</summary>
+    public void Note(Handler handler, EntityId self, in Trigger trigger)
+    {
+        _inThisTick[handler.Name] = _inThisTick.GetValueOrDefault(handler.Name) + 1;
+        if (handler.Event is null || trigger.IsMessage)
+            _restsUntil[(handler.Name, self, trigger.Sender)] = world.Tick + RestTicks;
+    }
+}

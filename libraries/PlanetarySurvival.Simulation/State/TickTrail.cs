@@ -1,0 +1,49 @@
+using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.World.Bodies;
+
+namespace PlanetarySurvival.Simulation.State;
+
+/// <summary>What the tick is working on. If it throws, hangs or ends the process, this names the state that is to blame.</summary>
+internal sealed class TickTrail
+{
+    private bool _isFrozen;
+
+    /// <summary>Other threads may read it while the tick stands still.</summary>
+    public TickPlace Place { get; private set; }
+
+    /// <summary>Called when the tick goes on to another region, player or entity, or is done with it.</summary>
+    public Action? Moved { get; set; }
+
+    public void BeginStage(byte stage) => Place = Place with { Stage = stage };
+
+    /// <summary>Until the result is disposed. What a player or region causes elsewhere still counts as its own.</summary>
+    public Visit Enter(RegionId region, PlayerId player = default, BodyId entity = default)
+    {
+        var before = Place;
+        Move(new TickPlace(
+            before.Region == 0 ? region.Packed : before.Region, before.Player == 0 ? player.Value : before.Player, entity.Value,
+            before.Stage));
+        return new Visit(this, before);
+    }
+
+    /// <summary>For an exception filter, which runs before the visits end: keeps the place for good. Returns true.</summary>
+    public bool Freeze() => _isFrozen = true;
+
+    private void Move(in TickPlace place)
+    {
+        if (_isFrozen)
+            return;
+
+        Place = place;
+        Moved?.Invoke();
+    }
+
+    public readonly struct Visit(TickTrail? trail, TickPlace before) : IDisposable
+    {
+        public void Dispose() => trail?.Move(before);
+    }
+}
+
+/// <summary>A packed region, a player, an entity, and the stage's number from 1. Each is 0 if there is none.</summary>
+internal readonly record struct TickPlace(ulong Region, ulong Player, ulong Entity, byte Stage);

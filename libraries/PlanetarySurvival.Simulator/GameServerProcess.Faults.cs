@@ -1,0 +1,60 @@
+using PlanetarySurvival.GameServer.Mesh;
+using PlanetarySurvival.MeshCoordinator.Planning;
+
+namespace PlanetarySurvival.Simulator;
+
+// A tick that stands still or ends while the rest of the process runs.
+internal sealed partial class GameServerProcess
+{
+    private long _tickResumesAt;
+    private long _tickedAt;
+
+    public bool IsTicking => Time.Now >= _tickResumesAt;
+
+    /// <summary>Whether its tick stands still, or has not run since it did.</summary>
+    public bool HasSkippedTick => _tickedAt < _tickResumesAt;
+
+    /// <summary>Whether a tick has ended half way.</summary>
+    public bool IsPoisoned => _tickResumesAt == long.MaxValue;
+
+    /// <summary>What its parent finds in the trail file.</summary>
+    public string Trail { get; private set; } = "";
+
+    public bool IsDebugged { set => _node.IsDebugged = value; }
+
+    public void StallTick(long microseconds)
+    {
+        Time.Tell($"the tick of {Name} stands still for {microseconds / 1000} ms");
+        _tickResumesAt = Math.Max(_tickResumesAt, Time.Now + microseconds);
+    }
+
+    private bool TryStep(long now)
+    {
+        try
+        {
+            _simulation.Step(now, _mesh.Script is null ? MeshTime.GetUtcNow() : Time.Date);
+            return true;
+        }
+        catch (Poison.StrikeException strike) when (World.Trail.Freeze())
+        {
+            Time.Tell($"the tick of {Name} is poisoned in {_simulation.Describe(World.Trail.Place)}: {strike.Effect}");
+            _mesh.Count("poisoned servers");
+            _tickResumesAt = long.MaxValue;
+            _mesh.Restart(this, Timeline.Second, isReported: true);
+            if (strike.Effect == FaultKind.Crashed)
+            {
+                _node.TickFailed(now);
+                StepNode();
+            }
+            else if (strike.Effect == FaultKind.Vanished)
+            {
+                var text = new byte[TrailFile.Digits];
+                TrailFile.Write(World.Trail.Place, followsFailover: false, text);
+                Trail = $"{Incarnation} {System.Text.Encoding.ASCII.GetString(text)}";
+                Die();
+            }
+
+            return false;
+        }
+    }
+}

@@ -1,0 +1,23 @@
+using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.MeshCoordinator.Mesh;
+using PlanetarySurvival.MeshCoordinator.Planning;
+using PlanetarySurvival.Simulation.State;
+
+namespace PlanetarySurvival.Simulator;
+
+/// <summary>A bug that ends each server which runs a certain region or player, from a certain stage of the tick on.</summary>
+internal sealed record Poison(WorldPart Part, FaultKind Effect, int Stage = 5)
+{
+    public void Check(ServerWorld world)
+    {
+        var place = world.Trail.Place;
+        if (place.Stage >= Stage && place.Player == Part.Player.Value && RegionId.TryUnpack(place.Region, out var region) &&
+            world.Region(region) is { IsAuthoritative: true } && (Part.Region.IsNone || Part.Region.Overlaps(region)))
+            throw new StrikeException(Effect);
+    }
+
+    public sealed class StrikeException(FaultKind effect) : Exception
+    {
+        public FaultKind Effect => effect;
+    }
+}

@@ -1,0 +1,67 @@
+using PlanetarySurvival.Game;
+using PlanetarySurvival.World.Bodies;
+
+namespace PlanetarySurvival.FaultyServer;
+
+/// <summary>
+/// A game with a bug of each kind. Each server that a bug ends first deletes one file in the folder that <see cref="Variable"/> names, and
+/// without a file the bug is fixed.
+/// </summary>
+internal sealed class FaultyGame : IGame
+{
+    public const string Variable = "FAULTY_GAME_LIVES";
+
+    public enum Bug : byte
+    {
+        None,
+        Loop,
+        Recursion,
+        Hang,
+        Abort,
+
+        /// <summary>Leaves an entity that aborts its servers.</summary>
+        Mine,
+    }
+
+    public void Define(GameBuilder game)
+    {
+        game.Static(1, "mine", BodyShape.Sphere(0.2f)).With<Fuse>();
+        game.OnAction<Provoke>(Misbehave);
+        game.Every<Fuse>(9, static (_, ref _) => Abort());
+    }
+
+    private static void Misbehave(GameContext c, Provoke action)
+    {
+        while (action.Bug == Bug.Loop)
+            continue;
+        if (action.Bug == Bug.Recursion)
+            Misbehave(c, action);
+        if (action.Bug == Bug.Hang && TakeLife(Bug.Hang))
+            Thread.Sleep(Timeout.Infinite);
+        if (action.Bug == Bug.Abort)
+            Abort();
+        if (action.Bug == Bug.Mine)
+            c.Spawn("mine", c.Self.Place);
+        c.Give("brick", 1);
+    }
+
+    private static void Abort()
+    {
+        if (TakeLife(Bug.Abort))
+            Environment.FailFast("The game aborts on purpose.");
+    }
+
+    private static bool TakeLife(Bug bug)
+    {
+        var life = Directory.EnumerateFiles(Environment.GetEnvironmentVariable(Variable)!, $"{bug}*").FirstOrDefault();
+        if (life is not null)
+            File.Delete(life);
+        return life is not null;
+    }
+
+    [Action(1)]
+    public record struct Provoke(Bug Bug);
+
+    [Component(1, Seen.Never)]
+    public record struct Fuse;
+}

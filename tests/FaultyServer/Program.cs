@@ -1,0 +1,4 @@
+using PlanetarySurvival.FaultyServer;
+using PlanetarySurvival.GameServer;
+
+return await GameServerHost.RunAsync<FaultyGame>(args);
