@@ -1,6 +1,7 @@
 using Microsoft.Extensions.Options;
 using Microsoft.IdentityModel.JsonWebTokens;
 using Microsoft.IdentityModel.Tokens;
+using PlanetarySurvival.Gateway.Tokens;
 
 namespace PlanetarySurvival.Gateway.Providers;
 
@@ -42,8 +43,7 @@ internal sealed class OidcProvider(IOptions<OidcOptions> options, OidcDiscovery 
             ValidAudiences = options.Value.Clients,
             IssuerSigningKeys = provider.SigningKeys,
             ValidAlgorithms = Algorithms,
-            LifetimeValidator = (notBefore, expires, _, _) =>
-                time.GetUtcNow().UtcDateTime is var now && expires >= now - ClockSkew && !(notBefore > now + ClockSkew),
+            LifetimeValidator = TokenLifetime.By(time, ClockSkew),
         });
     }
 

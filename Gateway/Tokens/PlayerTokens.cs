@@ -27,7 +27,7 @@ internal sealed class PlayerTokens(TokenKeys keys, IOptions<JwtOptions> options,
         ValidAlgorithms = [SecurityAlgorithms.EcdsaSha256],
         ValidTypes = [Type],
         ValidAudience = _options.Audience,
-        LifetimeValidator = IsCurrent,
+        LifetimeValidator = TokenLifetime.By(time, ClockSkew),
         NameClaimType = JwtRegisteredClaimNames.Name,
     };
 
@@ -83,15 +83,6 @@ internal sealed class PlayerTokens(TokenKeys keys, IOptions<JwtOptions> options,
     /// <summary>The library asks when it does not know a token's key. There is none to look for: all gateways know keys before one signs.</summary>
     public void RequestRefresh()
     {
-    }
-
-    // The library would read the machine's clock instead of the mesh's.
-    private bool IsCurrent(DateTime? notBefore, DateTime? expires, SecurityToken token, TokenValidationParameters rules)
-    {
-        var now = time.GetUtcNow().UtcDateTime;
-        return expires < now - ClockSkew
-            ? throw new SecurityTokenExpiredException { Expires = expires.Value }
-            : expires is not null && !(notBefore > now + ClockSkew);
     }
 
     private static DateTimeOffset Time(string milliseconds) =>

@@ -64,7 +64,10 @@ internal sealed partial class TokenKeys(
 
     private async Task<IReadOnlyList<TokenKey>> ReadAsync(NpgsqlConnection connection, CancellationToken cancellation)
     {
-        var now = time.GetUtcNow();
+        // A key with a date in the future would stop the rotation until then.
+        var now = MeshClock.IsConfirmed(time)
+            ? time.GetUtcNow()
+            : (await connection.ReadRowsAsync("SELECT now()", [], row => row.GetFieldValue<DateTimeOffset>(0), cancellation))[0];
         var runOut = now - (2 * KnownBefore) - options.Value.Lifetime;
         var keys = await SelectAsync(connection, cancellation);
 

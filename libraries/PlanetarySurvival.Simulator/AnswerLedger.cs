@@ -3,8 +3,8 @@ using PlanetarySurvival.Contracts.Players;
 namespace PlanetarySurvival.Simulator;
 
 /// <summary>
-/// Checks that every action gets its answer while the session lasts. The only exception is an action across a border whose outcome the
-/// player's server could not learn, and only if something was broken at the time.
+/// Checks that every action gets its answer while the session lasts. The exceptions need something broken: the client's path to the server
+/// that did the action, or the way from that server to the other side of a border.
 /// </summary>
 internal sealed class AnswerLedger(WholeMesh mesh)
 {
@@ -52,7 +52,7 @@ internal sealed class AnswerLedger(WholeMesh mesh)
         foreach (var (key, open) in _open)
         {
             var (player, path, since) = open;
-            if (path is not { Server.IsAlive: true, HasTimedOut: false } || !player.Has(path))
+            if (path is not { Server.IsAlive: true, HasTimedOut: false } || !player.Has(path) || IsCutOff(player))
                 _open.Remove(key);
             else if (key.Input > player.Last.SafeInput || path.Server is not { IsRunning: true, IsTicking: true } ||
                 mesh.Network.IsAnyCut(player.Name, path.Server.Name))
@@ -61,6 +61,10 @@ internal sealed class AnswerLedger(WholeMesh mesh)
                 mesh.Observer.Lost($"A1: {path.Server.Name} does not answer the action in input {key.Input} of {player.Name}");
         }
     }
+
+    // The server that applies its forwarded inputs has no way to answer.
+    private bool IsCutOff(SimulatedPlayer player) => mesh.Servers.Values.Any(server => server != player.Server &&
+        mesh.Network.IsAnyCut(player.Name, server.Name) && server.IsAlive && server.World.Players.ContainsKey(player.Id));
 
     private sealed record Open(SimulatedPlayer Player, PlayerPath? Path, long Since);
 }

@@ -6,14 +6,11 @@ using PlanetarySurvival.Contracts.Tickets;
 using PlanetarySurvival.Game;
 using PlanetarySurvival.GameServer.Mesh;
 using PlanetarySurvival.GameServer.Runtime;
-using PlanetarySurvival.MeshCoordinator.Leases;
-using PlanetarySurvival.MeshCoordinator.Mesh;
 using PlanetarySurvival.MeshCoordinator.Planning;
 using PlanetarySurvival.MeshCoordinator.Registration;
 using PlanetarySurvival.ServiceDefaults;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Simulation.Status;
-using PlanetarySurvival.World.Automation;
 using ServerMetrics = PlanetarySurvival.GameServer.Runtime.ServerMetrics;
 
 namespace PlanetarySurvival.Simulator;

@@ -58,8 +58,10 @@ internal sealed class TeleportOrders(WholeMesh mesh)
         return finish;
     }
 
+    /// <summary>A forfeit may take back a finished teleport, like any other write.</summary>
     public IEnumerable<string> Troubles() => _open.Keys.Select(player => $"player {player} is not teleported").Concat(
         from player in mesh.Players
+        where !mesh.Observer.IsForfeited
         where mesh.Observer.Destinations.TryGetValue(player.Id, out var place) && place.DistanceMetres(player.Place) > StrayMetresMax
         select $"{player.Name} is not where it was teleported to");
 }

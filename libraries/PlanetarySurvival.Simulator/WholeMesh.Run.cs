@@ -177,9 +177,10 @@ internal sealed partial class WholeMesh
     // All servers stop at once, sometimes after the coordinators. Then the database alone must hold the world.
     private void StopAll()
     {
-        // A game goes on sending messages, so only the transfers that are open now have to end.
-        var open = OpenTransfers().ToArray();
-        RunUntil(Settling, () => (Game is null ? OpenTransfers() : OpenTransfers().Intersect(open)).Select(id => $"{id}"), "there is no end of transfers");
+        // A game goes on sending messages and a conveyor parcels, so of those only the ones that are open now have to end.
+        var open = OpenTransfers().Select(transfer => transfer.Id).ToHashSet();
+        var due = () => OpenTransfers().Where(one => open.Contains(one.Id) || (Game is null && one.Payload is not TransferPayload.Parcel));
+        RunUntil(Settling, () => due().Select(transfer => $"{transfer.Id}"), "there is no end of transfers");
 
         // A migration that the coordinators leave half done does need the former owner's journal.
         if (Time.Chance(0.5) && !_log.IsBusy && !Map.Regions.Values.Any(region => region.IsAsked) &&
@@ -214,7 +215,8 @@ internal sealed partial class WholeMesh
         where player.AcknowledgedAt < since + Timeline.Second && !Owned.Any(region => region?.Lifecycle.Closure is not null)
         select $"{player.Name} has input {player.Last.AppliedInput} applied and {player.Last.SafeInput} safe";
 
-    private IEnumerable<TransferId> OpenTransfers() => Owned.SelectMany(region => region?.Transfers.Outgoing.Keys.AsEnumerable() ?? []);
+    private IEnumerable<OutgoingTransfer> OpenTransfers() =>
+        Owned.SelectMany(region => region?.Transfers.Outgoing.Values.AsEnumerable() ?? []);
 
     private IEnumerable<string> Unsettled() =>
         from player in Players where !player.IsSettled select $"{player.Name} has input {player.Last.AppliedInput} applied and {player.Last.SafeInput} safe";

@@ -5,11 +5,13 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
 using Microsoft.Extensions.Time.Testing;
 using Npgsql;
 using PlanetarySurvival.Gateway.Tokens;
+using PlanetarySurvival.ServiceDefaults;
 using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.Gateway.Tests;
@@ -126,6 +128,17 @@ public sealed class TokenTests(GatewayFixture fixture) : IClassFixture<GatewayFi
         Assert.Equal(old, (await between.SigningAsync(Cancellation)).Pair.KeyId);
         Assert.Equal([keys[0].Pair.KeyId, old], keys.Select(key => key.Pair.KeyId));
         Assert.Equal([keys[0].Pair.KeyId], left.Select(key => key.Pair.KeyId));
+    }
+
+    [Fact]
+    public async Task A_gateway_that_starts_years_ahead_makes_no_key_of_that_date()
+    {
+        await using var database = await CreateAsync();
+        await using var services = new ServiceCollection().AddMetrics().AddLogging().BuildServiceProvider();
+        var clock = ActivatorUtilities.CreateInstance<MeshClock>(services, new FakeTimeProvider(DateTimeOffset.UtcNow.AddYears(5)));
+        using var keys = Keys(database, clock, GatewayUnderTest.AccountKeys);
+
+        Assert.True(Assert.Single(await keys.AllAsync(Cancellation)).MadeAt < DateTimeOffset.UtcNow.AddDays(1));
     }
 
     /// <summary>Keys that grow old within the hour.</summary>

@@ -90,6 +90,6 @@ internal enum PeerFrameKind : byte
     /// <summary>The visible components of the players near a border.</summary>
     GhostComponents = 29,
 
-    /// <summary>A teleport that the database may still list was carried out: player (8), order (8). Release 1.1 ignores it.</summary>
+    /// <summary>A teleport that the database may still list was carried out: player (8), order (8). Older releases ignore it.</summary>
     TeleportFinished = 30,
 }

@@ -35,10 +35,12 @@ public static class ApiKeyRows
     public static async Task<ApiKey> CreateAsync(
         NpgsqlDataSource database, string name, OperatorRole role, TimeSpan lifetime, CancellationToken cancellation)
     {
+        // It expires by the database's clock, so this machine's must not count.
+        var now = (await database.ReadRowsAsync("SELECT now()", [], row => row.GetDateTime(0), cancellation))[0];
         var key = ApiKey.Draw();
         await database.ChangeRowsAsync(
             "INSERT INTO api_keys (id, name, role, secret, expires_at) VALUES ($1, $2, $3, $4, $5)",
-            [key.Id, name, $"{role}", key.Hash, DateTime.UtcNow + lifetime], cancellation);
+            [key.Id, name, $"{role}", key.Hash, now + lifetime], cancellation);
         return key;
     }
 

@@ -18,9 +18,10 @@ namespace PlanetarySurvival.Integration.Tests.Cluster;
 /// </summary>
 [Collection("whole mesh")]
 [Trait("Tier", "2")]
+[Trait("Run", "Soak")]
 public sealed class DrillTests(ITestOutputHelper output) : IAsyncDisposable
 {
-    private static readonly int Players = Soak.Or(3, 6);
+    private const int Players = 6;
     private static readonly int ServersMax = int.Parse(Environment.GetEnvironmentVariable("PLANETARY_SERVERS") ?? "5", CultureInfo.InvariantCulture);
 
     private readonly ControlPlane _plane = new();
@@ -33,19 +34,14 @@ public sealed class DrillTests(ITestOutputHelper output) : IAsyncDisposable
     {
         await StartAsync();
 
-        if (Soak.IsOn)
-        {
-            await StepAsync($"3 to {ServersMax} servers", GrowAsync);
-            await StepAsync("back to 3, by the coordinators", ShrinkAsync);
-            await StepAsync("rolling update", UpdateAsync);
-        }
-
+        await StepAsync($"3 to {ServersMax} servers", GrowAsync);
+        await StepAsync("back to 3, by the coordinators", ShrinkAsync);
+        await StepAsync("rolling update", UpdateAsync);
         await StepAsync("eviction", EvictAsync);
         Assert.Equal((0, 0), (Sum(seen => seen.SessionsLost), Sum(seen => seen.InputsLost)));
 
         await StepAsync("a container crashes", CrashAsync);
-        if (Soak.IsOn)
-            await StepAsync("a node is lost", LoseNodeAsync);
+        await StepAsync("a node is lost", LoseNodeAsync);
         await Task.WhenAll(_walkers.Select(walker => walker.SettleAsync()));
         Assert.Equal(0, Sum(seen => seen.InputsSafeBroken));
         Assert.False(Said("Forbidden"), "The coordinators have asked for what the chart does not let them.");

@@ -10,6 +10,7 @@ namespace PlanetarySurvival.Integration.Tests.Disasters;
 [Collection(SharedMesh.Name)]
 [TestClass(DisableParallelization = true)]
 [Trait("Tier", "2")]
+[Trait("Run", "Soak")]
 public sealed class LostCloudRegionTests(MeshApplication mesh) : Phase
 {
     private const string Emigrant = "emigrant";

@@ -151,7 +151,7 @@ public class SharesTests
         var storage = other.Build("storage", x, z);
         mesh.Run(90);
 
-        Assert.Equal(1, player.Client.AvatarsSeen.Length);
+        Assert.Single(player.Client.AvatarsSeen);
         Assert.Contains(player.Client.BodiesSeen, body => body.Id.Value == storage);
         Assert.InRange(player.Client.BodiesSeen.Length, 200, 254);
     }
