@@ -6,8 +6,6 @@ using PlanetarySurvival.Contracts.Tickets;
 using PlanetarySurvival.Game;
 using PlanetarySurvival.GameServer.Mesh;
 using PlanetarySurvival.GameServer.Runtime;
-using PlanetarySurvival.MeshCoordinator.Planning;
-using PlanetarySurvival.MeshCoordinator.Registration;
 using PlanetarySurvival.ServiceDefaults;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Simulation.Status;

@@ -39,7 +39,9 @@ internal sealed partial class Storm
         _mesh.Count("wrong clocks");
         _time.After(Lasting(Second, 8 * Second), () =>
         {
-            foreach (var server in witnesses.Where(server => server.IsAlive && ErrorOf(server) > DateErrorMax))
+            // An older release has no vote, and would not follow the result either.
+            var voters = witnesses.Where(server => server.IsAlive && !_mesh.OlderRelease.Contains(server.Name));
+            foreach (var server in voters.Where(server => ErrorOf(server) > DateErrorMax))
                 _mesh.Observer.Fail($"F4: the time of {server.Name} is {ErrorOf(server)} off");
             _time.DateErrors.Clear();
         });
