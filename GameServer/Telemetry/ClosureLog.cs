@@ -53,7 +53,7 @@ internal sealed partial class ClosureLog(StatusWatch watch, TimeProvider time, I
         [LoggerMessage(2320, LogLevel.Warning, "Region {Region} stays closed ({Reason}): {Detail} See RegionClosed in the runbook.")]
         public static partial void Closed(ILogger logger, string region, string reason, string detail);
 
-        [LoggerMessage(2321, LogLevel.Information, "Region {Region} is no longer closed: its state is loaded.")]
+        [LoggerMessage(2321, LogLevel.Information, "Region {Region} is no longer closed.")]
         public static partial void Opened(ILogger logger, string region);
 
         [LoggerMessage(2322, LogLevel.Information, "This server no longer owns the closed region {Region}.")]

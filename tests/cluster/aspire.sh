@@ -8,7 +8,8 @@ export ASPIRE_CLI_TELEMETRY_OPTOUT=1 DOTNET_CLI_TELEMETRY_OPTOUT=1
 template_game() {
   local hive=(--debug:custom-hive "$work/templates") project
   "$checkout/build" pack
-  dotnet new install "$checkout/artifacts/packages/PlanetarySurvival.Templates.$(dotnet msbuild "$checkout/Ops" -getProperty:Version).nupkg" \
+  dotnet new install \
+    "$checkout/artifacts/packages/PlanetarySurvival.Templates.$(dotnet msbuild "$checkout/Ops" -getProperty:Version).nupkg" \
     "${hive[@]}"
   dotnet new planetary-game --output "$game" "${hive[@]}"
   dotnet new web --output "$game/Shop" "${hive[@]}"

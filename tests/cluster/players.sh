@@ -8,8 +8,8 @@ gateway=https://$balancer
 start_players() {
   report=${log%.log}-$2.json
   # Real players have machines of their own. Without priority, the bots stall for seconds while the nodes are busy.
-  SSL_CERT_FILE=$work/pki/ca.crt nice -n -10 dotnet "$cache/bots-$1/Bots.dll" --gateway "$gateway" --count $players --relay 100 --prefix "$2" \
-    --report "$report" > "${report%.json}.log" 2>&1 &
+  SSL_CERT_FILE=$work/pki/ca.crt nice -n -10 dotnet "$cache/bots-$1/Bots.dll" --gateway "$gateway" --count $players \
+    --relay 100 --prefix "$2" --report "$report" > "${report%.json}.log" 2>&1 &
   crowd=$!
 
   # The released bots stall for seconds when they first enter the world, which can cost a session before the step has begun.
