@@ -75,6 +75,10 @@ internal static class JsonBody
         if (problem.Path?[1..].Trim('.', '[', ']', '\'') is not { Length: > 0 } name)
             return NoObject<T>();
 
+        // The keys of a dictionary are the caller's own, and may contain dots and spaces.
+        if (name.IndexOfAny(['.', '[']) is > 0 and var end && TypeOfField(typeof(T), name[..end]) is { GenericTypeArguments: [_, var of] })
+            return $"'{name[end..].TrimStart('.', '[', '\'')}' in '{name[..end]}' must appear once and be {FormOf(of)}.";
+
         var type = name.Split('.').Aggregate<string, Type?>(typeof(T), TypeOfField);
         return type is null ? $"The field '{name}' is unknown. {NoObject<T>()}" : $"'{name}' must appear once and be {FormOf(type)}.";
     }
@@ -86,6 +90,7 @@ internal static class JsonBody
     {
         TypeCode.String => "a string",
         TypeCode.Int32 => "a whole number",
+        TypeCode.Int64 => "a whole number, without quotes or a decimal point",
         TypeCode.Double => "a number",
         TypeCode.Boolean => "true or false",
         _ => type.IsClass ? "an object" : Timestamps.Forms,

@@ -13,6 +13,9 @@ internal abstract class ClientConnection(int id) : IDisposable
 
     public int Id { get; } = id;
 
+    /// <summary>Probes go with snapshots, so standby connections, which are mostly silent, cause none.</summary>
+    public RelayProbe Probe { get; } = new(id);
+
     /// <summary>Held briefly around the abstract members and <see cref="Dispose"/>. The tick takes it only while no thread of lower priority does.</summary>
     public Lock Lock { get; } = new();
 

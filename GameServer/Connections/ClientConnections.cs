@@ -50,6 +50,8 @@ internal sealed class ClientConnections : IHostedService, IDisposable
     /// <summary>Clients that are connected now.</summary>
     public int Count => _connections.Count(connection => connection.Value.IsPresent);
 
+    internal IEnumerable<ClientConnection> All => _connections.Values;
+
     /// <summary>Messages of clients that wait for the next tick.</summary>
     public int Waiting => _inbox.Count;
 

@@ -77,6 +77,9 @@ internal sealed class LiteNetConnection(LiteNetAdmission admission, ushort proto
             return false;
 
         Peer?.Send(message, channel, delivery == Delivery.Unreliable ? DeliveryMethod.Unreliable : DeliveryMethod.ReliableOrdered);
+        if (delivery == Delivery.Unreliable && Route is { } route && Peer is { } peer &&
+            Probe.Due(route.Client, (long)(peer.TimeSinceLastPacket * 1000), now) is [_, ..] probe)
+            peer.NetManager.SendUnconnectedMessage(probe, route);
         return true;
     }
 

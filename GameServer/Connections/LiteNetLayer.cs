@@ -90,6 +90,8 @@ internal sealed class LiteNetLayer(
             return DropReason.TooLarge;
         if (datagram[0] == (byte)DatagramKind.Request)
             return AnswerRequest(datagram, sender, from, label);
+        if (RelayProbe.TryTake(datagram, from, connections))
+            return null;
         if (!PacketCipher.TryReadAddressee(datagram, out var id))
             return DropReason.Malformed;
         if (connections.GetValueOrDefault((int)id) is not LiteNetConnection connection)

@@ -24,6 +24,7 @@ internal sealed class LoginQueue(TimeProvider time)
     private readonly Dictionary<PlayerId, (long Since, long AskedAt)> _waiting = [];
     private readonly Dictionary<PlayerId, long> _seatedAt = [];
     private long _sweptAt;
+    private int _seatsShort;
 
     public int Length
     {
@@ -76,9 +77,13 @@ internal sealed class LoginQueue(TimeProvider time)
                 _waiting.Add(player, (since, time.GetTimestamp()));
             }
 
+            Volatile.Write(ref _seatsShort, _order.Count + _seatedAt.Count - room);
             return ahead + 1;
         }
     }
+
+    /// <summary>The seats that were missing when a player last had to wait; 0 if none has since the last call. It takes no lock.</summary>
+    public int TakeSeatsShort() => Interlocked.Exchange(ref _seatsShort, 0);
 
     private void Sweep()
     {

@@ -27,6 +27,8 @@ internal sealed class NativeConnection(int id, SealedConnection end, NativeSocke
             return end.IsClosing || end.TrySend(message, delivery);
 
         Send(end.Write(message, datagram, now), deadline);
+        if (Probe.Due(_address, now - end.HeardAt, now) is [_, ..] probe)
+            socket.Send(probe, _route);
         return true;
     }
 

@@ -174,7 +174,7 @@ internal sealed partial class NativeTransport(
             [] => null,
             { Length: > TransportLimits.DatagramBytesMax } => DropReason.TooLarge,
             [(byte)DatagramKind.Request, ..] => isOnTick ? Defer(datagram, from) : Answer(datagram, from),
-            _ => TakeSealed(datagram, from),
+            _ => RelayProbe.TryTake(datagram, from, connections) ? null : TakeSealed(datagram, from),
         };
         if (reason is { } dropped)
             metrics.PacketDropped(dropped);

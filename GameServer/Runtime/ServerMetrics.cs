@@ -35,6 +35,8 @@ internal sealed class ServerMetrics
     private long _checkpointsLost;
     private long _dependenciesDropped;
     private long _structureEventsLost;
+    private readonly Counter<long> _expiredItems;
+    private readonly Counter<long> _expiredEntities;
     private readonly ConcurrentDictionary<string, long> _handlerFailures = new(StringComparer.Ordinal);
 
     public ServerMetrics(IMeterFactory meters)
@@ -64,6 +66,8 @@ internal sealed class ServerMetrics
         meter.CreateObservableCounter(
             "checkpoints_lost_total", () => Volatile.Read(ref _checkpointsLost),
             description: "Regions that were rewritten because the database had lost a committed checkpoint.");
+        _expiredItems = meter.CreateCounter<long>("expired_items_total", description: "Units of items whose lifetime has ended.");
+        _expiredEntities = meter.CreateCounter<long>("expired_entities_total", description: "Entities whose lifetime has ended.");
         meter.CreateObservableCounter(
             "game_handler_failures_total", () => _handlerFailures.Select(count => new Measurement<long>(count.Value, [new("handler", count.Key)])),
             description: "Calls of the game's handlers that threw or exceeded a limit, and changed nothing.");
@@ -110,6 +114,9 @@ internal sealed class ServerMetrics
 
     /// <summary>Counts failures of one of the game's handlers. Counting 0 at start lets an alert see the first one.</summary>
     public void HandlerFailed(string handler, int times = 1) => _handlerFailures[handler] = _handlerFailures.GetValueOrDefault(handler) + times;
+
+    public void Expired(string name, uint count, bool isItem) =>
+        (isItem ? _expiredItems : _expiredEntities).Add(count, new KeyValuePair<string, object?>("type", name));
 
     /// <summary>Events were not written to the structure history.</summary>
     public void StructureEventsLost(long count) => Interlocked.Add(ref _structureEventsLost, count);

@@ -21,6 +21,9 @@ internal sealed class ContentChange(GameContent content, Dictionary<ContentId, s
 
     public IEnumerable<KeyValuePair<ContentId, string>> Removed => recorded.Where(entry => IsCompared(entry.Key) && !_names.ContainsKey(entry.Key));
 
+    public IEnumerable<string> FlawsOfNewNames =>
+        content.NameFlaws.Where(flaw => !recorded.ContainsKey(new ContentId(flaw.Kind, flaw.Number))).Select(flaw => flaw.Text);
+
     /// <summary>The same for all builds that have the same numbers and names.</summary>
     public string Fingerprint => Convert.ToHexString(SHA256.HashData(
         Encoding.UTF8.GetBytes(string.Join('\n', _names.Select(entry => $"{entry.Key} {entry.Value}").Order(StringComparer.Ordinal)))));
@@ -38,9 +41,12 @@ internal sealed class ContentChange(GameContent content, Dictionary<ContentId, s
         return new ContentChange(content, recorded, game);
     }
 
-    /// <summary>Names each recorded entry that has another name or number now.</summary>
+    /// <summary>Names each recorded entry that has another name or number now, and each new name that must not be stored.</summary>
     public IEnumerable<string> Conflicts()
     {
+        foreach (var flaw in FlawsOfNewNames)
+            yield return flaw;
+
         var byName = _names.ToLookup(entry => (entry.Key.Kind, entry.Value), entry => entry.Key);
         foreach (var (id, name) in recorded)
         {
@@ -68,11 +74,14 @@ internal sealed class ContentChange(GameContent content, Dictionary<ContentId, s
     public async Task<IReadOnlyList<string>> FindMissingAsync(NpgsqlDataSource database, CancellationToken cancellation)
     {
         // The scan reads every player and item drop, so it runs only when content may be missing.
-        if (recorded.Count > 0 && !Removed.Any())
+        if (recorded.Count > 0 && !Removed.Any(entry => entry.Key is { IsInFile: true } or { Kind: "entity type" or "message" }))
             return [];
 
         var readsBags = Removed.Any(entry => entry.Key is { Kind: "item", Number: >= ItemId.BagMin });
-        var used = await new ContentUsage(database, content).ScanAsync(readsBags, cancellation);
+        var readsMail = Removed.Any(entry => entry.Key.Kind == "item") &&
+            await database.RunSerializableAsync(SchemaStep.Game.IsAppliedAsync, cancellation) &&
+            await database.ReadRowsAsync(MailSql.Any, [], _ => true, cancellation) is [_];
+        var used = await new ContentUsage(database, content).ScanAsync(readsBags, readsMail, cancellation);
         return [.. used.Where(id => IsCompared(id) && !_names.ContainsKey(id)).OrderBy(id => (id.Kind, id.Number))
             .Select(id => $"The world still uses {Describe(id)}, which is missing from {Source}.")];
 

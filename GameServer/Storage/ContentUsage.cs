@@ -9,7 +9,7 @@ using PlanetarySurvival.World.Content;
 
 namespace PlanetarySurvival.GameServer.Storage;
 
-/// <summary>Finds the content that stored players, item drops and structures refer to, including numbers that this build does not know.</summary>
+/// <summary>Finds the content that stored players, entities and waiting mail refer to, even if this build does not know it.</summary>
 internal sealed class ContentUsage(NpgsqlDataSource database, GameContent content)
 {
     // See EntityFormat.
@@ -19,27 +19,25 @@ internal sealed class ContentUsage(NpgsqlDataSource database, GameContent conten
     private readonly HashSet<ContentId> _used = [];
 
     /// <summary>Reads all rows of <c>players</c> and <c>region_lumps</c>. Throws what the database throws.</summary>
-    public async Task<HashSet<ContentId>> ScanAsync(bool readsBags, CancellationToken cancellation)
+    public async Task<HashSet<ContentId>> ScanAsync(bool readsBags, bool readsMail, CancellationToken cancellation)
     {
         if (readsBags)
-            await ScanAsync(PlayersSql.Extensions, row => AddBag(row.IsDBNull(1) ? [] : row.GetFieldValue<byte[]>(1)), cancellation);
-        await ScanAsync(PlayersSql.Contents, row => AddPlayer(row.GetFieldValue<byte[]>(1), row.GetInt64(2)), cancellation);
-        await ScanAsync(CheckpointsSql.Bodies, row => AddEntity(row.GetFieldValue<byte[]>(2)), cancellation);
+            await PlayersSql.Extensions.ReadAsync(database, row => AddBag(row.IsDBNull(1) ? [] : (byte[])row[1]), cancellation);
+        await PlayersSql.Contents.ReadAsync(database, row => AddPlayer((byte[])row[1], row.GetInt64(2)), cancellation);
+        await CheckpointsSql.Bodies.ReadAsync(database, row => AddEntity(row.GetFieldValue<byte[]>(2)), cancellation);
+        if (readsMail)
+            await ScanMailAsync(cancellation);
         return _used;
     }
 
-    private async Task ScanAsync(TableScan scan, Action<NpgsqlDataReader> add, CancellationToken cancellation)
+    private async Task ScanMailAsync(CancellationToken cancellation)
     {
-        var last = new object[scan.Key.Length];
-        await using var connection = await database.OpenConnectionAsync(cancellation);
-        for (var (rows, isFirst) = (TableScan.PageRows, true); rows == TableScan.PageRows; isFirst = false)
+        await foreach (var players in PlayerRows.IdsAsync(database, cancellation))
         {
-            await using var command = isFirst ? connection.Command(scan.FirstPage) : connection.Command(scan.NextPage, last);
-            await using var reader = await command.ExecuteReaderAsync(cancellation);
-            for (rows = 0; await reader.ReadAsync(cancellation); rows++)
+            foreach (var items in await database.ReadRowsAsync(MailSql.PendingItems, [players], row => (byte[])row[0], cancellation))
             {
-                reader.GetValues(last);
-                add(reader);
+                var reader = new WireReader(items);
+                Add(Stock.Read(ref reader));
             }
         }
     }
@@ -74,7 +72,8 @@ internal sealed class ContentUsage(NpgsqlDataSource database, GameContent conten
         if (reader.Failed)
             return;
 
-        _used.Add(entity.IsMessage ? ContentId.Message(entity.Type)
+        _used.Add(entity.IsOwed ? ContentId.Item(OwedItems.Of(entity.Components).Item.Number)
+            : entity.IsMessage ? ContentId.Message(entity.Type)
             : entity.Motion != EntityMotion.None ? ContentId.EntityType(entity.Type)
             : entity.IsDrop ? ContentId.Item(entity.Item.Number)
             : ContentId.Structure(entity.Item.Number));

@@ -9,11 +9,14 @@ namespace PlanetarySurvival.GameServer.Storage;
 
 /// <summary>Reads friend lists, block lists, mutes, teleports and mail. Its methods throw what the database throws.</summary>
 /// <remarks>
-/// The poll is one batch without an explicit transaction, which is one round trip. Its results do not depend on each other, and no checkpoint writes these
-/// tables, so it never waits for a save.
+/// The poll is one batch without an explicit transaction, which is one round trip. Its results do not depend on each other.
 /// </remarks>
 internal sealed class DirectiveTables(NpgsqlDataSource database, Func<bool>? hasMailbox = null)
 {
+    /// <summary>Minutes of grants at the highest rate of a key.</summary>
+    private const int RecentMailMax = 10_000;
+
+    private readonly OrderedDictionary<(PlayerId Player, ulong Number), object[]> _recentMail = [];
     private bool _hasAllTables;
 
     /// <summary>Reads all but <see cref="Directives.Removals"/>. One call at a time.</summary>
@@ -45,7 +48,11 @@ internal sealed class DirectiveTables(NpgsqlDataSource database, Func<bool>? has
         PlayerId Player(int column) => new((ulong)row.GetInt64(column));
 
         TeleportOrder Teleport() => new(
-            Player(0), (ulong)row.GetInt64(1), row.IsDBNull(2) ? null : WorldPosition.FromMetres(row.GetDouble(2), row.GetDouble(3), row.GetDouble(4)));
+            Player(0), (ulong)row.GetInt64(1),
+            row.IsDBNull(2) ? null : WorldPosition.FromMetres(row.GetDouble(2), row.GetDouble(3), row.GetDouble(4)))
+        {
+            IsByPlayer = !row.GetBoolean(5),
+        };
 
         async Task<ILookup<PlayerId, PlayerId>> NextListsAsync() =>
             (await NextAsync(() => (Of: Player(0), Listed: Player(1)))).ToLookup(pair => pair.Of, pair => pair.Listed);
@@ -62,13 +69,35 @@ internal sealed class DirectiveTables(NpgsqlDataSource database, Func<bool>? has
 
     /// <summary>Marks an order as carried out, unless a newer one has replaced it.</summary>
     public Task FinishAsync(FinishTeleport request, CancellationToken cancellation) =>
-        database.ChangeRowsAsync(TeleportsSql.Finish, [(long)request.Player.Value, (long)request.Id], cancellation);
+        database.ChangeRowsAsync(
+            request.IsRefused ? TeleportsSql.Refuse : TeleportsSql.Finish, [(long)request.Player.Value, (long)request.Id], cancellation);
 
-    private static Mail ReadMail(NpgsqlDataReader row)
+    /// <summary>
+    /// Writes back the recent mail whose items a save holds. If the database had lost a key but not its items, a repeated call would grant
+    /// them again (rule C2).
+    /// </summary>
+    public async Task RewriteMailAsync(SaveRegion save, CancellationToken cancellation)
     {
+        var players = save.Players.Select(row => row.Player).ToHashSet();
+        object[][] rows;
+        lock (_recentMail)
+            rows = [.. _recentMail.Where(mail => players.Contains(mail.Key.Player)).Select(mail => mail.Value)];
+        foreach (var row in rows)
+            await database.ChangeRowsAsync(MailSql.Import, row, cancellation);
+    }
+
+    private Mail ReadMail(NpgsqlDataReader row)
+    {
+        var (player, number) = (new PlayerId((ulong)row.GetInt64(0)), (ulong)row.GetInt64(1));
+        lock (_recentMail)
+        {
+            if (_recentMail.TryAdd((player, number), [row[0], row[1], row[4], row[3], row[5]]) && _recentMail.Count > RecentMailMax)
+                _recentMail.RemoveAt(0);
+        }
+
         var reader = new WireReader(row.GetFieldValue<byte[]>(3));
         var items = Stock.Read(ref reader);
-        return new Mail(new PlayerId((ulong)row.GetInt64(0)), (ulong)row.GetInt64(1), (ulong)row.GetInt64(2), reader.Complete ? items : null);
+        return new Mail(player, number, (ulong)row.GetInt64(2), reader.Complete ? items : null);
     }
 
     private static long[] Ids(IEnumerable<PlayerId> players) => [.. players.Select(player => (long)player.Value)];

@@ -13,12 +13,13 @@ namespace PlanetarySurvival.GameServer.Storage;
 ///         extension (bytes)
 /// chunk   id (8), stamp (8), delta (bytes)
 /// entity    id (8), cell (8), state (bytes), dropped by (8)
-/// </code>Lists and bytes begin with their length (4); bytes of length -1 are null.</remarks>
+/// </code>Lists and bytes begin with their length (4); bytes of length -1 are null. If a player logs out in the air, each player's
+/// Flight follows. Earlier releases cannot read such a checkpoint, and leave its commit to the writer.</remarks>
 internal static class HeldCheckpointFormat
 {
     private const byte Version = 3;
     private const int HeaderBytesMax = 512;
-    private const int PlayerBytes = 7 * 8 + 4 * Inventory.ItemCount + 17;
+    private const int PlayerBytes = 7 * 8 + 4 * Inventory.ItemCount + 17 + Flight.Size;
     private const int ChunkBytes = 20;
     private const int EntityBytes = 28;
 
@@ -52,6 +53,8 @@ internal static class HeldCheckpointFormat
             writer.UInt64(entity.DroppedBy.Value);
         }
 
+        foreach (var player in save.Players.Any(player => !player.Online && player.Flight != default) ? save.Players : [])
+            player.Flight.Write(ref writer);
         return buffer[..writer.Length];
     }
 
@@ -67,7 +70,8 @@ internal static class HeldCheckpointFormat
         var heir = new Heir(reader.Text(byte.MaxValue), reader.Guid());
         var transfers = ReadBytes(ref reader);
         var needs = ReadList(ref reader, LogPosition.Read);
-        var save = new SaveRegion(region, epoch, number, ReadList(ref reader, ReadPlayer))
+        var players = ReadList(ref reader, ReadPlayer);
+        var save = new SaveRegion(region, epoch, number, players)
         {
             IsRewrite = isRewrite,
             Journal = journal,
@@ -77,6 +81,9 @@ internal static class HeldCheckpointFormat
             Chunks = ReadList(ref reader, ReadChunk),
             Entities = ReadList(ref reader, ReadEntity),
         };
+        var hasFlights = reader.Remaining > 0;
+        for (var i = 0; hasFlights && i < players.Count; i++)
+            players[i] = players[i] with { Flight = Flight.Read(ref reader) };
         return reader.Complete ? save : null;
     }
 

@@ -220,11 +220,18 @@ internal sealed partial class PlayerStore(
 
     private async Task SaveAsync(SaveRegion request, CancellationToken cancellation)
     {
-        var result = migrations.IsOpen ? await TryAsync(token => _table.SaveAsync(request, token), cancellation) : null;
+        var result = migrations.IsOpen ? await TryAsync(SaveAsync, cancellation) : null;
         Count(result?.Outcome);
         _results.EnqueueAlways(result ?? Failed(request));
         if (result is { Outcome: SaveOutcome.Committed })
             leaderboard.Tell(request, result);
+
+        async Task<SaveResult> SaveAsync(CancellationToken token)
+        {
+            if (request.IsRewrite)
+                await _directives.RewriteMailAsync(request, token);
+            return await _table.SaveAsync(request, token);
+        }
     }
 
     private void Count(SaveOutcome? outcome)

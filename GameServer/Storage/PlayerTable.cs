@@ -96,7 +96,13 @@ internal sealed class PlayerTable(NpgsqlDataSource database, string server, Guid
 
         await using var update = connection.Command(PlayersSql.BeginSession, player, session, incarnation);
         await update.ExecuteNonQueryAsync(cancellation);
-        return Answer(LoadOutcome.Claimed, row.Epoch + 1) with { Inventory = inventory, Progress = row.Progress, Extension = row.Extension };
+        return Answer(LoadOutcome.Claimed, row.Epoch + 1) with
+        {
+            Inventory = inventory,
+            Progress = row.Progress,
+            Extension = row.Extension,
+            Flight = ReadFlight(request.Player, row),
+        };
 
         PlayerLoad Answer(LoadOutcome outcome, ulong epoch) =>
             new(request.Connection, request.Player, request.Session, outcome, epoch, region.IsNone ? cell : region, row?.Place, default);
@@ -137,7 +143,7 @@ internal sealed class PlayerTable(NpgsqlDataSource database, string server, Guid
         new NpgsqlParameter { Value = player.Online ? incarnation : DBNull.Value, NpgsqlDbType = NpgsqlDbType.Uuid },
         (long)player.Progress.Experience, (long)player.Progress.Technologies,
         new NpgsqlParameter { Value = player.Extension == default ? DBNull.Value : player.Extension.Bytes.ToArray(), NpgsqlDbType = NpgsqlDbType.Bytea },
-        (long)player.Extension.MailNumber);
+        (long)player.Extension.MailNumber, FlightColumn(player));
 
     /// <summary>
     /// Whether the region's fence is exactly ours, after raising it if all that shares its space is lower (rules L3, L6). The others are closed by that: their
@@ -183,7 +189,8 @@ internal sealed class PlayerTable(NpgsqlDataSource database, string server, Guid
             (ulong)reader.GetInt64(0), (ulong)reader.GetInt64(1), place, reader.GetFieldValue<byte[]>(5),
             new Progress((uint)Math.Clamp(reader.GetInt64(7), 0, uint.MaxValue), (ulong)reader.GetInt64(8)),
             place is { } at ? region?.PartAt(at, RegionId.LevelMax) : region,
-            reader.IsDBNull(9) ? default : new PlayerExtension(reader.GetFieldValue<byte[]>(9)));
+            reader.IsDBNull(9) ? default : new PlayerExtension(reader.GetFieldValue<byte[]>(9)),
+            reader.IsDBNull(10) ? [] : reader.GetFieldValue<byte[]>(10));
     }
 
     /// <summary>An inventory as it is stored.</summary>
@@ -204,6 +211,28 @@ internal sealed class PlayerTable(NpgsqlDataSource database, string server, Guid
         return [.. Bytes(items.Inventory), .. items.Bag.IsEmpty ? [] : bag];
     }
 
+    private static byte[] FlightColumn(in PlayerSave player)
+    {
+        if (player.Flight == default)
+            return [];
+
+        var bytes = new byte[sizeof(ulong) + Flight.Size];
+        var writer = new WireWriter(bytes);
+        writer.UInt64(player.Epoch);
+        player.Flight.Write(ref writer);
+        return bytes;
+    }
+
+    private static Flight ReadFlight(PlayerId player, Row row)
+    {
+        var reader = new WireReader(row.Flight);
+        var (epoch, flight) = (reader.UInt64(), Flight.Read(ref reader));
+        if (row.Flight.Length > 0 && !reader.Complete)
+            throw new InvalidDataException($"The column flight of player {player} ({row.Flight.Length} bytes) is malformed.");
+
+        return epoch == row.Epoch ? flight : default;
+    }
+
     // A shorter row, from before an item was added, has none of the new ones.
     private static Inventory ReadInventory(PlayerId player, ReadOnlySpan<byte> bytes)
     {
@@ -218,5 +247,5 @@ internal sealed class PlayerTable(NpgsqlDataSource database, string server, Guid
 
     private sealed record Row(
         ulong Epoch, ulong Session, WorldPosition? Place, byte[] Inventory, Progress Progress, RegionId? Region,
-        PlayerExtension Extension);
+        PlayerExtension Extension, byte[] Flight);
 }

@@ -14,12 +14,17 @@ internal sealed class RemovalOrders(NpgsqlDataSource database, MigrationGate mig
     : BackgroundService
 {
     private const int CleanUpSecondsMax = 60;
+
+    /// <summary>After so many polls without news, only one in so many matches the orders with the regions.</summary>
+    private const int QuietPolls = 60;
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
 
     private readonly DatabaseFailures _failures = new(time, logger);
     private volatile IReadOnlyList<RegionId> _regions = [];
     private volatile IReadOnlyList<ulong> _ids = [];
     private DateTimeOffset _cleanUpAt;
+    private (IReadOnlyList<RegionId>? Regions, DateTime Newest) _last;
+    private int _quietPolls;
 
     /// <summary>Names the regions for the next poll, and returns the ids that the last one found.</summary>
     public IReadOnlyList<ulong> Follow(IReadOnlyList<RegionId> regions)
@@ -71,7 +76,14 @@ internal sealed class RemovalOrders(NpgsqlDataSource database, MigrationGate mig
     private async Task<List<ulong>> ReadAsync(IReadOnlyList<RegionId> regions, CancellationToken cancellation)
     {
         var ids = new List<ulong>();
-        if (regions.Count == 0 || !await FindsAsync(RemovalsSql.Any, [], cancellation))
+        await using var newestTime = database.Command(RemovalsSql.NewestTime);
+        if (regions.Count == 0 || await newestTime.ExecuteScalarAsync(cancellation) is not DateTime newest)
+            return ids;
+
+        // Orders for regions that nobody visits stay for good.
+        _quietPolls = _last == (regions, newest) && _ids.Count == 0 ? _quietPolls + 1 : 0;
+        _last = (regions, newest);
+        if (_quietPolls > QuietPolls && _quietPolls % QuietPolls != 0)
             return ids;
 
         await using var command = database.Command(RemovalsSql.InRegions, regions.SelectMany(RegionTable.Inside).ToArray());

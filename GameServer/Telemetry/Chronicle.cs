@@ -80,6 +80,12 @@ internal sealed partial class Chronicle(
                 break;
             case StructureEvent:
                 break;
+            case TeleportGivenUp late:
+                Log.TeleportGivenUp(logger, late.Player.ToString(), late.Destination.ToString());
+                break;
+            case IdlePlayerLoggedOut idle:
+                Log.IdlePlayerLoggedOut(logger, idle.Player.ToString());
+                break;
             case HandlerFailed failed:
                 Log.HandlerFailed(logger, failed.Cause, failed.Handler, failed.Entity.ToString());
                 break;
@@ -119,6 +125,12 @@ internal sealed partial class Chronicle(
             "Region {Region} has waited 15 s for a checkpoint with entry {Entry}, and saves without it. Until that region saves, a backup may " +
             "duplicate or lack what crossed between them.")]
         public static partial void DependencyDropped(ILogger logger, string region, string entry);
+
+        [LoggerMessage(2306, LogLevel.Warning, "Gave up teleporting player {Player} to {Place}, which was full or unreachable for 10 s.")]
+        public static partial void TeleportGivenUp(ILogger logger, string player, string place);
+
+        [LoggerMessage(2307, LogLevel.Information, "Logged out the idle player {Player}, because others are waiting for a seat.")]
+        public static partial void IdlePlayerLoggedOut(ILogger logger, string player);
 
         [LoggerMessage(2305, LogLevel.Information, "Player {Player} destroyed the {Type} {Structure} of player {Owner} at {Place}.")]
         public static partial void StructureDestroyed(ILogger logger, string player, string? type, string structure, string owner, string place);

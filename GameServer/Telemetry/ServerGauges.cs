@@ -32,6 +32,9 @@ internal sealed class ServerGauges
         meter.CreateObservableGauge(
             "closed_regions", () => Closed(simulation.Status), description: "Regions that this server owns and keeps closed, by reason.");
         meter.CreateObservableGauge(
+            "region_contents", () => Contents(simulation.Status),
+            description: "What each region holds, if that is over half of its limit.");
+        meter.CreateObservableGauge(
             "terrain_chunks_loaded", () => simulation.Status.Chunks, description: "Terrain chunks in memory.");
         meter.CreateObservableGauge(
             "terrain_edited_chunks", () => simulation.Status.EditedChunks, description: "Edited chunks in memory, including copies from neighbours.");
@@ -67,6 +70,13 @@ internal sealed class ServerGauges
 
     private static IEnumerable<Measurement<int>> Closed(SimulationStatus status) => Enum.GetValues<ClosureReason>()
         .Select(reason => new Measurement<int>(status.Regions.Count(region => region.Closure?.Reason == reason), ServerMetrics.ReasonLabel(reason)));
+
+    private static IEnumerable<Measurement<int>> Contents(SimulationStatus status) =>
+        from region in status.Regions
+        let all = region.Contents
+        from kind in new (string Name, int Count)[] { ("drops", all.Drops), ("structures", all.Structures), ("entities", all.GameEntities) }
+        where kind.Count > RegionEntities.CountMax / 2
+        select new Measurement<int>(kind.Count, new("region", region.Region.ToString()), new("kind", kind.Name));
 
     private static double LatencyMilliseconds(PeerLinks peers) => peers.Links
         .Select(link => link.RoundTrip?.TotalMilliseconds)

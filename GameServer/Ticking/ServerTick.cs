@@ -19,7 +19,7 @@ internal sealed class ServerTick(
     Simulation.Simulation simulation, MeshInbox mesh, PeerLinks peers, PlayerStore storage, TransferLog transfers, ClientConnections connections,
     RegionReleases releases, Chronicle chronicle, ChunkWorker terrain, Journal journal, AnnouncementInbox announcements, KickInbox kicks,
     StructureHistory history, HostedGame game, StatusWatch watch, LoadGovernor governor, TickMeter meter, ServerMetrics metrics,
-    TimeProvider time, ServerNode node, TrailFile trail)
+    TimeProvider time, ServerNode node, TrailFile trail, LoginQueue logins)
 {
     /// <summary>The whole tick, in order.</summary>
     public void Run(long nowMicroseconds)
@@ -33,6 +33,8 @@ internal sealed class ServerTick(
         connections.DrainInto(simulation);
         announcements.DrainInto(simulation);
         kicks.DrainInto(simulation);
+        if (logins.TakeSeatsShort() is > 0 and var seats)
+            simulation.FreeSeats(seats);
         governor.Step(Math.Max(meter.Busy, connections.SenderBusy), simulation.PlayerCount);
         simulation.SnapshotInterval = governor.SnapshotInterval;
         simulation.Step(nowMicroseconds, time.GetUtcNow());
@@ -126,6 +128,9 @@ internal sealed class ServerTick(
                 metrics.TransferEnded(arrived: false, milliseconds: 0);
                 break;
 
+            case Expired expired:
+                metrics.Expired(expired.Name, expired.Count, expired.IsItem);
+                break;
             case SaveRegion save:
                 storage.Request(save);
                 break;

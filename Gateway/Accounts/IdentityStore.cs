@@ -5,7 +5,7 @@ using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.Gateway.Accounts;
 
-/// <summary>Which identity signs in as which player. An identity has one player, and a player has at most one identity of each provider.</summary>
+/// <summary>Which identity signs in as which player. A player has at most one identity of each provider and issuer.</summary>
 internal sealed class IdentityStore(NpgsqlDataSource database)
 {
     /// <summary>The account that the identity is linked to; null if there is none.</summary>
@@ -32,26 +32,38 @@ internal sealed class IdentityStore(NpgsqlDataSource database)
             }
         }, cancellation);
 
-    /// <summary>Links the identity, and returns the player that has it afterwards. Null if this player has another identity of its provider.</summary>
+    /// <summary>Links the identity, and returns the player that has it afterwards. Null if this player has another of its issuer.</summary>
     public Task<PlayerId?> LinkAsync(PlayerId player, Identity identity, CancellationToken cancellation) =>
         database.RunSerializableAsync(async (connection, token) =>
         {
-            await InsertAsync(connection, player, identity, token);
+            if (await OwnerAsync(connection, identity, token) is { } owner)
+                return owner.Player;
+
+            var linked = await PlayerRows.ReadIdentitiesAsync(connection, (long)player.Value, token);
+            if (linked.Exists(one => (one.Provider, one.Issuer) == (identity.Provider, identity.Issuer)))
+                return null;
+
+            var column = linked.Exists(one => one.Provider == identity.Provider)
+                ? $"{identity.Provider} {identity.Issuer}"
+                : identity.Provider;
+            await InsertAsync(connection, player, identity with { Provider = column }, token);
             return (await OwnerAsync(connection, identity, token))?.Player;
         }, cancellation);
 
     /// <summary>
-    /// Unlinks the player's identity of a provider, and ends all logins. False if there is none, or if <paramref name="remaining"/> has been unlinked
+    /// Unlinks identities, and ends all logins. False if there is none, or if <paramref name="remaining"/> has been unlinked
     /// meanwhile: two requests that confirm each other's removal would leave no way to sign in.
     /// </summary>
-    public Task<bool> UnlinkAsync(PlayerId player, string provider, Identity? remaining, CancellationToken cancellation) =>
+    public Task<bool> UnlinkAsync(PlayerId player, List<PlayerIdentity> linked, Identity? remaining, CancellationToken cancellation) =>
         database.RunSerializableAsync(async (connection, token) =>
         {
             if (remaining is not null && (await OwnerAsync(connection, remaining, token))?.Player != player)
                 return false;
 
-            await using var unlink = connection.Command(IdentitiesSql.Delete, (long)player.Value, provider);
-            if (await unlink.ExecuteNonQueryAsync(token) == 0)
+            await using var unlink = new NpgsqlBatch(connection);
+            foreach (var one in linked)
+                unlink.BatchCommands.Add(Commands.ForBatch(IdentitiesSql.DeleteOfIssuer, (long)player.Value, one.Provider, one.Issuer));
+            if (linked.Count == 0 || await unlink.ExecuteNonQueryAsync(token) == 0)
                 return false;
 
             await using var logOut = connection.Command(LoginsSql.DeleteOfPlayer, (long)player.Value);

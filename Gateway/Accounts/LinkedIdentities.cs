@@ -14,10 +14,12 @@ internal static class LinkedIdentities
             .ProducesProblem(StatusCodes.Status503ServiceUnavailable);
         identities.MapGet("", ListAsync).WithSummary("List the linked identities").Produces<IdentitiesReply>();
         identities.MapPost("", LinkAsync).WithSummary("Link an identity")
-            .WithDescription("403: a proof or the password is wrong. 409: the identity has another account, or the account another identity of that provider.")
+            .WithDescription(
+                "403: a proof or the password is wrong. " +
+                "409: the identity has another account, or the account another identity of that issuer.")
             .Accepts<LinkRequest>("application/json").Produces(StatusCodes.Status204NoContent)
             .ProducesProblem(StatusCodes.Status403Forbidden).ProducesProblem(StatusCodes.Status409Conflict);
-        identities.MapDelete("{provider}", UnlinkAsync).WithSummary("Unlink an identity")
+        identities.MapDelete("{provider}", UnlinkAsync).WithSummary("Unlink a provider's identities, except the one that confirms")
             .WithDescription("Revokes all logins. 403: the confirmation is wrong, or the player is banned. 409: an identity cannot confirm its own removal.")
             .Accepts<Confirmation>("application/json").Produces(StatusCodes.Status204NoContent).ProducesProblem(StatusCodes.Status403Forbidden)
             .ProducesProblem(StatusCodes.Status404NotFound).ProducesProblem(StatusCodes.Status409Conflict);
@@ -61,14 +63,17 @@ internal static class LinkedIdentities
         var (player, remaining, refusal) = await confirmations.CheckAsync(context, body.Password, body.Proof);
         if (refusal is not null)
             return refusal;
-        if (remaining?.Provider == provider)
+
+        var linked = (await identities.ListAsync(player, cancellation))
+            .FindAll(one => one.Provider == provider && (one.Provider, one.Issuer) != (remaining?.Provider, remaining?.Issuer));
+        if (remaining?.Provider == provider && linked.Count == 0)
             return Problems.Of(StatusCodes.Status409Conflict, "Confirm with the password or another identity, so that a way to sign in remains.");
 
         // The identity would be free to start a new account.
         if (await bans.FindAsync(player, cancellation) is { } ban)
             return Problems.Of(StatusCodes.Status403Forbidden, ban);
 
-        return await identities.UnlinkAsync(player, provider, remaining, cancellation)
+        return await identities.UnlinkAsync(player, linked, remaining, cancellation)
             ? Results.NoContent()
             : Problems.Of(StatusCodes.Status404NotFound, "The account has no such identity.");
     }

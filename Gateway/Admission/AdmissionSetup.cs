@@ -20,6 +20,9 @@ internal static class AdmissionSetup
     /// <summary>The policy for what operators do.</summary>
     public const string Operators = "operators";
 
+    /// <summary>The policy for the mailbox.</summary>
+    public const string Shops = "shops";
+
     /// <summary>The policy for who says who is an operator.</summary>
     public const string Admins = "admins";
 
@@ -31,10 +34,14 @@ internal static class AdmissionSetup
 
         builder.Services.AddSingleton(new ServiceKeys(builder.Configuration));
         builder.Services.AddAuthorizationBuilder()
+            .AddDefaultPolicy("default", policy => policy.RequireAuthenticatedUser().RequireAssertion(context => !IsShop(context)))
             .AddPolicy(LocalDevelopmentOrToken, policy => policy.RequireAssertion(context =>
-                context.User.Identity?.IsAuthenticated == true || (isDevelopment && IsFromHere(context))))
+                (context.User.Identity?.IsAuthenticated == true && !IsShop(context)) || (isDevelopment && IsFromHere(context))))
             .AddPolicy(LocalDevelopmentOrKey, policy => policy.AddAuthenticationSchemes(ApiKeyHandler.Name).RequireAssertion(context =>
-                context.User.HasClaim(claim => claim.Type == ClaimTypes.Role) || (isDevelopment && IsFromHere(context))))
+                (context.User.HasClaim(claim => claim.Type == ClaimTypes.Role) && !IsShop(context)) ||
+                (isDevelopment && IsFromHere(context))))
+            .AddPolicy(Shops, policy => policy.AddAuthenticationSchemes(ApiKeyHandler.Name)
+                .RequireRole(nameof(OperatorRole.Shop), nameof(OperatorRole.Operator), nameof(OperatorRole.Admin)))
             .AddPolicy(Operators, policy => policy.AddAuthenticationSchemes(ApiKeyHandler.Name)
                 .RequireRole(nameof(OperatorRole.Operator), nameof(OperatorRole.Admin)))
             .AddPolicy(Admins, policy => policy.AddAuthenticationSchemes(ApiKeyHandler.Name).RequireRole(nameof(OperatorRole.Admin)));
@@ -77,6 +84,8 @@ internal static class AdmissionSetup
         app.UseAuthorization();
         app.UseRateLimiter();
     }
+
+    private static bool IsShop(AuthorizationHandlerContext context) => context.User.IsInRole(nameof(OperatorRole.Shop));
 
     private static bool IsFromHere(AuthorizationHandlerContext context) => context.Resource is HttpContext http && LocalCaller.Is(http);
 }

@@ -20,8 +20,9 @@ internal sealed class RateLimits(IOptions<RateLimitOptions> options, SharedCache
     private readonly PartitionedRateLimiter<string> _passwords = PartitionedRateLimiter.Create<string, string>(account => RateLimitPartition.Get(
         $"bucket:password:{account}", key => new SharedBucket(key, Bucket(options.Value.AccountPasswordsPerHour, TimeSpan.FromHours(1)), cache)));
 
-    /// <summary>The bucket of the address that a request comes from.</summary>
+    /// <summary>The bucket of the address that a request comes from. One with a valid API key counts only against that.</summary>
     public RateLimitPartition<string> OfAddress(HttpContext context) =>
+        context.User.Identity?.AuthenticationType == ApiKeyHandler.Name ||
         context.GetEndpoint()?.Metadata.GetMetadata<AddressLimitExemption>()?.Applies(context) == true
             ? RateLimitPartition.GetNoLimiter("")
             : RateLimitPartition.Get($"bucket:address:{Key(context.Connection.RemoteIpAddress)}", key => new SharedBucket(

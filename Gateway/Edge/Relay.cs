@@ -164,7 +164,10 @@ internal sealed partial class Relay : IHostedService, IDisposable
             return RelayFate.ForgedLabel;
 
         player.CopyTo(to);
-        writer.Add(datagram[RelayLabel.Size..], to);
+        if (datagram[RelayLabel.Size..] is [(byte)DatagramKind.RelayProbe, _, _, _, _])
+            _inside.Send(datagram, from);
+        else
+            writer.Add(datagram[RelayLabel.Size..], to);
         return RelayFate.ToPlayer;
     }
 

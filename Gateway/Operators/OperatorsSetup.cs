@@ -23,6 +23,10 @@ internal static class OperatorsSetup
     public static void AddOperators(this WebApplicationBuilder builder)
     {
         builder.Services.AddSingleton<AuditLog>();
+        builder.Services.AddOptions<RetentionOptions>()
+            .BindConfiguration(RetentionOptions.Section).ValidateDataAnnotations().ValidateOnStart();
+        builder.Services.AddSingleton<Upkeep>();
+        builder.Services.AddHostedService(services => services.GetRequiredService<Upkeep>());
         builder.Services.AddAuthentication().AddScheme<AuthenticationSchemeOptions, ApiKeyHandler>(ApiKeyHandler.Name, null);
     }
 
@@ -182,7 +186,7 @@ internal sealed record PasswordReply(string Password)
     public override string ToString() => nameof(PasswordReply);
 }
 
-/// <summary>The owner, role (service, operator or admin) and lifetime in days of a new API key.</summary>
+/// <summary>The owner, role (shop, service, operator or admin) and lifetime in days of a new API key.</summary>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 internal sealed record ApiKeyWish(string? Name, string? Role, int Days = 90);
 

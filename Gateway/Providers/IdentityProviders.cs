@@ -17,7 +17,7 @@ internal sealed partial class IdentityProviders(IEnumerable<IIdentityProvider> p
 
         try
         {
-            var verdict = await provider.VerifyAsync(token, proof.User, context.RequestAborted);
+            var verdict = await provider.VerifyAsync(token, proof, context.RequestAborted);
             return (verdict.Identity, verdict.Identity is null ? Problems.Of(refusedStatus, verdict.Refusal) : null);
         }
         catch (HttpRequestException problem)

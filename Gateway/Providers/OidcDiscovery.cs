@@ -1,5 +1,4 @@
 using System.Text.Json;
-using Microsoft.Extensions.Options;
 using Microsoft.IdentityModel.Protocols;
 using Microsoft.IdentityModel.Protocols.OpenIdConnect;
 
@@ -9,7 +8,7 @@ namespace PlanetarySurvival.Gateway.Providers;
 /// Caches the provider's discovery document and keys. The library's ConfigurationManager keeps its old keys when a refresh fails, so an outage could not be
 /// told from a forged token.
 /// </summary>
-internal sealed class OidcDiscovery(IOptions<OidcOptions> options, ProviderClient client, TimeProvider time)
+internal sealed class OidcDiscovery(string url, ProviderClient client, TimeProvider time)
 {
     // A key that the provider has withdrawn is accepted for this long.
     private static readonly TimeSpan KeepFor = TimeSpan.FromHours(1);
@@ -33,7 +32,7 @@ internal sealed class OidcDiscovery(IOptions<OidcOptions> options, ProviderClien
                 return _good.Result;
 
             if (_latest is null || (_latest.Result.IsCompleted && now - _latest.Began >= PauseMin))
-                _latest = new Download(DownloadAsync(options.Value.Issuer.TrimEnd('/')), now);
+                _latest = new Download(DownloadAsync(url.TrimEnd('/')), now);
             return _latest.Result.WaitAsync(cancellation);
         }
     }
@@ -44,7 +43,7 @@ internal sealed class OidcDiscovery(IOptions<OidcOptions> options, ProviderClien
         {
             var documents = new HttpDocumentRetriever(client.Http) { RequireHttps = !new Uri(issuer).IsLoopback };
             var found = await OpenIdConnectConfigurationRetriever.GetAsync($"{issuer}/.well-known/openid-configuration", documents, CancellationToken.None);
-            return found.Issuer?.TrimEnd('/') == issuer && found.SigningKeys.Count > 0
+            return OidcIssuers.IsPublishedAt(found.Issuer ?? "", issuer) && found.SigningKeys.Count > 0
                 ? found
                 : throw new HttpRequestException($"Oidc:Issuer is {issuer}, but the document there has '{found.Issuer}' and {found.SigningKeys.Count} keys.");
         }

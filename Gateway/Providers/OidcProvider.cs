@@ -5,8 +5,9 @@ using PlanetarySurvival.Gateway.Tokens;
 
 namespace PlanetarySurvival.Gateway.Providers;
 
-/// <summary>Validates an OpenID Connect ID token against the provider's published keys.</summary>
-internal sealed class OidcProvider(IOptions<OidcOptions> options, OidcDiscovery discovery, TimeProvider time) : IIdentityProvider
+/// <summary>Validates an OpenID Connect ID token against the published keys of its issuer.</summary>
+internal sealed class OidcProvider(
+    IOptions<OidcOptions> options, Func<string, OidcDiscovery> discover, TimeProvider time) : IIdentityProvider
 {
     private const int SubjectLengthMax = 255;
     private const string OtherAudience = "The ID token is for another client.";
@@ -16,48 +17,72 @@ internal sealed class OidcProvider(IOptions<OidcOptions> options, OidcDiscovery 
 
     private readonly JsonWebTokenHandler _handler = new();
 
+    private readonly Issuer[] _issuers =
+        [.. options.Value.All.Select(one => new Issuer(one.Url, one.Clients, discover(one.Url)))];
+
     public string Name => "oidc";
 
-    public bool IsConfigured => options.Value.Issuer.Length > 0;
+    public bool IsConfigured => _issuers.Length > 0;
 
-    public async Task<Verdict> VerifyAsync(string token, string? user, CancellationToken cancellation)
+    public async Task<Verdict> VerifyAsync(string token, IdentityProof proof, CancellationToken cancellation) =>
+        IssuersOf(token) is [_, ..] issuers
+            ? await Verdict.OfAnyAsync(issuers, issuer => VerifyAsync(issuer, token, cancellation))
+            : NotOf(_issuers);
+
+    private static Verdict NotOf(params Issuer[] issuers) =>
+        Verdict.Refused($"The token is not a valid ID token of {string.Join(" or ", issuers.Select(issuer => issuer.Url))}.");
+
+    // The same keys sign access tokens and logout tokens. Keycloak marks them with the claim typ, and Entra with azpacr or appidacr.
+    private static bool IsIdToken(JsonWebToken token) =>
+        !token.Typ.Contains('+') && token.Subject.Length is > 0 and <= SubjectLengthMax && !token.Claims.Any(claim =>
+            claim is { Type: "events" or "azpacr" or "appidacr" } or { Type: "typ", Value: "Bearer" or "DPoP" or "Refresh" or "Offline" });
+
+    // A single issuer is always asked, so that a mistake in its URL is logged.
+    private Issuer[] IssuersOf(string token)
     {
-        var result = await ValidateAsync(token, needsNewKeys: false, cancellation);
-        if (result.Exception is SecurityTokenInvalidSignatureException)
-            result = await ValidateAsync(token, needsNewKeys: true, cancellation);
-
-        return result.IsValid ? Judge((JsonWebToken)result.SecurityToken) : Verdict.Refused(result.Exception switch
+        try
         {
-            SecurityTokenInvalidAudienceException => OtherAudience,
-            SecurityTokenExpiredException => "The ID token has expired.",
-            _ => $"The token is not a valid ID token of {options.Value.Issuer}.",
-        });
+            return Array.FindAll(_issuers, issuer => _issuers.Length == 1 || OidcIssuers.MayBeOf(new JsonWebToken(token), issuer.Url));
+        }
+        catch (ArgumentException)
+        {
+            return [];
+        }
     }
 
-    private async Task<TokenValidationResult> ValidateAsync(string token, bool needsNewKeys, CancellationToken cancellation)
+    private async Task<Verdict> VerifyAsync(Issuer issuer, string token, CancellationToken cancellation, bool needsNewKeys = false)
     {
-        var provider = await discovery.GetAsync(needsNewKeys, cancellation);
-        return await _handler.ValidateTokenAsync(token, new TokenValidationParameters
+        var provider = await issuer.Discovery.GetAsync(needsNewKeys, cancellation);
+        var result = await _handler.ValidateTokenAsync(token, new TokenValidationParameters
         {
-            ValidIssuer = provider.Issuer,
-            ValidAudiences = options.Value.Clients,
+            IssuerValidator = (_, signed, _) =>
+                OidcIssuers.Of((JsonWebToken)signed, provider, issuer.Url) ?? throw new SecurityTokenInvalidIssuerException(),
+            ValidAudiences = issuer.Clients,
             IssuerSigningKeys = provider.SigningKeys,
             ValidAlgorithms = Algorithms,
             LifetimeValidator = TokenLifetime.By(time, ClockSkew),
         });
+        return result.IsValid ? Judge((JsonWebToken)result.SecurityToken, result.Issuer, issuer.Clients) : result.Exception switch
+        {
+            SecurityTokenInvalidSignatureException when !needsNewKeys => await VerifyAsync(issuer, token, cancellation, needsNewKeys: true),
+            SecurityTokenInvalidAudienceException => Verdict.Refused(OtherAudience),
+            SecurityTokenExpiredException => Verdict.Refused("The ID token has expired."),
+            _ => NotOf(issuer),
+        };
     }
 
-    private Verdict Judge(JsonWebToken token)
+    private Verdict Judge(JsonWebToken token, string issuer, string[] clients)
     {
-        if (token.Audiences.Append(token.Azp).Except(["", .. options.Value.Clients]).Any())
+        if (token.Audiences.Append(token.Azp).Except(["", .. clients]).Any())
             return Verdict.Refused(OtherAudience);
 
-        // The same keys sign access tokens (at+jwt) and logout tokens, which have events.
-        if (token.Typ.Contains('+') || token.TryGetClaim("events", out _) || token.Subject.Length is 0 or > SubjectLengthMax)
+        if (!IsIdToken(token))
             return Verdict.Refused("The token is not an ID token.");
 
         return time.GetUtcNow().UtcDateTime - token.IssuedAt > options.Value.TokenAgeMax
             ? Verdict.Refused($"The ID token is older than {options.Value.TokenAgeMax.TotalMinutes:0} minutes. Get a new one.")
-            : new Verdict(new Identity(Name, token.Subject, token.Issuer));
+            : new Verdict(new Identity(Name, token.Subject, issuer));
     }
+
+    private sealed record Issuer(string Url, string[] Clients, OidcDiscovery Discovery);
 }

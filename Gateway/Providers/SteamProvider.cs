@@ -11,15 +11,28 @@ internal sealed class SteamProvider(IOptions<SteamOptions> options, ProviderClie
 
     public bool IsConfigured => options.Value.AppId is not null;
 
-    public async Task<Verdict> VerifyAsync(string token, string? user, CancellationToken cancellation)
+    public async Task<Verdict> VerifyAsync(string token, IdentityProof proof, CancellationToken cancellation)
     {
         // BitConverter.ToString puts hyphens between the bytes.
         var ticket = token.Replace("-", "", StringComparison.Ordinal);
         if (ticket.Length is 0 or > 2 * TicketBytesMax || !ticket.All(char.IsAsciiHexDigit))
             return Verdict.Refused($"A Steam ticket must be at most {TicketBytesMax} bytes, written in hex digits.");
 
+        // One service answers for all apps, so its first failure ends the search.
+        var verdict = await AskAsync($"{options.Value.AppId}", ticket, cancellation);
+        foreach (var app in SettingList.Words(options.Value.OtherAppIds))
+        {
+            if (verdict.Identity is null && await AskAsync(app, ticket, cancellation) is { Identity: not null } accepted)
+                return accepted;
+        }
+
+        return verdict;
+    }
+
+    private async Task<Verdict> AskAsync(string app, string ticket, CancellationToken cancellation)
+    {
         var steam = options.Value;
-        var query = QueryString.Create("key", steam.ApiKey).Add("appid", $"{steam.AppId}").Add("identity", steam.Identity).Add("ticket", ticket);
+        var query = QueryString.Create("key", steam.ApiKey).Add("appid", app).Add("identity", steam.Identity).Add("ticket", ticket);
         using var request = new HttpRequestMessage(HttpMethod.Get, $"{steam.Url.TrimEnd('/')}/ISteamUserAuth/AuthenticateUserTicket/v1/{query}");
         return (await client.AskAsync<Answer>(request, cancellation))?.Response switch
         {

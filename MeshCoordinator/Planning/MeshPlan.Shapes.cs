@@ -6,6 +6,10 @@ namespace PlanetarySurvival.MeshCoordinator.Planning;
 /// <summary>Which regions are divided into their eight parts, and which parts become one again.</summary>
 internal sealed partial class MeshPlan
 {
+    // A region is split before it runs out of room for structures, and parts merge only well below that.
+    private const int StructuresToSplit = MeshLimits.EntitiesPerRegionMax * 7 / 8;
+    private const int StructuresToMerge = MeshLimits.EntitiesPerRegionMax * 3 / 4;
+
     // Regions whose parts are brought together: balance leaves them alone.
     private readonly HashSet<RegionId> _gathering = [];
 
@@ -49,14 +53,16 @@ internal sealed partial class MeshPlan
     private bool IsCrowded(RegionRecord region)
     {
         var players = reports.PlayersIn(region.Id);
-        if (players < 2 || region.Id.Level == RegionId.LevelMax || region is not { Open: true, BackupSynced: true, IsAsked: false } ||
+        var isBuiltUp = players > 0 && ContentsOf(region).Structures >= StructuresToSplit;
+        if ((players < 2 && !isBuiltUp) || region.Id.Level == RegionId.LevelMax ||
+            region is not { Open: true, BackupSynced: true, IsAsked: false } ||
             ShareOf(region.Owner) is not { IsReady: true } owner || _state.Regions.Count + 7 > rules.RegionsMax)
             return false;
 
         var isSlow = reports.TickMillisecondsOf(owner.Server.Incarnation) > PlanRules.TickMillisecondsMax && IsStrainKnown(owner) &&
             _state.Regions.Values.All(other => other.Owner != region.Owner || reports.PlayersIn(other.Id) <= players) &&
             _shares.Values.Any(share => share.IsReady && IsCalm(share.Server.Holder));
-        return (players > rules.PlayersPerRegionMax || isSlow) && HasRested(region.Id);
+        return (players > rules.PlayersPerRegionMax || isSlow || isBuiltUp) && HasRested(region.Id);
     }
 
     private bool HasRested(RegionId region) =>
@@ -66,7 +72,7 @@ internal sealed partial class MeshPlan
     private void Unite(RegionId region, RegionRecord[] parts)
     {
         var isCalm = reports.CalmFor(region, now) > rules.RestFor && parts.All(part => part is { Dividing: false, Retiring: false } && IsCalm(part.Owner));
-        isCalm = isCalm && IsNeeded(region) && FitOneRegion(parts) &&
+        isCalm = isCalm && IsNeeded(region) && FitOneRegion(parts) && reports.HasKeptShapeSince(parts[0].Id, now - rules.RestFor) &&
             !reports.Faults.Isolations(_state).Any(isolation => isolation.Covers(region));
         if (parts.Any(part => part.Uniting))
         {
@@ -101,11 +107,13 @@ internal sealed partial class MeshPlan
 
     private bool FitOneRegion(RegionRecord[] parts)
     {
-        var all = parts.SelectMany(part => (reports.Of(part.Owner.Incarnation)?.Contents ?? []).Where(one => one.Region == part.Id))
-            .ToArray();
-        return Math.Max(all.Sum(one => one.Drops), Math.Max(all.Sum(one => one.Structures), all.Sum(one => one.GameEntities))) <=
-            MeshLimits.EntitiesPerRegionMax;
+        var all = parts.Select(ContentsOf).ToArray();
+        return all.Sum(one => one.Structures) <= StructuresToMerge &&
+            Math.Max(all.Sum(one => one.Drops), all.Sum(one => one.GameEntities)) <= MeshLimits.EntitiesPerRegionMax;
     }
+
+    private (RegionId Region, uint Drops, uint Structures, uint GameEntities) ContentsOf(RegionRecord region) =>
+        (reports.Of(region.Owner.Incarnation)?.Contents ?? []).FirstOrDefault(one => one.Region == region.Id);
 
     private bool IsCalm(Holder owner) => reports.TickMillisecondsOf(owner.Incarnation) <= PlanRules.TickMillisecondsCalm;
 

@@ -29,6 +29,7 @@ internal sealed record AccessRules(List<object[]> Keys, List<object[]> Bans, Lis
             return
             [
                 "There is no previous world to compare with, so bans since the backup are lifted and API keys removed since then are valid again.",
+                "Have your shop repeat its grants since the backup, by player id.",
                 .. old.Keys.Select(key => $"Valid again, unless expired: API key {key[KeyId]} ({key[KeyName]})."),
             ];
         }
@@ -39,6 +40,7 @@ internal sealed record AccessRules(List<object[]> Keys, List<object[]> Bans, Lis
         return
         [
             $"Kept the present API keys ({now.Keys.Count}), bans ({now.Bans.Count}) and audit log.",
+            .. await LaterGrants.KeepAsync(present!, restored, backedUp, cancellation),
             .. old.Keys.ExceptBy(now.Keys.Select(key => key[KeyId]), key => key[KeyId]).Select(key => $"Stays removed: API key {key[KeyId]} ({key[KeyName]})."),
             .. old.Bans.ExceptBy(now.Bans.Select(ban => ban[BanPlayer]), ban => ban[BanPlayer])
                 .Select(ban => $"Banned again, as in the backup: {ban[BanName]}. 'ops unban' lifts that."),

@@ -15,6 +15,8 @@ internal static class ContentCommands
 {
     private const int FileBytesMax = 16 * 1024 * 1024;
 
+    private static readonly JsonDocumentOptions Lenient = new() { CommentHandling = JsonCommentHandling.Skip, AllowTrailingCommas = true };
+
     /// <param name="output">For the findings.</param>
     /// <param name="errors">For what went wrong.</param>
     public static Command Create(IAnsiConsole output, IAnsiConsole errors)
@@ -31,6 +33,9 @@ internal static class ContentCommands
             {
                 var path = parsed.GetRequiredValue(file);
                 var (json, content) = await ReadAsync(path, cancellation);
+                if (content.NameFlaws.Count > 0)
+                    await RefuseNewNamesAsync(path, content, Database.Find(parsed), cancellation);
+
                 output.Say(
                     $"{path} is valid: {content.Items.Count} items, {content.Recipes.Count} recipes, {content.Technologies.Count} technologies " +
                     $"and {content.Structures.Count} structures.");
@@ -61,19 +66,35 @@ internal static class ContentCommands
         }
     }
 
-    private static JsonNode Parse(string json) =>
-        JsonNode.Parse(json, documentOptions: new() { CommentHandling = JsonCommentHandling.Skip, AllowTrailingCommas = true })!;
+    private static JsonNode Parse(string json) => JsonNode.Parse(json, documentOptions: Lenient)!;
 
-    // Only a complete file defines one of the first 32 items. Either reader explains a file that is malformed.
+    private static async Task RefuseNewNamesAsync(string path, GameContent content, Database? world, CancellationToken cancellation)
+    {
+        await using var database = world?.Source();
+        var change = database is null ? new ContentChange(content, []) : await ChangeAsync(database, content, cancellation);
+        if (change.FlawsOfNewNames.Any())
+        {
+            string[] hint = world is null ? ["A name that a world has stored already stays valid; pass --database to check that."] : [];
+            throw new CommandException(ExitCode.Refused, string.Join('\n', [$"{path} is invalid.", .. change.FlawsOfNewNames, .. hint]));
+        }
+    }
+
+    // A complete file defines the terrain materials. A mistaken low number in a game's file does not make it one.
     private static bool IsComplete(string json)
     {
         try
         {
-            return Parse(json)?["items"] is JsonArray items && items.Any(item => item?["number"]?.GetValue<int>() < Inventory.ItemCount);
+            var root = JsonElement.Parse(json, Lenient);
+            var low = root.GetProperty("items").EnumerateArray()
+                .Where(item => item.TryGetProperty("number", out var text) && int.TryParse($"{text}", out var n) && n < Inventory.ItemCount)
+                .Select(item => item.TryGetProperty("name", out var name) ? $"{name}" : "").ToList();
+            return (root.TryGetProperty("carried", out _) && low.Count >= Inventory.MaterialCount) ||
+                GameContent.Standard.Items.Any(item => low.Contains(item.Name));
         }
-        catch (Exception problem) when (problem is JsonException or InvalidOperationException or FormatException or ArgumentException)
+        catch (Exception problem) when (problem is JsonException or InvalidOperationException or KeyNotFoundException)
         {
-            return true;
+            // The content's own reader explains it.
+            return false;
         }
     }
 
@@ -95,20 +116,23 @@ internal static class ContentCommands
             : [(part.Key, part.Value!.AsObject())]).ToDictionary();
     }
 
-    private static async Task CompareAsync(Database world, GameContent content, IAnsiConsole output, CancellationToken cancellation)
+    private static async Task<ContentChange> ChangeAsync(NpgsqlDataSource database, GameContent content, CancellationToken cancellation)
     {
-        await using var database = world.Source();
-        ContentChange change;
         try
         {
-            change = await database.RunSerializableAsync((connection, token) => ContentChange.ReadAsync(connection, content, token), cancellation);
+            return await database.RunSerializableAsync((open, token) => ContentChange.ReadAsync(open, content, token), cancellation);
         }
         catch (PostgresException problem) when (problem.SqlState == PostgresErrorCodes.UndefinedTable)
         {
             // A world from release 0.9 has recorded no names.
-            change = new ContentChange(content, []);
+            return new ContentChange(content, []);
         }
+    }
 
+    private static async Task CompareAsync(Database world, GameContent content, IAnsiConsole output, CancellationToken cancellation)
+    {
+        await using var database = world.Source();
+        var change = await ChangeAsync(database, content, cancellation);
         string[] conflicts = [.. change.Conflicts(), .. await change.FindMissingAsync(database, cancellation)];
         if (conflicts.Length > 0)
             throw new CommandException(ExitCode.Refused, string.Join('\n', [$"Game servers would not start on the database {world.Name}:", .. conflicts]));

@@ -30,7 +30,7 @@ internal static class KeyCommands
         });
         var role = new Option<OperatorRole>("--role")
         {
-            Description = "Service is read-only, Operator also manages players and servers, Admin also manages API keys.",
+            Description = "Shop only grants items, Service only reads, Operator manages players and servers, Admin also API keys.",
             Required = true,
             CustomParser = Arguments.Name<OperatorRole>,
         };
@@ -56,7 +56,10 @@ internal static class KeyCommands
             list.Running(errors, async (parsed, cancellation) =>
             {
                 await using var database = Database.Of(parsed).Source();
-                output.Show(parsed, await ApiKeyRows.ListAsync(database, cancellation), OpsJson.Default.IReadOnlyListApiKeyRow, Table);
+                var keys = await ApiKeyRows.ListAsync(database, cancellation);
+                output.Show(parsed, keys, OpsJson.Default.IReadOnlyListApiKeyRow, Table);
+                foreach (var key in keys.Where(key => key.UsedAt is not null && key.ExpiresAt - DateTime.UtcNow < ApiKeyRows.WarningTime))
+                    errors.Say($"Warning: the key {key.Id} ({key.Name}) is valid only until {key.ExpiresAt:u}. Replace and remove it.");
             }),
             rotate.Running(errors, async (parsed, cancellation) =>
             {

@@ -25,12 +25,15 @@ internal static class PlayerCommands
                 var player = await FindAsync(parsed, cancellation);
                 var file = await PlayerRows.ReadAsync(database, player, cancellation) ?? throw Unknown(parsed);
                 var structures = await StoredBody.StructuresOfAsync(database, player, cancellation);
-                output.Say((file with { Structures = structures.ConvertAll(body => new PlayerStructure(body.Kind, body.Place)) }).ToJson());
+                output.Say((file with { Structures = structures.ConvertAll(body => new PlayerStructure(body.Type, body.Place)) }).ToJson());
             }),
             delete.Running(errors, async (parsed, cancellation) =>
             {
                 await using var database = Database.Of(parsed).Source();
                 var player = await FindAsync(parsed, cancellation);
+                var file = await PlayerRows.ReadAsync(database, player, cancellation);
+                foreach (var mail in file?.Mail.Where(one => !one.IsDelivered) ?? [])
+                    output.Say($"The grant {mail.Key} has not reached the player yet, and is deleted with the account.");
                 if (!parsed.GetValue(yes))
                     throw new CommandException(ExitCode.Usage, "Nothing was deleted. Deletion cannot be undone; pass --yes to confirm it.");
                 await Database.Of(parsed).NoteAsync($"delete the player {player:x16}", "", cancellation);

@@ -11,7 +11,8 @@ internal static class PlayerRoute
 
     // Anything else could change the route.
     public static string Player(ParseResult parsed) =>
-        parsed.GetRequiredValue(Name).Trim().TrimStart('@') is { Length: > 0 } name && name.All(one => char.IsAsciiLetterOrDigit(one) || one is '-' or '_')
+        parsed.GetRequiredValue(Name).Trim().TrimStart('@') is { Length: > 0 } name &&
+        name.All(one => char.IsAsciiLetterOrDigit(one) || one is '-' or '_' or ':')
             ? name
             : throw new CommandException(ExitCode.Usage, "name must be a login name: letters a-z, digits, hyphens or underscores.");
 }

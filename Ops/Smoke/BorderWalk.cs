@@ -3,6 +3,7 @@ using System.Numerics;
 using PlanetarySurvival.Client;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Game;
 
 namespace PlanetarySurvival.Ops.Smoke;
 
@@ -13,13 +14,19 @@ internal sealed class BorderWalk(GameClient client, CancellationToken cancellati
     private static readonly TimeSpan Frame = TimeSpan.FromSeconds(1.0 / 90);
 
     /// <summary>Returns what went wrong, or null.</summary>
-    public static async Task<string?> RunAsync(PlayerLogin login, Action<string> say, CancellationToken cancellation)
+    public static async Task<string?> RunAsync(
+        PlayerLogin login, Func<Task<string?>> nameOfGame, Action<string> say, CancellationToken cancellation, GameDefinition? game = null)
     {
-        using var client = new GameClient(login, new GameClientOptions { UseRelay = true });
+        using var client = new GameClient(login, new GameClientOptions { UseRelay = true, Game = game });
         var walk = new BorderWalk(client, cancellation);
         client.Connect();
         if (await walk.UntilAsync("enter the world", () => client.State == ClientState.Playing, client.Poll) is { } notEntered)
-            return notEntered;
+        {
+            // The game is named only where that is required, because its rules could stop the walk.
+            return game is null && client.Problem.Reason == ProblemReason.UpdateNeeded && await nameOfGame() is { } name
+                ? await RunAsync(login, nameOfGame, say, cancellation, new GameDefinition(new NamedGame(name)))
+                : notEntered;
+        }
 
         var first = client.Region;
         say($"Entered region {first} on {client.Server}.");
@@ -83,5 +90,13 @@ internal sealed class BorderWalk(GameClient client, CancellationToken cancellati
         }
 
         return null;
+    }
+
+    private sealed record NamedGame(string Name) : IGame
+    {
+        public void Define(GameBuilder game)
+        {
+            // A client ignores the components and entity types that it does not know.
+        }
     }
 }

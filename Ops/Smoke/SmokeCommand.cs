@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.Net;
 using System.Net.Http.Json;
 using System.Security.Cryptography;
+using System.Text.Json.Nodes;
 using PlanetarySurvival.Client;
 using Spectre.Console;
 
@@ -46,7 +47,8 @@ internal static class SmokeCommand
             }
 
             output.Say($"Logged in at {gateway.Address} as {name}.");
-            var failure = await BorderWalk.RunAsync(login, output.Say, cancellation);
+            var failure =
+                await BorderWalk.RunAsync(login, () => GameAsync(handler, gateway.Address, cancellation), output.Say, cancellation);
             if (failure is not null)
                 errors.Say(failure);
 
@@ -56,13 +58,25 @@ internal static class SmokeCommand
         });
     }
 
+    private static HttpClient Http(SmokeHandler handler, Uri gateway) => new(handler, disposeHandler: false)
+    {
+        BaseAddress = new Uri(gateway.AbsoluteUri.TrimEnd('/') + "/"),
+        DefaultRequestHeaders = { Authorization = handler.Authorization },
+    };
+
+    private static async Task<string?> GameAsync(SmokeHandler handler, Uri gateway, CancellationToken cancellation)
+    {
+        using var http = Http(handler, gateway);
+        using var answer = await http.GetAsync("v1/game", cancellation);
+        return answer.IsSuccessStatusCode ? (string?)JsonNode.Parse(await answer.Content.ReadAsStringAsync(cancellation))?["game"] : null;
+    }
+
     private static async Task DeleteAsync(SmokeHandler handler, Uri gateway, SmokeAccount account, CancellationToken cancellation)
     {
-        using var http = new HttpClient(handler, disposeHandler: false) { BaseAddress = new Uri(gateway.AbsoluteUri.TrimEnd('/') + "/") };
+        using var http = Http(handler, gateway);
         for (var tries = 1; ; tries++)
         {
             using var request = new HttpRequestMessage(HttpMethod.Delete, "v1/account") { Content = JsonContent.Create(account, OpsJson.Default.SmokeAccount) };
-            request.Headers.Authorization = handler.Authorization;
             using var answer = await http.SendAsync(request, cancellation);
             if (answer.IsSuccessStatusCode)
                 return;

@@ -1,12 +1,13 @@
 using System.CommandLine;
 using Npgsql;
+using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Ops.Players;
 using PlanetarySurvival.Storage;
 using Spectre.Console;
 
 namespace PlanetarySurvival.Ops.Structures;
 
-/// <summary><c>ops remove</c>: stores removal orders for structures and item drops. Game servers carry them out.</summary>
+/// <summary><c>ops remove</c>: stores removal orders for structures, item drops and entities. Game servers carry them out.</summary>
 internal static class RemoveCommand
 {
     private const int IdsPerStatement = 1000;
@@ -15,43 +16,54 @@ internal static class RemoveCommand
 
     private static readonly Option<bool> Ownerless = new("--ownerless")
     {
-        Description = "Removes the item drops that have no owner, such as those of earlier releases. Needs --near.",
+        Description = "Removes the item drops that have no owner, such as those of earlier releases.",
     };
 
     private static readonly Option<BodyKind?> Only = new("--only")
     {
-        Description = "Removes only structures, or only item drops.",
+        Description = "Removes only structures, item drops, or the game's entities. Entities are otherwise left alone.",
         CustomParser = result => Arguments.Name<BodyKind>(result),
     };
 
     private static readonly Option<bool> Yes = new("--yes") { Description = "Confirms the removal, which cannot be undone." };
 
-    private enum BodyKind
+    private static readonly Option<TimeSpan?> Abandoned = new("--abandoned")
     {
-        Structures,
-        Drops,
-    }
+        Description = "Only if neither the owner nor a friend of the owner has played for so long, such as 90d.",
+        CustomParser = Arguments.Duration,
+    };
+
+    private static readonly Option<TimeSpan?> Unchanged = new("--unchanged")
+    {
+        Description = "Only what has not moved or changed for so long, such as 30d.",
+        CustomParser = Arguments.Duration,
+    };
+
+    private static readonly Option<RegionId?> Region = new("--region")
+    {
+        Description = "Only in this region, as 'ops mesh' and alerts name it.",
+        CustomParser = result => RegionId.TryParse(result.Tokens.Single().Value.Trim(), out var region)
+            ? region
+            : Arguments.Refuse<RegionId?>(result, $"a region such as {new RegionId(0, -1, 3, 0)}"),
+    };
 
     /// <param name="output">For what was found or done.</param>
     /// <param name="errors">For what went wrong.</param>
     public static Command Create(IAnsiConsole output, IAnsiConsole errors)
     {
-        var command = new Command("remove", "Removes a player's structures, with their contents, and item drops. Without --yes it only lists them.")
+        var command = new Command("remove", "Removes structures and item drops by owner, age or area. Without --yes it only lists them.")
         {
-            Owner, Ownerless, Only, Places.Near, Places.Radius, Yes, Waiting.Option, Database.Option,
+            Owner, Ownerless, Only, Abandoned, Unchanged, Region, Places.Near, Places.Radius, Yes, Waiting.Option, Database.Option,
         };
         return command.Running(errors, async (parsed, cancellation) =>
         {
-            var near = Places.SphereOf(parsed);
-            if (parsed.GetValue(Ownerless) == (parsed.GetValue(Owner) is not null))
-                throw new CommandException(ExitCode.Usage, "Pass exactly one of --owner NAME and --ownerless.");
-            if (parsed.GetValue(Ownerless) && (near is null || parsed.GetValue(Only) is BodyKind.Structures))
-                throw new CommandException(ExitCode.Usage, "--ownerless needs --near, and applies only to item drops.");
+            var search = SearchOf(parsed);
 
             await using var database = Database.Of(parsed).Source();
-            var world = await WorldLookup.OpenAsync(database, SchemaStep.Removals, cancellation);
-            var owner = await world.FindPlayerAsync(parsed.GetValue(Owner), cancellation);
-            var bodies = await FindAsync(database, owner, parsed.GetValue(Only), near, cancellation);
+            var needed = search.Unchanged is null ? SchemaStep.Removals : SchemaStep.Aging;
+            var world = await WorldLookup.OpenAsync(database, needed, cancellation);
+            search = search with { Owner = search.Owner ?? await world.FindPlayerAsync(parsed.GetValue(Owner), cancellation) };
+            var bodies = await search.RunAsync(database, cancellation);
             if (bodies.Count == 0)
             {
                 output.Say("Found nothing to remove.");
@@ -62,9 +74,13 @@ internal static class RemoveCommand
             if (!parsed.GetValue(Yes))
                 throw new CommandException(ExitCode.Usage, $"Nothing was removed. Removing {Count(bodies)} cannot be undone; pass --yes to confirm it.");
 
-            var where = near is var (centre, radius) ? FormattableString.Invariant($" within {radius} m of {centre}") : "";
-            var did = owner is null ? "remove ownerless item drops" : $"remove property of the player {owner:x16}";
-            await Database.Of(parsed).NoteAsync(did, Count(bodies) + where, cancellation);
+            var did = search.Owner switch
+            {
+                null => "remove by age or area",
+                0 => "remove ownerless item drops",
+                var owner => $"remove property of the player {owner:x16}",
+            };
+            await Database.Of(parsed).NoteAsync(did, Count(bodies) + Conditions(search), cancellation);
             foreach (var ids in bodies.Select(body => body.Id).Distinct().Chunk(IdsPerStatement))
                 await database.ChangeRowsAsync(RemovalsSql.Save, [ids], cancellation);
 
@@ -75,18 +91,35 @@ internal static class RemoveCommand
         });
     }
 
-    private static async Task<List<StoredBody>> FindAsync(
-        NpgsqlDataSource database, long? owner, BodyKind? only, (PlayerPlace Centre, double RadiusMetres)? near, CancellationToken cancellation)
+    private static BodySearch SearchOf(ParseResult parsed)
     {
-        List<StoredBody> bodies = owner is not { } player
-            ? await StoredBody.OwnerlessDropsAroundAsync(database, near!.Value.Centre, cancellation)
-            :
-            [
-                .. only is BodyKind.Drops ? [] : await StoredBody.StructuresOfAsync(database, player, cancellation),
-                .. only is BodyKind.Structures ? [] : await StoredBody.DropsOfAsync(database, player, cancellation),
-            ];
-        return near is var (centre, radius) ? bodies.FindAll(body => body.Place.DistanceMetres(centre) <= radius) : bodies;
+        var search = new BodySearch
+        {
+            Owner = parsed.GetValue(Ownerless) ? 0 : null,
+            Kind = parsed.GetValue(Only),
+            Near = Places.SphereOf(parsed),
+            Region = parsed.GetValue(Region),
+            Unchanged = parsed.GetValue(Unchanged),
+            Abandoned = parsed.GetValue(Abandoned),
+        };
+        var hasOwner = parsed.GetValue(Owner) is not null;
+        var mistake = search switch
+        {
+            { Owner: 0 } when hasOwner => "Pass only one of --owner NAME and --ownerless.",
+            { Owner: 0, Kind: BodyKind.Structures } => "--ownerless applies only to item drops.",
+            { Abandoned: not null } and ({ Owner: 0 } or { Kind: BodyKind.Entities }) => "--abandoned needs an owner; use --unchanged.",
+            { Near: null, Region: null, Unchanged: null, Abandoned: null } when !hasOwner =>
+                "Say what to remove, with --owner, --near, --region, --abandoned or --unchanged.",
+            _ => null,
+        };
+        return mistake is null ? search : throw new CommandException(ExitCode.Usage, mistake);
     }
+
+    private static string Conditions(BodySearch search) =>
+        (search.Near is var (centre, radius) ? FormattableString.Invariant($" within {radius} m of {centre}") : "") +
+        (search.Region is { } region ? $" in region {region}" : "") +
+        (search.Abandoned is { } absence ? $", abandoned for {absence}" : "") +
+        (search.Unchanged is { } age ? $", unchanged for {age}" : "");
 
     private static async Task<List<StoredBody>> StillStoredAsync(NpgsqlDataSource database, List<StoredBody> bodies, CancellationToken cancellation)
     {
@@ -100,7 +133,10 @@ internal static class RemoveCommand
 
     private static string Count(List<StoredBody> bodies)
     {
-        var structures = bodies.Count(body => body.IsStructure);
+        if (bodies is [{ Kind: BodyKind.Entities }, ..])
+            return $"{bodies.Count} {(bodies.Count == 1 ? "entity" : "entities")}";
+
+        var structures = bodies.Count(body => body.Kind == BodyKind.Structures);
         var drops = bodies.Count - structures;
         return $"{structures} structure{(structures == 1 ? "" : "s")} and {drops} item drop{(drops == 1 ? "" : "s")}";
     }
@@ -108,10 +144,12 @@ internal static class RemoveCommand
     private static Table Table(List<StoredBody> bodies, WorldLookup world)
     {
         var table = Cells.New("Kind", "Name", "Count", "One is at");
-        foreach (var group in bodies.GroupBy(body => body.Kind).OrderBy(group => (!group.First().IsStructure, group.Key)))
+        foreach (var group in bodies.GroupBy(body => (body.Kind, body.Type)).OrderBy(group => group.Key))
         {
+            var (kind, type) = group.Key;
             table.AddRow(
-                Cells.Word(group.First().IsStructure ? "structure" : "item drop"), Cells.Word(world.ContentName(group.Key)),
+                Cells.Word(kind switch { BodyKind.Structures => "structure", BodyKind.Drops => "item drop", _ => "entity" }),
+                Cells.Word(world.ContentName(type, isEntity: kind == BodyKind.Entities)),
                 Cells.Number((ulong)group.Count()), Cells.Word(group.First().Place.ToString()));
         }
 

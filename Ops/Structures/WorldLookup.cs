@@ -5,7 +5,7 @@ using PlanetarySurvival.Storage;
 namespace PlanetarySurvival.Ops.Structures;
 
 /// <summary>Translates between the numbers in a world's tables and the names that operators use.</summary>
-internal sealed class WorldLookup(NpgsqlDataSource database, Dictionary<int, string> content)
+internal sealed class WorldLookup(NpgsqlDataSource database, Dictionary<(int Number, bool IsEntity), string> content)
 {
     /// <summary>Reads the names of the world's items and structures. Refuses a database that lacks the migration which the command needs.</summary>
     public static async Task<WorldLookup> OpenAsync(NpgsqlDataSource database, SchemaStep needed, CancellationToken cancellation)
@@ -15,11 +15,12 @@ internal sealed class WorldLookup(NpgsqlDataSource database, Dictionary<int, str
 
         var content = await database.ReadRowsAsync(
             WorldSettingsSql.Content, [], row => (Kind: row.GetString(0), Number: row.GetInt32(1), Name: row.GetString(2)), cancellation);
-        return new WorldLookup(database, content.Where(entry => entry.Kind is "item" or "structure").ToDictionary(entry => entry.Number, entry => entry.Name));
+        return new WorldLookup(database, content.Where(entry => entry.Kind is "item" or "structure" or "entity type")
+            .ToDictionary(entry => (entry.Number, entry.Kind == "entity type"), entry => entry.Name));
     }
 
     /// <summary>The name of an item or structure type, or its number if the world no longer has it.</summary>
-    public string ContentName(int number) => content.GetValueOrDefault(number) ?? $"#{number}";
+    public string ContentName(int number, bool isEntity = false) => content.GetValueOrDefault((number, isEntity)) ?? $"#{number}";
 
     /// <summary>The player with a login name, or else with an id, which is all that is left of a deleted player. Null for no text.</summary>
     public async Task<long?> FindPlayerAsync(string? nameOrId, CancellationToken cancellation)

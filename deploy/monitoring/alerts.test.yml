@@ -234,6 +234,26 @@ tests:
           - exp_labels: { severity: critical, job: game-server, instance: game-server-0 }
             exp_annotations: { summary: 'The database has lost committed checkpoints of game-server-0, which has rewritten its regions.' }
 
+  - name: A key runs out, and a region fills up
+    interval: 1m
+    input_series:
+      - { series: 'gateway_api_key_seconds_left{instance="gateway", id="a1", name="shop"}', values: '1212000-60x90' }
+      - { series: 'region_contents{instance="game-server-0", region="0:0,3,0", kind="drops"}', values: '1000+0x90' }
+      - { series: 'region_contents{instance="game-server-0", region="0:0,3,0", kind="structures"}', values: '900+0x90' }
+    alert_rule_test:
+      - { alertname: ApiKeyExpires, eval_time: 30m }
+      - { alertname: RegionFull, eval_time: 30m }
+      - alertname: ApiKeyExpires
+        eval_time: 70m
+        exp_alerts:
+          - exp_labels: { severity: warning, id: a1, name: shop }
+            exp_annotations: { summary: 'The API key a1 (shop) is in use, and has less than 14 days left.' }
+      - alertname: RegionFull
+        eval_time: 70m
+        exp_alerts:
+          - exp_labels: { severity: warning, region: '0:0,3,0', kind: drops }
+            exp_annotations: { summary: 'Region 0:0,3,0 holds 1000 drops.' }
+
   - name: A handler that fails once
     interval: 15s
     input_series:

@@ -147,6 +147,19 @@ groups:
         annotations:
           summary: "The database has lost committed checkpoints of {{ $labels.instance }}, which has rewritten its regions."
 
+      - alert: ApiKeyExpires
+        expr: min by (id, name) (gateway_api_key_seconds_left) < 14 * 86400
+        labels: { severity: warning }
+        annotations:
+          summary: "The API key {{ $labels.id }} ({{ $labels.name }}) is in use, and has less than 14 days left."
+
+      - alert: RegionFull
+        expr: max by (region, kind) (region_contents) > 950
+        for: 1h
+        labels: { severity: warning }
+        annotations:
+          summary: "Region {{ $labels.region }} holds {{ $value }} {{ $labels.kind }}."
+
       - alert: GameHandlerFails
         expr: increase(game_handler_failures_total[15m]) > 0
         labels: { severity: warning }

@@ -74,4 +74,6 @@ public enum ProblemReason
 
     /// <summary>The player's server is full, and the player waits for its turn; see <see cref="GameClient.QueuePosition"/>.</summary>
     Queued,
+    /// <summary>The server logged the player out, because it was idle while others waited for a seat.</summary>
+    Idle,
 }

@@ -26,6 +26,8 @@ public sealed class EntityType
 
     internal float Kilograms { get; }
 
+    internal TimeSpan? Lifetime { get; private set; }
+
     internal IEnumerable<Layout> Components => _components.OfType<Layout>();
 
     /// <summary>The systems of its components, in the order of their declaration.</summary>
@@ -40,6 +42,20 @@ public sealed class EntityType
             throw new InvalidOperationException($"{other.Name} and {layout.Name} are both component {layout.Number}.");
 
         _components[layout.Number] = layout;
+        return this;
+    }
+
+    /// <summary>
+    /// Removes each entity of this type when so much time has passed since it was spawned, or since its last
+    /// <see cref="GameContext.RenewLifetime"/>, even while it sleeps. No handler runs. Entities that exist already are not affected.
+    /// </summary>
+    /// <param name="lifetime">One second to ten years. It takes 6 of the 256 bytes for components.</param>
+    public EntityType ExpiresAfter(TimeSpan lifetime)
+    {
+        if (Motion == EntityMotion.None)
+            throw new InvalidOperationException($"'{Name}' cannot expire: only static, rigid and walking entities can.");
+
+        Lifetime = Expiry.Checked(lifetime, $"'{Name}'");
         return this;
     }
 

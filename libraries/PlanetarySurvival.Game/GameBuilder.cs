@@ -9,7 +9,7 @@ namespace PlanetarySurvival.Game;
 /// Every handler is a transaction on one entity: see <see cref="GameContext"/>. It must keep all state in components, and may run again after a crash, so it
 /// uses no static fields, files, network, clocks or <see cref="System.Random"/>.
 /// </remarks>
-public sealed class GameBuilder
+public sealed partial class GameBuilder
 {
     private readonly Assembly _assembly;
 
@@ -25,6 +25,10 @@ public sealed class GameBuilder
     internal List<EntityType> Types { get; } = [];
 
     internal List<Handler> Handlers { get; } = [];
+
+    internal TimeSpan? LootLifetime { get; private set; }
+
+    internal TimeSpan? LitterLifetime { get; private set; }
 
     /// <summary>Adds the items, recipes, technologies and structures of a file to the content; see <see cref="GameContent.Extend"/>.</summary>
     /// <param name="file">The name of a file that is an <c>EmbeddedResource</c> of the game's assembly.</param>
@@ -53,6 +57,25 @@ public sealed class GameBuilder
     {
         ArgumentNullException.ThrowIfNull(content);
         Items = content;
+        return this;
+    }
+
+    /// <summary>
+    /// Gives a lifetime to the item drops that handlers put down from now on, with <c>Give</c> or <see cref="GameContext.DropInventory"/>.
+    /// Without one they stay until somebody takes them.
+    /// </summary>
+    /// <param name="lifetime">One second to ten years.</param>
+    public GameBuilder LootExpiresAfter(TimeSpan lifetime)
+    {
+        LootLifetime = Expiry.Checked(lifetime, "loot");
+        return this;
+    }
+
+    /// <summary>Gives a lifetime to what players drop from now on, and to the remains of the structures that they destroy.</summary>
+    /// <param name="lifetime">One second to ten years.</param>
+    public GameBuilder LitterExpiresAfter(TimeSpan lifetime)
+    {
+        LitterLifetime = Expiry.Checked(lifetime, "litter");
         return this;
     }
 

@@ -18,7 +18,7 @@ public abstract class GameContext
     /// <summary>The most calls of this class's methods in one handler.</summary>
     public const int CallsMax = 1000;
 
-    /// <summary>The most messages that one handler sends, and the most entities and item drops that it creates.</summary>
+    /// <summary>The most messages that one handler sends, and the most entities that it creates.</summary>
     public const int EffectsMax = 32;
 
     /// <summary>The farthest that a handler looks or spawns, in metres. Within it, region boundaries make no difference.</summary>
@@ -62,6 +62,10 @@ public abstract class GameContext
     /// <summary>The encoded action or message.</summary>
     internal abstract ReadOnlySpan<byte> Payload { get; }
 
+    internal abstract float LandingSpeed { get; }
+
+    internal abstract Arrival Arrival { get; }
+
     private protected GameDefinition Game { get; }
 
     /// <summary>Returns a component of <see cref="Self"/>, to read or change. Throws if its type does not have it.</summary>
@@ -101,7 +105,7 @@ public abstract class GameContext
     /// <summary>Returns the distance in metres from a place to the nearest spawn point.</summary>
     public abstract double MetresFromSpawn(WorldPosition place);
 
-    /// <summary>Returns a place on dry ground about so far away in a random direction, or null if there is none in that direction.</summary>
+    /// <summary>Returns a place on dry ground outside all structures, about so far away in a random direction; or null.</summary>
     public abstract WorldPosition? GroundAround(double metres);
 
     /// <summary>Returns a random number from 0 to <paramref name="count"/> - 1. A simulator seed replays it.</summary>
@@ -120,12 +124,12 @@ public abstract class GameContext
 
     /// <summary>Creates an entity. Returns its id, which is none if the region has no room for it.</summary>
     /// <param name="type">The name of a static, rigid or walking type.</param>
-    /// <param name="place">Its <see cref="Entity.Place"/>, within <see cref="RangeMetresMax"/>.</param>
+    /// <param name="place">Its <see cref="Entity.Place"/>, within <see cref="RangeMetresMax"/> and not behind a closed door.</param>
     public EntityId Spawn(string type, WorldPosition place) => Spawn(type, place, null, default);
 
     /// <summary>Creates an entity, and sets one of its components. Returns its id, which is none if the region has no room for it.</summary>
     /// <param name="type">The name of a static, rigid or walking type.</param>
-    /// <param name="place">Its <see cref="Entity.Place"/>, within <see cref="RangeMetresMax"/>.</param>
+    /// <param name="place">Its <see cref="Entity.Place"/>, within <see cref="RangeMetresMax"/> and not behind a closed door.</param>
     /// <param name="component">The first value of a component that the type has.</param>
     public EntityId Spawn<TComponent>(string type, WorldPosition place, TComponent component)
         where TComponent : unmanaged
@@ -137,7 +141,20 @@ public abstract class GameContext
     /// <summary>Removes a static, rigid or walking entity.</summary>
     public abstract void Despawn();
 
-    /// <summary>Creates items out of nothing. A player carries them, even beyond the carry limit; any other entity puts them down as an item drop.</summary>
+    /// <summary>Restarts the time of <see cref="EntityType.ExpiresAfter"/>. Each change is logged, so do it rarely.</summary>
+    public abstract void RenewLifetime();
+
+    /// <summary>
+    /// In <see cref="GameBuilder.OnDisconnected"/>: keeps the player in the world and under the rules, so that it can fall, be found and be
+    /// hurt. That ends early if the player changes its server, or its server has a fault.
+    /// </summary>
+    /// <param name="time">At most five minutes.</param>
+    public abstract void Linger(TimeSpan time);
+
+    /// <summary>
+    /// Creates any number of items. A player carries them, even beyond the carry limit; any other entity puts them down. What finds no room
+    /// appears on the ground as soon as there is some.
+    /// </summary>
     public abstract void Give(ItemId item, uint units);
 
     /// <inheritdoc cref="Give(ItemId, uint)"/>
@@ -149,16 +166,16 @@ public abstract class GameContext
     /// <inheritdoc cref="Take(ItemId, uint)"/>
     public bool Take(string item, uint units) => Take(Content.ItemNamed(item).Id, units);
 
-    /// <summary>Puts down all that a player carries when the handler returns. What a full region has no room for stays with the player.</summary>
+    /// <summary>Puts down all that a player carries when the handler returns. It keeps what exceeds its share of the region.</summary>
     public abstract void DropInventory();
 
     /// <summary>
     /// Moves a player to any place on the planet, or onto the ground above it if it is in rock. Until the player arrives, it cannot act and no handler runs on
-    /// it. To another region that takes half a second or more.
+    /// it. To another region that takes half a second or more. After ten seconds it is given up; see <see cref="Arrival"/>.
     /// </summary>
     public abstract void Teleport(WorldPosition place);
 
-    /// <summary>Teleports a player to its spawn point.</summary>
+    /// <summary>Teleports a player to dry, open ground at or near its spawn point.</summary>
     public abstract void Respawn();
 
     /// <summary>Turns a walker towards a place. It keeps that direction and speed until it is told otherwise.</summary>

@@ -16,6 +16,7 @@ public sealed class GameDefinition
     private readonly Handler?[] _actions = new Handler?[NumberCount];
     private readonly Handler?[] _undelivered = new Handler?[NumberCount];
     private readonly Handler[][] _messages;
+    private readonly Handler[][] _playerEvents;
     private readonly HashSet<Layout> _layouts;
 
     /// <summary>Calls <see cref="IGame.Define"/> and checks the result.</summary>
@@ -32,6 +33,9 @@ public sealed class GameDefinition
         Content = declared.Items;
         Players = declared.Players;
         Handlers = declared.Handlers;
+        LootLifetime = declared.LootLifetime;
+        LitterLifetime = declared.LitterLifetime;
+        _playerEvents = [.. Enum.GetValues<PlayerEvent>().Select(kind => Handlers.Where(one => one.PlayerEvent == kind).ToArray())];
         _types = declared.Types.ToDictionary(type => type.Number);
         _typesByName = declared.Types.ToDictionary(type => type.Name, StringComparer.Ordinal);
         foreach (var (name, type) in declared.Structures)
@@ -63,6 +67,10 @@ public sealed class GameDefinition
 
     internal IReadOnlyList<Handler> Handlers { get; }
 
+    internal TimeSpan? LootLifetime { get; }
+
+    internal TimeSpan? LitterLifetime { get; }
+
     /// <summary>Whether a structure or a rigid entity has a system.</summary>
     internal bool HasBodySystems { get; }
 
@@ -88,6 +96,8 @@ public sealed class GameDefinition
     internal Handler? ActionOf(byte number) => _actions[number];
 
     internal ReadOnlySpan<Handler> ReceiversOf(byte message) => _messages[message];
+
+    internal ReadOnlySpan<Handler> HandlersOf(PlayerEvent kind) => _playerEvents[(int)kind];
 
     internal Handler? UndeliveredOf(byte message) => _undelivered[message];
 
@@ -125,12 +135,13 @@ public sealed class GameDefinition
     {
         var size = type.Components.Sum(component => ComponentBlock.HeaderSize + component.Size);
         var limit = type == Players ? ComponentBlock.PlayerBytesMax : ComponentBlock.EntityBytesMax;
+        limit -= type.Lifetime is null ? 0 : Expiry.Size;
         if (size > limit)
             throw new InvalidOperationException($"The components of '{type.Name}' take {size} bytes, counting 2 more for each: the limit is {limit}.");
         if (type != Players && type.Components.FirstOrDefault(component => component.Seen == Seen.BySelf) is { } hidden)
             throw new InvalidOperationException($"'{type.Name}' has the component {hidden.Name}, but Seen.BySelf is only for players.");
 
-        type.Systems = [.. Handlers.Where(handler => handler.Event is null && type.Has(handler.Component!))];
+        type.Systems = [.. Handlers.Where(handler => handler.Ticks > 0 && type.Has(handler.Component!))];
         foreach (var component in type.Components)
             _seen[component.Number] = component.Seen;
     }

@@ -17,9 +17,23 @@ internal sealed record Handler(string Name, Action<GameContext> Run)
     /// <summary>The action or message that it handles; null for a system.</summary>
     public Layout? Event { get; init; }
 
+    /// <summary>What it runs for, if that is neither a system nor an <see cref="Event"/>.</summary>
+    public PlayerEvent? PlayerEvent { get; init; }
+
     /// <summary>The period of a system.</summary>
     public uint Ticks { get; init; }
 
     /// <summary>Whether it runs for a message that was not delivered.</summary>
     public bool IsForUndelivered { get; init; }
+}
+
+/// <summary>What the mesh tells or asks a game about a player.</summary>
+internal enum PlayerEvent
+{
+    Landed,
+    Teleported,
+    Disconnected,
+
+    /// <summary>A question. Its handlers only refuse or agree, and change nothing.</summary>
+    ReturnsToSpawn,
 }

@@ -60,7 +60,7 @@ internal sealed class Layout
     public static Layout Of<T>(string role)
         where T : unmanaged
     {
-        var layout = Cache<T>.Layout ??= new Layout(typeof(T), Unsafe.SizeOf<T>());
+        var layout = LazyInitializer.EnsureInitialized(ref Cache<T>.Layout, static () => new Layout(typeof(T), Unsafe.SizeOf<T>()));
         return layout.Role == role ? layout : throw layout.Wrong($"cannot be used as {role}: it is marked as {layout.Role}");
     }
 

@@ -1,6 +1,6 @@
 namespace Aspire.Hosting;
 
-/// <summary>What a service may do with its API key. Each role includes those before it.</summary>
+/// <summary>What a service may do with its API key. Admin includes Operator, which includes the other two.</summary>
 public enum MeshRole
 {
     /// <summary>Reads the state of the mesh.</summary>
@@ -11,4 +11,7 @@ public enum MeshRole
 
     /// <summary>Manages keys, activates a game and reads the audit log.</summary>
     Admin,
+
+    /// <summary>Grants items and reads grants, and nothing else.</summary>
+    Shop,
 }

@@ -39,6 +39,7 @@ public sealed class Simulation
     private readonly TransferProtocol _transfers;
     private readonly BackupProtocol _backups;
     private readonly GhostExchange _ghosts;
+    private readonly EntityLists _entityLists;
     private readonly EntityCopies _entities;
     private readonly KnownStructures _structures;
     private readonly SnapshotStage _snapshots;
@@ -63,7 +64,8 @@ public sealed class Simulation
     private readonly GroundFeeds _feeds;
     private readonly TerrainPaging _paging;
     private readonly GroundStage _ground;
-    private readonly ActionStage _actions;
+    private readonly InputStage _inputs;
+    private readonly IdleSeats _idleSeats;
     private readonly Errands _errands;
     private readonly TerrainStage _terrain;
     private readonly DirectivePoll _directives;
@@ -85,8 +87,10 @@ public sealed class Simulation
         _backups = new BackupProtocol(_world);
         _ghosts = new GhostExchange(_world);
         _world.Left += _ghosts.Keep;
-        _entities = new EntityCopies(_world);
-        _snapshots = new SnapshotStage(_world, _ghosts, _entities);
+        var vicinity = new Vicinity(_world, _ghosts);
+        _entityLists = new EntityLists(_world);
+        _entities = new EntityCopies(_world, _entityLists, vicinity);
+        _snapshots = new SnapshotStage(_world, _ghosts, _entities, vicinity);
         _saves = new SaveSchedule(_world);
         _checkpointRequests = new CheckpointRequests(_world, _saves);
         _database = new DatabaseWatch(_world, _saves);
@@ -109,7 +113,7 @@ public sealed class Simulation
         _access = new Access(_world);
         var networks = new MachineNetworks(_world, _structures, _access);
         var links = new BorderLinks(_world, _structures, networks);
-        _bases = new BaseStage(_world, networks, links, _ghosts);
+        _bases = new BaseStage(_world, networks, links, _ghosts, vicinity);
         _strays = new StrayStructures(_world, networks);
         _piles = new DropPiles(_world);
         var surroundings = new Surroundings(_world, _ghosts, _entities);
@@ -117,9 +121,14 @@ public sealed class Simulation
         _game = new GameStage(_world, surroundings, messages, _access);
         var structureActions = new StructureActions(_world, networks, links, _access);
         var construction = new Construction(_world, _structures, networks, _access);
-        _actions = new ActionStage(_world, edits, _errands, _entities, new Trades(_world, _ghosts, _errands), structureActions, construction, _piles, _game);
+        var trades = new Trades(_world, _ghosts, _errands, _chat.Filters);
+        var actions = new ActionStage(_world, edits, _errands, _entities, trades, structureActions, construction, _piles, _game);
+        _inputs = new InputStage(_world, actions, _game);
+        _idleSeats = new IdleSeats(_world, _sessions);
+        var openGround = new OpenGround(_world);
+        var entrances = new Entrances(_world, _structures, _access, openGround);
         var relay = new TransferRelay(_world);
-        _teleports = new Teleports(_world, _structures);
+        _teleports = new Teleports(_world, openGround, _game, _chat);
         _transferLinks = new TransferLinks(_world, relay);
         _transfers = new TransferProtocol(_world, _errands, links, messages, _teleports, relay, _saves.Join);
         _terrain = new TerrainStage(_world, terrain);
@@ -127,12 +136,14 @@ public sealed class Simulation
         _board = new StatusBoard(_world, _sessions, _backups, _handOver, _handOvers, _migrationTarget, relay, _transferLinks);
         _stages =
         [
-            _isolation.Step, _loading.Step, _structures.Step, BeginRegions, _paging.Step, _access.Step, _teleports.Step,
+            _isolation.Step, _loading.Step, _structures.Step, BeginRegions, _paging.Step, _access.Step,
+            new Absences(_world, _game).Step, _idleSeats.Step, entrances.Step, _teleports.Step,
             ApplyInputs, _bases.Step, _strays.Step, _piles.Step, MoveBodies, _game.Step, _errands.Step, _transfers.Step,
             _handOver.Step, _saves.Step, _checkpointRequests.Step, _database.Step, _directives.Step,
 
             // The log leaves before anything that acknowledges it, and a handover follows the last snapshots.
-            _backups.Flush, NoteSafeStates, _transfers.SendDurableCloses, _ghosts.Step, _entities.Step, _feeds.Step, _sessions.Step,
+            _backups.Flush, NoteSafeStates, _transfers.SendDurableCloses, _ghosts.Step, _entityLists.Step,
+            _entities.Step, _feeds.Step, _sessions.Step,
             SendSnapshots, _ground.Step, _terrain.Step, _migrationTarget.Step, _migrationSource.Step, FollowMap, _board.Step,
         ];
     }
@@ -234,7 +245,7 @@ public sealed class Simulation
         _backups.PeerUp(peer);
         _feeds.PeerUp(peer);
         _ghosts.PeerUp();
-        _entities.PeerUp();
+        _entityLists.PeerUp();
     }
 
     /// <summary>Before a tick: the bytes that a link has not sent yet. Copies to replicas wait for a slow link.</summary>
@@ -295,7 +306,10 @@ public sealed class Simulation
                 _ghosts.OnComponents(frame);
                 break;
             case PeerFrameKind.Entities:
-                _entities.OnFrame(frame);
+                _entities.OnFrame(peer, frame);
+                break;
+            case PeerFrameKind.EntitiesConfirmed:
+                _entityLists.OnConfirmed(peer, frame);
                 break;
             case PeerFrameKind.Errand or PeerFrameKind.ErrandAnswer:
                 _errands.OnFrame(peer, frame);
@@ -376,6 +390,9 @@ public sealed class Simulation
 
     /// <summary>An operator puts a player out. All servers are told: whichever has it, or gets it in the next seconds, saves it and lets it go.</summary>
     public void Kick(PlayerId player) => _sessions.Kick(player);
+
+    /// <summary>The login queue is so many seats short. Idle players give theirs up.</summary>
+    public void FreeSeats(int seats) => _idleSeats.Free(seats);
 
     /// <summary>The journal began a file: from now on it takes every region's log, beginning with everything.</summary>
     public void JournalBegun()
@@ -458,7 +475,7 @@ public sealed class Simulation
         foreach (var region in _world.Regions)
         {
             if (region.IsAuthoritative)
-                InputStage.Step(region, _world, _actions);
+                _inputs.Step(region);
         }
     }
 
@@ -480,6 +497,7 @@ public sealed class Simulation
         _backups.FollowMap();
         _transfers.ForgetReplacedSources();
         _ghosts.FollowMap();
+        _entityLists.FollowMap();
         _entities.FollowMap();
         _feeds.FollowMap();
         _copies.FollowMap();

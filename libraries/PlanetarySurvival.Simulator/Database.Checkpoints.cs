@@ -53,7 +53,7 @@ internal sealed partial class Database : ICheckpointTables
         {
             if (_players[player.Player].Epoch <= player.Epoch)
                 _players[player.Player] = new PlayerRow(player.Epoch, player.Session, player.Region, player.Place, player.Inventory, player.Progress,
-                    player.Extension, player.Online);
+                    player.Extension, player.Online, player.Flight);
             else if (ReferenceEquals(of, group[0]))
                 stale.Add(player.Player);
         }

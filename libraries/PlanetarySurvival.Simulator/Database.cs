@@ -171,6 +171,7 @@ internal sealed partial class Database(Timeline time, Observer observer, Rule wi
             load.Connection, load.Player, load.Session, outcome, row.Epoch, region, row.Place, row.Inventory, row.Progress)
         {
             Extension = row.Extension,
+            Flight = row.Flight,
         };
     }
 
@@ -237,5 +238,5 @@ internal sealed partial class Database(Timeline time, Observer observer, Rule wi
 
     internal sealed record PlayerRow(
         ulong Epoch, ulong Session, RegionId Cell, WorldPosition Place, Inventory Inventory, Progress Progress = default,
-        PlayerExtension Extension = default, bool IsOnline = false);
+        PlayerExtension Extension = default, bool IsOnline = false, Flight Flight = default);
 }

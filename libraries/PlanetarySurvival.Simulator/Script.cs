@@ -19,6 +19,8 @@ internal class Script(bool hasDisks, TerrainOptions terrain)
 
     public TerrainOptions Terrain => terrain;
 
+    public SimulationOptions Options { get; init; } = new();
+
     /// <summary>Whether the servers keep journals.</summary>
     public bool HasDisks => hasDisks;
 

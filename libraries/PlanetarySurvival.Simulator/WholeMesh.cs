@@ -208,7 +208,7 @@ internal sealed partial class WholeMesh
 
     /// <summary>Snapshots get the least bandwidth allowed: encoding and decoding them is otherwise a third of a run.</summary>
     public SimulationOptions OptionsOf(string server) => IsMeasured ? new() { PlayersPerServerMax = MeasuredPlayersPerServerMax }
-        : Script is not null ? new()
+        : Script is not null ? Script.Options
         : new() { LingerSeconds = _lingerSeconds, PlayersPerServerMax = PlayerLimits.GetValueOrDefault(server, 50), SnapshotBytesPerSecondMax = 8_000 };
 
     /// <summary>Most servers have the default lease. In every third seed, their leases differ.</summary>

@@ -18,6 +18,7 @@ public static class Crawlers
     public const int BiteDamage = 8;
 
     private const double ScentMetres = 45;
+    private const double FightMetres = 10;
     private const double BiteMetres = 1.8;
     private const long BiteMilliseconds = 1500;
 
@@ -29,7 +30,7 @@ public static class Crawlers
 
     public static void Define(GameBuilder game)
     {
-        game.Walker(1, Type).With<Hunter>().With<Health>();
+        game.Walker(1, Type).With<Hunter>().With<Health>().ExpiresAfter(TimeSpan.FromMilliseconds(2 * PatienceMilliseconds));
         game.Every<Hunter>(ticks: 9, Hunt);
 
         // Only players have Deaths, so this runs once for each of them.
@@ -40,6 +41,18 @@ public static class Crawlers
     {
         c.Give("chitin", (uint)(1 + c.Random(2)));
         c.Despawn();
+    }
+
+    /// <summary>Whether a crawler is close to the handler's player, with nothing between them.</summary>
+    public static bool AreAttacking(GameContext c)
+    {
+        foreach (var crawler in c.Near<Hunter>(FightMetres))
+        {
+            if (c.Sees(crawler))
+                return !IsSafe(c, c.Self);
+        }
+
+        return false;
     }
 
     private static void Attract(GameContext c, ref Deaths _)
@@ -59,8 +72,13 @@ public static class Crawlers
             return;
         }
 
-        // Rounded to minutes, because each change of a component is logged.
-        hunter.LastPreyAt = c.Now - c.Now % 60_000;
+        // Only once a minute, because each change of a component is logged.
+        if (c.Now - hunter.LastPreyAt > 60_000)
+        {
+            hunter.LastPreyAt = c.Now;
+            c.RenewLifetime();
+        }
+
         if (prey.Metres > BiteMetres || !c.Sees(prey))
         {
             Chase(c, prey);
@@ -84,7 +102,7 @@ public static class Crawlers
             c.Jump();
     }
 
-    // A crawler sleeps while nobody is near. If its prey has been gone for long when it wakes, it leaves.
+    // A crawler without prey leaves. One that sleeps, because nobody is near, runs no system and expires instead.
     private static void Wait(GameContext c, ref Hunter hunter)
     {
         c.Stop();

@@ -3,10 +3,6 @@ using PlanetarySurvival.Game;
 
 namespace PlanetarySurvival.Samples;
 
-/// <summary>How fast a player was falling when it was last seen in the air, in m/s.</summary>
-[Component(4, Seen.Never)]
-public record struct Fall(float Speed);
-
 /// <summary>Landing too fast hurts. Water and the jetpack break a fall.</summary>
 public static class Falling
 {
@@ -16,18 +12,13 @@ public static class Falling
     /// <summary>That makes a fall of 30 m deadly.</summary>
     private const float DamagePerSpeed = 8.5f;
 
-    public static void Define(GameBuilder game)
-    {
-        game.Players.With<Fall>();
-        game.Every<Fall>(ticks: 3, Land);
-    }
+    public static void Define(GameBuilder game) => game.OnLanded(Land);
 
-    private static void Land(GameContext c, ref Fall fall)
+    public static bool IsFalling(GameContext c) => -Vector3.Dot(c.Velocity, c.Up) > SafeSpeed;
+
+    private static void Land(GameContext c, float speed)
     {
-        var impact = fall.Speed;
-        var speed = -Vector3.Dot(c.Velocity, c.Up);
-        fall.Speed = c.IsOnGround || c.WaterDepthMetres > 1 || speed <= SafeSpeed ? 0 : speed;
-        if (c.IsOnGround && impact > SafeSpeed)
-            Injuries.Suffer(c, (int)((impact - SafeSpeed) * DamagePerSpeed), Harm.Fall);
+        if (speed > SafeSpeed && c.WaterDepthMetres <= 1)
+            Injuries.Suffer(c, (int)((speed - SafeSpeed) * DamagePerSpeed), Harm.Fall);
     }
 }

@@ -65,7 +65,6 @@ public static class Injuries
     {
         c.Get<Health>() = default;
         c.Get<Breath>() = default;
-        c.Get<Fall>() = default;
         c.Get<Deaths>() = new Deaths(c.Get<Deaths>().Count + 1, cause);
         c.DropInventory();
         c.Respawn();

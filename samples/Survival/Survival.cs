@@ -13,12 +13,16 @@ public sealed class Survival : IGame
 
     public void Define(GameBuilder game)
     {
+        // Worlds have stored a component 4, so that number cannot be used again.
         game.Content("items.json");
+        game.LootExpiresAfter(TimeSpan.FromHours(6));
+        game.LitterExpiresAfter(TimeSpan.FromDays(3));
         Injuries.Define(game);
         Drowning.Define(game);
         Falling.Define(game);
         Crawlers.Define(game);
         Fighting.Define(game);
         Doors.Define(game);
+        Fleeing.Define(game);
     }
 }

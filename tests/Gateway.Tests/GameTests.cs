@@ -92,6 +92,9 @@ public sealed class GameTests(GatewayFixture fixture) : IClassFixture<GatewayFix
     [InlineData("k", """{"items":{"brick":4294967297}}""", "1 to 1000000 units")]
     [InlineData("k", """{"items":{"bri\u0000ck":1}}""", "item names")]
     [InlineData("k", """{"items":{}}""", "1 to 32 item names")]
+    [InlineData("k", """{"items":{"brick":"10"}}""", "'brick' in 'items' must appear once and be a whole number, without quotes")]
+    [InlineData("k", """{"items":{"Magic hat":10.0}}""", "'Magic hat' in 'items' must")]
+    [InlineData("k", """{"items":{"brick":1000000,"Brick":1}}""", "'brick' add up to more than 1000000")]
     [InlineData("a%20b", Bricks, "The key must have")]
     public async Task An_invalid_grant_is_refused_with_its_cause(string key, string body, string cause) =>
         await AssertRefusedAsync(MailOf(await NewPlayerAsync(), key), body, 400, cause);
@@ -106,6 +109,86 @@ public sealed class GameTests(GatewayFixture fixture) : IClassFixture<GatewayFix
         using var activation = await deployed.SendAsync(HttpMethod.Put, Game, new { game = "Survival" }, await KeyAsync(OperatorRole.Operator));
 
         Assert.Equal((403, 403), ((int)grant.StatusCode, (int)activation.StatusCode));
+    }
+
+    [Fact]
+    public async Task A_shops_key_grants_beyond_the_limit_of_its_address_and_can_do_nothing_else()
+    {
+        var (name, key) = (await NewPlayerAsync(), await KeyAsync(OperatorRole.Shop));
+        await using var gateway = await GatewayUnderTest.StartAsync(fixture.Mesh, fixture.Database, new Dictionary<string, string>
+        {
+            ["DOTNET_ENVIRONMENT"] = "Production",
+            ["ASPNETCORE_ENVIRONMENT"] = "Production",
+            ["RateLimits__AddressRequestsPerMinute"] = "1",
+        });
+
+        for (var order = 0; order < 5; order++)
+            Assert.Equal(201, await StatusAsync(HttpMethod.Put, MailOf(name, $"{order}")));
+        Assert.Equal(403, await StatusAsync(HttpMethod.Put, $"/v1/admin/players/{name}/ban"));
+        foreach (var route in (string[])["/v1/mesh", "/v1/boundaries", "/v1/leaderboard", "/coordinator/v1/mesh/map", "/map", Game])
+            Assert.Equal((route, 403), (route, await StatusAsync(HttpMethod.Get, route)));
+
+        async Task<int> StatusAsync(HttpMethod method, string route)
+        {
+            using var answer = await gateway.SendAsync(method, route, method == HttpMethod.Put ? JsonNode.Parse(Bricks) : null, key);
+            return (int)answer.StatusCode;
+        }
+    }
+
+    [Fact]
+    public async Task A_repeated_order_reaches_neither_the_next_holder_of_the_name_nor_a_player_named_like_the_id()
+    {
+        var name = fixture.NewName();
+        var (id, _) = await fixture.Gateway.LogInAsync(name);
+        await fixture.Gateway.LogInAsync(id);
+        Assert.Equal<int[]>([201, 200, 200], await OrderAsync());
+
+        await using var database = NpgsqlDataSource.Create(fixture.Database);
+        Assert.True(await PlayerRows.TryDeleteAsync(database, Convert.ToInt64(id, 16), default));
+        await fixture.Gateway.LogInAsync(name);
+
+        Assert.Equal<int[]>([404, 410, 410], await OrderAsync());
+        Assert.Equal(201, (await SendAsync(HttpMethod.Put, MailOf(name, "2"), Bricks)).Status);
+
+        async Task<int[]> OrderAsync() => [await ToAsync($"id:{id}"), await ToAsync(id.ToUpperInvariant()), await ToAsync(name)];
+
+        async Task<int> ToAsync(string player) => (await SendAsync(HttpMethod.Put, MailOf(player, "1"), Bricks)).Status;
+    }
+
+    [Fact]
+    public async Task Odd_names_that_a_world_has_stored_can_be_granted()
+    {
+        var body = $$$"""{"items":{"wool ":1,"{{{new string('a', 300)}}}":2}}""";
+        await fixture.ExecuteAsync($"INSERT INTO world_content VALUES ('item', 256, 'wool '), ('item', 257, '{new string('a', 300)}')");
+
+        Assert.Equal(201, (await SendAsync(HttpMethod.Put, MailOf(await NewPlayerAsync(), "k"), body)).Status);
+    }
+
+    [Fact]
+    public async Task A_retention_spares_waiting_mail_and_a_key_in_use_is_warned_of_before_it_expires()
+    {
+        var (player, _) = await fixture.Gateway.LogInAsync(fixture.NewName());
+        var id = Convert.ToInt64(player, 16);
+        await fixture.SaveAsync(player, Mesh.FakeMesh.RegionIds[0]);
+        await fixture.ExecuteAsync($"""
+            INSERT INTO player_mail VALUES ({id}, 1, 'delivered', '', '2020-01-01'), ({id}, 2, 'waiting', '', '2020-01-01');
+            UPDATE players SET mail_number = 1 WHERE player = {id};
+            INSERT INTO audit_log VALUES ('{Guid.NewGuid()}', '2020-01-01', 'old', '', '')
+            """);
+        await SendAsync(HttpMethod.Put, MailOf(player, "a"), Bricks);
+        Assert.Equal("delivered waiting a", await KeysAsync());
+
+        Dictionary<string, string> settings = new() { ["Retention__MailDays"] = "30", ["Retention__AuditLogDays"] = "30" };
+        await using var gateway = await GatewayUnderTest.StartAsync(fixture.Mesh, fixture.Database, settings);
+        using var answer = await gateway.SendAsync(HttpMethod.Put, MailOf(player, "b"), JsonNode.Parse(Bricks), _key);
+        await Wait.UntilAsync(async () => await fixture.ExecuteAsync("SELECT 1 FROM audit_log WHERE who = 'old'") is null, "the deletion");
+
+        Assert.Equal("waiting a b", await KeysAsync());
+        Assert.Equal(2L, await fixture.ExecuteAsync($"SELECT count(*) FROM audit_log WHERE did = 'give {player}'"));
+        Assert.Contains($"The API key {ApiKey.IdOf(_key)} (Admin of a test) is in use", gateway.Output);
+
+        Task<object?> KeysAsync() =>
+            fixture.ExecuteAsync($"SELECT string_agg(mail_key, ' ' ORDER BY number) FROM player_mail WHERE player = {id}");
     }
 
     private static string MailOf(string name, string key) => $"/v1/admin/players/{name}/mail/{key}";

@@ -27,7 +27,7 @@ public sealed class TypedRequestsTests(GatewayFixture fixture) : IClassFixture<G
     [InlineData("players/x/ban", """{"reason":"x","until":"2099-01-01","until":null}""", "'until' must appear once")]
     [InlineData("players/x/ban", "{'reason':'x'}", "not valid JSON at line 1, byte 2")]
     [InlineData("players/x/kick", """{"reason":"x","until":"2099-01-01"}""", "'until' applies only to a ban")]
-    [InlineData("keys", """{"name":"x","role":"service, operator"}""", "'role' must be service, operator or admin")]
+    [InlineData("keys", """{"name":"x","role":"service, operator"}""", "'role' must be service, operator, admin or shop")]
     [InlineData("keys", """{"name":"x","role":"admin","days":"7"}""", "'days' must appear once and be a whole number")]
     [InlineData("keys", """{"name":"x","role":"admin","expires":7}""", "'expires' is unknown")]
     public async Task A_field_that_would_be_misread_is_named(string path, string body, string reason)

@@ -31,7 +31,7 @@ public sealed class TypedArgumentsTests(BackedUpWorld world) : IClassFixture<Bac
     [Theory]
     [InlineData("--node-price must be a number", "capacity", "--node-price", "1,250")]
     [InlineData("--players must be a whole number", "capacity", "--players", "1.5")]
-    [InlineData("--role must be service, operator or admin", "key", "create", "Ada", "--role", "7", "--database", Nowhere)]
+    [InlineData("--role must be service, operator, admin or shop", "key", "create", "Ada", "--role", "7", "--database", Nowhere)]
     [InlineData("--role must be", "key", "create", "Ada", "--role", "service,operator", "--database", Nowhere)]
     [InlineData("name must identify", "key", "create", "", "--role", "admin", "--database", Nowhere)]
     [InlineData("--keep-days must be a whole number from 0", "backup", "--to", "x", "--key-file", "x", "--keep-days", "-1", "--database", Nowhere)]

@@ -13,10 +13,10 @@ public static partial class CockroachSubset
     private static readonly HashSet<string> Functions =
     [
         "coalesce", "count", "encode", "gen_random_uuid", "generate_series", "greatest", "least", "length", "lower", "max", "md5", "min", "now",
-        "pg_is_in_recovery", "row_number", "substring", "sum", "unnest", "upper", "version",
+        "btrim", "pg_is_in_recovery", "row_number", "string_agg", "substring", "sum", "unnest", "upper", "version",
 
         "all", "and", "any", "as", "by", "check", "conflict", "else", "exists", "from", "in", "key", "not", "on", "or", "over", "select", "set", "then",
-        "unique", "using", "values", "when", "where",
+        "lateral", "unique", "using", "values", "when", "where",
     ];
 
     /// <summary>Words before a name whose brackets hold columns.</summary>

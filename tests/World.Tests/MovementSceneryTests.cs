@@ -33,7 +33,7 @@ public class MovementSceneryTests
             Assert.True(depth < 0, $"{what}: {depth:0.000} m of rock {height:0.0} m above the feet");
         }
 
-        var clearance = Capsule.Clearance(new Solids(walker.Field, default), feet, up);
+        var clearance = Capsule.Clearance(new Solids(walker.Field, null, default), feet, up);
         Assert.True(clearance > -0.05, $"{what}: {clearance:0.000} m");
     }
 

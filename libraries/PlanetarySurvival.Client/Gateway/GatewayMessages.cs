@@ -11,7 +11,7 @@ internal sealed record RefreshRequest(string Refresh);
 
 internal sealed record SessionAnswer(string? Token, DateTimeOffset Expires, string? Refresh, string? Name);
 
-internal sealed record ProofFields(string Provider, string Token, string? User);
+internal sealed record ProofFields(string Provider, string Token, string? User, string? App = null);
 
 internal sealed record SignInRequest(ProofFields Proof, string? Name, bool Create);
 

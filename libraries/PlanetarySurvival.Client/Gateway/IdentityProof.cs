@@ -5,7 +5,8 @@ namespace PlanetarySurvival.Client;
 /// <summary>What a platform gives the game to prove who the player is. Get a new one for each use.</summary>
 public sealed class IdentityProof
 {
-    private IdentityProof(string provider, string token, string? user = null) => Fields = new ProofFields(provider, token, user);
+    private IdentityProof(string provider, string token, string? user = null, string? app = null) =>
+        Fields = new ProofFields(provider, token, user, app);
 
     internal ProofFields Fields { get; }
 
@@ -17,4 +18,7 @@ public sealed class IdentityProof
 
     /// <summary>The id from Meta's <c>Users.GetLoggedInUser</c>, and the nonce from <c>Users.GetUserProof</c>.</summary>
     public static IdentityProof Meta(ulong userId, string nonce) => new("meta", nonce, userId.ToString(CultureInfo.InvariantCulture));
+
+    /// <summary>The same for a game that has several apps at Meta, such as one for Quest and one for Rift.</summary>
+    public static IdentityProof Meta(ulong userId, string nonce, ulong appId) => new("meta", nonce, $"{userId}", $"{appId}");
 }

@@ -349,7 +349,7 @@ internal sealed class Session : IDisposable
 
         if (deny == DenyReason.Left)
         {
-            End(ClientState.Left, ClientProblem.None);
+            End(ClientState.Left, new ClientProblem(ProblemReason.Idle, "The player was logged out for being idle while others waited."));
             return;
         }
 

@@ -40,9 +40,11 @@ internal sealed class TicketSearch(PlayerLogin login, GameClientOptions options)
 
     public void Begin(TimeSpan now)
     {
+        // A search that begins anew, as after a sleep, keeps its turn.
+        if (!Active)
+            _wanted = _wanted with { QueuePass = null };
         Stop();
         Active = true;
-        _wanted = _wanted with { QueuePass = null };
         (_begunAt, _nextAt, _tries, Problem, Hopeless) = (now, now, 0, ClientProblem.None, false);
     }
 

@@ -164,7 +164,7 @@ public enum DenyReason : byte
     /// <summary>The player's record could not be loaded or claimed. Request a new ticket from the gateway.</summary>
     Unavailable = 12,
 
-    /// <summary>The player asked to leave.</summary>
+    /// <summary>The player asked to leave, or was idle while others waited for a seat.</summary>
     Left = 13,
 
     /// <summary>The client exceeded the violation limit by sending inputs faster than real time, packet floods or malformed packets.</summary>

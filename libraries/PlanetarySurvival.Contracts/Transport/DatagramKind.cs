@@ -29,4 +29,6 @@ public enum DatagramKind : byte
 
     /// <summary>The same with an address-validation cookie, which the server sends to a new client address and the client returns from there.</summary>
     LiteNetCookie = 9,
+    /// <summary>A connection id (4) that a game server sends to the relay of a silent client, and that the relay sends back.</summary>
+    RelayProbe = 10,
 }

@@ -201,7 +201,8 @@ internal sealed class ActionStage(
         if (units == 0)
             return (ActionRefusal.NotCarried, default);
 
-        if (!piles.TryDrop(region, EntityRecord.AtRest(region.NextBody(), item, units, place, world.Content) with { DroppedBy = player.Id }, out var id))
+        var drop = EntityRecord.AtRest(region.NextBody(), item, units, place, world.Content).ExpiringAt(world.LitterExpiry);
+        if (!piles.TryDrop(region, drop with { DroppedBy = player.Id }, out var id))
             return (ActionRefusal.Full, default);
 
         player.Remove(item, units);
@@ -212,10 +213,14 @@ internal sealed class ActionStage(
     private ActionRefusal Reaches(Player player, in PlayerAction action, WorldPosition place)
     {
         var (origin, pose) = (player.Region.Origin, player.Pose.ToPose());
+
+        // An action on a place must not exempt a wall by naming it as its target.
+        var isOnPlace = action.Kind is PlayerActionKind.Dig or PlayerActionKind.Fill or PlayerActionKind.Drop or PlayerActionKind.Build;
+        var used = isOnPlace ? default : new BodyId(action.Target);
         return ToolRules.Check(pose, action.Hand, place.RelativeTo(origin), player.Body, player.Yaw, world.Field, origin) switch
         {
             ReachAnswer.Plausible => ToolRules.IsObstructed(
-                pose.Of(action.Hand).Position, place, player.Body, player.Yaw, origin, world.Structures, new BodyId(action.Target),
+                pose.Of(action.Hand).Position, place, player.Body, player.Yaw, origin, world.Structures, used,
                 wallsOnly: action.Kind is not (PlayerActionKind.Take or PlayerActionKind.Game)) ? ActionRefusal.Blocked : ActionRefusal.None,
             ReachAnswer.ToolBlocked => ActionRefusal.Blocked,
             _ => ActionRefusal.OutOfReach,

@@ -81,7 +81,12 @@ internal sealed class GroundEdits(ServerWorld world, GroundStage ground, GhostEx
         return Finish(region, ball, outcome);
     }
 
-    private bool IsBuiltOn(TerrainBrush ball) => structures.Any(structure => BuildRules.IsBuiltOn(structure.Body, ball));
+    private bool IsBuiltOn(TerrainBrush ball)
+    {
+        structures.Update();
+        return structures.Near(ball.From, ball.RadiusUnits / (double)WorldPosition.UnitsPerMetre + 2 * Structure.MetresMax)
+            .Exists(known => BuildRules.IsBuiltOn(known.Kind, known.Entity.Body, ball));
+    }
 
     /// <summary>False if there are too many to spare.</summary>
     private static bool TrySpare(in TerrainBrush ball, in TerrainBrush capsule, Span<TerrainBrush> spared, ref int count)

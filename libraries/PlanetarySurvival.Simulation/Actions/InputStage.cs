@@ -1,7 +1,11 @@
 using System.Numerics;
 using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Game;
+using PlanetarySurvival.Simulation.Rules;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.World;
+using PlanetarySurvival.World.Movement;
 
 namespace PlanetarySurvival.Simulation.Actions;
 
@@ -9,7 +13,7 @@ namespace PlanetarySurvival.Simulation.Actions;
 /// Does what clients asked for: one input is one step of the player, in order, exactly once. How many a tick takes is the queue's answer
 /// (<see cref="InputQueue"/>); that no client makes more of them than time passes, the budget's (<see cref="TimeBudget"/>).
 /// </summary>
-internal static class InputStage
+internal sealed class InputStage(ServerWorld world, ActionStage actions, GameStage game)
 {
     /// <summary>How far a player gets beyond its region while no neighbour takes it over: the wall, in metres beyond the hysteresis.</summary>
     private const float WallMetres = 4;
@@ -17,7 +21,12 @@ internal static class InputStage
     /// <summary>Packets that acknowledge a snapshot older than half a second have waited in a queue, where more inputs are waiting behind them.</summary>
     private const uint RoundTripTicksMax = 45;
 
-    public static void Step(OwnedRegion region, ServerWorld world, ActionStage actions)
+    /// <summary>A client predicts so many inputs ahead. A body that is further behind moves without them, so that nobody hovers.</summary>
+    private const int HoverTicksMax = ProtocolLimits.InputsOutstandingMax;
+
+    private const float LandingSpeedMin = 1;
+
+    public void Step(OwnedRegion region)
     {
         foreach (var player in region.Players)
         {
@@ -26,13 +35,13 @@ internal static class InputStage
 
             // A client ignores the answers of a server that has not welcomed it.
             if (player is { IsFrozen: false } and not { ArrivalUnconfirmed: true, Client.Welcomed: false } && !region.Paging.PagedOut.IsNear(player.Place))
-                Step(player, region, world, actions);
+                Step(player, region);
         }
     }
 
-    private static void Step(Player player, OwnedRegion region, ServerWorld world, ActionStage actions)
+    private void Step(Player player, OwnedRegion region)
     {
-        if (world.HeldPlayers.Contains(player.Id))
+        if (world.HeldPlayers.Contains(player.Id) || player.Entrance != Entrance.Checked || player.Landing is not null)
             return;
 
         using var visit = world.Trail.Enter(region.Id, player.Id);
@@ -46,15 +55,39 @@ internal static class InputStage
         var isCaughtUp = player.Inputs.Waiting == 1 && world.Tick - player.Client?.Seen.Tick <= RoundTripTicksMax;
         if (!player.Time.TrySpend(due, isCaughtUp))
             world.Refuse(player, Refusal.InputTooSoon);
+        var attendance = player.Attendance;
+        attendance.TicksBehind = attendance.PausedTick is null ? Math.Min(attendance.TicksBehind + 1, HoverTicksMax) : 0;
+        if (due == 0 && (player.Client is null ? attendance.ExposedUntilTick is not null : attendance.TicksBehind == HoverTicksMax))
+            Drift(player, region);
         for (; due > 0; due--)
-            Apply(player, player.Inputs.Take(), region, world, actions);
+            Apply(player, player.Inputs.Take(), region);
     }
 
-    private static void Apply(Player player, in PlayerInput input, OwnedRegion region, ServerWorld world, ActionStage actions)
+    private void Apply(Player player, in PlayerInput input, OwnedRegion region)
     {
         var before = player.Body;
         PlayerStep.Apply(
             ref player.Body, ref player.Inventory, ref player.Progress, input, world.Field, region.Origin, world.Structures, world.Content, player.CountedBag);
+        player.Yaw = input.Yaw;
+        player.Attendance.NoteInput(input, player.Body.Flags, world.Tick);
+        Moved(player, before, region);
+        if (input.Action.Kind != PlayerActionKind.None)
+            actions.Apply(player, input.Action);
+    }
+
+    // One that stands is left exactly as it is, so its client's prediction still holds when the inputs come after all.
+    private void Drift(Player player, OwnedRegion region)
+    {
+        var before = player.Body;
+        BodyMovement.Move(ref player.Body, default, world.Field, world.Structures, region.Origin);
+        if ((before.Flags & player.Body.Flags & BodyFlags.OnGround) != 0)
+            player.Body = before;
+        else
+            Moved(player, before, region);
+    }
+
+    private void Moved(Player player, in PlayerBody before, OwnedRegion region)
+    {
         if (IsBeyond(player.Body.Position, region.Id.EdgeMetres, Math.Max(world.Options.TransferHysteresisMetres, player.LeewayMetres) + WallMetres))
         {
             player.Body = player.Body with { Position = before.Position, Velocity = Vector3.Zero };
@@ -63,11 +96,11 @@ internal static class InputStage
             player.WasStoppedAtBoundary = true;
         }
 
-        player.Yaw = input.Yaw;
         player.Changed = true;
         player.Unsaved = true;
-        if (input.Action.Kind != PlayerActionKind.None)
-            actions.Apply(player, input.Action);
+        if ((player.Body.Flags & ~before.Flags & BodyFlags.OnGround) != 0 &&
+            -Vector3.Dot(before.Velocity, Vector3.Normalize(player.Place.RelativeTo(default))) is >= LandingSpeedMin and var speed)
+            game.Raise(player, new Trigger { Event = PlayerEvent.Landed, LandingSpeed = speed });
     }
 
     private static bool IsBeyond(Vector3 position, float edge, float wall)

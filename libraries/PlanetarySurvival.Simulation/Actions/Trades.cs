@@ -2,6 +2,7 @@ using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Simulation.Borders;
+using PlanetarySurvival.Simulation.Chat;
 using PlanetarySurvival.Simulation.State;
 
 namespace PlanetarySurvival.Simulation.Actions;
@@ -10,7 +11,7 @@ namespace PlanetarySurvival.Simulation.Actions;
 /// What players give each other. Both belong to one region when it happens, and their new states go into its log in the same tick, so that no crash comes
 /// between them. Of two players with a face between them, one goes over first.
 /// </summary>
-internal sealed class Trades(ServerWorld world, GhostExchange ghosts, Errands errands)
+internal sealed class Trades(ServerWorld world, GhostExchange ghosts, Errands errands, ChatFilters filters)
 {
     /// <summary>
     /// From feet to feet. Of two who are so near, each in its own region, one is at most 1.8 m (this by the root of 2) from the other's region, also where
@@ -18,6 +19,7 @@ internal sealed class Trades(ServerWorld world, GhostExchange ghosts, Errands er
     /// </summary>
     private const double ReachMetres = 2.5;
 
+    private const double HandMetres = 1.2;
     private const uint OfferTicks = 10 * ProtocolLimits.TickRate;
 
     /// <summary>Gives at once, accepts what the other player offered, or offers. The caller logs the player's own new state.</summary>
@@ -36,12 +38,17 @@ internal sealed class Trades(ServerWorld world, GhostExchange ghosts, Errands er
             return ActionRefusal.Gone;
         if (player.Place.DistanceMetres(place) > ReachMetres)
             return ActionRefusal.OutOfReach;
+        if (filters.Of(id)?.Blocked.Contains(player.Id) == true ||
+            world.Structures.IsWallBetween(Vertical.Above(player.Place, HandMetres), Vertical.Above(place, HandMetres)))
+            return ActionRefusal.Blocked;
         if (region != player.Region.Id)
             return Meet(player, action, region, place);
 
         // One may be somewhere else already, or not safely here yet; then nobody may hear of it.
         if (other is not { IsFrozen: false, IsVisible: true } || !player.IsVisible)
             return ActionRefusal.Elsewhere;
+        if (other.Client is { } client && !filters.IsReady(client))
+            return ActionRefusal.TooSoon;
         if ((given.Id.IsInBag || asked.Id.IsInBag) && !other.SeesGame)
             return ActionRefusal.Impossible;
         if (asked.Size == 0 || IsAccepted(other.Offer, player, given, asked))

@@ -19,7 +19,7 @@ internal sealed class DropPiles(ServerWorld world)
     public bool TryDrop(OwnedRegion region, in EntityRecord drop, out BodyId id)
     {
         id = drop.Body.Id;
-        return TryMerge(region, drop, ref id) || (region.Entities.IsWithinShare(drop, world.Options) && region.Entities.Add(drop) == BodyRefusal.None);
+        return TryMerge(region, drop, ref id) || region.Entities.TryAddLitter(drop, world.Options);
     }
 
     /// <summary>In each crowded region with players, tries to merge one item drop. That clears litter which has no owner and thus no share.</summary>
@@ -42,12 +42,11 @@ internal sealed class DropPiles(ServerWorld world)
         // No pile is larger than what one action can drop.
         var room = (long)byte.MaxValue * drop.Item.UnitsPerSize - drop.Units;
         var place = drop.Body.Place;
-        for (var row = 0; row < region.Entities.FreeCount && room > 0; row++)
+        for (var row = 0; room > 0 && (row = region.Entities.NextFreeNear(row, place, MergeMetres)) >= 0; row++)
         {
             var pile = region.Entities[row];
             if (!pile.IsDrop || pile.Item != drop.Item || pile.DroppedBy != drop.DroppedBy || pile.Units > room || pile.Body.Id == drop.Body.Id ||
-                pile.Body.Place.DistanceMetres(place) > MergeMetres || region.Transfers.IsLeaving(pile.Body.Id) ||
-                world.Structures.IsWallBetween(place, pile.Body.Place))
+                region.Transfers.IsLeaving(pile.Body.Id) || world.Structures.IsWallBetween(place, pile.Body.Place))
                 continue;
 
             var merged = Grown(pile, drop, region.NextBody());
@@ -66,7 +65,7 @@ internal sealed class DropPiles(ServerWorld world)
     {
         var (body, grown) = (pile.Body, EntityRecord.AtRest(id, pile.Item, pile.Units + drop.Units, pile.Body.Place, world.Content));
         var lift = 1 + (grown.Body.Shape.HalfY - body.Shape.HalfY) / body.Place.DistanceMetres(default);
-        return grown with
+        return grown.ExpiringAt(Math.Max(pile.ExpiresAt, drop.ExpiresAt)) with
         {
             Body = grown.Body with
             {

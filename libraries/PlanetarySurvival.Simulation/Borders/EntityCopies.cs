@@ -1,4 +1,4 @@
-using System.Runtime.InteropServices;
+using System.Diagnostics.CodeAnalysis;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
@@ -7,37 +7,23 @@ using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Simulation.Borders;
 
-/// <summary>
-/// Read-only copies of the entities near a border, for the servers on the other side: those that move or change 30 times a second, all when one came or went,
-/// and once a second.
-/// </summary>
-/// <remarks><code>
-/// offset  size  field
-///      0     1  Kind    12
-///      1     8  Region  the sender's
-///      9     8  Epoch
-///     17     1  All     1: the receiver forgets the others of this region
-///     18     n  Entities   see EntityFormat
-/// </code></remarks>
-internal sealed class EntityCopies(ServerWorld world)
+/// <summary>Read-only copies of the entities beyond this server's borders, from the neighbours' <see cref="EntityLists"/>.</summary>
+internal sealed class EntityCopies(ServerWorld world, EntityLists lists, Vicinity vicinity)
 {
-    private const uint TicksPerBatch = 3;
-    private const uint TicksPerList = ProtocolLimits.TickRate;
-    private const int HeaderSize = 18;
-
-    /// <summary>A longer list is split. Without a game none is, so released servers get whole lists.</summary>
-    private const int FrameBytesMax = 800_000;
-
     /// <summary>Copies kept; further ones are not taken in until some go.</summary>
-    private const int CopiesMax = 8 * RegionEntities.CountMax;
+    private const int CopiesMax = 32 * RegionEntities.CountMax;
 
-    /// <summary>A copy that is not repeated goes after three seconds.</summary>
-    private const uint CopyTicks = 3 * TicksPerList;
+    /// <summary>A region's copies go after three seconds without a list or a renewal.</summary>
+    private const uint CopyTicks = 3 * EntityLists.TicksPerList;
+
+    /// <summary>A shorter list is cheap to repeat.</summary>
+    private const int ConfirmedCountMin = 16;
 
     private readonly Dictionary<BodyId, EntityCopy> _copies = [];
-    private readonly Dictionary<(string Peer, RegionId Region), (ulong Ids, uint Tick, Deadline Deadline)> _told = [];
-    private readonly Dictionary<RegionId, ulong> _listedEpochs = [];
-    private readonly List<BodyId> _old = [];
+    private readonly Dictionary<RegionId, Listing> _listings = [];
+    private readonly HashSet<EntityCopy> _inVicinity = [];
+    private uint _vicinityVersion;
+    private uint _frame;
 
     /// <summary>What lies on the other side of our borders.</summary>
     public Dictionary<BodyId, EntityCopy>.ValueCollection Copies => _copies.Values;
@@ -46,188 +32,172 @@ internal sealed class EntityCopies(ServerWorld world)
     public uint StructuresChanged { get; private set; }
 
     /// <summary>Finds the copy of an entity.</summary>
-    public bool TryGet(BodyId id, out EntityCopy copy) => _copies.TryGetValue(id, out copy);
+    public bool TryGet(BodyId id, [NotNullWhen(true)] out EntityCopy? copy) => _copies.TryGetValue(id, out copy);
 
-    /// <summary>Whether the present owner of a region has sent all that is near.</summary>
-    public bool IsListed(RegionView region) => _listedEpochs.GetValueOrDefault(region.Region) == region.Epoch;
-
-    /// <summary>A link begins: what was sent on the last one may not have arrived.</summary>
-    public void PeerUp() => _told.Clear();
-
-    /// <summary>Forgets what was sent across borders that no longer exist.</summary>
-    public void FollowMap()
+    /// <summary>The copies that a client may see, and some more.</summary>
+    public HashSet<EntityCopy> InVicinity()
     {
-        foreach (var (peer, region) in _told.Keys)
+        if (_vicinityVersion == vicinity.Version)
+            return _inVicinity;
+
+        _vicinityVersion = vicinity.Version;
+        _inVicinity.Clear();
+        _inVicinity.EnsureCapacity(_copies.Count);
+        foreach (var copy in _copies.Values)
         {
-            if (world.Region(region)?.Borders.Any(border => border.Peer == peer) != true)
-                _told.Remove((peer, region));
+            if (vicinity.Contains(copy.Place))
+                _inVicinity.Add(copy);
         }
 
-        foreach (var region in _listedEpochs.Keys.Where(region => world.Map.Region(region) is null))
-            _listedEpochs.Remove(region);
+        return _inVicinity;
     }
+
+    /// <summary>Whether the present owner of a region has sent all that is near.</summary>
+    public bool IsListed(RegionView region) => _listings.GetValueOrDefault(region.Region)?.Epoch == region.Epoch;
 
     public void Step()
     {
-        if (world.Tick % TicksPerBatch != 0)
+        if (world.Tick % EntityLists.TicksPerBatch != 0)
             return;
 
-        foreach (var region in world.Regions)
+        _frame++;
+        foreach (var (region, listing) in _listings)
         {
-            foreach (var border in region.Borders)
-            {
-                if (region.IsAuthoritative && world.Peers.ContainsKey(border.Peer))
-                    Tell(region, border);
-            }
-
-            region.Entities.Changed.Clear();
+            if (listing.Copies.Count > 0 && (world.Tick - listing.Tick >= CopyTicks || world.Region(region) is not null))
+                ForgetOlder(listing);
         }
-
-        Forget(default, world.Tick - Math.Min(CopyTicks, world.Tick));
     }
 
-    public void OnFrame(ReadOnlySpan<byte> frame)
+    public void FollowMap()
+    {
+        foreach (var (region, listing) in _listings)
+        {
+            if (listing.Copies.Count == 0 && world.Map.Region(region) is null)
+                _listings.Remove(region);
+        }
+    }
+
+    public void OnFrame(string peer, ReadOnlySpan<byte> frame)
     {
         var reader = new WireReader(frame[1..]);
         var packed = reader.UInt64();
         var epoch = reader.UInt64();
         var isAll = reader.Byte() != 0;
-        if (reader.Failed || !RegionId.TryUnpack(packed, out var region) || !world.IsCurrent(region, epoch) || world.Region(region) is not null ||
-            reader.Remaining > FrameBytesMax)
+        if (reader.Failed || !RegionId.TryUnpack(packed, out var region) || !world.IsCurrent(region, epoch) ||
+            world.Region(region) is not null || reader.Remaining > EntityLists.FrameBytesMax)
             return;
 
-        // What is told now is newer than all of this region that is not.
+        var isRenewal = !isAll && reader.Remaining == 0;
+
+        if (!_listings.TryGetValue(region, out var listing))
+            _listings.Add(region, listing = new Listing());
+
+        var count = TakeAll(ref reader, region, listing);
         if (isAll)
-            Age(region);
-        while (reader.Remaining > 0 && !reader.Failed)
+        {
+            ForgetOlder(listing);
+            listing.Epoch = epoch;
+            listing.Count = count;
+        }
+
+        listing.Tick = world.Tick;
+        if ((isAll || isRenewal) && listing.Epoch == epoch && listing.Count >= ConfirmedCountMin && listing.Count == listing.Copies.Count)
+            lists.Confirm(peer, region);
+    }
+
+    private int TakeAll(ref WireReader reader, RegionId region, Listing listing)
+    {
+        _frame++;
+        var count = 0;
+        for (; reader.Remaining > 0 && !reader.Failed; count++)
         {
             var entity = EntityFormat.Read(ref reader);
             if (!reader.Failed && entity.Body.IsFinite)
-                Take(region, entity);
+                Take(region, listing, entity);
         }
 
-        if (!isAll)
-            return;
-
-        Forget(region, 0);
-        _listedEpochs[region] = epoch;
+        return count;
     }
 
-    private void Take(RegionId region, in EntityRecord entity)
+    private void Take(RegionId region, Listing listing, in EntityRecord entity)
     {
-        var isKnown = _copies.TryGetValue(entity.Body.Id, out var known);
-
-        // An item drop on its way from region to region rests in the one and moves in the other. A structure goes to the region that contains it.
-        var isAtHome = entity.Motion != EntityMotion.None ? entity.Revision >= known.Entity.Revision
-            : entity.Structure is null ? !entity.Body.IsAsleep
-            : region.Contains(entity.Body.Place);
-        if (isKnown ? !known.Region.Overlaps(region) && !isAtHome : _copies.Count == CopiesMax)
+        var copy = _copies.GetValueOrDefault(entity.Body.Id);
+        if (copy is null ? _copies.Count == CopiesMax : !copy.Region.Overlaps(region) && !IsAtHome(entity, region, copy))
             return;
 
-        if (entity.Structure is not null && (!isKnown || known.Entity.IsPassable != entity.IsPassable))
+        if (entity.Structure is not null && copy?.Entity.IsPassable != entity.IsPassable)
             StructuresChanged++;
-        _copies[entity.Body.Id] = new EntityCopy(entity, region, world.Tick);
-    }
-
-    private void Age(RegionId region)
-    {
-        _old.Clear();
-        foreach (var (id, copy) in _copies)
+        if (copy is null)
+            _copies.Add(entity.Body.Id, copy = new EntityCopy());
+        if (copy.Region != region)
         {
-            if (copy.Region == region)
-                _old.Add(id);
+            _listings.GetValueOrDefault(copy.Region)?.Copies.Remove(copy);
+            listing.Copies.Add(copy);
         }
 
-        foreach (var id in _old)
-            _copies[id] = _copies[id] with { Tick = 0 };
+        if (copy.Place != entity.Body.Place && vicinity.Contains(entity.Body.Place))
+            _inVicinity.Add(copy);
+        copy.Update(entity, region, _frame);
     }
 
-    private void Forget(RegionId region, uint untilTick)
-    {
-        _old.Clear();
-        foreach (var (id, copy) in _copies)
-        {
-            if ((region.IsNone || copy.Region == region) && (copy.Tick <= untilTick || world.Region(copy.Region) is not null))
-                _old.Add(id);
-        }
+    // An item drop on its way between regions rests in the one and moves in the other. A structure goes to the region that contains it.
+    private static bool IsAtHome(in EntityRecord entity, RegionId region, EntityCopy known) =>
+        entity.Motion != EntityMotion.None ? entity.Revision >= known.Entity.Revision
+        : entity.Structure is null ? !entity.Body.IsAsleep
+        : region.Contains(entity.Body.Place);
 
-        foreach (var id in _old)
-        {
-            if (_copies.Remove(id, out var copy) && copy.Entity.Structure is not null)
-                StructuresChanged++;
-        }
-    }
-
-    private void Tell(OwnedRegion region, Border border)
+    private void ForgetOlder(Listing listing)
     {
-        // With the epoch in the sum, even an empty region sends one list.
-        var (ids, bytes, moving) = (region.Epoch, 0, 0);
-        for (var row = 0; row < region.Entities.VisibleCount; row++)
+        foreach (var copy in listing.Copies)
         {
-            var entity = region.Entities[row];
-            if (!IsCopied(region, entity, border))
+            if (copy.Frame == _frame)
                 continue;
 
-            ids += entity.Body.Id.Value;
-            bytes += entity.SizeBound();
-            moving += HasChanged(region, entity) ? 1 : 0;
+            listing.Copies.Remove(copy);
+            _inVicinity.Remove(copy);
+            _copies.Remove(copy.Entity.Body.Id);
+            StructuresChanged += copy.Entity.Structure is null ? 0u : 1;
         }
-
-        // Empty lists are not repeated periodically, so the batch after a list checks whether that list left before its deadline.
-        ref var told = ref CollectionsMarshal.GetValueRefOrAddDefault(_told, (border.Peer, region.Id), out _);
-        var mayHaveBeenDropped = world.Now >= told.Deadline.Microseconds;
-        var isAll = told.Ids != ids || mayHaveBeenDropped || (bytes > 0 && world.Tick - told.Tick >= TicksPerList);
-        told = isAll ? (ids, world.Tick, region.Lease.Deadline) : told with { Deadline = Deadline.None };
-        if (!isAll && moving == 0)
-            return;
-
-        var next = 0;
-        do
-        {
-            next = Send(region, border, isAll, next, bytes);
-        }
-        while (next < region.Entities.VisibleCount);
     }
 
-    // Returns the first row that did not fit.
-    private int Send(OwnedRegion region, Border border, bool isAll, int row, int bytes)
+    /// <summary>One region's copies, the epoch and length of its last list, and when it was last heard of.</summary>
+    private sealed class Listing
     {
-        var writer = new WireWriter(world.Output.Reserve(Math.Min(FrameBytesMax, HeaderSize + bytes)));
-        writer.Byte((byte)PeerFrameKind.Entities);
-        writer.UInt64(region.Id.Packed);
-        writer.UInt64(region.Epoch);
-        writer.Byte(isAll && row == 0 ? (byte)1 : (byte)0);
-        for (; row < region.Entities.VisibleCount; row++)
-        {
-            var entity = region.Entities[row];
-            if (!(isAll || HasChanged(region, entity)) || !IsCopied(region, entity, border))
-                continue;
-            if (entity.SizeBound() > writer.Room)
-                break;
+        public HashSet<EntityCopy> Copies { get; } = [];
 
-            entity.Write(ref writer);
-        }
+        public ulong Epoch { get; set; }
 
-        world.Output.CommitPeer(border.Peer, writer.Length, region.Lease.Deadline);
-        return row;
-    }
+        public int Count { get; set; }
 
-    private static bool HasChanged(OwnedRegion region, in EntityRecord entity) =>
-        !entity.Body.IsAsleep || region.Entities.Changed.Contains(entity.Body.Id);
-
-    private bool IsCopied(OwnedRegion region, in EntityRecord entity, Border border) => entity.Structure is null
-        ? IsNear(region, entity.Body.Place, border) && !region.Entities.IsParcel(entity)
-        : IsNear(region, entity.Body.Place, border) || world.LinkedStructures.Contains(entity.Body.Id);
-
-    private static bool IsNear(OwnedRegion region, WorldPosition place, Border border)
-    {
-        // Most lie deep inside.
-        const long zone = RegionId.BorderZoneMetres * WorldPosition.UnitsPerMetre;
-        var far = region.Id.EdgeMetres * (long)WorldPosition.UnitsPerMetre - zone;
-        var (x, y, z) = (place.X - region.Origin.X, place.Y - region.Origin.Y, place.Z - region.Origin.Z);
-        return (x < zone || y < zone || z < zone || x > far || y > far || z > far) && border.IsWithin(RegionId.BorderZoneMetres, place);
+        public uint Tick { get; set; }
     }
 }
 
 /// <summary>A read-only copy of a neighbour's entity.</summary>
-internal readonly record struct EntityCopy(EntityRecord Entity, RegionId Region, uint Tick);
+internal sealed class EntityCopy
+{
+    private EntityRecord _entity;
+
+    public ref readonly EntityRecord Entity => ref _entity;
+
+    public WorldPosition Place { get; private set; }
+
+    public RegionId Region { get; private set; }
+
+    /// <summary>The number of the last frame that had it.</summary>
+    public uint Frame { get; private set; }
+
+    /// <summary>Where it is shown, as long as it does not move.</summary>
+    public SceneRow Resting { get; set; }
+
+    public void Update(in EntityRecord entity, RegionId region, uint frame)
+    {
+        if (Place != entity.Body.Place || _entity.Body.Rotation != entity.Body.Rotation)
+            Resting = default;
+
+        _entity = entity;
+        Place = entity.Body.Place;
+        Region = region;
+        Frame = frame;
+    }
+}

@@ -35,6 +35,8 @@ internal sealed class ChatStage
         _delivery = new ChatDelivery(world, _history, _filters);
     }
 
+    public ChatFilters Filters => _filters;
+
     /// <summary>Publishes what the client has said, and sends it what it can hear. Called for every connection in every tick.</summary>
     public void Step(Client client)
     {
@@ -91,10 +93,14 @@ internal sealed class ChatStage
     public void Announce(string text)
     {
         foreach (var player in _world.Players.Values)
-        {
-            if (player.Client is { Welcomed: true } client)
-                _delivery.Send(client, new NumberedLine(0, 0, new ChatLine(default, "", text)));
-        }
+            Tell(player, text);
+    }
+
+    /// <summary>Sends one player a line without a speaker.</summary>
+    public void Tell(Player player, string text)
+    {
+        if (player.Client is { Welcomed: true } client)
+            _delivery.Send(client, new NumberedLine(0, 0, new ChatLine(default, "", text)));
     }
 
     private void Accept(Client client, in NumberedSay say)

@@ -79,6 +79,7 @@ internal static class Checkpoints
         return new(player.Id, player.Epoch, player.Session, player.Region.PartAt(place, RegionId.LevelMax), place, player.Inventory, player.Progress, online)
         {
             Extension = player.Extension,
+            Flight = Flight.Of(player.Body),
         };
     }
 

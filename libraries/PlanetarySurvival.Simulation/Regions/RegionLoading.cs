@@ -29,8 +29,7 @@ internal sealed class RegionLoading(ServerWorld world, TerrainPaging paging)
 
         try
         {
-            foreach (var entity in replica.Entities.Values.OrderBy(entity => entity.Body.Id))
-                Take(region, entity);
+            TakeAll(region, replica.Entities);
         }
         catch (InvalidDataException exception)
         {
@@ -172,6 +171,23 @@ internal sealed class RegionLoading(ServerWorld world, TerrainPaging paging)
     {
         foreach (var entity in SpawnDrops.In(region.Id, world.Planet))
             region.Entities.Add(entity);
+    }
+
+    // In the order of their ids.
+    private static void TakeAll(OwnedRegion region, Dictionary<BodyId, EntityRecord> entities)
+    {
+        var (ids, free, structures) = (new List<ulong>(entities.Count), 0, 0);
+        foreach (var entity in entities.Values)
+        {
+            ids.Add(entity.Body.Id.Value);
+            free += entity.IsDrop ? 1 : 0;
+            structures += entity.Structure is null ? 0 : 1;
+        }
+
+        ids.Sort();
+        region.Entities.Reserve(free, structures);
+        foreach (var id in ids)
+            Take(region, entities[new BodyId(id)]);
     }
 
     private static void Take(OwnedRegion region, in EntityRecord entity)

@@ -32,6 +32,12 @@ internal sealed class ComponentScratch
         return memory;
     }
 
+    public void SetExpiry(uint expiry)
+    {
+        if (!Expiry.TrySet(_block.AsSpan(0, ComponentBlock.EntityBytesMax), ref _length, expiry))
+            throw new InvalidOperationException("The lifetime does not fit beside the entity's components.");
+    }
+
     /// <exception cref="InvalidOperationException">They do not fit beside the stored components that this build does not know.</exception>
     public void Close(int bytesMax)
     {

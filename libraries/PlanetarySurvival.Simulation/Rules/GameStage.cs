@@ -39,6 +39,8 @@ internal sealed class GameStage(ServerWorld world, Surroundings surroundings, Me
 
             Walkers.Step(region, world);
             messages.Step(region);
+            Lifetimes.Step(region, world, Transaction.Committed);
+            Transaction.Loot.Step(region);
         }
     }
 
@@ -65,6 +67,19 @@ internal sealed class GameStage(ServerWorld world, Surroundings surroundings, Me
             return ActionRefusal.TooSoon;
 
         var refusal = Transaction!.Run(player, [handler], new Trigger(target), payload);
+        messages.Flush();
+        return refusal;
+    }
+
+    public bool Handles(PlayerEvent kind) => world.Game?.HandlersOf(kind).IsEmpty == false;
+
+    /// <summary>Runs the handlers of a <see cref="PlayerEvent"/>, unless the rules leave the player alone.</summary>
+    public ActionRefusal Raise(Player player, in Trigger trigger)
+    {
+        if (player is not { PlaysGame: true, Game.Destination: null } || !Handles(trigger.Event!.Value))
+            return ActionRefusal.None;
+
+        var refusal = Transaction!.Run(player, world.Game!.HandlersOf(trigger.Event.Value), trigger);
         messages.Flush();
         return refusal;
     }

@@ -45,7 +45,7 @@ internal sealed class Messages(ServerWorld world, Surroundings surroundings)
         for (var i = 0; i < pending.Length && _due.Count < AttemptsMax; i++)
         {
             var message = pending[pending.Length > AttemptsMax ? (int)((world.Tick * 61L + i) % pending.Length) : i];
-            if (message.IsFrozen || world.Tick < message.RetryTick)
+            if (message.IsFrozen || message.Record.IsOwed || world.Tick < message.RetryTick)
                 continue;
 
             var sender = Envelope.Of(message.Record.Components).From;

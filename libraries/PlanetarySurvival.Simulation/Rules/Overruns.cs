@@ -33,7 +33,7 @@ internal sealed class Overruns(ServerWorld world)
     public void Note(Handler handler, EntityId self, in Trigger trigger)
     {
         _inThisTick[handler.Name] = _inThisTick.GetValueOrDefault(handler.Name) + 1;
-        if (handler.Event is null || trigger.IsMessage)
+        if (handler.Ticks > 0 || trigger.IsMessage)
             _restsUntil[(handler.Name, self, trigger.Sender)] = world.Tick + RestTicks;
     }
 }

@@ -4,6 +4,7 @@ using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Structures;
 using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Movement;
 using PlanetarySurvival.World.Space;
@@ -24,20 +25,40 @@ internal sealed partial class Transaction
         set => _entity = Require(_entity.Structure is not null, nameof(IsSolid), "a structure") with { IsPassable = !value };
     }
 
+    private WorldPosition Middle => _self.IsUpright ? Vertical.Above(_self.Place, 1) : _self.Place;
+
+    private int RoomForRecords => RegionEntities.RestoredMax - _region.Entities.Game.Count - _putDown.Count;
+
     public override void Despawn()
     {
         Require(_entity.Motion is not (EntityMotion.None or EntityMotion.Message), nameof(Despawn), "a static, rigid or walking entity");
         _effects.Despawned = 1;
     }
 
+    public override void RenewLifetime()
+    {
+        Require(_type?.Lifetime is not null, nameof(RenewLifetime), "a type that is declared with ExpiresAfter");
+        _components.SetExpiry(Expiry.After(_type!.Lifetime, world.Date));
+    }
+
+    public override void Linger(TimeSpan time)
+    {
+        Count();
+        if (_trigger.Event != PlayerEvent.Disconnected)
+            throw new InvalidOperationException($"{nameof(Linger)} works only in {nameof(GameBuilder.OnDisconnected)}.");
+        if (time.TotalMinutes is < 0 or > 5)
+            throw new ArgumentOutOfRangeException(nameof(time), $"A player can linger for up to five minutes, not for {time}.");
+
+        _lingerTicks = Math.Max(_lingerTicks, (uint)(time.TotalSeconds * ProtocolLimits.TickRate));
+    }
+
     public override void Give(ItemId item, uint units)
     {
         Count();
-        var name = Content.FindItem(item)?.Name ?? throw new ArgumentException($"The content has no item {item}.", nameof(item));
-        if (_player is null)
-            PutDown(item, units, name);
-        else if (!GrantLimit.TryAdd(ref _items, item, units))
-            throw Exceeded($"gives {units} {name} to a player who is far beyond the carry limit");
+        if (Content.FindItem(item) is null)
+            throw new ArgumentException($"The content has no item {item}.", nameof(item));
+        if (units > 0 && (_player is null || !GrantLimit.TryAdd(ref _items, item, units)))
+            PutDown(item, units);
         _effects.Given[item] += units;
     }
 
@@ -118,10 +139,13 @@ internal sealed partial class Transaction
             throw new ArgumentException($"{message.Name} has no recipient.", nameof(to));
         if (_sent.Count == EffectsMax)
             throw Exceeded($"sends more than {EffectsMax} messages");
-        if (_region.Entities.RoomForMessages <= Outbox.Count + _sent.Count + _created.Count)
+
+        // An undelivered message frees its own place. Without this reserve, a full region could never send its refunds.
+        var room = Math.Min(_region.Entities.RoomForMessages + (_entity.IsMessage ? EffectsMax : 0), RoomForRecords);
+        if (room <= Outbox.Count + _sent.Count + _created.Count)
             throw Exceeded($"sends {message.Name} from a region in which {RegionEntities.CountMax} messages are pending");
 
-        if (IsShareUsedUp())
+        if (!_entity.IsMessage && IsShareUsedUp())
             throw Exceeded($"sends {message.Name}, but its entity has used up its share of the region's pending messages");
 
         _sent.Add(new Envelope(to, _self.Id, Now + MessageMilliseconds).Seal(_region.NextBody(), message.Number, payload, _self.Place));
@@ -135,12 +159,15 @@ internal sealed partial class Transaction
             throw new ArgumentException($"'{type}' is not declared With<{component.Name}>().", nameof(component));
 
         var room = kind.Motion == EntityMotion.Rigid ? _region.Entities.RoomForDrops : _region.Entities.RoomForEntities - Outbox.Count - _sent.Count;
-        if (!HasRoom(room, place))
+        var centre = DoubleVector.From(kind.Motion == EntityMotion.Walking ? Vertical.Above(place, 1) : place);
+        if (!HasRoom(Math.Min(room, RoomForRecords - Outbox.Count - _sent.Count), place) ||
+            world.Structures.ClosedRoomAround(centre, DoubleVector.From(Middle)) is not null)
             return default;
 
         Span<byte> block = stackalloc byte[ComponentBlock.EntityBytesMax];
         var length = 0;
         ComponentBlock.TrySet(block, ref length, component?.Number ?? 0, value);
+        Expiry.TrySet(block, ref length, Expiry.After(kind.Lifetime, world.Date));
         _created.Add(EntityRecord.Spawned(_region.NextBody(), kind, place) with { Components = new EntityComponents(block[..length]) });
         _effects.Spawned++;
         return _created[^1].Body.Id;
@@ -159,20 +186,23 @@ internal sealed partial class Transaction
         return pending > 0 && pending + _sent.Count >= share;
     }
 
-    private void PutDown(ItemId item, uint units, string name)
+    private void PutDown(ItemId item, uint units)
     {
-        var place = Vertical.Above(_self.Place, _self.IsUpright ? 1 : _entity.Body.Shape.HalfY + 0.5);
-        if (units > byte.MaxValue * item.UnitsPerSize)
-            throw Exceeded($"puts down {units} {name} at once: the limit is {byte.MaxValue * item.UnitsPerSize}");
-        if (!HasRoom(_region.Entities.RoomForLoot, place))
-            throw Exceeded($"puts down {name} in a region that is full of item drops");
-        if (units > 0)
-            _created.Add(EntityRecord.AtRest(_region.NextBody(), item, units, place, world.Content));
+        if (RoomForRecords <= Outbox.Count + _sent.Count + _created.Count)
+            throw Exceeded("puts down items in a region that owes over a thousand types of items already");
+
+        _putDown.Add(new OwedItems(item, units, world.LootExpiry));
+    }
+
+    private WorldPosition LootPlace()
+    {
+        var above = _self.IsUpright ? Middle : Vertical.Above(Middle, _entity.Body.Shape.HalfY + 0.5);
+        return Ruins.IsWayClear(Middle, above, world, _entity.Body.Id) ? above : Middle;
     }
 
     private bool HasRoom(int room, WorldPosition place) => _created.Count < EffectsMax
         ? room > _created.Count && _region.Id.DistanceMetres(place) < OutsideMetresMax
-        : throw Exceeded($"creates more than {EffectsMax} entities and item drops");
+        : throw Exceeded($"creates more than {EffectsMax} entities");
 
     private Player Player(string method)
     {

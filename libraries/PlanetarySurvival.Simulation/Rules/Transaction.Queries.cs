@@ -37,6 +37,10 @@ internal sealed partial class Transaction
 
     internal override ReadOnlySpan<byte> Payload => _payload.AsSpan(0, _payloadLength);
 
+    internal override float LandingSpeed => _trigger.LandingSpeed;
+
+    internal override Arrival Arrival => _trigger.Arrival;
+
     public override Entity? NearestPlayer(double metres)
     {
         CountRange(metres);
@@ -55,9 +59,10 @@ internal sealed partial class Transaction
         Count();
         var (from, to) = (EyesOf(_self), EyesOf(other));
         var metres = from.DistanceMetres(to);
+        var except = _entity.Structure is not null ? _entity.Body.Id : new BodyId(other.Id.IsPlayer ? 0 : other.Id.Value);
         return metres <= RangeMetresMax &&
             !GroundQueries.TryRaycast(world.Field, from, new GroundRayQuestion(default, to.RelativeTo(from), (float)metres), out _) &&
-            !world.Structures.IsBetween(DoubleVector.From(from), DoubleVector.From(to), new BodyId(_self.Id.IsPlayer ? 0 : _self.Id.Value), wallsOnly: false);
+            !world.Structures.IsBetween(DoubleVector.From(from), DoubleVector.From(to), except, wallsOnly: false);
 
         static WorldPosition EyesOf(Entity entity) => entity.IsUpright ? Vertical.Above(entity.Place, 1.2) : entity.Place;
     }
@@ -87,7 +92,7 @@ internal sealed partial class Transaction
         var (sine, cosine) = Angle.SineCosine((ushort)Random(ushort.MaxValue + 1));
         var place = WorldPosition.From(_self.Place, ((frame.Forward * cosine + frame.Right * sine) * metres).ToSingle());
         return GroundQueries.TryFloor(world.Field, place, GroundSearchMetres, out var floor) && floor.MetresFromCentre > world.Planet.WaterMetres &&
-            floor.DistanceMetres(_self.Place) <= RangeMetresMax ? floor : null;
+            floor.DistanceMetres(_self.Place) <= RangeMetresMax && !world.Structures.IsOccupied(floor) ? floor : null;
     }
 
     public override int Random(int count)

@@ -20,6 +20,7 @@ internal sealed partial class Transaction(ServerWorld world, GameDefinition game
     private readonly byte[] _payload = new byte[Layout.MessageBytesMax];
     private readonly List<EntityRecord> _created = [];
     private readonly List<EntityRecord> _sent = [];
+    private readonly List<OwedItems> _putDown = [];
     private OwnedRegion _region = null!;
     private Player? _player;
     private EntityRecord _entity;
@@ -31,6 +32,7 @@ internal sealed partial class Transaction(ServerWorld world, GameDefinition game
     private GameEffects _effects;
     private Teleport? _destination;
     private bool _dropsInventory;
+    private uint _lingerTicks;
     private int _calls;
     private ActionRefusal _refusal;
     private InvalidOperationException? _exceeded;
@@ -39,6 +41,8 @@ internal sealed partial class Transaction(ServerWorld world, GameDefinition game
     public Queue<(OwnedRegion Region, EntityRecord Message)> Outbox { get; } = new();
 
     public Overruns Overruns => field ??= new(world);
+
+    public Loot Loot => field ??= new(world);
 
     /// <summary>The name of the handler that runs now. Other threads may read it.</summary>
     public string? Running { get; private set; }
@@ -92,6 +96,8 @@ internal sealed partial class Transaction(ServerWorld world, GameDefinition game
             }
 
             _components.Close(_player is null ? ComponentBlock.EntityBytesMax : ComponentBlock.PlayerBytesMax);
+            if (trigger.Event == PlayerEvent.ReturnsToSpawn)
+                return _refusal;
             if (_refusal == ActionRefusal.None)
                 Create();
         }
@@ -124,6 +130,8 @@ internal sealed partial class Transaction(ServerWorld world, GameDefinition game
         _effects = new GameEffects { Delivered = trigger.IsMessage && !_entity.IsMessage ? 1 : 0, Undelivered = _entity.IsMessage ? 1 : 0 };
         _created.Clear();
         _sent.Clear();
+        _putDown.Clear();
+        _lingerTicks = 0;
         _destination = null;
         _dropsInventory = false;
         _calls = 0;
@@ -160,6 +168,8 @@ internal sealed partial class Transaction(ServerWorld world, GameDefinition game
             Outbox.Enqueue((_region, message));
         _effects.Sent = _sent.Count;
 
+        for (var i = 0; i < _putDown.Count; i++)
+            Loot.PutDown(_region, _putDown[i], LootPlace(), dropsMax: EffectsMax - i);
         var hasEffects = _effects != default;
         if (_player is not null)
             Commit(_player, hasEffects);
@@ -176,7 +186,7 @@ internal sealed partial class Transaction(ServerWorld world, GameDefinition game
     {
         for (var i = 0; i < _created.Count; i++)
         {
-            if (_created[i].IsDrop ? _region.Entities.TryAddLoot(_created[i]) : _region.Entities.Add(_created[i]) == BodyRefusal.None)
+            if (_region.Entities.Add(_created[i]) == BodyRefusal.None)
                 continue;
 
             foreach (var added in _created[..i])
@@ -189,6 +199,8 @@ internal sealed partial class Transaction(ServerWorld world, GameDefinition game
     {
         if (_dropsInventory)
             PutDownItems(player);
+        if (_lingerTicks > 0)
+            player.Attendance.ExposedUntilTick = world.Tick + _lingerTicks;
 
         var isExchange = hasEffects || _items != player.Items;
         if (!isExchange && _destination is null && _components.Block.SequenceEqual(player.Game.Components))
@@ -204,9 +216,9 @@ internal sealed partial class Transaction(ServerWorld world, GameDefinition game
 
     private void PutDownItems(Player player)
     {
-        foreach (var drop in Ruins.Above(player.Place, _items, _region.NextBody, world.Content))
+        foreach (var drop in Ruins.Above(player.Place, _items, _region.NextBody, world))
         {
-            if (_region.Entities.TryAddLoot(drop with { DroppedBy = player.Id }))
+            if (_region.Entities.TryAddLoot(drop.ExpiringAt(world.LootExpiry) with { DroppedBy = player.Id }, world.Options))
                 _items[drop.Item] -= drop.Units;
         }
     }
@@ -245,4 +257,11 @@ internal sealed partial class Transaction(ServerWorld world, GameDefinition game
 /// <param name="Target">Of an action.</param>
 /// <param name="Sender">Of a message.</param>
 /// <param name="IsMessage">Whether it is a message.</param>
-internal readonly record struct Trigger(Entity Target = default, EntityId Sender = default, bool IsMessage = false);
+internal readonly record struct Trigger(Entity Target = default, EntityId Sender = default, bool IsMessage = false)
+{
+    public PlayerEvent? Event { get; init; }
+
+    public float LandingSpeed { get; init; }
+
+    public Arrival Arrival { get; init; }
+}

@@ -31,9 +31,6 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
     /// <summary>A planned move does not stop the client's prediction, unless it takes longer than a second.</summary>
     private const uint PlannedMoveTicks = ProtocolLimits.TickRate;
 
-    /// <summary>Where clients must show the game, one that has not said so after this time is refused.</summary>
-    private const uint HelloTicksMax = 3 * ProtocolLimits.TickRate;
-
     private readonly Dictionary<int, Client> _clients = [];
     private readonly Dictionary<PlayerId, Client> _byPlayer = [];
     private readonly Dictionary<PlayerId, (ulong Session, uint UntilTick)> _goodbyes = [];
@@ -118,6 +115,7 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
 
         world.Disconnects++;
         player.LossCounted = true;
+        player.Attendance.IsDisconnectPending = true;
         player.Changed = true;
         player.LingerUntilTick = world.LingerUntilTick;
     }
@@ -147,12 +145,14 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
 
             case MessageKind.Say or MessageKind.NumberedSay or MessageKind.ChatResume:
                 chat.OnMessage(client, message);
+                client.Player?.Attendance.ActiveTick = world.Tick;
                 break;
 
             case MessageKind.GameHello when GameHello.TryRead(message, out var hello) && hello.Game == world.BuiltGame?.Name:
                 client.Components = new ComponentFeed(world.Tick);
                 break;
             case MessageKind.Leave when message.Length == 1:
+                client.Player?.Attendance.IsDisconnectPending = true;
                 Leave(client, DenyReason.Left);
                 break;
         }
@@ -212,7 +212,8 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
         var place = load.Place ?? world.Options.SpawnPlace(world.Planet, load.Player);
         var player = new Player(load.Player, client.Name, client.Session, load.Epoch, region)
         {
-            Body = new PlayerBody(place.RelativeTo(region.Origin), default, BodyFlags.None, 0),
+            Body = new PlayerBody(place.RelativeTo(region.Origin), load.Flight.Velocity, BodyFlags.None, 0, load.Flight.Fuel),
+            Entrance = load.Place is null ? Entrance.New : Entrance.Returning,
             Inventory = load.Inventory,
             Progress = load.Progress,
             Game = PlayerGameState.Of(load.Extension),
@@ -258,13 +259,15 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
                 {
                     // The player stays as after a lost connection, and with it what its client did: coming back at once does not help.
                     player.LingerUntilTick = world.LingerUntilTick;
+                    player.Attendance.IsDisconnectPending = true;
                     Drop(client, DenyReason.Misconduct);
                     continue;
                 }
 
-                if (LacksRequiredGame(client) && world.Tick - client.SinceTick > HelloTicksMax)
+                if (LacksRequiredGame(client) && world.Tick - client.SinceTick > Client.HelloTicksMax)
                 {
                     player.LingerUntilTick = world.Tick;
+                    player.Attendance.IsDisconnectPending = true;
                     Drop(client, DenyReason.Version);
                     continue;
                 }
@@ -344,6 +347,11 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
         // It is told what was applied and goes on from there; what another one wanted beyond that is not its wish.
         player.Inputs.Reset(player.Inputs.Applied);
         player.Stance.Restart();
+        player.Attendance.ActiveTick = world.Tick;
+
+        // Where clients without the game may play, a new login has to show it again.
+        if (client.Session > player.Session && !world.Options.RefuseClientsWithoutGame)
+            player.PlaysGame = false;
         TakeSession(player, client);
 
         // A lost session counts once, whoever notices: the server that saw the connection go, or else the one that sees the player come back.
@@ -381,7 +389,7 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
     /// A client says goodbye to every server that it has a connection to, since its player may be between two of them: whichever has it lets
     /// it go as soon as it may.
     /// </summary>
-    private void Leave(Client client, DenyReason reason)
+    public void Leave(Client client, DenyReason reason)
     {
         // Its last words may have arrived in this same tick.
         chat.Step(client);

@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Snapshots;
@@ -9,14 +10,12 @@ using PlanetarySurvival.World.Bodies;
 namespace PlanetarySurvival.Simulation.Snapshots;
 
 /// <summary>Sends each client what it is to see of this tick: its own player exactly, and what is around it as far as the way to it bears.</summary>
-internal sealed class SnapshotStage(ServerWorld world, GhostExchange ghosts, EntityCopies entities)
+internal sealed class SnapshotStage(ServerWorld world, GhostExchange ghosts, EntityCopies entities, Vicinity vicinity)
 {
     private const uint TicksPerComponents = 3;
 
     private readonly Scene _scene = new();
     private readonly byte[] _visible = new byte[ComponentBlock.PlayerBytesMax];
-
-    private RestingBodies Resting => field ??= new(_scene);
 
     private SceneComponents Components => field ??= new();
 
@@ -26,7 +25,6 @@ internal sealed class SnapshotStage(ServerWorld world, GhostExchange ghosts, Ent
     public void Step(bool hasClients)
     {
         _scene.Begin(world.Tick);
-        Resting.Begin();
         if (hasClients)
             Collect();
         _scene.End();
@@ -45,6 +43,7 @@ internal sealed class SnapshotStage(ServerWorld world, GhostExchange ghosts, Ent
 
     private void Collect()
     {
+        vicinity.Update();
         foreach (var region in world.Regions)
         {
             if (!region.IsAuthoritative)
@@ -56,8 +55,9 @@ internal sealed class SnapshotStage(ServerWorld world, GhostExchange ghosts, Ent
                     Show(player.Id, new EntityFrame(GridPlace.Of(player.Place), EntityFrame.Yaw(player.Yaw), false, player.Pose), player.Game.Components);
             }
 
-            for (var row = 0; row < region.Entities.FreeCount; row++)
-                Show(region.Entities[row], isCopy: false);
+            Select(region);
+            Show(region.Entities, region.Entities.Shown.Free, isCopy: false);
+
             foreach (var entity in region.Entities.Game.Awake)
             {
                 if (!entity.IsFrozen)
@@ -77,8 +77,12 @@ internal sealed class SnapshotStage(ServerWorld world, GhostExchange ghosts, Ent
     /// <summary>An entity that changes its region is in both for a moment: it is shown where it moves.</summary>
     private void ShowEntitiesOfOthers()
     {
-        foreach (var copy in entities.Copies)
-            Show(copy.Entity, isCopy: true);
+        foreach (var copy in entities.InVicinity())
+        {
+            if (!_scene.TryKeep(copy.Resting))
+                copy.Resting = Show(copy.Entity, isCopy: true);
+        }
+
         foreach (var region in world.Regions)
         {
             if (region.IsAuthoritative)
@@ -86,13 +90,37 @@ internal sealed class SnapshotStage(ServerWorld world, GhostExchange ghosts, Ent
         }
     }
 
+    private void Select(OwnedRegion region)
+    {
+        var (own, shown) = (region.Entities, region.Entities.Shown);
+        if (shown.Versions == (own.Arrangement, vicinity.Version))
+            return;
+
+        shown.Versions = (own.Arrangement, vicinity.Version);
+        shown.Free.Clear();
+        shown.Frozen.Clear();
+        shown.Free.EnsureCapacity(own.FreeCount);
+        shown.Frozen.EnsureCapacity(own.Frozen.Length);
+        for (var row = vicinity.Touches(region.Id) ? 0 : own.BodyCount; row < own.BodyCount; row++)
+        {
+            if (vicinity.Contains(own.PlaceOf(row)) && !own.IsParcel(row))
+                (row < own.FreeCount ? shown.Free : shown.Frozen).Add((row, default));
+        }
+    }
+
+    private void Show(RegionEntities own, List<(int Row, SceneRow Resting)> bodies, bool isCopy)
+    {
+        foreach (ref var body in CollectionsMarshal.AsSpan(bodies))
+        {
+            var isMoving = own.IsMoving(body.Row);
+            if (isMoving || !_scene.TryKeep(body.Resting))
+                body.Resting = Show(own[body.Row], isCopy) is var shown && !isMoving ? shown : default;
+        }
+    }
+
     private void ShowFrozen(RegionEntities own)
     {
-        foreach (ref readonly var entity in own.Frozen)
-        {
-            if (!own.IsParcel(entity))
-                Show(entity, isCopy: true);
-        }
+        Show(own, own.Shown.Frozen, isCopy: true);
 
         foreach (var entity in own.Game.Awake)
         {
@@ -107,20 +135,18 @@ internal sealed class SnapshotStage(ServerWorld world, GhostExchange ghosts, Ent
             ShowComponents(game, row, components, isPassable: false);
     }
 
-    private void Show(in EntityRecord entity, bool isCopy)
+    // Returns the row in which it can rest. One with components has none, because they may change.
+    private SceneRow Show(in EntityRecord entity, bool isCopy)
     {
-        var row = Resting.TryKeep(entity.Body);
-        if (row is null && !(isCopy && _scene.Shows(entity.Body.Id)) && _scene.Show(TraitsOf(entity), entity.Frame()) is { } shown)
-        {
-            Resting.Shown(entity.Body, shown);
-            row = shown;
-        }
+        if ((isCopy && _scene.Shows(entity.Body.Id)) || _scene.Show(TraitsOf(entity), entity.Frame()) is not { } row)
+            return default;
+        if (entity.Motion == EntityMotion.None && (world.BuiltGame is not { } built || entity.TypeIn(built) is null))
+            return new SceneRow(row, _scene.Entities[row].Serial);
 
-        if (row is not null && world.Game is { } game && (entity.Motion != EntityMotion.None || entity.TypeIn(game) is not null))
-        {
-            var components = entity.Components;
-            ShowComponents(game, row.Value, components.Bytes, entity.IsPassable);
-        }
+        var components = entity.Components;
+        if (world.Game is { } game)
+            ShowComponents(game, row, components.Bytes, entity.IsPassable);
+        return default;
     }
 
     private void ShowComponents(GameDefinition game, int row, ReadOnlySpan<byte> components, bool isPassable) =>

@@ -43,10 +43,18 @@ public sealed record Directives
 /// <param name="Player">Who is moved.</param>
 /// <param name="Id">Not 0, and different for each of the player's orders.</param>
 /// <param name="Place">Where the feet are put; null for the player's spawn point.</param>
-public readonly record struct TeleportOrder(PlayerId Player, ulong Id, WorldPosition? Place);
+public readonly record struct TeleportOrder(PlayerId Player, ulong Id, WorldPosition? Place)
+{
+    /// <summary>The player has asked to return to its spawn point, which the game may refuse.</summary>
+    public bool IsByPlayer { get; init; }
+}
 
 /// <summary>Mark a <see cref="TeleportOrder"/> as carried out. Not answered: the server repeats it while it still reads the order.</summary>
-public sealed record FinishTeleport(PlayerId Player, ulong Id) : SimulationRequest;
+public sealed record FinishTeleport(PlayerId Player, ulong Id) : SimulationRequest
+{
+    /// <summary>The game has refused it. The order is deleted together with its cool-down.</summary>
+    public bool IsRefused { get; init; }
+}
 
 /// <summary>Items that a shop or an operator grants to a player.</summary>
 /// <param name="Player">Who gets them.</param>

@@ -92,4 +92,7 @@ internal enum PeerFrameKind : byte
 
     /// <summary>A teleport that the database may still list was carried out: player (8), order (8). Older releases ignore it.</summary>
     TeleportFinished = 30,
+
+    /// <summary>The sender has the whole last list of a region's entities.</summary>
+    EntitiesConfirmed = 31,
 }

@@ -36,6 +36,9 @@ internal sealed class ServerWorld(string server, Guid incarnation, VoxelField fi
     /// <summary>This server's structures whose machine network reaches into another region. The neighbours get copies of them at any distance.</summary>
     public HashSet<BodyId> LinkedStructures { get; } = [];
 
+    /// <summary>Rises when those change.</summary>
+    public uint LinkedStructuresChanged { get; set; }
+
     /// <summary>Which chunks of it have edits.</summary>
     public GroundLedger Ground { get; } = new(field);
 
@@ -48,6 +51,12 @@ internal sealed class ServerWorld(string server, Guid incarnation, VoxelField fi
     public GameDefinition? Game { get; set; }
 
     public GameContent Content => Game?.Content ?? GameContent.Standard;
+
+    /// <summary>The <see cref="Expiry"/> of what a handler puts down now.</summary>
+    public uint LootExpiry => Expiry.After(Game?.LootLifetime, Date);
+
+    /// <summary>The <see cref="Expiry"/> of what a player drops now.</summary>
+    public uint LitterExpiry => Expiry.After(Game?.LitterLifetime, Date);
 
     /// <summary>Whether the world may hold records that the released servers cannot read.</summary>
     public bool IsExtended { get; set; }

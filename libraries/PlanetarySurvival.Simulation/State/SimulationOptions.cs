@@ -12,9 +12,17 @@ public sealed class SimulationOptions : IValidatableObject
     /// <summary>The configuration section.</summary>
     public const string Section = "Simulation";
 
-    /// <summary>Players that one server takes; more are refused.</summary>
+    /// <summary>Players above which logins queue.</summary>
     [Range(1, 10_000)]
     public int PlayersPerServerMax { get; init; } = 50;
+
+    /// <summary>Further seats for players who are in the world already. Those who walk in get half of them, and teleports all.</summary>
+    [Range(0, 500)]
+    public int ReservedSeats { get; init; } = 32;
+
+    /// <summary>Seconds after which an idle player is logged out if others queue; 0 for never.</summary>
+    [Range(0, 86_400)]
+    public int IdleSeconds { get; init; } = 600;
 
     /// <summary>Clients that stand by on one server beside its players; more are refused.</summary>
     [Range(1, 100_000)]

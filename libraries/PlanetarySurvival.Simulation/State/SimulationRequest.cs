@@ -124,6 +124,15 @@ public sealed record HandlerFailed(string Handler, EntityId Entity, Exception Ca
     public bool IsRepeat { get; init; }
 }
 
+/// <summary>So many units of an item, or entities of a type, have reached the end of their lifetime.</summary>
+public sealed record Expired(string Name, uint Count, bool IsItem) : Happening;
+
+/// <summary>A teleport did not reach its destination in time.</summary>
+public sealed record TeleportGivenUp(PlayerId Player, WorldPosition Destination) : Happening;
+
+/// <summary>An idle player was logged out, because others were waiting for a seat.</summary>
+public sealed record IdlePlayerLoggedOut(PlayerId Player) : Happening;
+
 /// <summary>A frame of a region's log could not be read, so this server no longer has a replica of that region.</summary>
 public sealed record ReplicaUnreadable(RegionId Region, string Owner) : Happening;
 
@@ -224,6 +233,9 @@ public readonly record struct PlayerSave(
 {
     /// <summary>Its components, bag and mailbox cursor.</summary>
     public PlayerExtension Extension { get; init; }
+
+    /// <summary>How it moves, if it is in the air.</summary>
+    public Flight Flight { get; init; }
 }
 
 /// <summary>An entity's row as it is written.</summary>
@@ -306,6 +318,9 @@ public sealed record PlayerLoad(
 {
     /// <summary>Its components, bag and mailbox cursor.</summary>
     public PlayerExtension Extension { get; init; }
+
+    /// <summary>How it moves, if it is in the air.</summary>
+    public Flight Flight { get; init; }
 }
 
 /// <summary>See <see cref="PlayerLoad"/>.</summary>

@@ -27,6 +27,9 @@ internal sealed class TickTrail
         return new Visit(this, before);
     }
 
+    /// <summary>From one region straight to the next, within a <see cref="Visit"/>.</summary>
+    public void MoveTo(RegionId region) => Move(Place with { Region = region.Packed, Entity = 0 });
+
     /// <summary>For an exception filter, which runs before the visits end: keeps the place for good. Returns true.</summary>
     public bool Freeze() => _isFrozen = true;
 

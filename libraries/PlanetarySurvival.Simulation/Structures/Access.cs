@@ -17,6 +17,9 @@ internal sealed class Access(ServerWorld world)
 
     private readonly Dictionary<PlayerId, FriendList> _lists = [];
 
+    // No list expires or ceases to be wanted before this.
+    private long _nextEnd;
+
     /// <summary>The owners whose lists are polled.</summary>
     public Dictionary<PlayerId, FriendList>.KeyCollection Owners => _lists.Keys;
 
@@ -53,6 +56,10 @@ internal sealed class Access(ServerWorld world)
     /// <summary>Runs before anything consults a list in this tick.</summary>
     public void Step()
     {
+        if (world.Now < _nextEnd)
+            return;
+
+        _nextEnd = world.Now + ValidMicroseconds;
         foreach (var (owner, list) in _lists)
         {
             if (list.Friends is not null && world.Now >= list.ValidUntil)
@@ -63,6 +70,7 @@ internal sealed class Access(ServerWorld world)
 
             if (world.Now >= list.WantedUntil)
                 _lists.Remove(owner);
+            _nextEnd = Math.Min(_nextEnd, Math.Min(list.WantedUntil, list.Friends is null ? long.MaxValue : list.ValidUntil));
         }
     }
 
@@ -75,6 +83,7 @@ internal sealed class Access(ServerWorld world)
                 continue;
 
             list.ValidUntil = requestedAt + ValidMicroseconds;
+            _nextEnd = Math.Min(_nextEnd, list.ValidUntil);
             if (list.Friends?.SetEquals(friends[owner]) == true)
                 continue;
 

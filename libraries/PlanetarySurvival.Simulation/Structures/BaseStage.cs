@@ -6,7 +6,7 @@ using PlanetarySurvival.World.Automation;
 namespace PlanetarySurvival.Simulation.Structures;
 
 /// <summary>Wakes the machine networks that players come near, keeps them at the present time, and lets them sleep when nobody is there any more.</summary>
-internal sealed class BaseStage(ServerWorld world, MachineNetworks networks, BorderLinks links, GhostExchange ghosts)
+internal sealed class BaseStage(ServerWorld world, MachineNetworks networks, BorderLinks links, GhostExchange ghosts, Vicinity vicinity)
 {
     /// <summary>From so far away nobody reaches a base before it has caught up with a day.</summary>
     private const double NearMetres = 60;
@@ -19,15 +19,20 @@ internal sealed class BaseStage(ServerWorld world, MachineNetworks networks, Bor
     /// </summary>
     private const long KeptForMax = 10 * 60 * Base.TicksPerSecond;
 
+    // The parts that are awake, or are to wake.
+    private readonly List<(RunningBase Part, bool IsNear)> _parts = [];
+
     public void Step()
     {
-        networks.Update();
+        networks.Step();
         var looks = world.Tick % TicksPerLook == 0;
         if (looks)
             networks.WantFriendLists();
+        if (looks || networks.HasWoken)
+            ListParts(looks);
 
         var jumps = RunningBase.JumpsMax;
-        foreach (var part in networks.Parts)
+        foreach (var (part, wasNear) in _parts)
         {
             if (!part.Region.IsAuthoritative)
                 continue;
@@ -35,7 +40,7 @@ internal sealed class BaseStage(ServerWorld world, MachineNetworks networks, Bor
             using var visit = world.Trail.Enter(part.Region.Id);
 
             // One that somebody only passed by catches up all the same: so its next day is counted from now.
-            var isNear = looks && IsNear(part);
+            var isNear = looks && wasNear;
             if (!(isNear || part.IsAwake) || !networks.TryPrepare(part, ref jumps))
                 continue;
 
@@ -45,6 +50,20 @@ internal sealed class BaseStage(ServerWorld world, MachineNetworks networks, Bor
                 part.Sleep();
             else if (part.Time - part.KeptAt >= KeptForMax)
                 part.Keep();
+        }
+    }
+
+    private void ListParts(bool looks)
+    {
+        networks.HasWoken = false;
+        vicinity.Update();
+        _parts.Clear();
+        _parts.EnsureCapacity(networks.Parts.Count);
+        foreach (var part in networks.Parts)
+        {
+            var isNear = looks && vicinity.MayHavePlayer(part.Centre, part.RadiusMetres + NearMetres) && IsNear(part);
+            if (isNear || part.IsAwake)
+                _parts.Add((part, isNear));
         }
     }
 

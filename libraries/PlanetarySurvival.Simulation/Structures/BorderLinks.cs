@@ -53,7 +53,7 @@ internal sealed class BorderLinks(ServerWorld world, KnownStructures structures,
         if (networks.Of(region, destination) is not { } part)
             return false;
 
-        part.Wake(world.Time, world.Tick);
+        networks.Wake(part);
         var fits = part.Put(destination, parcel.Item, parcel.Units);
         if (fits == 0)
             return false;
@@ -69,7 +69,7 @@ internal sealed class BorderLinks(ServerWorld world, KnownStructures structures,
         if (!region.Entities.IsParcel(drop) || networks.Of(region, drop.Body.Island) is not { } part)
             return false;
 
-        part.Wake(world.Time, world.Tick);
+        networks.Wake(part);
         part.Force(drop.Body.Island, drop.Item, drop.Units);
         part.Keep();
         return region.Entities.Remove(drop.Body.Id);

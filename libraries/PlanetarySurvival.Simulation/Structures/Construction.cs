@@ -74,7 +74,7 @@ internal sealed class Construction(ServerWorld world, KnownStructures structures
 
         structures.Update();
         var refusal = ActionRefusal.None;
-        foreach (var other in structures.All.Values.Select(known => known.Entity))
+        foreach (var other in structures.Near(built.Body.Place, 3 * Structure.MetresMax).Select(known => known.Entity))
         {
             if (!BuildRules.Overlap(built.Body, other.Body))
                 continue;

@@ -11,15 +11,20 @@ namespace PlanetarySurvival.Simulation.Structures;
 /// <summary>All structures that this server knows of: those of its regions, and copies of those beyond their borders.</summary>
 internal sealed class KnownStructures(ServerWorld world, EntityCopies copies)
 {
+    /// <summary>More changes than this at once, as when regions open, are worked off as they are needed.</summary>
+    public const int ChangesMax = 256;
+
     private readonly List<(RegionId Region, ulong Epoch, bool IsLoaded, uint Changes)> _versions = [];
     private readonly List<BodyId> _staleSolids = [];
+
+    private readonly StructureGrid _grid = new();
     private uint _round;
 
     /// <summary>By id, as of the last <see cref="Update"/>.</summary>
     public Dictionary<BodyId, KnownStructure> All { get; } = [];
 
     /// <summary>The structures that came, went or changed their holder, until the caller clears it.</summary>
-    public List<EntityRecord> Changed { get; } = [];
+    public List<KnownStructure> Changed { get; } = [];
 
     /// <summary>From here on, players and item drops collide with the structures that exist now, at the places that clients are sent.</summary>
     public void Step()
@@ -27,8 +32,8 @@ internal sealed class KnownStructures(ServerWorld world, EntityCopies copies)
         Update();
         foreach (var id in _staleSolids)
         {
-            if (All.GetValueOrDefault(id) is { IsPassable: false, Entity: var entity } known)
-                world.Structures.Stand(id, known.Kind ?? PlainBox(entity), entity.Frame().Place.ToWorld(), SmallestThree.Unpack(entity.Frame().Turn));
+            if (All.GetValueOrDefault(id) is { IsPassable: false } known)
+                Stand(known);
             else
                 world.Structures.Remove(id);
         }
@@ -36,12 +41,8 @@ internal sealed class KnownStructures(ServerWorld world, EntityCopies copies)
         _staleSolids.Clear();
     }
 
-    /// <summary>Whether something is true of any of them.</summary>
-    public bool Any(Func<EntityRecord, bool> condition)
-    {
-        Update();
-        return All.Values.Any(known => condition(known.Entity));
-    }
+    /// <summary>Those whose centre is within a distance of a place, as of the last <see cref="Update"/>.</summary>
+    public List<KnownStructure> Near(WorldPosition place, double metres) => _grid.Near(place, metres);
 
     /// <summary>The newest state of a structure; null if it is gone.</summary>
     public EntityRecord? Current(BodyId id)
@@ -74,9 +75,22 @@ internal sealed class KnownStructures(ServerWorld world, EntityCopies copies)
             Note(copy.Entity, holder: null);
         foreach (var (id, known) in All)
         {
-            if (known.Round != _round && All.Remove(id))
-                NoteChange(known.Entity);
+            if (known.Round == _round)
+                continue;
+
+            All.Remove(id);
+            _grid.Remove(known);
+            NoteChange(known);
         }
+    }
+
+    private void Stand(KnownStructure known)
+    {
+        var (kind, frame) = (known.Kind ?? PlainBox(known.Entity), known.Entity.Frame());
+        if (_staleSolids.Count > ChangesMax)
+            world.Structures.StandLater(known.Id, kind, frame.Place.ToWorld(), SmallestThree.Unpack(frame.Turn));
+        else
+            world.Structures.Stand(known.Id, kind, frame.Place.ToWorld(), SmallestThree.Unpack(frame.Turn));
     }
 
     private void Note(OwnedRegion region, bool isHeld)
@@ -95,8 +109,12 @@ internal sealed class KnownStructures(ServerWorld world, EntityCopies copies)
 
         if (!All.TryGetValue(entity.Body.Id, out var known) || (known.Round != _round && (known.Holder != holder || known.Content != world.Content)))
         {
+            if (known is not null)
+                _grid.Remove(known);
+
             known = All[entity.Body.Id] = new KnownStructure(entity, holder, world.Content);
-            NoteChange(entity);
+            _grid.Add(known);
+            NoteChange(known);
         }
         else if (known.Round != _round && known.IsPassable != entity.IsPassable)
         {
@@ -109,10 +127,10 @@ internal sealed class KnownStructures(ServerWorld world, EntityCopies copies)
 
     private static StructureKind PlainBox(in EntityRecord unknown) => new(default, "unknown", default, unknown.Body.Shape, Stacks: 0);
 
-    private void NoteChange(in EntityRecord entity)
+    private void NoteChange(KnownStructure known)
     {
-        Changed.Add(entity);
-        _staleSolids.Add(entity.Body.Id);
+        Changed.Add(known);
+        _staleSolids.Add(known.Id);
     }
 
     // False if nothing has changed.
@@ -141,6 +159,10 @@ internal sealed class KnownStructure(EntityRecord entity, OwnedRegion? holder, G
 
     /// <summary>The region of this server that may change it; null if there is none.</summary>
     public OwnedRegion? Holder { get; } = holder;
+
+    public BodyId Id { get; } = entity.Body.Id;
+
+    public PlayerId Owner { get; } = entity.Owner;
 
     public WorldPosition Place { get; } = entity.Body.Place;
 

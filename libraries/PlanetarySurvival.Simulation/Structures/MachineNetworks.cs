@@ -14,8 +14,8 @@ namespace PlanetarySurvival.Simulation.Structures;
 /// </summary>
 internal sealed class MachineNetworks(ServerWorld world, KnownStructures structures, Access access)
 {
-    /// <summary>After more changes than this at once, everything is laid out again.</summary>
-    private const int ChangesMax = 32;
+    /// <summary>Structures of the backlog that a tick lays out, besides those that they may connect to.</summary>
+    private const int BacklogPerTick = 24;
 
     /// <summary>A network that is further behind waits until its surroundings are known: it would catch up without its neighbours' power and goods.</summary>
     private const long HeldLagMin = Base.TicksPerSecond;
@@ -24,11 +24,17 @@ internal sealed class MachineNetworks(ServerWorld world, KnownStructures structu
 
     private readonly Dictionary<BodyId, Network> _networkOf = [];
 
+    // The structures that have no network yet, after a change of many at once.
+    private readonly HashSet<KnownStructure> _backlog = [];
+
     // The structures whose owners' friend lists decide on a connection.
     private readonly Dictionary<BodyId, KnownStructure> _shared = [];
 
     /// <summary>The parts with machines that this server's regions hold, as of the last <see cref="Update"/>.</summary>
     public HashSet<RunningBase> Parts { get; } = [];
+
+    /// <summary>Whether a part has woken since the caller last reset this.</summary>
+    public bool HasWoken { get; set; }
 
     /// <summary>No connection is longer: a pole's reach, or a conveyor with the largest structures at its ends.</summary>
     private long LinkMetresMax { get; } =
@@ -38,16 +44,25 @@ internal sealed class MachineNetworks(ServerWorld world, KnownStructures structu
     public RunningBase? Of(OwnedRegion region, BodyId structure)
     {
         Update();
-        return structures.All.GetValueOrDefault(structure) is { Kind: not null } known && known.Holder == region
-            ? Array.Find(_networkOf[structure].Parts, part => part.Region == region)
-            : null;
+        if (structures.All.GetValueOrDefault(structure) is not { Kind: not null } known || known.Holder != region)
+            return null;
+        if (_backlog.Contains(known))
+            LayOut([known]);
+
+        return Array.Find(_networkOf[structure].Parts, part => part.Region == region);
     }
 
     /// <summary>Keeps the friend lists polled that connections depend on.</summary>
     public void WantFriendLists()
     {
         foreach (var shared in _shared.Values)
-            access.Want(shared.Entity.Owner);
+            access.Want(shared.Owner);
+    }
+
+    public void Wake(RunningBase part)
+    {
+        HasWoken |= !part.IsAwake;
+        part.Wake(world.Time, world.Tick);
     }
 
     /// <inheritdoc cref="TryPrepare(RunningBase, ref int)"/>
@@ -60,7 +75,7 @@ internal sealed class MachineNetworks(ServerWorld world, KnownStructures structu
     /// <summary>Wakes a part and brings it towards the present. True if it can be used. A linked part is left to <c>BorderLinks</c>.</summary>
     public bool TryPrepare(RunningBase part, ref int jumps)
     {
-        part.Wake(world.Time, world.Tick);
+        Wake(part);
         if (part.HasMachines && world.Time - part.Time > HeldLagMin && world.Tick - part.WokenTick < HeldTicksMax && !AreSurroundingsKnown(part))
             return false;
 
@@ -71,7 +86,9 @@ internal sealed class MachineNetworks(ServerWorld world, KnownStructures structu
     public EntityRecord[] Around(in EntityRecord structure)
     {
         Update();
-        return InServiceOrder(Affected([structure], out _).Select(known => known.Entity).Append(structure));
+        var planned = new KnownStructure(structure, holder: null, world.Content);
+        LayOut(AreaOf(planned).FindAll(_backlog.Contains));
+        return [.. InServiceOrder([.. Affected([planned], out _), planned]).Select(known => known.Entity)];
     }
 
     /// <summary>Follows the structures and permissions that have changed.</summary>
@@ -79,26 +96,76 @@ internal sealed class MachineNetworks(ServerWorld world, KnownStructures structu
     {
         structures.Update();
         if (access.Changed.Count > 0)
-            structures.Changed.AddRange(_shared.Values.Select(shared => shared.Entity).Where(entity => access.Changed.Contains(entity.Owner)));
+            structures.Changed.AddRange(_shared.Values.Where(shared => access.Changed.Contains(shared.Owner)));
         access.Changed.Clear();
         if (structures.Changed.Count > 0)
-            LayOut();
+            FollowChanges();
     }
 
-    private void LayOut()
+    /// <summary>Once a tick.</summary>
+    public void Step()
     {
-        var all = InServiceOrder(Affected(structures.Changed, out var stale).Select(known => known.Entity));
-        foreach (var gone in structures.Changed.Where(entity => !structures.All.ContainsKey(entity.Body.Id)))
-            _shared.Remove(gone.Body.Id);
+        Update();
+        if (_backlog.Count > 0)
+            LayOut([.. _backlog.Take(BacklogPerTick)]);
+    }
+
+    // Whether a connection is possible, whoever owns them.
+    private static bool MayConnect(KnownStructure one, KnownStructure other) =>
+        one.Kind is { } kind && other.Kind is { } otherKind && (kind.Machine?.Work == MachineWork.Carry ||
+        (otherKind is not { Machine: null, ReachMetres: 0 } && kind.ReachMetres > 0));
+
+    private void FollowChanges()
+    {
+        _backlog.RemoveWhere(known => structures.All.GetValueOrDefault(known.Id) != known);
+        foreach (var gone in structures.Changed.Where(known => !structures.All.ContainsKey(known.Id)))
+            _shared.Remove(gone.Id);
+
+        if (structures.Changed.Count > KnownStructures.ChangesMax)
+            structures.Changed.ForEach(Postpone);
+        else
+            LayOut([.. structures.Changed]);
         structures.Changed.Clear();
+    }
+
+    private void Postpone(KnownStructure change)
+    {
+        if (_networkOf.TryGetValue(change.Id, out var network))
+            Remove(network);
+
+        foreach (var former in network?.Structures ?? [change])
+        {
+            if (structures.All.GetValueOrDefault(former.Id) is { Kind: not null } known)
+                _backlog.Add(known);
+        }
+    }
+
+    // No network is laid out in part: all of the backlog that the changes may connect to becomes a change too.
+    private void TakeFromBacklog(List<KnownStructure> changes)
+    {
+        _backlog.ExceptWith(changes);
+        for (var i = 0; i < changes.Count && _backlog.Count > 0; i++)
+        {
+            foreach (var other in structures.Near(changes[i].Place, LinkMetresMax))
+            {
+                if ((MayConnect(changes[i], other) || MayConnect(other, changes[i])) && _backlog.Remove(other))
+                    changes.Add(other);
+            }
+        }
+    }
+
+    private void LayOut(List<KnownStructure> changes)
+    {
+        TakeFromBacklog(changes);
+        var all = InServiceOrder(Affected(changes, out var stale));
 
         var added = new List<Network>();
-        foreach (var members in BaseLayout.Connect(all.Select(entity => (entity.KindIn(world.Content)!, entity.Body, entity.Owner)),
+        foreach (var members in BaseLayout.Connect(all.Select(known => (known.Kind!, known.Entity.Body, known.Owner)),
             (index, player) => HasAccess(all[index], player)))
         {
             var network = new Network(
-                [.. members.Select(member => structures.All[all[member.Structure].Body.Id])], [.. members.Select(member => member with { Structure = 0 })]);
-            if (_networkOf.GetValueOrDefault(network.Structures[0].Entity.Body.Id) is { } same && same.IsLike(network))
+                [.. members.Select(member => all[member.Structure])], [.. members.Select(member => member with { Structure = 0 })]);
+            if (_networkOf.GetValueOrDefault(network.Structures[0].Id) is { } same && same.IsLike(network))
                 stale.Remove(same);
             else
                 added.Add(network);
@@ -113,22 +180,21 @@ internal sealed class MachineNetworks(ServerWorld world, KnownStructures structu
 
     // The structures whose connections a change can affect, those that they may choose instead, and all that any of these are connected to. Only a pole
     // affects structures at the full length of a connection.
-    private List<KnownStructure> Affected(List<EntityRecord> changes, out HashSet<Network> networks)
+    private List<KnownStructure> Affected(List<KnownStructure> changes, out HashSet<Network> networks)
     {
-        (WorldPosition Place, long Metres)[] areas =
-            [.. changes.Select(entity => (entity.Body.Place,
-            LinkMetresMax * (entity.KindIn(world.Content)?.ReachMetres > 0 ? 2 : 1)))];
-        var near = structures.All.Values
-            .Where(known => areas.Length > ChangesMax || Array.Exists(areas, area => area.Place.DistanceMetres(known.Place) < area.Metres)).ToList();
-        var ids = near.Select(known => known.Entity).Concat(changes).Select(entity => entity.Body.Id);
+        var near = changes.SelectMany(AreaOf).Where(known => !_backlog.Contains(known)).ToHashSet();
+        var ids = near.Concat(changes).Select(known => known.Id);
         networks = [.. ids.Select(id => _networkOf.GetValueOrDefault(id)).OfType<Network>()];
-        var members = networks.SelectMany(network => network.Structures).Select(former => structures.All.GetValueOrDefault(former.Entity.Body.Id));
+        var members = networks.SelectMany(network => network.Structures).Select(former => structures.All.GetValueOrDefault(former.Id));
         return [.. near.Union(members.OfType<KnownStructure>()).Where(known => known.Kind is not null)];
     }
 
-    private bool HasAccess(in EntityRecord structure, PlayerId player)
+    private List<KnownStructure> AreaOf(KnownStructure change) =>
+        structures.Near(change.Place, LinkMetresMax * (change.Kind?.ReachMetres > 0 ? 2 : 1));
+
+    private bool HasAccess(KnownStructure structure, PlayerId player)
     {
-        _shared[structure.Body.Id] = structures.All[structure.Body.Id];
+        _shared[structure.Id] = structure;
         return access.Allows(structure.Owner, player) == true;
     }
 
@@ -140,10 +206,10 @@ internal sealed class MachineNetworks(ServerWorld world, KnownStructures structu
             Parts.Remove(part);
         }
 
-        foreach (var id in network.Structures.Select(known => known.Entity.Body.Id))
+        foreach (var id in network.Structures.Select(known => known.Id))
         {
             _networkOf.Remove(id);
-            world.LinkedStructures.Remove(id);
+            world.LinkedStructuresChanged += world.LinkedStructures.Remove(id) ? 1u : 0;
         }
     }
 
@@ -153,9 +219,9 @@ internal sealed class MachineNetworks(ServerWorld world, KnownStructures structu
         Parts.UnionWith(network.Parts.Where(part => part.HasMachines));
         foreach (var known in network.Structures)
         {
-            _networkOf.Add(known.Entity.Body.Id, network);
-            if (known.Holder is not null && network.Parts[0].IsLinked)
-                world.LinkedStructures.Add(known.Entity.Body.Id);
+            _networkOf.Add(known.Id, network);
+            if (known.Holder is not null && network.Parts[0].IsLinked && world.LinkedStructures.Add(known.Id))
+                world.LinkedStructuresChanged++;
         }
     }
 
@@ -171,17 +237,24 @@ internal sealed class MachineNetworks(ServerWorld world, KnownStructures structu
             }
         }
 
+        foreach (var entity in _backlog.Count > 0 ? part.Structures : [])
+        {
+            if (structures.Near(entity.Body.Place, LinkMetresMax).Exists(_backlog.Contains))
+                return false;
+        }
+
         foreach (var shared in _shared.Values)
         {
-            if (access.Want(shared.Entity.Owner).Friends is null && part.IsWithin(LinkMetresMax, shared.Place))
+            if (shared.Place.DistanceMetres(part.Centre) < part.RadiusMetres + LinkMetresMax && access.Want(shared.Owner).Friends is null &&
+                part.IsWithin(LinkMetresMax, shared.Place))
                 return false;
         }
 
         return true;
     }
 
-    private static EntityRecord[] InServiceOrder(IEnumerable<EntityRecord> structures) =>
-        [.. structures.OrderBy(entity => entity.Structure!.BuiltAt).ThenBy(entity => entity.Body.Id)];
+    private static KnownStructure[] InServiceOrder(List<KnownStructure> structures) =>
+        [.. structures.OrderBy(known => known.Entity.Structure!.BuiltAt).ThenBy(known => known.Id.Value)];
 
     private sealed class Network(KnownStructure[] structures, BaseMember[] members)
     {
@@ -197,7 +270,7 @@ internal sealed class MachineNetworks(ServerWorld world, KnownStructures structu
         public void Divide(KnownStructures known) => Parts =
         [
             .. Structures.Select(one => one.Holder).OfType<OwnedRegion>().Distinct().Select(region => new RunningBase(
-                Structures[0].Content, region, _members, [.. Structures.Select(one => known.Current(one.Entity.Body.Id)!.Value)],
+                Structures[0].Content, region, _members, [.. Structures.Select(one => known.Current(one.Id)!.Value)],
                 [.. Structures.Select(one => one.Holder == region)])),
         ];
     }

@@ -146,8 +146,9 @@ internal sealed class StructureActions(ServerWorld world, MachineNetworks networ
         Record(StructureEventKind.Destroyed, player, entity, entity.Structure!.State.Items);
         Remove(its, entity.Body);
         var bodies = player.Region.Entities;
-        foreach (var piece in Ruins.Of(entity.Body, items, player.Region.NextBody, world.Content).Select(piece => piece with { DroppedBy = player.Id }))
+        foreach (var remains in Ruins.Of(entity.Body, items, player.Region.NextBody, world))
         {
+            var piece = remains.ExpiringAt(world.LitterExpiry) with { DroppedBy = player.Id };
             if (!bodies.IsWithinShare(piece, world.Options) || bodies.Add(piece) != BodyRefusal.None)
                 player.Add(piece.Item, piece.Units);
         }

@@ -26,13 +26,14 @@ internal sealed class LeavingEntities(ServerWorld world)
             return _leaving;
 
         _decided.Clear();
-        for (var row = 0; row < region.Entities.FreeCount; row++)
+        var own = region.Entities;
+        for (var row = 0; row < own.FreeCount && (own.ArrangementInside != own.Arrangement || !own.IsAtRest); row++)
         {
-            var body = region.Entities.FreeBody(row);
-            if (!region.Id.Contains(body.Place) && _decided.Add(body.Island))
+            if (!region.Id.Contains(own.PlaceOf(row)) && own.FreeBody(row) is var body && _decided.Add(body.Island))
                 Decide(region, body.Island);
         }
 
+        own.ArrangementInside = _decided.Count == 0 && own.IsAtRest ? own.Arrangement : null;
         foreach (var entity in region.Entities.Game.Awake)
         {
             var body = entity.Record.Body;
@@ -51,9 +52,10 @@ internal sealed class LeavingEntities(ServerWorld world)
         _regions.Add(region.Id);
         for (var row = 0; row < region.Entities.FreeCount; row++)
         {
-            var body = region.Entities.FreeBody(row);
-            if (body.Island != island)
+            if (region.Entities.IslandOf(row) != island)
                 continue;
+
+            var body = region.Entities.FreeBody(row);
 
             _island[count++] = new IslandBody(body.Id, body.Place, (long)(body.MassKilograms * 1000), region.Id, -IslandOwner.HoldTicks);
             if (world.Map.RegionAt(body.Place) is { Open: true } there && !_regions.Contains(there.Region))

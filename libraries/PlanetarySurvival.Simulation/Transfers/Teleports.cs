@@ -1,11 +1,11 @@
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Game;
+using PlanetarySurvival.Simulation.Chat;
+using PlanetarySurvival.Simulation.Rules;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Simulation.Structures;
-using PlanetarySurvival.World.Bodies;
-using PlanetarySurvival.World.Queries;
-using PlanetarySurvival.World.Structures;
 
 namespace PlanetarySurvival.Simulation.Transfers;
 
@@ -14,22 +14,21 @@ namespace PlanetarySurvival.Simulation.Transfers;
 /// position. Before it, the destination is activated and linked to, and the client is offered a standby connection there. The order stays in the database until
 /// the arrival is durable.
 /// </summary>
-internal sealed class Teleports(ServerWorld world, KnownStructures structures)
+internal sealed class Teleports(ServerWorld world, OpenGround ground, GameStage game, ChatStage chat)
 {
     /// <summary>Time for the client to open its standby connection.</summary>
     private const uint OfferTicks = ProtocolLimits.TickRate / 2;
 
     /// <summary>After a refusal, as by a full server. Each attempt freezes the player for a moment.</summary>
-    private const uint RetryTicks = 5 * ProtocolLimits.TickRate;
+    private const uint RetryTicks = 3 * ProtocolLimits.TickRate;
 
     /// <summary>A finished order is remembered until the database has answered this many polls in a row without it.</summary>
     private const int ForgetAfterPolls = 120;
 
-    /// <summary>A spawn point is searched for the ground from so far above.</summary>
-    private const int SkyMetres = 48;
+    /// <summary>Enough to activate a region, or for a failover there.</summary>
+    private const uint DeadlineTicks = 10 * ProtocolLimits.TickRate;
 
-    /// <summary>More than the relief of any planet.</summary>
-    private const int RockMetresMax = 1000;
+    private const string RefusedNotice = "You cannot return to the spawn point right now.";
 
     private readonly Dictionary<(PlayerId Player, ulong Id), int> _finished = [];
     private readonly List<(Player Player, ulong Id, ulong Number)> _landed = [];
@@ -69,7 +68,7 @@ internal sealed class Teleports(ServerWorld world, KnownStructures structures)
                 Finish(order.Player, order.Id);
             else if (world.Players.TryGetValue(order.Player, out var player) && player.Teleport?.Id != order.Id && player.Landing?.Id != order.Id &&
                 !_landed.Exists(landed => landed.Player.Id == order.Player && landed.Id == order.Id))
-                Begin(player, new Teleport(order.Id, order.Place ?? world.Options.SpawnPlace(world.Planet, player.Id), IsToSpawn: order.Place is null));
+                Follow(player, order);
         }
     }
 
@@ -80,7 +79,12 @@ internal sealed class Teleports(ServerWorld world, KnownStructures structures)
         {
             if (player is { Game.Destination: { } destination, Teleport: null, Landing: null })
                 Begin(player, destination);
-            if (player.Region.IsAuthoritative && player.Transfer is null && (player.Teleport ?? player.Landing) is not null)
+            if (!player.Region.IsAuthoritative || (player.Teleport ?? player.Landing) is not { } teleport)
+                continue;
+
+            // An operator's order has no deadline: its player plays on meanwhile.
+            player.TeleportTicks = player.Game.Destination is not null || teleport.IsByPlayer ? player.TeleportTicks + 1 : 0;
+            if (player.Transfer is null)
                 Step(player);
         }
 
@@ -117,6 +121,38 @@ internal sealed class Teleports(ServerWorld world, KnownStructures structures)
             player.TeleportAtTick = world.Tick + RetryTicks;
     }
 
+    // An operator's order replaces a teleport of the game, but does not keep its player waiting beyond the deadline.
+    private void Follow(Player player, in TeleportOrder order)
+    {
+        if ((player.Teleport ?? player.Landing) is { IsFallback: true } || (order.IsByPlayer && !MayReturn(player, order.Id)))
+            return;
+
+        var place = order.Place ?? world.Options.SpawnPlace(world.Planet, player.Id);
+        Begin(player, new Teleport(order.Id, place, IsToSpawn: order.Place is null) { IsByPlayer = order.IsByPlayer });
+    }
+
+    // A condition that fails or is switched off allows it, because a return may be a player's only way out.
+    private bool MayReturn(Player player, ulong id)
+    {
+        if (player.Game.Destination is not null)
+            return false;
+        if (!game.Handles(PlayerEvent.ReturnsToSpawn))
+            return true;
+        if (player is not { Client.Welcomed: true, Transfer: null, Region.IsAuthoritative: true } || AwaitsHello(player))
+            return false;
+
+        var refusal = game.Raise(player, new Trigger { Event = PlayerEvent.ReturnsToSpawn });
+        if (refusal is ActionRefusal.None or ActionRefusal.Impossible or ActionRefusal.TooSoon)
+            return refusal != ActionRefusal.TooSoon;
+
+        chat.Tell(player, RefusedNotice);
+        world.Output.Requests.Add(new FinishTeleport(player.Id, id) { IsRefused = true });
+        return false;
+    }
+
+    private bool AwaitsHello(Player player) =>
+        player is { PlaysGame: false, Client: { } client } && world.Tick - client.SinceTick < Client.HelloTicksMax;
+
     private static void Begin(Player player, Teleport teleport)
     {
         player.Teleport = teleport;
@@ -125,11 +161,13 @@ internal sealed class Teleports(ServerWorld world, KnownStructures structures)
 
     private void Step(Player player)
     {
-        if (world.HeldPlayers.Contains(player.Id))
+        if (world.HeldPlayers.Contains(player.Id) || (game.Handles(PlayerEvent.Teleported) && AwaitsHello(player)))
             return;
 
         var region = player.Region;
         using var visit = world.Trail.Enter(region.Id, player.Id);
+        if (player.TeleportTicks > DeadlineTicks)
+            GiveUp(player);
         if (player.Teleport is { } teleport && region.Id.Contains(teleport.Place))
         {
             player.Body = At(player.Body, teleport.Place, region.Origin);
@@ -140,28 +178,37 @@ internal sealed class Teleports(ServerWorld world, KnownStructures structures)
         if (player.Landing is not { } landing || region.Paging.PagedOut.IsNear(landing.Place))
             return;
 
-        player.Body = At(player.Body, FreePlace(landing), region.Origin);
-        player.Landing = null;
-        player.Unsaved = true;
-        if (landing.Id == 0)
-            player.Game.Destination = null;
-        _landed.Add((player, landing.Id, player.LogState()));
+        var place = landing.IsToSpawn ? ground.Near(landing.Place, region) : ground.Above(landing.Place);
+        player.Body = At(player.Body, place, region.Origin);
+        End(player, landing, isAtDestination: !landing.IsFallback);
     }
 
-    // Anybody can learn where a player spawns, and build a trap there.
-    private WorldPosition FreePlace(Teleport teleport)
+    // This server's own regions need neither a link nor a seat.
+    private void GiveUp(Player player)
     {
-        var place = teleport.IsToSpawn ? Vertical.Above(teleport.Place, SkyMetres) : teleport.Place;
-        if ((teleport.IsToSpawn || GroundQueries.Depth(world.Field, place, default) > 0) &&
-            GroundQueries.TryFloor(world.Field, place, RockMetresMax, out var floor))
-            place = floor;
+        var late = (player.Teleport ?? player.Landing)!;
+        if (late.Cause == TeleportCause.Operator)
+            late = player.Game.Destination!;
 
-        while (IsBuiltOver(place))
-            place = Vertical.Above(place, 0.25);
-        return place;
+        world.Output.Requests.Add(new TeleportGivenUp(player.Id, late.Place));
+        player.Teleport = null;
+        player.Landing = null;
+        player.TeleportTicks = 0;
+        if (late is { IsToSpawn: true, IsFallback: false } && ground.LandOnThisServer(player.Place) is { } land)
+            Begin(player, late with { Place = land, IsFallback = true });
+        else
+            End(player, late, isAtDestination: false);
     }
 
-    private bool IsBuiltOver(WorldPosition feet) => structures.Any(structure => BuildRules.Overlap(structure.Body, KinematicCapsule.Of(default, feet)));
+    private void End(Player player, Teleport teleport, bool isAtDestination)
+    {
+        player.Landing = null;
+        player.TeleportTicks = 0;
+        player.Unsaved = true;
+        player.Game.Destination = null;
+        game.Raise(player, new Trigger { Event = PlayerEvent.Teleported, Arrival = new Arrival(teleport.Cause, isAtDestination) });
+        _landed.Add((player, teleport.Id, player.LogState()));
+    }
 
     private void TellPeers(PlayerId player, ulong id)
     {

@@ -16,7 +16,7 @@ namespace PlanetarySurvival.Simulation.Transfers;
 /// merges. Each frame is a kind and a TransferId (20 bytes), followed by:
 /// <code>
 /// commit    target cell (8), the player's packed TimeBudget (4), PlayerRecord with the source's epoch and the body relative to the target region;
-///           for a teleport then its id (8) and whether it leads to a spawn point (1)
+///           for a teleport then the Teleport (9)
 /// entity    target cell (8), EntityRecord, TransferPayload: the commit of anything but a player
 /// arrived   nothing: a player's arrival is durable, and the answer waits for the database
 /// answer    arrived (1), Traveller (16)

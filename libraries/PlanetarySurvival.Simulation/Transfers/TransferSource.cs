@@ -235,11 +235,7 @@ internal sealed class TransferSource(
         writer.UInt64(transfer.Target.Packed);
         writer.UInt32(0); // at CommitTimeOffset, set for each repetition
         record.Write(ref writer);
-        if (transfer.Teleport is { } order)
-        {
-            writer.UInt64(order.Id);
-            writer.Byte(order.IsToSpawn ? (byte)1 : (byte)0);
-        }
+        transfer.Teleport?.Write(ref writer);
 
         return buffer[..writer.Length].ToArray();
     }

@@ -48,13 +48,14 @@ internal sealed class TransferTarget(
         var record = PlayerRecord.Read(ref reader);
         var teleport = reader.Remaining == 0 || reader.Failed
             ? null
-            : new Teleport(reader.UInt64(), WorldPosition.From(record.Region.Origin, record.Body.Position), IsToSpawn: reader.Byte() != 0);
+            : Teleport.Read(ref reader, WorldPosition.From(record.Region.Origin, record.Body.Position));
         if (!reader.Complete || Undecided(from, id, packed) is not { } region || !record.Region.Overlaps(region.Id))
             return;
 
         causes.Accept(region, id, from);
         using var visit = world.Trail.Enter(id.Source, record.Id);
-        var room = world.Population < world.Options.PlayersPerServerMax || from == world.Server;
+        var reserve = teleport is null ? world.Options.ReservedSeats / 2 : world.Options.ReservedSeats;
+        var room = world.Population < world.Options.PlayersPerServerMax + reserve || from == world.Server;
         if (!room || world.Players.GetValueOrDefault(record.Id) is { } present && present.Epoch > record.Epoch)
             Decide(region, id, arrived: false, Traveller.Of(record.Id, record.Epoch));
         else

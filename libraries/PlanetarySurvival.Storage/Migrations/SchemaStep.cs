@@ -13,6 +13,9 @@ public sealed record SchemaStep(string Program, int Number)
     /// <summary><c>player_mail</c>, <c>server_games</c>, and the columns for a game.</summary>
     public static readonly SchemaStep Game = new("GameServer", 14);
 
+    /// <summary><c>retired_mail</c> and <c>region_lumps.saved_at</c>.</summary>
+    public static readonly SchemaStep Aging = new("GameServer", 16);
+
     /// <summary>Throws what the database throws.</summary>
     public async Task<bool> IsAppliedAsync(NpgsqlConnection connection, CancellationToken cancellation)
     {

@@ -9,6 +9,9 @@ public static class ApiKeyRows
     /// <summary>The longest that a key is good for.</summary>
     public static readonly TimeSpan LifetimeMax = TimeSpan.FromDays(365);
 
+    /// <summary>So long before a key expires, the gateway and <c>ops key list</c> warn of it.</summary>
+    public static readonly TimeSpan WarningTime = TimeSpan.FromDays(14);
+
     /// <summary>Reads all keys with the columns that <see cref="Import"/> takes.</summary>
     public const string Export = "SELECT id, name, role, secret, former, made_at, expires_at, used_at FROM api_keys ORDER BY made_at, id";
 
@@ -24,8 +27,8 @@ public static class ApiKeyRows
     // After a rotation both secrets are good for a day, so that its programs can be given the new one in peace.
     private const string Use =
         """
-        UPDATE api_keys SET used_at = now()
-        WHERE id = $1 AND expires_at > now() AND (secret = $2 OR (former = $2 AND made_at > now() - INTERVAL '1 day')) RETURNING name, role
+        SELECT name, role, coalesce(used_at < now() - INTERVAL '1 minute', true) FROM api_keys
+        WHERE id = $1 AND expires_at > now() AND (secret = $2 OR (former = $2 AND made_at > now() - INTERVAL '1 day'))
         """;
 
     /// <summary>Whether a key may have this name.</summary>
@@ -61,9 +64,16 @@ public static class ApiKeyRows
     public static Task<(string Name, OperatorRole Role)?> UseAsync(NpgsqlDataSource database, ApiKey key, CancellationToken cancellation) =>
         database.RunSerializableAsync<(string, OperatorRole)?>(async (connection, token) =>
         {
-            await using var command = connection.Command(Use, key.Id, key.Hash);
-            await using var reader = await command.ExecuteReaderAsync(token);
-            return await reader.ReadAsync(token) && Enum.TryParse<OperatorRole>(reader.GetString(1), out var role) ? (reader.GetString(0), role) : null;
+            var rows = await connection.ReadRowsAsync(
+                Use, [key.Id, key.Hash], row => (row.GetString(0), row.GetString(1), row.GetBoolean(2)), token);
+            if (rows is not [var (name, roleName, isStale)] || !Enum.TryParse<OperatorRole>(roleName, out var role))
+                return null;
+
+            // Only once a minute, or concurrent calls with one key would all conflict.
+            await using var note = connection.Command("UPDATE api_keys SET used_at = now() WHERE id = $1", key.Id);
+            if (isStale)
+                await note.ExecuteNonQueryAsync(token);
+            return (name, role);
         }, cancellation);
 
     /// <summary>All keys, the oldest first.</summary>
@@ -87,8 +97,8 @@ public static class ApiKeyRows
 /// <summary>An API key without its secret.</summary>
 /// <param name="Id">The key id: the hex digits after <c>psk_</c>.</param>
 /// <param name="Name">The key's owner.</param>
-/// <param name="Role">The key's role: Service, Operator or Admin.</param>
+/// <param name="Role">The key's role: Shop, Service, Operator or Admin.</param>
 /// <param name="MadeAt">When the current secret was created.</param>
 /// <param name="ExpiresAt">When the key expires.</param>
-/// <param name="UsedAt">When the key was last used; null if never.</param>
+/// <param name="UsedAt">When the key was last used, to within a minute; null if never.</param>
 public sealed record ApiKeyRow(string Id, string Name, string Role, DateTime MadeAt, DateTime ExpiresAt, DateTime? UsedAt);

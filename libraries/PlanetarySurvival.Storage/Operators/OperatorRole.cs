@@ -1,6 +1,6 @@
 namespace PlanetarySurvival.Storage;
 
-/// <summary>What an API key lets its holder do. Each role may do what those before it may.</summary>
+/// <summary>What an API key lets its holder do. Admin includes Operator, which includes the other two.</summary>
 public enum OperatorRole
 {
     /// <summary>For programs: looks at everything and changes nothing.</summary>
@@ -11,4 +11,6 @@ public enum OperatorRole
 
     /// <summary>Gives keys to others, and reads what they did.</summary>
     Admin,
+    /// <summary>Grants items and reads grants, and nothing else.</summary>
+    Shop,
 }

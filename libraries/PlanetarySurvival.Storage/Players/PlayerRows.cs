@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using Npgsql;
 
 namespace PlanetarySurvival.Storage;
@@ -55,10 +56,20 @@ public static class PlayerRows
             return await AddNewerTablesAsync(file, connection, player, token);
         }, cancellation);
 
+    /// <summary>Reads the ids of all accounts, a page at a time. Throws what the database throws.</summary>
+    public static async IAsyncEnumerable<long[]> IdsAsync(NpgsqlDataSource database, [EnumeratorCancellation] CancellationToken token)
+    {
+        for (var last = 0L; await database.ReadRowsAsync(AccountsSql.PageOfIds, [last], row => row.GetInt64(0), token) is [_, ..] ids;)
+        {
+            last = ids[^1];
+            yield return [.. ids];
+        }
+    }
+
     /// <summary>Reads the identities that are linked to a player.</summary>
     public static Task<List<PlayerIdentity>> ReadIdentitiesAsync(NpgsqlConnection connection, long player, CancellationToken cancellation) => ReadAsync(
-        connection, IdentitiesSql.OfPlayer, player, row => new PlayerIdentity(row.GetString(0), row.GetString(1), row.GetString(2), row.GetDateTime(3)),
-        cancellation);
+        connection, IdentitiesSql.OfPlayer, player,
+        row => new PlayerIdentity(row.GetString(0).Split(' ')[0], row.GetString(1), row.GetString(2), row.GetDateTime(3)), cancellation);
 
     /// <summary>
     /// Deletes the account and all that there is about the player. What it has built stays, under a number that names nobody any more. False, and nothing
@@ -77,6 +88,8 @@ public static class PlayerRows
                 batch.BatchCommands.Add(Commands.ForBatch(StructureEventsSql.ForgetPlayer, player));
             if (await SchemaStep.Game.IsAppliedAsync(connection, token))
                 batch.BatchCommands.Add(Commands.ForBatch(MailSql.DeleteOfPlayer, player));
+            if (await SchemaStep.Aging.IsAppliedAsync(connection, token))
+                batch.BatchCommands.Add(RetiredMail.Add(await RetiredMail.HashesOfAsync(connection, player, token)));
             await batch.ExecuteNonQueryAsync(token);
             return true;
         }, cancellation);

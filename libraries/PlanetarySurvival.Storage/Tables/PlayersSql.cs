@@ -9,13 +9,21 @@ public static class PlayersSql
     public const string Region = "SELECT region FROM players WHERE player = $1 AND region IS NOT NULL";
 
     public const string Extension = "SELECT extension FROM players WHERE player = $1 AND extension IS NOT NULL";
-    public const string Load = "SELECT epoch, session, x, y, z, inventory, region, experience, technologies, extension FROM players WHERE player = $1";
+    public const string Load =
+        "SELECT epoch, session, x, y, z, inventory, region, experience, technologies, extension, flight FROM players WHERE player = $1";
 
     public const string Save =
         """
         UPDATE players SET epoch = $2, session = $3, x = $4, y = $5, z = $6, region = $7, inventory = $8, online_incarnation = $9,
-            experience = $10, technologies = $11, extension = $12, mail_number = $13, updated_at = now()
+            experience = $10, technologies = $11, extension = $12, mail_number = $13, flight = $14, updated_at = now()
         WHERE player = $1 AND epoch <= $2
+        """;
+
+    /// <summary>Those of some players who have played since a time, or have a friend who has.</summary>
+    public const string ActiveAmong =
+        """
+        SELECT player FROM players WHERE player = ANY($1) AND updated_at >= $2
+        UNION SELECT f.player FROM friends AS f JOIN players AS p ON p.player = f.friend WHERE f.player = ANY($1) AND p.updated_at >= $2
         """;
 
     public const string ByExperience =

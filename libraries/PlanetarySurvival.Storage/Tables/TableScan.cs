@@ -1,3 +1,5 @@
+using Npgsql;
+
 namespace PlanetarySurvival.Storage;
 
 /// <summary>Statements that read a whole table by keyset pagination. Each row starts with its key, and <see cref="NextPage"/> takes the last one.</summary>
@@ -11,6 +13,23 @@ public sealed record TableScan(string Table, string[] Key, string Columns)
     public string NextPage => Page($" WHERE ({KeyList}) > ({string.Join(", ", Key.Select((_, i) => $"${i + 1}"))})");
 
     private string KeyList => string.Join(", ", Key);
+
+    /// <summary>Reads all rows, outside a transaction. Throws what the database throws.</summary>
+    public async Task ReadAsync(NpgsqlDataSource database, Action<NpgsqlDataReader> read, CancellationToken cancellation)
+    {
+        var last = new object[Key.Length];
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        for (var (rows, isFirst) = (PageRows, true); rows == PageRows; isFirst = false)
+        {
+            await using var command = isFirst ? connection.Command(FirstPage) : connection.Command(NextPage, last);
+            await using var reader = await command.ExecuteReaderAsync(cancellation);
+            for (rows = 0; await reader.ReadAsync(cancellation); rows++)
+            {
+                reader.GetValues(last);
+                read(reader);
+            }
+        }
+    }
 
     private string Page(string filter) => $"SELECT {KeyList}, {Columns} FROM {Table}{filter} ORDER BY {KeyList} LIMIT {PageRows}";
 }

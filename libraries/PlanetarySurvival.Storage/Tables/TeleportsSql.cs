@@ -3,8 +3,10 @@ namespace PlanetarySurvival.Storage;
 /// <summary>The statements on <c>teleports</c>. All times are the database's, so the clocks of the services do not matter.</summary>
 public static class TeleportsSql
 {
-    public const string DueAmong = "SELECT player, id, x, y, z FROM teleports WHERE player = ANY($1) AND finished_at IS NULL AND due_at <= now()";
+    public const string DueAmong =
+        "SELECT player, id, x, y, z, by_operator FROM teleports WHERE player = ANY($1) AND finished_at IS NULL AND due_at <= now()";
     public const string Finish = "UPDATE teleports SET finished_at = now() WHERE player = $1 AND id = $2 AND finished_at IS NULL";
+    public const string Refuse = "DELETE FROM teleports WHERE player = $1 AND id = $2 AND finished_at IS NULL";
     public const string Latest = $"SELECT {Order} FROM teleports WHERE player = $1";
 
     /// <summary>One row if the account exists: the time, and the state of the latest order, if there is one.</summary>

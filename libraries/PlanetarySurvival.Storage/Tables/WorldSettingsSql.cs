@@ -31,7 +31,8 @@ public static class WorldSettingsSql
     public const string Radius = "SELECT radius_metres FROM world_settings";
     public const string Content = "SELECT kind, number, name FROM world_content ORDER BY kind, number";
 
-    public const string ItemsNamed = "SELECT number, name FROM world_content WHERE kind = 'item' AND (name = ANY($1) OR lower(name) = ANY($2))";
+    public const string ItemsNamed =
+        "SELECT number, name FROM world_content WHERE kind = 'item' AND (name = ANY($1) OR lower(btrim(name)) = ANY($2))";
 
     public const string ItemsNumbered = "SELECT number, name FROM world_content WHERE kind = 'item' AND number = ANY($1)";
 

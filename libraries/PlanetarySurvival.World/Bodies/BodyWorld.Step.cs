@@ -37,15 +37,19 @@ public sealed partial class BodyWorld
     private readonly SolverBody[] _solved = new SolverBody[bodiesMax];
     private readonly float[] _shares = new float[bodiesMax];
     private readonly (int A, int B)[] _fastPairs = new (int A, int B)[PairsPerBody * bodiesMax];
-    private readonly PlacedCapsule[] _players = new PlacedCapsule[PlayersMax];
-    private readonly ulong[] _playerPairs = new ulong[PlayerPairsMax];
+    private readonly PlacedCapsule[] _players = GC.AllocateUninitializedArray<PlacedCapsule>(PlayersMax);
+    private readonly ulong[] _playerPairs = GC.AllocateUninitializedArray<ulong>(PlayerPairsMax);
 
     // Of this tick and of the last: what still touches begins with the impulses that it had.
-    private PairContact[] _pairs = new PairContact[PairsPerBody * bodiesMax], _pairsBefore = new PairContact[PairsPerBody * bodiesMax];
-    private PairPoint[] _pairPoints = new PairPoint[PairPointsPerBody * bodiesMax], _pairPointsBefore = new PairPoint[PairPointsPerBody * bodiesMax];
-    private GroundContact[] _grounds = new GroundContact[bodiesMax], _groundsBefore = new GroundContact[bodiesMax];
-    private GroundPoint[] _groundPoints = new GroundPoint[GroundPointsPerBody * bodiesMax];
-    private GroundPoint[] _groundPointsBefore = new GroundPoint[GroundPointsPerBody * bodiesMax];
+    // They are written before they are read. Left uninitialised, they take no time or memory while the bodies sleep.
+    private PairContact[] _pairs = GC.AllocateUninitializedArray<PairContact>(PairsPerBody * bodiesMax);
+    private PairContact[] _pairsBefore = GC.AllocateUninitializedArray<PairContact>(PairsPerBody * bodiesMax);
+    private PairPoint[] _pairPoints = GC.AllocateUninitializedArray<PairPoint>(PairPointsPerBody * bodiesMax);
+    private PairPoint[] _pairPointsBefore = GC.AllocateUninitializedArray<PairPoint>(PairPointsPerBody * bodiesMax);
+    private GroundContact[] _grounds = GC.AllocateUninitializedArray<GroundContact>(bodiesMax);
+    private GroundContact[] _groundsBefore = GC.AllocateUninitializedArray<GroundContact>(bodiesMax);
+    private GroundPoint[] _groundPoints = GC.AllocateUninitializedArray<GroundPoint>(GroundPointsPerBody * bodiesMax);
+    private GroundPoint[] _groundPointsBefore = GC.AllocateUninitializedArray<GroundPoint>(GroundPointsPerBody * bodiesMax);
 
     private int _awakeCount;
     private int _pairCount;
@@ -91,7 +95,7 @@ public sealed partial class BodyWorld
         JoinIslands();
         LimitEnergy();
         StopBeforeWalls(field, structures);
-        Move();
+        Move(structures);
         Settle();
     }
 
@@ -200,6 +204,7 @@ public sealed partial class BodyWorld
         pair.Hits = false;
         pair.Taken = 0;
         pair.RollingRadius = 0;
+        pair.RollingMass = 0;
         var (ballA, ballB) = (shapeA.Kind == BodyShapeKind.Sphere, shapeB.Kind == BodyShapeKind.Sphere);
         if (ballA || ballB)
         {
@@ -495,7 +500,7 @@ public sealed partial class BodyWorld
         }
     }
 
-    private void Move()
+    private void Move(SolidStructures? structures)
     {
         for (var i = 0; i < _awakeCount; i++)
         {
@@ -513,6 +518,14 @@ public sealed partial class BodyWorld
                 _velocities[row] = default;
                 _spins[row] = default;
                 BodiesStopped++;
+                continue;
+            }
+
+            // Contacts do not stop a small body at the gap beside a door, or one that a pile presses into a wall.
+            if (structures is { Count: > 0 } && structures.IsSealedBetween(_places[row], place))
+            {
+                _velocities[row] = default;
+                _spins[row] = default;
                 continue;
             }
 

@@ -235,6 +235,26 @@ public sealed partial class BodyWorld(RegionId region, int bodiesMax = BodyWorld
         }
     }
 
+    internal WorldPosition PlaceOf(int row) => WorldPosition.FromMetres(_places[row].X, _places[row].Y, _places[row].Z);
+
+    internal BodyId IdOf(int row) => new(_ids[row]);
+
+    internal BodyId IslandOf(int row) => new(_islands[row]);
+
+    /// <summary>The first row from this one on whose body is within a distance of a place; -1 if there is none.</summary>
+    internal int NextNear(int row, WorldPosition place, double metres)
+    {
+        for (var centre = DoubleVector.From(place); row < Count; row++)
+        {
+            if ((_places[row] - centre).LengthSquared <= metres * metres)
+                return row;
+        }
+
+        return -1;
+    }
+
+    internal bool IsAsleep(int row) => _asleep[row];
+
     private BodyRefusal Judge(in BodyRecord record)
     {
         if (record.Id.IsNone)

@@ -6,12 +6,21 @@ namespace PlanetarySurvival.World.Content;
 internal sealed class ContentEntry
 {
     private readonly string _label;
+    private readonly string _file;
+    private readonly int _start;
+    private readonly int _end;
     private readonly Dictionary<string, JsonElement> _fields = [];
 
     /// <param name="label">How people find it.</param>
     /// <param name="element">Its text.</param>
-    public ContentEntry(string label, JsonElement element)
+    /// <param name="file">The whole text, for line numbers.</param>
+    /// <param name="from">Where in it to look for the element.</param>
+    public ContentEntry(string label, JsonElement element, string file, int from)
     {
+        var text = element.GetRawText();
+        _file = file;
+        _start = Math.Max(from, file.IndexOf(text, from, StringComparison.Ordinal));
+        _end = _start + text.Length;
         _label = label;
         if (element.ValueKind != JsonValueKind.Object)
             throw Wrong("must be a JSON object");
@@ -19,21 +28,25 @@ internal sealed class ContentEntry
         foreach (var field in element.EnumerateObject())
         {
             if (!_fields.TryAdd(field.Name, field.Value))
-                throw Wrong($"has a duplicate field '{field.Name}'");
+                throw Wrong($"has a duplicate field '{field.Name}'", field.Name);
         }
     }
 
-    private ContentEntry(string kind, int row, JsonElement element)
-        : this($"{kind} in row {row}", element)
+    private ContentEntry(string kind, int row, JsonElement element, string file, int from)
+        : this($"{kind} in row {row}", element, file, from)
     {
         Name = Word("name");
-        _label = $"{kind} '{Name}'";
+        _label = $"{kind} '{string.Concat(Name.Take(64).Where(letter => !char.IsControl(letter)))}'";
     }
 
     /// <summary>What it is called; empty if it needs no name.</summary>
     public string Name { get; } = "";
 
-    public FormatException Wrong(string what) => new($"{_label} {what}.");
+    public FormatException Wrong(string what, string? field = null)
+    {
+        var offset = field is null ? _start : _file.IndexOf($"\"{field}\"", _start, _end - _start, StringComparison.Ordinal);
+        return new FormatException($"Line {_file.AsSpan(0, Math.Max(offset, _start)).Count('\n') + 1}: {_label} {what}.");
+    }
 
     public JsonElement Take(string field) => _fields.Remove(field, out var value) ? value : throw Wrong($"is missing the required field '{field}'");
 
@@ -48,7 +61,8 @@ internal sealed class ContentEntry
 
     public bool Has(string field) => _fields.ContainsKey(field);
 
-    public ContentEntry? OptionalEntry(string field) => _fields.ContainsKey(field) ? new ContentEntry($"{_label}, '{field}'", Take(field)) : null;
+    public ContentEntry? OptionalEntry(string field) =>
+        _fields.ContainsKey(field) ? new ContentEntry($"{_label}, '{field}'", Take(field), _file, _start) : null;
 
     /// <summary>A list of names; empty if there is none.</summary>
     public IEnumerable<string> Names(string field) => _fields.ContainsKey(field) ? [.. List(field).Select(name => Text(field, name))] : [];
@@ -56,20 +70,26 @@ internal sealed class ContentEntry
     /// <summary>How many of what; at least one of something.</summary>
     public List<(string Name, uint Units)> Amounts(string field, uint max)
     {
-        var amounts = new ContentEntry($"{_label}, '{field}'", Take(field));
+        var amounts = new ContentEntry($"{_label}, '{field}'", Take(field), _file, _start);
         return amounts._fields.Count > 0
             ? [.. amounts._fields.Select(amount => (amount.Key, amounts.Number(amount.Key, amount.Value, 1, max)))]
             : throw Wrong($"must list at least one item in '{field}'");
     }
 
     /// <summary>The named entries of a list.</summary>
-    public IEnumerable<ContentEntry> Entries(string field, string kind) => List(field).Select((entry, row) => new ContentEntry(kind, row + 1, entry));
+    public IEnumerable<ContentEntry> Entries(string field, string kind)
+    {
+        var entries = new List<ContentEntry>();
+        foreach (var element in List(field))
+            entries.Add(new ContentEntry(kind, entries.Count + 1, element, _file, entries is [.., var last] ? last._end : _start));
+        return entries;
+    }
 
     /// <summary>Everything was taken.</summary>
     public void End()
     {
         if (_fields.Count > 0)
-            throw Wrong($"has an unexpected field '{_fields.Keys.First()}'");
+            throw Wrong($"has an unexpected field '{_fields.Keys.First()}'", _fields.Keys.First());
     }
 
     private JsonElement[] List(string field) =>
@@ -83,5 +103,5 @@ internal sealed class ContentEntry
     private uint Number(string field, JsonElement value, uint min, uint max) =>
         value.ValueKind == JsonValueKind.Number && value.TryGetUInt32(out var number) && number >= min && number <= max
             ? number
-            : throw Wrong($"has {value.GetRawText()} as '{field}': expected an integer from {min} to {max}");
+            : throw Wrong($"has {value.GetRawText()} as '{field}': expected an integer from {min} to {max}", field);
 }

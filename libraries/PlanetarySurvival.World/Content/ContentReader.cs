@@ -8,7 +8,8 @@ namespace PlanetarySurvival.World.Content;
 
 /// <summary>Parses and validates content.</summary>
 /// <param name="basis">The content that the text extends; null if the text is complete.</param>
-internal sealed class ContentReader(GameContent? basis)
+/// <param name="file">The text.</param>
+internal sealed class ContentReader(GameContent? basis, string file)
 {
     private const uint UnitsMax = 1000;
 
@@ -42,6 +43,8 @@ internal sealed class ContentReader(GameContent? basis)
     private readonly Dictionary<string, Recipe> _recipes = (basis?.Recipes ?? []).ToDictionary(recipe => recipe.Name);
     private readonly Dictionary<string, StructureKind> _structures = (basis?.Structures ?? []).ToDictionary(kind => kind.Name);
 
+    private readonly List<NameFlaw> _flaws = [.. basis?.NameFlaws ?? []];
+
     public static GameContent ReadStandard()
     {
         // A byte order mark selects the encoding, as it does for "ops content check".
@@ -51,20 +54,33 @@ internal sealed class ContentReader(GameContent? basis)
 
     public static GameContent Read(string json, GameContent? basis)
     {
+        if (json.Contains('\0'))
+            throw new FormatException("The content has zero bytes, as UTF-16 without a byte order mark has: save the file as UTF-8.");
+
+        var file = json.TrimStart('\uFEFF');
         try
         {
-            using var document = JsonDocument.Parse(json, Lenient);
-            return new ContentReader(basis).Read(document.RootElement);
+            using var document = JsonDocument.Parse(file, Lenient);
+            return new ContentReader(basis, file).Read(document.RootElement);
         }
         catch (JsonException exception)
         {
-            throw new FormatException($"The content is not valid JSON: {exception.Message}", exception);
+            // The parser counts lines from 0.
+            var line = (int)(exception.LineNumber ?? 0);
+            var cause = json.Split('\n').ElementAtOrDefault(line)?.Contains('\uFFFD') == true
+                ? "it has bytes that are not UTF-8. Save the file as UTF-8."
+                : exception.Message.Split(" LineNumber:")[0];
+            throw new FormatException($"Line {line + 1}: The content is not valid JSON: {cause}", exception);
+        }
+        catch (InvalidOperationException exception)
+        {
+            throw new FormatException($"The content has a text that cannot be read: {exception.Message}", exception);
         }
     }
 
     private GameContent Read(JsonElement root)
     {
-        var all = new ContentEntry("The content", root);
+        var all = new ContentEntry("The content", root, file, 0);
         var (grams, stacks) = basis is null || all.Has("carried") ? ReadCarried(all) : (basis.CarriedGramsMax, basis.CarriedStacksMax);
 
         Read(all, "items", "Item", _items, ReadItem, kind => kind.Id.Number);
@@ -78,13 +94,17 @@ internal sealed class ContentReader(GameContent? basis)
         Read(all, "recipes", "Recipe", _recipes, ReadRecipe, recipe => recipe.Number);
         Read(all, "structures", "Structure", _structures, ReadStructure, kind => kind.Item.Number);
         all.End();
-        return new GameContent(grams, stacks, [.. _items.Values], [.. _technologies.Values], [.. _recipes.Values], [.. _structures.Values]);
+        return new GameContent(grams, stacks, [.. _items.Values], [.. _technologies.Values], [.. _recipes.Values], [.. _structures.Values])
+        {
+            NameFlaws = _flaws,
+        };
     }
 
     private void Read<T>(ContentEntry all, string section, string kind, Dictionary<string, T> known, Func<ContentEntry, T> read, Func<T, int> number)
     {
         var numbers = known.Values.Select(number).ToHashSet();
-        foreach (var entry in basis is null || all.Has(section) ? all.Entries(section, kind) : [])
+        ContentEntry[] entries = basis is null || all.Has(section) ? [.. all.Entries(section, kind)] : [];
+        foreach (var entry in entries)
         {
             var one = read(entry);
             entry.End();
@@ -93,11 +113,18 @@ internal sealed class ContentReader(GameContent? basis)
             if (!known.TryAdd(entry.Name, one))
                 throw entry.Wrong("is defined twice");
         }
+
+        var twins = known.Keys.ToLookup(name => name, StringComparer.OrdinalIgnoreCase);
+        foreach (var entry in entries)
+        {
+            if (NameFlaw.CauseIn(entry.Name, twins[entry.Name]) is { } cause)
+                _flaws.Add(new NameFlaw(kind.ToLowerInvariant(), number(known[entry.Name]), entry.Wrong(cause).Message));
+        }
     }
 
-    private static (uint Grams, uint Stacks) ReadCarried(ContentEntry all)
+    private (uint Grams, uint Stacks) ReadCarried(ContentEntry all)
     {
-        var carried = new ContentEntry("carried", all.Take("carried"));
+        var carried = new ContentEntry("carried", all.Take("carried"), file, 0);
         var limits = (carried.Number("kilograms", 1, 100_000) * 1000, carried.Number("stacks", 1, 10_000));
         carried.End();
         return limits;

@@ -49,6 +49,8 @@ public sealed class GameContent
     /// <summary>All structure types.</summary>
     public IReadOnlyList<StructureKind> Structures { get; }
 
+    internal IReadOnlyList<NameFlaw> NameFlaws { get; init; } = [];
+
     /// <summary>
     /// Parses content. Throws a <see cref="FormatException"/> that names the invalid entry for unknown names, numbers out of range, duplicates, cyclic
     /// technology prerequisites, and recipes that do not conserve materials.

@@ -49,7 +49,7 @@ internal static class BodyMovement
     {
         var frameOrigin = DoubleVector.From(origin);
         var feet = frameOrigin + FiniteOrZero(DoubleVector.From(body.Position));
-        var solids = new Solids(field, structures is null ? default : structures.Near(feet));
+        var solids = new Solids(field, structures, feet);
         var velocity = FiniteOrZero(DoubleVector.From(body.Velocity));
         var frame = new SurfaceFrame(feet);
         var wish = new Wish(input, frame);
@@ -256,6 +256,13 @@ internal static class BodyMovement
     /// wall would be a ramp. False if there is no room.
     /// </summary>
     private static bool MakeRoom(
+        in Solids solids, ref DoubleVector feet, ref DoubleVector velocity, DoubleVector up, ref bool stands, bool walks)
+    {
+        var before = feet;
+        return PushOut(solids, ref feet, ref velocity, up, ref stands, walks) && solids.AllowsPush(before, feet, up);
+    }
+
+    private static bool PushOut(
         in Solids solids, ref DoubleVector feet, ref DoubleVector velocity, DoubleVector up, ref bool stands, bool walks)
     {
         var worst = 0.0;

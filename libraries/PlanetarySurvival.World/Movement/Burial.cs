@@ -21,7 +21,7 @@ internal static class Burial
 
     /// <summary>The nearest free place that it finds, or the place <see cref="RiseMetresMax"/> higher if there is none so near.</summary>
     public static DoubleVector Leave(in Solids solids, DoubleVector feet, DoubleVector up) =>
-        TryPush(solids, feet, up, out var free) ? free : Rise(solids, feet, up);
+        TryPush(solids, feet, up, out var free) && solids.AllowsPush(feet, free, up) ? free : Rise(solids, feet, up);
 
     private static bool TryPush(in Solids solids, DoubleVector feet, DoubleVector up, out DoubleVector free)
     {
@@ -43,16 +43,26 @@ internal static class Burial
 
     private static DoubleVector Rise(in Solids solids, DoubleVector feet, DoubleVector up)
     {
-        for (var height = RiseStepMetres; height < RiseMetresMax; height += RiseStepMetres)
+        // The search does not pause among structures: the next tick would not know on which side of a wall the body belongs.
+        var end = RiseMetresMax;
+        while (!solids.Around(feet + up * end).Boxes.IsEmpty)
+            end += PushMetresMax;
+
+        for (var height = RiseStepMetres; height < end; height += RiseStepMetres)
         {
             var place = feet + up * height;
 
             // One sample tells that most places are in the midst of rock.
-            if (solids.Field.Sample(place + up * Capsule.MiddleMetres, out _) < 0 && TryPush(solids, place, up, out var free))
-                return Settle(solids, free, up);
+            if (solids.Field.Sample(place + up * Capsule.MiddleMetres, out _) >= 0)
+                continue;
+
+            var there = solids.Around(place);
+            if (TryPush(there, place, up, out var free) && there.AllowsPush(place, free, up) &&
+                Settle(there, free, up) is var settled && !solids.EntersClosedRoom(feet, settled, up))
+                return settled;
         }
 
-        return feet + up * RiseMetresMax;
+        return feet + up * end;
     }
 
     // Steps and pushes may have led higher than need be.

@@ -53,7 +53,7 @@ public static class ToolRules
     /// <param name="origin">The origin of the body's region.</param>
     /// <param name="structures">The structures nearby.</param>
     /// <param name="used">The structure that is the target, if any.</param>
-    /// <param name="wallsOnly">Only the walls and roofs of hollow structures are obstacles.</param>
+    /// <param name="wallsOnly">Machines, storages and poles are no obstacles, unless they close a room.</param>
     public static bool IsObstructed(
         Vector3 palm, WorldPosition target, in PlayerBody body, ushort yaw, WorldPosition origin, SolidStructures structures, BodyId used, bool wallsOnly)
     {

@@ -78,6 +78,11 @@ public static class BuildRules
     public static bool IsBuiltOn(in BodyRecord structure, in TerrainBrush ball) =>
         Gap(structure, DoubleVector.From(ball.From), BearingMetres) < ball.RadiusUnits / (double)WorldPosition.UnitsPerMetre;
 
+    /// <summary>The same for a structure whose type is known. A hollow one protects more, so that nobody digs through its floor.</summary>
+    internal static bool IsBuiltOn(StructureKind? kind, in BodyRecord structure, in TerrainBrush ball) => kind?.WallMetres > 0
+        ? Gap(structure, DoubleVector.From(ball.From), Room.FoundationMetres) < ball.RadiusUnits / (double)WorldPosition.UnitsPerMetre
+        : IsBuiltOn(structure, ball);
+
     /// <summary>Metres from a structure to a place; 0 inside.</summary>
     /// <param name="structure">Where it stands.</param>
     /// <param name="place">Metres from the planet's centre.</param>

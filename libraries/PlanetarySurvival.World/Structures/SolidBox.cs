@@ -9,20 +9,26 @@ namespace PlanetarySurvival.World.Structures;
 /// <param name="centre">Metres from the planet's centre.</param>
 /// <param name="shape">A box.</param>
 /// <param name="axes">Of the box.</param>
-/// <param name="isWall">Whether it is a part of a hollow structure.</param>
-internal readonly struct SolidBox(BodyId structure, DoubleVector centre, BodyShape shape, BodyAxes axes, bool isWall)
+/// <param name="isWall">Whether it is a part of a hollow structure, or has no other use than to stand in the way, like a door.</param>
+/// <param name="room">The space that its structure encloses, if any.</param>
+internal readonly struct SolidBox(BodyId structure, DoubleVector centre, BodyShape shape, BodyAxes axes, bool isWall, Room? room)
 {
     public readonly BodyId Structure = structure;
     public readonly DoubleVector Centre = centre;
     public readonly BodyShape Shape = shape;
     public readonly BodyAxes Axes = axes;
     public readonly bool IsWall = isWall;
+    public readonly Room? Room = room;
 
     /// <summary>The boxes of a structure.</summary>
-    public static SolidBox[] Of(BodyId id, StructureKind kind, DoubleVector centre, BodyAxes axes) =>
-    [
-        .. kind.Solid.Select(part => new SolidBox(id, centre + axes.Out(FloatVector.From(part.Middle)).ToDouble(), part.Shape, axes, kind.WallMetres > 0)),
-    ];
+    public static SolidBox[] Of(BodyId id, StructureKind kind, DoubleVector centre, BodyAxes axes)
+    {
+        var room = kind.WallMetres > 0 ? new Room(id, kind, centre, axes) : null;
+        var isWall = room is not null || kind is { Machine: null, Stacks: 0, ReachMetres: 0 };
+        return [.. kind.Solid.Select(part => new SolidBox(id, Middle(part), part.Shape, axes, isWall, room))];
+
+        DoubleVector Middle(SolidPart part) => centre + axes.Out(FloatVector.From(part.Middle)).ToDouble();
+    }
 
     /// <summary>Whether a line segment touches the box (the slab method).</summary>
     public bool IsCrossedBy(DoubleVector from, DoubleVector to)

@@ -11,7 +11,7 @@ namespace PlanetarySurvival.World.Structures;
 /// A spatial index of the structures that players and bodies collide with. Server and clients both add them with the quantised values from snapshots, so that
 /// collisions are bit-identical. Not thread-safe.
 /// </summary>
-public sealed class SolidStructures
+public sealed partial class SolidStructures
 {
     private const int CellMetres = 8;
 
@@ -27,7 +27,7 @@ public sealed class SolidStructures
     private readonly Dictionary<long, List<SolidBox>> _cells = [];
 
     /// <summary>The number of structures.</summary>
-    public int Count => _standing.Count;
+    public int Count => _standing.Count + _unindexed.Count;
 
     /// <summary>Adds or moves a structure. Returns false if it is already present with that position and rotation.</summary>
     /// <param name="id">The structure's body id.</param>
@@ -61,7 +61,7 @@ public sealed class SolidStructures
     public bool Remove(BodyId id)
     {
         if (!_standing.Remove(id, out var known))
-            return false;
+            return RemoveUnindexed(id);
 
         foreach (var cell in known.Boxes.SelectMany(Cells))
         {
@@ -82,35 +82,15 @@ public sealed class SolidStructures
         return hadOthers;
     }
 
-    /// <summary>Whether the wall or roof of a hollow structure lies between two places that are at most a few metres apart.</summary>
-    public bool IsWallBetween(WorldPosition from, WorldPosition to) => IsBetween(DoubleVector.From(from), DoubleVector.From(to), default, wallsOnly: true);
-
-    /// <summary>Whether a structure stands between two points that are at most a few metres apart. A solid one around the end point does not count.</summary>
-    /// <param name="from">Metres from the planet's centre.</param>
-    /// <param name="to">Metres from the planet's centre.</param>
-    /// <param name="except">A structure that does not count.</param>
-    /// <param name="wallsOnly">Only the walls and roofs of hollow structures count.</param>
-    internal bool IsBetween(DoubleVector from, DoubleVector to, BodyId except, bool wallsOnly)
-    {
-        var steps = (int)Math.Ceiling((to - from).Length / ReachMetres);
-        for (var step = 0; step < steps; step++)
-        {
-            foreach (ref readonly var box in Near(from + (to - from) * ((step + 0.5) / steps)))
-            {
-                if (box.Structure != except && box.IsCrossedBy(from, to) && (box.IsWall || (!wallsOnly && !box.IsCrossedBy(to, to))))
-                    return true;
-            }
-        }
-
-        return false;
-    }
-
     /// <summary>All that a body may touch within a tick, and some more.</summary>
     /// <param name="place">Metres from the planet's centre.</param>
-    internal ReadOnlySpan<SolidBox> Near(DoubleVector place) =>
-        _standing.Count > 0 && _cells.TryGetValue(Cell(Index(place.X), Index(place.Y), Index(place.Z)), out var boxes)
+    internal ReadOnlySpan<SolidBox> Near(DoubleVector place)
+    {
+        IndexAround(place);
+        return _standing.Count > 0 && _cells.TryGetValue(Cell(Index(place.X), Index(place.Y), Index(place.Z)), out var boxes)
             ? CollectionsMarshal.AsSpan(boxes)
             : default;
+    }
 
     private static IEnumerable<long> Cells(SolidBox box)
     {

@@ -46,4 +46,21 @@ public sealed class QueueTests
         stage.Settle(server);
         Assert.Equal(stage.Made, server.Acting!.History);
     }
+
+    [Fact]
+    public async Task A_client_that_has_slept_shows_its_pass()
+    {
+        using var stage = new Stage();
+        stage.Gateway.Target = stage.Server("game-server-0");
+        stage.Gateway.QueuePosition = 1;
+        await stage.GatewayClient.CreateAccountAsync("ada", "a long password", TestContext.Current.CancellationToken);
+        stage.Client.Connect();
+        stage.RunUntil(() => stage.Client.QueuePosition == 1);
+
+        stage.Clock.Advance(TimeSpan.FromSeconds(20));
+        stage.Gateway.QueuePosition = 0;
+        stage.RunUntil(() => stage.Client.State == ClientState.Playing);
+
+        Assert.Equal("pass 1&", stage.Gateway.LastPass);
+    }
 }

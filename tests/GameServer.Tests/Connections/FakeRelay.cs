@@ -26,6 +26,11 @@ internal sealed class FakeRelay : IDisposable
     /// <summary>Datagrams that came back.</summary>
     public int Answers => Volatile.Read(ref _answers);
 
+    /// <summary>Whether the client seems silent to the server.</summary>
+    public bool DropsClient { get; set; }
+
+    public bool AnswersProbes { get; set; } = true;
+
     public void Dispose()
     {
         _outside.Dispose();
@@ -45,7 +50,8 @@ internal sealed class FakeRelay : IDisposable
         while (_outside.ReceiveFrom(datagram.AsSpan(RelayLabel.Size), SocketFlags.None, _client) is > 0 and var length)
         {
             _seal.Label(NetworkAddress.From(_client), datagram);
-            _inside.SendTo(datagram.AsSpan(0, RelayLabel.Size + length), SocketFlags.None, _server);
+            if (!DropsClient)
+                _inside.SendTo(datagram.AsSpan(0, RelayLabel.Size + length), SocketFlags.None, _server);
         }
     }
 
@@ -57,7 +63,10 @@ internal sealed class FakeRelay : IDisposable
             Interlocked.Increment(ref _answers);
             Assert.True(_seal.TryRead(datagram.AsSpan(0, length), out var client));
             Assert.Equal(NetworkAddress.From(_client), client);
-            _outside.SendTo(datagram.AsSpan(RelayLabel.Size, length - RelayLabel.Size), SocketFlags.None, _client);
+            if (datagram[RelayLabel.Size] != (byte)DatagramKind.RelayProbe)
+                _outside.SendTo(datagram.AsSpan(RelayLabel.Size, length - RelayLabel.Size), SocketFlags.None, _client);
+            else if (AnswersProbes)
+                _inside.SendTo(datagram.AsSpan(0, length), SocketFlags.None, from);
         }
     }
 

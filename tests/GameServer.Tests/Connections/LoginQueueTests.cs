@@ -62,5 +62,16 @@ public sealed class LoginQueueTests
         Assert.Equal((LoginQueue.LengthMax + 1, LoginQueue.LengthMax), (Ask(ulong.MaxValue, since: long.MaxValue, room: 0), _queue.Length));
     }
 
+    [Fact]
+    public void It_says_once_how_many_seats_are_missing()
+    {
+        Assert.Equal((0, 0), (Ask(1, since: 1, room: 1), _queue.TakeSeatsShort()));
+
+        Ask(2, since: 2, room: 1);
+        Ask(3, since: 3, room: 1);
+
+        Assert.Equal((2, 0), (_queue.TakeSeatsShort(), _queue.TakeSeatsShort()));
+    }
+
     private int Ask(ulong player, long since, int room) => _queue.Ask(new PlayerId(player), since, room, _here.Contains);
 }

@@ -53,8 +53,12 @@ public sealed class DirectiveTablesTests
         await tables.FinishAsync(new FinishTeleport(Ben, 11), default);
         var left = await tables.ReadAsync(request, default);
 
-        Assert.Equal([new(Ada, 11, WorldPosition.FromMetres(-34.5, 8000, 2)), new(Ben, 12, null)], due.Teleports.OrderBy(order => order.Id));
-        Assert.Equal([new TeleportOrder(Ben, 12, null)], left.Teleports);
+        var own = new TeleportOrder(Ben, 12, null) { IsByPlayer = true };
+        Assert.Equal([new(Ada, 11, WorldPosition.FromMetres(-34.5, 8000, 2)), own], due.Teleports.OrderBy(order => order.Id));
+        Assert.Equal([own], left.Teleports);
+
+        await tables.FinishAsync(new FinishTeleport(Ben, 12) { IsRefused = true }, default);
+        Assert.Empty(await database.ReadRowsAsync(TeleportsSql.Latest, [2L], StoredTeleport.Read, default));
     }
 
     [Fact]
@@ -105,6 +109,30 @@ public sealed class DirectiveTablesTests
         server.Get<PlayerStore>().Request(new LoadDirectives([Ada], [Ada], []));
 
         await Wait.UntilAsync(() => server.Get<PlayerStore>().Answers == 1, "the answer");
+    }
+
+    [Fact]
+    public async Task The_poll_reads_only_waiting_mail_and_a_rewrite_brings_back_its_keys()
+    {
+        await using var database =
+            await CreateAsync(address: $"{await SharedPostgres.CreateDatabaseAsync()};Application Name=PostgreSQL only");
+        await new MigrationRun(database, "GameServer", Migration.ReadAll(typeof(PlayerTable).Assembly)).ApplyAsync(default);
+        await ExecuteAsync(
+            database,
+            """
+            INSERT INTO players (player, epoch, session, inventory, updated_at, mail_number) VALUES (1, 1, 1, '', now(), 4998);
+            INSERT INTO player_mail SELECT p, i, i, '', now() FROM generate_series(1, 4) AS p, generate_series(1, 5000) AS i; ANALYZE
+            """);
+        var tables = new DirectiveTables(database, () => true);
+
+        var mail = (await tables.ReadAsync(new LoadDirectives([Ada], [], []), default)).Mail;
+        var plan = await database.ReadRowsAsync($"EXPLAIN ANALYZE {MailSql.PendingAmong}", [new[] { 1L }], row => $"{row[0]}", default);
+        await ExecuteAsync(database, "DELETE FROM player_mail WHERE number > 4998");
+        await tables.RewriteMailAsync(new SaveRegion(default, 1, 1, [default(PlayerSave) with { Player = Ada }]), default);
+
+        Assert.Equal([4999ul, 5000], mail.Select(one => one.Number));
+        Assert.Matches(@"Index Scan .* on player_mail .*actual .* rows=2\b.*\n.*Index Cond: .*number >", string.Join('\n', plan));
+        Assert.Single(await database.ReadRowsAsync(MailSql.Find, [1L, "5000"], _ => true, default));
     }
 
     private static async Task<NpgsqlDataSource> CreateAsync(int gatewayMigrations = int.MaxValue, string? address = null)

@@ -63,6 +63,17 @@ public sealed class GameCheckTests(WorldDatabase world) : IClassFixture<WorldDat
         Assert.Matches("component 1 'Crop' as '.*Height.*'.* Fields can only be appended", conflict);
     }
 
+    [Fact]
+    public async Task A_name_that_could_not_be_granted_is_refused_unless_the_world_has_it_already()
+    {
+        var game = new Farm<Crop> { Seed = " seed" };
+        Assert.Matches("^Line 1: .* white space", Assert.Single(await Check(game).FindConflictsAsync(default)));
+
+        await world.ExecuteAsync("INSERT INTO world_content VALUES ('item', 256, ' seed256')");
+
+        Assert.Equal(Activation.Game, await StartAsync(game));
+    }
+
     private async Task<Activation> StartAsync(IGame game)
     {
         var check = Check(game);
@@ -95,9 +106,12 @@ public sealed class GameCheckTests(WorldDatabase world) : IClassFixture<WorldDat
 
         public int Items { get; init; } = 1;
 
+        public string Seed { get; init; } = "seed ";
+
         public void Define(GameBuilder game)
         {
-            var items = Enumerable.Range(256, Items).Select(number => $$"""{ "number": {{number}}, "name": "seed {{number}}", "grams": 1, "stack": 9 }""");
+            var items = Enumerable.Range(256, Items)
+                .Select(number => $$"""{ "number": {{number}}, "name": "{{Seed}}{{number}}", "grams": 1, "stack": 9 }""");
             game.Content(GameContent.Standard.Extend($$"""{ "items": [{{string.Join(',', items)}}] }""")).Players.With<TCrop>();
         }
     }

@@ -298,6 +298,21 @@ public sealed class PlayerTableTests(WorldDatabase world) : IClassFixture<WorldD
         }
     }
 
+    [Fact]
+    public async Task A_flight_is_held_and_saved_but_not_resumed_after_an_earlier_release_has_had_the_player()
+    {
+        var (_, table) = Server();
+        var flight = new Flight(new(1, -26, 3), Fuel: 9);
+        var save = Save(1, (await table.ClaimAsync(Load(session: 1), default)).Epoch, online: false);
+        var held = HeldCheckpointFormat.Write(save with { Players = [save.Players[0] with { Flight = flight }] });
+
+        await table.SaveAsync(HeldCheckpointFormat.TryRead(held)!, default);
+        Assert.Equal(flight, (await table.ClaimAsync(Load(session: 2), default)).Flight);
+
+        await world.ExecuteAsync($"UPDATE players SET epoch = 2 WHERE player = {_player.Value}");
+        Assert.Equal(default, (await table.ClaimAsync(Load(session: 3), default)).Flight);
+    }
+
     private (Guid Incarnation, PlayerTable Table) Server()
     {
         var incarnation = Guid.NewGuid();

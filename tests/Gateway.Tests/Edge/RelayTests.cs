@@ -157,4 +157,17 @@ public class RelayTests
             relay.Send(relay.Routed([1], player: player));
         Assert.Equal((30, 20), (relay.Metrics[RelayFate.ToServer], relay.Metrics[RelayFate.TooMany]));
     }
+
+    [Fact]
+    public void A_probe_goes_back_to_its_server()
+    {
+        using var relay = new RelayUnderTest();
+        relay.Send(relay.Routed([1]));
+        var (labelled, from) = relay.Receive(relay.Server);
+        byte[] probe = [.. labelled[..RelayLabel.Size], (byte)DatagramKind.RelayProbe, 1, 2, 3, 4];
+
+        relay.Server.SendTo(probe, from);
+
+        Assert.Equal(probe, relay.Receive(relay.Server).Datagram);
+    }
 }

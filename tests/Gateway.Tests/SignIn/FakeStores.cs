@@ -12,6 +12,7 @@ internal sealed class FakeStores : IAsyncDisposable
 {
     public const string Secret = "0123456789abcdef";
     public const uint App = 480;
+    public const uint OtherApp = 9000;
 
     private readonly ConcurrentDictionary<string, (ulong User, uint App, string Service)> _issued = new();
     private readonly WebApplication _server;
@@ -44,6 +45,8 @@ internal sealed class FakeStores : IAsyncDisposable
             ["Steam__AppId"] = $"{App}",
             ["Steam__ApiKey"] = $"\uFEFF{Secret}\r\n",
             ["Meta__Url"] = _server.Urls.Single(),
+            ["Steam__OtherAppIds"] = $"7, {OtherApp}",
+            ["Meta__OtherApps"] = $"OC|{OtherApp}|{Secret}\n",
             ["Meta__AppId"] = $"{App}",
             ["Meta__AppSecret"] = $"OC|{App}|{Secret}",
         };
@@ -54,7 +57,9 @@ internal sealed class FakeStores : IAsyncDisposable
     {
         var token = RandomNumberGenerator.GetHexString(provider == "steam" ? 2 * 2560 : 64);
         _issued[token] = (user, app, service);
-        return provider == "steam" ? IdentityProof.Steam(Convert.FromHexString(token)) : IdentityProof.Meta(user, token);
+        return provider == "steam" ? IdentityProof.Steam(Convert.FromHexString(token))
+            : app == OtherApp ? IdentityProof.Meta(user, token, app)
+            : IdentityProof.Meta(user, token);
     }
 
     public ValueTask DisposeAsync() => _server.DisposeAsync();
@@ -73,7 +78,11 @@ internal sealed class FakeStores : IAsyncDisposable
         static IResult Error(int errorcode, string errordesc) => Results.Json(new { response = new { error = new { errorcode, errordesc } } });
     }
 
-    private IResult ValidateNonce(IFormCollection form) => form["access_token"] == $"OC|{App}|{ValidSecret}"
-        ? Results.Json(new { is_valid = _issued.TryRemove($"{form["nonce"]}", out var issued) && issued.App == App && $"{issued.User}" == form["user_id"] })
+    private IResult ValidateNonce(IFormCollection form) =>
+        Array.Find([App, OtherApp], id => form["access_token"] == $"OC|{id}|{ValidSecret}") is > 0 and var app
+        ? Results.Json(new
+        {
+            is_valid = _issued.TryRemove($"{form["nonce"]}", out var issued) && issued.App == app && $"{issued.User}" == form["user_id"],
+        })
         : Results.Json(new { error = new { message = "Invalid OAuth access token.", type = "OAuthException", code = 190 } }, statusCode: 400);
 }

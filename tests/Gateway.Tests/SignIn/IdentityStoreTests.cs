@@ -20,8 +20,10 @@ public sealed class IdentityStoreTests
         var (player, _) = await store.FindOrCreateAsync(steam, "ada", default);
         Assert.Equal(player, await store.LinkAsync(player, meta, default));
         Assert.Null(await store.LinkAsync(player, meta with { Subject = "2" }, default));
-        Assert.True(await store.UnlinkAsync(player, "steam", remaining: meta, default));
-        Assert.False(await store.UnlinkAsync(player, "meta", remaining: steam, default));
+        Assert.Equal(player, await store.LinkAsync(player, meta with { Issuer = "7" }, default));
+        var linked = (await store.ListAsync(player, default)).ToLookup(identity => identity.Provider);
+        Assert.True(await store.UnlinkAsync(player, [.. linked["meta"]], remaining: steam, default));
+        Assert.False(await store.UnlinkAsync(player, [.. linked["steam"]], remaining: meta, default));
         Assert.Single(await store.ListAsync(player, default));
 
         await using var delete = database.Command("DELETE FROM accounts WHERE player = $1", (long)player.Value);

@@ -21,7 +21,8 @@ public sealed class OidcTests(GatewayFixture fixture) : IClassFixture<GatewayFix
     {
         var settings = new Dictionary<string, string> { ["Oidc__Issuer"] = $"{_provider.Issuer}/\r\n", ["Oidc__ClientIds"] = "launcher, game" };
         _gateway = await GatewayUnderTest.StartAsync(fixture.Mesh, fixture.Database, settings, configure: services =>
-            services.AddSingleton(parts => ActivatorUtilities.CreateInstance<OidcDiscovery>(parts, _keyClock)));
+            services.AddSingleton<Func<string, OidcDiscovery>>(
+                parts => url => ActivatorUtilities.CreateInstance<OidcDiscovery>(parts, url, _keyClock)));
         await _provider.StartAsync();
     }
 

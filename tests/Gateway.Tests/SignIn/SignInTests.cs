@@ -219,6 +219,18 @@ public sealed class SignInTests(GatewayFixture fixture) : IClassFixture<GatewayF
         Assert.NotEqual(name, (await SignInAsync("steam", _user)).Name);
     }
 
+    [Theory]
+    [InlineData("steam", true)]
+    [InlineData("meta", false)]
+    public async Task A_further_app_signs_in_and_only_Meta_gives_it_user_ids_of_its_own(string provider, bool isSameAccount)
+    {
+        var first = await SignInAsync(provider, _user, $"{provider}-apps");
+
+        var second = await PlayerLogin.SignInAsync(_client, _ => Task.FromResult(_stores.Prove(provider, _user, FakeStores.OtherApp)));
+
+        Assert.Equal(isSameAccount, first.Name == second.Name);
+    }
+
     private Task<PlayerLogin> SignInAsync(string provider, ulong user, string? name = null) =>
         PlayerLogin.SignInAsync(_client, _ => Task.FromResult(_stores.Prove(provider, user)), name);
 

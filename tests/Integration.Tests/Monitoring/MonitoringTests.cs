@@ -84,8 +84,9 @@ public sealed class MonitoringTests
         var alerts = File.ReadLines(SourceRoot.Find("deploy", "monitoring", "alerts.yml"))
             .Where(line => line.Contains("- alert: ")).Select(line => line.Split(": ")[1]);
 
-        // These need a faulty game or a wrong clock. alerts.test.yml tests their rules.
-        string[] unprovoked = ["GameHandlerFails", "GameHandlerOff", "StateIsolated", "ClockWrong", "DatabaseClockWrong"];
+        // These need a faulty game, a wrong clock or an old world. alerts.test.yml tests their rules.
+        string[] unprovoked =
+            ["GameHandlerFails", "GameHandlerOff", "StateIsolated", "ClockWrong", "DatabaseClockWrong", "ApiKeyExpires", "RegionFull"];
         Assert.Equal(alerts.Except([.. StrainTests.Alerts, .. unprovoked]).Order(), (await watch.AlertsAsync(began)).Order());
         Assert.Empty(await watch.StillAsync(began));
     }
@@ -221,7 +222,10 @@ public sealed class MonitoringTests
         var described = await watch.DescribedAsync();
         var labels = await watch.LabelsAsync();
         var rows = MetricRow.ReadAll();
-        Assert.Equal(rows.Select(row => row.Name).Where(name => hasAll || described.Contains(name)).Order(), described.Select(metric => metric.Key).Order());
+        string[] ofOldWorlds = ["expired_entities_total", "expired_items_total", "region_contents", "gateway_api_key_seconds_left"];
+        Assert.Equal(
+            rows.Select(row => row.Name).Where(name => (hasAll && !ofOldWorlds.Contains(name)) || described.Contains(name)).Order(),
+            described.Select(metric => metric.Key).Order());
         Assert.All(rows, row =>
         {
             Assert.All(described[row.Name], metric =>

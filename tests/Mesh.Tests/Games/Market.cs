@@ -49,6 +49,11 @@ internal static class Market
         game.Every<Roam>(30, static (c, ref _) => c.WalkTowards(Across(c), 6));
         game.Every<Roll>(45, static (c, ref _) => c.Push(Vector3.Normalize(Across(c).RelativeTo(c.Self.Place)) * 5 - c.Velocity));
         game.Every<Roam>(100, Hatch);
+        game.LootExpiresAfter(TimeSpan.FromSeconds(2)).LitterExpiresAfter(TimeSpan.FromSeconds(3));
+        game.Walker(6, "moth").With<Flutter>().ExpiresAfter(TimeSpan.FromSeconds(2));
+        game.Every<Flutter>(30, static (c, ref _) => c.WalkTowards(Across(c), 6));
+        game.Every<Roll>(300, static (c, ref _) => c.Spawn("moth", c.Self.Place));
+        game.Every<Flutter>(900, static (c, ref _) => c.Give("stone", 100_000));
         game.Every<Fade>(20, (c, ref _) => Despawn(c, isEmpty(c.Get<TPurse>())));
         game.Every<TPurse>(40, (c, ref purse) =>
         {
@@ -103,6 +108,9 @@ internal static class Market
 
     [Component(4, Seen.Never)]
     public record struct Fade;
+
+    [Component(5, Seen.Never)]
+    public record struct Flutter;
 
     [Message(1)]
     public record struct Pay;

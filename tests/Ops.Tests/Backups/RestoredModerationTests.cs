@@ -34,4 +34,26 @@ public sealed class RestoredModerationTests(BackedUpWorld world) : IClassFixture
         foreach (var table in (string[])["blocks", "teleports", "removal_orders", "structure_events"])
             Assert.Equal(1, await BackedUpWorld.ScalarAsync<long>(database, $"SELECT count(*) FROM {table}"));
     }
+
+    [Fact]
+    public async Task A_restore_keeps_later_grants_and_names_those_whose_player_it_lacks()
+    {
+        var (database, place) = (await world.CreateAsync(), world.NewPlace());
+        await using var littered = await LitteredWorld.FillAsync(database);
+        await GrantAsync(1, "before");
+        await world.OpsAsync("backup", "--database", database, "--to", place);
+        await littered.ScalarAsync("INSERT INTO accounts (player, name, name_key, password) VALUES (3, 'Later', 'later', '')");
+        await GrantAsync(1, "after");
+        await GrantAsync(3, "orphan");
+
+        var restored = await world.RestoreAsync(database, place);
+
+        Assert.Matches(@"(?s)grants since the backup \(1\).*player 0+3, who had these grants: orphan", restored.Output);
+        Assert.Equal("before after", await littered.ScalarAsync("SELECT string_agg(mail_key, ' ' ORDER BY number) FROM player_mail"));
+        await using var connection = await littered.Source.OpenConnectionAsync();
+        Assert.True(await RetiredMail.ContainsAsync(connection, "later", "orphan", default));
+
+        Task GrantAsync(long player, string key) =>
+            littered.Source.ChangeRowsAsync(MailSql.Add, [player, MailSql.NumberAt(DateTime.UtcNow), key, new byte[6]], default);
+    }
 }

@@ -1,6 +1,8 @@
 using System.Reflection;
 using Microsoft.Extensions.Options;
 using Npgsql;
+using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.GameServer.Storage;
 using PlanetarySurvival.Gateway.Friends;
@@ -26,6 +28,7 @@ public sealed class CockroachModerationTests
         await using var world = await FillAsync(cockroach.ConnectionString);
 
         await DirectAsync(database);
+        await MailAsync(world);
         await RemoveAsync(world);
         await AssertPollsUseIndexesAsync(database);
 
@@ -60,9 +63,36 @@ public sealed class CockroachModerationTests
         Assert.Equal(["Ben"], await database.ReadRowsAsync(MutesSql.All, [], row => row.GetString(0), default));
     }
 
+    private static async Task MailAsync(LitteredWorld world)
+    {
+        var (database, both) = (world.Source, new long[] { 1, 2 });
+        await world.ScalarAsync(
+            "INSERT INTO players (player, epoch, session, inventory, mail_number, updated_at) VALUES (1, 1, 1, '', 2, now())");
+        foreach (var (player, number) in ((long, long)[])[(1, 1), (1, 2), (1, 3), (1, 3), (2, 1)])
+            await database.ChangeRowsAsync(MailSql.Import, [player, number, $"order-{number}", Nothing(), DateTime.UtcNow], default);
+
+        var directives = await new DirectiveTables(database, () => true).ReadAsync(new LoadDirectives([Ada], [], []), default);
+
+        Assert.Equal(3ul, Assert.Single(directives.Mail).Number);
+        Assert.Equal(2, (await database.ReadRowsAsync(MailSql.PendingItems, [both], row => row[0], default)).Count);
+        Assert.Equal(2, await database.ChangeRowsAsync(MailSql.DeleteDelivered, [1L, 9L], default));
+
+        static byte[] Nothing()
+        {
+            var bytes = new byte[1024];
+            var writer = new WireWriter(bytes);
+            default(Stock).Write(ref writer);
+            return bytes[..writer.Length];
+        }
+    }
+
     private static async Task AssertPollsUseIndexesAsync(NpgsqlDataSource database)
     {
-        string[] polls = [PlayerListSql.Friends.OfPlayers, PlayerListSql.Blocks.OfPlayers, MutesSql.MutedAmong, TeleportsSql.DueAmong];
+        string[] polls =
+        [
+            MailSql.PendingAmong, PlayerListSql.Friends.OfPlayers, PlayerListSql.Blocks.OfPlayers, MutesSql.MutedAmong,
+            TeleportsSql.DueAmong,
+        ];
         foreach (var sql in polls)
             Assert.Equal(0, await FullScansAsync(sql));
 
@@ -84,6 +114,7 @@ public sealed class CockroachModerationTests
         Assert.Equal("", (await world.OpsAsync("remove", "--owner", "ben", "--yes", "--wait", "0")).Errors);
         Assert.Equal("", (await world.OpsAsync("remove", "--ownerless", "--near", "-35,7990,5", "--yes", "--wait", "0")).Errors);
 
+        Assert.Equal("", (await world.OpsAsync("remove", "--abandoned", "90d", "--unchanged", "90d", "--yes", "--wait", "0")).Errors);
         Assert.Equal([1ul, 2, 5], await world.OrderedAsync());
         Assert.Equal(3L, await world.ScalarAsync("SELECT count(*) FROM removal_orders"));
     }

@@ -78,7 +78,7 @@ internal sealed class LitteredWorld(string address) : IAsyncDisposable
     private static EntitySave Drop(ulong id, PlayerId owner) =>
         Row(EntityRecord.AtRest(new BodyId(id), Material.Stone, 64, -10.0 * id, 7990, 5)) with { DroppedBy = owner };
 
-    private static EntitySave Row(EntityRecord lump)
+    public static EntitySave Row(EntityRecord lump)
     {
         var state = new byte[EntityFormat.SizeMax];
         var writer = new WireWriter(state);

@@ -1,6 +1,8 @@
+using PlanetarySurvival.Game;
 using PlanetarySurvival.Ops.Tests.Backups;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Testing;
+using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Ops.Tests.Structures;
 
@@ -53,11 +55,13 @@ public sealed class RemoveCommandTests(BackedUpWorld worlds) : IClassFixture<Bac
     }
 
     [Theory]
-    [InlineData("exactly one of --owner")]
-    [InlineData("exactly one of --owner", "--owner", "ben", "--ownerless")]
-    [InlineData("--ownerless needs --near", "--ownerless")]
+    [InlineData("Say what to remove")]
+    [InlineData("only one of --owner", "--owner", "ben", "--ownerless")]
+    [InlineData("Say what to remove", "--ownerless")]
+    [InlineData("--region must be a region such as", "--region", "north")]
+    [InlineData("--abandoned must be a duration with a unit", "--abandoned", "90")]
     [InlineData("--radius needs --near", "--owner", "ben", "--radius", "5")]
-    [InlineData("--only must be structures or drops", "--owner", "ben", "--only", "all")]
+    [InlineData("--only must be structures, drops or entities", "--owner", "ben", "--only", "all")]
     [InlineData("--near must be x,y,z", "--ownerless", "--near", "1,2")]
     [InlineData("Player '; -- does not exist", "--owner", "'; --")]
     [InlineData("does not exist", "--owner", "")]
@@ -69,5 +73,30 @@ public sealed class RemoveCommandTests(BackedUpWorld worlds) : IClassFixture<Bac
 
         Assert.Contains(cause, run.Errors, StringComparison.Ordinal);
         Assert.Empty(await world.OrderedAsync());
+    }
+
+    [Theory]
+    [InlineData("3 4", "", "--abandoned", "90d")]
+    [InlineData("", "", "--abandoned", "3650d")]
+    [InlineData("", "INSERT INTO friends VALUES (1, 2)", "--abandoned", "90d")]
+    [InlineData("1 3", "DELETE FROM players", "--abandoned", "90d", "--only", "structures")]
+    [InlineData("2 5", "", "--unchanged", "30d")]
+    [InlineData("5", "", "--unchanged", "30d", "--ownerless")]
+    [InlineData("1 2 3", "", "--near", "-20,7990,5", "--radius", "11")]
+    [InlineData("7", "", "--region", "@region", "--only", "entities")]
+    public async Task It_selects_by_age_and_area(string ids, string change, params string[] selection)
+    {
+        await using var world = await LitteredWorld.FillAsync(await worlds.CreateAsync());
+        var creature = EntityRecord.AtRest(new BodyId(7), default, 1, -20, 7990, 5) with { Motion = EntityMotion.Walking, Type = 1 };
+        await world.SaveAsync([LitteredWorld.Row(creature)]);
+        await world.ScalarAsync($"""
+            INSERT INTO players (player, epoch, session, inventory, updated_at) VALUES (1, 1, 1, '', '2020-01-01'), (2, 1, 1, '', now());
+            UPDATE region_lumps SET saved_at = '2020-01-01' WHERE lump IN (2, 5, 7); {change}
+            """);
+
+        var words = selection.Select(word => word == "@region" ? $"{LitteredWorld.Region}" : word);
+        var run = await world.OpsAsync(["remove", .. words, "--yes", "--wait", "0"]);
+
+        Assert.Equal((0, "", ids), (run.Code, run.Errors, string.Join(' ', await world.OrderedAsync())));
     }
 }

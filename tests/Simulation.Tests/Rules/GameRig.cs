@@ -64,6 +64,16 @@ internal sealed class GameRig
 
     public List<Mail> Mail { get; } = [];
 
+    public List<TeleportOrder> Teleports { get; } = [];
+
+    /// <summary>Added to the time of day.</summary>
+    public TimeSpan Later { get; set; }
+
+    public bool RenewsLeases { get; set; } = true;
+
+    /// <summary>Whether the journal and the database take writes.</summary>
+    public bool Saves { get; set; } = true;
+
     /// <summary>The owner's last tick: its time, what it allocated, and whether it took a checkpoint or asked for anything.</summary>
     public (TimeSpan Time, long Bytes, bool HasCheckpointOrRequest) LastTick { get; private set; }
 
@@ -75,6 +85,15 @@ internal sealed class GameRig
 
     public static EntityRecord Entity(GameDefinition game, string type, ulong id, WorldPosition place) =>
         EntityRecord.Spawned(new BodyId(id), game.TypeNamed(type)!, place);
+
+    public static EntitySave Row(EntityRecord entity)
+    {
+        var bytes = new byte[entity.SizeBound()];
+        var writer = new WireWriter(bytes);
+        entity.Write(ref writer);
+        var cell = RegionId.At(entity.Body.Place, RegionId.LevelMax);
+        return new EntitySave(entity.Body.Id.Value, bytes[..writer.Length], cell) { DroppedBy = entity.DroppedBy };
+    }
 
     /// <summary>Logs a player in, and runs until it has landed.</summary>
     public RigPlayer Join(WorldPosition place, bool showsGame = true, params (string Item, uint Units)[] items)
@@ -88,13 +107,24 @@ internal sealed class GameRig
         {
             Extension = new PlayerGameState { Bag = stock.Bag }.Extension,
         };
-        Players.Add(player);
-        Owner.ClientConnected(
-            player.Connection, new Ticket(player.Id, 1, DateTimeOffset.MaxValue, default, default, false, OwnerName, "x"),
-            ConnectReason.Join);
-        player.SayHello();
-        Run(30);
-        return player;
+        return Connect(player);
+    }
+
+    /// <summary>Waits until a player has left the world, and logs it in from its row, or as if that had another place.</summary>
+    public RigPlayer Rejoin(RigPlayer former, WorldPosition? place = null)
+    {
+        RunUntil(() => !Owner.World.Players.ContainsKey(former.Id), seconds: 120);
+        _rows[former.Id] = _rows[former.Id] with { Place = place ?? _rows[former.Id].Place };
+        return Connect(new RigPlayer(this, Players.Count + 1, Game) { Id = former.Id });
+    }
+
+    /// <summary>Logs in a player who has never been saved.</summary>
+    public RigPlayer JoinAsNew()
+    {
+        var player = new RigPlayer(this, Players.Count + 1, Game);
+        _rows[player.Id] =
+            new PlayerLoad(0, player.Id, 0, LoadOutcome.Claimed, 1, RegionId.At(Planet.SpawnPlace(player.Id)), null, default);
+        return Connect(player);
     }
 
     public void Run(int ticks)
@@ -110,11 +140,21 @@ internal sealed class GameRig
             Run(left > 0 ? 1 : throw new TimeoutException($"The condition does not hold after {seconds} simulated seconds."));
     }
 
+    private RigPlayer Connect(RigPlayer player)
+    {
+        Players.Add(player);
+        var ticket = new Ticket(player.Id, (ulong)player.Connection, DateTimeOffset.MaxValue, default, default, false, OwnerName, "x");
+        Owner.ClientConnected(player.Connection, ticket, ConnectReason.Join);
+        player.SayHello();
+        Run(30);
+        return player;
+    }
+
     private void Step()
     {
         var now = 1_000_000 + ++_tick * 1_000_000L / ProtocolLimits.TickRate;
-        var date = DateTimeOffset.UnixEpoch.AddYears(56).AddMicroseconds(now);
-        foreach (var region in _regions)
+        var date = DateTimeOffset.UnixEpoch.AddYears(56).AddMicroseconds(now) + Later;
+        foreach (var region in RenewsLeases ? _regions : [])
             Owner.LeaseAnswered(new LeaseGrant(region, 1, LeaseAnswer.Granted, now, 1_000_000));
         for (var left = _answers.Count; left > 0; left--)
             _answers.Dequeue()();
@@ -141,7 +181,7 @@ internal sealed class GameRig
                 Replica.PeerMessage(OwnerName, _incarnations[0], bytes);
             else if (entry.Connection != OutputEntry.Journal)
                 Players[entry.Connection - 1].Receive(bytes);
-            else if (JournalRecord.TryRead(bytes, out var record))
+            else if (Saves && JournalRecord.TryRead(bytes, out var record))
                 Owner.JournalWritten(record.Region, record.Epoch, record.Number);
         }
 
@@ -159,16 +199,24 @@ internal sealed class GameRig
                 Owner.RegionLoaded(new RegionLoad(load.Region, load.Epoch, SaveOutcome.Committed, IsNew: false, [], rows));
                 break;
             case LoadPlayer load:
-                Owner.PlayerLoaded(_rows[load.Player]);
+                Owner.PlayerLoaded(_rows[load.Player] with { Connection = load.Connection, Session = load.Session });
+                break;
+            case FinishTeleport finish:
+                Teleports.RemoveAll(order => order.Id == finish.Id);
+                break;
+            case SaveRegion when !Saves:
+                _answers.Enqueue(() => Answer(request));
                 break;
             case SaveRegion save:
+                foreach (var row in save.Players)
+                    _rows[row.Player] = Loaded(row);
                 Owner.RegionSaved(new SaveResult(save.Region, save.Epoch, save.Number, SaveOutcome.Committed, []));
                 break;
             case ProbeDatabase:
                 Owner.DatabaseProbed(new DatabaseProbed([]));
                 break;
             case LoadDirectives load:
-                Owner.DirectivesLoaded(new DirectivesLoad(load, new Directives { Mail = Mail }));
+                Owner.DirectivesLoaded(new DirectivesLoad(load, new Directives { Mail = Mail, Teleports = Teleports }));
                 break;
             case GenerateChunk { Blank.Id: var chunk }:
                 Owner.ChunkGenerated(ChunkVoxels.Generate(Planet, chunk));
@@ -181,12 +229,11 @@ internal sealed class GameRig
                 break;
         }
 
-        static EntitySave Row(EntityRecord entity)
-        {
-            var bytes = new byte[entity.SizeBound()];
-            var writer = new WireWriter(bytes);
-            entity.Write(ref writer);
-            return new EntitySave(entity.Body.Id.Value, bytes[..writer.Length], RegionId.At(entity.Body.Place, RegionId.LevelMax));
-        }
+        static PlayerLoad Loaded(PlayerSave row) =>
+            new(0, row.Player, 0, LoadOutcome.Claimed, row.Epoch + 1, row.Region.Around(0), row.Place, row.Inventory, row.Progress)
+            {
+                Extension = row.Extension,
+                Flight = row.Flight,
+            };
     }
 }

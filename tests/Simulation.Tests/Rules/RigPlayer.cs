@@ -1,3 +1,4 @@
+using System.Numerics;
 using PlanetarySurvival.Client.Components;
 using PlanetarySurvival.Client.Snapshots;
 using PlanetarySurvival.Contracts.Players;
@@ -5,6 +6,7 @@ using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Snapshots;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
+using PlanetarySurvival.Simulation.State;
 
 namespace PlanetarySurvival.Simulation.Tests.Rules;
 
@@ -23,7 +25,7 @@ internal sealed class RigPlayer(GameRig rig, int connection, GameDefinition? gam
 
     public int Connection => connection;
 
-    public PlayerId Id { get; } = new((ulong)connection);
+    public PlayerId Id { get; init; } = new((ulong)connection);
 
     public KnownComponents Components { get; } = new(game);
 
@@ -31,6 +33,13 @@ internal sealed class RigPlayer(GameRig rig, int connection, GameDefinition? gam
     public PlayerInput Input { get; set; }
 
     public DenyReason Denied { get; set; }
+
+    public bool IsSilent { get; set; }
+
+    public List<string> Heard { get; } = [];
+
+    /// <summary>What the server has of it.</summary>
+    public Player State => rig.Owner.World.Players[Id];
 
     public bool IsWelcomed { get; private set; }
 
@@ -68,6 +77,23 @@ internal sealed class RigPlayer(GameRig rig, int connection, GameDefinition? gam
         }
     }
 
+    /// <summary>Acts on a place, by default its own.</summary>
+    public ActionAnswer Do(PlayerActionKind kind, ulong target = 0, WorldPosition? place = null, byte size = 0)
+    {
+        var way = (place ?? Place).RelativeTo(Place) * WorldPosition.UnitsPerMetre;
+        return Do(new PlayerAction(kind, Hand.Right, default, size, (short)way.X, (short)way.Y, (short)way.Z, target));
+    }
+
+    /// <summary>Puts it at a place in its region, falling at some speed.</summary>
+    public void Put(WorldPosition place, float falling = 0)
+    {
+        var down = -Vector3.Normalize(place.RelativeTo(default));
+        State.Body = State.Body with { Position = place.RelativeTo(State.Region.Origin), Velocity = down * falling, Flags = default };
+        rig.Run(2);
+    }
+
+    public void Leave() => rig.Owner.ClientMessage(connection, [(byte)MessageKind.Leave]);
+
     public void SayHello()
     {
         if (game is not null)
@@ -77,7 +103,7 @@ internal sealed class RigPlayer(GameRig rig, int connection, GameDefinition? gam
     // It stays one input ahead of the server.
     public void Step()
     {
-        if (_last.Tick == 0)
+        if (_last.Tick == 0 || IsSilent)
             return;
 
         var packet = new InputPacket(_seen, QuantisedPose.Standing, _last.AppliedInput + 1, [Input with { Action = _answer is null ? _action : default }]);
@@ -90,6 +116,8 @@ internal sealed class RigPlayer(GameRig rig, int connection, GameDefinition? gam
             throw new InvalidDataException($"Player {Id} cannot read its component updates.");
 
         IsWelcomed |= Welcome.TryRead(message, out _);
+        if (ChatLine.TryRead(message, out var line))
+            Heard.Add(line.Text);
         if (ActionAnswer.TryRead(message, out var answer))
             _answer ??= answer;
         if (!_world.TryRead(message, out var snapshot))

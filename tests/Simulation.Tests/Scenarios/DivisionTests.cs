@@ -174,6 +174,32 @@ public class DivisionTests
         IEnumerable<OwnedRegion> Parts() => mesh.Acting().Select(owned => owned.Region).Where(region => region.Id.Overlaps(whole));
     }
 
+    [Fact]
+    public void A_region_with_a_player_is_split_before_it_has_no_room_for_structures_and_stays_split()
+    {
+        var mesh = new Scenario(servers: 2, seed: 7);
+        WalkersTests.Walker(mesh, 1);
+        mesh.Run(900);
+        var wholes = mesh.Acting().Select(owned => owned.Region.Id).ToArray();
+        var kind = Settler.Kind("storage");
+        for (var i = 0; i < 900 * wholes.Length; i++)
+        {
+            var place = wholes[i / 900].Origin.Offset(2000 * (i % 900 + 9), 99_000, 18_000 * (i % 99 + 1));
+            var body = BuildRules.Standing(kind, new BodyId((ulong)i + 1), place, 0);
+            mesh.Lay(wholes[i / 900], new EntityRecord(body, kind.Item, 1, new Structure(new PlayerId(1))));
+        }
+
+        mesh.Mesh.Log.Impose(new MeshCommand.PauseBalancing(false));
+        for (var second = 0; second < 140; second++)
+        {
+            mesh.Run(90);
+            Assert.DoesNotContain(mesh.Regions, view => view.Uniting);
+        }
+
+        Assert.Contains(mesh.Regions, view => view.Region.Level == 1);
+        Assert.DoesNotContain(mesh.Regions, view => view.Region.Level > 1);
+    }
+
     private static ScriptedPlayer[] Walkers(Scenario mesh) => [.. Enumerable.Range(1, 6).Select(i => WalkersTests.Walker(mesh, (ulong)i))];
 
     /// <summary>Some region around the pole is divided, or united with its siblings, if that can be.</summary>

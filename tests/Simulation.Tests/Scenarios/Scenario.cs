@@ -16,9 +16,10 @@ internal sealed partial class Scenario : Script
     private readonly List<(uint Tick, Action Action)> _later = [];
     private readonly long _beganAt;
 
-    public Scenario(int servers, int seed, bool hasDisks = false, int? editedChunksKept = null)
+    public Scenario(int servers, int seed, bool hasDisks = false, int? editedChunksKept = null, SimulationOptions? options = null)
         : base(hasDisks, editedChunksKept is { } kept ? new TerrainOptions { EditedChunksKept = kept } : new TerrainOptions())
     {
+        Options = options ?? Options;
         _mesh = new WholeMesh(seed, servers: 0, lease: TimeSpan.FromSeconds(3), script: this);
         _mesh.RunFor(100 * Timeline.Millisecond);
         _beganAt = _mesh.Time.Now;

@@ -53,7 +53,7 @@ public class TeleportTests
     }
 
     [Fact]
-    public void A_player_whose_spawn_point_is_built_over_returns_to_the_roof()
+    public void A_player_whose_spawn_point_is_built_over_returns_to_the_ground_beside_it()
     {
         var mesh = new Scenario(servers: 3, seed: 92);
         var (player, griefer) = (new Settler(mesh, 1), new Settler(mesh, 2));
@@ -64,7 +64,28 @@ public class TeleportTests
         mesh.Teleports.Add(new TeleportOrder(player.Id, 1, Place: null));
         mesh.Run(270);
 
-        Assert.InRange(Seen(player).DistanceMetres(spawn.Offset(0, 3 * WorldPosition.UnitsPerMetre, 0)), 0, 0.5);
+        Assert.InRange(Seen(player).DistanceMetres(spawn), 2.4, 6);
+        Assert.InRange(Seen(player).DistanceMetres(mesh.Planet.Surface(Seen(player))), 0, 0.5);
+    }
+
+    [Fact]
+    public void A_full_server_has_reserved_seats_for_players_who_are_in_the_world_already()
+    {
+        var mesh = new Scenario(servers: 3, seed: 97, options: new SimulationOptions { PlayersPerServerMax = 1, ReservedSeats = 2 });
+        mesh.Run(90);
+        var place = Settler.Ground(mesh, 200, 200);
+        var full = mesh.RegionAt(place)!.Owner;
+        var ids = Enumerable.Range(1, 99).Select(id => new PlayerId((ulong)id))
+            .Where(id => mesh.RegionAt(mesh.Planet.SpawnPlace(id))!.Owner != full);
+
+        foreach (var id in ids.Take(4))
+        {
+            mesh.Join(id.Value);
+            mesh.Teleports.Add(new TeleportOrder(id, 1, place));
+            mesh.Run(270);
+        }
+
+        Assert.Equal([true, true, true, false], mesh.Clients.Select(client => client.Server!.Name == full));
     }
 
     [Fact]

@@ -41,6 +41,26 @@ public class TradersTests
         Assert.Equal(ada.Last.Region, bob.Last.Region);
     }
 
+    [Theory]
+    [InlineData(0)]
+    [InlineData(1)]
+    public void A_blocked_player_can_neither_give_nor_offer(short asked)
+    {
+        var mesh = new Scenario(servers: 1, seed: 70);
+        var (pest, victim) = (new Settler(mesh, 1), new Settler(mesh, 2));
+        var trade = new PlayerAction(PlayerActionKind.Trade, Hand.Right, default, 1, 0, asked, 0, victim.Id.Value);
+        mesh.Directives = new Directives { Blocked = new[] { pest.Id }.ToLookup(_ => victim.Id) };
+        pest.Stand(200, 200);
+        victim.Stand(201, 200);
+
+        Assert.Equal(ActionRefusal.Blocked, CraftersTests.Do(mesh, pest.Client, trade).Refusal);
+        Assert.Empty(victim.Client.Offers);
+
+        mesh.Directives = new Directives();
+        mesh.Run(90);
+        Assert.Equal(ActionRefusal.None, CraftersTests.Do(mesh, pest.Client, trade).Refusal);
+    }
+
     [Fact]
     public void A_gift_needs_no_answer_and_who_asks_for_one_may_get_it()
     {

@@ -1,5 +1,4 @@
 using PlanetarySurvival.Contracts.Snapshots;
-using PlanetarySurvival.Simulation.Snapshots;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.World.Bodies;
 
@@ -12,7 +11,7 @@ public sealed class RestingBodiesTests
     {
         var random = new Random(1);
         Scene plain = new(), quick = new();
-        var resting = new RestingBodies(quick);
+        var resting = new Dictionary<BodyRecord, SceneRow>();
         var bodies = Enumerable.Range(1, 30).Select(NewBody).ToList();
         var kept = 0;
 
@@ -21,7 +20,6 @@ public sealed class RestingBodiesTests
             Change(tick);
             plain.Begin(tick);
             quick.Begin(tick);
-            resting.Begin();
 
             // Without clients nothing is shown.
             foreach (var body in tick % 1_000 == 0 ? [] : bodies)
@@ -29,10 +27,10 @@ public sealed class RestingBodiesTests
                 var traits = new EntityTraits(EntityKind.Ball, body.Id.Value, default, 1, 1, 1);
                 var frame = new EntityFrame(GridPlace.Of(body.Place), (uint)body.Rotation.X, false, default);
                 plain.Show(traits, frame);
-                if (resting.TryKeep(body) is not null)
+                if (quick.TryKeep(resting.GetValueOrDefault(body)))
                     kept++;
-                else
-                    resting.Shown(body, quick.Show(traits, frame)!.Value);
+                else if (quick.Show(traits, frame) is { } row)
+                    resting[body] = new SceneRow(row, quick.Entities[row].Serial);
             }
 
             plain.End();

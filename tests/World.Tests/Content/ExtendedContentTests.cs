@@ -50,7 +50,9 @@ public sealed class ExtendedContentTests
     [InlineData("\"name\": \"log\"", "\"name\": \"brick\"", "Item 'brick' is defined twice.")]
     [InlineData("\"number\": 100", "\"number\": 32", "Structure 'stove' has the number 32, which is already in use.")]
     [InlineData("\"takes\": { \"log\": 1 }", "\"takes\": { \"soil\": 1 }", "Recipe 'saw' does not conserve soil")]
-    public void A_mistake_is_refused_by_the_name_of_its_entry(string text, string instead, string message) => Assert.StartsWith(
-        message, Assert.Throws<FormatException>(() => GameContent.Standard.Extend(Additions.Replace(text, instead, StringComparison.Ordinal))).Message,
+    public void A_mistake_is_refused_by_the_name_of_its_entry(string text, string instead, string message) => Assert.Contains(
+        $": {message}",
+        Assert.Throws<FormatException>(() => GameContent.Standard.Extend(Additions.Replace(text, instead, StringComparison.Ordinal)))
+            .Message,
         StringComparison.Ordinal);
 }

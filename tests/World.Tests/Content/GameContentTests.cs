@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Content;
@@ -119,7 +120,7 @@ public class GameContentTests
     {
         Assert.Contains(text, Text, StringComparison.Ordinal);
         var refusal = Assert.Throws<FormatException>(() => GameContent.Parse(Text.Replace(text, instead, StringComparison.Ordinal)));
-        Assert.Equal(message, refusal.Message);
+        Assert.Matches($@"^(Line \d+: )?{Regex.Escape(message)}$", refusal.Message);
     }
 
     [Theory]

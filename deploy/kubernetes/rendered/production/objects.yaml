@@ -1970,6 +1970,19 @@ data:
             annotations:
               summary: "The database has lost committed checkpoints of {{ $labels.instance }}, which has rewritten its regions."
   
+          - alert: ApiKeyExpires
+            expr: min by (id, name) (gateway_api_key_seconds_left) < 14 * 86400
+            labels: { severity: warning }
+            annotations:
+              summary: "The API key {{ $labels.id }} ({{ $labels.name }}) is in use, and has less than 14 days left."
+  
+          - alert: RegionFull
+            expr: max by (region, kind) (region_contents) > 950
+            for: 1h
+            labels: { severity: warning }
+            annotations:
+              summary: "Region {{ $labels.region }} holds {{ $value }} {{ $labels.kind }}."
+  
           - alert: GameHandlerFails
             expr: increase(game_handler_failures_total[15m]) > 0
             labels: { severity: warning }
@@ -3149,7 +3162,7 @@ spec:
   template:
     metadata:
       labels: { planetary-survival/role: prometheus }
-      annotations: { planetary-survival/settings: "ae0bf4dc9276cbe2c532527a1702b7343aa9eaf7c61172764bbda39130d1b6dc" }
+      annotations: { planetary-survival/settings: "d99629c3f4165082ab69f606dbda4063cdd1828455308c4a57c301d4c3ecd29d" }
     spec:
       serviceAccountName: prometheus
       enableServiceLinks: false

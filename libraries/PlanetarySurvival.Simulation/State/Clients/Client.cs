@@ -10,6 +10,9 @@ internal sealed class Client(int connection, PlayerId id, ulong session, string 
     /// <summary>Packets of inputs that may come at once, after they were held up: four a tick, for as long as a silent connection lasts.</summary>
     public const int PacketsMax = 2048;
 
+    /// <summary>A client that has not named the game after this time does not have it.</summary>
+    public const uint HelloTicksMax = 3 * ProtocolLimits.TickRate;
+
     public int Connection { get; } = connection;
 
     public PlayerId Id { get; } = id;

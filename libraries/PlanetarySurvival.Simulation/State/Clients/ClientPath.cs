@@ -7,6 +7,9 @@ namespace PlanetarySurvival.Simulation.State;
 /// <param name="BulkBytesWaiting">Bytes of <see cref="Contracts.Protocol.Delivery.Bulk"/> that the client has not yet confirmed.</param>
 public readonly record struct ClientPath(float RoundTripMilliseconds, float LossShare, int BytesPerSecondMax, int BulkBytesWaiting)
 {
+    /// <summary>The client is silent and its relay does not answer either, so the mesh may be at fault.</summary>
+    public bool IsRelaySilent { get; init; }
+
     /// <summary>Before anything was measured.</summary>
     public static ClientPath Unknown { get; } = new(50, 0, 64 * 1024, 0);
 }

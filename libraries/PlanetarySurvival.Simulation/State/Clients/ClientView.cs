@@ -20,6 +20,8 @@ internal sealed class ClientView(int bytesPerSecondMax)
     /// <summary>Ticks between looks at who is near and how urgent it is.</summary>
     private const uint LookTicks = 8;
 
+    private const uint ChoiceTicks = 4 * LookTicks;
+
     /// <summary>Ticks after which a new entity is sent again, unless the client has acknowledged it.</summary>
     private const int AppearTicks = 5;
 
@@ -48,6 +50,7 @@ internal sealed class ClientView(int bytesPerSecondMax)
     private float _stretch = 1;
     private uint _lastTick;
     private uint _lookedTick;
+    private uint _chosenTick;
 
     /// <summary>Whether <see cref="Look"/> must precede this tick's snapshot. The players take turns.</summary>
     public bool IsLookDue(uint tick, PlayerId player) => _lastTick == 0 || (tick + player.Value) % LookTicks < tick - _lookedTick;
@@ -84,7 +87,9 @@ internal sealed class ClientView(int bytesPerSecondMax)
 
         // All intervals are stretched by as much as makes them fit the budget.
         _stretch = Math.Clamp(_stretch * (0.5f + 0.5f * wanted / (0.95f * _budget.BitsPerSnapshot - OwnBits)), 0.05f, 20);
-        if (FindNew(scene, viewer, 0, Urgency.ViewSteps, Urgency.ViewSteps) >= 0)
+        // In a crowd something always lacks a slot. Unless the scene has changed, choosing the nearest again can wait.
+        var isChosen = scene.Tick - _chosenTick < ChoiceTicks && Math.Max(scene.CameTick, scene.GoneTick) <= _chosenTick;
+        if (!isChosen && FindNew(scene, viewer, 0, Urgency.ViewSteps, Urgency.ViewSteps) >= 0)
             TakeIn(scene, viewer);
     }
 
@@ -136,6 +141,7 @@ internal sealed class ClientView(int bytesPerSecondMax)
         if (solids.NearSteps == 0 || TryTakeIn(scene, viewer, solids.NearSteps, drops.NearSteps))
         {
             TryTakeIn(scene, viewer, solids.FarSteps, drops.FarSteps);
+            _chosenTick = solids.NearSteps == 0 ? 0 : scene.Tick;
             return;
         }
 

@@ -40,6 +40,9 @@ internal sealed class Scene
     /// <summary>The last tick in which something went.</summary>
     public uint GoneTick { get; private set; }
 
+    /// <summary>The last tick in which something came.</summary>
+    public uint CameTick { get; private set; }
+
     /// <summary>Rows of what began to move in this tick, after a rest.</summary>
     public List<int> Woken => _woken;
 
@@ -80,12 +83,14 @@ internal sealed class Scene
     }
 
     /// <summary>Shows an entity of the last tick unchanged, without touching its history. False if that history is not yet all the same.</summary>
-    public bool TryKeep(int row)
+    public bool TryKeep(SceneRow shown)
     {
-        ref var entity = ref _entities[row];
-        if (entity.HasOneState)
-            (entity.Tick, entity.LastCode) = (Tick, 0);
-        return entity.HasOneState;
+        ref var entity = ref _entities[shown.Row];
+        if (entity.Serial != shown.Serial || !entity.IsPresent || !entity.HasOneState)
+            return false;
+
+        (entity.Tick, entity.LastCode) = (Tick, 0);
+        return true;
     }
 
     /// <summary>Whether a body was shown in this tick.</summary>
@@ -162,6 +167,7 @@ internal sealed class Scene
 
         _rows.Add(KeyOf(traits), row);
         _traits[row] = traits;
+        CameTick = Tick;
         _entities[row] = new SceneEntity
         {
             Serial = _entities[row].Serial + 1,

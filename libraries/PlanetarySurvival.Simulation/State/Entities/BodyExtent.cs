@@ -17,7 +17,7 @@ internal readonly record struct BodyExtent(WorldPosition Low, WorldPosition High
         var (low, high) = (bodies[0].Place, bodies[0].Place);
         for (var row = 1; row < bodies.Count; row++)
         {
-            var place = bodies[row].Place;
+            var place = bodies.PlaceOf(row);
             low = new WorldPosition(Math.Min(low.X, place.X), Math.Min(low.Y, place.Y), Math.Min(low.Z, place.Z));
             high = new WorldPosition(Math.Max(high.X, place.X), Math.Max(high.Y, place.Y), Math.Max(high.Z, place.Z));
         }

@@ -56,6 +56,14 @@ internal readonly record struct EntityRecord(BodyRecord Body, ItemId Item, uint 
 
     public bool IsMessage => Motion == EntityMotion.Message;
 
+    /// <summary>Whether it is stored as a message, but holds <see cref="OwedItems"/>.</summary>
+    public bool IsOwed => IsMessage && Type == 0;
+
+    /// <summary>See <see cref="Expiry"/>.</summary>
+    public uint ExpiresAt => Components is var components && IsOwed ? OwedItems.Of(components).ExpiresAt
+        : IsMessage ? Expiry.Never
+        : Expiry.In(components.Bytes);
+
     /// <summary>Whether it is an entity of the game or a message, and no rigid body.</summary>
     public bool IsOutsidePhysics => Motion is not (EntityMotion.None or EntityMotion.Rigid);
 
@@ -140,7 +148,18 @@ internal readonly record struct EntityRecord(BodyRecord Body, ItemId Item, uint 
             items.Add(content.FindStructure(Item.Number)?.Cost ?? default);
         if (IsDrop)
             items[Item] = Units;
+        if (IsOwed && OwedItems.Of(Components) is var owed)
+            items[owed.Item] = owed.Units;
         return items;
+    }
+
+    /// <summary>A new item drop with an <see cref="Expiry"/>. Its revision makes every release encode its components.</summary>
+    public EntityRecord ExpiringAt(uint expiry)
+    {
+        Span<byte> block = stackalloc byte[Expiry.Size];
+        var length = 0;
+        Expiry.TrySet(block, ref length, expiry);
+        return length == 0 ? this : this with { Components = new EntityComponents(block[..length]), Revision = 1 };
     }
 
     /// <summary>The same entity, awake, so that it finds its contacts again.</summary>

@@ -31,6 +31,9 @@ internal sealed class GameEntities
 
     public int AwakeCount { get; private set; }
 
+    /// <summary>How many of the messages are <see cref="OwedItems"/>.</summary>
+    public int OwedCount { get; private set; }
+
     /// <summary>Valid until an entity comes, goes, wakes or falls asleep.</summary>
     public ReadOnlySpan<GameEntity> Awake => CollectionsMarshal.AsSpan(_entities)[..AwakeCount];
 
@@ -121,6 +124,7 @@ internal sealed class GameEntities
 
     private void CountMessage(in EntityRecord message, int change)
     {
+        OwedCount += message.IsOwed ? change : 0;
         var sender = Envelope.Of(message.Components).From;
         if ((_messagesBySender[sender] = MessagesFrom(sender) + change) == 0)
             _messagesBySender.Remove(sender);

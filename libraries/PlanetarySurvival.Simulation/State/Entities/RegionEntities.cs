@@ -25,6 +25,8 @@ internal sealed class RegionEntities(RegionId region, RegionLog log, UnsavedPart
     /// </summary>
     public const int RestoredMax = 3 * CountMax;
 
+    private const uint TicksPerArrangement = 15;
+
     // The free bodies, whose motion is newer in the physics world.
     private readonly Dictionary<BodyId, EntityRecord> _free = [];
     private readonly HashSet<BodyId> _moving = [];
@@ -36,6 +38,7 @@ internal sealed class RegionEntities(RegionId region, RegionLog log, UnsavedPart
     // It takes 3 KB for each body that it has room for, and allocating megabytes takes several ticks, so it grows with the need.
     private BodyWorld? _world;
     private BodyExtent? _extent;
+    private uint _ticksInMotion;
 
     /// <summary>The static and walking entities, and the messages.</summary>
     public GameEntities Game { get; } = new();
@@ -58,13 +61,13 @@ internal sealed class RegionEntities(RegionId region, RegionLog log, UnsavedPart
     /// <summary>How many more item drops fit that are about to leave. They have room of their own, so that litter stops no conveyor and no dig.</summary>
     public int RoomInTransit => Math.Min(2 * CountMax - DropCount, RestoredMax - BodyCount);
 
-    /// <summary>How many more item drops a handler may put down. They have a reserve, so that litter does not stop a game's rules.</summary>
-    public int RoomForLoot => Math.Min(3 * CountMax / 2 - DropCount, RestoredMax - BodyCount);
+    /// <summary>No entity expires before this; see <see cref="Expiry"/>.</summary>
+    public uint NextExpiry { get; set; } = Expiry.Never;
 
     /// <summary>How many more static and walking entities fit.</summary>
     public int RoomForEntities => Math.Min(CountMax - Game.EntityCount, RestoredMax - Game.Count);
 
-    public int RoomForMessages => Math.Min(CountMax - Game.Messages.Length, RestoredMax - Game.Count);
+    public int RoomForMessages => Math.Min(CountMax - Game.Messages.Length + Game.OwedCount, RestoredMax - Game.Count);
 
     /// <summary>The log entry of the last change that was not an update of a walker. Those never end, so they do not hurry a checkpoint.</summary>
     public ulong UrgentNumber { get; private set; }
@@ -84,6 +87,14 @@ internal sealed class RegionEntities(RegionId region, RegionLog log, UnsavedPart
     /// <summary>Grows whenever a structure came or went, began or ceased to leave, or became passable or solid.</summary>
     public uint StructuresChanged { get; private set; }
 
+    /// <summary>Rises when a body comes, goes or changes its row, and six times a second while any moves.</summary>
+    public uint Arrangement { get; private set; }
+
+    public ShownBodies Shown { get; } = new();
+
+    /// <summary>The last arrangement in which all free bodies rested inside the region.</summary>
+    public uint? ArrangementInside { get; set; }
+
     /// <summary>The entity at a row: 0 to <see cref="Count"/>. Rows move when entities come and go.</summary>
     public EntityRecord this[int row] =>
         row < FreeCount ? Filled(_world![row]) : row < BodyCount ? _frozen[row - FreeCount] : Game[row - BodyCount].Record;
@@ -97,6 +108,23 @@ internal sealed class RegionEntities(RegionId region, RegionLog log, UnsavedPart
 
     /// <summary>The body at a row below <see cref="FreeCount"/>. It is cheaper to get than the whole record.</summary>
     public BodyRecord FreeBody(int row) => _world![row];
+
+    public WorldPosition PlaceOf(int row) => row < FreeCount ? _world!.PlaceOf(row)
+        : row < BodyCount ? Frozen[row - FreeCount].Body.Place
+        : Game[row - BodyCount].Record.Body.Place;
+
+    public BodyId IdOf(int row) =>
+        row < FreeCount ? _world!.IdOf(row) : row < BodyCount ? Frozen[row - FreeCount].Body.Id : Game[row - BodyCount].Record.Body.Id;
+
+    /// <inheritdoc cref="BodyWorld.NextNear"/>
+    public int NextFreeNear(int row, WorldPosition place, double metres) => _world?.NextNear(row, place, metres) ?? -1;
+
+    public BodyId IslandOf(int row) => _world!.IslandOf(row);
+
+    public bool IsMoving(int row) =>
+        row < FreeCount ? !_world!.IsAsleep(row) : row >= BodyCount && !Game[row - BodyCount].Record.Body.IsAsleep;
+
+    public bool IsParcel(int row) => row >= FreeCount && Frozen[row - FreeCount].Structure is null && IsParcel(Frozen[row - FreeCount]);
 
     public bool TryGet(BodyId id, out EntityRecord entity)
     {
@@ -154,14 +182,27 @@ internal sealed class RegionEntities(RegionId region, RegionLog log, UnsavedPart
         return refusal;
     }
 
-    /// <summary>Adds and logs an item drop within <see cref="RoomForLoot"/>. False if it cannot be placed.</summary>
-    public bool TryAddLoot(in EntityRecord drop)
+    /// <summary>How many item drops a player has lying here.</summary>
+    public int DropsOf(PlayerId owner) => _owned.GetValueOrDefault((owner, false));
+
+    /// <summary>Adds and logs an item drop, unless the region has so many already, or it cannot be placed.</summary>
+    public bool TryAddDrop(in EntityRecord drop, int dropsMax)
     {
-        if (RoomForLoot <= 0 || Restore(drop) != BodyRefusal.None)
+        if (DropCount >= dropsMax || Restore(drop) != BodyRefusal.None)
             return false;
 
         Log(drop);
         return true;
+    }
+
+    /// <summary>Before a load: allocates once what growing would allocate several times.</summary>
+    public void Reserve(int free, int structures)
+    {
+        _free.EnsureCapacity(free);
+        _frozen.EnsureCapacity(structures);
+        _frozenRows.EnsureCapacity(structures);
+        if (free > CountMax / 32)
+            _world ??= new BodyWorld(region, free > CountMax ? RestoredMax : free > CountMax / 8 ? CountMax : CountMax / 4);
     }
 
     /// <summary>Adds a body that is loaded or thawed, up to <see cref="RestoredMax"/>. The log or the checkpoint has it already.</summary>
@@ -172,6 +213,7 @@ internal sealed class RegionEntities(RegionId region, RegionLog log, UnsavedPart
         if ((entity.IsOutsidePhysics ? Game.Count : BodyCount) >= RestoredMax)
             return BodyRefusal.RegionFull;
 
+        NextExpiry = Math.Min(NextExpiry, entity.ExpiresAt);
         if (entity.IsOutsidePhysics)
         {
             if (!entity.Body.IsFinite)
@@ -202,6 +244,7 @@ internal sealed class RegionEntities(RegionId region, RegionLog log, UnsavedPart
             return refusal;
 
         _extent = null;
+        Arrangement++;
         _free.Add(entity.Body.Id, entity);
         CountOwned(entity.DroppedBy, isStructure: false, 1);
         return refusal;
@@ -212,6 +255,7 @@ internal sealed class RegionEntities(RegionId region, RegionLog log, UnsavedPart
     {
         var id = entity.Body.Id;
         Changed.Add(id);
+        NextExpiry = Math.Min(NextExpiry, entity.ExpiresAt);
         if (Game.Find(id) is { } resident)
         {
             resident.Record = entity;
@@ -301,11 +345,10 @@ internal sealed class RegionEntities(RegionId region, RegionLog log, UnsavedPart
     {
         for (var row = 0; row < FreeCount; row++)
         {
-            var body = _world![row];
-            if (!body.IsAsleep)
-                _moving.Add(body.Id);
-            if (!body.IsAsleep || _moving.Remove(body.Id))
-                Log(Filled(body));
+            if (IsMoving(row))
+                _moving.Add(IdOf(row));
+            if (IsMoving(row) || _moving.Remove(IdOf(row)))
+                Log(this[row]);
         }
     }
 
@@ -328,8 +371,8 @@ internal sealed class RegionEntities(RegionId region, RegionLog log, UnsavedPart
     {
         for (var row = 0; row < FreeCount && _world!.AwakeCount > 0; row++)
         {
-            if (_world[row] is { IsAsleep: false } body)
-                chunks.Add(ChunkId.At(body.Place));
+            if (!_world.IsAsleep(row))
+                chunks.Add(ChunkId.At(PlaceOf(row)));
         }
 
         foreach (var entity in Game.Awake)
@@ -344,7 +387,7 @@ internal sealed class RegionEntities(RegionId region, RegionLog log, UnsavedPart
     {
         for (var row = 0; row < FreeCount && chunks.Count > 0 && _world!.AwakeCount > 0; row++)
         {
-            if (_world[row] is { IsAsleep: false } body && chunks.IsNear(body.Place))
+            if (!_world.IsAsleep(row) && chunks.IsNear(PlaceOf(row)))
                 return true;
         }
 
@@ -358,8 +401,11 @@ internal sealed class RegionEntities(RegionId region, RegionLog log, UnsavedPart
             return;
 
         _world!.Step(field, players, structures);
-        if (!IsAtRest)
-            _extent = null;
+        if (IsAtRest)
+            return;
+
+        _extent = null;
+        Arrangement += ++_ticksInMotion % TicksPerArrangement == 0 ? 1u : 0;
     }
 
     private void Log(in EntityRecord entity) => unsaved.Entities[entity.Body.Id] = UrgentNumber = log.Entity(entity);
@@ -369,6 +415,7 @@ internal sealed class RegionEntities(RegionId region, RegionLog log, UnsavedPart
         if (Game.Remove(id))
             return true;
 
+        Arrangement++;
         _moving.Remove(id);
         if (_free.Remove(id, out var free))
         {
@@ -397,6 +444,7 @@ internal sealed class RegionEntities(RegionId region, RegionLog log, UnsavedPart
 
     private void AddFrozen(in EntityRecord entity)
     {
+        Arrangement++;
         _frozenRows.Add(entity.Body.Id, _frozen.Count);
         _frozen.Add(entity);
         CountOwned(entity.Owner, entity.Structure is not null, 1);

@@ -39,6 +39,12 @@ internal sealed class RunningBase(GameContent content, OwnedRegion region, BaseM
     /// <summary>All structures of the network, by row.</summary>
     public ReadOnlySpan<EntityRecord> Structures => structures;
 
+    /// <summary>Of a sphere around the centres of its structures.</summary>
+    public WorldPosition Centre { get; } = structures[0].Body.Place;
+
+    /// <inheritdoc cref="Centre"/>
+    public double RadiusMetres { get; } = RadiusOf(structures);
+
     /// <summary>Whether anything happens in it by itself.</summary>
     public bool HasMachines { get; } = structures.Any(entity => entity.Structure!.BuiltAt > 0);
 
@@ -79,6 +85,8 @@ internal sealed class RunningBase(GameContent content, OwnedRegion region, BaseM
 
         return false;
     }
+
+    private static double RadiusOf(EntityRecord[] all) => all.Max(entity => entity.Body.Place.DistanceMetres(all[0].Body.Place));
 
     /// <summary>Goes on from the logged state, but from no more than a day ago.</summary>
     public void Wake(long now, uint tick)

@@ -382,7 +382,7 @@ internal sealed class RegionLog
         region.Dependencies.LogAll();
 
         // What is gone here may still be in the database.
-        var present = Enumerable.Range(0, region.Entities.Count).Select(row => region.Entities[row].Body.Id);
+        var present = Enumerable.Range(0, region.Entities.Count).Select(region.Entities.IdOf);
         _entitiesToCopy = new Queue<BodyId>(present.Union(region.Unsaved.Entities.Keys));
         _toCopy = new Queue<(ChunkId, bool)>(region.Paging.PagedOut.Groups.Select(group => (group.Corner, true))
             .Concat(ground.Of(region.Id).Union(region.Unsaved.Chunks.Keys).Select(chunk => (chunk, false))));

@@ -52,8 +52,14 @@ internal sealed class Player(PlayerId id, string name, ulong session, ulong epoc
     /// <summary>Whether its client shows the game.</summary>
     public bool SeesGame => Client is { KnowsGame: true };
 
-    /// <summary>Whether the game's rules apply to it. They do not while its client could not show them, or while it is being teleported.</summary>
-    public bool IsInGame => SeesGame && IsVisible && !HasLeft && Game.Destination is null;
+    /// <summary>Whether the client of its present login has shown the game, here or on an earlier server.</summary>
+    public bool PlaysGame { get; set; }
+
+    /// <summary>Whether systems and messages reach it, and other handlers find it.</summary>
+    public bool IsInGame => PlaysGame && IsVisible && !HasLeft && Game.Destination is null && Attendance.PausedTick is null &&
+        (Client is not null || Attendance.ExposedUntilTick is not null);
+
+    public Attendance Attendance { get; } = new();
 
     /// <summary>The bag as far as it counts towards the carry limit: a client that does not show it could not lighten it.</summary>
     public Bag CountedBag => SeesGame ? Game.Bag : default;
@@ -107,8 +113,14 @@ internal sealed class Player(PlayerId id, string name, ulong session, ulong epoc
     /// <summary>The earliest tick of that teleport; null until the destination is open and reachable.</summary>
     public uint? TeleportAtTick { get; set; }
 
+    /// <summary>For how long its teleport has been under way on this server.</summary>
+    public uint TeleportTicks { get; set; }
+
     /// <summary>The teleport that brought it here, until it has been put on the ground.</summary>
     public Teleport? Landing { get; set; }
+
+    /// <summary>It does not move until the place of its login has been checked.</summary>
+    public Entrance Entrance { get; set; }
 
     /// <summary>The trade that it offered last, and until when that stands. A server that takes the player over does not know it.</summary>
     public (PlayerAction Trade, uint UntilTick) Offer { get; set; }
@@ -158,6 +170,8 @@ internal sealed class Player(PlayerId id, string name, ulong session, ulong epoc
             Yaw = record.Yaw,
             Stance = new Stance(record.Pose),
             LossCounted = record.LossCounted,
+            PlaysGame = record.PlaysGame,
+            Attendance = { PausedTick = world.Tick, ActiveTick = world.Tick },
             LingerUntilTick = world.LingerUntilTick,
             Time = TimeBudget.Full(world.Now),
             Changed = true,
@@ -167,7 +181,8 @@ internal sealed class Player(PlayerId id, string name, ulong session, ulong epoc
     }
 
     /// <summary>Whether it is due to leave the world. It stays until its row holds its last state (rule J1).</summary>
-    public bool IsLeaving(uint tick) => Client is null && !IsFrozen && tick >= LingerUntilTick;
+    public bool IsLeaving(uint tick) => Client is null && !IsFrozen && tick >= LingerUntilTick &&
+        (IsKicked || Attendance is { ExposedUntilTick: null, IsDisconnectPending: false });
 
     /// <summary>Lets it stay in its region for three seconds, from wherever it stands now, so that the next action there needs no transfer.</summary>
     public void Visit()
@@ -221,7 +236,11 @@ internal sealed class Player(PlayerId id, string name, ulong session, ulong epoc
         }
     }
 
-    private PlayerRecord WithoutExtension() => new(Id, Session, Epoch, Region.Id, Body, Yaw, Pose, Inventory, Progress, Inputs.Applied, LossCounted, Name);
+    private PlayerRecord WithoutExtension() =>
+        new(Id, Session, Epoch, Region.Id, Body, Yaw, Pose, Inventory, Progress, Inputs.Applied, LossCounted, Name)
+        {
+            PlaysGame = PlaysGame,
+        };
 
     private void Set(ItemId item, uint units)
     {
@@ -229,4 +248,11 @@ internal sealed class Player(PlayerId id, string name, ulong session, ulong epoc
         items[item] = units;
         Items = items;
     }
+}
+
+internal enum Entrance
+{
+    Checked,
+    New,
+    Returning,
 }

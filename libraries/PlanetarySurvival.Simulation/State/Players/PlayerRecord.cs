@@ -29,7 +29,8 @@ namespace PlanetarySurvival.Simulation.State;
 ///     97     4  Experience
 ///    101     8  Technologies
 ///    109     4  AppliedInput
-///    113     1  Flags        1: LossCounted; 128: an extension follows; 64, only in a log: the extension is that of the previous entry
+///    113     1  Flags        1: LossCounted; 2: PlaysGame; 128: an extension follows;
+///                            64, only in a log: the extension is that of the previous entry
 ///    114     n  Inventory    only what there is
 ///      .   1+n  Name
 ///      . 0/4+n  Extension
@@ -42,10 +43,14 @@ internal readonly record struct PlayerRecord(
     public const int SizeMax = 119 + Inventory.SizeMax + ProtocolLimits.NameBytesMax;
 
     private const int LossCountedFlag = 1;
+    private const int PlaysGameFlag = 2;
     private const int SameExtensionFlag = 64;
     private const int ExtensionFlag = 128;
 
     public PlayerExtension Extension { get; init; }
+
+    /// <inheritdoc cref="Player.PlaysGame"/>
+    public bool PlaysGame { get; init; }
 
     /// <summary>The same player in another region: where it stands stays.</summary>
     public PlayerRecord In(RegionId region) => region == Region ? this : this with
@@ -70,7 +75,7 @@ internal readonly record struct PlayerRecord(
         writer.UInt32(Progress.Experience);
         writer.UInt64(Progress.Technologies);
         writer.UInt32(AppliedInput);
-        writer.Byte((byte)(flag | (LossCounted ? LossCountedFlag : 0)));
+        writer.Byte((byte)(flag | (LossCounted ? LossCountedFlag : 0) | (PlaysGame ? PlaysGameFlag : 0)));
         Inventory.Write(ref writer);
         writer.Text(Name);
         if (flag != ExtensionFlag)
@@ -98,6 +103,7 @@ internal readonly record struct PlayerRecord(
         var name = reader.Text(ProtocolLimits.NameBytesMax);
         return new PlayerRecord(id, session, epoch, region, body, yaw, pose, inventory, progress, appliedInput, (flags & LossCountedFlag) != 0, name)
         {
+            PlaysGame = (flags & PlaysGameFlag) != 0,
             Extension = (flags & ExtensionFlag) != 0 ? new PlayerExtension(reader.Bytes(reader.Int32()))
                 : (flags & SameExtensionFlag) != 0 && logged is not null ? logged.GetValueOrDefault(id).Extension
                 : default,

@@ -10,16 +10,18 @@ internal sealed class OwnedRegions(TickTrail trail) : List<OwnedRegion>
         // Within another region's work, there is nothing to note.
         private readonly bool _isOutermost = trail.Place.Region == 0;
         private Enumerator _regions = regions;
-        private TickTrail.Visit _visit;
+        private readonly TickTrail.Visit _visit = trail.Place.Region == 0 ? new(trail, trail.Place) : default;
 
         public OwnedRegion Current => _regions.Current;
 
         public bool MoveNext()
         {
-            Dispose();
-            var hasNext = _regions.MoveNext();
-            _visit = hasNext && _isOutermost ? trail.Enter(Current.Id) : default;
-            return hasNext;
+            if (!_regions.MoveNext())
+                return false;
+
+            if (_isOutermost)
+                trail.MoveTo(Current.Id);
+            return true;
         }
 
         public readonly void Dispose() => _visit.Dispose();

@@ -1,9 +1,36 @@
+using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Game;
 
 namespace PlanetarySurvival.Simulation.State;
 
 /// <summary>A teleport that a server carries out.</summary>
 /// <param name="Id">The order's id; 0 for a teleport of the game, which the player's record holds instead.</param>
 /// <param name="Place">The destination. The region there finds the exact place, because only it knows the terrain edits and structures.</param>
-/// <param name="IsToSpawn">The player is to stand under the open sky, on top of whatever has been built there.</param>
-internal sealed record Teleport(ulong Id, WorldPosition Place, bool IsToSpawn);
+/// <param name="IsToSpawn">The player is to stand on dry, open ground near that place.</param>
+internal sealed record Teleport(ulong Id, WorldPosition Place, bool IsToSpawn)
+{
+    /// <summary>The player has asked to return to its spawn point.</summary>
+    public bool IsByPlayer { get; init; }
+
+    /// <summary>It replaces one to a spawn point that could not be reached.</summary>
+    public bool IsFallback { get; init; }
+
+    public TeleportCause Cause => IsByPlayer ? TeleportCause.ReturnToSpawn
+        : Id != 0 ? TeleportCause.Operator
+        : IsToSpawn ? TeleportCause.Respawn
+        : TeleportCause.Game;
+
+    public static Teleport Read(ref WireReader reader, WorldPosition place)
+    {
+        var (id, flags) = (reader.UInt64(), reader.Byte());
+        return new Teleport(id, place, IsToSpawn: flags != 0) { IsByPlayer = (flags & 2) != 0, IsFallback = (flags & 4) != 0 };
+    }
+
+    /// <summary>Id (8) and flags (1). Earlier releases take any flag for <see cref="IsToSpawn"/>, which the others imply.</summary>
+    public void Write(ref WireWriter writer)
+    {
+        writer.UInt64(Id);
+        writer.Byte((byte)((IsToSpawn ? 1 : 0) | (IsByPlayer ? 2 : 0) | (IsFallback ? 4 : 0)));
+    }
+}

@@ -13,6 +13,6 @@ mesh.AddGateway<Projects.Gateway>(coordinators, world, cache);
 mesh.WithMonitoring();
 
 // A service of your own gets MESH_URI and MESH_APIKEY, and is deployed with the mesh:
-// builder.AddProject<Projects.Shop>("shop").WithReference(mesh).WaitFor(mesh);
+// builder.AddProject<Projects.Shop>("shop").WithReference(mesh, MeshRole.Shop).WaitFor(mesh);
 
 return await MeshCommandLine.RunAsync(builder);

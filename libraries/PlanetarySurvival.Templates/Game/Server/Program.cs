@@ -1,1 +1,4 @@
-return await PlanetarySurvival.GameServer.GameServerHost.RunAsync<Rules.Pasture>(args);
+using PlanetarySurvival.GameServer;
+
+// Without this setting, a client that does not name the game may play, and none of the rules applies to it.
+return await GameServerHost.RunAsync<Rules.Pasture>([.. args, "--Simulation:RefuseClientsWithoutGame=true"]);

@@ -1,0 +1,66 @@
+using System.Diagnostics.Metrics;
+using Microsoft.Extensions.Options;
+using Npgsql;
+using PlanetarySurvival.Storage;
+
+namespace PlanetarySurvival.Gateway.Operators;
+
+/// <summary>Warns of API keys that are about to expire, and deletes old entries of the audit log.</summary>
+internal sealed partial class Upkeep(
+    NpgsqlDataSource database, MigrationGate migrations, IOptions<RetentionOptions> retention, IMeterFactory meters, ILogger<Upkeep> logger)
+    : BackgroundService
+{
+    private static readonly TimeSpan Interval = TimeSpan.FromMinutes(10);
+
+    /// <summary>A key that was not used for so long has been replaced or forgotten.</summary>
+    private static readonly TimeSpan InUseFor = TimeSpan.FromDays(35);
+
+    private readonly HashSet<(string Key, int DaysLeft)> _warned = [];
+    private volatile Measurement<double>[] _secondsLeft = [];
+
+    /// <summary>One round, by the database's clock. Throws what the database throws.</summary>
+    internal async Task RunAsync(CancellationToken cancellation)
+    {
+        var now = (await database.ReadRowsAsync("SELECT now()", [], row => row.GetDateTime(0), cancellation))[0];
+        var keys = (await ApiKeyRows.ListAsync(database, cancellation)).FindAll(key => now - key.UsedAt < InUseFor);
+        _secondsLeft =
+            [.. keys.Select(key => new Measurement<double>((key.ExpiresAt - now).TotalSeconds, new("id", key.Id), new("name", key.Name)))];
+        foreach (var key in keys)
+        {
+            if (key.ExpiresAt - now < ApiKeyRows.WarningTime && _warned.Add((key.Id, (key.ExpiresAt - now).Days)))
+                Log.KeyExpires(logger, key.Id, key.Name, key.ExpiresAt);
+        }
+
+        for (var deleted = 1; deleted > 0 && retention.Value.AuditLogDays is { } days;)
+            deleted = await database.ChangeRowsAsync(AuditSql.DeleteOlder, [now.AddDays(-days)], cancellation);
+    }
+
+    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    {
+        meters.Create("PlanetarySurvival.Gateway").CreateObservableGauge(
+            "gateway_api_key_seconds_left", () => _secondsLeft.AsEnumerable(), description: "Until an API key that is in use expires.");
+        await migrations.WaitAsync(stoppingToken);
+        using var timer = new PeriodicTimer(Interval);
+        do
+        {
+            try
+            {
+                await RunAsync(stoppingToken);
+            }
+            catch (NpgsqlException problem)
+            {
+                Log.Failed(logger, problem.Message);
+            }
+        }
+        while (await timer.WaitForNextTickAsync(stoppingToken));
+    }
+
+    private static partial class Log
+    {
+        [LoggerMessage(4170, LogLevel.Warning, "The API key {Id} ({Name}) is in use, and is valid only until {Expiry:u}. Replace it.")]
+        public static partial void KeyExpires(ILogger logger, string id, string name, DateTime expiry);
+
+        [LoggerMessage(4171, LogLevel.Warning, "Cannot check the API keys or shorten the audit log; retrying in ten minutes: {Problem}")]
+        public static partial void Failed(ILogger logger, string problem);
+    }
+}

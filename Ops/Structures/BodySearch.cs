@@ -1,0 +1,54 @@
+using Npgsql;
+using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Ops.Players;
+using PlanetarySurvival.Storage;
+
+namespace PlanetarySurvival.Ops.Structures;
+
+/// <summary>Finds the stored bodies that meet all of its conditions.</summary>
+internal sealed record BodySearch
+{
+    /// <summary>0 for those that have none.</summary>
+    public long? Owner { get; init; }
+
+    /// <summary>Null for structures and item drops.</summary>
+    public BodyKind? Kind { get; init; }
+
+    public (PlayerPlace Centre, double RadiusMetres)? Near { get; init; }
+
+    public RegionId? Region { get; init; }
+
+    /// <summary>For so long it has not been saved.</summary>
+    public TimeSpan? Unchanged { get; init; }
+
+    /// <summary>It has an owner, and for so long neither that player nor one of its friends has played.</summary>
+    public TimeSpan? Abandoned { get; init; }
+
+    public async Task<List<StoredBody>> RunAsync(NpgsqlDataSource database, CancellationToken cancellation)
+    {
+        var now = (await database.ReadRowsAsync("SELECT now()", [], row => row.GetDateTime(0), cancellation))[0];
+        var bodies = new List<StoredBody>();
+        var scan = CheckpointsSql.Bodies with { Columns = $"state, coalesce(dropped_by, 0){(Unchanged is null ? "" : ", saved_at")}" };
+        await scan.ReadAsync(database, Add, cancellation);
+        if (Abandoned is not { } absence)
+            return bodies;
+
+        HashSet<long> spared = [0];
+        var since = absence < now - DateTime.UnixEpoch ? now - absence : DateTime.UnixEpoch;
+        foreach (var owners in bodies.Select(body => body.Owner).Distinct().Chunk(1000))
+            spared.UnionWith(await database.ReadRowsAsync(PlayersSql.ActiveAmong, [owners, since], row => row.GetInt64(0), cancellation));
+        return bodies.FindAll(body => !spared.Contains(body.Owner));
+
+        void Add(NpgsqlDataReader row)
+        {
+            if (StoredBody.Read(row.GetInt64(1), (byte[])row[2], row.GetInt64(3)) is { } body && Matches(body) &&
+                (Unchanged is null || now - row.GetDateTime(4) > Unchanged))
+                bodies.Add(body);
+        }
+    }
+
+    private bool Matches(StoredBody body) =>
+        (Kind is null ? body.Kind != BodyKind.Entities : body.Kind == Kind) && (Owner is null || body.Owner == Owner) &&
+        (Near is not var (centre, radius) || body.Place.DistanceMetres(centre) <= radius) &&
+        Region?.Contains(WorldPosition.FromMetres(body.Place.X, body.Place.Y, body.Place.Z)) != false;
+}

@@ -1,0 +1,221 @@
+using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Simulation.State;
+
+namespace PlanetarySurvival.Simulation.Borders;
+
+/// <summary>
+/// Sends the entities near a border to the server on its other side: those that move or change 30 times a second, and the whole list when
+/// one came or went, and once a second. A long list that has not changed is only renewed, as long as the receiver confirms that it has it.
+/// </summary>
+/// <remarks><code>
+/// offset  size  field
+///      0     1  Kind      12
+///      1     8  Region
+///      9     8  Epoch
+///     17     1  All       1: the receiver forgets the others of this region
+///     18     n  Entities  see EntityFormat
+/// </code>Without All and entities, it is a renewal. A confirmation is kind 31 and the region. Earlier releases ignore both.
+/// </remarks>
+internal sealed class EntityLists(ServerWorld world)
+{
+    public const uint TicksPerBatch = 3;
+    public const uint TicksPerList = ProtocolLimits.TickRate;
+    private const int HeaderSize = 18;
+
+    /// <summary>A longer list is split. Without a game none is, so released servers get whole lists.</summary>
+    public const int FrameBytesMax = 800_000;
+
+    private readonly Dictionary<(string Peer, RegionId Region), SentList> _sent = [];
+    private readonly List<int> _rows = [];
+
+    /// <summary>A link begins: what was sent on the last one may not have arrived.</summary>
+    public void PeerUp() => _sent.Clear();
+
+    /// <summary>Forgets what was sent across borders that no longer exist.</summary>
+    public void FollowMap()
+    {
+        foreach (var (peer, region) in _sent.Keys)
+        {
+            if (world.Region(region)?.Borders.Any(border => border.Peer == peer) != true)
+                _sent.Remove((peer, region));
+        }
+    }
+
+    public void Step()
+    {
+        if (world.Tick % TicksPerBatch != 0)
+            return;
+
+        foreach (var region in world.Regions)
+        {
+            foreach (var border in region.Borders)
+            {
+                if (region.IsAuthoritative && world.Peers.ContainsKey(border.Peer))
+                    Step(region, border);
+            }
+
+            region.Entities.Changed.Clear();
+        }
+    }
+
+    public void Confirm(string owner, RegionId region)
+    {
+        var writer = new WireWriter(world.Output.Reserve(HeaderSize));
+        writer.Byte((byte)PeerFrameKind.EntitiesConfirmed);
+        writer.UInt64(region.Packed);
+        world.Output.CommitPeer(owner, writer.Length, Deadline.None);
+    }
+
+    public void OnConfirmed(string peer, ReadOnlySpan<byte> frame)
+    {
+        if (RegionId.TryUnpack(new WireReader(frame[1..]).UInt64(), out var region))
+            _sent.GetValueOrDefault((peer, region))?.IsConfirmed = true;
+    }
+
+    private static bool IsNear(OwnedRegion region, WorldPosition place, Border border)
+    {
+        // Most lie deep inside.
+        const long zone = RegionId.BorderZoneMetres * WorldPosition.UnitsPerMetre;
+        var far = region.Id.EdgeMetres * (long)WorldPosition.UnitsPerMetre - zone;
+        var (x, y, z) = (place.X - region.Origin.X, place.Y - region.Origin.Y, place.Z - region.Origin.Z);
+        return (x < zone || y < zone || z < zone || x > far || y > far || z > far) && border.IsWithin(RegionId.BorderZoneMetres, place);
+    }
+
+    private void Step(OwnedRegion region, Border border)
+    {
+        if (!_sent.TryGetValue((border.Peer, region.Id), out var sent) || sent.Entities != region.Entities)
+            sent = _sent[(border.Peer, region.Id)] = new SentList(region.Entities);
+
+        // With the epoch in the sum, even an empty region sends one list.
+        var ids = region.Epoch + ListRows(region, border, sent);
+
+        // Empty lists are not repeated periodically, so the batch after a list checks whether that list left before its deadline.
+        var mayHaveBeenDropped = world.Now >= sent.Deadline.Microseconds;
+        var isDue = _rows.Count > 0 && world.Tick - sent.Tick >= TicksPerList;
+        var isAll = sent.Ids != ids || mayHaveBeenDropped || (isDue && (sent.HasChanged || !sent.IsConfirmed));
+        if (isAll || isDue)
+            (sent.Ids, sent.Tick, sent.IsConfirmed, sent.HasChanged) = (ids, world.Tick, false, false);
+
+        sent.Deadline = isAll ? region.Lease.Deadline : Deadline.None;
+        if (isAll)
+            Send(region, border, isAll: true);
+        else if (isDue)
+            world.Output.CommitPeer(border.Peer, Begin(region.Id, region.Epoch, isAll: false, bytes: 0).Length, region.Lease.Deadline);
+
+        KeepChangedRows(region.Entities);
+        sent.HasChanged |= _rows.Count > 0;
+        if (!isAll && _rows.Count > 0)
+            Send(region, border, isAll: false);
+    }
+
+    // Returns the sum of their ids.
+    private ulong ListRows(OwnedRegion region, Border border, SentList sent)
+    {
+        var own = region.Entities;
+        if (sent.Versions != (own.Arrangement, world.LinkedStructuresChanged) ||
+            (sent.Border != border && !sent.Border!.HasEpochsOf(border)))
+            SelectBodies(region, border, sent);
+
+        sent.Border = border;
+        _rows.Clear();
+        _rows.EnsureCapacity(own.VisibleCount);
+        _rows.AddRange(sent.Bodies);
+        var ids = sent.BodyIds;
+        for (var row = own.BodyCount; row < own.VisibleCount; row++)
+        {
+            if (!IsNear(region, own.PlaceOf(row), border))
+                continue;
+
+            _rows.Add(row);
+            ids += own.IdOf(row).Value;
+        }
+
+        return ids;
+    }
+
+    private void SelectBodies(OwnedRegion region, Border border, SentList sent)
+    {
+        var own = region.Entities;
+        sent.Versions = (own.Arrangement, world.LinkedStructuresChanged);
+        sent.BodyIds = 0;
+        sent.Bodies.Clear();
+        sent.Bodies.EnsureCapacity(own.BodyCount);
+        for (var row = 0; row < own.BodyCount; row++)
+        {
+            if (IsNear(region, own.PlaceOf(row), border) ? own.IsParcel(row) : !world.LinkedStructures.Contains(own.IdOf(row)))
+                continue;
+
+            sent.Bodies.Add(row);
+            sent.BodyIds += own.IdOf(row).Value;
+        }
+    }
+
+    private void KeepChangedRows(RegionEntities own)
+    {
+        var count = 0;
+        for (var i = own is { IsAtRest: true, Changed.Count: 0, Game.AwakeCount: 0 } ? _rows.Count : 0; i < _rows.Count; i++)
+        {
+            if (own.IsMoving(_rows[i]) || (own.Changed.Count > 0 && own.Changed.Contains(own.IdOf(_rows[i]))))
+                _rows[count++] = _rows[i];
+        }
+
+        _rows.RemoveRange(count, _rows.Count - count);
+    }
+
+    private void Send(OwnedRegion region, Border border, bool isAll)
+    {
+        var bytes = 0;
+        foreach (var row in _rows)
+            bytes += region.Entities[row].SizeBound();
+
+        var writer = Begin(region.Id, region.Epoch, isAll, bytes);
+        foreach (var row in _rows)
+        {
+            var entity = region.Entities[row];
+            if (entity.SizeBound() > writer.Room)
+            {
+                world.Output.CommitPeer(border.Peer, writer.Length, region.Lease.Deadline);
+                writer = Begin(region.Id, region.Epoch, isAll: false, bytes);
+            }
+
+            entity.Write(ref writer);
+        }
+
+        world.Output.CommitPeer(border.Peer, writer.Length, region.Lease.Deadline);
+    }
+
+    private WireWriter Begin(RegionId region, ulong epoch, bool isAll, int bytes)
+    {
+        var writer = new WireWriter(world.Output.Reserve(Math.Min(FrameBytesMax, HeaderSize + bytes)));
+        writer.Byte((byte)PeerFrameKind.Entities);
+        writer.UInt64(region.Packed);
+        writer.UInt64(epoch);
+        writer.Byte(isAll ? (byte)1 : (byte)0);
+        return writer;
+    }
+
+    private sealed class SentList(RegionEntities entities)
+    {
+        public RegionEntities Entities { get; } = entities;
+
+        /// <summary>The rows of the bodies in the list, as of <see cref="Versions"/> and <see cref="Border"/>.</summary>
+        public List<int> Bodies { get; } = [];
+
+        public (uint Arrangement, uint Links)? Versions { get; set; }
+
+        public Border? Border { get; set; }
+
+        public ulong BodyIds { get; set; }
+
+        public ulong Ids { get; set; }
+
+        public uint Tick { get; set; }
+
+        public Deadline Deadline { get; set; }
+
+        public bool HasChanged { get; set; }
+
+        public bool IsConfirmed { get; set; }
+    }
+}

@@ -1,0 +1,45 @@
+using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Game;
+using PlanetarySurvival.Simulation.State;
+
+namespace PlanetarySurvival.Simulation.Rules;
+
+/// <summary>Removes the item drops and entities whose <see cref="Expiry"/> has come, awake or asleep.</summary>
+internal static class Lifetimes
+{
+    private const uint TicksPerSweep = ProtocolLimits.TickRate / 3;
+
+    /// <summary>For each sweep, so that a region which opens after a month has no long tick.</summary>
+    private const int RemovalsMax = 256;
+
+    public static void Step(OwnedRegion region, ServerWorld world, Action<OwnedRegion, GameEffects>? committed)
+    {
+        var (entities, now) = (region.Entities, world.Date.ToUnixTimeSeconds());
+        if (world.Tick % TicksPerSweep != 0 || now < entities.NextExpiry)
+            return;
+
+        var expired = default(List<EntityRecord>);
+        entities.NextExpiry = Expiry.Never;
+        for (var row = 0; row < entities.Count; row++)
+        {
+            // One that is being transferred expires where it ends up.
+            var entity = entities[row];
+            if (entity.ExpiresAt <= now && expired?.Count != RemovalsMax && (entity.IsOwed || region.TryGetResident(entity.Body.Id, out _)))
+                (expired ??= []).Add(entity);
+            else
+                entities.NextExpiry = Math.Min(entities.NextExpiry, entity.ExpiresAt);
+        }
+
+        for (var i = 0; i < expired?.Count; i++)
+        {
+            var entity = expired[i];
+            var effects = new GameEffects { Taken = entity.Items(world.Content), Despawned = entity.IsDrop || entity.IsOwed ? 0 : 1 };
+            entities.Remove(entity.Body.Id);
+            committed?.Invoke(region, effects);
+            foreach (var (item, units) in effects.Taken)
+                world.Output.Requests.Add(new Expired(world.Content.FindItem(item)?.Name ?? $"#{item.Number}", units, IsItem: true));
+            if (effects.Despawned > 0)
+                world.Output.Requests.Add(new Expired(entity.TypeIn(world.Game!)?.Name ?? $"#{entity.Type}", 1, IsItem: false));
+        }
+    }
+}

@@ -1,0 +1,53 @@
+using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Game;
+using PlanetarySurvival.Simulation.Rules;
+using PlanetarySurvival.Simulation.State;
+
+namespace PlanetarySurvival.Simulation.Sessions;
+
+/// <summary>
+/// Decides whether the rules apply to a player who does not play. A pause that the mesh has caused suspends them until the client plays
+/// again. Silence does not, and after a disconnect the game decides.
+/// </summary>
+internal sealed class Absences(ServerWorld world, GameStage game)
+{
+    /// <summary>A connected client that has not resumed so long after the end of a pause does not want to.</summary>
+    private const uint ResumeTicksMax = 30 * ProtocolLimits.TickRate;
+
+    /// <summary>Clients stop at the limit, and have up to a second of inputs on the way.</summary>
+    private const uint UnacknowledgedInputsMax = ProtocolLimits.InputsOutstandingMax - ProtocolLimits.TickRate;
+
+    private const long StallMicroseconds = 500_000;
+
+    private long _steppedAt;
+
+    /// <summary>Runs before the inputs.</summary>
+    public void Step()
+    {
+        var hasStalled = world.Now - _steppedAt > StallMicroseconds;
+        _steppedAt = world.Now;
+        foreach (var player in world.Players.Values)
+        {
+            var attendance = player.Attendance;
+            player.PlaysGame |= world.Game is not null && player.SeesGame;
+            if (hasStalled || IsKeptWaiting(player))
+                attendance.PausedTick = world.Tick;
+            else if (HasResumed(player))
+                attendance.PausedTick = null;
+
+            if (world.Tick >= attendance.ExposedUntilTick || attendance.PausedTick is not null || player.IsKicked)
+                attendance.ExposedUntilTick = null;
+            if (attendance is { IsDisconnectPending: true, PausedTick: null } && player is { Client: null, IsKicked: false })
+                game.Raise(player, new Trigger { Event = PlayerEvent.Disconnected });
+            attendance.IsDisconnectPending = false;
+        }
+    }
+
+    private bool IsKeptWaiting(Player player) =>
+        !player.Region.IsAuthoritative || player.IsFrozen || player.Client is { Path.IsRelaySilent: true } ||
+        player.Inputs.Applied >= player.SafeInput + UnacknowledgedInputsMax ||
+        player.Region.Paging.PagedOut.IsNear(player.Place) || world.HeldPlayers.Contains(player.Id);
+
+    private bool HasResumed(Player player) => player is { Client: { } client, Attendance.PausedTick: { } paused } &&
+        (client.Seen.Tick > paused || world.Tick - paused > ResumeTicksMax);
+}

@@ -1,0 +1,46 @@
+using System.Numerics;
+using PlanetarySurvival.Contracts.Players;
+
+namespace PlanetarySurvival.Simulation.State;
+
+/// <summary>Whether somebody is steering a player, and if not, whose fault that is. Only the player's present server knows it.</summary>
+internal sealed class Attendance
+{
+    /// <summary>More than the tracking noise of a headset that lies on a table.</summary>
+    private const float HeadMetresMin = 0.1f;
+
+    private Vector3 _head;
+
+    /// <summary>The last tick in which the mesh kept the player from playing; null once its client plays again.</summary>
+    public uint? PausedTick { get; set; }
+
+    /// <summary>Until when the rules apply to it without a client; null if they do not.</summary>
+    public uint? ExposedUntilTick { get; set; }
+
+    /// <summary>Its client has left or was lost, and the game has not heard of that yet.</summary>
+    public bool IsDisconnectPending { get; set; }
+
+    /// <summary>Ticks less inputs since an input last left it on the ground or in water.</summary>
+    public int TicksBehind { get; set; }
+
+    /// <summary>When it last moved, acted or spoke.</summary>
+    public uint ActiveTick { get; set; }
+
+    public void NoteInput(in PlayerInput input, BodyFlags after, uint tick)
+    {
+        TicksBehind = (after & (BodyFlags.OnGround | BodyFlags.InWater)) != 0 ? 0 : Math.Max(TicksBehind - 1, 0);
+        if (PausedTick < tick)
+            PausedTick = null;
+        if (input is not { Right: 0, Forward: 0, Buttons: PlayerButtons.None or PlayerButtons.Run, Action.Kind: PlayerActionKind.None })
+            ActiveTick = tick;
+    }
+
+    public void NoteHead(Vector3 head, uint tick)
+    {
+        if (Vector3.Distance(head, _head) < HeadMetresMin)
+            return;
+
+        _head = head;
+        ActiveTick = tick;
+    }
+}

@@ -1,0 +1,78 @@
+using System.Text;
+using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Ops.Tests.Backups;
+using PlanetarySurvival.Ops.Tests.Structures;
+using PlanetarySurvival.Storage;
+
+namespace PlanetarySurvival.Ops.Tests;
+
+/// <summary>A game's content file, compared with a world by the same code that a starting game server runs.</summary>
+public sealed class ContentCheckTests(BackedUpWorld worlds) : IClassFixture<BackedUpWorld>
+{
+    [Fact]
+    public async Task A_mistake_is_refused_with_its_cause_and_line()
+    {
+        await using var world = await LitteredWorld.FillAsync(await worlds.CreateAsync());
+        (byte[] File, string Cause)[] cases =
+        [
+            (Encoding.Latin1.GetBytes(Item("épée")), "Line 3: .* not UTF-8"),
+            (Encoding.Unicode.GetBytes(Item("wool")), "UTF-16 without a byte order mark"),
+            (Utf8("wool "), "Line 3: .* white space"),
+            (Utf8("wo\u200Bol"), @"Line 3: .* invisible character U\+200B"),
+            (Utf8(new string('a', 300)), "Line 3: .* 300 characters: the limit is 200"),
+            (Utf8("Brick"), "Line 3: .* differs from 'brick' only in case"),
+            (Utf8(@"\ud800"), "a text that cannot be read"),
+            (Utf8("wool", "1"), "Line 4: .* has 1 as 'number': expected an integer from 256"),
+            (Utf8("wool", "\"256\""), "Line 4: .* has \"256\" as 'number'"),
+            (Utf8("wool", "256.0"), "Line 4: .* has 256.0 as 'number'"),
+            (Utf8("wool", "256, \"number\": 256"), "Line 4: .* duplicate field 'number'"),
+            (Utf8("wool", "256 7"), "Line 4: The content is not valid JSON"),
+        ];
+
+        foreach (var (file, cause) in cases)
+            Assert.Matches(cause, (await CheckAsync(world, file)).Errors);
+        Assert.Contains("Adds item 256 'épée'", (await CheckAsync(world, [0xFF, 0xFE, .. Encoding.Unicode.GetBytes(Item("épée"))])).Output);
+    }
+
+    [Fact]
+    public async Task A_stored_name_stays_valid_and_its_item_cannot_go_while_mail_with_it_waits()
+    {
+        await using var world = await LitteredWorld.FillAsync(await worlds.CreateAsync());
+        await world.ScalarAsync("INSERT INTO world_content VALUES ('item', 256, '\uFFFDp\uFFFDe')");
+        await world.Source.ChangeRowsAsync(MailSql.Add, [1L, 5L, "order", OneOfItem(256)], default);
+
+        Assert.Equal("", (await CheckAsync(world, Encoding.Latin1.GetBytes(Item("épée")))).Errors);
+        Assert.Contains("The world still uses item 256", (await CheckAsync(world, [.. "{}"u8])).Errors);
+
+        await world.ScalarAsync("INSERT INTO players (player, epoch, session, inventory, updated_at) VALUES (1, 1, 1, '', now())");
+        await world.ScalarAsync("UPDATE players SET mail_number = 5");
+        Assert.Contains("Removes item 256", (await CheckAsync(world, [.. "{}"u8])).Output);
+    }
+
+    private static string Item(string name, string number = "256") => $$"""
+        {
+          "items": [
+            { "name": "{{name}}", "grams": 1, "stack": 1,
+              "number": {{number}} }
+          ]
+        }
+        """;
+
+    private static byte[] Utf8(string name, string number = "256") => Encoding.UTF8.GetBytes(Item(name, number));
+
+    private static byte[] OneOfItem(ushort number)
+    {
+        var bytes = new byte[256];
+        var writer = new WireWriter(bytes);
+        new Stock { [new ItemId(number)] = 1 }.Write(ref writer);
+        return bytes[..writer.Length];
+    }
+
+    private async Task<OpsRun> CheckAsync(LitteredWorld world, byte[] content)
+    {
+        var file = Path.Combine(worlds.NewPlace(), "items.json");
+        await File.WriteAllBytesAsync(file, content);
+        return await world.OpsAsync("content", "check", file);
+    }
+}

@@ -1,0 +1,102 @@
+using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Game;
+using PlanetarySurvival.Samples;
+using PlanetarySurvival.Simulation.Borders;
+using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Structures;
+using PlanetarySurvival.Simulation.Tests.Scenarios;
+using PlanetarySurvival.World.Automation;
+using PlanetarySurvival.World.Content;
+using PlanetarySurvival.World.Structures;
+
+namespace PlanetarySurvival.Simulation.Tests.Rules;
+
+/// <summary>What a server does differently when it has hundreds of structures.</summary>
+public sealed class TownTests
+{
+    private static readonly string[] Kinds = ["habitat", "storage", "power pole", "generator", "conveyor", "conveyor", "battery"];
+
+    [Theory]
+    [InlineData(0)]
+    [InlineData(2)]
+    [InlineData(50)]
+    public void Networks_are_whole_however_far_their_layout_has_come(int ticks)
+    {
+        var town = Town(700, metres: 250);
+        var world = new GameRig(GameDefinition.Of<Survival>(), town).Owner.World;
+        var copies = new EntityCopies(world, new EntityLists(world), new Vicinity(world, new GhostExchange(world)));
+        var networks = new MachineNetworks(world, new KnownStructures(world, copies), new Access(world));
+        var expected = BaseLayout.Connect(town.Select(one => (one.KindIn(world.Content)!, one.Body, one.Owner)), (_, _) => false);
+
+        for (var i = 0; i < ticks; i++)
+            networks.Step();
+
+        Assert.Contains(expected, members => members.Length > 5);
+        Assert.All(expected, members =>
+        {
+            var last = town[members[^1].Structure].Body;
+            var part = networks.Of(world.Region(RegionId.At(last.Place))!, last.Id)!;
+            Assert.Equal(members.Select(member => town[member.Structure].Body.Id), part.Structures.ToArray().Select(one => one.Body.Id));
+        });
+    }
+
+    [Fact]
+    public void Structures_are_solid_from_the_first_question_on()
+    {
+        var (eager, lazy) = (new SolidStructures(), new SolidStructures());
+        foreach (var one in Town(700, metres: 250))
+        {
+            var (kind, turn) = (one.KindIn(GameContent.Standard)!, SmallestThree.Unpack(one.Frame().Turn));
+            eager.Stand(one.Body.Id, kind, one.Centre, turn);
+            lazy.StandLater(one.Body.Id, kind, one.Centre, turn);
+            if (one.Body.Id.Value % 5 == 0)
+                Assert.True(eager.Remove(one.Body.Id) && lazy.Remove(one.Body.Id));
+        }
+
+        WorldPosition[] places = [.. Enumerable.Range(0, 3000).Select(i => GameRig.Beside(i % 250, i / 250 * 20))];
+
+        Assert.Contains(places, eager.IsOccupied);
+        Assert.Equal(places.Select(eager.IsOccupied), places.Select(lazy.IsOccupied));
+        Assert.Equal(eager.Count, lazy.Count);
+    }
+
+    [Fact]
+    public void A_list_that_does_not_change_is_sent_again_only_if_the_neighbour_may_lack_it()
+    {
+        var (mesh, town) = (new Scenario(servers: 2, seed: 7), Town(100, metres: 20));
+        var (isCut, longest) = (false, 0);
+        mesh.Carries = (_, _, frame) =>
+        {
+            var isList = frame[0] == (byte)PeerFrameKind.Entities;
+            longest = Math.Max(longest, isList ? frame.Length : 0);
+            return !(isList && isCut);
+        };
+        mesh.Run(400);
+        Array.ForEach(town, one => mesh.Lay(RegionId.At(one.Centre), one));
+        mesh.Run(300);
+        var whole = longest;
+
+        longest = 0;
+        mesh.Run(600, () => Assert.Equal(100, Known()));
+        Assert.InRange(longest, 1, whole / 2);
+
+        isCut = true;
+        mesh.Run(400);
+        Assert.Equal(0, Known());
+
+        isCut = false;
+        mesh.Run(100);
+        Assert.Equal(100, Known());
+
+        int Known() => mesh.Servers.Values.Min(server => server.World.Structures.Count);
+    }
+
+    private static EntityRecord[] Town(int structures, double metres)
+    {
+        var random = new Random(1);
+        return [.. Enumerable.Range(1, structures).Select(i => LockedHabitat.Built(
+            (ulong)i, Kinds[i % Kinds.Length], GameRig.Beside(5 + random.NextDouble() * metres, 5 + random.NextDouble() * metres),
+            owner: (ulong)random.Next(1, 3)))];
+    }
+}
