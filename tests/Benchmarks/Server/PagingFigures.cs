@@ -1,6 +1,4 @@
-using System.Diagnostics;
 using System.Globalization;
-using System.Text.Json;
 using Npgsql;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Integration.Tests.Crashes;
@@ -21,7 +19,6 @@ internal static class PagingFigures
     private const int ChunksPerRegionEdge = RegionId.EdgeMetresMax / ChunkId.EdgeMetres;
     private const int Layers = 8;
 
-    private static readonly string[] Servers = ["game-server-0", "game-server-1"];
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
 
     public static async Task<int> RunAsync()
@@ -41,14 +38,12 @@ internal static class PagingFigures
 
     private static async Task<(List<Round> Rounds, long Lost)> MeasureAsync(bool isDug)
     {
-        await using var mesh = await RunningMesh.StartAsync(Servers.Length);
-        var coordinators = MeshMap.Coordinators(mesh.App, 3);
+        await using var mesh = await RunningMesh.StartAsync(ServerPair.Names.Length);
         if (isDug)
         {
-            // An orderly stop leaves no journal, so the regions open from the new rows.
             await using var database = await mesh.OpenDatabaseAsync();
             await DigAsync(database);
-            await Task.WhenAll(Servers.Select(server => mesh.UntilReplacedAsync(server, mesh.Signal(server, "TERM"), Patience)));
+            await new ServerPair(mesh).ReopenAsync();
         }
 
         using var crowd = mesh.Begin(Bots, "good", more: ["--behaviours", "dig=1,wander=1"]);
@@ -57,9 +52,7 @@ internal static class PagingFigures
         {
             await mesh.UntilPlayingAsync(Bots, Patience);
             await Task.Delay(TimeSpan.FromSeconds(10));
-            var map = await MeshMap.UntilAsync(coordinators, map => map.IsSettled, Patience);
-            var victim = map.Regions.CountBy(region => region.Owner).MaxBy(owner => owner.Value).Key;
-            rounds.Add(await KillAsync(mesh, victim, map.Regions.Count));
+            rounds.Add(await KillAsync(mesh));
         }
 
         crowd.End();
@@ -67,26 +60,15 @@ internal static class PagingFigures
         return (rounds, inputs.Lost + inputs.SafeBroken);
     }
 
-    private static async Task<Round> KillAsync(RunningMesh mesh, string victim, int regions)
+    private static async Task<Round> KillAsync(RunningMesh mesh)
     {
-        var survivor = Servers.Single(server => server != victim);
-        using var status = mesh.App.CreateHttpClient(survivor, "http");
-        using var telemetry = mesh.App.CreateHttpClient(survivor, "telemetry");
-        await ActingAsync();
-        var since = Stopwatch.StartNew();
-        var process = mesh.Signal(victim, "KILL");
-        while (await ActingAsync() < regions)
-            await Task.Delay(since.Elapsed < Patience ? 20 : throw new TimeoutException($"{survivor} does not take over all {regions} regions."));
-
-        var milliseconds = since.Elapsed.TotalMilliseconds;
-        var metrics = (await telemetry.GetStringAsync("/metrics")).Split('\n');
-        var round = new Round(milliseconds, Gauge("terrain_edited_chunks"), Gauge("terrain_paged_out_chunks"), mesh.Megabytes(survivor));
-        await mesh.UntilReplacedAsync(victim, process, Patience);
-        await mesh.App.ResourceNotifications.WaitForResourceHealthyAsync(victim).WaitAsync(Patience);
-        return round;
-
-        async Task<int> ActingAsync() => JsonElement.Parse(await status.GetStringAsync("/v1/server")).GetProperty("regions").EnumerateArray()
-            .Count(region => region.GetProperty("acting").GetBoolean());
+        var (metrics, megabytes) = (Array.Empty<string>(), 0.0);
+        var time = await new ServerPair(mesh).KillBusierAsync(Bots, async survivor =>
+        {
+            using var telemetry = mesh.App.CreateHttpClient(survivor, "telemetry");
+            (metrics, megabytes) = ((await telemetry.GetStringAsync("/metrics")).Split('\n'), mesh.Megabytes(survivor));
+        });
+        return new Round(time.TotalMilliseconds, Gauge("terrain_edited_chunks"), Gauge("terrain_paged_out_chunks"), megabytes);
 
         int Gauge(string name) =>
             int.Parse(metrics.First(line => line.StartsWith(name, StringComparison.Ordinal)).Split(' ')[1], CultureInfo.InvariantCulture);

@@ -1,0 +1,147 @@
+using System.Diagnostics;
+using System.Globalization;
+using Microsoft.Extensions.Logging.Abstractions;
+using Npgsql;
+using PlanetarySurvival.Benchmarks.Server;
+using PlanetarySurvival.Client;
+using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.GameServer.Storage;
+using PlanetarySurvival.Integration.Tests.Crashes;
+using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Storage;
+
+namespace PlanetarySurvival.Benchmarks.Aged;
+
+/// <summary>Login, tick, polls and failover of two game servers in an <see cref="AgedWorld"/>, beside one of a tenth its size.</summary>
+internal static class AgedFigures
+{
+    private const int Bots = 20;
+    private const int Logins = 21;
+    private const int Kills = 5;
+    private const double RatioMax = 1.5;
+    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(3);
+
+    public static async Task<int> RunAsync()
+    {
+        var (young, aged) = (await MeasureAsync(days: 36.5), await MeasureAsync(days: 365));
+        Console.WriteLine($"\n{"median in ms",-14}{"a tenth",10}{"a year",10}{"ratio",8}");
+        foreach (var (name, time) in aged)
+        {
+            Console.WriteLine(string.Create(
+                CultureInfo.InvariantCulture, $"{name,-14}{young[name],10:0.00}{time,10:0.00}{time / young[name],8:0.00}"));
+        }
+
+        return aged.All(figure => figure.Value <= RatioMax * young[figure.Key]) ? 0 : 1;
+    }
+
+    private static async Task<OrderedDictionary<string, double>> MeasureAsync(double days)
+    {
+        await using var mesh = await RunningMesh.StartAsync(ServerPair.Names.Length);
+        await using var database = await mesh.OpenDatabaseAsync();
+        using var gateway = new GatewayClient(mesh.App.GetEndpoint("gateway", "http"));
+        var (world, servers) = (new AgedWorld(days), new ServerPair(mesh));
+        for (var i = 1; i <= Logins; i++)
+            await gateway.CreateAccountAsync(AgedWorld.NameOf(i), Visitor.Password);
+
+        await world.WriteAsync(database);
+        await servers.ReopenAsync();
+
+        using var crowd = mesh.Begin(Bots, "good", more: ["--behaviours", "dig=1,wander=1"]);
+        await UntilCalmAsync(mesh, seconds: 70);
+        var figures = new OrderedDictionary<string, double>
+        {
+            ["login"] = await MedianAsync(Logins, round => Task.Run(() => LogIn(gateway, AgedWorld.NameOf(round + 1)))),
+            ["tick"] = await MedianAsync(15, _ => TickAsync(mesh)),
+            ["failover"] = await MedianAsync(Kills, async _ =>
+            {
+                await UntilCalmAsync(mesh, seconds: 5);
+                return await servers.KillBusierAsync(Bots);
+            }),
+        };
+
+        await ArriveAsync(database, gateway, world.BusiestPlace);
+        await using var size = database.CreateCommand(
+            "SELECT (SELECT count(*) FROM player_mail) || ' grants, ' || (SELECT count(*) FROM region_lumps) || ' entities'");
+        Console.WriteLine($"{days:0} days, {await size.ExecuteScalarAsync()}: a newcomer has dropped, built and killed a crawler.");
+        crowd.End();
+        var inputs = (await crowd.ReportAsync()).Inputs;
+
+        // Without the bots, whose processor time depends on what they see.
+        figures["polls"] = await PollAsync(database, world);
+        return inputs.Lost + inputs.SafeBroken == 0 ? figures : throw new InvalidOperationException("Acknowledged inputs were lost.");
+    }
+
+    private static async Task UntilCalmAsync(RunningMesh mesh, int seconds)
+    {
+        if (!await mesh.UntilPlayingAsync(Bots, Patience))
+            throw new TimeoutException("The bots do not all play.");
+
+        await Task.Delay(TimeSpan.FromSeconds(seconds));
+        await MeshMap.UntilAsync(MeshMap.Coordinators(mesh.App, 3), map => map.IsSettled, Patience);
+    }
+
+    private static async Task<double> MedianAsync(int rounds, Func<int, Task<TimeSpan>> measure)
+    {
+        var times = new List<TimeSpan>();
+        for (var round = 0; round < rounds; round++)
+            times.Add(await measure(round));
+
+        return times.Order().ElementAt(rounds / 2).TotalMilliseconds;
+    }
+
+    private static TimeSpan LogIn(GatewayClient gateway, string name)
+    {
+        using var visitor = new Visitor(gateway, name);
+        var time = visitor.Enter();
+        visitor.Leave();
+        return time;
+    }
+
+    /// <summary>All that a server with 100 regulars asks the database for periodically.</summary>
+    private static async Task<double> PollAsync(NpgsqlDataSource database, AgedWorld world)
+    {
+        PlayerId[] players = [.. Enumerable.Range(1, 100).Select(i => new PlayerId((ulong)(i * AgedWorld.Regulars / 100)))];
+        PlayerId[] owners = [.. players, .. world.Neighbours];
+        var directives = new DirectiveTables(database, hasMailbox: () => true);
+        using var removals = new RemovalOrders(database, new MigrationGate(), TimeProvider.System, NullLogger<RemovalOrders>.Instance);
+        removals.Follow([new RegionId(0, 0, 3, 0)]);
+        return await MedianAsync(1001, async _ =>
+        {
+            var since = Stopwatch.StartNew();
+            await directives.ReadAsync(new LoadDirectives(players, owners, []), default);
+            await removals.PollAsync(default);
+            return since.Elapsed;
+        });
+    }
+
+    /// <summary>The mean processor time of a tick over one second, of both servers together.</summary>
+    private static async Task<TimeSpan> TickAsync(RunningMesh mesh)
+    {
+        var (before, since) = (Seconds(), Stopwatch.StartNew());
+        await Task.Delay(TimeSpan.FromSeconds(1));
+        return TimeSpan.FromSeconds((Seconds() - before) / (since.Elapsed.TotalSeconds * ProtocolLimits.TickRate));
+
+        double Seconds() => ServerPair.Names.Sum(server => mesh.Threads(server).Single(thread => thread.Name == "Tick").Seconds);
+    }
+
+    private static async Task ArriveAsync(NpgsqlDataSource database, GatewayClient gateway, WorldPosition busiest)
+    {
+        var (place, items) = (AgedWorld.Planet.Surface(busiest.Offset(0, 0, -6 * WorldPosition.UnitsPerMetre)), new Inventory());
+        (items[(int)Material.Soil], items[(int)Material.Stone]) = (512, 16);
+        await gateway.CreateAccountAsync(AgedWorld.NameOf(0), Visitor.Password);
+        await database.ChangeRowsAsync(
+            """
+            INSERT INTO players (player, epoch, session, x, y, z, region, inventory, updated_at)
+            SELECT player, 1, 0, $1, $2, $3, $4, $5, now() FROM accounts WHERE name = $6
+            """,
+            [place.X, place.Y, place.Z, (long)RegionId.At(place, 0).Packed, PlayerTable.Bytes(items), AgedWorld.NameOf(0)],
+            default);
+
+        using var newcomer = new Visitor(gateway, AgedWorld.NameOf(0));
+        newcomer.Enter();
+        newcomer.DropBuildAndKill();
+        newcomer.Leave();
+    }
+}

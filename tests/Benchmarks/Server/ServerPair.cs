@@ -1,0 +1,49 @@
+using System.Diagnostics;
+using System.Text.Json;
+using PlanetarySurvival.Integration.Tests.Crashes;
+
+namespace PlanetarySurvival.Benchmarks.Server;
+
+/// <summary>The game servers of a mesh that has two.</summary>
+internal sealed class ServerPair(RunningMesh mesh)
+{
+    public static readonly string[] Names = ["game-server-0", "game-server-1"];
+
+    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
+
+    /// <summary>Restarts both. An orderly stop leaves no journal, so the regions open from the database.</summary>
+    public Task ReopenAsync() =>
+        Task.WhenAll(Names.Select(server => mesh.UntilReplacedAsync(server, mesh.Signal(server, "TERM"), Patience)));
+
+    /// <summary>Kills the server with more players and waits until it is back. Returns how soon the other simulated all regions.</summary>
+    /// <param name="players">How many there are.</param>
+    /// <param name="inspect">Called with the survivor's name once it has all regions.</param>
+    public async Task<TimeSpan> KillBusierAsync(int players, Func<string, Task>? inspect = null)
+    {
+        var map = await MeshMap.UntilAsync(MeshMap.Coordinators(mesh.App, 3), map => map.IsSettled, Patience);
+        using var first = mesh.App.CreateHttpClient(Names[0], "http");
+        var victim = Names[2 * PlayersIn(await ActingAsync(first)) >= players ? 0 : 1];
+        var survivor = Names.Single(server => server != victim);
+        using var status = mesh.App.CreateHttpClient(survivor, "http");
+        await ActingAsync(status);
+
+        var since = Stopwatch.StartNew();
+        var process = mesh.Signal(victim, "KILL");
+        while ((await ActingAsync(status)).Length < map.Regions.Count)
+            await Task.Delay(since.Elapsed < Patience ? 20 : throw new TimeoutException($"{survivor} does not take over all regions."));
+
+        since.Stop();
+        await (inspect?.Invoke(survivor) ?? Task.CompletedTask);
+        await mesh.UntilReplacedAsync(victim, process, Patience);
+        await mesh.App.ResourceNotifications.WaitForResourceHealthyAsync(victim).WaitAsync(Patience);
+        return since.Elapsed;
+    }
+
+    private static int PlayersIn(JsonElement[] regions) => regions.Sum(region => region.GetProperty("players").GetInt32());
+
+    private static async Task<JsonElement[]> ActingAsync(HttpClient server) =>
+    [
+        .. JsonElement.Parse(await server.GetStringAsync("/v1/server")).GetProperty("regions").EnumerateArray()
+            .Where(region => region.GetProperty("acting").GetBoolean()),
+    ];
+}
