@@ -95,7 +95,12 @@ internal sealed class EntityLists(ServerWorld world)
         var isDue = _rows.Count > 0 && world.Tick - sent.Tick >= TicksPerList;
         var isAll = sent.Ids != ids || mayHaveBeenDropped || (isDue && (sent.HasChanged || !sent.IsConfirmed));
         if (isAll || isDue)
-            (sent.Ids, sent.Tick, sent.IsConfirmed, sent.HasChanged) = (ids, world.Tick, false, false);
+        {
+            sent.Ids = ids;
+            sent.Tick = world.Tick;
+            sent.IsConfirmed = false;
+            sent.HasChanged = false;
+        }
 
         sent.Deadline = isAll ? region.Lease.Deadline : Deadline.None;
         if (isAll)

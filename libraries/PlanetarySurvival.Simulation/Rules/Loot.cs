@@ -83,7 +83,10 @@ internal sealed class Loot(ServerWorld world)
         {
             if (entity.Record.IsOwed && OwedItems.Of(entity.Record.Components) is var owed && owed.Item == items.Item &&
                 owed.Units <= uint.MaxValue - items.Units && entity.Record.Body.Place.DistanceMetres(place) is var to && to < metres)
-                (nearest, metres) = (entity, to);
+            {
+                nearest = entity;
+                metres = to;
+            }
         }
 
         return nearest;

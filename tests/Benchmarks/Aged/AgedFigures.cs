@@ -129,7 +129,8 @@ internal static class AgedFigures
     private static async Task ArriveAsync(NpgsqlDataSource database, GatewayClient gateway, WorldPosition busiest)
     {
         var (place, items) = (AgedWorld.Planet.Surface(busiest.Offset(0, 0, -6 * WorldPosition.UnitsPerMetre)), new Inventory());
-        (items[(int)Material.Soil], items[(int)Material.Stone]) = (512, 16);
+        items[(int)Material.Soil] = 512;
+        items[(int)Material.Stone] = 16;
         await gateway.CreateAccountAsync(AgedWorld.NameOf(0), Visitor.Password);
         await database.ChangeRowsAsync(
             """

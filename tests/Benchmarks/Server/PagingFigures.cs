@@ -66,7 +66,8 @@ internal static class PagingFigures
         var time = await new ServerPair(mesh).KillBusierAsync(Bots, async survivor =>
         {
             using var telemetry = mesh.App.CreateHttpClient(survivor, "telemetry");
-            (metrics, megabytes) = ((await telemetry.GetStringAsync("/metrics")).Split('\n'), mesh.Megabytes(survivor));
+            metrics = (await telemetry.GetStringAsync("/metrics")).Split('\n');
+            megabytes = mesh.Megabytes(survivor);
         });
         return new Round(time.TotalMilliseconds, Gauge("terrain_edited_chunks"), Gauge("terrain_paged_out_chunks"), megabytes);
 

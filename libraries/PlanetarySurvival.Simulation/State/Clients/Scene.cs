@@ -89,7 +89,8 @@ internal sealed class Scene
         if (entity.Serial != shown.Serial || !entity.IsPresent || !entity.HasOneState)
             return false;
 
-        (entity.Tick, entity.LastCode) = (Tick, 0);
+        entity.Tick = Tick;
+        entity.LastCode = 0;
         return true;
     }
 
