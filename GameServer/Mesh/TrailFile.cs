@@ -1,3 +1,4 @@
+using System.Buffers.Binary;
 using System.IO.MemoryMappedFiles;
 using Microsoft.Extensions.Options;
 using PlanetarySurvival.Contracts.Protocol;
@@ -26,6 +27,7 @@ internal sealed unsafe partial class TrailFile : IDisposable
     private readonly MemoryMappedViewAccessor? _view;
     private MeshView _map = MeshView.Empty;
     private int _ticksLeft;
+    private TickPlace? _mirrored;
 
     public TrailFile(ServerIdentity identity, IOptions<MeshOptions> mesh, Simulation.Simulation simulation, ILogger<TrailFile> logger)
     {
@@ -77,6 +79,7 @@ internal sealed unsafe partial class TrailFile : IDisposable
         {
             _world.Trail.Moved = null;
             Text.Fill((byte)' ');
+            _mirrored = null;
         }
 
         _map = map;
@@ -91,7 +94,21 @@ internal sealed unsafe partial class TrailFile : IDisposable
     private bool FailsOverToUs(RegionView now) => now.OwnerIncarnation == _world.Incarnation &&
         _map.Region(now.Region) is { Moving: false } before && before.OwnerIncarnation != now.OwnerIncarnation;
 
-    private void Mirror() => Write(_world.Trail.Place, followsFailover: _ownPath is null, Text);
+    // Every stage visits every region, so most moves change nothing else.
+    private void Mirror()
+    {
+        var place = _world.Trail.Place;
+        if (_mirrored != place with { Region = 0 })
+        {
+            _mirrored = place with { Region = 0 };
+            Write(place, followsFailover: _ownPath is null, Text);
+            return;
+        }
+
+        Span<byte> region = stackalloc byte[sizeof(ulong)];
+        BinaryPrimitives.WriteUInt64LittleEndian(region, place.Region);
+        Convert.TryToHexString(region, Text, out _);
+    }
 
     [LoggerMessage(2149, LogLevel.Warning, "Cannot map {Path}, so state that aborts this process will not be isolated: {Problem}")]
     private static partial void LogUnavailable(ILogger logger, string path, string problem);

@@ -4,14 +4,18 @@ using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Contracts.Tickets;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Simulation.Status;
+using PlanetarySurvival.Simulation.Structures;
 using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.World;
+using PlanetarySurvival.World.Automation;
+using PlanetarySurvival.World.Content;
+using PlanetarySurvival.World.Structures;
 
 namespace PlanetarySurvival.GameServer.Ticking;
 
 /// <summary>
-/// The tick's JIT warm-up. Two throw-away simulations play for a few simulated seconds: players join, are transferred, walk and dig, and their regions
-/// migrate. Nothing of it leaves the process.
+/// The tick's JIT warm-up. Two throw-away simulations play for a few simulated seconds: players join, are transferred, walk and dig
+/// beside a town, and their regions migrate. Nothing of it leaves the process.
 /// </summary>
 internal sealed class Rehearsal
 {
@@ -65,11 +69,32 @@ internal sealed class Rehearsal
         for (uint tick = 1; tick <= Ticks; tick++)
         {
             if (tick == JoinTick)
+            {
+                BuildTown();
                 Join();
+            }
+
             if (tick == MigrationTick)
                 Migrate();
             foreach (var server in _servers)
                 Step(server, tick);
+        }
+    }
+
+    // With enough structures for the code that takes over many at once.
+    private void BuildTown()
+    {
+        var region = _servers[0].World.Regions[0];
+        var kinds = GameContent.Standard.Structures;
+        var (east, north) = (Math.Sign(region.Id.Centre.X), Math.Sign(region.Id.Centre.Z));
+        for (var i = 0; i <= KnownStructures.ChangesMax; i++)
+        {
+            var foot = _planet.Surface(WorldPosition.FromMetres(east * (35 + i % 16 * 9), _planet.RadiusMetres, north * (35 + i / 16 * 9)));
+            var kind = kinds[i % kinds.Count];
+            var machine = new MachineState((ushort)(kind.Machine?.Recipes.FirstOrDefault()?.Number ?? 0), 0, default);
+            var owner = new PlayerId((ulong)i % 2 + 1);
+            var state = kind.Machine is null ? new Structure(owner) : new Structure(owner, machine, BuiltAt: 1, StateAt: 1);
+            region.Entities.Add(EntityRecord.Built(kind, BuildRules.Standing(kind, region.NextBody(), foot, yaw: 0), state));
         }
     }
 
@@ -114,7 +139,7 @@ internal sealed class Rehearsal
                 server.ClientMessage(walker, packet[..GroundHeld.Write(packet, [])]);
         }
 
-        server.Step(now, DateTimeOffset.UnixEpoch);
+        server.Step(now, DateTimeOffset.UnixEpoch.AddMicroseconds(now));
         Deliver(server);
         Other(server).React(now);
         Deliver(Other(server));
@@ -163,6 +188,9 @@ internal sealed class Rehearsal
                 break;
             case SaveRegion save:
                 server.RegionSaved(new SaveResult(save.Region, save.Epoch, save.Number, SaveOutcome.Committed, []));
+                break;
+            case LoadDirectives load:
+                server.DirectivesLoaded(new DirectivesLoad(load, new Directives()));
                 break;
             case ProbeDatabase:
                 server.DatabaseProbed(new DatabaseProbed([]));

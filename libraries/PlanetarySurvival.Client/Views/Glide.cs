@@ -35,6 +35,11 @@ internal struct Glide
         _metres *= left;
         turn = Quaternion.Slerp(Quaternion.Identity, turn, left);
         _turn = turn;
+
+        // Denormal numbers would follow, which are slow.
+        if (_metres.LengthSquared() + turn.X * turn.X + turn.Y * turn.Y + turn.Z * turn.Z < 1e-12f)
+            this = default;
+
         return new Placement(right.Position + _metres, Quaternion.Normalize(turn * right.Rotation));
     }
 }

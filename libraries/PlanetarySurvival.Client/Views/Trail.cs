@@ -25,6 +25,10 @@ internal sealed class Trail(int parts)
 
     // A tracked hand trembles by as much as it moves in one tick; its direction shows over several.
     private const double HeadingTicks = 3;
+
+    // After so long without a change, every blend has ended and the delay has settled.
+    private const double RestTicks = 360;
+
     private const float MetresPerTickMax = 1;
     private const float AnchorMetresMax = 1000;
 
@@ -40,6 +44,10 @@ internal sealed class Trail(int parts)
     private int _count;
     private double _gap = GapTicksFirst;
     private double _shownAt = double.NaN;
+
+    // The last state of a thing of one part, and since when it has had it.
+    private (WorldPosition Place, Quaternion Rotation, ulong Fingers) _last;
+    private double _changedAt;
 
     /// <summary>How much later than the clock's moment this thing is shown, because it is heard of less often; ticks.</summary>
     public double Behind { get; private set; } = GapTicksFirst;
@@ -58,6 +66,12 @@ internal sealed class Trail(int parts)
                 return;
             Clear();
         }
+
+        if (_count == 0 || parts > 1 || _last != (place, placements[0].Rotation, fingers))
+            _changedAt = _count == 0 ? time : Math.Max(_changedAt, time);
+
+        if (_count == 0 || time > _times[_count - 1])
+            _last = (place, placements[0].Rotation, fingers);
 
         if (_count == 0)
             _anchor = place;
@@ -110,6 +124,15 @@ internal sealed class Trail(int parts)
     /// <param name="fingers">How far they are bent.</param>
     public void Show(double moment, double passed, WorldPosition origin, Span<Placement> placements, out FingerBends fingers)
     {
+        // Most of what is in view in a town never moves.
+        if (parts == 1 && moment - _changedAt > RestTicks)
+        {
+            _shownAt = moment - Behind;
+            fingers = FingerBends.Of(_last.Fingers);
+            placements[0] = new Placement(_last.Place.RelativeTo(origin), _last.Rotation);
+            return;
+        }
+
         Listen(moment, passed);
         _shownAt = moment - Behind;
         fingers = Follow(_shownAt, placements);

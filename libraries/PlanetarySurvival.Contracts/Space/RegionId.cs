@@ -142,7 +142,10 @@ public readonly record struct RegionId : IComparable<RegionId>
         IsValid(Level, (long)X + dx, (long)Y + dy, (long)Z + dz) ? new RegionId(Level, X + dx, Y + dy, Z + dz) : default;
 
     /// <summary>Whether the region contains the position (lower faces inclusive, upper faces exclusive).</summary>
-    public bool Contains(WorldPosition position) => !IsNone && At(position, Level) == this;
+    public bool Contains(WorldPosition position) => !IsNone && Origin is var origin &&
+        (ulong)(position.X - origin.X) < (ulong)EdgeUnits &&
+        (ulong)(position.Y - origin.Y) < (ulong)EdgeUnits &&
+        (ulong)(position.Z - origin.Z) < (ulong)EdgeUnits;
 
     /// <summary>Whether the two regions overlap: they are equal, or one contains the other.</summary>
     public bool Overlaps(RegionId other)

@@ -12,6 +12,12 @@ internal sealed class DropPiles(ServerWorld world)
     /// <summary>More than the height from which a hand drops something onto a pile.</summary>
     private const double MergeMetres = 1.5;
 
+    /// <summary>The pace after a whole round in which nothing could be merged.</summary>
+    private const uint TicksPerIdleAttempt = 9;
+
+    private uint _attempt;
+    private uint _mergedTick;
+
     /// <summary>Adds what a player drops, to a pile if there is one. False if it needs a body of its own, and the player's share is used up.</summary>
     /// <param name="region">The player's region.</param>
     /// <param name="drop">The new item drop.</param>
@@ -25,15 +31,22 @@ internal sealed class DropPiles(ServerWorld world)
     /// <summary>In each crowded region with players, tries to merge one item drop. That clears litter which has no owner and thus no share.</summary>
     public void Step()
     {
+        if (world.Tick - _mergedTick > RegionEntities.CountMax && world.Tick % TicksPerIdleAttempt != 0)
+            return;
+
+        _attempt++;
         foreach (var region in world.Regions)
         {
             if (!region.IsAuthoritative || region.Players.Count == 0 || region.Entities.FreeCount <= RegionEntities.CountMax / 2)
                 continue;
 
-            var drop = region.Entities[(int)(world.Tick % region.Entities.FreeCount)];
+            var drop = region.Entities[(int)(_attempt % region.Entities.FreeCount)];
             var id = drop.Body.Id;
-            if (drop.IsDrop && !region.Transfers.IsLeaving(id) && TryMerge(region, drop, ref id))
-                region.Entities.Remove(drop.Body.Id);
+            if (!drop.IsDrop || region.Transfers.IsLeaving(id) || !TryMerge(region, drop, ref id))
+                continue;
+
+            region.Entities.Remove(drop.Body.Id);
+            _mergedTick = world.Tick;
         }
     }
 

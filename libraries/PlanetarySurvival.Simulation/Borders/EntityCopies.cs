@@ -1,4 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
+using System.Runtime.InteropServices;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
@@ -21,35 +22,31 @@ internal sealed class EntityCopies(ServerWorld world, EntityLists lists, Vicinit
 
     private readonly Dictionary<BodyId, EntityCopy> _copies = [];
     private readonly Dictionary<RegionId, Listing> _listings = [];
-    private readonly HashSet<EntityCopy> _inVicinity = [];
+    private readonly List<(EntityCopy Copy, SceneRow Resting)> _inVicinity = [];
     private uint _vicinityVersion;
     private uint _frame;
 
     /// <summary>What lies on the other side of our borders.</summary>
     public Dictionary<BodyId, EntityCopy>.ValueCollection Copies => _copies.Values;
 
-    /// <summary>Grows whenever a structure came or went.</summary>
-    public uint StructuresChanged { get; private set; }
+    /// <summary>The structures that came, went, or became passable or solid. The reader clears it.</summary>
+    public List<BodyId> ChangedStructures { get; } = [];
 
     /// <summary>Finds the copy of an entity.</summary>
     public bool TryGet(BodyId id, [NotNullWhen(true)] out EntityCopy? copy) => _copies.TryGetValue(id, out copy);
 
-    /// <summary>The copies that a client may see, and some more.</summary>
-    public HashSet<EntityCopy> InVicinity()
+    /// <summary>The copies that a client may see, and some more. The caller notes where each is shown, until it changes.</summary>
+    public Span<(EntityCopy Copy, SceneRow Resting)> InVicinity()
     {
-        if (_vicinityVersion == vicinity.Version)
-            return _inVicinity;
-
-        _vicinityVersion = vicinity.Version;
-        _inVicinity.Clear();
-        _inVicinity.EnsureCapacity(_copies.Count);
-        foreach (var copy in _copies.Values)
+        if (_vicinityVersion != vicinity.Version)
         {
-            if (vicinity.Contains(copy.Place))
-                _inVicinity.Add(copy);
+            _vicinityVersion = vicinity.Version;
+            _inVicinity.EnsureCapacity(_copies.Count);
+            foreach (var copy in _copies.Values)
+                SetInVicinity(copy, vicinity.Contains(copy.Place));
         }
 
-        return _inVicinity;
+        return CollectionsMarshal.AsSpan(_inVicinity);
     }
 
     /// <summary>Whether the present owner of a region has sent all that is near.</summary>
@@ -126,7 +123,7 @@ internal sealed class EntityCopies(ServerWorld world, EntityLists lists, Vicinit
             return;
 
         if (entity.Structure is not null && copy?.Entity.IsPassable != entity.IsPassable)
-            StructuresChanged++;
+            ChangedStructures.Add(entity.Body.Id);
         if (copy is null)
             _copies.Add(entity.Body.Id, copy = new EntityCopy());
         if (copy.Region != region)
@@ -135,8 +132,12 @@ internal sealed class EntityCopies(ServerWorld world, EntityLists lists, Vicinit
             listing.Copies.Add(copy);
         }
 
-        if (copy.Place != entity.Body.Place && vicinity.Contains(entity.Body.Place))
-            _inVicinity.Add(copy);
+        if (copy.Place != entity.Body.Place || copy.Entity.Body.Rotation != entity.Body.Rotation ||
+            copy.Entity.IsPassable != entity.IsPassable || !copy.Entity.Components.Equals(entity.Components))
+        {
+            SetInVicinity(copy, false);
+            SetInVicinity(copy, vicinity.Contains(entity.Body.Place));
+        }
         copy.Update(entity, region, _frame);
     }
 
@@ -146,6 +147,22 @@ internal sealed class EntityCopies(ServerWorld world, EntityLists lists, Vicinit
         : entity.Structure is null ? !entity.Body.IsAsleep
         : region.Contains(entity.Body.Place);
 
+    private void SetInVicinity(EntityCopy copy, bool isInside)
+    {
+        if (isInside && copy.VicinityIndex is null)
+        {
+            copy.VicinityIndex = _inVicinity.Count;
+            _inVicinity.Add((copy, default));
+        }
+        else if (!isInside && copy.VicinityIndex is { } index)
+        {
+            _inVicinity[index] = _inVicinity[^1];
+            _inVicinity[index].Copy.VicinityIndex = index;
+            _inVicinity.RemoveAt(_inVicinity.Count - 1);
+            copy.VicinityIndex = null;
+        }
+    }
+
     private void ForgetOlder(Listing listing)
     {
         foreach (var copy in listing.Copies)
@@ -154,9 +171,10 @@ internal sealed class EntityCopies(ServerWorld world, EntityLists lists, Vicinit
                 continue;
 
             listing.Copies.Remove(copy);
-            _inVicinity.Remove(copy);
+            SetInVicinity(copy, false);
             _copies.Remove(copy.Entity.Body.Id);
-            StructuresChanged += copy.Entity.Structure is null ? 0u : 1;
+            if (copy.Entity.Structure is not null)
+                ChangedStructures.Add(copy.Entity.Body.Id);
         }
     }
 
@@ -187,14 +205,11 @@ internal sealed class EntityCopy
     /// <summary>The number of the last frame that had it.</summary>
     public uint Frame { get; private set; }
 
-    /// <summary>Where it is shown, as long as it does not move.</summary>
-    public SceneRow Resting { get; set; }
+    /// <summary>Its index in <see cref="EntityCopies.InVicinity"/>.</summary>
+    public int? VicinityIndex { get; set; }
 
     public void Update(in EntityRecord entity, RegionId region, uint frame)
     {
-        if (Place != entity.Body.Place || _entity.Body.Rotation != entity.Body.Rotation)
-            Resting = default;
-
         _entity = entity;
         Place = entity.Body.Place;
         Region = region;

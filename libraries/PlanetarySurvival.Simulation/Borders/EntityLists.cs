@@ -73,15 +73,6 @@ internal sealed class EntityLists(ServerWorld world)
             _sent.GetValueOrDefault((peer, region))?.IsConfirmed = true;
     }
 
-    private static bool IsNear(OwnedRegion region, WorldPosition place, Border border)
-    {
-        // Most lie deep inside.
-        const long zone = RegionId.BorderZoneMetres * WorldPosition.UnitsPerMetre;
-        var far = region.Id.EdgeMetres * (long)WorldPosition.UnitsPerMetre - zone;
-        var (x, y, z) = (place.X - region.Origin.X, place.Y - region.Origin.Y, place.Z - region.Origin.Z);
-        return (x < zone || y < zone || z < zone || x > far || y > far || z > far) && border.IsWithin(RegionId.BorderZoneMetres, place);
-    }
-
     private void Step(OwnedRegion region, Border border)
     {
         if (!_sent.TryGetValue((border.Peer, region.Id), out var sent) || sent.Entities != region.Entities)
@@ -129,7 +120,7 @@ internal sealed class EntityLists(ServerWorld world)
         var ids = sent.BodyIds;
         for (var row = own.BodyCount; row < own.VisibleCount; row++)
         {
-            if (!IsNear(region, own.PlaceOf(row), border))
+            if (!border.IsInZone(region, own.PlaceOf(row)))
                 continue;
 
             _rows.Add(row);
@@ -148,7 +139,7 @@ internal sealed class EntityLists(ServerWorld world)
         sent.Bodies.EnsureCapacity(own.BodyCount);
         for (var row = 0; row < own.BodyCount; row++)
         {
-            if (IsNear(region, own.PlaceOf(row), border) ? own.IsParcel(row) : !world.LinkedStructures.Contains(own.IdOf(row)))
+            if (border.IsInZone(region, own.PlaceOf(row)) ? own.IsParcel(row) : !world.LinkedStructures.Contains(own.IdOf(row)))
                 continue;
 
             sent.Bodies.Add(row);

@@ -9,7 +9,9 @@ namespace PlanetarySurvival.Simulation.Regions;
 /// </summary>
 internal sealed class IsolationStage(ServerWorld world, ClientSessions sessions, RegionPromotion promotion)
 {
-    /// <summary>Loads a region from its replica, now or when it is no longer held.</summary>
+    private readonly PromotionTurns _turns = new(world);
+
+    /// <summary>Loads a region from its replica, now or when it is no longer held and has its turn.</summary>
     public void Open(OwnedRegion region, Replica? replica)
     {
         region.Lifecycle.HeldReplica = replica;
@@ -18,12 +20,11 @@ internal sealed class IsolationStage(ServerWorld world, ClientSessions sessions,
 
     public void Step()
     {
-        var areReplicated = world.Regions.TrueForAll(
-            static region => region is { Lifecycle.HeldFor: not null } or { IsAuthoritative: true, Durability.HasInSyncReplica: true });
+        var areReplicated = default(bool?);
         foreach (var region in world.Regions)
         {
-            if (region is { Lease.WasGranted: true, Lifecycle.ProbationTicks: > 0 })
-                region.Lifecycle.ProbationTicks = areReplicated ? 0 : region.Lifecycle.ProbationTicks - 1;
+            if (region is { Lifecycle.ProbationTicks: > 0, Lease.WasGranted: true })
+                region.Lifecycle.ProbationTicks = (areReplicated ??= AreAllReplicated()) ? 0 : region.Lifecycle.ProbationTicks - 1;
             Judge(region);
         }
 
@@ -42,6 +43,9 @@ internal sealed class IsolationStage(ServerWorld world, ClientSessions sessions,
         }
     }
 
+    private bool AreAllReplicated() => world.Regions.TrueForAll(
+        static region => region is { Lifecycle.HeldFor: not null } or { IsAuthoritative: true, Durability.HasInSyncReplica: true });
+
     private void Judge(OwnedRegion region)
     {
         var lifecycle = region.Lifecycle;
@@ -52,7 +56,7 @@ internal sealed class IsolationStage(ServerWorld world, ClientSessions sessions,
                 lifecycle.HeldFor = isolation;
         }
 
-        if (lifecycle is not { HeldFor: null, HeldReplica: { } replica })
+        if (lifecycle is not { HeldFor: null, HeldReplica: { } replica } || !_turns.TryTake(region, replica))
             return;
 
         lifecycle.HeldReplica = null;

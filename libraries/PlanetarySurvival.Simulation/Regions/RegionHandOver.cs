@@ -81,7 +81,8 @@ internal sealed class RegionHandOver(ServerWorld world, SaveSchedule saves)
 
     /// <summary>Whether the server may exit without leaving anything in a journal alone. A promoted replica waits for its lease first.</summary>
     public bool IsClosed => world.StopPhase == StopPhase.Closing && world.Regions.TrueForAll(
-        region => region.Lease.HasEnded || !region.Lifecycle.IsLoaded || (region.Durability.IsFinal && IsInDatabase(region)));
+        region => region.Lease.HasEnded || region.Lifecycle is { IsLoaded: false, IsBeingPromoted: false } ||
+            (region.Durability.IsFinal && IsInDatabase(region)));
 
     private void Close(OwnedRegion region)
     {

@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Simulation.Bodies;
@@ -61,7 +62,7 @@ internal sealed class RegionLoading(ServerWorld world, TerrainPaging paging)
         {
             if (region is { IsAuthoritative: true, Lifecycle.PreviousOwner: { } former })
                 TellTakenOver(region, former);
-            if (region.Lifecycle.IsLoaded || region.Lease.HasEnded || region.Lifecycle.HeldFor is not null)
+            if (region.Lifecycle is not { IsLoaded: false, HeldFor: null, HeldReplica: null } || region.Lease.HasEnded)
                 continue;
 
             if (world.IsAloneWithoutDatabase && region is { View: { Open: true, Cold: true }, Lifecycle.LoadingReplica: null })
@@ -187,7 +188,7 @@ internal sealed class RegionLoading(ServerWorld world, TerrainPaging paging)
         ids.Sort();
         region.Entities.Reserve(free, structures);
         foreach (var id in ids)
-            Take(region, entities[new BodyId(id)]);
+            Take(region, CollectionsMarshal.GetValueRefOrNullRef(entities, new BodyId(id)));
     }
 
     private static void Take(OwnedRegion region, in EntityRecord entity)

@@ -22,6 +22,7 @@ internal sealed class BackupProtocol(ServerWorld world)
     private readonly Dictionary<string, int> _backlog = new(StringComparer.Ordinal);
 
     private readonly Dictionary<RegionId, Replica> _replicas = [];
+    private readonly HashSet<(string Name, Guid Incarnation)> _owners = [];
 
     // Those to which not everything has come yet. What was there before stays until then.
     private readonly Dictionary<RegionId, Replica> _growing = [];
@@ -39,9 +40,10 @@ internal sealed class BackupProtocol(ServerWorld world)
     {
         get
         {
+            var areAllLinked = AreAllOwnersLinked();
             foreach (var (id, replica) in _replicas)
             {
-                if (Expects(id, replica))
+                if ((replica.Sealed || !areAllLinked) && Expects(id, replica))
                     return true;
             }
 
@@ -59,6 +61,18 @@ internal sealed class BackupProtocol(ServerWorld world)
 
     private bool IsMigrating(Replica replica) => replica.Sealed && _heirOf.TryGetValue(replica.Region, out var epoch) && epoch == replica.Epoch;
 
+    // Whether each owner that this server holds a replica for is linked. Every tick asks, so the owners are listed once for each map.
+    private bool AreAllOwnersLinked()
+    {
+        foreach (var (owner, incarnation) in _owners)
+        {
+            if (world.Peers.GetValueOrDefault(owner).Incarnation != incarnation)
+                return false;
+        }
+
+        return true;
+    }
+
     // The owner may seal the log before the next replica has heard that it was named.
     private bool Expects(RegionId id, Replica replica) =>
         world.Map.Region(id) is { Owner: { } owner } view && view.BackupIncarnation == world.Incarnation
@@ -70,6 +84,13 @@ internal sealed class BackupProtocol(ServerWorld world)
     {
         foreach (var region in world.Regions)
             FollowMap(region);
+
+        _owners.Clear();
+        foreach (var view in world.Map.Regions)
+        {
+            if (view.Owner is not null && view.BackupIncarnation == world.Incarnation)
+                _owners.Add((view.Owner, view.OwnerIncarnation));
+        }
 
         // Discards the replicas that their owners no longer update.
         foreach (var (id, replica) in _replicas.ToArray())
@@ -185,6 +206,7 @@ internal sealed class BackupProtocol(ServerWorld world)
         {
             if (region.IsAuthoritative && world.Tick % TicksPerState == 0)
                 LogStates(region);
+
             Flush(region, BacklogBytesMax);
         }
 
@@ -215,10 +237,13 @@ internal sealed class BackupProtocol(ServerWorld world)
         var peer = (region.Log.NextReplica ?? region.Log.Replica)?.Replica.Server ?? world.Server;
         var queued = Math.Max(_backlog.GetValueOrDefault(peer), _backlog.GetValueOrDefault(region.Log.Replica?.Replica.Server ?? peer));
         var sent = region.Log.Flush(region, world.Ground, world.Output, world.Tick, backlogMax - queued);
+        if (sent == 0)
+            return;
+
         _backlog[peer] = _backlog.GetValueOrDefault(peer) + sent;
         if (region.Log is { NextReplica: not null, Replica.Replica.Server: var other })
             _backlog[other] = _backlog.GetValueOrDefault(other) + sent;
-        if (sent == 0 || !region.KeepsPlayersWaiting)
+        if (!region.KeepsPlayersWaiting)
             return;
 
         foreach (var stream in region.Log.Streams)

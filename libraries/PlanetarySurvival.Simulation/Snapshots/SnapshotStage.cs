@@ -77,10 +77,10 @@ internal sealed class SnapshotStage(ServerWorld world, GhostExchange ghosts, Ent
     /// <summary>An entity that changes its region is in both for a moment: it is shown where it moves.</summary>
     private void ShowEntitiesOfOthers()
     {
-        foreach (var copy in entities.InVicinity())
+        foreach (ref var near in entities.InVicinity())
         {
-            if (!_scene.TryKeep(copy.Resting))
-                copy.Resting = Show(copy.Entity, isCopy: true);
+            if (!_scene.TryKeep(near.Resting))
+                near.Resting = Show(near.Copy.Entity, isCopy: true);
         }
 
         foreach (var region in world.Regions)
@@ -112,7 +112,7 @@ internal sealed class SnapshotStage(ServerWorld world, GhostExchange ghosts, Ent
     {
         foreach (ref var body in CollectionsMarshal.AsSpan(bodies))
         {
-            var isMoving = own.IsMoving(body.Row);
+            var isMoving = !isCopy && own.IsMoving(body.Row);
             if (isMoving || !_scene.TryKeep(body.Resting))
                 body.Resting = Show(own[body.Row], isCopy) is var shown && !isMoving ? shown : default;
         }
@@ -135,18 +135,21 @@ internal sealed class SnapshotStage(ServerWorld world, GhostExchange ghosts, Ent
             ShowComponents(game, row, components, isPassable: false);
     }
 
-    // Returns the row in which it can rest. One with components has none, because they may change.
+    // Returns the row in which it can rest. The game's entities have none, and neither has a structure whose game is not active yet.
     private SceneRow Show(in EntityRecord entity, bool isCopy)
     {
         if ((isCopy && _scene.Shows(entity.Body.Id)) || _scene.Show(TraitsOf(entity), entity.Frame()) is not { } row)
             return default;
+        var resting = entity.Motion == EntityMotion.None ? new SceneRow(row, _scene.Entities[row].Serial) : default;
         if (entity.Motion == EntityMotion.None && (world.BuiltGame is not { } built || entity.TypeIn(built) is null))
-            return new SceneRow(row, _scene.Entities[row].Serial);
+            return resting;
+
+        if (world.Game is not { } game)
+            return default;
 
         var components = entity.Components;
-        if (world.Game is { } game)
-            ShowComponents(game, row, components.Bytes, entity.IsPassable);
-        return default;
+        ShowComponents(game, row, components.Bytes, entity.IsPassable);
+        return resting;
     }
 
     private void ShowComponents(GameDefinition game, int row, ReadOnlySpan<byte> components, bool isPassable) =>

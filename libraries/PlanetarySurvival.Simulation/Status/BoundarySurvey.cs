@@ -45,10 +45,11 @@ internal sealed class BoundarySurvey(ServerWorld world)
 
         foreach (var region in world.Regions)
         {
-            for (var row = 0; row < region.Entities.BodyCount && region.Borders.Length > 0; row++)
+            for (var row = 0; row < region.Entities.BodyCount && region.Borders.Length > 0 && !IsTruncated; row++)
             {
-                var entity = region.Entities[row];
-                Add(region, entity.Structure is null ? BoundaryEntityKind.Drop : BoundaryEntityKind.Structure, entity.Body.Id.Value, entity.Body.Place);
+                var own = region.Entities;
+                var isDrop = row < own.FreeCount || own.Frozen[row - own.FreeCount].Structure is null;
+                Add(region, isDrop ? BoundaryEntityKind.Drop : BoundaryEntityKind.Structure, own.IdOf(row).Value, own.PlaceOf(row));
             }
         }
     }
@@ -57,7 +58,7 @@ internal sealed class BoundarySurvey(ServerWorld world)
     {
         foreach (var border in region.Borders)
         {
-            if (!border.IsWithin(RegionId.BorderZoneMetres, place))
+            if (!border.IsInZone(region, place))
                 continue;
 
             if (Entities.Count < EntitiesMax)

@@ -26,7 +26,7 @@ internal sealed class Access(ServerWorld world)
     /// <summary>Whether a list is wanted that no poll has asked for yet.</summary>
     public bool HasNewOwner { get; set; }
 
-    /// <summary>The owners whose lists have changed, arrived or expired, until the caller clears it.</summary>
+    /// <summary>The owners who have gained or lost a friend, also because their list arrived or expired. The caller clears it.</summary>
     public HashSet<PlayerId> Changed { get; } = [];
 
     /// <summary>Whether a player may take from an owner's structures; null while that is not known, which grants nothing.</summary>
@@ -64,8 +64,10 @@ internal sealed class Access(ServerWorld world)
         {
             if (list.Friends is not null && world.Now >= list.ValidUntil)
             {
+                if (list.Friends.Count > 0)
+                    Changed.Add(owner);
+
                 list.Friends = null;
-                Changed.Add(owner);
             }
 
             if (world.Now >= list.WantedUntil)
@@ -87,8 +89,10 @@ internal sealed class Access(ServerWorld world)
             if (list.Friends?.SetEquals(friends[owner]) == true)
                 continue;
 
+            if (list.Friends is not null || friends.Contains(owner))
+                Changed.Add(owner);
+
             list.Friends = [.. friends[owner]];
-            Changed.Add(owner);
         }
     }
 

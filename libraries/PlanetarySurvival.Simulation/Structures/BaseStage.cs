@@ -26,10 +26,11 @@ internal sealed class BaseStage(ServerWorld world, MachineNetworks networks, Bor
     {
         networks.Step();
         var looks = world.Tick % TicksPerLook == 0;
-        if (looks)
-            networks.WantFriendLists();
         if (looks || networks.HasWoken)
             ListParts(looks);
+
+        if (looks)
+            networks.WantFriendLists(_parts);
 
         var jumps = RunningBase.JumpsMax;
         foreach (var (part, wasNear) in _parts)

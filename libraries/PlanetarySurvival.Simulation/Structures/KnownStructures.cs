@@ -14,10 +14,11 @@ internal sealed class KnownStructures(ServerWorld world, EntityCopies copies)
     /// <summary>More changes than this at once, as when regions open, are worked off as they are needed.</summary>
     public const int ChangesMax = 256;
 
-    private readonly List<(RegionId Region, ulong Epoch, bool IsLoaded, uint Changes)> _versions = [];
+    private readonly List<(RegionEntities Entities, bool IsLoading)> _regions = [];
     private readonly List<BodyId> _staleSolids = [];
 
     private readonly StructureGrid _grid = new();
+    private GameContent? _content;
     private uint _round;
 
     /// <summary>By id, as of the last <see cref="Update"/>.</summary>
@@ -62,26 +63,86 @@ internal sealed class KnownStructures(ServerWorld world, EntityCopies copies)
     /// <summary>Takes note of the structures that came or went.</summary>
     public void Update()
     {
-        if (!TakeVersions())
-            return;
+        if (!TryFollowRegions())
+            NoteAll();
 
-        // One that changes its region is in two places for a moment. The region that may change it comes first.
+        foreach (var region in world.Regions)
+        {
+            foreach (var id in region.Entities.ChangedStructures)
+            {
+                _round++;
+                if (IsHeld(region, id) && region.Entities.TryGet(id, out var own))
+                    Note(own, region);
+                else
+                    NoteOne(id);
+            }
+
+            region.Entities.ChangedStructures.Clear();
+        }
+
+        foreach (var id in copies.ChangedStructures)
+        {
+            if (All.GetValueOrDefault(id)?.Holder is null)
+                NoteOne(id);
+        }
+
+        copies.ChangedStructures.Clear();
+    }
+
+    // One that changes its region is in two places for a moment. The region that may change it comes first.
+    private void NoteAll()
+    {
         _round++;
         foreach (var region in world.Regions)
             Note(region, isHeld: true);
+
         foreach (var region in world.Regions)
+        {
             Note(region, isHeld: false);
+            region.Entities.ChangedStructures.Clear();
+        }
+
         foreach (var copy in copies.Copies)
             Note(copy.Entity, holder: null);
-        foreach (var (id, known) in All)
+
+        copies.ChangedStructures.Clear();
+        foreach (var known in All.Values)
+            ForgetIfUnseen(known);
+    }
+
+    private void NoteOne(BodyId id)
+    {
+        _round++;
+        var leaving = default(EntityRecord);
+        foreach (var region in world.Regions)
         {
-            if (known.Round == _round)
+            if (region.Entities.StructureCount == 0 || !region.Entities.IsFrozen(id) || !region.Entities.TryGet(id, out var own))
                 continue;
 
-            All.Remove(id);
-            _grid.Remove(known);
-            NoteChange(known);
+            if (IsHeld(region, id))
+                Note(own, region);
+            else
+                leaving = own;
         }
+
+        Note(leaving, holder: null);
+        if (copies.TryGet(id, out var copy))
+            Note(copy.Entity, holder: null);
+
+        if (All.TryGetValue(id, out var known))
+            ForgetIfUnseen(known);
+    }
+
+    private static bool IsHeld(OwnedRegion region, BodyId id) => region.Lifecycle.IsLoaded && !region.Entities.IsLeaving(id);
+
+    private void ForgetIfUnseen(KnownStructure known)
+    {
+        if (known.Round == _round)
+            return;
+
+        All.Remove(known.Id);
+        _grid.Remove(known);
+        NoteChange(known);
     }
 
     private void Stand(KnownStructure known)
@@ -97,7 +158,7 @@ internal sealed class KnownStructures(ServerWorld world, EntityCopies copies)
     {
         foreach (ref readonly var entity in region.Entities.Frozen)
         {
-            if (isHeld == (region.Lifecycle.IsLoaded && !region.Entities.IsLeaving(entity.Body.Id)))
+            if (isHeld == IsHeld(region, entity.Body.Id))
                 Note(entity, isHeld ? region : null);
         }
     }
@@ -133,29 +194,33 @@ internal sealed class KnownStructures(ServerWorld world, EntityCopies copies)
         _staleSolids.Add(known.Id);
     }
 
-    // False if nothing has changed.
-    private bool TakeVersions()
+    // False unless regions have only been added, or have loaded before any of their structures was noted.
+    private bool TryFollowRegions()
     {
-        var hasChanged = _versions.Count != world.Regions.Count + 1;
-        CollectionsMarshal.SetCount(_versions, world.Regions.Count + 1);
-        for (var i = 0; i < _versions.Count; i++)
+        var known = _regions.Count;
+        var follows = known <= world.Regions.Count && _content == world.Content;
+        _content = world.Content;
+        CollectionsMarshal.SetCount(_regions, world.Regions.Count);
+        for (var i = 0; i < _regions.Count; i++)
         {
-            var version = i < world.Regions.Count && world.Regions[i] is var region
-                ? (region.Id, region.Epoch, region.Lifecycle.IsLoaded, region.Entities.StructuresChanged)
-                : (default, 0, world.Game is null, copies.StructuresChanged);
-            hasChanged |= _versions[i] != version;
-            _versions[i] = version;
+            var own = world.Regions[i].Entities;
+            var region = (own, IsLoading: own.StructureCount > 0 && !world.Regions[i].Lifecycle.IsLoaded);
+            follows &= i >= known || _regions[i] == region;
+            _regions[i] = region;
         }
 
-        return hasChanged;
+        return follows;
     }
 }
 
 /// <summary>A structure that this server knows of.</summary>
 internal sealed class KnownStructure(EntityRecord entity, OwnedRegion? holder, GameContent content)
 {
-    /// <summary>Its type, owner and place. Its state may be outdated.</summary>
-    public EntityRecord Entity { get; } = entity;
+    private readonly (BodyRecord Body, ItemId Item, uint Units, Structure? State) _entity =
+        (entity.Body, entity.Item, entity.Units, entity.Structure);
+
+    /// <summary>Its type, owner and place, without components. Its state may be outdated.</summary>
+    public EntityRecord Entity => new(_entity.Body, _entity.Item, _entity.Units, _entity.State);
 
     /// <summary>The region of this server that may change it; null if there is none.</summary>
     public OwnedRegion? Holder { get; } = holder;

@@ -14,6 +14,9 @@ namespace PlanetarySurvival.Simulation.Structures;
 /// </summary>
 internal sealed class MachineNetworks(ServerWorld world, KnownStructures structures, Access access)
 {
+    /// <summary>After a failover, players and regions come first. Machines catch up.</summary>
+    public const int BacklogDelayTicks = ProtocolLimits.TickRate / 2;
+
     /// <summary>Structures of the backlog that a tick lays out, besides those that they may connect to.</summary>
     private const int BacklogPerTick = 24;
 
@@ -26,9 +29,13 @@ internal sealed class MachineNetworks(ServerWorld world, KnownStructures structu
 
     // The structures that have no network yet, after a change of many at once.
     private readonly HashSet<KnownStructure> _backlog = [];
+    private int _backlogTicks;
 
     // The structures whose owners' friend lists decide on a connection.
     private readonly Dictionary<BodyId, KnownStructure> _shared = [];
+
+    // Those of them that a friend's machine is connected to.
+    private readonly HashSet<BodyId> _granted = [];
 
     /// <summary>The parts with machines that this server's regions hold, as of the last <see cref="Update"/>.</summary>
     public HashSet<RunningBase> Parts { get; } = [];
@@ -52,11 +59,18 @@ internal sealed class MachineNetworks(ServerWorld world, KnownStructures structu
         return Array.Find(_networkOf[structure].Parts, part => part.Region == region);
     }
 
-    /// <summary>Keeps the friend lists polled that connections depend on.</summary>
-    public void WantFriendLists()
+    /// <summary>Keeps the friend lists polled that a connection rests on, or that could give an awake part a new one.</summary>
+    public void WantFriendLists(List<(RunningBase Part, bool IsNear)> awake)
     {
         foreach (var shared in _shared.Values)
-            access.Want(shared.Owner);
+        {
+            var isWanted = _granted.Contains(shared.Id);
+            for (var i = 0; i < awake.Count && !isWanted; i++)
+                isWanted = MayReach(awake[i].Part, shared);
+
+            if (isWanted)
+                access.Want(shared.Owner);
+        }
     }
 
     public void Wake(RunningBase part)
@@ -106,7 +120,8 @@ internal sealed class MachineNetworks(ServerWorld world, KnownStructures structu
     public void Step()
     {
         Update();
-        if (_backlog.Count > 0)
+        _backlogTicks = _backlog.Count == 0 ? 0 : _backlogTicks + 1;
+        if (_backlogTicks > BacklogDelayTicks)
             LayOut([.. _backlog.Take(BacklogPerTick)]);
     }
 
@@ -120,6 +135,8 @@ internal sealed class MachineNetworks(ServerWorld world, KnownStructures structu
         _backlog.RemoveWhere(known => structures.All.GetValueOrDefault(known.Id) != known);
         foreach (var gone in structures.Changed.Where(known => !structures.All.ContainsKey(known.Id)))
             _shared.Remove(gone.Id);
+
+        _granted.ExceptWith(structures.Changed.Select(known => known.Id));
 
         if (structures.Changed.Count > KnownStructures.ChangesMax)
             structures.Changed.ForEach(Postpone);
@@ -195,7 +212,11 @@ internal sealed class MachineNetworks(ServerWorld world, KnownStructures structu
     private bool HasAccess(KnownStructure structure, PlayerId player)
     {
         _shared[structure.Id] = structure;
-        return access.Allows(structure.Owner, player) == true;
+        if (access.Allows(structure.Owner, player) != true)
+            return false;
+
+        _granted.Add(structure.Id);
+        return true;
     }
 
     private void Remove(Network network)
@@ -225,6 +246,9 @@ internal sealed class MachineNetworks(ServerWorld world, KnownStructures structu
         }
     }
 
+    private bool MayReach(RunningBase part, KnownStructure other) =>
+        other.Place.DistanceMetres(part.Centre) < part.RadiusMetres + LinkMetresMax;
+
     private bool AreSurroundingsKnown(RunningBase part)
     {
         var reach = LinkMetresMax * WorldPosition.UnitsPerMetre;
@@ -245,8 +269,7 @@ internal sealed class MachineNetworks(ServerWorld world, KnownStructures structu
 
         foreach (var shared in _shared.Values)
         {
-            if (shared.Place.DistanceMetres(part.Centre) < part.RadiusMetres + LinkMetresMax && access.Want(shared.Owner).Friends is null &&
-                part.IsWithin(LinkMetresMax, shared.Place))
+            if (MayReach(part, shared) && access.Want(shared.Owner).Friends is null && part.IsWithin(LinkMetresMax, shared.Place))
                 return false;
         }
 

@@ -19,7 +19,8 @@ internal sealed class StrayStructures(ServerWorld world, MachineNetworks network
 
         foreach (var region in world.Regions)
         {
-            if (region is { IsAuthoritative: true, Lifecycle.IsQuiescing: false } && world.Tick >= region.Transfers.DropsLeaveAtTick)
+            if (region is { Entities.StrayCount: > 0, IsAuthoritative: true, Lifecycle.IsQuiescing: false } &&
+                world.Tick >= region.Transfers.DropsLeaveAtTick)
                 Send(region);
         }
     }

@@ -18,9 +18,9 @@ public sealed partial class BodyWorld
     // Closer than this is one island. More than a contact at rest, which overlaps a little, and less than two piles side by side.
     private const float TouchMetres = 0.004f;
 
-    private readonly BodyGrid _asleepGrid = new(bodiesMax);
     private readonly int[] _parents = new int[bodiesMax];
     private readonly int[] _restTicksOfRoot = new int[bodiesMax];
+    private BodyGrid? _asleepGrid;
 
     private void WakeNear(DoubleVector place, double radius)
     {
@@ -74,7 +74,7 @@ public sealed partial class BodyWorld
                     _found[sleepers++] = row;
             }
 
-            _asleepGrid.Build(_found.AsSpan(0, sleepers), _bounds);
+            _asleepGrid!.Build(_found.AsSpan(0, sleepers), _bounds);
             _sleepersChanged = false;
         }
 
@@ -97,7 +97,7 @@ public sealed partial class BodyWorld
 
     private void WakeTouched(in PlacedCapsule player)
     {
-        var count = _asleepGrid.Find(player.Bounds, -1, _neighbours);
+        var count = _asleepGrid!.Find(player.Bounds, -1, _neighbours);
         for (var i = 0; i < count; i++)
         {
             var row = _neighbours[i];
@@ -111,7 +111,7 @@ public sealed partial class BodyWorld
 
     private void WakeTouched(int row)
     {
-        var count = _asleepGrid.Find(_bounds[row], -1, _neighbours);
+        var count = _asleepGrid!.Find(_bounds[row], -1, _neighbours);
         for (var i = 0; i < count; i++)
         {
             var other = _neighbours[i];

@@ -26,7 +26,6 @@ public sealed partial class BodyWorld
     // What turned by less in a tick is as it was: a body at rest on the ground needs no sum for its inertia.
     private const float TumblesRadiansMin = 0.001f;
 
-    private readonly BodyGrid _awakeGrid = new(bodiesMax);
     private readonly ContactShapes _shapesTouch = new();
     private readonly Manifold _manifold = new();
     private readonly int[] _awake = new int[bodiesMax];
@@ -34,22 +33,21 @@ public sealed partial class BodyWorld
     private readonly int[] _indices = new int[bodiesMax];
     private readonly int[] _found = new int[bodiesMax];
     private readonly int[] _neighbours = new int[NeighboursMax];
-    private readonly SolverBody[] _solved = new SolverBody[bodiesMax];
     private readonly float[] _shares = new float[bodiesMax];
-    private readonly (int A, int B)[] _fastPairs = new (int A, int B)[PairsPerBody * bodiesMax];
-    private readonly PlacedCapsule[] _players = GC.AllocateUninitializedArray<PlacedCapsule>(PlayersMax);
-    private readonly ulong[] _playerPairs = GC.AllocateUninitializedArray<ulong>(PlayerPairsMax);
+    private PlacedCapsule[] _players = [];
+    private SolverBody[] _solved = [];
+    private (int A, int B)[] _fastPairs = [];
+    private ulong[] _playerPairs = [];
 
     // Of this tick and of the last: what still touches begins with the impulses that it had.
-    // They are written before they are read. Left uninitialised, they take no time or memory while the bodies sleep.
-    private PairContact[] _pairs = GC.AllocateUninitializedArray<PairContact>(PairsPerBody * bodiesMax);
-    private PairContact[] _pairsBefore = GC.AllocateUninitializedArray<PairContact>(PairsPerBody * bodiesMax);
-    private PairPoint[] _pairPoints = GC.AllocateUninitializedArray<PairPoint>(PairPointsPerBody * bodiesMax);
-    private PairPoint[] _pairPointsBefore = GC.AllocateUninitializedArray<PairPoint>(PairPointsPerBody * bodiesMax);
-    private GroundContact[] _grounds = GC.AllocateUninitializedArray<GroundContact>(bodiesMax);
-    private GroundContact[] _groundsBefore = GC.AllocateUninitializedArray<GroundContact>(bodiesMax);
-    private GroundPoint[] _groundPoints = GC.AllocateUninitializedArray<GroundPoint>(GroundPointsPerBody * bodiesMax);
-    private GroundPoint[] _groundPointsBefore = GC.AllocateUninitializedArray<GroundPoint>(GroundPointsPerBody * bodiesMax);
+    private PairContact[] _pairs = [];
+    private PairContact[] _pairsBefore = [];
+    private PairPoint[] _pairPoints = [];
+    private PairPoint[] _pairPointsBefore = [];
+    private GroundContact[] _grounds = [];
+    private GroundContact[] _groundsBefore = [];
+    private GroundPoint[] _groundPoints = [];
+    private GroundPoint[] _groundPointsBefore = [];
 
     private int _awakeCount;
     private int _pairCount;
@@ -60,7 +58,9 @@ public sealed partial class BodyWorld
     private int _playerCount;
     private int _playerPairCount;
 
-    /// <summary>Advances the simulation by 1/90 s. Does not allocate.</summary>
+    private BodyGrid AwakeGrid => field ??= new(BodiesMax);
+
+    /// <summary>Advances the simulation by 1/90 s. Only the first step allocates, and the first in which a body is awake.</summary>
     /// <param name="field">The terrain in this tick.</param>
     /// <param name="players">
     /// The players in this tick. They are kinematic: they push bodies and are not pushed. Only the first <see cref="PlayersMax"/> are used.
@@ -69,6 +69,9 @@ public sealed partial class BodyWorld
     public void Step(VoxelField field, ReadOnlySpan<KinematicCapsule> players, SolidStructures? structures = null)
     {
         ArgumentNullException.ThrowIfNull(field);
+
+        if (_asleepGrid is null)
+            AllocateBroadPhase();
 
         GatherAwake();
         for (var i = 0; i < _awakeCount; i++)
@@ -85,7 +88,10 @@ public sealed partial class BodyWorld
         if (_awakeCount == 0)
             return;
 
-        _awakeGrid.Build(_awake.AsSpan(0, _awakeCount), _bounds);
+        if (_solved.Length == 0)
+            AllocateContacts();
+
+        AwakeGrid.Build(_awake.AsSpan(0, _awakeCount), _bounds);
         Gather();
         FindPairs(_pairsBefore.AsSpan(0, pairsBefore));
         FindPlayers();
@@ -97,6 +103,28 @@ public sealed partial class BodyWorld
         StopBeforeWalls(field, structures);
         Move(structures);
         Settle();
+    }
+
+    private void AllocateBroadPhase()
+    {
+        _asleepGrid = new BodyGrid(BodiesMax);
+        _players = GC.AllocateUninitializedArray<PlacedCapsule>(PlayersMax);
+    }
+
+    // Nine tenths of the memory. In most regions of an old world, no body ever wakes.
+    private void AllocateContacts()
+    {
+        _solved = new SolverBody[BodiesMax];
+        _fastPairs = new (int, int)[PairsPerBody * BodiesMax];
+        _playerPairs = GC.AllocateUninitializedArray<ulong>(PlayerPairsMax);
+        _pairs = GC.AllocateUninitializedArray<PairContact>(PairsPerBody * BodiesMax);
+        _pairsBefore = GC.AllocateUninitializedArray<PairContact>(PairsPerBody * BodiesMax);
+        _pairPoints = GC.AllocateUninitializedArray<PairPoint>(PairPointsPerBody * BodiesMax);
+        _pairPointsBefore = GC.AllocateUninitializedArray<PairPoint>(PairPointsPerBody * BodiesMax);
+        _grounds = GC.AllocateUninitializedArray<GroundContact>(BodiesMax);
+        _groundsBefore = GC.AllocateUninitializedArray<GroundContact>(BodiesMax);
+        _groundPoints = GC.AllocateUninitializedArray<GroundPoint>(GroundPointsPerBody * BodiesMax);
+        _groundPointsBefore = GC.AllocateUninitializedArray<GroundPoint>(GroundPointsPerBody * BodiesMax);
     }
 
     private void RefreshBounds(int row)
@@ -151,7 +179,7 @@ public sealed partial class BodyWorld
         for (var i = 0; i < _awakeCount; i++)
         {
             var row = _awake[i];
-            var count = _awakeGrid.Find(_bounds[row], row, _neighbours);
+            var count = AwakeGrid.Find(_bounds[row], row, _neighbours);
             for (var j = 0; j < count; j++)
                 FindPair(i, row, _neighbours[j], before, ref old);
         }
@@ -278,7 +306,7 @@ public sealed partial class BodyWorld
     {
         for (var i = 0; i < _playerCount; i++)
         {
-            var count = _awakeGrid.Find(_players[i].Bounds, -1, _neighbours);
+            var count = AwakeGrid.Find(_players[i].Bounds, -1, _neighbours);
             for (var j = 0; j < count; j++)
             {
                 if (_playerPairCount == _playerPairs.Length)

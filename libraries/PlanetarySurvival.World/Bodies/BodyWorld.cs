@@ -253,6 +253,9 @@ public sealed partial class BodyWorld(RegionId region, int bodiesMax = BodyWorld
         return -1;
     }
 
+    /// <summary>The rows of the bodies that the last step moved. Valid until a body is added or removed.</summary>
+    internal ReadOnlySpan<int> MovedRows => _awake.AsSpan(0, _awakeCount);
+
     internal bool IsAsleep(int row) => _asleep[row];
 
     private BodyRefusal Judge(in BodyRecord record)

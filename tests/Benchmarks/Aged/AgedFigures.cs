@@ -19,8 +19,12 @@ internal static class AgedFigures
 {
     private const int Bots = 20;
     private const int Logins = 21;
-    private const int Kills = 5;
+    private const int Kills = 9;
     private const double RatioMax = 1.5;
+
+    /// <summary>Shown, but not limited: regions that no player is near open last, on purpose.</summary>
+    private const string AllRegions = "last region";
+
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(3);
 
     public static async Task<int> RunAsync()
@@ -33,7 +37,7 @@ internal static class AgedFigures
                 CultureInfo.InvariantCulture, $"{name,-14}{young[name],10:0.00}{time,10:0.00}{time / young[name],8:0.00}"));
         }
 
-        return aged.All(figure => figure.Value <= RatioMax * young[figure.Key]) ? 0 : 1;
+        return aged.All(figure => figure.Key == AllRegions || figure.Value <= RatioMax * young[figure.Key]) ? 0 : 1;
     }
 
     private static async Task<OrderedDictionary<string, double>> MeasureAsync(double days)
@@ -46,19 +50,30 @@ internal static class AgedFigures
             await gateway.CreateAccountAsync(AgedWorld.NameOf(i), Visitor.Password);
 
         await world.WriteAsync(database);
+
+        // While the mesh is idle, and the same in both worlds.
+        var polls = await PollAsync(database, world);
         await servers.ReopenAsync();
 
         using var crowd = mesh.Begin(Bots, "good", more: ["--behaviours", "dig=1,wander=1"]);
-        await UntilCalmAsync(mesh, seconds: 70);
+
+        // Regions are split, rest for a minute, and are then balanced.
+        await UntilCalmAsync(mesh, seconds: 140);
+        var allRegions = new List<TimeSpan>();
         var figures = new OrderedDictionary<string, double>
         {
+            ["polls"] = polls,
             ["login"] = await MedianAsync(Logins, round => Task.Run(() => LogIn(gateway, AgedWorld.NameOf(round + 1)))),
-            ["tick"] = await MedianAsync(15, _ => TickAsync(mesh)),
+            ["tick"] = await MedianAsync(31, _ => TickAsync(mesh)),
             ["failover"] = await MedianAsync(Kills, async _ =>
             {
                 await UntilCalmAsync(mesh, seconds: 5);
-                return await servers.KillBusierAsync(Bots);
+                var failover = await servers.KillBusierAsync(Bots);
+                Console.WriteLine($"The players went on after {failover.Players.TotalMilliseconds:0} ms.");
+                allRegions.Add(failover.Regions);
+                return failover.Players;
             }),
+            [AllRegions] = Median(allRegions),
         };
 
         await ArriveAsync(database, gateway, world.BusiestPlace);
@@ -68,8 +83,6 @@ internal static class AgedFigures
         crowd.End();
         var inputs = (await crowd.ReportAsync()).Inputs;
 
-        // Without the bots, whose processor time depends on what they see.
-        figures["polls"] = await PollAsync(database, world);
         return inputs.Lost + inputs.SafeBroken == 0 ? figures : throw new InvalidOperationException("Acknowledged inputs were lost.");
     }
 
@@ -88,8 +101,10 @@ internal static class AgedFigures
         for (var round = 0; round < rounds; round++)
             times.Add(await measure(round));
 
-        return times.Order().ElementAt(rounds / 2).TotalMilliseconds;
+        return Median(times);
     }
+
+    private static double Median(List<TimeSpan> times) => times.Order().ElementAt(times.Count / 2).TotalMilliseconds;
 
     private static TimeSpan LogIn(GatewayClient gateway, string name)
     {
@@ -107,7 +122,7 @@ internal static class AgedFigures
         var directives = new DirectiveTables(database, hasMailbox: () => true);
         using var removals = new RemovalOrders(database, new MigrationGate(), TimeProvider.System, NullLogger<RemovalOrders>.Instance);
         removals.Follow([new RegionId(0, 0, 3, 0)]);
-        return await MedianAsync(1001, async _ =>
+        return await MedianAsync(3001, async _ =>
         {
             var since = Stopwatch.StartNew();
             await directives.ReadAsync(new LoadDirectives(players, owners, []), default);

@@ -40,15 +40,10 @@ internal sealed class AgedWorld(double days)
         .Where(place => place.DistanceMetres(Beside(0, 0)) > Crawlers.SafeMetres + 50)
         .GroupBy(place => (Cell(place.X), Cell(place.Y), Cell(place.Z))).MaxBy(cell => cell.Count())!.First();
 
-    /// <summary>The owners whose power poles reach those of others. Servers poll their friend lists.</summary>
-    public IEnumerable<PlayerId> Neighbours
-    {
-        get
-        {
-            var poles = _entities.FindAll(entity => entity.KindIn(Game.Content)?.ReachMetres > 0);
-            return poles.Where(pole => poles.Count(other => other.Centre.DistanceMetres(pole.Centre) < 20) > 1).Select(pole => pole.Owner);
-        }
-    }
+    /// <summary>The owners of the bases that players in the safe zone can wake. Servers poll their friend lists.</summary>
+    public IEnumerable<PlayerId> Neighbours => _entities
+        .Where(entity => entity.Structure is not null && entity.Centre.DistanceMetres(Beside(0, 0)) < Crawlers.SafeMetres + 60)
+        .Select(entity => entity.Owner).Distinct();
 
     private int Accounts => PerYear(100_000);
 
@@ -71,6 +66,14 @@ internal sealed class AgedWorld(double days)
 
         await WriteEntitiesAsync(database);
         await WritePlayersAsync(database);
+
+        // A real database does this over the year. Here it would fall into the measurement.
+        foreach (var sql in (string[])["VACUUM ANALYZE", "CHECKPOINT"])
+        {
+            await using var command = database.CreateCommand(sql);
+            command.CommandTimeout = 600;
+            await command.ExecuteNonQueryAsync();
+        }
     }
 
     private static long Cell(long units) => (long)Math.Floor(units / (64.0 * WorldPosition.UnitsPerMetre));
@@ -144,9 +147,7 @@ internal sealed class AgedWorld(double days)
 
             INSERT INTO player_mail (player, number, mail_key, items, sent_at)
             SELECT player, {today} - day * {MicrosecondsPerDay}, 'daily-' || day, @grant, now() - day * INTERVAL '1 day'
-            FROM accounts, generate_series(1, CASE WHEN player BETWEEN {Regulars + 1} AND {Accounts} THEN 10 ELSE {(int)days} END) AS day;
-
-            ANALYZE
+            FROM accounts, generate_series(1, CASE WHEN player BETWEEN {Regulars + 1} AND {Accounts} THEN 10 ELSE {(int)days} END) AS day
             """);
         command.CommandTimeout = 600;
         command.Parameters.AddWithValue("nothing", new byte[Inventory.ItemCount * sizeof(uint)]);

@@ -69,7 +69,7 @@ internal static class PagingFigures
             metrics = (await telemetry.GetStringAsync("/metrics")).Split('\n');
             megabytes = mesh.Megabytes(survivor);
         });
-        return new Round(time.TotalMilliseconds, Gauge("terrain_edited_chunks"), Gauge("terrain_paged_out_chunks"), megabytes);
+        return new Round(time.Regions.TotalMilliseconds, Gauge("terrain_edited_chunks"), Gauge("terrain_paged_out_chunks"), megabytes);
 
         int Gauge(string name) =>
             int.Parse(metrics.First(line => line.StartsWith(name, StringComparison.Ordinal)).Split(' ')[1], CultureInfo.InvariantCulture);

@@ -15,10 +15,11 @@ internal sealed class ServerPair(RunningMesh mesh)
     public Task ReopenAsync() =>
         Task.WhenAll(Names.Select(server => mesh.UntilReplacedAsync(server, mesh.Signal(server, "TERM"), Patience)));
 
-    /// <summary>Kills the server with more players and waits until it is back. Returns how soon the other simulated all regions.</summary>
+    /// <summary>Kills the server with more players and waits until it is back.</summary>
     /// <param name="players">How many there are.</param>
     /// <param name="inspect">Called with the survivor's name once it has all regions.</param>
-    public async Task<TimeSpan> KillBusierAsync(int players, Func<string, Task>? inspect = null)
+    /// <returns>How soon all players were connected to the other and simulated by it, and how soon all regions were.</returns>
+    public async Task<(TimeSpan Players, TimeSpan Regions)> KillBusierAsync(int players, Func<string, Task>? inspect = null)
     {
         var map = await MeshMap.UntilAsync(MeshMap.Coordinators(mesh.App, 3), map => map.IsSettled, Patience);
         using var first = mesh.App.CreateHttpClient(Names[0], "http");
@@ -29,14 +30,20 @@ internal sealed class ServerPair(RunningMesh mesh)
 
         var since = Stopwatch.StartNew();
         var process = mesh.Signal(victim, "KILL");
-        while ((await ActingAsync(status)).Length < map.Regions.Count)
-            await Task.Delay(since.Elapsed < Patience ? 20 : throw new TimeoutException($"{survivor} does not take over all regions."));
+        TimeSpan? playing = null;
+        TimeSpan? simulated = null;
+        while (playing is null || simulated is null)
+        {
+            await Task.Delay(since.Elapsed < Patience ? 20 : throw new TimeoutException($"{survivor} does not take over everything."));
+            var acting = await ActingAsync(status);
+            playing ??= PlayersIn(acting) >= players ? since.Elapsed : null;
+            simulated ??= acting.Length >= map.Regions.Count ? since.Elapsed : null;
+        }
 
-        since.Stop();
         await (inspect?.Invoke(survivor) ?? Task.CompletedTask);
         await mesh.UntilReplacedAsync(victim, process, Patience);
         await mesh.App.ResourceNotifications.WaitForResourceHealthyAsync(victim).WaitAsync(Patience);
-        return since.Elapsed;
+        return (playing.Value, simulated.Value);
     }
 
     private static int PlayersIn(JsonElement[] regions) => regions.Sum(region => region.GetProperty("players").GetInt32());

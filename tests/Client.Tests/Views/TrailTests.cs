@@ -21,4 +21,23 @@ public sealed class TrailTests
 
         Assert.InRange(placements[0].Position.Length(), 0, 0.2f);
     }
+
+    [Fact]
+    public void A_body_that_has_rested_for_long_begins_to_move_without_a_jump()
+    {
+        var trail = new Trail(1);
+        var shown = new Placement[1];
+        for (var tick = 0; tick < 2000; tick++)
+        {
+            var before = shown[0].Position.X;
+            var place = WorldPosition.FromMetres(Math.Clamp(tick - 1000, 0, 100) * 0.02, 0, 0);
+            if (tick % 24 == 0 || tick is > 1000 and < 1110)
+                trail.Add(tick, place, [new(default, Quaternion.Identity)]);
+
+            trail.Show(tick, 1, default, shown, out _);
+            Assert.InRange(shown[0].Position.X - before, -0.005f, 0.03f);
+        }
+
+        Assert.Equal(2, shown[0].Position.X, 0.001);
+    }
 }

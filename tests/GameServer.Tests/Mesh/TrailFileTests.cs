@@ -21,6 +21,12 @@ public sealed class TrailFileTests
 
         Assert.Equal(server.Incarnation, Guid.Parse(During(new MeshView(1, [], [region]))));
         Assert.Matches($"^{server.Incarnation} [0-9A-F]{{16}}070{{32}}01$", During(after));
+        using (trail.Enter(default, new PlayerId(7)))
+        {
+            trail.MoveTo(region.Region);
+            Assert.Contains($" {Convert.ToHexString(BitConverter.GetBytes(region.Region.Packed))}07", File.ReadAllText(path));
+        }
+
         for (var tick = 0; tick < 90 * 60; tick++)
             file.Follow(after);
         Assert.Equal(server.Incarnation, Guid.Parse(During(after)));

@@ -29,7 +29,7 @@ public sealed class TownTests
         var networks = new MachineNetworks(world, new KnownStructures(world, copies), new Access(world));
         var expected = BaseLayout.Connect(town.Select(one => (one.KindIn(world.Content)!, one.Body, one.Owner)), (_, _) => false);
 
-        for (var i = 0; i < ticks; i++)
+        for (var i = 0; i < MachineNetworks.BacklogDelayTicks + ticks; i++)
             networks.Step();
 
         Assert.Contains(expected, members => members.Length > 5);
@@ -90,6 +90,54 @@ public sealed class TownTests
         Assert.Equal(100, Known());
 
         int Known() => mesh.Servers.Values.Min(server => server.World.Structures.Count);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void After_a_failover_a_town_without_players_opens_last_and_whole(bool heirStops)
+    {
+        var (mesh, town) = (new Scenario(servers: 2, seed: 8, hasDisks: true), Town(600, metres: 250));
+        var region = RegionId.At(town[0].Centre);
+        mesh.Run(400);
+        Array.ForEach(town, one => mesh.Lay(region, one));
+        mesh.Run(300);
+        var view = mesh.RegionAt(town[0].Centre)!;
+        var heir = mesh.Servers[view.Backup!];
+
+        mesh.Kill(view.Owner!);
+        mesh.RunUntil(() => heir.World.Regions.Count(one => one.IsAuthoritative) >= mesh.Regions.Count() - 1);
+        Assert.False(heir.World.Region(region)!.IsAuthoritative);
+        if (heirStops)
+            heir.Terminate();
+        mesh.Run(90);
+
+        Assert.Equal(600, heir.World.Structures.Count);
+        Assert.Equal(heirStops, mesh.Database.Notes[region].Use == JournalUse.None);
+        Assert.Equal(0, mesh.Replays);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void With_nobody_near_only_the_friend_lists_that_grant_a_connection_stay_polled(bool areFriends)
+    {
+        var world = new GameRig(GameDefinition.Of<Survival>(), Town(100, metres: 40)).Owner.World;
+        var copies = new EntityCopies(world, new EntityLists(world), new Vicinity(world, new GhostExchange(world)));
+        var access = new Access(world);
+        var networks = new MachineNetworks(world, new KnownStructures(world, copies), access);
+        PlayerId[] granting = areFriends ? [new(1)] : [];
+
+        for (var second = 0; second < 70; second++)
+        {
+            world.Now += 1_000_000;
+            access.Step();
+            networks.Step();
+            networks.WantFriendLists([]);
+            access.Loaded([.. access.Owners], granting.ToLookup(owner => owner, _ => new PlayerId(2)), world.Now);
+        }
+
+        Assert.Equal(granting, access.Owners);
     }
 
     private static EntityRecord[] Town(int structures, double metres)

@@ -66,8 +66,10 @@ public class OwnershipTests
         Assert.Equal((64u, 0u), (owner.Units(target, Material.Iron), stranger.Units(nearer.Body, Material.Iron)));
     }
 
-    [Fact]
-    public void A_machine_gets_power_from_another_players_pole_only_as_a_friend()
+    [Theory]
+    [InlineData(15)]
+    [InlineData(75)]
+    public void A_machine_gets_power_from_another_players_pole_only_as_a_friend(int secondsAsStranger)
     {
         var mesh = new Scenario(servers: 1, seed: 64);
         var (owner, other) = (new Settler(mesh, 1), new Settler(mesh, 2));
@@ -76,7 +78,7 @@ public class OwnershipTests
         owner.Build("power pole", x, z + 3);
         var smelter = other.Build("smelter", x, z + 6);
         other.Use(smelter, PlayerActionKind.Store, Material.Sand, 1);
-        mesh.Run(90 * 15);
+        mesh.Run(90 * secondsAsStranger);
         Assert.Equal(0u, other.Units(smelter, Settler.Item("glass")));
 
         mesh.Friends[owner.Id] = [other.Id];

@@ -26,6 +26,7 @@ internal sealed class Scene
     private readonly List<int> _free = [];
     private readonly SceneEntity[] _entities = new SceneEntity[EntitiesMax];
     private readonly EntityTraits[] _traits = new EntityTraits[EntitiesMax];
+    private readonly EntityFrame[] _frames = new EntityFrame[EntitiesMax];
     private readonly EntityFrame[][] _blocks = new EntityFrame[EntitiesMax / BlockRows][];
     private readonly List<int> _woken = new(EntitiesMax);
     private Code[] _codes = new Code[4096];
@@ -52,7 +53,8 @@ internal sealed class Scene
     public ref readonly EntityTraits TraitsOf(int row) => ref _traits[row];
 
     /// <summary>The state of a present entity so many ticks ago, at most 63.</summary>
-    public ref readonly EntityFrame Before(int row, int ticks) => ref Frame(row, Tick - (uint)ticks);
+    public ref readonly EntityFrame Before(int row, int ticks) =>
+        ref _entities[row].HasHistory ? ref Frame(row, Tick - (uint)ticks) : ref _frames[row];
 
     /// <summary>Begins a tick. Then everything that is there is shown.</summary>
     public void Begin(uint tick)
@@ -68,25 +70,34 @@ internal sealed class Scene
             return null;
 
         ref var entity = ref _entities[row];
-        if (frame != Frame(row, entity.Tick))
+        if (frame != _frames[row])
         {
             if (entity.IsAtRest)
                 _woken.Add(row);
+            if (!entity.HasHistory)
+                BeginHistory(row);
+
+            _frames[row] = frame;
             entity.ChangedTick = Tick;
         }
 
         (entity.Place, entity.Tick, entity.LastCode) = (frame.Place, Tick, 0);
+        entity.HasHistory &= Tick - entity.ChangedTick < SnapshotLimits.TicksKept;
+        if (!entity.HasHistory)
+            return row;
+
         Frame(row, Tick) = frame;
         if (Tick % SpeedTicks == 0)
             entity.Speed = frame.Place.MetresTo(Frame(row, Tick - SpeedTicks).Place) * (ProtocolLimits.TickRate / (float)SpeedTicks);
         return row;
     }
 
-    /// <summary>Shows an entity of the last tick unchanged, without touching its history. False if that history is not yet all the same.</summary>
+    /// <summary>Shows an entity of the last tick unchanged. False if it has a history, which must be continued.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public bool TryKeep(SceneRow shown)
     {
         ref var entity = ref _entities[shown.Row];
-        if (entity.Serial != shown.Serial || !entity.IsPresent || !entity.HasOneState)
+        if (entity.Serial != shown.Serial || !entity.IsPresent || entity.HasHistory)
             return false;
 
         entity.Tick = Tick;
@@ -131,6 +142,14 @@ internal sealed class Scene
 
     private static (bool IsBody, ulong Id) KeyOf(in EntityTraits traits) => (traits.Kind != EntityKind.Avatar, traits.Id);
 
+    private void BeginHistory(int row)
+    {
+        _blocks[row / BlockRows] ??= new EntityFrame[SnapshotLimits.TicksKept * BlockRows];
+        _entities[row].HasHistory = true;
+        for (var tick = 0u; tick < SnapshotLimits.TicksKept; tick++)
+            Frame(row, tick) = _frames[row];
+    }
+
     private ref EntityFrame Frame(int row, uint tick) =>
         ref _blocks[(uint)row / BlockRows][tick % SnapshotLimits.TicksKept * BlockRows + (uint)row % BlockRows];
 
@@ -163,8 +182,8 @@ internal sealed class Scene
 
         if (_free.Count > 0)
             _free.RemoveAt(_free.Count - 1);
-        else if (_rowsEnd++ % BlockRows == 0)
-            _blocks[row / BlockRows] = new EntityFrame[SnapshotLimits.TicksKept * BlockRows];
+        else
+            _rowsEnd++;
 
         _rows.Add(KeyOf(traits), row);
         _traits[row] = traits;
@@ -178,8 +197,7 @@ internal sealed class Scene
             IsDrop = isDrop,
             IsPresent = true,
         };
-        for (var tick = 0u; tick < SnapshotLimits.TicksKept; tick++)
-            Frame(row, tick) = frame;
+        _frames[row] = frame;
         return true;
     }
 

@@ -37,6 +37,6 @@ internal struct SceneEntity
     /// <summary>Whether nothing of it has changed for a while.</summary>
     public readonly bool IsAtRest => Tick - ChangedTick >= RestTicks;
 
-    /// <summary>Whether all kept states are the same.</summary>
-    public readonly bool HasOneState => Tick - ChangedTick >= SnapshotLimits.TicksKept;
+    /// <summary>Whether it has changed within the ticks that are kept. Otherwise the scene holds only its present state.</summary>
+    public bool HasHistory;
 }

@@ -1,3 +1,5 @@
+using System.Runtime.InteropServices;
+
 namespace PlanetarySurvival.Simulation.State;
 
 /// <summary>The bodies of a region that a client may see. Those at rest stay in the <see cref="Scene"/> without being read again.</summary>
@@ -9,6 +11,16 @@ internal sealed class ShownBodies
 
     /// <summary>What the lists were made for.</summary>
     public (uint Arrangement, uint Vicinity)? Versions { get; set; }
+
+    /// <summary>Has a frozen body read again, because its components may have changed.</summary>
+    public void Refresh(int row)
+    {
+        foreach (ref var body in CollectionsMarshal.AsSpan(Frozen))
+        {
+            if (body.Row == row)
+                body.Resting = default;
+        }
+    }
 }
 
 /// <summary>An entity's row in the <see cref="Scene"/>, and its <see cref="SceneEntity.Serial"/>. The default matches nothing.</summary>

@@ -1,4 +1,5 @@
 using System.Numerics;
+using System.Runtime.CompilerServices;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Snapshots;
 using PlanetarySurvival.Contracts.Space;
@@ -35,6 +36,7 @@ internal readonly record struct Viewer(PlayerId Player, GridPlace Eyes, Vector3 
     }
 
     /// <summary>Whether a place is within so many steps of the eyes. It has no branch, which would be unpredictable.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public bool Sees(in GridPlace place, long steps)
     {
         double x = place.X - (long)Eyes.X, y = place.Y - (long)Eyes.Y, z = place.Z - (long)Eyes.Z;

@@ -14,16 +14,16 @@ internal readonly record struct BodyExtent(WorldPosition Low, WorldPosition High
         if (bodies is not { Count: > 0 })
             return default;
 
-        var (low, high) = (bodies[0].Place, bodies[0].Place);
-        for (var row = 1; row < bodies.Count; row++)
-        {
-            var place = bodies.PlaceOf(row);
-            low = new WorldPosition(Math.Min(low.X, place.X), Math.Min(low.Y, place.Y), Math.Min(low.Z, place.Z));
-            high = new WorldPosition(Math.Max(high.X, place.X), Math.Max(high.Y, place.Y), Math.Max(high.Z, place.Z));
-        }
+        var extent = new BodyExtent(bodies.PlaceOf(0), bodies.PlaceOf(0));
+        for (var row = 0; row < bodies.Count; row++)
+            extent = extent.With(bodies.PlaceOf(row));
 
-        return new BodyExtent(low.Offset(-MarginUnits, -MarginUnits, -MarginUnits), high.Offset(MarginUnits, MarginUnits, MarginUnits));
+        return extent;
     }
+
+    public BodyExtent With(WorldPosition body) => new(
+        new(Math.Min(Low.X, body.X - MarginUnits), Math.Min(Low.Y, body.Y - MarginUnits), Math.Min(Low.Z, body.Z - MarginUnits)),
+        new(Math.Max(High.X, body.X + MarginUnits), Math.Max(High.Y, body.Y + MarginUnits), Math.Max(High.Z, body.Z + MarginUnits)));
 
     public bool Contains(WorldPosition place) =>
         place.X > Low.X && place.X < High.X && place.Y > Low.Y && place.Y < High.Y && place.Z > Low.Z && place.Z < High.Z;

@@ -26,6 +26,7 @@ internal sealed class RegionEntities(RegionId region, RegionLog log, UnsavedPart
     public const int RestoredMax = 3 * CountMax;
 
     private const uint TicksPerArrangement = 15;
+    private const uint TicksPerExtent = 90;
 
     // The free bodies, whose motion is newer in the physics world.
     private readonly Dictionary<BodyId, EntityRecord> _free = [];
@@ -84,8 +85,11 @@ internal sealed class RegionEntities(RegionId region, RegionLog log, UnsavedPart
     /// <summary>Where players can push one of the item drops.</summary>
     public BodyExtent Extent => _extent ??= BodyExtent.Of(_world);
 
-    /// <summary>Grows whenever a structure came or went, began or ceased to leave, or became passable or solid.</summary>
-    public uint StructuresChanged { get; private set; }
+    /// <summary>The structures that came or went, began or ceased to leave, or became passable or solid. The reader clears it.</summary>
+    public List<BodyId> ChangedStructures { get; } = [];
+
+    /// <summary>How many structures stand outside the region.</summary>
+    public int StrayCount { get; private set; }
 
     /// <summary>Rises when a body comes, goes or changes its row, and six times a second while any moves.</summary>
     public uint Arrangement { get; private set; }
@@ -125,6 +129,8 @@ internal sealed class RegionEntities(RegionId region, RegionLog log, UnsavedPart
         row < FreeCount ? !_world!.IsAsleep(row) : row >= BodyCount && !Game[row - BodyCount].Record.Body.IsAsleep;
 
     public bool IsParcel(int row) => row >= FreeCount && Frozen[row - FreeCount].Structure is null && IsParcel(Frozen[row - FreeCount]);
+
+    public bool Contains(BodyId id) => _free.ContainsKey(id) || _frozenRows.ContainsKey(id) || Game.Find(id) is not null;
 
     public bool TryGet(BodyId id, out EntityRecord entity)
     {
@@ -208,7 +214,7 @@ internal sealed class RegionEntities(RegionId region, RegionLog log, UnsavedPart
     /// <summary>Adds a body that is loaded or thawed, up to <see cref="RestoredMax"/>. The log or the checkpoint has it already.</summary>
     public BodyRefusal Restore(in EntityRecord entity, bool isAwake = false)
     {
-        if (TryGet(entity.Body.Id, out _))
+        if (Contains(entity.Body.Id))
             return BodyRefusal.IdTaken;
         if ((entity.IsOutsidePhysics ? Game.Count : BodyCount) >= RestoredMax)
             return BodyRefusal.RegionFull;
@@ -230,7 +236,8 @@ internal sealed class RegionEntities(RegionId region, RegionLog log, UnsavedPart
 
             AddFrozen(entity);
             StructureCount++;
-            StructuresChanged++;
+            StrayCount += region.Contains(entity.Body.Place) ? 0 : 1;
+            ChangedStructures.Add(entity.Body.Id);
             return BodyRefusal.None;
         }
 
@@ -265,7 +272,10 @@ internal sealed class RegionEntities(RegionId region, RegionLog log, UnsavedPart
 
         if (_frozenRows.TryGetValue(id, out var row))
         {
-            StructuresChanged += _frozen[row].IsPassable == entity.IsPassable ? 0u : 1;
+            if (_frozen[row].IsPassable != entity.IsPassable)
+                ChangedStructures.Add(id);
+
+            Shown.Refresh(FreeCount + row);
             _frozen[row] = entity;
         }
         else
@@ -325,7 +335,7 @@ internal sealed class RegionEntities(RegionId region, RegionLog log, UnsavedPart
             return;
 
         if (entity.Structure is not null && _leavingStructures.Add(id))
-            StructuresChanged++;
+            ChangedStructures.Add(id);
         if (!IsFrozen(id) && Detach(id))
             AddFrozen(entity with { Body = entity.Body with { IsAsleep = true } });
     }
@@ -335,7 +345,7 @@ internal sealed class RegionEntities(RegionId region, RegionLog log, UnsavedPart
     {
         Game.Find(id)?.IsFrozen = false;
         if (_leavingStructures.Remove(id))
-            StructuresChanged++;
+            ChangedStructures.Add(id);
         if (TryGetFrozen(id, out var entity) && entity.Structure is null && Detach(id))
             Restore(entity.Awake());
     }
@@ -404,8 +414,14 @@ internal sealed class RegionEntities(RegionId region, RegionLog log, UnsavedPart
         if (IsAtRest)
             return;
 
-        _extent = null;
+        foreach (var row in _world.MovedRows)
+            _extent = _extent?.With(PlaceOf(row));
+
         Arrangement += ++_ticksInMotion % TicksPerArrangement == 0 ? 1u : 0;
+
+        // It has only grown meanwhile.
+        if (_ticksInMotion % TicksPerExtent == 0)
+            _extent = null;
     }
 
     private void Log(in EntityRecord entity) => unsaved.Entities[entity.Body.Id] = UrgentNumber = log.Entity(entity);
@@ -432,7 +448,8 @@ internal sealed class RegionEntities(RegionId region, RegionLog log, UnsavedPart
         {
             _leavingStructures.Remove(id);
             StructureCount--;
-            StructuresChanged++;
+            StrayCount -= region.Contains(entity.Body.Place) ? 0 : 1;
+            ChangedStructures.Add(id);
         }
 
         _frozen[row] = _frozen[^1];

@@ -381,9 +381,17 @@ internal sealed class RegionLog
             Watermark(lowestOpen);
         region.Dependencies.LogAll();
 
+        _entitiesToCopy = new Queue<BodyId>(region.Entities.Count);
+        for (var row = 0; row < region.Entities.Count; row++)
+            _entitiesToCopy.Enqueue(region.Entities.IdOf(row));
+
         // What is gone here may still be in the database.
-        var present = Enumerable.Range(0, region.Entities.Count).Select(region.Entities.IdOf);
-        _entitiesToCopy = new Queue<BodyId>(present.Union(region.Unsaved.Entities.Keys));
+        foreach (var id in region.Unsaved.Entities.Keys)
+        {
+            if (!region.Entities.Contains(id))
+                _entitiesToCopy.Enqueue(id);
+        }
+
         _toCopy = new Queue<(ChunkId, bool)>(region.Paging.PagedOut.Groups.Select(group => (group.Corner, true))
             .Concat(ground.Of(region.Id).Union(region.Unsaved.Chunks.Keys).Select(chunk => (chunk, false))));
     }

@@ -27,6 +27,16 @@ internal sealed class Border(string peer, RegionView[] regions)
         return false;
     }
 
+    /// <summary>Whether a place of this server's region is in the overlap zone.</summary>
+    public bool IsInZone(OwnedRegion region, WorldPosition place)
+    {
+        // Most lie deep inside.
+        const long zone = RegionId.BorderZoneMetres * WorldPosition.UnitsPerMetre;
+        var far = region.Id.EdgeMetres * (long)WorldPosition.UnitsPerMetre - zone;
+        var (x, y, z) = (place.X - region.Origin.X, place.Y - region.Origin.Y, place.Z - region.Origin.Z);
+        return (x < zone || y < zone || z < zone || x > far || y > far || z > far) && IsWithin(RegionId.BorderZoneMetres, place);
+    }
+
     /// <summary>Whether both have the same regions at the same epochs.</summary>
     public bool HasEpochsOf(Border other) => Regions.Length == other.Regions.Length &&
         Regions.Zip(other.Regions).All(pair => pair.First.Region == pair.Second.Region && pair.First.Epoch == pair.Second.Epoch);

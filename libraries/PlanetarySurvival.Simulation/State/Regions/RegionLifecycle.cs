@@ -10,6 +10,8 @@ internal sealed class RegionLifecycle(OwnedRegion region, ServerWorld world)
 
     private RegionClosure? _refusal;
 
+    public uint AssignedTick { get; } = world.Tick;
+
     /// <summary>The previous owner, until the takeover has been reported.</summary>
     public Inheritance? PreviousOwner { get; set; }
 
@@ -28,7 +30,7 @@ internal sealed class RegionLifecycle(OwnedRegion region, ServerWorld world)
     /// <summary>Why the region neither loads nor runs (rule F3); null if it may.</summary>
     public Isolation? HeldFor { get; set; }
 
-    /// <summary>The replica that it will load from when it is no longer held.</summary>
+    /// <summary>The replica that it will load from when it is no longer held, and has its turn.</summary>
     public Replica? HeldReplica { get; set; }
 
     /// <summary>For how many ticks under a lease its suspects may still wait for this server's regions to get replicas.</summary>
@@ -39,6 +41,9 @@ internal sealed class RegionLifecycle(OwnedRegion region, ServerWorld world)
         (region.View.Moving && world.Tick - SuccessorReady?.SinceTick < WindDownTicksMax);
 
     public bool IsLoaded { get; private set; }
+
+    /// <summary>Whether it will open from a replica shortly, without the database.</summary>
+    public bool IsBeingPromoted => Closure is null && (LoadingReplica ?? HeldReplica) is not null;
 
     /// <summary>Whether it was loaded and its log open when this tick began, and its log has not been closed since.</summary>
     public bool IsRunning { get; private set; }

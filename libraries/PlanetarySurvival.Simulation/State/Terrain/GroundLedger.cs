@@ -29,7 +29,7 @@ internal sealed class GroundLedger(VoxelField field)
 
     /// <summary>The edited chunks of a region.</summary>
     public List<ChunkId> Of(RegionId region) => _byRoot.TryGetValue(region.Around(0), out var chunks)
-        ? [.. region.Level == 0 ? chunks : chunks.Where(chunk => chunk.Region(region.Level) == region)]
+        ? new List<ChunkId>(chunks).FindAll(chunk => chunk.Region(region.Level) == region)
         : [];
 
     /// <summary>The regions of level 0 that have edited chunks.</summary>
