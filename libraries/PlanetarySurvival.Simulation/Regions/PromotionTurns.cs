@@ -38,6 +38,14 @@ internal sealed class PromotionTurns(ServerWorld world)
         return isTurn;
     }
 
-    private bool IsNearPlayer(OwnedRegion region) =>
-        world.Players.Values.Any(player => region.Id.DistanceMetres(player.Place) < NearMetres);
+    private bool IsNearPlayer(OwnedRegion region)
+    {
+        foreach (var player in world.Players.Values)
+        {
+            if (region.Id.DistanceMetres(player.Place) < NearMetres)
+                return true;
+        }
+
+        return false;
+    }
 }

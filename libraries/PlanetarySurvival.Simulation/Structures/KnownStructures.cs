@@ -71,7 +71,7 @@ internal sealed class KnownStructures(ServerWorld world, EntityCopies copies)
             foreach (var id in region.Entities.ChangedStructures)
             {
                 _round++;
-                if (IsHeld(region, id) && region.Entities.TryGet(id, out var own))
+                if (IsHeld(region, id) && region.Entities.TryGet(id, out var own) && own.Structure is not null)
                     Note(own, region);
                 else
                     NoteOne(id);

@@ -111,7 +111,7 @@ public sealed partial class BodyWorld
         _players = GC.AllocateUninitializedArray<PlacedCapsule>(PlayersMax);
     }
 
-    // Nine tenths of the memory. In most regions of an old world, no body ever wakes.
+    // These buffers take most of the memory. In most regions of an old world, no body ever wakes.
     private void AllocateContacts()
     {
         _solved = new SolverBody[BodiesMax];
