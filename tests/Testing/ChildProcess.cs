@@ -7,7 +7,9 @@ namespace PlanetarySurvival.Testing;
 /// <summary>A program that a test started. Its last lines are kept, to be shown when it fails.</summary>
 public sealed partial class ChildProcess : IAsyncDisposable
 {
-    private const int LinesMax = 50;
+    /// <summary>All that a command prints, since tests assert on it. The limit is for servers.</summary>
+    private const int LinesMax = 1000;
+
     private const int Interrupt = 2;
     private const int Terminate = 15;
     private const int Continue = 18;
