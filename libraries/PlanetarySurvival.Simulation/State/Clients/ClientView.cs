@@ -89,7 +89,7 @@ internal sealed class ClientView(int bytesPerSecondMax)
         _stretch = Math.Clamp(_stretch * (0.5f + 0.5f * wanted / (0.95f * _budget.BitsPerSnapshot - OwnBits)), 0.05f, 20);
         // In a crowd something always lacks a slot. Unless the scene has changed, choosing the nearest again can wait.
         var isChosen = scene.Tick - _chosenTick < ChoiceTicks && Math.Max(scene.CameTick, scene.GoneTick) <= _chosenTick;
-        if (!isChosen && FindNew(scene, viewer, 0, Urgency.ViewSteps, Urgency.ViewSteps) >= 0)
+        if (!isChosen)
             TakeIn(scene, viewer);
     }
 
@@ -137,10 +137,14 @@ internal sealed class ClientView(int bytesPerSecondMax)
 
     private void TakeIn(Scene scene, in Viewer viewer)
     {
-        var (solids, drops) = ViewRange.Of(scene, viewer);
-        if (solids.NearSteps == 0 || TryTakeIn(scene, viewer, solids.NearSteps, drops.NearSteps))
+        var around = scene.RowsAround(viewer);
+        if (FindNew(scene, around, viewer, Urgency.ViewSteps, Urgency.ViewSteps).IsEmpty)
+            return;
+
+        var (solids, drops) = ViewRange.Of(scene, around, viewer);
+        if (solids.NearSteps == 0 || TryTakeIn(scene, around, viewer, solids.NearSteps, drops.NearSteps))
         {
-            TryTakeIn(scene, viewer, solids.FarSteps, drops.FarSteps);
+            TryTakeIn(scene, around, viewer, solids.FarSteps, drops.FarSteps);
             _chosenTick = solids.NearSteps == 0 ? 0 : scene.Tick;
             return;
         }
@@ -155,33 +159,33 @@ internal sealed class ClientView(int bytesPerSecondMax)
     }
 
     /// <summary>Gives a slot to everything within the distance of its kind. False if the slots run out.</summary>
-    private bool TryTakeIn(Scene scene, in Viewer viewer, long solidSteps, long dropSteps)
+    private bool TryTakeIn(Scene scene, ReadOnlySpan<ushort> rows, in Viewer viewer, long solidSteps, long dropSteps)
     {
-        for (var row = 0; (row = FindNew(scene, viewer, row, solidSteps, dropSteps)) >= 0; row++)
+        for (; (rows = FindNew(scene, rows, viewer, solidSteps, dropSteps)) is [var row, ..]; rows = rows[1..])
         {
             if (!_schedule.TryAdd(out var slot))
                 return false;
 
-            _slots[slot] = new Slot { Row = (ushort)row, Serial = scene.Entities[row].Serial, Ticks = 1, SentTick = scene.Tick - TicksMax, Bits = AppearBits };
+            _slots[slot] = new Slot { Row = row, Serial = scene.Entities[row].Serial, Ticks = 1, SentTick = scene.Tick - TicksMax, Bits = AppearBits };
             _slotOf[row] = (byte)(slot + 1);
         }
 
         return true;
     }
 
-    /// <summary>The first row from this one on whose entity is within the distance of its kind and has no slot; -1 if there is none.</summary>
+    /// <summary>Skips rows up to the first whose entity is within the distance of its kind and has no slot.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    private int FindNew(Scene scene, in Viewer viewer, int row, long solidSteps, long dropSteps)
+    private ReadOnlySpan<ushort> FindNew(Scene scene, ReadOnlySpan<ushort> rows, scoped in Viewer viewer, long solidSteps, long dropSteps)
     {
-        for (var entities = scene.Entities; row < entities.Length; row++)
+        for (var entities = scene.Entities; rows is [var row, ..]; rows = rows[1..])
         {
             ref readonly var entity = ref entities[row];
-            if ((viewer.Sees(entity.Place, entity.IsDrop ? dropSteps : solidSteps) & (_slotOf[row] == 0) & entity.IsPresent) &&
-                (entity.Kind != EntityKind.Avatar || scene.TraitsOf(row).Id != viewer.Player.Value) && (viewer.KnowsGame || !entity.NeedsGame))
-                return row;
+            if (_slotOf[row] == 0 && viewer.Sees(entity.Place, entity.IsDrop ? dropSteps : solidSteps) &&
+                (entity.Kind != EntityKind.Avatar || scene.TraitsOf(row).Id != viewer.Player.Value))
+                break;
         }
 
-        return -1;
+        return rows;
     }
 
     /// <summary>What begins to move, or is gone, does not wait for the next look.</summary>

@@ -21,6 +21,7 @@ internal sealed class Scene
     private const int BlockRows = 32;
 
     private const uint SpeedTicks = 8;
+    private const int RestBytesMax = 4;
 
     private readonly Dictionary<(bool IsBody, ulong Id), int> _rows = [];
     private readonly List<int> _free = [];
@@ -29,6 +30,8 @@ internal sealed class Scene
     private readonly EntityFrame[] _frames = new EntityFrame[EntitiesMax];
     private readonly EntityFrame[][] _blocks = new EntityFrame[EntitiesMax / BlockRows][];
     private readonly List<int> _woken = new(EntitiesMax);
+    private readonly byte[] _restCodes = new byte[EntitiesMax * RestBytesMax + EntityCode.BytesMax];
+    private readonly ushort[] _around = new ushort[EntitiesMax];
     private Code[] _codes = new Code[4096];
     private byte[] _bytes = new byte[64 * 1024];
     private int _codesUsed;
@@ -105,6 +108,22 @@ internal sealed class Scene
         return true;
     }
 
+    /// <summary>The rows that a client may have or get, and its own avatar's. They are valid until the next call.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    public ReadOnlySpan<ushort> RowsAround(in Viewer viewer)
+    {
+        var count = 0;
+        var entities = Entities;
+        for (var row = 0; row < entities.Length; row++)
+        {
+            ref readonly var entity = ref entities[row];
+            _around[count] = (ushort)row;
+            count += viewer.Sees(entity.Place, Urgency.ForgetSteps) & entity.IsPresent & (viewer.KnowsGame | !entity.NeedsGame) ? 1 : 0;
+        }
+
+        return _around.AsSpan(0, count);
+    }
+
     /// <summary>Whether a body was shown in this tick.</summary>
     public bool Shows(BodyId body) => _rows.TryGetValue((true, body.Value), out var row) && _entities[row].Tick == Tick;
 
@@ -131,6 +150,9 @@ internal sealed class Scene
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public ReadOnlySpan<byte> Encoded(int row, int age, bool goesOn, out int bits)
     {
+        if (age > 0 && (bits = _entities[row].RestBits) > 0)
+            return _restCodes.AsSpan(row * RestBytesMax);
+
         var (variant, number) = (goesOn ? -age : age, _entities[row].LastCode);
         while (number != 0 && _codes[number].Variant != variant)
             number = _codes[number].Previous;
@@ -146,6 +168,7 @@ internal sealed class Scene
     {
         _blocks[row / BlockRows] ??= new EntityFrame[SnapshotLimits.TicksKept * BlockRows];
         _entities[row].HasHistory = true;
+        _entities[row].RestBits = 0;
         for (var tick = 0u; tick < SnapshotLimits.TicksKept; tick++)
             Frame(row, tick) = _frames[row];
     }
@@ -170,6 +193,12 @@ internal sealed class Scene
             EntityCode.WriteChange(ref bits, entity.Kind, Before(row, age), Before(row, variant < 0 ? 2 * age : age), Before(row, 0));
         _codes[_codesUsed] = new Code(_bytesUsed, entity.LastCode, (short)bits.Bits, (short)variant);
         _bytesUsed += bits.Finish();
+        if (age > 0 && !entity.HasHistory && _codes[_codesUsed] is { Bits: <= 8 * RestBytesMax } code)
+        {
+            _bytes.AsSpan(code.Offset, RestBytesMax).CopyTo(_restCodes.AsSpan(row * RestBytesMax));
+            entity.RestBits = (byte)code.Bits;
+        }
+
         return entity.LastCode = _codesUsed;
     }
 

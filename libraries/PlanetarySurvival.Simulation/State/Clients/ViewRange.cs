@@ -19,28 +19,23 @@ internal readonly record struct ViewRange(long NearSteps, long FarSteps)
     private static readonly ViewRange Full = new(0, Urgency.ViewSteps);
 
     /// <summary>The ranges of players and structures, and of item drops, which get the slots that those leave.</summary>
-    public static (ViewRange Solids, ViewRange Drops) Of(Scene scene, in Viewer viewer)
+    public static (ViewRange Solids, ViewRange Drops) Of(Scene scene, ReadOnlySpan<ushort> around, in Viewer viewer)
     {
         var entities = scene.Entities;
-        if (entities.Length <= SnapshotLimits.SlotsMax)
+        if (around.Length <= SnapshotLimits.SlotsMax)
             return (Full, Full);
 
         // Histograms by distance. The viewer's own avatar is in them, but takes no slot.
         Span<ushort> solids = stackalloc ushort[Rings];
         Span<ushort> drops = stackalloc ushort[Rings];
         var (solidCount, dropCount) = (-1, 0);
-        foreach (ref readonly var entity in entities)
+        foreach (var row in around)
         {
-            if (!viewer.Sees(entity.Place, Urgency.ForgetSteps) || !entity.IsPresent || (entity.NeedsGame && !viewer.KnowsGame))
-                continue;
-
+            ref readonly var entity = ref entities[row];
             var ring = (int)(viewer.To(entity.Place).Length() * (GridPlace.StepsPerMetre / RingSteps));
             (entity.IsDrop ? drops : solids)[ring]++;
             (entity.IsDrop ? ref dropCount : ref solidCount)++;
         }
-
-        if (solidCount + dropCount < SnapshotLimits.SlotsMax)
-            return (Full, Full);
 
         // Those that are no longer in view, but not yet forgotten, give way.
         foreach (var count in solids[(int)(Urgency.ViewSteps / RingSteps)..])
