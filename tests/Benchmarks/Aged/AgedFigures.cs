@@ -3,6 +3,7 @@ using System.Globalization;
 using Microsoft.Extensions.Logging.Abstractions;
 using Npgsql;
 using PlanetarySurvival.Benchmarks.Server;
+using PlanetarySurvival.Bots.Reports;
 using PlanetarySurvival.Client;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
@@ -59,32 +60,40 @@ internal static class AgedFigures
 
         // Regions are split, rest for a minute, and are then balanced.
         await UntilCalmAsync(mesh, seconds: 140);
-        var allRegions = new List<TimeSpan>();
         var figures = new OrderedDictionary<string, double>
         {
             ["polls"] = polls,
             ["login"] = await MedianAsync(Logins, round => Task.Run(() => LogIn(gateway, AgedWorld.NameOf(round + 1)))),
             ["tick"] = await MedianAsync(31, _ => TickAsync(mesh)),
-            ["failover"] = await MedianAsync(Kills, async _ =>
-            {
-                await UntilCalmAsync(mesh, seconds: 5);
-                var failover = await servers.KillBusierAsync(Bots);
-                Console.WriteLine($"The players went on after {failover.Players.TotalMilliseconds:0} ms.");
-                allRegions.Add(failover.Regions);
-                return failover.Players;
-            }),
-            [AllRegions] = Median(allRegions),
         };
+
+        var kills = new List<(DateTimeOffset At, TimeSpan Regions)>();
+        while (kills.Count < Kills)
+        {
+            await UntilCalmAsync(mesh, seconds: 5);
+            kills.Add(await servers.KillBusierAsync(Bots));
+        }
 
         await ArriveAsync(database, gateway, world.BusiestPlace);
         await using var size = database.CreateCommand(
             "SELECT (SELECT count(*) FROM player_mail) || ' grants, ' || (SELECT count(*) FROM region_lumps) || ' entities'");
         Console.WriteLine($"{days:0} days, {await size.ExecuteScalarAsync()}: a newcomer has dropped, built and killed a crawler.");
         crowd.End();
-        var inputs = (await crowd.ReportAsync()).Inputs;
+        var report = await crowd.ReportAsync();
+        if (report.Inputs.Lost + report.Inputs.SafeBroken > 0)
+            throw new InvalidOperationException("Acknowledged inputs were lost.");
 
-        return inputs.Lost + inputs.SafeBroken == 0 ? figures : throw new InvalidOperationException("Acknowledged inputs were lost.");
+        var pauses = kills.ConvertAll(kill => LongestPause(report, kill.At, kill.Regions));
+        Console.WriteLine($"The longest pause of each failover: {string.Join(", ", pauses.Select(one => (int)one.TotalMilliseconds))} ms.");
+        figures["failover"] = Median(pauses);
+        figures[AllRegions] = Median(kills.ConvertAll(kill => kill.Regions));
+        return figures;
     }
+
+    /// <summary>Of any player, among the gaps between applied inputs that overlap a failover.</summary>
+    private static TimeSpan LongestPause(CrowdReport report, DateTimeOffset from, TimeSpan length) => TimeSpan.FromMilliseconds(
+        report.LongestGaps.Where(gap => gap.From < from + length && gap.From.AddMilliseconds(gap.Milliseconds) > from)
+            .Max(gap => gap.Milliseconds));
 
     private static async Task UntilCalmAsync(RunningMesh mesh, int seconds)
     {

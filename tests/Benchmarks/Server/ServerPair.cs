@@ -11,6 +11,9 @@ internal sealed class ServerPair(RunningMesh mesh)
 
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
 
+    /// <summary>A server renews its status no more often, and each request takes CPU time from the failover.</summary>
+    private static readonly TimeSpan PollEvery = TimeSpan.FromMilliseconds(100);
+
     /// <summary>Restarts both. An orderly stop leaves no journal, so the regions open from the database.</summary>
     public Task ReopenAsync() =>
         Task.WhenAll(Names.Select(server => mesh.UntilReplacedAsync(server, mesh.Signal(server, "TERM"), Patience)));
@@ -18,8 +21,8 @@ internal sealed class ServerPair(RunningMesh mesh)
     /// <summary>Kills the server with more players and waits until it is back.</summary>
     /// <param name="players">How many there are.</param>
     /// <param name="inspect">Called with the survivor's name once it has all regions.</param>
-    /// <returns>How soon all players were connected to the other and simulated by it, and how soon all regions were.</returns>
-    public async Task<(TimeSpan Players, TimeSpan Regions)> KillBusierAsync(int players, Func<string, Task>? inspect = null)
+    /// <returns>When it was killed, and how soon the other simulated all regions.</returns>
+    public async Task<(DateTimeOffset At, TimeSpan Regions)> KillBusierAsync(int players, Func<string, Task>? inspect = null)
     {
         var map = await MeshMap.UntilAsync(MeshMap.Coordinators(mesh.App, 3), map => map.IsSettled, Patience);
         using var first = mesh.App.CreateHttpClient(Names[0], "http");
@@ -28,22 +31,19 @@ internal sealed class ServerPair(RunningMesh mesh)
         using var status = mesh.App.CreateHttpClient(survivor, "http");
         await ActingAsync(status);
 
-        var since = Stopwatch.StartNew();
+        var (at, since) = (DateTimeOffset.UtcNow, Stopwatch.StartNew());
         var process = mesh.Signal(victim, "KILL");
-        TimeSpan? playing = null;
-        TimeSpan? simulated = null;
-        while (playing is null || simulated is null)
+        do
         {
-            await Task.Delay(since.Elapsed < Patience ? 20 : throw new TimeoutException($"{survivor} does not take over everything."));
-            var acting = await ActingAsync(status);
-            playing ??= PlayersIn(acting) >= players ? since.Elapsed : null;
-            simulated ??= acting.Length >= map.Regions.Count ? since.Elapsed : null;
+            await Task.Delay(since.Elapsed < Patience ? PollEvery : throw new TimeoutException($"{survivor} does not open all regions."));
         }
+        while ((await ActingAsync(status)).Length < map.Regions.Count);
 
+        var regions = since.Elapsed;
         await (inspect?.Invoke(survivor) ?? Task.CompletedTask);
         await mesh.UntilReplacedAsync(victim, process, Patience);
         await mesh.App.ResourceNotifications.WaitForResourceHealthyAsync(victim).WaitAsync(Patience);
-        return (playing.Value, simulated.Value);
+        return (at, regions);
     }
 
     private static int PlayersIn(JsonElement[] regions) => regions.Sum(region => region.GetProperty("players").GetInt32());
