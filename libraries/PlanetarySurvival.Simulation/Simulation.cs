@@ -71,6 +71,7 @@ public sealed class Simulation
     private readonly DirectivePoll _directives;
     private readonly StatusBoard _board;
     private readonly IsolationStage _isolation;
+    private readonly IdleRegions _idleRegions;
     private readonly Action[] _stages;
     private long _physicsBegan;
     private volatile StopPhase _stopPhase;
@@ -88,6 +89,7 @@ public sealed class Simulation
         _ghosts = new GhostExchange(_world);
         _world.Left += _ghosts.Keep;
         var vicinity = new Vicinity(_world, _ghosts);
+        _idleRegions = new IdleRegions(_world, vicinity);
         _entityLists = new EntityLists(_world);
         _entities = new EntityCopies(_world, _entityLists, vicinity);
         _snapshots = new SnapshotStage(_world, _ghosts, _entities, vicinity);
@@ -136,7 +138,7 @@ public sealed class Simulation
         _board = new StatusBoard(_world, _sessions, _backups, _handOver, _handOvers, _migrationTarget, relay, _transferLinks);
         _stages =
         [
-            _isolation.Step, _loading.Step, _structures.Step, BeginRegions, _paging.Step, _access.Step,
+            _idleRegions.SelectDue, _isolation.Step, _loading.Step, _structures.Step, BeginRegions, _paging.Step, _access.Step,
             new Absences(_world, _game).Step, _idleSeats.Step, entrances.Step, _teleports.Step,
             ApplyInputs, _bases.Step, _strays.Step, _piles.Step, MoveBodies, _game.Step, _errands.Step, _transfers.Step,
             _handOver.Step, _saves.Step, _checkpointRequests.Step, _database.Step, _directives.Step,
@@ -144,7 +146,8 @@ public sealed class Simulation
             // The log leaves before anything that acknowledges it, and a handover follows the last snapshots.
             _backups.Flush, NoteSafeStates, _transfers.SendDurableCloses, _ghosts.Step, _entityLists.Step,
             _entities.Step, _feeds.Step, _sessions.Step,
-            SendSnapshots, _ground.Step, _terrain.Step, _migrationTarget.Step, _migrationSource.Step, FollowMap, _board.Step,
+            SendSnapshots, _ground.Step, _terrain.Step, _migrationTarget.Step, _migrationSource.Step,
+            _idleRegions.FindIdle, FollowMap, _board.Step,
         ];
     }
 
@@ -242,6 +245,7 @@ public sealed class Simulation
             return;
 
         _world.SetPeer(peer, link);
+        _idleRegions.WakeAll();
         _backups.PeerUp(peer);
         _feeds.PeerUp(peer);
         _ghosts.PeerUp();
@@ -278,6 +282,7 @@ public sealed class Simulation
                 break;
             case PeerFrameKind.Stopped:
                 _backups.PeerStopped(peer, peerIncarnation);
+                _idleRegions.WakeAll();
                 break;
             case PeerFrameKind.CheckpointWanted:
                 _checkpointRequests.OnFrame(frame);
@@ -398,6 +403,7 @@ public sealed class Simulation
     public void JournalBegun()
     {
         _world.UsesJournal = _world.HasJournal = true;
+        _idleRegions.WakeAll();
         foreach (var region in _world.Regions)
             region.Log.WriteAll();
     }
@@ -406,6 +412,7 @@ public sealed class Simulation
     public void JournalFailed()
     {
         (_world.UsesJournal, _world.HasJournal) = (true, false);
+        _idleRegions.WakeAll();
         foreach (var region in _world.Regions)
             region.Log.StopJournal();
     }
@@ -460,7 +467,7 @@ public sealed class Simulation
 
     private void BeginRegions()
     {
-        foreach (var region in _world.Regions)
+        foreach (var region in _world.DueRegions)
             region.BeginTick(_world.Now);
         if (_world.Tick - _world.ArrivalTick > ArrivalTicks)
             return;
@@ -472,7 +479,7 @@ public sealed class Simulation
     private void ApplyInputs()
     {
         _physicsBegan = Stopwatch?.Invoke() ?? 0;
-        foreach (var region in _world.Regions)
+        foreach (var region in _world.DueRegions)
         {
             if (region.IsAuthoritative)
                 _inputs.Step(region);
@@ -493,6 +500,7 @@ public sealed class Simulation
             return;
 
         _assignment.Apply(_handOvers.Map());
+        _idleRegions.WakeAll();
         _migrationTarget.FollowMap();
         _backups.FollowMap();
         _transfers.ForgetReplacedSources();
@@ -507,7 +515,7 @@ public sealed class Simulation
 
     private void NoteSafeStates()
     {
-        foreach (var region in _world.Regions)
+        foreach (var region in _world.DueRegions)
         {
             var safe = region.Durability.DurableNumber;
             Invariant.AtMost(safe, region.Log.Number, "only entries that were logged are durable");

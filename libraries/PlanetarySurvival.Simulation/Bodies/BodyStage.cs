@@ -13,7 +13,7 @@ internal sealed class BodyStage(ServerWorld world)
 
     public void Step()
     {
-        foreach (var region in world.Regions)
+        foreach (var region in world.DueRegions)
         {
             if (!region.IsAuthoritative || region.Entities.FreeCount == 0 || region.Entities.IsAwakeNear(region.Paging.PagedOut))
                 continue;

@@ -35,7 +35,7 @@ internal sealed class DropPiles(ServerWorld world)
             return;
 
         _attempt++;
-        foreach (var region in world.Regions)
+        foreach (var region in world.DueRegions)
         {
             if (!region.IsAuthoritative || region.Players.Count == 0 || region.Entities.FreeCount <= RegionEntities.CountMax / 2)
                 continue;

@@ -47,7 +47,7 @@ internal sealed class EntityLists(ServerWorld world)
         if (world.Tick % TicksPerBatch != 0)
             return;
 
-        foreach (var region in world.Regions)
+        foreach (var region in world.DueRegions)
         {
             foreach (var border in region.Borders)
             {

@@ -67,7 +67,7 @@ internal sealed class GhostExchange(ServerWorld world)
         if (world.Tick % TicksPerBatch != 0)
             return;
 
-        foreach (var region in world.Regions)
+        foreach (var region in world.DueRegions)
         {
             if (!region.IsAuthoritative || region.Players.Count == 0)
                 continue;

@@ -16,7 +16,7 @@ internal sealed class CheckpointRequests(ServerWorld world, SaveSchedule saves)
 
     public void Step()
     {
-        foreach (var region in world.Regions)
+        foreach (var region in world.DueRegions)
         {
             if (!region.Dependencies.MustAsk)
                 continue;

@@ -21,7 +21,7 @@ internal sealed class IsolationStage(ServerWorld world, ClientSessions sessions,
     public void Step()
     {
         var areReplicated = default(bool?);
-        foreach (var region in world.Regions)
+        foreach (var region in world.DueRegions)
         {
             if (region is { Lifecycle.ProbationTicks: > 0, Lease.WasGranted: true })
                 region.Lifecycle.ProbationTicks = (areReplicated ??= AreAllReplicated()) ? 0 : region.Lifecycle.ProbationTicks - 1;

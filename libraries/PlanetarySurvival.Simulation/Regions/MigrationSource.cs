@@ -34,7 +34,7 @@ internal sealed class MigrationSource(ServerWorld world, BackupProtocol replicat
     /// <summary>After the tick's snapshots, which would otherwise be lost.</summary>
     public void Step()
     {
-        foreach (var region in world.Regions)
+        foreach (var region in world.DueRegions)
         {
             if (region.IsAuthoritative && Applies(region, world) && IsTargetReady(region) && region.Log.IsReplicaFollowing &&
                 RegionHandOver.MayMove(region, world) && !RegionHandOver.IsReplicaBeingNamed(region) &&

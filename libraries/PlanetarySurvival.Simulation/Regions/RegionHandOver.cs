@@ -22,7 +22,7 @@ internal sealed class RegionHandOver(ServerWorld world, SaveSchedule saves)
 
     public void Step()
     {
-        foreach (var region in world.Regions)
+        foreach (var region in world.DueRegions)
         {
             if (region.Lease.HasEnded)
                 continue;

@@ -58,7 +58,7 @@ internal sealed class RegionLoading(ServerWorld world, TerrainPaging paging)
     /// <param name="bytesLeft">Terrain edits that may be taken in.</param>
     public void Step(int bytesLeft)
     {
-        foreach (var region in world.Regions)
+        foreach (var region in world.DueRegions)
         {
             if (region is { IsAuthoritative: true, Lifecycle.PreviousOwner: { } former })
                 TellTakenOver(region, former);

@@ -44,10 +44,10 @@ internal sealed class SaveSchedule(ServerWorld world)
     public void Step()
     {
         // All regions share the disk. If each waited its own second, a player who crosses several would wait for all of them in turn.
-        if (!world.Regions.Exists(AwaitsJournal))
+        if (!world.DueRegions.Exists(AwaitsJournal))
             _diskAnsweredTick = world.Tick;
         var isDiskStalled = world.Tick - _diskAnsweredTick > JournalWaitTicksMax;
-        foreach (var region in world.Regions)
+        foreach (var region in world.DueRegions)
         {
             // An unconfirmed handover may yet be undone, so nothing of it becomes durable (rule L8).
             if (region.Lease.HasEnded || region.View.IsProvisional)

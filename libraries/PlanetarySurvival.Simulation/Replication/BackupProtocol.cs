@@ -202,7 +202,7 @@ internal sealed class BackupProtocol(ServerWorld world)
     /// <summary>Writes the states of players that changed, and hands the tick's entries out.</summary>
     public void Flush()
     {
-        foreach (var region in world.Regions)
+        foreach (var region in world.DueRegions)
         {
             if (region.IsAuthoritative && world.Tick % TicksPerState == 0)
                 LogStates(region);

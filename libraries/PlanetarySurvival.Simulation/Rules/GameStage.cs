@@ -32,7 +32,7 @@ internal sealed class GameStage(ServerWorld world, Surroundings surroundings, Me
         _wakefulness.Step(game);
         RunPlayerSystems(game);
         RunEntitySystems(game);
-        foreach (var region in world.Regions)
+        foreach (var region in world.DueRegions)
         {
             if (!region.IsAuthoritative)
                 continue;
@@ -105,7 +105,7 @@ internal sealed class GameStage(ServerWorld world, Surroundings surroundings, Me
         _due.Clear();
         foreach (var (region, id, type) in _wakefulness.Bodies)
             ListDue(region, id, type);
-        foreach (var region in world.Regions)
+        foreach (var region in world.DueRegions)
         {
             foreach (var entity in region.Entities.Game.Awake)
                 ListDue(region, entity.Record.Body.Id, entity.Type ??= entity.Record.TypeIn(game));

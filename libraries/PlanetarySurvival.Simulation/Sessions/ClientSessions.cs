@@ -244,7 +244,7 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
         var ticks = world.Now * ProtocolLimits.TickRate / 1_000_000;
         var packets = (int)Math.Clamp((ticks - _ticksByClock) * PacketsPerTick, 0, Client.PacketsMax);
         _ticksByClock = ticks;
-        foreach (var region in world.Regions)
+        foreach (var region in world.DueRegions)
         {
             foreach (var player in region.Players)
             {

@@ -28,7 +28,7 @@ internal sealed class SnapshotStage(ServerWorld world, GhostExchange ghosts, Ent
         if (hasClients)
             Collect();
         _scene.End();
-        foreach (var region in world.Regions)
+        foreach (var region in world.DueRegions)
         {
             if (!region.IsAuthoritative)
                 continue;
@@ -44,7 +44,7 @@ internal sealed class SnapshotStage(ServerWorld world, GhostExchange ghosts, Ent
     private void Collect()
     {
         vicinity.Update();
-        foreach (var region in world.Regions)
+        foreach (var region in world.DueRegions)
         {
             if (!region.IsAuthoritative)
                 continue;
@@ -83,7 +83,7 @@ internal sealed class SnapshotStage(ServerWorld world, GhostExchange ghosts, Ent
                 near.Resting = Show(near.Copy.Entity, isCopy: true);
         }
 
-        foreach (var region in world.Regions)
+        foreach (var region in world.DueRegions)
         {
             if (region.IsAuthoritative)
                 ShowFrozen(region.Entities);

@@ -20,6 +20,7 @@ internal sealed class ServerWorld(string server, Guid incarnation, VoxelField fi
     private readonly SpaceEpochs _knownEpochs = new();
     private readonly Dictionary<RegionId, OwnedRegion> _regionsById = [];
     private OwnedRegions? _regions;
+    private OwnedRegions? _dueRegions;
 
     public string Server { get; } = server;
 
@@ -85,6 +86,9 @@ internal sealed class ServerWorld(string server, Guid incarnation, VoxelField fi
 
     /// <summary>Regions that the map gives to this process, whether or not a lease stands.</summary>
     public OwnedRegions Regions => _regions ??= new(Trail);
+
+    /// <summary>Those that run in this tick. Most ticks leave out the idle ones, which have no players.</summary>
+    public OwnedRegions DueRegions => _dueRegions ??= new(Trail);
 
     public TickTrail Trail { get; } = new();
 
@@ -183,12 +187,14 @@ internal sealed class ServerWorld(string server, Guid incarnation, VoxelField fi
     {
         _regionsById.Add(region.Id, region);
         Regions.Add(region);
+        DueRegions.Add(region);
     }
 
     public void RemoveRegion(OwnedRegion region)
     {
         _regionsById.Remove(region.Id);
         Regions.Remove(region);
+        DueRegions.Remove(region);
     }
 
     /// <summary>A link has come up, or has ended if <paramref name="peer"/> is null.</summary>

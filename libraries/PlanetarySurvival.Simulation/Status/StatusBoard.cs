@@ -129,7 +129,7 @@ internal sealed class StatusBoard(
     // One that was given up stays until a map says what came of it: its parts may be ours again.
     private bool ExpectsRegion() =>
         backups.ExpectsPromotion || handOvers.ConcernUs || migrations.AwaitsLease ||
-        world.Regions.Exists(region => region.Lease.HasEnded || !region.Lease.WasGranted);
+        world.DueRegions.Exists(region => region.Lease.HasEnded || !region.Lease.WasGranted);
 
     // What takes the place of regions that were given up to be divided or united.
     private IEnumerable<RegionId> Reshaped()

@@ -66,7 +66,7 @@ internal sealed class KnownStructures(ServerWorld world, EntityCopies copies)
         if (!TryFollowRegions())
             NoteAll();
 
-        foreach (var region in world.Regions)
+        foreach (var region in world.DueRegions)
         {
             foreach (var id in region.Entities.ChangedStructures)
             {
@@ -203,6 +203,9 @@ internal sealed class KnownStructures(ServerWorld world, EntityCopies copies)
         CollectionsMarshal.SetCount(_regions, world.Regions.Count);
         for (var i = 0; i < _regions.Count; i++)
         {
+            if (i < known && world.Regions[i].IdleAtNumber is not null)
+                continue;
+
             var own = world.Regions[i].Entities;
             var region = (own, IsLoading: own.StructureCount > 0 && !world.Regions[i].Lifecycle.IsLoaded);
             follows &= i >= known || _regions[i] == region;

@@ -64,7 +64,7 @@ internal sealed class GroundStage(ServerWorld world, GroundCopies copies, Ground
 
     public void Step()
     {
-        foreach (var region in world.Regions)
+        foreach (var region in world.DueRegions)
         {
             foreach (var player in region.Players)
             {

@@ -60,7 +60,7 @@ internal sealed class TerrainPaging(ServerWorld world, GroundCopies copies, Grou
             _oldPeerUntilTick = world.Tick + OldPeerTicks;
 
         var (bytesLeft, pagedOut, isDatabaseSlow) = (BytesPerTick, 0, false);
-        foreach (var region in world.Regions)
+        foreach (var region in world.Tick % TicksPerRound == 0 ? world.Regions : world.DueRegions)
         {
             while (bytesLeft > 0 && region.IsAuthoritative && region.Paging.Arrived.TryDequeue(out var row))
                 bytesLeft -= BytesPerChunk + PageIn(region, row);

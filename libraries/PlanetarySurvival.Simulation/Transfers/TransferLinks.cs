@@ -20,7 +20,7 @@ internal sealed class TransferLinks(ServerWorld world, TransferRelay relay)
     /// <summary>Adds the servers that links are needed to, and asks those that have none.</summary>
     public void Collect(HashSet<string> peers)
     {
-        foreach (var region in world.Regions)
+        foreach (var region in world.DueRegions)
         {
             foreach (var player in region.Players)
             {

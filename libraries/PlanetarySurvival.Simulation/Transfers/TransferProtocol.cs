@@ -45,7 +45,7 @@ internal sealed class TransferProtocol
 
     public void Step()
     {
-        foreach (var region in _world.Regions)
+        foreach (var region in _world.DueRegions)
         {
             if (!region.IsAuthoritative)
                 continue;

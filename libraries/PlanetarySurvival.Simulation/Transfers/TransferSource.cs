@@ -392,7 +392,7 @@ internal sealed class TransferSource(
     /// <summary>A close is durable before it is sent (rule T6).</summary>
     public void SendDurableCloses()
     {
-        foreach (var region in world.Regions)
+        foreach (var region in world.DueRegions)
         {
             while (region.IsAuthoritative && region.Transfers.Closing.TryPeek(out var closing) && closing.Number <= region.Durability.DurableNumber)
             {

@@ -102,6 +102,10 @@ internal sealed class RegionLog
     /// <summary>Whether entries wait for the next flush.</summary>
     public bool HasUnsent => _pendingCount > 0;
 
+    /// <summary>Whether replica and journal, as far as they exist, have confirmed all entries.</summary>
+    public bool IsDelivered => !HasUnsent && (Replica is null || (IsReplicaFollowing && Acknowledged >= Number)) &&
+        (!IsJournaled || (_journal == JournalState.Following && Journaled >= Number));
+
     private ulong ResetNumber { get; set; }
 
     /// <summary>The region that a replica frame names; none if it is malformed.</summary>

@@ -1,0 +1,71 @@
+using System.Runtime.InteropServices;
+using PlanetarySurvival.Simulation.Borders;
+using PlanetarySurvival.Simulation.State;
+
+namespace PlanetarySurvival.Simulation.Regions;
+
+/// <summary>
+/// Chooses <see cref="ServerWorld.DueRegions"/>. A region is idle while no player is near it and nothing is under way in it. It then runs
+/// only six times a second, until it logs an entry.
+/// </summary>
+internal sealed class IdleRegions(ServerWorld world, Vicinity vicinity)
+{
+    /// <summary>Periodic work in an idle region needs a period that divides this or is a multiple of it.</summary>
+    public const uint TicksPerRound = 15;
+
+    private uint _vicinityVersion;
+
+    /// <summary>The map, a link or the journal has changed, so that any region may have work.</summary>
+    public void WakeAll() => world.Regions.ForEach(static region => region.IdleAtNumber = null);
+
+    /// <summary>The first stage of a tick.</summary>
+    public void SelectDue()
+    {
+        var areAllDue = world.Tick % TicksPerRound == 0 || world.StopPhase != StopPhase.Running;
+        var haveMoved = _vicinityVersion != vicinity.Version;
+        _vicinityVersion = vicinity.Version;
+        world.DueRegions.Clear();
+        foreach (var region in CollectionsMarshal.AsSpan(world.Regions))
+        {
+            if (region.IdleAtNumber != region.Log.Number || world.Now >= region.Lease.Deadline.Microseconds ||
+                (haveMoved && vicinity.Touches(region.Id)))
+                region.IdleAtNumber = null;
+            if (areAllDue || region.IdleAtNumber is null)
+                world.DueRegions.Add(region);
+        }
+    }
+
+    /// <summary>After the stages that change regions.</summary>
+    public void FindIdle()
+    {
+        if (world.Tick % TicksPerRound != 0)
+            return;
+
+        vicinity.Update();
+        foreach (var region in world.Regions)
+        {
+            var isIdle = IsAtRest(region) && IsSettled(region) && (region.IdleAtNumber is not null || !vicinity.Touches(region.Id));
+            region.IdleAtNumber = isIdle ? region.Log.Number : null;
+        }
+    }
+
+    private static bool IsAtRest(OwnedRegion region) => region is
+    {
+        Players.Count: 0,
+        Entities: { IsAtRest: true, Game: { AwakeCount: 0, Messages.Length: 0 } },
+        Transfers: { Outgoing.Count: 0, Outcomes.Count: 0, Closing.Count: 0, QueuedDrops.Count: 0 },
+        Paging.IsIdle: true,
+    };
+
+    private static bool IsSettled(OwnedRegion region) => region is
+    {
+        IsAuthoritative: true,
+        View: { Moving: false, Dividing: false, Uniting: false, IsProvisional: false },
+        Lifecycle.ProbationTicks: 0,
+        ReplicaChange: null,
+        Durability: { PendingSave: null, SaveInFlight: null, AreJournalsUnsaved: false, IsDatabaseSlow: false },
+        Dependencies.IsAwaited: false,
+        Unsaved.Any: false,
+        Log.IsDelivered: true,
+    };
+}
