@@ -12,6 +12,7 @@ internal sealed class Surroundings(ServerWorld world, GhostExchange ghosts, Enti
 {
     private readonly List<Entity> _players = [];
     private readonly List<(Entity Entity, EntityType Type)> _entities = [];
+    private readonly HashSet<RegionId> _listed = [];
     private uint _playersTick;
     private uint _entitiesTick;
     private EntityComponents _found;
@@ -27,15 +28,21 @@ internal sealed class Surroundings(ServerWorld world, GhostExchange ghosts, Enti
         }
     }
 
-    /// <summary>The awake entities that have a type in the game, as of this tick's first call.</summary>
-    public List<(Entity Entity, EntityType Type)> Entities
+    /// <summary>
+    /// The awake entities that have a type in the game: all that a handler at this place can reach, and some more. Each region is listed
+    /// when a tick first needs it.
+    /// </summary>
+    public List<(Entity Entity, EntityType Type)> EntitiesAround(WorldPosition place)
     {
-        get
+        if (_entitiesTick != world.Tick)
+            BeginEntities();
+        foreach (var region in world.Regions)
         {
-            if (_entitiesTick != world.Tick)
-                ListEntities();
-            return _entities;
+            if (region.Id.DistanceMetres(place) <= GameContext.RangeMetresMax + BodyWorld.MarginMetres && _listed.Add(region.Id))
+                List(region.Entities);
         }
+
+        return _entities;
     }
 
     public static Entity Of(PlayerId player, WorldPosition place) => new() { Id = player, Place = place, IsUpright = true };
@@ -94,18 +101,19 @@ internal sealed class Surroundings(ServerWorld world, GhostExchange ghosts, Enti
         }
     }
 
-    private void ListEntities()
+    private void BeginEntities()
     {
         _entitiesTick = world.Tick;
         _entities.Clear();
-        foreach (var region in world.Regions)
-        {
-            for (var row = 0; row < region.Entities.VisibleCount; row++)
-                List(region.Entities[row]);
-        }
-
+        _listed.Clear();
         foreach (var copy in copies.Copies)
             List(copy.Entity);
+    }
+
+    private void List(RegionEntities own)
+    {
+        for (var row = 0; row < own.VisibleCount; row++)
+            List(own[row]);
     }
 
     private void List(in EntityRecord entity)

@@ -128,7 +128,7 @@ internal sealed partial class Transaction
                 Insert(player, metres, ref count);
         }
 
-        foreach (var (entity, type) in surroundings.Entities)
+        foreach (var (entity, type) in surroundings.EntitiesAround(_self.Place))
         {
             if (type.Has(component))
                 Insert(entity, metres, ref count);

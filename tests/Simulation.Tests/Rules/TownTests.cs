@@ -3,6 +3,7 @@ using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
 using PlanetarySurvival.Samples;
 using PlanetarySurvival.Simulation.Borders;
+using PlanetarySurvival.Simulation.Rules;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Simulation.Structures;
 using PlanetarySurvival.Simulation.Tests.Scenarios;
@@ -138,6 +139,19 @@ public sealed class TownTests
         }
 
         Assert.Equal(granting, access.Owners);
+    }
+
+    [Fact]
+    public void A_search_for_entities_reads_only_the_regions_around_it()
+    {
+        var door = LockedHabitat.Built(1, "door", GameRig.Beside(1, 500), owner: 1);
+        var world = new GameRig(GameDefinition.Of<Survival>(), [door]).Owner.World;
+        var ghosts = new GhostExchange(world);
+        var surroundings = new Surroundings(world, ghosts, new EntityCopies(world, new EntityLists(world), new Vicinity(world, ghosts)));
+
+        Assert.Empty(surroundings.EntitiesAround(GameRig.Beside(-600, 500)));
+        Assert.Single(surroundings.EntitiesAround(GameRig.Beside(-78, 500)));
+        Assert.Single(surroundings.EntitiesAround(door.Centre));
     }
 
     private static EntityRecord[] Town(int structures, double metres)
