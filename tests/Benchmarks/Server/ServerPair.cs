@@ -31,7 +31,8 @@ internal sealed class ServerPair(RunningMesh mesh)
         using var status = mesh.App.CreateHttpClient(survivor, "http");
         await ActingAsync(status);
 
-        var (at, since) = (DateTimeOffset.UtcNow, Stopwatch.StartNew());
+        var at = DateTimeOffset.UtcNow;
+        var since = Stopwatch.StartNew();
         var process = mesh.Signal(victim, "KILL");
         do
         {

@@ -166,7 +166,8 @@ internal sealed class ClientView(int bytesPerSecondMax)
             if (!_schedule.TryAdd(out var slot))
                 return false;
 
-            _slots[slot] = new Slot { Row = row, Serial = scene.Entities[row].Serial, Ticks = 1, SentTick = scene.Tick - TicksMax, Bits = AppearBits };
+            var serial = scene.Entities[row].Serial;
+            _slots[slot] = new Slot { Row = row, Serial = serial, Ticks = 1, SentTick = scene.Tick - TicksMax, Bits = AppearBits };
             _slotOf[row] = (byte)(slot + 1);
         }
 
