@@ -42,6 +42,7 @@ public sealed class Simulation
     private readonly EntityLists _entityLists;
     private readonly EntityCopies _entities;
     private readonly KnownStructures _structures;
+    private readonly SceneCollector _scene;
     private readonly SnapshotStage _snapshots;
     private readonly SaveSchedule _saves;
     private readonly CheckpointRequests _checkpointRequests;
@@ -92,7 +93,8 @@ public sealed class Simulation
         _idleRegions = new IdleRegions(_world, vicinity);
         _entityLists = new EntityLists(_world);
         _entities = new EntityCopies(_world, _entityLists, vicinity);
-        _snapshots = new SnapshotStage(_world, _ghosts, _entities, vicinity);
+        _scene = new SceneCollector(_world, _ghosts, _entities, vicinity);
+        _snapshots = new SnapshotStage(_world, _scene);
         _saves = new SaveSchedule(_world);
         _checkpointRequests = new CheckpointRequests(_world, _saves);
         _database = new DatabaseWatch(_world, _saves);
@@ -445,6 +447,9 @@ public sealed class Simulation
 
     /// <summary>All that this server has; for checks from outside.</summary>
     internal ServerWorld World => _world;
+
+    /// <summary>What clients were shown in the last tick, and the neighbours' entities; for checks from outside.</summary>
+    internal (Scene Scene, EntityCopies Copies) Shown => (_scene.Scene, _entities);
 
     /// <summary>Lets a test evict chunks at any moment.</summary>
     internal TerrainPaging Paging => _paging;

@@ -32,21 +32,36 @@ internal sealed class EntityCopies(ServerWorld world, EntityLists lists, Vicinit
     /// <summary>The structures that came, went, or became passable or solid. The reader clears it.</summary>
     public List<BodyId> ChangedStructures { get; } = [];
 
+    /// <summary>The <see cref="Scene"/> keeps so many of the first copies in <see cref="InVicinity"/>.</summary>
+    public int KeptCount { get; set; }
+
+    /// <summary>Whether the scene may keep a copy that has changed or gone. The reader resets it.</summary>
+    public bool IsSceneOutdated { get; set; }
+
     /// <summary>Finds the copy of an entity.</summary>
     public bool TryGet(BodyId id, [NotNullWhen(true)] out EntityCopy? copy) => _copies.TryGetValue(id, out copy);
 
     /// <summary>The copies that a client may see, and some more. The caller notes where each is shown, until it changes.</summary>
-    public Span<(EntityCopy Copy, SceneRow Resting)> InVicinity()
-    {
-        if (_vicinityVersion != vicinity.Version)
-        {
-            _vicinityVersion = vicinity.Version;
-            _inVicinity.EnsureCapacity(_copies.Count);
-            foreach (var copy in _copies.Values)
-                SetInVicinity(copy, vicinity.Contains(copy.Place));
-        }
+    public Span<(EntityCopy Copy, SceneRow Resting)> InVicinity => CollectionsMarshal.AsSpan(_inVicinity);
 
-        return CollectionsMarshal.AsSpan(_inVicinity);
+    /// <summary>Moves a copy in <see cref="InVicinity"/> to the end of those that are kept.</summary>
+    public void NoteKept(int index)
+    {
+        (_inVicinity[index], _inVicinity[KeptCount]) = (_inVicinity[KeptCount], _inVicinity[index]);
+        _inVicinity[index].Copy.VicinityIndex = index;
+        _inVicinity[KeptCount].Copy.VicinityIndex = KeptCount;
+        KeptCount++;
+    }
+
+    public void FollowVicinity()
+    {
+        if (_vicinityVersion == vicinity.Version)
+            return;
+
+        _vicinityVersion = vicinity.Version;
+        _inVicinity.EnsureCapacity(_copies.Count);
+        foreach (var copy in _copies.Values)
+            SetInVicinity(copy, vicinity.Contains(copy.Place));
     }
 
     /// <summary>Whether the present owner of a region has sent all that is near.</summary>
@@ -156,6 +171,7 @@ internal sealed class EntityCopies(ServerWorld world, EntityLists lists, Vicinit
         }
         else if (!isInside && copy.VicinityIndex is { } index)
         {
+            IsSceneOutdated |= index < KeptCount;
             _inVicinity[index] = _inVicinity[^1];
             _inVicinity[index].Copy.VicinityIndex = index;
             _inVicinity.RemoveAt(_inVicinity.Count - 1);

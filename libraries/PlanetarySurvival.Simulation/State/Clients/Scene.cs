@@ -23,7 +23,7 @@ internal sealed class Scene
     private const uint SpeedTicks = 8;
     private const int RestBytesMax = 4;
 
-    private readonly Dictionary<(bool IsBody, ulong Id), int> _rows = [];
+    private readonly Dictionary<(bool IsBody, ulong Id), int> _rows = new(EntitiesMax);
     private readonly List<int> _free = [];
     private readonly SceneEntity[] _entities = new SceneEntity[EntitiesMax];
     private readonly EntityTraits[] _traits = new EntityTraits[EntitiesMax];
@@ -37,6 +37,7 @@ internal sealed class Scene
     private int _codesUsed;
     private int _bytesUsed;
     private int _rowsEnd;
+    private bool _keeps;
 
     /// <summary>The present tick.</summary>
     public uint Tick { get; private set; }
@@ -59,10 +60,14 @@ internal sealed class Scene
     public ref readonly EntityFrame Before(int row, int ticks) =>
         ref _entities[row].HasHistory ? ref Frame(row, Tick - (uint)ticks) : ref _frames[row];
 
-    /// <summary>Begins a tick. Then everything that is there is shown.</summary>
-    public void Begin(uint tick)
+    /// <summary>Begins a tick. Then everything that is there is shown, except what is kept if <paramref name="keeps"/> is set.</summary>
+    public void Begin(uint tick, bool keeps = false)
     {
+        foreach (ref readonly var code in _codes.AsSpan(1, _codesUsed))
+            _entities[code.Row].LastCode = 0;
+
         (Tick, _codesUsed, _bytesUsed) = (tick, 0, 0);
+        _keeps = keeps;
         _woken.Clear();
     }
 
@@ -84,7 +89,9 @@ internal sealed class Scene
             entity.ChangedTick = Tick;
         }
 
-        (entity.Place, entity.Tick, entity.LastCode) = (frame.Place, Tick, 0);
+        entity.Place = frame.Place;
+        entity.Tick = Tick;
+        entity.IsKept = false;
         entity.HasHistory &= Tick - entity.ChangedTick < SnapshotLimits.TicksKept;
         if (!entity.HasHistory)
             return row;
@@ -95,7 +102,9 @@ internal sealed class Scene
         return row;
     }
 
-    /// <summary>Shows an entity of the last tick unchanged. False if it has a history, which must be continued.</summary>
+    /// <summary>
+    /// Shows an entity of the last tick unchanged. False if it has a history, which must be continued. Once it is at rest, it is kept.
+    /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public bool TryKeep(SceneRow shown)
     {
@@ -104,9 +113,14 @@ internal sealed class Scene
             return false;
 
         entity.Tick = Tick;
-        entity.LastCode = 0;
+        entity.IsKept = entity.IsAtRest;
         return true;
     }
+
+    public bool IsKept(SceneRow shown) => _entities[shown.Row].Serial == shown.Serial && _entities[shown.Row].IsKept;
+
+    /// <summary>The entity is gone unless it is shown again.</summary>
+    public void Release(SceneRow shown) => _entities[shown.Row].IsKept &= _entities[shown.Row].Serial != shown.Serial;
 
     /// <summary>The rows that a client may have or get, and its own avatar's. They are valid until the next call.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
@@ -124,8 +138,8 @@ internal sealed class Scene
         return _around.AsSpan(0, count);
     }
 
-    /// <summary>Whether a body was shown in this tick.</summary>
-    public bool Shows(BodyId body) => _rows.TryGetValue((true, body.Value), out var row) && _entities[row].Tick == Tick;
+    /// <summary>Whether a body was shown in this tick, or is kept.</summary>
+    public bool Shows(BodyId body) => _rows.TryGetValue((true, body.Value), out var row) && Stays(_entities[row]);
 
     /// <summary>Ends the collection: what was not shown is gone.</summary>
     public void End()
@@ -133,10 +147,12 @@ internal sealed class Scene
         for (var row = 0; row < _rowsEnd; row++)
         {
             ref var entity = ref _entities[row];
-            if (entity.Tick == Tick || !entity.IsPresent)
+            if (Stays(entity) || !entity.IsPresent)
                 continue;
 
-            (GoneTick, entity.IsPresent) = (Tick, false);
+            GoneTick = Tick;
+            entity.IsPresent = false;
+            entity.IsKept = false;
             _rows.Remove(KeyOf(_traits[row]));
             _free.Add(row);
         }
@@ -163,6 +179,8 @@ internal sealed class Scene
     }
 
     private static (bool IsBody, ulong Id) KeyOf(in EntityTraits traits) => (traits.Kind != EntityKind.Avatar, traits.Id);
+
+    private bool Stays(in SceneEntity entity) => entity.Tick == Tick || (_keeps && entity.IsKept);
 
     private void BeginHistory(int row)
     {
@@ -191,7 +209,7 @@ internal sealed class Scene
             EntityCode.WriteWhole(ref bits, _traits[row], Before(row, 0));
         else
             EntityCode.WriteChange(ref bits, entity.Kind, Before(row, age), Before(row, variant < 0 ? 2 * age : age), Before(row, 0));
-        _codes[_codesUsed] = new Code(_bytesUsed, entity.LastCode, (short)bits.Bits, (short)variant);
+        _codes[_codesUsed] = new Code(row, _bytesUsed, entity.LastCode, (short)bits.Bits, (short)variant);
         _bytesUsed += bits.Finish();
         if (age > 0 && !entity.HasHistory && _codes[_codesUsed] is { Bits: <= 8 * RestBytesMax } code)
         {
@@ -230,9 +248,10 @@ internal sealed class Scene
         return true;
     }
 
+    /// <param name="Row">Of the entity.</param>
     /// <param name="Offset">Of its bytes.</param>
     /// <param name="Previous">The entity's previous encoding in this tick; 0 if there is none.</param>
     /// <param name="Bits">Its length.</param>
     /// <param name="Variant">The age of the baseline, negative if motion is extrapolated.</param>
-    private readonly record struct Code(int Offset, int Previous, short Bits, short Variant);
+    private readonly record struct Code(int Row, int Offset, int Previous, short Bits, short Variant);
 }

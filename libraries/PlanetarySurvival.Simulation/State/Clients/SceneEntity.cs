@@ -40,6 +40,9 @@ internal struct SceneEntity
     /// <summary>Whether it has changed within the ticks that are kept. Otherwise the scene holds only its present state.</summary>
     public bool HasHistory;
 
+    /// <summary>Whether it stays without being shown again; see <see cref="Scene.TryKeep"/>.</summary>
+    public bool IsKept;
+
     /// <summary>The length of the encoding that says it is unchanged; 0 if it has a history, or none was made yet.</summary>
     public byte RestBits;
 }

@@ -2,25 +2,50 @@ using System.Runtime.InteropServices;
 
 namespace PlanetarySurvival.Simulation.State;
 
-/// <summary>The bodies of a region that a client may see. Those at rest stay in the <see cref="Scene"/> without being read again.</summary>
+/// <summary>
+/// The free or the frozen bodies of a region that a client may see, by their index among those. The <see cref="Scene"/> keeps the ones at
+/// rest without their being read again.
+/// </summary>
 internal sealed class ShownBodies
 {
-    public List<(int Row, SceneRow Resting)> Free { get; } = [];
+    public List<(int Index, SceneRow Resting)> Bodies { get; } = [];
 
-    public List<(int Row, SceneRow Resting)> Frozen { get; } = [];
+    /// <summary>The scene keeps all that come before this.</summary>
+    public int KeptCount { get; set; }
 
-    /// <summary>What the lists were made for.</summary>
+    /// <summary>What the list was made for.</summary>
     public (uint Arrangement, uint Vicinity)? Versions { get; set; }
 
-    /// <summary>Has a frozen body read again, because its components may have changed.</summary>
-    public void Refresh(int row)
+    /// <summary>Whether the scene may keep a body that has changed. The reader resets it.</summary>
+    public bool IsOutdated { get; set; }
+
+    /// <summary>Moves a body to the end of those that are kept.</summary>
+    public void NoteKept(int position) => Swap(position, KeptCount++);
+
+    /// <summary>Takes the free bodies that are awake out of those that are kept.</summary>
+    public void FindWoken(RegionEntities own)
     {
-        foreach (ref var body in CollectionsMarshal.AsSpan(Frozen))
+        for (var position = KeptCount - 1; position >= 0; position--)
         {
-            if (body.Row == row)
-                body.Resting = default;
+            if (own.IsMoving(Bodies[position].Index))
+                Swap(position, --KeptCount);
         }
     }
+
+    /// <summary>Has a body read again, because its components may have changed.</summary>
+    public void Refresh(int index)
+    {
+        foreach (ref var body in CollectionsMarshal.AsSpan(Bodies))
+        {
+            if (body.Index != index)
+                continue;
+
+            body.Resting = default;
+            IsOutdated = true;
+        }
+    }
+
+    private void Swap(int one, int other) => (Bodies[one], Bodies[other]) = (Bodies[other], Bodies[one]);
 }
 
 /// <summary>An entity's row in the <see cref="Scene"/>, and its <see cref="SceneEntity.Serial"/>. The default matches nothing.</summary>

@@ -94,7 +94,12 @@ internal sealed class RegionEntities(RegionId region, RegionLog log, UnsavedPart
     /// <summary>Rises when a body comes, goes or changes its row, and six times a second while any moves.</summary>
     public uint Arrangement { get; private set; }
 
-    public ShownBodies Shown { get; } = new();
+    /// <summary>Rises when an entity enters or leaves <see cref="Frozen"/>.</summary>
+    public uint FrozenArrangement { get; private set; }
+
+    public ShownBodies ShownFree { get; } = new();
+
+    public ShownBodies ShownFrozen { get; } = new();
 
     /// <summary>The last arrangement in which all free bodies rested inside the region.</summary>
     public uint? ArrangementInside { get; set; }
@@ -122,6 +127,9 @@ internal sealed class RegionEntities(RegionId region, RegionLog log, UnsavedPart
 
     /// <inheritdoc cref="BodyWorld.NextNear"/>
     public int NextFreeNear(int row, WorldPosition place, double metres) => _world?.NextNear(row, place, metres) ?? -1;
+
+    /// <summary>An entity's index in <see cref="Frozen"/>, which saves copying the record; null if it is not there.</summary>
+    public int? FrozenRowOf(BodyId id) => _frozenRows.TryGetValue(id, out var row) ? row : null;
 
     public BodyId IslandOf(int row) => _world!.IslandOf(row);
 
@@ -207,6 +215,7 @@ internal sealed class RegionEntities(RegionId region, RegionLog log, UnsavedPart
         _free.EnsureCapacity(free);
         _frozen.EnsureCapacity(structures);
         _frozenRows.EnsureCapacity(structures);
+        ChangedStructures.EnsureCapacity(structures);
         if (free > CountMax / 32)
             _world ??= new BodyWorld(region, free > CountMax ? RestoredMax : free > CountMax / 8 ? CountMax : CountMax / 4);
     }
@@ -275,7 +284,7 @@ internal sealed class RegionEntities(RegionId region, RegionLog log, UnsavedPart
             if (_frozen[row].IsPassable != entity.IsPassable)
                 ChangedStructures.Add(id);
 
-            Shown.Refresh(FreeCount + row);
+            ShownFrozen.Refresh(row);
             _frozen[row] = entity;
         }
         else
@@ -443,6 +452,7 @@ internal sealed class RegionEntities(RegionId region, RegionLog log, UnsavedPart
             return false;
 
         var entity = _frozen[row];
+        FrozenArrangement++;
         CountOwned(entity.Owner, entity.Structure is not null, -1);
         if (entity.Structure is not null)
         {
@@ -462,6 +472,7 @@ internal sealed class RegionEntities(RegionId region, RegionLog log, UnsavedPart
     private void AddFrozen(in EntityRecord entity)
     {
         Arrangement++;
+        FrozenArrangement++;
         _frozenRows.Add(entity.Body.Id, _frozen.Count);
         _frozen.Add(entity);
         CountOwned(entity.Owner, entity.Structure is not null, 1);
@@ -469,8 +480,7 @@ internal sealed class RegionEntities(RegionId region, RegionLog log, UnsavedPart
 
     private void CountOwned(PlayerId owner, bool isStructure, int change)
     {
-        var count = _owned[(owner, isStructure)] = _owned.GetValueOrDefault((owner, isStructure)) + change;
-        if (count == 0)
+        if ((CollectionsMarshal.GetValueRefOrAddDefault(_owned, (owner, isStructure), out _) += change) == 0)
             _owned.Remove((owner, isStructure));
     }
 

@@ -1,0 +1,233 @@
+using System.Runtime.InteropServices;
+using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Snapshots;
+using PlanetarySurvival.Game;
+using PlanetarySurvival.Simulation.Borders;
+using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.World.Bodies;
+
+namespace PlanetarySurvival.Simulation.Snapshots;
+
+/// <summary>
+/// Fills the <see cref="Scene"/> with all that a client may see in this tick. Most ticks skip the bodies at rest, which the scene keeps.
+/// A tick visits them too if one of them may have changed or gone, or while a body is known from two regions.
+/// </summary>
+internal sealed class SceneCollector(ServerWorld world, GhostExchange ghosts, EntityCopies copies, Vicinity vicinity)
+{
+    private readonly byte[] _visible = new byte[ComponentBlock.PlayerBytesMax];
+
+    // The regions whose bodies the scene may keep.
+    private readonly List<RegionEntities> _sources = [];
+    private bool _isOutdated;
+    private bool _skipsKept;
+
+    public Scene Scene { get; } = new();
+
+    public SceneComponents Components => field ??= new();
+
+    public void Step(bool hasClients)
+    {
+        if (hasClients)
+            Select();
+
+        _skipsKept = hasClients && !_isOutdated;
+        _isOutdated = !hasClients;
+        Scene.Begin(world.Tick, _skipsKept);
+        if (hasClients)
+            Collect();
+
+        Scene.End();
+    }
+
+    private void Select()
+    {
+        vicinity.Update();
+        var count = 0;
+        foreach (var region in world.DueRegions)
+        {
+            if (!region.IsAuthoritative)
+                continue;
+
+            var own = region.Entities;
+            Select(region, own.ShownFree, own.Arrangement, first: 0, own.FreeCount);
+
+            // A frozen body can share its row with its copy from the region that it has gone to, which must then keep the row.
+            _isOutdated |= own.ShownFrozen.Versions?.Arrangement != own.FrozenArrangement;
+            Select(region, own.ShownFrozen, own.FrozenArrangement, own.FreeCount, own.Frozen.Length);
+            if (own.ShownFree.Bodies.Count + own.ShownFrozen.Bodies.Count > 0)
+                NoteSource(count++, own);
+        }
+
+        _isOutdated |= count < _sources.Count;
+        CollectionsMarshal.SetCount(_sources, count);
+        copies.FollowVicinity();
+        _isOutdated |= copies.IsSceneOutdated;
+        copies.IsSceneOutdated = false;
+    }
+
+    private void Select(OwnedRegion region, ShownBodies shown, uint arrangement, int first, int count)
+    {
+        _isOutdated |= shown.IsOutdated;
+        shown.IsOutdated = false;
+        if (shown.Versions == (arrangement, vicinity.Version))
+            return;
+
+        foreach (var (_, resting) in shown.Bodies)
+            Scene.Release(resting);
+
+        shown.Versions = (arrangement, vicinity.Version);
+        shown.KeptCount = 0;
+        shown.Bodies.Clear();
+        shown.Bodies.EnsureCapacity(count);
+        for (var index = vicinity.Touches(region.Id) ? 0 : count; index < count; index++)
+        {
+            if (vicinity.Contains(region.Entities.PlaceOf(first + index)) && !region.Entities.IsParcel(first + index))
+                shown.Bodies.Add((index, default));
+        }
+    }
+
+    private void NoteSource(int index, RegionEntities own)
+    {
+        if (index == _sources.Count)
+            _sources.Add(own);
+        else if (_sources[index] != own)
+            _sources[index] = own;
+        else
+            return;
+
+        _isOutdated = true;
+    }
+
+    private void Collect()
+    {
+        foreach (var region in world.DueRegions)
+        {
+            if (region.IsAuthoritative)
+                ShowMovable(region);
+        }
+
+        // An entity that changes its region is in both for a moment: it is shown where it moves.
+        ShowCopies();
+        foreach (var region in world.DueRegions)
+        {
+            if (region.IsAuthoritative)
+                ShowFrozen(region.Entities);
+        }
+
+        foreach (var ghost in ghosts.Ghosts)
+        {
+            if (!world.Hosts(ghost.Id))
+                Show(ghost.Id, ghost.Frame, ghosts.Components.Of(ghost.Id));
+        }
+    }
+
+    private void ShowMovable(OwnedRegion region)
+    {
+        foreach (var player in region.Players)
+        {
+            if (player is not { IsVisible: true, HasLeft: false })
+                continue;
+
+            var frame = new EntityFrame(GridPlace.Of(player.Place), EntityFrame.Yaw(player.Yaw), false, player.Pose);
+            Show(player.Id, frame, player.Game.Components);
+        }
+
+        var own = region.Entities;
+        if (!own.IsAtRest)
+            own.ShownFree.FindWoken(own);
+
+        Show(own, own.ShownFree, first: 0, isFrozen: false);
+        foreach (var entity in own.Game.Awake)
+        {
+            if (!entity.IsFrozen)
+                Show(entity.Record, isCopy: false);
+        }
+    }
+
+    private void ShowCopies()
+    {
+        var near = copies.InVicinity;
+        copies.KeptCount = _skipsKept ? copies.KeptCount : 0;
+        for (var i = copies.KeptCount; i < near.Length; i++)
+        {
+            if (!Scene.TryKeep(near[i].Resting))
+                near[i].Resting = Show(near[i].Copy.Entity, isCopy: true);
+            else if (Scene.IsKept(near[i].Resting))
+                copies.NoteKept(i);
+        }
+    }
+
+    private void ShowFrozen(RegionEntities own)
+    {
+        Show(own, own.ShownFrozen, own.FreeCount, isFrozen: true);
+        foreach (var entity in own.Game.Awake)
+        {
+            if (entity.IsFrozen)
+                Show(entity.Record, isCopy: true);
+        }
+    }
+
+    private void Show(RegionEntities own, ShownBodies shown, int first, bool isFrozen)
+    {
+        var bodies = CollectionsMarshal.AsSpan(shown.Bodies);
+        shown.KeptCount = _skipsKept ? shown.KeptCount : 0;
+        for (var i = shown.KeptCount; i < bodies.Length; i++)
+        {
+            ref var body = ref bodies[i];
+            var isMoving = !isFrozen && own.IsMoving(body.Index);
+            if (isMoving || !Scene.TryKeep(body.Resting))
+                body.Resting = Show(own[first + body.Index], isCopy: isFrozen) is var row && !isMoving ? row : default;
+            else if (Scene.IsKept(body.Resting))
+                shown.NoteKept(i);
+        }
+    }
+
+    private void Show(PlayerId player, in EntityFrame frame, ReadOnlySpan<byte> components)
+    {
+        if (Scene.Show(EntityTraits.Avatar(player), frame) is { } row && world.Game is { } game)
+            ShowComponents(game, row, components, isPassable: false);
+    }
+
+    // Returns the row in which it can rest. The game's entities have none, and neither has a structure whose game is not active yet.
+    private SceneRow Show(in EntityRecord entity, bool isCopy)
+    {
+        if (isCopy && Scene.Shows(entity.Body.Id))
+        {
+            _isOutdated = true;
+            return default;
+        }
+
+        if (Scene.Show(TraitsOf(entity), entity.Frame()) is not { } row)
+            return default;
+
+        var resting = entity.Motion == EntityMotion.None ? new SceneRow(row, Scene.Entities[row].Serial) : default;
+        if (entity.Motion == EntityMotion.None && (world.BuiltGame is not { } built || entity.TypeIn(built) is null))
+            return resting;
+
+        if (world.Game is not { } game)
+            return default;
+
+        var components = entity.Components;
+        ShowComponents(game, row, components.Bytes, entity.IsPassable);
+        return resting;
+    }
+
+    private void ShowComponents(GameDefinition game, int row, ReadOnlySpan<byte> components, bool isPassable) =>
+        Components.Set(Scene, row, game.Visible(components, Seen.Nearby, _visible), isPassable);
+
+    private static EntityTraits TraitsOf(in EntityRecord entity)
+    {
+        var shape = entity.Body.Shape;
+        var (kind, number) = entity.Motion != EntityMotion.None ? (EntityKind.GameEntity, entity.Type)
+            : entity.Item.IsInBag ? (EntityKind.BagDrop, entity.Item.Number)
+            : (shape.Kind == BodyShapeKind.Sphere ? EntityKind.Ball : EntityKind.Box, default);
+        var item = new Item(entity.Item.IsInBag ? default : (byte)entity.Item.Number);
+        var owner = entity.Structure?.Owner ?? default;
+        return new EntityTraits(kind, entity.Body.Id.Value, item, Half(shape.HalfX), Half(shape.HalfY), Half(shape.HalfZ), owner)
+        {
+            Number = number,
+        };
+    }
+
+    private static byte Half(float metres) => (byte)MathF.Round(metres * EntityTraits.HalfStepsPerMetre);
+}
