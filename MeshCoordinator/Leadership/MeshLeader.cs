@@ -99,6 +99,7 @@ internal sealed partial class MeshLeader(
                 metrics.Change(reason);
             }
 
+            commands.AddRange(OpenAtOnce(opened, changes).Take(MeshLimits.CommandsPerEntryMax - commands.Count));
             owners.Planned(opened, changes, memory.Reports, now);
 
             if (now - _lastCount >= BetweenCounts)
@@ -116,6 +117,17 @@ internal sealed partial class MeshLeader(
             metrics.Planned(desk.Now - now);
         });
         return commands;
+    }
+
+    // A replica that follows an owner which has certainly stopped needs no fencing token to go on. Writing the tokens takes longer the more
+    // regions there are, so players do not wait for it (rule L4).
+    private static IEnumerable<MeshCommand> OpenAtOnce(MeshState state, PlannedChange[] changes)
+    {
+        var commands = changes.Select(change => change.Command);
+        var planned = commands.Any(command => command is MeshCommand.TakeOver) ? state.Apply(commands) : state;
+        return from takeOver in commands.OfType<MeshCommand.TakeOver>()
+               where planned.Regions.GetValueOrDefault(takeOver.Region) is { Open: false, Cold: false, FormerOwners.IsEmpty: true }
+               select new MeshCommand.Open(takeOver.Region, takeOver.Epoch);
     }
 
     // Nothing that players wait for can become due by time alone. A large mesh is planned in turns, which need every round.

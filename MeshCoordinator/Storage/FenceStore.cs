@@ -28,6 +28,7 @@ internal sealed class FenceStore(NpgsqlDataSource database)
     {
         var rows = await ReadAsync(connection, regions, cancellation);
         var raised = new Dictionary<RegionId, FenceRow>();
+        var toRaise = new List<RegionRecord>();
         await using var batch = new NpgsqlBatch(connection);
         foreach (var region in regions)
         {
@@ -45,10 +46,12 @@ internal sealed class FenceStore(NpgsqlDataSource database)
 
             if (shared.Any(id => id != region.Id))
                 batch.BatchCommands.Add(Close(shared));
-            batch.BatchCommands.Add(Raise(region));
+            toRaise.Add(region);
             raised.Add(region.Id, new FenceRow(new FormerOwner(region.Epoch, region.Owner.Incarnation), highest));
         }
 
+        if (toRaise.Count > 0)
+            batch.BatchCommands.Add(Raise(toRaise));
         if (regions.Count == 0)
             batch.BatchCommands.Add(Commands.ForBatch(FencesSql.Probe));
         if (batch.BatchCommands.Count > 0)
@@ -59,8 +62,11 @@ internal sealed class FenceStore(NpgsqlDataSource database)
     private static NpgsqlBatchCommand Close(RegionId[] regions) => Commands.ForBatch(
         FencesSql.Close, regions.Select(id => (long)id.Packed).ToArray(), Guid.Empty);
 
-    private static NpgsqlBatchCommand Raise(RegionRecord region) =>
-        Commands.ForBatch(FencesSql.Raise, (long)region.Id.Packed, checked((long)region.Epoch), region.Owner.Incarnation.Value);
+    private static NpgsqlBatchCommand Raise(List<RegionRecord> regions) => Commands.ForBatch(
+        FencesSql.RaiseAll,
+        regions.Select(region => (long)region.Id.Packed).ToArray(),
+        regions.Select(region => checked((long)region.Epoch)).ToArray(),
+        regions.Select(region => region.Owner.Incarnation.Value).ToArray());
 
     /// <summary>The rows of all regions that share space with these, and that of <see cref="EverySpace"/>.</summary>
     private static async Task<Dictionary<RegionId, FormerOwner>> ReadAsync(

@@ -17,6 +17,14 @@ public static class FencesSql
         ON CONFLICT (region) DO UPDATE SET epoch = excluded.epoch, incarnation = excluded.incarnation, updated_at = excluded.updated_at
         """;
 
+    /// <summary><see cref="Raise"/> for arrays of regions, epochs and incarnations.</summary>
+    public const string RaiseAll =
+        """
+        INSERT INTO region_fences (region, epoch, incarnation, updated_at)
+        SELECT *, now() FROM ROWS FROM (unnest($1::INT8[]), unnest($2::INT8[]), unnest($3::UUID[]))
+        ON CONFLICT (region) DO UPDATE SET epoch = excluded.epoch, incarnation = excluded.incarnation, updated_at = excluded.updated_at
+        """;
+
     // Fences without a generation are those of a mesh from before there were any.
     public const string NextGeneration =
         """

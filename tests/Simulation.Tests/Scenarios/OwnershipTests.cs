@@ -9,6 +9,20 @@ public class OwnershipTests
 {
     private static readonly (string, double, double)[] Line = [("storage", 0, -2.8), ("conveyor", 0, 0), ("storage", 0, 2.8)];
 
+    [Fact]
+    public void The_replica_of_an_owner_that_is_proven_dead_does_not_wait_for_the_fencing_token()
+    {
+        var mesh = new Scenario(servers: 2, seed: 3, hasDisks: true);
+        mesh.Run(400);
+        mesh.DatabaseTicksMax = 40;
+
+        mesh.Kill("game-server-0");
+        mesh.Run(90, () => Assert.All(mesh.Regions, region => Assert.True(region.Open)));
+
+        Assert.All(mesh.Regions, region => Assert.Equal("game-server-1", region.Owner));
+        Assert.Equal(mesh.Regions.Count(), mesh.Acting().Count());
+    }
+
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
