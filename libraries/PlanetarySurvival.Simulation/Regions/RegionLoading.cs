@@ -39,7 +39,7 @@ internal sealed class RegionLoading(ServerWorld world, TerrainPaging paging)
         }
 
         region.Lifecycle.LoadAtTick = null;
-        region.Lifecycle.BeginLoad(new GroundArrival(world.Ground, region.Id, replica.Ground), replica);
+        region.Lifecycle.BeginLoad(new GroundArrival(world.Ground, region.Id, replica), replica);
         region.Paging.PagedOut.AddRange(replica.PagedOut.Groups);
 
         // The log begins anew with the epoch, and so do its numbers.
@@ -178,9 +178,10 @@ internal sealed class RegionLoading(ServerWorld world, TerrainPaging paging)
     private static void TakeAll(OwnedRegion region, Dictionary<BodyId, EntityRecord> entities)
     {
         var (ids, free, structures) = (new List<ulong>(entities.Count), 0, 0);
-        foreach (var entity in entities.Values)
+        foreach (var id in entities.Keys)
         {
-            ids.Add(entity.Body.Id.Value);
+            ref readonly var entity = ref CollectionsMarshal.GetValueRefOrNullRef(entities, id);
+            ids.Add(id.Value);
             free += entity.IsDrop ? 1 : 0;
             structures += entity.Structure is null ? 0 : 1;
         }

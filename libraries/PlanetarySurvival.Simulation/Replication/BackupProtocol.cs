@@ -202,14 +202,10 @@ internal sealed class BackupProtocol(ServerWorld world)
     /// <summary>Writes the states of players that changed, and hands the tick's entries out.</summary>
     public void Flush()
     {
-        foreach (var region in world.DueRegions)
-        {
-            if (region.IsAuthoritative && world.Tick % TicksPerState == 0)
-                LogStates(region);
-
-            Flush(region, BacklogBytesMax);
-        }
-
+        // After a failover, a new link or a new journal file, all regions begin a copy at once. They share one tick's room for entities.
+        var entityRoom = RegionLog.CopyBytesPerTick;
+        FlushDue(withPlayers: true, ref entityRoom);
+        FlushDue(withPlayers: false, ref entityRoom);
         _backlog.Clear();
         if (world.Tick % TicksPerState != 0)
             return;
@@ -221,14 +217,29 @@ internal sealed class BackupProtocol(ServerWorld world)
     /// <summary>Hands out the entries that players are waiting for, outside the tick's regular flush.</summary>
     public void FlushAwaited()
     {
+        var entityRoom = RegionLog.CopyBytesPerTick;
         foreach (var region in world.Regions)
         {
             if (region.Log.HasUnsent && region.KeepsPlayersWaiting)
-                Flush(region, backlogMax: 0);
+                Flush(region, backlogMax: 0, ref entityRoom);
         }
     }
 
-    private void Flush(OwnedRegion region, int backlogMax)
+    private void FlushDue(bool withPlayers, ref int entityRoom)
+    {
+        foreach (var region in world.DueRegions)
+        {
+            if (region.Players.Count > 0 != withPlayers)
+                continue;
+
+            if (region.IsAuthoritative && world.Tick % TicksPerState == 0)
+                LogStates(region);
+
+            Flush(region, BacklogBytesMax, ref entityRoom);
+        }
+    }
+
+    private void Flush(OwnedRegion region, int backlogMax, ref int entityRoom)
     {
         // Without permission nothing may leave, and what did not leave must not count as sent. Nor may a region that is not all here yet be taken for whole.
         if (region.Lease.HasEnded || !region.Lifecycle.IsLoaded || world.Now >= region.Lease.Deadline.Microseconds)
@@ -236,7 +247,7 @@ internal sealed class BackupProtocol(ServerWorld world)
 
         var peer = (region.Log.NextReplica ?? region.Log.Replica)?.Replica.Server ?? world.Server;
         var queued = Math.Max(_backlog.GetValueOrDefault(peer), _backlog.GetValueOrDefault(region.Log.Replica?.Replica.Server ?? peer));
-        var sent = region.Log.Flush(region, world.Ground, world.Output, world.Tick, backlogMax - queued);
+        var sent = region.Log.Flush(region, world.Ground, world.Output, world.Tick, ref entityRoom, backlogMax - queued);
         if (sent == 0)
             return;
 

@@ -1,3 +1,4 @@
+using System.Numerics;
 using System.Runtime.InteropServices;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
@@ -12,7 +13,7 @@ namespace PlanetarySurvival.Simulation.Structures;
 internal sealed class KnownStructures(ServerWorld world, EntityCopies copies)
 {
     /// <summary>More changes than this at once, as when regions open, are worked off as they are needed.</summary>
-    public const int ChangesMax = 256;
+    public const int ChangesMax = 64;
 
     private readonly List<(RegionEntities Entities, bool IsLoading)> _regions = [];
     private readonly List<BodyId> _staleSolids = [];
@@ -31,6 +32,9 @@ internal sealed class KnownStructures(ServerWorld world, EntityCopies copies)
     public void Step()
     {
         Update();
+        if (_staleSolids.Count > ChangesMax)
+            world.Structures.Reserve(_staleSolids.Count);
+
         foreach (var id in _staleSolids)
         {
             if (All.GetValueOrDefault(id) is { IsPassable: false } known)
@@ -63,16 +67,18 @@ internal sealed class KnownStructures(ServerWorld world, EntityCopies copies)
     /// <summary>Takes note of the structures that came or went.</summary>
     public void Update()
     {
-        if (!TryFollowRegions())
+        // Each changed copy would be looked for in every region.
+        if (!TryFollowRegions() || copies.ChangedStructures.Count > ChangesMax)
             NoteAll();
 
+        Reserve();
         foreach (var region in world.DueRegions)
         {
             foreach (var id in region.Entities.ChangedStructures)
             {
                 _round++;
-                if (IsHeld(region, id) && region.Entities.TryGet(id, out var own) && own.Structure is not null)
-                    Note(own, region);
+                if (IsHeld(region, id) && region.Entities.FrozenRowOf(id) is { } row && region.Entities.Frozen[row].Structure is not null)
+                    Note(region.Entities.Frozen[row], region);
                 else
                     NoteOne(id);
             }
@@ -87,6 +93,19 @@ internal sealed class KnownStructures(ServerWorld world, EntityCopies copies)
         }
 
         copies.ChangedStructures.Clear();
+    }
+
+    private void Reserve()
+    {
+        var count = 0;
+        foreach (var region in world.DueRegions)
+            count += region.Entities.ChangedStructures.Count;
+        if (count <= ChangesMax)
+            return;
+
+        All.EnsureCapacity(All.Count + count);
+        Changed.EnsureCapacity(Changed.Count + count);
+        _staleSolids.EnsureCapacity(_staleSolids.Count + count);
     }
 
     // One that changes its region is in two places for a moment. The region that may change it comes first.
@@ -147,8 +166,9 @@ internal sealed class KnownStructures(ServerWorld world, EntityCopies copies)
 
     private void Stand(KnownStructure known)
     {
-        var (kind, frame) = (known.Kind ?? PlainBox(known.Entity), known.Entity.Frame());
-        if (_staleSolids.Count > ChangesMax)
+        var kind = known.Kind ?? PlainBox(known.Entity);
+        var frame = EntityRecord.FrameOf(known.Place, known.Rotation);
+        if (_staleSolids.Count > ChangesMax && kind.Shape.IsValid)
             world.Structures.StandLater(known.Id, kind, frame.Place.ToWorld(), SmallestThree.Unpack(frame.Turn));
         else
             world.Structures.Stand(known.Id, kind, frame.Place.ToWorld(), SmallestThree.Unpack(frame.Turn));
@@ -217,7 +237,7 @@ internal sealed class KnownStructures(ServerWorld world, EntityCopies copies)
 }
 
 /// <summary>A structure that this server knows of.</summary>
-internal sealed class KnownStructure(EntityRecord entity, OwnedRegion? holder, GameContent content)
+internal sealed class KnownStructure(in EntityRecord entity, OwnedRegion? holder, GameContent content)
 {
     private readonly (BodyRecord Body, ItemId Item, uint Units, Structure? State) _entity =
         (entity.Body, entity.Item, entity.Units, entity.Structure);
@@ -233,6 +253,8 @@ internal sealed class KnownStructure(EntityRecord entity, OwnedRegion? holder, G
     public PlayerId Owner { get; } = entity.Owner;
 
     public WorldPosition Place { get; } = entity.Body.Place;
+
+    public Vector4 Rotation => _entity.Body.Rotation;
 
     public GameContent Content { get; } = content;
 

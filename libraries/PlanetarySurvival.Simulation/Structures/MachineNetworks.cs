@@ -139,21 +139,25 @@ internal sealed class MachineNetworks(ServerWorld world, KnownStructures structu
         _granted.ExceptWith(structures.Changed.Select(known => known.Id));
 
         if (structures.Changed.Count > KnownStructures.ChangesMax)
-            structures.Changed.ForEach(Postpone);
+            Postpone(structures.Changed);
         else
             LayOut([.. structures.Changed]);
         structures.Changed.Clear();
     }
 
-    private void Postpone(KnownStructure change)
+    private void Postpone(List<KnownStructure> changes)
     {
-        if (_networkOf.TryGetValue(change.Id, out var network))
-            Remove(network);
-
-        foreach (var former in network?.Structures ?? [change])
+        _backlog.EnsureCapacity(_backlog.Count + changes.Count);
+        foreach (var change in changes)
         {
-            if (structures.All.GetValueOrDefault(former.Id) is { Kind: not null } known)
-                _backlog.Add(known);
+            if (_networkOf.TryGetValue(change.Id, out var network))
+                Remove(network);
+
+            foreach (var former in network is null ? new ReadOnlySpan<KnownStructure>(in change) : network.Structures)
+            {
+                if (structures.All.GetValueOrDefault(former.Id) is { Kind: not null } known)
+                    _backlog.Add(known);
+            }
         }
     }
 

@@ -15,28 +15,54 @@ public sealed partial class SolidStructures
     private readonly Dictionary<ulong, Unindexed> _unindexed = [];
     private readonly Dictionary<long, List<Unindexed>> _blocks = [];
 
-    /// <summary>Has the effect of <see cref="Stand"/> for a structure that never moves.</summary>
+    /// <summary>Has the effect of <see cref="Stand"/> for a structure that never moves and has a valid shape.</summary>
     internal void StandLater(BodyId id, StructureKind kind, WorldPosition place, in Rotation rotation)
     {
         var structure = new Unindexed(id, kind, place, rotation);
         if (_standing.ContainsKey(id) || !_unindexed.TryAdd(id.Value, structure))
             return;
 
-        for (var corner = 0; corner < 8; corner++)
+        foreach (var block in BlocksOf(structure, stackalloc long[8]))
         {
-            if (!_blocks.TryGetValue(structure.BlockAt(corner), out var there))
-                _blocks.Add(structure.BlockAt(corner), there = []);
-            if (there.Count == 0 || there[^1].Id != id)
-                there.Add(structure);
+            if (!_blocks.TryGetValue(block, out var there))
+                _blocks.Add(block, there = []);
+            there.Add(structure);
         }
     }
 
-    private static long Block(DoubleVector place) =>
-        Cell(Index(place.X) >> BlockShift, Index(place.Y) >> BlockShift, Index(place.Z) >> BlockShift);
+    /// <summary>Makes room for so many calls of <see cref="StandLater"/>.</summary>
+    internal void Reserve(int count) => _unindexed.EnsureCapacity(_unindexed.Count + count);
+
+    private static int BlockIndex(double metres) => Index(metres) >> BlockShift;
+
+    // A structure is smaller than a block, so it reaches into two at most along each axis.
+    private static Span<long> BlocksOf(Unindexed structure, Span<long> blocks)
+    {
+        // Neither the middle of a part nor its reach exceeds the reach of the whole.
+        var reach = 2 * structure.Kind.Shape.ReachMetres + ReachMetres;
+        var centre = DoubleVector.From(structure.Place);
+        var low = (X: BlockIndex(centre.X - reach), Y: BlockIndex(centre.Y - reach), Z: BlockIndex(centre.Z - reach));
+        var high = (X: BlockIndex(centre.X + reach), Y: BlockIndex(centre.Y + reach), Z: BlockIndex(centre.Z + reach));
+        var count = 0;
+        for (var x = low.X; x <= high.X; x++)
+        {
+            for (var y = low.Y; y <= high.Y; y++)
+            {
+                for (var z = low.Z; z <= high.Z; z++)
+                    blocks[count++] = Cell(x, y, z);
+            }
+        }
+
+        return blocks[..count];
+    }
 
     private void IndexAround(DoubleVector place)
     {
-        while (_blocks.Count > 0 && _blocks.TryGetValue(Block(place), out var there))
+        if (_blocks.Count == 0)
+            return;
+
+        var block = Cell(BlockIndex(place.X), BlockIndex(place.Y), BlockIndex(place.Z));
+        while (_blocks.TryGetValue(block, out var there))
             Stand(there[0].Id, there[0].Kind, there[0].Place, there[0].Rotation);
     }
 
@@ -45,21 +71,24 @@ public sealed partial class SolidStructures
         if (!_unindexed.Remove(id.Value, out var structure))
             return false;
 
-        for (var corner = 0; corner < 8; corner++)
+        foreach (var block in BlocksOf(structure, stackalloc long[8]))
         {
-            if (_blocks.TryGetValue(structure.BlockAt(corner), out var there) && there.Remove(structure) && there.Count == 0)
-                _blocks.Remove(structure.BlockAt(corner));
+            if (_blocks[block].Remove(structure) && _blocks[block].Count == 0)
+                _blocks.Remove(block);
         }
 
         return true;
     }
 
-    private sealed record Unindexed(BodyId Id, StructureKind Kind, WorldPosition Place, Rotation Rotation)
+    // Compared by reference, because its blocks are searched for it.
+    private sealed class Unindexed(BodyId id, StructureKind kind, WorldPosition place, Rotation rotation)
     {
-        // Neither the middle of a part nor its reach exceeds the reach of the whole.
-        private readonly double _metres = 2 * Kind.Shape.ReachMetres + ReachMetres;
+        public BodyId Id { get; } = id;
 
-        public long BlockAt(int corner) =>
-            Block(DoubleVector.From(Place) + new DoubleVector((corner & 1) * 2 - 1, (corner & 2) - 1, (corner & 4) / 2 - 1) * _metres);
+        public StructureKind Kind { get; } = kind;
+
+        public WorldPosition Place { get; } = place;
+
+        public Rotation Rotation { get; } = rotation;
     }
 }

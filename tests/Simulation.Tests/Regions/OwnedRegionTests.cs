@@ -66,7 +66,7 @@ public class OwnedRegionTests
         var region = Of(Region().View, usesJournal: true);
         region.Log.SendTo(new Heir("game-server-1", Backup));
         region.Log.BeginJournal();
-        region.Log.Flush(region, new GroundLedger(new VoxelField(new Planet(7, 8000), chunksMax: 1)), new OutputBuffer(), tick: 1);
+        Flush(region, new GroundLedger(new VoxelField(new Planet(7, 8000), chunksMax: 1)), tick: 1);
         var number = region.Log.Number;
         region.Log.Answered(region.Log.Replica!, number);
         region.Log.Written(number);
@@ -91,17 +91,17 @@ public class OwnedRegionTests
     [Fact]
     public void A_copy_to_a_replica_waits_for_a_slow_link_and_does_not_start_again()
     {
-        var (region, output) = (Region(), new OutputBuffer());
+        var region = Region();
         var ground = new GroundLedger(new VoxelField(new Planet(7, 8000), chunksMax: 1));
         Assert.True(ground.TryTake(ChunkId.At(Id.Origin), 1, isChange: false, [1, 1, 0, 0, 0, 1, 0, 0, 0x1E, 0xF0, 1, 0]));
         region.Players.Add(new Player(new PlayerId(5), "x", 1, 3, region));
         region.Log.SendTo(new Heir("game-server-1", Backup));
-        region.Log.Flush(region, ground, output, tick: 1, room: 0);
+        Flush(region, ground, tick: 1, room: 0);
 
         for (var tick = 2u; tick < 300; tick++)
-            Assert.Equal(0, region.Log.Flush(region, ground, output, tick, room: 0));
+            Assert.Equal(0, Flush(region, ground, tick, room: 0));
 
-        Assert.True(region.Log.Flush(region, ground, output, tick: 300) > 0);
+        Assert.True(Flush(region, ground, tick: 300) > 0);
         region.Log.Answered(region.Log.Replica!, region.Log.Number);
         Assert.True(region.Log.Replica!.IsCaughtUp);
     }
@@ -169,5 +169,11 @@ public class OwnedRegionTests
         var region = new OwnedRegion(view, world);
         region.Lifecycle.CompleteLoad();
         return region;
+    }
+
+    private static int Flush(OwnedRegion region, GroundLedger ground, uint tick, int room = RegionLog.CopyBytesPerTick)
+    {
+        var entityRoom = RegionLog.CopyBytesPerTick;
+        return region.Log.Flush(region, ground, new OutputBuffer(), tick, ref entityRoom, room);
     }
 }

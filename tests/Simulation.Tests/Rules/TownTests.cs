@@ -129,7 +129,7 @@ public sealed class TownTests
         var networks = new MachineNetworks(world, new KnownStructures(world, copies), access);
         PlayerId[] granting = areFriends ? [new(1)] : [];
 
-        for (var second = 0; second < 70; second++)
+        for (var second = 0; second < MachineNetworks.BacklogDelayTicks + 75; second++)
         {
             world.Now += 1_000_000;
             access.Step();
@@ -139,6 +139,33 @@ public sealed class TownTests
         }
 
         Assert.Equal(granting, access.Owners);
+    }
+
+    [Fact]
+    public void Regions_that_all_begin_a_copy_share_the_ticks_and_those_with_players_come_first()
+    {
+        const int each = 1000;
+        int[] sides = [500, -500];
+        WorldPosition[] corners = [.. from x in sides from z in sides select GameRig.Beside(x, z)];
+        var rig = new GameRig(GameDefinition.Of<Survival>(), Enumerable.Range(0, corners.Length * each).Select(
+            i => LockedHabitat.Built((ulong)i + 1, "storage", corners[i / each].Offset(i % each * 100, 0, 0), owner: 1)));
+        var regions = rig.Owner.World.Regions;
+        var inhabited = rig.Join(GameRig.Beside(-100, -100)).State.Region;
+        var before = regions.ToDictionary(region => region, region => region.Log.Number);
+
+        rig.Owner.JournalBegun();
+        rig.Run(1);
+
+        Assert.InRange(Logged(inhabited), 100, each + 10);
+        Assert.All(regions.Except([inhabited]), region => Assert.InRange(Logged(region), 1, Logged(inhabited) / 2));
+        rig.Run(20);
+        Assert.All(corners.Select(corner => rig.Owner.World.Region(RegionId.At(corner))!), region =>
+        {
+            Assert.InRange(Logged(region), each, each + 50);
+            Assert.Equal(region.Log.Number, region.Log.Journaled);
+        });
+
+        int Logged(OwnedRegion region) => (int)(region.Log.Number - before[region]);
     }
 
     [Fact]

@@ -134,11 +134,10 @@ internal readonly record struct EntityRecord(BodyRecord Body, ItemId Item, uint 
         Structure is not null ? game.StructureOf(Item.Number) : Motion is EntityMotion.None or EntityMotion.Message ? null : game.TypeOf(Type);
 
     /// <summary>Its position and rotation as snapshots send them.</summary>
-    public EntityFrame Frame()
-    {
-        var turn = new Rotation(Body.Rotation.X, Body.Rotation.Y, Body.Rotation.Z, Body.Rotation.W);
-        return new EntityFrame(GridPlace.Of(Centre), SmallestThree.Pack(turn), false, default);
-    }
+    public EntityFrame Frame() => FrameOf(Centre, Body.Rotation);
+
+    public static EntityFrame FrameOf(WorldPosition centre, Vector4 rotation) =>
+        new(GridPlace.Of(centre), SmallestThree.Pack(new Rotation(rotation.X, rotation.Y, rotation.Z, rotation.W)), false, default);
 
     /// <summary>The items that an item drop holds, or that a structure consists of and stores.</summary>
     public Stock Items(GameContent content)

@@ -31,8 +31,11 @@ internal sealed class RegionLog
     /// <summary>Bytes of entries that may wait for one flush; beyond it the backup is sent everything anew.</summary>
     private const int PendingBytesMax = 7 << 17;
 
-    /// <summary>Bytes of entities and edited terrain that a new backup is sent in one tick: 12 MB a second.</summary>
-    private const int CopyBytesPerTick = 1 << 17;
+    /// <summary>Bytes of entities, and of edited terrain, that a copy takes in one tick: 12 MB a second.</summary>
+    public const int CopyBytesPerTick = 1 << 17;
+
+    /// <summary>Every copy advances, and its first frame is never empty.</summary>
+    private const int EntityBytesMin = 1024;
 
     private const uint AnswerTicksMax = ProtocolLimits.TickRate;
 
@@ -314,9 +317,10 @@ internal sealed class RegionLog
     /// <param name="ground">The server's terrain edits.</param>
     /// <param name="output">Gets the frames and journal records.</param>
     /// <param name="tick">The present tick.</param>
+    /// <param name="entityRoom">Bytes of entities that a copy may take in this tick. It is reduced by what was taken.</param>
     /// <param name="room">Bytes that the link to the replica can take; a copy of the terrain pauses without room.</param>
     /// <returns>Bytes of entries that were handed out.</returns>
-    public int Flush(OwnedRegion region, GroundLedger ground, OutputBuffer output, uint tick, int room = CopyBytesPerTick)
+    public int Flush(OwnedRegion region, GroundLedger ground, OutputBuffer output, uint tick, ref int entityRoom, int room)
     {
         if (_writtenTick is null || Journaled >= Number)
             _writtenTick = tick;
@@ -345,7 +349,12 @@ internal sealed class RegionLog
 
         var copies = _toCopy is not null;
         if (_toCopy is { } chunks)
-            Copy(region, ground, chunks, Math.Min(room, CopyBytesPerTick));
+        {
+            entityRoom -= CopyEntities(region, region.KeepsPlayersWaiting ? CopyBytesPerTick : Math.Max(entityRoom, EntityBytesMin));
+            CopyTerrain(region, ground, chunks, Math.Min(room, CopyBytesPerTick));
+            if (chunks.Count + _entitiesToCopy.Count == 0)
+                CompleteCopy(region);
+        }
 
         // What was wanted anew meanwhile had no room: this is no beginning, and no end.
         for (var i = 0; i < Streams.Count && _pendingCount > 0; i++)
@@ -400,10 +409,11 @@ internal sealed class RegionLog
             .Concat(ground.Of(region.Id).Union(region.Unsaved.Chunks.Keys).Select(chunk => (chunk, false))));
     }
 
-    private void Copy(OwnedRegion region, GroundLedger ground, Queue<(ChunkId Chunk, bool IsGroup)> chunks, int bytes)
+    // Entities do not wait for a slow link: there are few enough, and most copies are then complete in their first frame.
+    private int CopyEntities(OwnedRegion region, int bytes)
     {
-        // Entities do not wait for a slow link: there are few enough, and most copies are then complete in their first frame.
-        var end = Math.Min(_pendingLength + CopyBytesPerTick, PendingBytesMax / 2);
+        var start = _pendingLength;
+        var end = Math.Min(start + bytes, PendingBytesMax / 2);
         while (_pendingLength < end && _entitiesToCopy.TryDequeue(out var id))
         {
             var isSaved = !region.Unsaved.Entities.ContainsKey(id);
@@ -413,7 +423,13 @@ internal sealed class RegionLog
                 EntityGone(id);
         }
 
-        for (end = Math.Min(_pendingLength + bytes, PendingBytesMax / 2); _pendingLength < end && chunks.TryDequeue(out var next);)
+        return _pendingLength - start;
+    }
+
+    private void CopyTerrain(OwnedRegion region, GroundLedger ground, Queue<(ChunkId Chunk, bool IsGroup)> chunks, int bytes)
+    {
+        var end = Math.Min(_pendingLength + bytes, PendingBytesMax / 2);
+        while (_pendingLength < end && chunks.TryDequeue(out var next))
         {
             // A chunk that was paged in or out since the copy began has had its own entry.
             var (chunk, pagedOut) = (next.Chunk, region.Paging.PagedOut);
@@ -422,10 +438,10 @@ internal sealed class RegionLog
             else if (!pagedOut.Contains(chunk))
                 Ground(chunk, ground.StampOf(chunk), isChange: false, isSaved: !region.Unsaved.Chunks.ContainsKey(chunk), ground.Encode(chunk));
         }
+    }
 
-        if (chunks.Count + _entitiesToCopy.Count > 0)
-            return;
-
+    private void CompleteCopy(OwnedRegion region)
+    {
         _toCopy = null;
         if (region.Lifecycle.IsLogClosed)
             Sealed();

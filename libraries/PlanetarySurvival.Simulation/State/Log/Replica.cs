@@ -13,6 +13,8 @@ internal sealed class Replica(RegionId region, ulong epoch, Planet planet)
     /// <summary>Players in one replica; a frame with more is malformed.</summary>
     private const int PlayersMax = 10_000;
 
+    private GroundLedger? _ground;
+
     public RegionId Region { get; } = region;
 
     /// <summary>Of the owner that wrote it.</summary>
@@ -32,7 +34,10 @@ internal sealed class Replica(RegionId region, ulong epoch, Planet planet)
     public Dictionary<BodyId, EntityRecord> Entities { get; } = [];
 
     /// <summary>The edits of its ground, apart from the field of this server: they count only together with the rest.</summary>
-    public GroundLedger Ground => field ??= new GroundLedger(new VoxelField(planet, chunksMax: 1) { TakesAllDeltas = true });
+    public GroundLedger Ground => _ground ??= new GroundLedger(new VoxelField(planet, chunksMax: 1) { TakesAllDeltas = true });
+
+    /// <summary>The chunks of <see cref="Ground"/>, without the 250 KB that it allocates in a region that has none.</summary>
+    public IEnumerable<ChunkId> EditedChunks => _ground is null ? [] : _ground.Chunks;
 
     /// <summary>The edited chunks that only the database has.</summary>
     public ChunkSet PagedOut { get; } = new();
@@ -187,7 +192,7 @@ internal sealed class Replica(RegionId region, ulong epoch, Planet planet)
                 Entities.TryAdd(entity.Body.Id, entity);
         }
 
-        foreach (var chunk in other.Ground.Chunks)
+        foreach (var chunk in other.EditedChunks)
         {
             if (isTaken(chunk.Region(RegionId.LevelMax)))
                 Ground.TryTake(chunk, other.Ground.StampOf(chunk), isChange: false, other.Ground.Encode(chunk));
@@ -336,7 +341,7 @@ internal sealed class Replica(RegionId region, ulong epoch, Planet planet)
         foreach (var chunk in group)
         {
             Unsaved.Chunks.Remove(chunk);
-            if (Ground.StampOf(chunk) != 0)
+            if (_ground?.StampOf(chunk) > 0)
                 Ground.Forget(chunk);
         }
 

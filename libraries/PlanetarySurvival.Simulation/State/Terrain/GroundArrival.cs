@@ -25,7 +25,7 @@ internal sealed class GroundArrival
     private const int BytesPerChunk = 512;
 
     private readonly GroundLedger _here;
-    private readonly GroundLedger? _replica;
+    private readonly Replica? _replica;
     private readonly Queue<ChunkEdits> _edits;
 
     /// <summary>From the database.</summary>
@@ -44,8 +44,9 @@ internal sealed class GroundArrival
     }
 
     /// <summary>From a replica of ours.</summary>
-    public GroundArrival(GroundLedger here, RegionId region, GroundLedger replica)
-        : this(here, region, replica.Chunks.Select(chunk => new ChunkEdits(chunk, replica.StampOf(chunk), null))) => _replica = replica;
+    public GroundArrival(GroundLedger here, RegionId region, Replica replica)
+        : this(here, region, replica.EditedChunks.Select(chunk => new ChunkEdits(chunk, replica.Ground.StampOf(chunk), null))) =>
+        _replica = replica;
 
     /// <summary>The first chunk whose edits were malformed; null if there was none.</summary>
     public ChunkId? Malformed { get; private set; }
@@ -58,7 +59,7 @@ internal sealed class GroundArrival
             if (_here.StampOf(edits.Chunk) == edits.Stamp)
                 continue;
 
-            var delta = edits.Stamp == 0 ? ChunkDelta.None : edits.Delta is { } stored ? stored : _replica!.Encode(edits.Chunk);
+            var delta = edits.Stamp == 0 ? ChunkDelta.None : edits.Delta is { } stored ? stored : _replica!.Ground.Encode(edits.Chunk);
             if (!_here.TryTake(edits.Chunk, edits.Stamp, isChange: false, delta))
                 Malformed ??= edits.Chunk;
             bytesLeft -= BytesPerChunk + delta.Length;
