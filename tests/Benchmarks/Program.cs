@@ -143,7 +143,7 @@ static int Help()
         edits              server time per terrain edit from input to output, and its bytes in the log, to clients and in the database
         journal [players]  journal flush latency and bytes per second (50 players, half a minute)
         storage            save rate and load time of a region with 100000 edits, on PostgreSQL with fsync
-        aged               login, tick, polls and failover in a world of one year, beside one of a tenth its size (13 minutes)
+        aged               login, tick, polls and failover in a world of one year, beside one of a tenth its size (17 minutes)
         paging             failover time and memory of a game server with 204800 edited chunks, beside one in a new world (five minutes)
         planner            the coordinator leader's planning time for 1000 servers, 20000 regions and 50000 players
         planner <days>     load distribution and region migrations over this many simulated days of moving crowds

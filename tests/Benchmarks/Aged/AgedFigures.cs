@@ -20,7 +20,7 @@ internal static class AgedFigures
 {
     private const int Bots = 20;
     private const int Logins = 21;
-    private const int Kills = 9;
+    private const int Kills = 15;
     private const double RatioMax = 1.5;
 
     /// <summary>Shown, but not limited: regions that no player is near open last, on purpose.</summary>
