@@ -21,8 +21,7 @@ public static class FencesSql
     public const string RaiseAll =
         """
         INSERT INTO region_fences (region, epoch, incarnation, updated_at)
-        SELECT region, epoch, incarnation, now()
-        FROM ROWS FROM (unnest($1::INT8[]), unnest($2::INT8[]), unnest($3::UUID[])) AS raised (region, epoch, incarnation)
+        SELECT unnest($1::INT8[]), unnest($2::INT8[]), unnest($3::UUID[]), now()
         ON CONFLICT (region) DO UPDATE SET epoch = excluded.epoch, incarnation = excluded.incarnation, updated_at = excluded.updated_at
         """;
 

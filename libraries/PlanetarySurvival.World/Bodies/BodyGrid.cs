@@ -85,11 +85,11 @@ internal sealed class BodyGrid(int capacity)
         private const int Side = 1280;
 
         private readonly float _cellsPerMetre = 1 / cellMetres;
-        private int[] _starts = [];
-        private int[] _noted = [];
-        private int[] _buckets = [];
-        private uint[] _lines = [];
-        private Entry[] _entries = [];
+        private readonly int[] _starts = new int[(1 << BucketBits) + Side + 1];
+        private readonly int[] _noted = new int[capacity];
+        private readonly int[] _buckets = new int[capacity];
+        private readonly uint[] _lines = new uint[capacity];
+        private readonly Entry[] _entries = new Entry[capacity];
 
         public int Count { get; private set; }
 
@@ -102,9 +102,6 @@ internal sealed class BodyGrid(int capacity)
 
         public void Note(int row, in BodyBounds bounds)
         {
-            if (_starts.Length == 0)
-                Allocate();
-
             var line = Line(Coordinate((bounds.Low.Y + bounds.High.Y) * 0.5f), Coordinate((bounds.Low.Z + bounds.High.Z) * 0.5f));
             var bucket = Bucket(line) + Coordinate((bounds.Low.X + bounds.High.X) * 0.5f);
             _noted[Count] = row;
@@ -154,16 +151,6 @@ internal sealed class BodyGrid(int capacity)
             }
 
             return count;
-        }
-
-        // Most regions have only small bodies, and never need the other levels.
-        private void Allocate()
-        {
-            _starts = new int[(1 << BucketBits) + Side + 1];
-            _noted = new int[capacity];
-            _buckets = new int[capacity];
-            _lines = new uint[capacity];
-            _entries = new Entry[capacity];
         }
 
         // Lines that share buckets are told apart; within a line no body comes twice.

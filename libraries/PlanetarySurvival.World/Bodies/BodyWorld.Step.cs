@@ -60,10 +60,7 @@ public sealed partial class BodyWorld
 
     private BodyGrid AwakeGrid => field ??= new(BodiesMax);
 
-    /// <summary>
-    /// Advances the simulation by 1/90 s. Each buffer is allocated once, by the first step that needs it: when a body of a new size is
-    /// first awake or asleep.
-    /// </summary>
+    /// <summary>Advances the simulation by 1/90 s. Only the first step allocates, and the first in which a body is awake.</summary>
     /// <param name="field">The terrain in this tick.</param>
     /// <param name="players">
     /// The players in this tick. They are kinematic: they push bodies and are not pushed. Only the first <see cref="PlayersMax"/> are used.
