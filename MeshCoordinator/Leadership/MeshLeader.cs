@@ -119,8 +119,8 @@ internal sealed partial class MeshLeader(
         return commands;
     }
 
-    // A replica that follows an owner which has certainly stopped needs no fencing token to go on. Writing the tokens takes longer the more
-    // regions there are, so players do not wait for it (rule L4).
+    // After a release or a proven exit, a promoted replica does not wait for its fencing token (rule L4). This takes a separate command,
+    // because coordinators of earlier releases must apply TakeOver with the same result.
     private static IEnumerable<MeshCommand> OpenAtOnce(MeshState state, PlannedChange[] changes)
     {
         var commands = changes.Select(change => change.Command);

@@ -32,7 +32,7 @@ internal sealed class EntityCopies(ServerWorld world, EntityLists lists, Vicinit
     /// <summary>The structures that came, went, or became passable or solid. The reader clears it.</summary>
     public List<BodyId> ChangedStructures { get; } = [];
 
-    /// <summary>The <see cref="Scene"/> keeps so many of the first copies in <see cref="InVicinity"/>.</summary>
+    /// <summary>The number of copies at the start of <see cref="InVicinity"/> that the <see cref="Scene"/> keeps.</summary>
     public int KeptCount { get; set; }
 
     /// <summary>Whether the scene may keep a copy that has changed or gone. The reader resets it.</summary>

@@ -229,7 +229,7 @@ internal sealed class BackupProtocol(ServerWorld world)
     {
         foreach (var region in world.DueRegions)
         {
-            if (region.Players.Count > 0 != withPlayers)
+            if ((region.Players.Count > 0) != withPlayers)
                 continue;
 
             if (region.IsAuthoritative && world.Tick % TicksPerState == 0)

@@ -15,6 +15,9 @@ internal sealed class KnownStructures(ServerWorld world, EntityCopies copies)
     /// <summary>More changes than this at once, as when regions open, are worked off as they are needed.</summary>
     public const int ChangesMax = 64;
 
+    /// <summary>Each changed copy is searched for in every region. Above this many, one pass over all structures replaces that.</summary>
+    private const int CopySearchesMax = 256;
+
     private readonly List<(RegionEntities Entities, bool IsLoading)> _regions = [];
     private readonly List<BodyId> _staleSolids = [];
 
@@ -67,8 +70,7 @@ internal sealed class KnownStructures(ServerWorld world, EntityCopies copies)
     /// <summary>Takes note of the structures that came or went.</summary>
     public void Update()
     {
-        // Each changed copy would be looked for in every region.
-        if (!TryFollowRegions() || copies.ChangedStructures.Count > ChangesMax)
+        if (!TryFollowRegions() || copies.ChangedStructures.Count > CopySearchesMax)
             NoteAll();
 
         Reserve();
@@ -95,17 +97,16 @@ internal sealed class KnownStructures(ServerWorld world, EntityCopies copies)
         copies.ChangedStructures.Clear();
     }
 
+    // For the new structures only. Adding the present ones would rehash them for almost every region that opens, instead of doubling.
     private void Reserve()
     {
         var count = 0;
         foreach (var region in world.DueRegions)
             count += region.Entities.ChangedStructures.Count;
-        if (count <= ChangesMax)
-            return;
 
-        All.EnsureCapacity(All.Count + count);
-        Changed.EnsureCapacity(Changed.Count + count);
-        _staleSolids.EnsureCapacity(_staleSolids.Count + count);
+        All.EnsureCapacity(count);
+        Changed.EnsureCapacity(count);
+        _staleSolids.EnsureCapacity(count);
     }
 
     // One that changes its region is in two places for a moment. The region that may change it comes first.

@@ -147,7 +147,7 @@ internal sealed class MachineNetworks(ServerWorld world, KnownStructures structu
 
     private void Postpone(List<KnownStructure> changes)
     {
-        _backlog.EnsureCapacity(_backlog.Count + changes.Count);
+        _backlog.EnsureCapacity(changes.Count);
         foreach (var change in changes)
         {
             if (_networkOf.TryGetValue(change.Id, out var network))

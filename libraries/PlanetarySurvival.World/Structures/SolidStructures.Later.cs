@@ -30,8 +30,8 @@ public sealed partial class SolidStructures
         }
     }
 
-    /// <summary>Makes room for so many calls of <see cref="StandLater"/>.</summary>
-    internal void Reserve(int count) => _unindexed.EnsureCapacity(_unindexed.Count + count);
+    /// <summary>Allocates once for a large batch of calls to <see cref="StandLater"/>.</summary>
+    internal void Reserve(int count) => _unindexed.EnsureCapacity(count);
 
     private static int BlockIndex(double metres) => Index(metres) >> BlockShift;
 

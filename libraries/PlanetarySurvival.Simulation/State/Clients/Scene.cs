@@ -37,7 +37,7 @@ internal sealed class Scene
     private int _codesUsed;
     private int _bytesUsed;
     private int _rowsEnd;
-    private bool _keeps;
+    private bool _skipsKept;
 
     /// <summary>The present tick.</summary>
     public uint Tick { get; private set; }
@@ -60,14 +60,14 @@ internal sealed class Scene
     public ref readonly EntityFrame Before(int row, int ticks) =>
         ref _entities[row].HasHistory ? ref Frame(row, Tick - (uint)ticks) : ref _frames[row];
 
-    /// <summary>Begins a tick. Then everything that is there is shown, except what is kept if <paramref name="keeps"/> is set.</summary>
-    public void Begin(uint tick, bool keeps = false)
+    /// <summary>Begins a tick. The caller then shows every entity, or only those that are not kept if it skips the kept ones.</summary>
+    public void Begin(uint tick, bool skipsKept = false)
     {
         foreach (ref readonly var code in _codes.AsSpan(1, _codesUsed))
             _entities[code.Row].LastCode = 0;
 
         (Tick, _codesUsed, _bytesUsed) = (tick, 0, 0);
-        _keeps = keeps;
+        _skipsKept = skipsKept;
         _woken.Clear();
     }
 
@@ -119,8 +119,12 @@ internal sealed class Scene
 
     public bool IsKept(SceneRow shown) => _entities[shown.Row].Serial == shown.Serial && _entities[shown.Row].IsKept;
 
-    /// <summary>The entity is gone unless it is shown again.</summary>
-    public void Release(SceneRow shown) => _entities[shown.Row].IsKept &= _entities[shown.Row].Serial != shown.Serial;
+    /// <summary>Stops keeping an entity: it is removed at the end of the tick unless it is shown again.</summary>
+    public void Release(SceneRow shown)
+    {
+        if (IsKept(shown))
+            _entities[shown.Row].IsKept = false;
+    }
 
     /// <summary>The rows that a client may have or get, and its own avatar's. They are valid until the next call.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
@@ -180,7 +184,7 @@ internal sealed class Scene
 
     private static (bool IsBody, ulong Id) KeyOf(in EntityTraits traits) => (traits.Kind != EntityKind.Avatar, traits.Id);
 
-    private bool Stays(in SceneEntity entity) => entity.Tick == Tick || (_keeps && entity.IsKept);
+    private bool Stays(in SceneEntity entity) => entity.Tick == Tick || (_skipsKept && entity.IsKept);
 
     private void BeginHistory(int row)
     {

@@ -10,7 +10,7 @@ internal sealed class ShownBodies
 {
     public List<(int Index, SceneRow Resting)> Bodies { get; } = [];
 
-    /// <summary>The scene keeps all that come before this.</summary>
+    /// <summary>The number of bodies at the start of <see cref="Bodies"/> that the scene keeps.</summary>
     public int KeptCount { get; set; }
 
     /// <summary>What the list was made for.</summary>
@@ -32,7 +32,7 @@ internal sealed class ShownBodies
         }
     }
 
-    /// <summary>Has a body read again, because its components may have changed.</summary>
+    /// <summary>Makes the next tick read a body again, because its components may have changed.</summary>
     public void Refresh(int index)
     {
         foreach (ref var body in CollectionsMarshal.AsSpan(Bodies))
