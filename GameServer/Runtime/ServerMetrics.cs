@@ -1,6 +1,8 @@
 using System.Collections.Concurrent;
 using System.Diagnostics.Metrics;
 using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Game;
+using PlanetarySurvival.Simulation.Rules;
 using PlanetarySurvival.Simulation.State;
 
 namespace PlanetarySurvival.GameServer.Runtime;
@@ -72,6 +74,10 @@ internal sealed class ServerMetrics
             "game_handler_failures_total", () => _handlerFailures.Select(count => new Measurement<long>(count.Value, [new("handler", count.Key)])),
             description: "Calls of the game's handlers that threw or exceeded a limit, and changed nothing.");
         meter.CreateObservableCounter(
+            "game_handler_calls_total", () => ByHandler(times => times.Calls, 1), description: "Calls of the game's handlers.");
+        meter.CreateObservableCounter(
+            "game_handler_seconds_total", () => ByHandler(times => times.Microseconds, 1e-6), description: "Time spent in the game's handlers.");
+        meter.CreateObservableCounter(
             "checkpoint_dependencies_dropped_total", () => Volatile.Read(ref _dependenciesDropped),
             description: "Checkpoints that were committed without that of a neighbour, which had not saved for 15 s.");
         meter.CreateObservableCounter(
@@ -111,6 +117,9 @@ internal sealed class ServerMetrics
 
     /// <summary>A checkpoint stopped waiting for that of a neighbour.</summary>
     public void DependencyDropped() => Interlocked.Increment(ref _dependenciesDropped);
+
+    /// <summary>The game's handlers and their times; null without a game.</summary>
+    public (IReadOnlyList<Handler> All, HandlerTimes Times)? Handlers { get; set; }
 
     /// <summary>Counts failures of one of the game's handlers. Counting 0 at start lets an alert see the first one.</summary>
     public void HandlerFailed(string handler, int times = 1) => _handlerFailures[handler] = _handlerFailures.GetValueOrDefault(handler) + times;
@@ -153,6 +162,10 @@ internal sealed class ServerMetrics
         Interlocked.Increment(ref _transfers);
         _transferDuration.Record(milliseconds);
     }
+
+    private IEnumerable<Measurement<double>> ByHandler(Func<HandlerTimes, long[]> counts, double factor) => Handlers is var (all, times)
+        ? all.Select(handler => new Measurement<double>(Volatile.Read(ref counts(times)[handler.Index]) * factor, [new("handler", handler.Name)]))
+        : [];
 
     private static IEnumerable<Measurement<long>> ByReason<TReason>(long[] counts) where TReason : struct, Enum =>
         Enum.GetValues<TReason>().Select((reason, i) => new Measurement<long>(

@@ -24,9 +24,12 @@ internal sealed class ContentChange(GameContent content, Dictionary<ContentId, s
     public IEnumerable<string> FlawsOfNewNames =>
         content.NameFlaws.Where(flaw => !recorded.ContainsKey(new ContentId(flaw.Kind, flaw.Number))).Select(flaw => flaw.Text);
 
-    /// <summary>The same for all builds that have the same numbers and names.</summary>
-    public string Fingerprint => Convert.ToHexString(SHA256.HashData(
-        Encoding.UTF8.GetBytes(string.Join('\n', _names.Select(entry => $"{entry.Key} {entry.Value}").Order(StringComparer.Ordinal)))));
+    /// <summary>The same for all builds that have the same numbers and names. Release 1.1 knew no enum members, so they are left out.</summary>
+    public string Fingerprint => Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join(
+        '\n', _names.Where(entry => !entry.Key.IsMember).Select(entry => $"{entry.Key} {entry.Value}").Order(StringComparer.Ordinal)))));
+
+    /// <summary>What a game that is not strict is only warned of.</summary>
+    public IEnumerable<string> Warnings => game is { IsStrict: false } ? ChangedMembers().Concat(AbandonedComponents()) : [];
 
     private string Source => game is null ? "items.json" : $"this build of {game.Name}";
 
@@ -47,8 +50,11 @@ internal sealed class ContentChange(GameContent content, Dictionary<ContentId, s
         foreach (var flaw in FlawsOfNewNames)
             yield return flaw;
 
+        foreach (var member in game is { IsStrict: true } ? ChangedMembers() : [])
+            yield return member;
+
         var byName = _names.ToLookup(entry => (entry.Key.Kind, entry.Value), entry => entry.Key);
-        foreach (var (id, name) in recorded)
+        foreach (var (id, name) in recorded.Where(entry => !entry.Key.IsMember))
         {
             var isChanged = _names.TryGetValue(id, out var now) && now != name;
             if (id.Kind.Split(' ') is [var role, var number, "field"])
@@ -70,14 +76,24 @@ internal sealed class ContentChange(GameContent content, Dictionary<ContentId, s
         }
     }
 
+    /// <summary>Names the recorded components that the game neither declares, replaces nor retires. Their bytes would stay for good.</summary>
+    public IEnumerable<string> AbandonedComponents() =>
+        from entry in Removed
+        where entry.Key.Kind == Layout.Roles.Component && !game!.Retired.Contains((byte)entry.Key.Number)
+        select $"The world has stored {entry.Key} '{entry.Value}', which is missing from {Source}. Convert it with " +
+            $"game.Replaces<{entry.Value}, TNew>(…), or delete it with game.Retire({entry.Key.Number}).";
+
     /// <summary>Names what stored rows still use but the content lacks.</summary>
     public async Task<IReadOnlyList<string>> FindMissingAsync(NpgsqlDataSource database, CancellationToken cancellation)
     {
+        if (game is { IsStrict: true } && AbandonedComponents().ToArray() is [_, ..] abandoned)
+            return abandoned;
+
         // The scan reads every player and item drop, so it runs only when content may be missing.
         if (recorded.Count > 0 && !Removed.Any(entry => entry.Key is { IsInFile: true } or { Kind: "entity type" or "message" }))
             return [];
 
-        var readsBags = Removed.Any(entry => entry.Key is { Kind: "item", Number: >= ItemId.BagMin });
+        var readsBags = Removed.Any(entry => entry.Key is { Kind: "item", Number: >= ItemId.BagMin } or { Kind: "entity type" });
         var readsMail = Removed.Any(entry => entry.Key.Kind == "item") &&
             await database.RunSerializableAsync(SchemaStep.Game.IsAppliedAsync, cancellation) &&
             await database.ReadRowsAsync(MailSql.Any, [], _ => true, cancellation) is [_];
@@ -86,6 +102,24 @@ internal sealed class ContentChange(GameContent content, Dictionary<ContentId, s
             .Select(id => $"The world still uses {Describe(id)}, which is missing from {Source}.")];
 
         string Describe(ContentId id) => recorded.TryGetValue(id, out var name) ? $"{id} '{name}'" : id.ToString();
+    }
+
+    private IEnumerable<string> ChangedMembers()
+    {
+        var values = _names.Where(entry => entry.Key.IsMember).ToDictionary(entry => (entry.Key.Kind, entry.Value), entry => entry.Key.Number);
+        foreach (var (id, name) in recorded.Where(entry => entry.Key.IsMember))
+        {
+            var change = values.TryGetValue((id.Kind, name), out var value) ? value == id.Number ? null : $"gives it the value {value}"
+                : _names.TryGetValue(id, out var now) ? $"has {now} there"
+                : null;
+            if (change is null || id.Kind.Split(' ') is not [var role, var number, _, var field, _])
+                continue;
+
+            var type = recorded[new ContentId(role, int.Parse(number, CultureInfo.InvariantCulture))];
+            var path = recorded[new ContentId($"{role} {number} field", int.Parse(field, CultureInfo.InvariantCulture))].Split(':')[0];
+            yield return $"The world has stored {name} as the value {id.Number} of {type}.{path}, but {Source} {change}. " +
+                "Keep the names and values of an enum's members, and add new ones at its end.";
+        }
     }
 
     private bool IsCompared(ContentId id) => id.IsInFile || game is not null;

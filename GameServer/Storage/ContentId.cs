@@ -21,6 +21,9 @@ internal readonly record struct ContentId(string Kind, int Number)
     /// <summary>Whether a content file defines it, and not the game's code.</summary>
     public bool IsInFile => Kind is "item" or "structure" or "recipe" or "technology";
 
+    /// <summary>Whether it is a member of an enum in one of the game's fields.</summary>
+    public bool IsMember => Kind.EndsWith(" member", StringComparison.Ordinal);
+
     /// <summary>A game's content, entity types, components, actions and messages, and their fields.</summary>
     public static Dictionary<ContentId, string> NamesIn(GameDefinition game) =>
         NamesIn(game.Content).Concat(game.Schema.Select(entry => KeyValuePair.Create(new ContentId(entry.Kind, entry.Number), entry.Name))).ToDictionary();

@@ -22,7 +22,7 @@ internal sealed class ContentUsage(NpgsqlDataSource database, GameContent conten
     public async Task<HashSet<ContentId>> ScanAsync(bool readsBags, bool readsMail, CancellationToken cancellation)
     {
         if (readsBags)
-            await PlayersSql.Extensions.ReadAsync(database, row => AddBag(row.IsDBNull(1) ? [] : (byte[])row[1]), cancellation);
+            await PlayersSql.Extensions.ReadAsync(database, row => AddExtension(row.IsDBNull(1) ? [] : (byte[])row[1]), cancellation);
         await PlayersSql.Contents.ReadAsync(database, row => AddPlayer((byte[])row[1], row.GetInt64(2)), cancellation);
         await CheckpointsSql.Bodies.ReadAsync(database, row => AddEntity(row.GetFieldValue<byte[]>(2)), cancellation);
         if (readsMail)
@@ -57,7 +57,27 @@ internal sealed class ContentUsage(NpgsqlDataSource database, GameContent conten
         }
     }
 
-    private void AddBag(byte[] extension) => Add(new Stock(default, PlayerGameState.TryRead(extension)?.Bag ?? default));
+    private void AddExtension(byte[] extension)
+    {
+        if (PlayerGameState.TryRead(extension) is not { } game)
+            return;
+
+        Add(new Stock(default, game.Bag));
+        Span<byte> buffer = stackalloc byte[HeldEntity.PlayerBytes];
+        foreach (var hand in Enum.GetValues<Hand>())
+        {
+            if (HeldEntity.In(game.Components, hand, buffer).Type is > 0 and var type)
+                _used.Add(ContentId.EntityType(type));
+        }
+    }
+
+    private void AddMessage(in Letter letter)
+    {
+        if (letter.Number > 0)
+            _used.Add(ContentId.Message(letter.Number));
+        if (letter.To.NamedType > 0)
+            _used.Add(ContentId.EntityType(letter.To.NamedType));
+    }
 
     private void Add(in Stock items)
     {
@@ -72,12 +92,11 @@ internal sealed class ContentUsage(NpgsqlDataSource database, GameContent conten
         if (reader.Failed)
             return;
 
-        _used.Add(entity.IsOwed ? ContentId.Item(OwedItems.Of(entity.Components).Item.Number)
-            : entity.IsMessage ? ContentId.Message(entity.Type)
-            : entity.Motion != EntityMotion.None ? ContentId.EntityType(entity.Type)
-            : entity.IsDrop ? ContentId.Item(entity.Item.Number)
-            : ContentId.Structure(entity.Item.Number));
-        Add(entity.Structure?.State.Items ?? default);
+        Add(entity.Structure?.State.Items ?? entity.Items(content));
+        if (entity.IsMessage)
+            AddMessage(Letter.Of(entity));
+        else if (!entity.IsDrop)
+            _used.Add(entity.Structure is null ? ContentId.EntityType(entity.Type) : ContentId.Structure(entity.Item.Number));
         if (content.FindStructure(entity.Item.Number)?.Machine?.Work == MachineWork.Make)
             _used.Add(ContentId.Recipe(entity.Structure!.State.Recipe));
     }

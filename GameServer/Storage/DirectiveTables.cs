@@ -7,7 +7,7 @@ using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.GameServer.Storage;
 
-/// <summary>Reads friend lists, block lists, mutes, teleports and mail. Its methods throw what the database throws.</summary>
+/// <summary>Reads friend lists, block lists, mutes, teleports, mail and the places of players. Its methods throw what the database throws.</summary>
 /// <remarks>
 /// The poll is one batch without an explicit transaction, which is one round trip. Its results do not depend on each other.
 /// </remarks>
@@ -35,6 +35,9 @@ internal sealed class DirectiveTables(NpgsqlDataSource database, Func<bool>? has
             batch.BatchCommands.Add(Commands.ForBatch(TeleportsSql.DueAmong, players));
         }
 
+        if (request.Sought.Count > 0)
+            batch.BatchCommands.Add(Commands.ForBatch(PlayersSql.PlacesAmong, Ids(request.Sought)));
+
         var readsMail = hasMailbox?.Invoke() == true;
         if (readsMail)
             batch.BatchCommands.Add(Commands.ForBatch(MailSql.PendingAmong, Ids(request.Players)));
@@ -43,13 +46,17 @@ internal sealed class DirectiveTables(NpgsqlDataSource database, Func<bool>? has
         var directives = new Directives { Friends = await NextListsAsync() };
         if (_hasAllTables)
             directives = directives with { Blocked = await NextListsAsync(), Muted = await NextAsync(() => Player(0)), Teleports = await NextAsync(Teleport) };
+        if (request.Sought.Count > 0)
+            directives = directives with { Places = (await NextAsync(() => (Player(0), Place(1)))).ToDictionary() };
         return readsMail ? directives with { Mail = await NextAsync(() => ReadMail(row)) } : directives;
 
         PlayerId Player(int column) => new((ulong)row.GetInt64(column));
 
+        WorldPosition Place(int first) => WorldPosition.FromMetres(row.GetDouble(first), row.GetDouble(first + 1), row.GetDouble(first + 2));
+
         TeleportOrder Teleport() => new(
             Player(0), (ulong)row.GetInt64(1),
-            row.IsDBNull(2) ? null : WorldPosition.FromMetres(row.GetDouble(2), row.GetDouble(3), row.GetDouble(4)))
+            row.IsDBNull(2) ? null : Place(2))
         {
             IsByPlayer = !row.GetBoolean(5),
         };

@@ -11,7 +11,7 @@ using PlanetarySurvival.World.Content;
 namespace PlanetarySurvival.GameServer.Storage;
 
 /// <summary>Adds the database and the cache.</summary>
-internal static class StorageSetup
+internal static partial class StorageSetup
 {
     private static readonly TimeSpan CheckTimeout = TimeSpan.FromSeconds(2);
 
@@ -52,5 +52,9 @@ internal static class StorageSetup
             Game = services.GetRequiredService<HostedGame>(),
             ActivatesNewWorld = services.GetRequiredService<IOptions<GameOptions>>().Value.ActivateInNewWorld,
             Server = (identity.Name, identity.Incarnation),
+            Warn = warning => GameChanged(services.GetRequiredService<ILogger<WorldCheck>>(), warning),
         };
+
+    [LoggerMessage(2313, LogLevel.Warning, "{Change} With game.Strict(), the server would refuse to start.")]
+    private static partial void GameChanged(ILogger logger, string change);
 }

@@ -24,6 +24,8 @@ internal sealed class WorldCheck(NpgsqlDataSource database, Planet planet, GameC
     /// <summary>The version of a world that has not been activated.</summary>
     public const int ReleasedFormat = 1;
 
+    private readonly HashSet<string> _warned = [];
+
     /// <summary>The server's game. Each check that passes tells it the world's activation.</summary>
     public HostedGame Game { get; init; } = new(definition: null);
 
@@ -32,6 +34,9 @@ internal sealed class WorldCheck(NpgsqlDataSource database, Planet planet, GameC
 
     /// <summary>The process to record in <c>server_games</c>; null for none.</summary>
     public (string Name, Guid Incarnation)? Server { get; init; }
+
+    /// <summary>Told of each change to the stored data that only a strict game is refused for.</summary>
+    public Action<string>? Warn { get; init; }
 
     /// <inheritdoc/>
     public async Task<IReadOnlyList<string>> FindConflictsAsync(CancellationToken cancellation)
@@ -45,9 +50,13 @@ internal sealed class WorldCheck(NpgsqlDataSource database, Planet planet, GameC
             return missing;
 
         (conflicts, var activation) = await database.RunSerializableAsync(RecordAsync, cancellation);
-        if (conflicts.Count == 0)
-            Game.Activation = activation;
-        return conflicts;
+        if (conflicts.Count > 0)
+            return conflicts;
+
+        Game.Activation = activation;
+        foreach (var warning in world.Content.Warnings.Where(_warned.Add))
+            Warn?.Invoke(warning);
+        return [];
     }
 
     /// <summary>Reads only the world's activation.</summary>

@@ -89,6 +89,9 @@ internal sealed partial class Chronicle(
             case HandlerFailed failed:
                 Log.HandlerFailed(logger, failed.Cause, failed.Handler, failed.Entity.ToString());
                 break;
+            case HandlerLogged line:
+                Log.HandlerLogged(logger, line.Handler, line.Entity.ToString(), line.Text);
+                break;
             case ReplicaUnreadable replica:
                 Log.ReplicaUnreadable(logger, replica.Region.ToString(), replica.Owner);
                 break;
@@ -105,6 +108,9 @@ internal sealed partial class Chronicle(
 
         [LoggerMessage(2310, LogLevel.Error, "The game's handler {Handler} failed on {Entity} and changed nothing. Repeats within 10 s are only counted.")]
         public static partial void HandlerFailed(ILogger logger, Exception cause, string handler, string entity);
+
+        [LoggerMessage(2312, LogLevel.Information, "{Handler} on {Entity}: {Text}")]
+        public static partial void HandlerLogged(ILogger logger, string handler, string entity, string text);
 
         [LoggerMessage(2311, LogLevel.Error, "Cannot read the log of region {Region} from {Owner}, so this server has no replica. Compare the builds.")]
         public static partial void ReplicaUnreadable(ILogger logger, string region, string owner);

@@ -29,12 +29,15 @@ internal static class SimulationSetup
             var (identity, game) = (services.GetRequiredService<ServerIdentity>(), services.GetRequiredService<HostedGame>().Definition);
             foreach (var handler in game?.Handlers ?? [])
                 services.GetRequiredService<ServerMetrics>().HandlerFailed(handler.Name, times: 0);
-            return new Simulation.Simulation(
+            var simulation = new Simulation.Simulation(
                 identity.Name, identity.Incarnation, services.GetRequiredService<Planet>(),
                 services.GetRequiredService<IOptions<SimulationOptions>>().Value, services.GetRequiredService<IOptions<TerrainOptions>>().Value, game)
             {
                 Stopwatch = () => MonotonicClock.NowMicroseconds,
             };
+            if (simulation.HandlerTimes is { } times)
+                services.GetRequiredService<ServerMetrics>().Handlers = (game!.Handlers, times);
+            return simulation;
         });
         builder.Services.AddSingleton<TickMeter>();
         builder.Services.AddSingleton<TrailFile>();

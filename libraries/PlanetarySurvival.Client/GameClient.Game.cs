@@ -61,9 +61,16 @@ public sealed partial class GameClient
     public uint Perform<TAction>(TAction action, EntityId target = default, Hand hand = Hand.Right)
         where TAction : unmanaged
     {
-        var encoded = GameAction.Of(RequiredGame().LayoutOf<TAction>(Layout.Roles.Action), action, target, hand);
-        return Act(new ActionWish(PlayerActionKind.Game, hand, default, 0, Position, 0) { GameAction = encoded });
+        var encoded = GameAction.Of(RequiredGame().LayoutOf<TAction>(Layout.Roles.Action), action, target, hand, out var tail);
+        return Act(new ActionWish(PlayerActionKind.Game, hand, default, 0, Position, 0) { GameAction = encoded, Tail = tail });
     }
+
+    /// <summary>
+    /// Returns the entity in a hand of this player; none if it is empty. It is among <see cref="Bodies"/> too, but half a round trip behind,
+    /// so draw it at the controller.
+    /// </summary>
+    [Experimental("PSGAME")]
+    public EntityId HeldIn(Hand hand) => HeldEntity.In(_components.Of(Player), hand, stackalloc byte[HeldEntity.PlayerBytes]).Id;
 
     /// <summary>Like <see cref="Drop"/>, for an item of any type.</summary>
     public uint DropItem(Vector3 place, ItemId item, int units, Hand hand = Hand.Right) =>

@@ -219,7 +219,7 @@ public sealed partial class GameClient
         if (State is not (ClientState.Playing or ClientState.Waiting or ClientState.Reconnecting))
             return false;
 
-        if (_session.Acts && _inputs.TryAdd(_room.Steer(input, Position, Body.Flags)))
+        if (_session.Acts && _inputs.TryAdd(_components.Movement.Mark(_room.Steer(input, Position, Body.Flags))))
         {
             _yaw = input.Yaw;
             var moved = _predicted.Predict(Field!);
@@ -257,7 +257,11 @@ public sealed partial class GameClient
     {
         SayHello();
         if (_session.Primary is { Connected: true } primary && State != ClientState.Leaving)
+        {
+            _actions.SendTails(primary, _inputs.Applied);
             _sender.Send(primary, Pose);
+        }
+
         _session.Send();
         _meter.Measure(_clock.Now, _session.Connections, _session.Primary, _playback);
         Statistics.Read(_session, _inputs, _acknowledged);

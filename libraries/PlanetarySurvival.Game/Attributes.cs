@@ -29,7 +29,7 @@ public sealed class ComponentAttribute(byte number, Seen seen) : Attribute
     public Seen Seen { get; } = seen;
 }
 
-/// <summary>Marks a struct as something that a player does. It holds at most 6 bytes, and evolves like a component.</summary>
+/// <summary>Marks a struct as something that a player does. It holds at most 64 bytes, and evolves like a component.</summary>
 /// <param name="number">1 to 255, unique among the game's actions.</param>
 [AttributeUsage(AttributeTargets.Struct)]
 public sealed class ActionAttribute(byte number) : Attribute
@@ -45,4 +45,7 @@ public sealed class MessageAttribute(byte number) : Attribute
 {
     /// <summary>The message's number.</summary>
     public byte Number { get; } = number;
+
+    /// <summary>Says that it needs no <see cref="GameBuilder.OnUndelivered"/>: nothing is lost with it, or only items, which come back.</summary>
+    public bool MayExpire { get; set; }
 }

@@ -43,6 +43,13 @@ internal static class ComponentBlock
         return true;
     }
 
+    public static void Remove(Span<byte> buffer, ref int length, byte number)
+    {
+        var (start, end) = Locate(buffer[..length], number);
+        buffer[end..length].CopyTo(buffer[start..]);
+        length -= end - start;
+    }
+
     /// <summary>Splits off the first component, with its header. False at the end of the block, or where it is malformed.</summary>
     public static bool TryNext(scoped ref ReadOnlySpan<byte> rest, out ReadOnlySpan<byte> entry)
     {

@@ -21,6 +21,9 @@ public readonly record struct Entity
     /// <summary>Whether <see cref="Place"/> is its feet.</summary>
     internal bool IsUpright { get; init; }
 
+    /// <summary>See <see cref="EntityAddress.NamedType"/>.</summary>
+    internal ushort NamedType { get; init; }
+
     /// <summary>Its id.</summary>
     public static implicit operator EntityId(Entity entity) => entity.Id;
 }

@@ -28,6 +28,16 @@ public sealed class EntityType
 
     internal TimeSpan? Lifetime { get; private set; }
 
+    /// <summary>A named entity is stored as a static one.</summary>
+    internal bool IsNamed { get; init; }
+
+    /// <summary>How many kinds of items it holds; 0 if it puts them down.</summary>
+    internal int ItemKinds { get; private set; }
+
+    internal bool IsHoldable { get; private set; }
+
+    internal string KindName => IsNamed ? "named" : Motion.ToString().ToLowerInvariant();
+
     internal IEnumerable<Layout> Components => _components.OfType<Layout>();
 
     /// <summary>The systems of its components, in the order of their declaration.</summary>
@@ -47,15 +57,39 @@ public sealed class EntityType
 
     /// <summary>
     /// Removes each entity of this type when so much time has passed since it was spawned, or since its last
-    /// <see cref="GameContext.RenewLifetime"/>, even while it sleeps. No handler runs. Entities that exist already are not affected.
+    /// <see cref="GameContext.RenewLifetime"/>, even while it sleeps. Entities that exist already are not affected.
     /// </summary>
     /// <param name="lifetime">One second to ten years. It takes 6 of the 256 bytes for components.</param>
     public EntityType ExpiresAfter(TimeSpan lifetime)
     {
-        if (Motion == EntityMotion.None)
+        if (Motion == EntityMotion.None || IsNamed)
             throw new InvalidOperationException($"'{Name}' cannot expire: only static, rigid and walking entities can.");
 
         Lifetime = Expiry.Checked(lifetime, $"'{Name}'");
+        return this;
+    }
+
+    /// <summary>
+    /// Lets each entity of this type keep the items that it is given or sent. It refuses a handler that leaves it with more than fit.
+    /// </summary>
+    /// <param name="kinds">
+    /// 1 to 32. Each takes 6 of the 256 bytes for components, and 6 more are taken once. A structure is limited by its stacks too.
+    /// </param>
+    public EntityType HoldsItems(int kinds)
+    {
+        ItemKinds = kinds is >= 1 and <= HeldItems.KindsMax
+            ? kinds
+            : throw new InvalidOperationException($"'{Name}' holds {kinds} kinds of items: expected 1 to {HeldItems.KindsMax}.");
+        return this;
+    }
+
+    /// <summary>Lets players hold rigid entities of this type. It may have 100 bytes of components, and no items.</summary>
+    public EntityType CanBeHeld()
+    {
+        if (Motion != EntityMotion.Rigid)
+            throw new InvalidOperationException($"'{Name}' cannot be held: only rigid entities can.");
+
+        IsHoldable = true;
         return this;
     }
 

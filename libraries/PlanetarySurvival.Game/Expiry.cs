@@ -20,12 +20,13 @@ internal static class Expiry
 
     public static uint In(ReadOnlySpan<byte> block)
     {
-        if (block is not [0, <= sizeof(uint), ..])
+        if (block is not [0, ..])
             return Never;
 
         Span<byte> bytes = [0, 0, 0, 0];
-        ComponentBlock.Find(block, 0).CopyTo(bytes);
-        return BinaryPrimitives.ReadUInt32LittleEndian(bytes);
+        var stored = ComponentBlock.Find(block, 0);
+        stored[..Math.Min(sizeof(uint), stored.Length)].CopyTo(bytes);
+        return BinaryPrimitives.ReadUInt32LittleEndian(bytes) is > 0 and var expiry ? expiry : Never;
     }
 
     /// <summary>False if it does not fit.</summary>

@@ -5,6 +5,13 @@ namespace PlanetarySurvival.Game;
 // What the mesh tells or asks a game about a player. All handlers of one event form one transaction on that player.
 public sealed partial class GameBuilder
 {
+    /// <summary>
+    /// Declares what happens when the rules begin to apply to a player after a login, or after a lost connection. A crash at that moment may
+    /// skip it or repeat it.
+    /// </summary>
+    public GameBuilder OnLoggedIn(Action<GameContext> handler) =>
+        Add(new Handler(Name(nameof(OnLoggedIn), handler), handler) { PlayerEvent = PlayerEvent.LoggedIn });
+
     /// <summary>Declares what happens when a player comes down on the ground or on a structure, at 1 m/s or more.</summary>
     /// <param name="handler">Receives the downward speed in m/s.</param>
     public GameBuilder OnLanded(Action<GameContext, float> handler) =>

@@ -26,6 +26,9 @@ public sealed partial class GameBuilder
 
     internal List<Handler> Handlers { get; } = [];
 
+    /// <summary>The game's own delegates.</summary>
+    internal List<Delegate> Code { get; } = [];
+
     internal TimeSpan? LootLifetime { get; private set; }
 
     internal TimeSpan? LitterLifetime { get; private set; }
@@ -104,6 +107,15 @@ public sealed partial class GameBuilder
     public EntityType Walker(ushort number, string name) => Add(new EntityType(number, name, EntityMotion.Walking, BodyShape.Box(0.4f, 0.9f, 0.4f)));
 
     /// <summary>
+    /// Declares a type of entity that has a name instead of a place, such as a clan. The first message to <see cref="GameContext.Named"/>
+    /// creates it, and it is removed when its components are all zeros and it holds nothing. It runs no systems, and no client sees it.
+    /// </summary>
+    /// <param name="number">1 to 65535, unique among the game's entity types. It is stored.</param>
+    /// <param name="name">What <see cref="GameContext.Named"/> calls the type.</param>
+    public EntityType Named(ushort number, string name) =>
+        Add(new EntityType(number, name, EntityMotion.Static, BodyShape.Sphere(1)) { IsNamed = true });
+
+    /// <summary>
     /// Declares a system, which runs periodically for each player and each awake entity that has the component. An entity is awake while a player is near. A
     /// period can be longer or shorter once when the entity changes its region, so compare <see cref="GameContext.Now"/> where that matters.
     /// </summary>
@@ -157,6 +169,7 @@ public sealed partial class GameBuilder
     private string Name(string declaration, Delegate handler)
     {
         ArgumentNullException.ThrowIfNull(handler);
+        Code.Add(handler);
         var name = handler.Method.Name.StartsWith('<') ? declaration : $"{declaration} {handler.Method.Name}";
         var earlier = Handlers.Count(other => other.Name.Split(" #")[0] == name);
         return earlier == 0 ? name : $"{name} #{earlier + 1}";
@@ -164,7 +177,7 @@ public sealed partial class GameBuilder
 
     private GameBuilder Add(Handler handler)
     {
-        Handlers.Add(handler);
+        Handlers.Add(handler with { Index = Handlers.Count });
         return this;
     }
 

@@ -13,7 +13,7 @@ namespace PlanetarySurvival.Game;
 /// whichever server they are.
 /// </summary>
 /// <remarks>The context, and the references and spans that it returns, are valid until the handler returns.</remarks>
-public abstract class GameContext
+public abstract partial class GameContext
 {
     /// <summary>The most calls of this class's methods in one handler.</summary>
     public const int CallsMax = 1000;
@@ -31,9 +31,6 @@ public abstract class GameContext
 
     /// <summary>In an action: what the player acts on. Its id is none if the action has no target.</summary>
     public abstract Entity Target { get; }
-
-    /// <summary>In the handler of a message: who sent it.</summary>
-    public abstract EntityId Sender { get; }
 
     /// <summary>Milliseconds since 1970 by this server's clock. It can go back slightly when the entity changes its server.</summary>
     public abstract long Now { get; }
@@ -53,7 +50,7 @@ public abstract class GameContext
     /// <summary>The metres of water above <see cref="Entity.Place"/>; 0 above sea level.</summary>
     public abstract double WaterDepthMetres { get; }
 
-    /// <summary>What a player carries. Other entities carry nothing.</summary>
+    /// <summary>What a player carries, a structure stores or another entity holds.</summary>
     public abstract Stock Items { get; }
 
     /// <summary>Whether players, walkers and item drops collide with a structure. It is true until a handler changes it.</summary>
@@ -65,6 +62,10 @@ public abstract class GameContext
     internal abstract float LandingSpeed { get; }
 
     internal abstract Arrival Arrival { get; }
+
+    internal abstract BuiltInAction BuiltIn { get; }
+
+    internal abstract EntityRemoval Removal { get; }
 
     private protected GameDefinition Game { get; }
 
@@ -93,6 +94,17 @@ public abstract class GameContext
     /// <summary>Returns the nearest other player within a distance, or null. Players whose clients do not show the game are never found.</summary>
     public abstract Entity? NearestPlayer(double metres);
 
+    /// <summary>Returns a player or awake entity within <see cref="RangeMetresMax"/>, or null.</summary>
+    public abstract Entity? Find(EntityId id);
+
+    /// <summary>
+    /// Returns the first terrain, solid structure, player or entity of the game along a ray, other than <see cref="Self"/>; or null.
+    /// Players and walkers are capsules, and other entities are spheres. They are where the server has them now.
+    /// </summary>
+    /// <param name="ray">It must begin and end within <see cref="RangeMetresMax"/>.</param>
+    /// <param name="metres">Its length.</param>
+    public abstract GameRayHit? Raycast(GameRay ray, double metres);
+
     /// <summary>Whether neither terrain nor a structure lies between <see cref="Self"/> and another entity.</summary>
     public abstract bool Sees(Entity other);
 
@@ -111,16 +123,8 @@ public abstract class GameContext
     /// <summary>Returns a random number from 0 to <paramref name="count"/> - 1. A simulator seed replays it.</summary>
     public abstract int Random(int count);
 
-    /// <summary>
-    /// Sends a message to a player or entity within <see cref="RangeMetresMax"/>. Either the recipient's handlers or the handler of
-    /// <see cref="GameBuilder.OnUndelivered"/> take effect, exactly once, whatever crashes. Messages can overtake each other.
-    /// </summary>
-    public void Send<TMessage>(EntityId to, TMessage message)
-        where TMessage : unmanaged
-    {
-        var layout = Game.LayoutOf<TMessage>(Layout.Roles.Message);
-        Send(to, layout, layout.Encode(message, stackalloc byte[Layout.MessageBytesMax]));
-    }
+    /// <summary>Writes a line to the server's log, even if the handler then fails. Each handler has 20 lines a second.</summary>
+    public abstract void Log(string text);
 
     /// <summary>Creates an entity. Returns its id, which is none if the region has no room for it.</summary>
     /// <param name="type">The name of a static, rigid or walking type.</param>
@@ -138,7 +142,7 @@ public abstract class GameContext
         return Spawn(type, place, layout, layout.Encode(component, stackalloc byte[Layout.ComponentBytesMax]));
     }
 
-    /// <summary>Removes a static, rigid or walking entity.</summary>
+    /// <summary>Removes a static, rigid, walking or named entity. It puts down the items that it holds.</summary>
     public abstract void Despawn();
 
     /// <summary>Restarts the time of <see cref="EntityType.ExpiresAfter"/>. Each change is logged, so do it rarely.</summary>
@@ -152,15 +156,15 @@ public abstract class GameContext
     public abstract void Linger(TimeSpan time);
 
     /// <summary>
-    /// Creates any number of items. A player carries them, even beyond the carry limit; any other entity puts them down. What finds no room
-    /// appears on the ground as soon as there is some.
+    /// Creates any number of items. A player carries them, even beyond the carry limit. So does an entity that
+    /// <see cref="EntityType.HoldsItems"/>; any other puts them down. What finds no room appears on the ground as soon as there is some.
     /// </summary>
     public abstract void Give(ItemId item, uint units);
 
     /// <inheritdoc cref="Give(ItemId, uint)"/>
     public void Give(string item, uint units) => Give(Content.ItemNamed(item).Id, units);
 
-    /// <summary>Destroys items that a player carries. Returns false, and takes nothing, if there are fewer.</summary>
+    /// <summary>Destroys some of <see cref="Items"/>. Returns false, and takes nothing, if there are fewer.</summary>
     public abstract bool Take(ItemId item, uint units);
 
     /// <inheritdoc cref="Take(ItemId, uint)"/>
@@ -170,13 +174,26 @@ public abstract class GameContext
     public abstract void DropInventory();
 
     /// <summary>
-    /// Moves a player to any place on the planet, or onto the ground above it if it is in rock. Until the player arrives, it cannot act and no handler runs on
-    /// it. To another region that takes half a second or more. After ten seconds it is given up; see <see cref="Arrival"/>.
+    /// Moves a player or a static, rigid or walking entity to any place on the planet, or onto the ground above it if it is in rock. Until a
+    /// player arrives, it cannot act and no handler runs on it; an entity carries on meanwhile. To another region that takes half a second
+    /// or more. After ten seconds it is given up; see <see cref="Arrival"/>.
     /// </summary>
     public abstract void Teleport(WorldPosition place);
 
     /// <summary>Teleports a player to dry, open ground at or near its spawn point.</summary>
     public abstract void Respawn();
+
+    /// <summary>
+    /// Destroys the terrain in a ball, shortly after the handler. Like a player's dig, it is left out where something is built on the ground,
+    /// or where a handler of <see cref="GameBuilder.BeforeAction"/> refuses it. It counts as a message for each region that it touches.
+    /// </summary>
+    /// <param name="place">The centre, within <see cref="RangeMetresMax"/>.</param>
+    /// <param name="radiusMetres">0.5 to 2.</param>
+    /// <param name="by">On whose behalf; the default for nobody's.</param>
+    public abstract void Dig(WorldPosition place, double radiusMetres, PlayerId by);
+
+    /// <summary>Creates terrain in a ball, around the players who stand there. Otherwise it is like <see cref="Dig"/>.</summary>
+    public abstract void Fill(WorldPosition place, double radiusMetres, Material material, PlayerId by);
 
     /// <summary>Turns a walker towards a place. It keeps that direction and speed until it is told otherwise.</summary>
     /// <param name="place">Where it heads.</param>
@@ -203,8 +220,6 @@ public abstract class GameContext
     private protected abstract bool TryRead(EntityId entity, Layout component, out ReadOnlySpan<byte> bytes);
 
     private protected abstract ReadOnlySpan<Entity> Near(Layout component, double metres);
-
-    private protected abstract void Send(EntityId to, Layout message, ReadOnlySpan<byte> payload);
 
     private protected abstract EntityId Spawn(string type, WorldPosition place, Layout? component, ReadOnlySpan<byte> value);
 }

@@ -35,6 +35,10 @@ public sealed class GameDefinition
         Handlers = declared.Handlers;
         LootLifetime = declared.LootLifetime;
         LitterLifetime = declared.LitterLifetime;
+        IsStrict = declared.IsStrict;
+        Replacements = [.. declared.Replacements];
+        Retired = [.. declared.Retired];
+        Code = [game, .. declared.Code];
         _playerEvents = [.. Enum.GetValues<PlayerEvent>().Select(kind => Handlers.Where(one => one.PlayerEvent == kind).ToArray())];
         _types = declared.Types.ToDictionary(type => type.Number);
         _typesByName = declared.Types.ToDictionary(type => type.Name, StringComparer.Ordinal);
@@ -47,6 +51,8 @@ public sealed class GameDefinition
         EntityType[] types = [Players, .. declared.Structures.Values, .. declared.Types];
         _layouts = [.. types.SelectMany(type => type.Components), .. Handlers.Select(handler => handler.Event).OfType<Layout>()];
         CheckNumbers();
+        CheckChanges();
+        HasHoldables = types.Any(type => type.IsHoldable);
         foreach (var type in types)
             Prepare(type);
         foreach (var handler in Handlers)
@@ -74,13 +80,30 @@ public sealed class GameDefinition
     /// <summary>Whether a structure or a rigid entity has a system.</summary>
     internal bool HasBodySystems { get; }
 
+    internal bool HasHoldables { get; }
+
+    /// <summary>See <see cref="GameBuilder.Strict"/>.</summary>
+    internal bool IsStrict { get; }
+
+    internal Replacement[] Replacements { get; }
+
+    /// <summary>The numbers of the components that it has given up.</summary>
+    internal byte[] Retired { get; }
+
+    /// <summary>The game's object and its delegates, in which the simulator looks for state.</summary>
+    internal IReadOnlyList<object> Code { get; }
+
     /// <summary>All that stored data and clients depend on beside the content. A later build may add entries, but not change one.</summary>
     internal IEnumerable<(string Kind, int Number, string Name)> Schema =>
     [
-        .. _types.Values.Select(type => ("entity type", (int)type.Number, $"{type.Name} ({type.Motion.ToString().ToLowerInvariant()})")),
-        .. _layouts.Select(layout => (layout.Role, (int)layout.Number, layout.Name)),
-        .. _layouts.SelectMany(layout => layout.Fields.Select((name, index) => ($"{layout.Role} {layout.Number} field", index + 1, name))),
+        .. _types.Values.Select(type => ("entity type", (int)type.Number, $"{type.Name} ({type.KindName})")),
+        .. StoredLayouts.Select(layout => (layout.Role, (int)layout.Number, layout.Name)),
+        .. StoredLayouts.SelectMany(layout => layout.Fields.Select((name, i) => ($"{layout.Role} {layout.Number} field", i + 1, name))),
+        .. StoredLayouts.SelectMany(layout => layout.Members.Select(
+            member => ($"{layout.Role} {layout.Number} field {member.Field} member", member.Value, member.Name))),
     ];
+
+    private IEnumerable<Layout> StoredLayouts => _layouts.Union(Replacements.Select(replacement => replacement.Old));
 
     /// <summary>Returns the definition of a game class.</summary>
     /// <exception cref="InvalidOperationException">A declaration is wrong. The message names it.</exception>
@@ -125,23 +148,51 @@ public sealed class GameDefinition
 
     private void CheckNumbers()
     {
-        if (_layouts.GroupBy(layout => (layout.Role, layout.Number)).FirstOrDefault(same => same.Count() > 1) is { Key: var (role, number) } same)
+        if (StoredLayouts.GroupBy(layout => (layout.Role, layout.Number)).FirstOrDefault(same => same.Count() > 1) is { Key: var (role, number) } same)
             throw new InvalidOperationException($"{string.Join(" and ", same.Select(layout => layout.Name))} are both {role} {number}.");
-        if (_layouts.GroupBy(layout => (layout.Role, layout.Name)).FirstOrDefault(twins => twins.Count() > 1) is { } twins)
+        if (StoredLayouts.GroupBy(layout => (layout.Role, layout.Name)).FirstOrDefault(twins => twins.Count() > 1) is { } twins)
             throw new InvalidOperationException($"Two {twins.Key.Role}s are both called {twins.Key.Name}.");
     }
 
+    private void CheckChanges()
+    {
+        foreach (var (name, old, component, _) in Replacements)
+        {
+            if (_layouts.Contains(old) || !_layouts.Contains(component))
+                throw new InvalidOperationException($"{name} needs a type With<{component.Name}>(), and none With<{old.Name}>().");
+        }
+
+        if (StoredLayouts.FirstOrDefault(layout => layout.Role == Layout.Roles.Component && Retired.Contains(layout.Number)) is { } used)
+            throw new InvalidOperationException($"{used.Name} is component {used.Number}, but that number is retired.");
+    }
+
+    private void CheckItems(EntityType type)
+    {
+        if (type.ItemKinds == 0)
+            return;
+        if (type == Players || type.IsHoldable)
+            throw new InvalidOperationException($"'{type.Name}' cannot have HoldsItems: players do anyway, and what they hold never does.");
+        if (type.Motion == EntityMotion.None && Content.Structures.First(kind => kind.Name == type.Name) is not { Machine: null, Stacks: > 0 })
+            throw new InvalidOperationException($"'{type.Name}' cannot have HoldsItems: it needs stacks, and must not be a machine.");
+    }
+
+    private int BytesMaxOf(EntityType type) =>
+        type == Players ? ComponentBlock.PlayerBytesMax - (HasHoldables ? ComponentBlock.HeaderSize + HeldEntity.PlayerBytes : 0)
+        : type.Motion == EntityMotion.None ? ComponentBlock.EntityBytesMax
+        : (type.IsHoldable ? HeldEntity.ComponentBytesMax : ComponentBlock.EntityBytesMax)
+            - (type is { Lifetime: null, ItemKinds: 0 } ? 0 : Expiry.Size + type.ItemKinds * HeldItems.EntrySize);
+
     private void Prepare(EntityType type)
     {
+        CheckItems(type);
         var size = type.Components.Sum(component => ComponentBlock.HeaderSize + component.Size);
-        var limit = type == Players ? ComponentBlock.PlayerBytesMax : ComponentBlock.EntityBytesMax;
-        limit -= type.Lifetime is null ? 0 : Expiry.Size;
+        var limit = BytesMaxOf(type);
         if (size > limit)
             throw new InvalidOperationException($"The components of '{type.Name}' take {size} bytes, counting 2 more for each: the limit is {limit}.");
         if (type != Players && type.Components.FirstOrDefault(component => component.Seen == Seen.BySelf) is { } hidden)
             throw new InvalidOperationException($"'{type.Name}' has the component {hidden.Name}, but Seen.BySelf is only for players.");
 
-        type.Systems = [.. Handlers.Where(handler => handler.Ticks > 0 && type.Has(handler.Component!))];
+        type.Systems = [.. Handlers.Where(handler => handler.Ticks > 0 && !type.IsNamed && type.Has(handler.Component!))];
         foreach (var component in type.Components)
             _seen[component.Number] = component.Seen;
     }

@@ -11,6 +11,9 @@ public delegate void Handler<in TEvent, TComponent>(GameContext c, TEvent e, ref
 /// <param name="Run">Calls the game's code.</param>
 internal sealed record Handler(string Name, Action<GameContext> Run)
 {
+    /// <summary>Its row in <see cref="GameDefinition.Handlers"/>; -1 for a handler of the mesh itself.</summary>
+    public int Index { get; init; } = -1;
+
     /// <summary>The component that an entity needs for it to run; null if it needs none.</summary>
     public Layout? Component { get; init; }
 
@@ -27,7 +30,7 @@ internal sealed record Handler(string Name, Action<GameContext> Run)
     public bool IsForUndelivered { get; init; }
 }
 
-/// <summary>What the mesh tells or asks a game about a player.</summary>
+/// <summary>What the mesh tells or asks a game about a player, or about an entity that is removed.</summary>
 internal enum PlayerEvent
 {
     Landed,
@@ -36,4 +39,10 @@ internal enum PlayerEvent
 
     /// <summary>A question. Its handlers only refuse or agree, and change nothing.</summary>
     ReturnsToSpawn,
+
+    /// <summary>A question too.</summary>
+    BeforeAction,
+    AfterAction,
+    LoggedIn,
+    Removed,
 }

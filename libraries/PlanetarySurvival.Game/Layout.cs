@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Reflection;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
@@ -11,7 +12,7 @@ namespace PlanetarySurvival.Game;
 internal sealed class Layout
 {
     public const int ComponentBytesMax = byte.MaxValue;
-    public const int ActionBytesMax = 6;
+    public const int ActionBytesMax = 64;
     public const int MessageBytesMax = 128;
 
     /// <summary>In memory, a field can be followed by up to seven bytes of padding.</summary>
@@ -23,6 +24,7 @@ internal sealed class Layout
     {
         Name = type.Name;
         MemorySize = memorySize;
+        MayExpire = type.GetCustomAttribute<MessageAttribute>()?.MayExpire == true;
         (Role, Number, Seen, var bytesMax) = type.GetCustomAttributes().Select(Describe).OfType<(string, byte, Seen, int)>().ToArray() is [var one]
             ? one
             : throw Wrong("needs exactly one of the attributes [Component], [Action] and [Message]");
@@ -54,7 +56,19 @@ internal sealed class Layout
     public int MemorySize { get; }
 
     /// <summary>Each field's name and type, in encoding order.</summary>
-    public IEnumerable<string> Fields => _fields.Select(one => $"{one.Name}: {Type.GetTypeCode(one.Type)}");
+    public IEnumerable<string> Fields =>
+        _fields.Select(one => one.Type == typeof(ShortText) ? $"{one.Name}: Text" : $"{one.Name}: {Type.GetTypeCode(one.Type)}");
+
+    /// <summary>The members of its enums: the field, counted from 1, the low 32 bits of a value, and the first name for that.</summary>
+    public IEnumerable<(int Field, int Value, string Name)> Members => _fields
+        .SelectMany((one, index) => one.Type.GetFields(BindingFlags.Public | BindingFlags.Static)
+            .Where(_ => one.Type.IsEnum)
+            .OrderBy(member => member.MetadataToken)
+            .Select(member => (Field: index + 1, Value: LowBits(member.GetRawConstantValue()!), member.Name)))
+        .DistinctBy(member => (member.Field, member.Value));
+
+    /// <inheritdoc cref="MessageAttribute.MayExpire"/>
+    public bool MayExpire { get; }
 
     /// <exception cref="InvalidOperationException">The type has another role, or cannot be stored.</exception>
     public static Layout Of<T>(string role)
@@ -100,15 +114,31 @@ internal sealed class Layout
         }
     }
 
-    /// <summary>Whether bytes from a client hold only valid booleans, declared enum values and finite numbers. There are at least <see cref="Size"/>.</summary>
+    /// <summary>Whether there is any text in at least <see cref="Size"/> bytes.</summary>
+    public bool HasText(ReadOnlySpan<byte> bytes)
+    {
+        foreach (var field in _fields)
+        {
+            if (field.Type == typeof(ShortText) && bytes[0] != 0)
+                return true;
+            bytes = bytes[field.Size..];
+        }
+
+        return false;
+    }
+
+    /// <summary>Whether at least <see cref="Size"/> bytes from a client hold only valid booleans, enums and text, and finite numbers.</summary>
     public bool IsValid(ReadOnlySpan<byte> bytes)
     {
         foreach (var field in _fields)
         {
             var value = 0UL;
-            bytes[..field.Size].CopyTo(MemoryMarshal.AsBytes(new Span<ulong>(ref value)));
+            var own = bytes[..field.Size];
+            own[..Math.Min(own.Length, sizeof(ulong))].CopyTo(MemoryMarshal.AsBytes(new Span<ulong>(ref value)));
             bytes = bytes[field.Size..];
             var isValid = field.Type == typeof(bool) ? value <= 1
+                : field.Type == typeof(ShortText) ? ShortText.IsValid(own)
+                : field.Type == typeof(double) ? double.IsFinite(BitConverter.UInt64BitsToDouble(value))
                 : field.Type == typeof(float) ? float.IsFinite(BitConverter.UInt32BitsToSingle((uint)value))
                 : !field.Type.IsEnum || field.Type.IsDefined(typeof(FlagsAttribute)) || Enum.IsDefined(field.Type, Enum.ToObject(field.Type, value));
             if (!isValid)
@@ -131,6 +161,10 @@ internal sealed class Layout
     {
         if (SizeOf(type) is { } primitive)
             return ([new Field(path, type, 0, primitive)], primitive, primitive);
+        if (type == typeof(ShortText))
+            return ([new Field(path, type, 0, ShortText.BytesMax)], ShortText.BytesMax, 1);
+        if (type == typeof(EntityAddress) && Role == Roles.Action)
+            throw Wrong($"cannot have the address {path}, which a client could forge: use the action's target, or a name");
         if (type is not { IsValueType: true, IsPrimitive: false, IsLayoutSequential: true } || Nullable.GetUnderlyingType(type) is not null ||
             type.IsDefined(typeof(UnsafeValueTypeAttribute)))
             throw Wrong(path.Length == 0 ? "must have a sequential layout" : $"cannot store its field {path} of type {type.Name}");
@@ -153,6 +187,8 @@ internal sealed class Layout
 
         static int Align(int offset, int alignment) => (offset + alignment - 1) / alignment * alignment;
     }
+
+    private static int LowBits(object value) => (int)(value is ulong large ? (long)large : Convert.ToInt64(value, CultureInfo.InvariantCulture));
 
     private static int? SizeOf(Type type) => Type.GetTypeCode(type) switch
     {

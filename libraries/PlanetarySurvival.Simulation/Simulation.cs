@@ -113,7 +113,6 @@ public sealed class Simulation
         _ground = new GroundStage(_world, _copies, _feeds);
         _structures = new KnownStructures(_world, _entities);
         var edits = new GroundEdits(_world, _ground, _ghosts, _structures);
-        _errands = new Errands(_world, edits);
         _access = new Access(_world);
         var networks = new MachineNetworks(_world, _structures, _access);
         var links = new BorderLinks(_world, _structures, networks);
@@ -121,22 +120,24 @@ public sealed class Simulation
         _strays = new StrayStructures(_world, networks);
         _piles = new DropPiles(_world);
         var surroundings = new Surroundings(_world, _ghosts, _entities);
-        var messages = new Messages(_world, surroundings);
-        _game = new GameStage(_world, surroundings, messages, _access);
-        var structureActions = new StructureActions(_world, networks, links, _access);
+        var openGround = new OpenGround(_world);
+        var messages = new Messages(_world, new MessageRoutes(_world, surroundings), new PlaceEffects(_world, edits, openGround));
+        var contents = new StructureContents(networks, links);
+        _game = new GameStage(_world, surroundings, messages, _access, contents, _chat.Filters);
+        _errands = new Errands(_world, edits, _game);
+        var structureActions = new StructureActions(_world, contents, _access, _game);
         var construction = new Construction(_world, _structures, networks, _access);
         var trades = new Trades(_world, _ghosts, _errands, _chat.Filters);
         var actions = new ActionStage(_world, edits, _errands, _entities, trades, structureActions, construction, _piles, _game);
         _inputs = new InputStage(_world, actions, _game);
         _idleSeats = new IdleSeats(_world, _sessions);
-        var openGround = new OpenGround(_world);
         var entrances = new Entrances(_world, _structures, _access, openGround);
         var relay = new TransferRelay(_world);
         _teleports = new Teleports(_world, openGround, _game, _chat);
         _transferLinks = new TransferLinks(_world, relay);
         _transfers = new TransferProtocol(_world, _errands, links, messages, _teleports, relay, _saves.Join);
         _terrain = new TerrainStage(_world, terrain);
-        _directives = new DirectivePoll(_world, _sessions, _access, _chat, _teleports, networks, structureActions);
+        _directives = new DirectivePoll(_world, _sessions, _access, _chat, _teleports, networks, structureActions, _game);
         _board = new StatusBoard(_world, _sessions, _backups, _handOver, _handOvers, _migrationTarget, relay, _transferLinks);
         _stages =
         [
@@ -156,7 +157,7 @@ public sealed class Simulation
     /// <summary>What the ticks want to happen outside; the caller hands it out after each and clears it.</summary>
     public OutputBuffer Output { get; } = new();
 
-    /// <summary>Reads a clock in microseconds, for <see cref="PhysicsMicroseconds"/> alone: no decision depends on it.</summary>
+    /// <summary>Reads a clock in microseconds, for metrics alone: no decision depends on it.</summary>
     public Func<long>? Stopwatch { get; init; }
 
     /// <summary>The part of the last tick that moved players and item drops, applied actions and ran machines.</summary>
@@ -389,7 +390,7 @@ public sealed class Simulation
         foreach (var (peer, _) in _world.Peers.Where(peer => peer.Value.Version < LinkVersion.Extended).ToArray())
             _world.SetPeer(peer, null);
         if (runsGame)
-            _game.Activate(_world.BuiltGame ?? throw new InvalidOperationException("This server was built without a game."));
+            _game.Activate(_world.BuiltGame ?? throw new InvalidOperationException("This server was built without a game."), HandlerTimes);
     }
 
     /// <summary>An operator says something to all players of the mesh; the others are told by their own servers.</summary>
@@ -450,6 +451,10 @@ public sealed class Simulation
 
     /// <summary>What clients were shown in the last tick, and the neighbours' entities; for checks from outside.</summary>
     internal (Scene Scene, EntityCopies Copies) Shown => (_scene.Scene, _entities);
+
+    /// <summary>Null without a game or a <see cref="Stopwatch"/>.</summary>
+    internal HandlerTimes? HandlerTimes =>
+        field ??= _world.BuiltGame is { } game && Stopwatch is { } clock ? new HandlerTimes(game.Handlers.Count, clock) : null;
 
     /// <summary>Lets a test evict chunks at any moment.</summary>
     internal TerrainPaging Paging => _paging;

@@ -44,7 +44,7 @@ internal static class Behaviours
         Role.Gatherer => new(0, 127, Heading(player), 0, PlayerButtons.Gather),
         Role.Digger => Dig(player, sequence),
         Role.Settler => Settle(player, sequence),
-        Role.Bot => player.Bot!.Play(player.Bot),
+        Role.Bot => player.Bot!.Components.Movement.Mark(player.Bot.Play(player.Bot)),
         _ => new(0, (sbyte)(sequence % 200 < 40 ? 127 : 0), (ushort)(sequence / 200 * 32768 + 16384), 0, 0, Build(player, sequence)),
     };
 

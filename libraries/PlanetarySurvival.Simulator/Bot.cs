@@ -3,6 +3,7 @@ using PlanetarySurvival.Client.Snapshots;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
+using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.World.Content;
 
 namespace PlanetarySurvival.Simulator;
@@ -40,6 +41,9 @@ public sealed class Bot
 
     internal KnownComponents Components { get; }
 
+    /// <summary>The tails of the actions that it has made, by input.</summary>
+    internal Dictionary<(uint Sequence, PlayerAction Action), byte[]> Tails { get; } = [];
+
     /// <summary>Returns one of its own components.</summary>
     public TComponent Own<TComponent>()
         where TComponent : unmanaged => Read<TComponent>(Id);
@@ -58,9 +62,12 @@ public sealed class Bot
         var nearest = default(Entity?);
         foreach (var body in _player.Bodies)
         {
-            var metres = body.Place.DistanceMetres(Place);
-            if (!(nearest?.Metres <= metres) && NameOf(body) == name)
-                nearest = new Entity { Id = body.Id, Place = body.Place, Metres = metres, Owner = body.Owner };
+            var place = _game.TypeOf(body.Type) is { Motion: EntityMotion.Walking } walker
+                ? Vertical.Above(body.Place, -walker.Shape.HalfY)
+                : body.Place;
+            var metres = place.DistanceMetres(Place);
+            if (!(nearest?.Metres <= metres) && NameOf(body) == name && body.Id != HeldIn(Hand.Left) && body.Id != HeldIn(Hand.Right))
+                nearest = new Entity { Id = body.Id, Place = place, Metres = metres, Owner = body.Owner };
         }
 
         return nearest;
@@ -76,7 +83,25 @@ public sealed class Bot
 
     /// <summary>Returns one of the game's actions, for <see cref="PlayerInput.Action"/>.</summary>
     public PlayerAction Perform<TAction>(TAction action, EntityId target = default)
-        where TAction : unmanaged => GameAction.Of(_game.LayoutOf<TAction>(Layout.Roles.Action), action, target, Hand.Right);
+        where TAction : unmanaged
+    {
+        var encoded = GameAction.Of(_game.LayoutOf<TAction>(Layout.Roles.Action), action, target, Hand.Right, out var tail);
+        if (tail is not null)
+            Tails[(Tick, encoded)] = tail;
+        return encoded;
+    }
+
+    /// <summary>Returns the entity in one of its hands; none if that is empty.</summary>
+    public EntityId HeldIn(Hand hand) => HeldEntity.In(Components.Of(Id), hand, stackalloc byte[HeldEntity.PlayerBytes]).Id;
+
+    /// <summary>Logs out once its inputs are acknowledged, and comes back with <see cref="Tick"/> at 1. It stays once the faults are over.</summary>
+    /// <param name="time">Up to 15 seconds.</param>
+    public void LogOut(TimeSpan time)
+    {
+        ArgumentOutOfRangeException.ThrowIfNegative(time.Ticks, nameof(time));
+        ArgumentOutOfRangeException.ThrowIfGreaterThan(time, TimeSpan.FromSeconds(15));
+        _player.LogOutInStorm((long)time.TotalMicroseconds);
+    }
 
     private string? NameOf(in BodyState body) => body.Type != 0
         ? _game.TypeOf(body.Type)?.Name

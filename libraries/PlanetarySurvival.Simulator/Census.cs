@@ -1,4 +1,5 @@
 using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.State;
 
@@ -8,6 +9,7 @@ namespace PlanetarySurvival.Simulator;
 public sealed class Census
 {
     private readonly GameDefinition? _game;
+    private readonly Dictionary<PlayerId, WorldPosition> _places = [];
 
     internal Census(GameDefinition? game) => _game = game;
 
@@ -20,6 +22,11 @@ public sealed class Census
     internal List<(PlayerId Id, Inventory Inventory, PlayerGameState Game)> Carriers { get; } = [];
 
     internal List<EntityRecord> Entities { get; } = [];
+
+    /// <summary>What the players have received from the simulator's own shop.</summary>
+    internal List<Stock> Grants { get; } = [];
+
+    internal HashSet<ChunkId> EditedChunks { get; } = [];
 
     /// <summary>Returns a component of every player and entity that has it.</summary>
     public IEnumerable<(EntityId Id, TComponent Value)> All<TComponent>()
@@ -40,15 +47,39 @@ public sealed class Census
         where TMessage : unmanaged
     {
         var layout = _game!.LayoutOf<TMessage>(Layout.Roles.Message);
-        return Entities.Where(entity => entity.IsMessage && entity.Type == layout.Number).Select(entity => Of(entity.Components));
+        return Entities.Where(entity => entity.IsMessage && Letter.Of(entity).Number == layout.Number)
+            .Select(entity => Of(entity.Type, entity.Components));
 
-        TMessage Of(EntityComponents message) => layout.Decode<TMessage>(message.Bytes[Envelope.HeaderSize..]);
+        TMessage Of(ushort type, EntityComponents message) => layout.Decode<TMessage>(Letter.PayloadOf(type, message));
     }
 
-    /// <summary>Returns the units of an item that are carried, stored, built into structures or lying about.</summary>
+    /// <summary>
+    /// Returns the units of an item that are carried, stored, held, sent, built into structures or lying about, less those that the
+    /// simulator itself has granted by mail.
+    /// </summary>
     public long Units(string item)
     {
         var id = _game!.Content.ItemNamed(item).Id;
-        return Carriers.Sum(player => (long)new Stock(player.Inventory, player.Game.Bag)[id]) + Entities.Sum(entity => (long)entity.Items(_game.Content)[id]);
+        return Carriers.Sum(player => (long)new Stock(player.Inventory, player.Game.Bag)[id]) +
+            Entities.Sum(entity => (long)entity.Items(_game.Content)[id]) - Grants.Sum(grant => (long)grant[id]);
+    }
+
+    /// <summary>Returns where a player's feet or an entity are; null if it does not exist, or is held.</summary>
+    public WorldPosition? PlaceOf(EntityId id) => id.IsPlayer
+        ? _places.TryGetValue(new PlayerId(id.Value), out var place) ? place : null
+        : Entities.Find(entity => entity.Body.Id.Value == id.Value).Body.Place is var found && found != default ? found : null;
+
+    internal void Add(PlayerId player, WorldPosition place, in Inventory inventory, PlayerExtension extension)
+    {
+        var state = PlayerGameState.Of(extension);
+        Carriers.Add((player, inventory, state));
+        _places[player] = place;
+        Span<byte> buffer = stackalloc byte[HeldEntity.PlayerBytes];
+        foreach (var hand in Enum.GetValues<Hand>())
+        {
+            var held = HeldEntity.In(state.Components, hand, buffer);
+            if (_game?.TypeOf(held.Type) is { } type)
+                Entities.Add(EntityRecord.Of(held, type, default));
+        }
     }
 }

@@ -14,6 +14,8 @@ namespace PlanetarySurvival.Simulator;
 /// </summary>
 internal sealed class GameLedger(WholeMesh mesh, MeshSimulator game)
 {
+    public const string BrokenInvariant = "a state in which it is not true that";
+
     private const ushort TallyType = ushort.MaxValue;
 
     private static readonly EntityType Tally = new(TallyType, "tally", EntityMotion.Static, BodyShape.Sphere(1));
@@ -67,7 +69,7 @@ internal sealed class GameLedger(WholeMesh mesh, MeshSimulator game)
     public void Check(Census census, string who)
     {
         foreach (var (name, _) in game.Invariants.Where(invariant => !mesh.Figures.ContainsKey("forfeits") && !invariant.Holds(census)))
-            mesh.Observer.Lost($"G1: {who} a state in which it is not true that {name}");
+            mesh.Observer.Lost($"G1: {who} {BrokenInvariant} {name}");
         foreach (var (name, _) in game.Goals.Where(goal => !mesh.Figures.ContainsKey(FigureOf(goal.Name)) && goal.Holds(census)))
             mesh.Count(FigureOf(name));
     }

@@ -158,6 +158,7 @@ internal sealed partial class GameServerProcess : Process
 
         _simulation.Activate(runsGame: _mesh.Game is not null);
         _simulation.Transaction?.Committed = (region, effects) => GameLedger.Note(region, effects, _mesh.Game!.Game);
+        World.ExpiresEarly = _mesh.ExpiresEarly;
     }
 
     private void TickInTime()
@@ -311,6 +312,9 @@ internal sealed partial class GameServerProcess : Process
             case LoadChunks load:
                 _mesh.Database.Ask(
                     this, () => _mesh.Database.Read(load.Chunks), rows => _arrived.Enqueue(() => _simulation.ChunksLoaded(new ChunksLoad(load, rows))));
+                break;
+            case HandlerLogged line:
+                _mesh.Time.Tell($"{line.Handler} on {line.Entity}: {line.Text}");
                 break;
             case HandlerFailed { Cause: HandlerOverrunException } when _mesh.Game!.HasEndlessHandlers:
                 _mesh.Count("endless handlers");

@@ -59,8 +59,10 @@ internal sealed class Matter(WholeMesh mesh)
         {
             // The source of a transfer may still hold a player that has logged out at the target.
             var (row, live) = (mesh.Database.Find(id)!, players.LastOrDefault(record => record.Id == id));
-            var (inventory, extension) = live.Id == id && live.Epoch >= row.Epoch ? (live.Inventory, live.Extension) : (row.Inventory, row.Extension);
-            census.Carriers.Add((id, inventory, PlayerGameState.Of(extension)));
+            if (live.Id == id && live.Epoch >= row.Epoch)
+                census.Add(id, WorldPosition.From(live.Region.Origin, live.Body.Position), live.Inventory, live.Extension);
+            else
+                census.Add(id, row.Place, row.Inventory, row.Extension);
         }
 
         foreach (var region in regions)
@@ -92,7 +94,7 @@ internal sealed class Matter(WholeMesh mesh)
     {
         var (sum, census) = (new MaterialAmounts(), new Census(mesh.Game?.Game));
         foreach (var (id, row) in Carriers().Select(id => (id, mesh.Database.Find(id)!)))
-            census.Carriers.Add((id, row.Inventory, PlayerGameState.Of(row.Extension)));
+            census.Add(id, row.Place, row.Inventory, row.Extension);
 
         var regions = SavedRegions();
         var unsaved = Spawned.Where(entity => !mesh.Database.IsMade(RegionId.At(entity.Body.Place, 0))).ToList();
@@ -107,7 +109,7 @@ internal sealed class Matter(WholeMesh mesh)
 
         census.Entities.AddRange(unsaved);
         foreach (var row in mesh.Database.Chunks)
-            Add(ref sum, row.Chunk, row.Stamp, row.Delta);
+            Add(ref sum, census, row.Chunk, row.Stamp, row.Delta);
 
         Compare(sum, census, "the database holds");
         return census;
@@ -147,9 +149,12 @@ internal sealed class Matter(WholeMesh mesh)
         foreach (var (id, inventory, game) in census.Carriers)
         {
             Add(ref found, new Stock(inventory, game.Bag));
-            foreach (var granted in mesh.Mailbox.ReceivedBy(id, game.MailNumber))
-                Add(ref expected, granted);
+            census.Grants.AddRange(mesh.Mailbox.ReceivedBy(id, game.MailNumber));
         }
+
+        foreach (var granted in census.Grants)
+            Add(ref expected, granted);
+
 
         var (messages, entities) = Game?.Balance(census, ref found) ?? default;
         expected[(int)Material.Coal] = found[(int)Material.Coal] = 0;
@@ -185,12 +190,12 @@ internal sealed class Matter(WholeMesh mesh)
 
         var ground = mesh.Servers[region.View.Owner!].World.Ground;
         foreach (var chunk in ground.Of(region.Id))
-            Add(ref sum, chunk, ground.StampOf(chunk), ground.Encode(chunk));
+            Add(ref sum, census, chunk, ground.StampOf(chunk), ground.Encode(chunk));
         foreach (var row in region.Paging.PagedOut.Count > 0 ? mesh.Database.Chunks.Where(row => region.Paging.PagedOut.Contains(row.Chunk)) : [])
-            Add(ref sum, row.Chunk, row.Stamp, row.Delta);
+            Add(ref sum, census, row.Chunk, row.Stamp, row.Delta);
     }
 
-    private void Add(ref MaterialAmounts sum, ChunkId chunk, ulong stamp, ReadOnlySpan<byte> delta)
+    private void Add(ref MaterialAmounts sum, Census census, ChunkId chunk, ulong stamp, ReadOnlySpan<byte> delta)
     {
         if (chunk.Y <= ThinWorld.OldEditsY)
         {
@@ -198,6 +203,7 @@ internal sealed class Matter(WholeMesh mesh)
             return;
         }
 
+        census.EditedChunks.Add(chunk);
         if (!_chunks.TryGetValue((chunk, stamp), out var edits))
             _chunks.Add((chunk, stamp), edits = Edits(chunk, delta));
         for (var i = 0; i < MaterialAmounts.MaterialsMax; i++)

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Game;
+using PlanetarySurvival.World.Content;
 
 namespace PlanetarySurvival.Simulator;
 
@@ -10,10 +11,15 @@ namespace PlanetarySurvival.Simulator;
 /// </summary>
 /// <remarks>
 /// Places are in metres from the north pole, which is the spawn point. Region boundaries run along x = 0 and z = 0, so bots should stay near them. A seed has
-/// 8 or 16 seconds of faults.
+/// 8 or 16 seconds of faults. State outside components, a message without <see cref="GameBuilder.OnUndelivered"/> and a change that a
+/// server would refuse are warnings in the summary, and failures for a game that is <see cref="GameBuilder.Strict"/>.
 /// </remarks>
 public sealed class MeshSimulator(GameDefinition game)
 {
+    private const string InvariantAdvice =
+        "If items or counts do not add up: take them before they are sent, and give them only where the message arrives or expires. " +
+        "c.Send(to, message, item, units) does all that. Replay(seed, log) shows what happened.";
+
     /// <summary>Whether the sum of each raw material is checked. Turn it off for bots that gather, or that run miners.</summary>
     public bool ChecksMatter { get; set; } = true;
 
@@ -27,6 +33,8 @@ public sealed class MeshSimulator(GameDefinition game)
     internal List<(double X, double Z, Func<Bot, PlayerInput> Play, Stock Items)> Bots { get; } = [];
 
     internal List<(EntityType Type, double X, double Z)> Entities { get; } = [];
+
+    internal List<(StructureKind Kind, double X, double Z, int Owner, Stock Items)> Structures { get; } = [];
 
     internal List<(string Name, Func<Census, bool> Holds)> Invariants { get; } = [];
 
@@ -43,17 +51,30 @@ public sealed class MeshSimulator(GameDefinition game)
     /// <param name="items">What it carries at first.</param>
     public MeshSimulator WithBot(double x, double z, Func<Bot, PlayerInput> play, params (string Item, uint Units)[] items)
     {
-        var stock = new Stock();
-        foreach (var (item, units) in items)
-            stock[Game.Content.ItemNamed(item).Id] += units;
-        Bots.Add((x, z, play, stock));
+        Bots.Add((x, z, play, StockOf(items)));
         return this;
     }
 
     /// <summary>Puts a static, rigid or walking entity on the ground before the mesh starts.</summary>
     public MeshSimulator WithEntity(string type, double x, double z)
     {
-        Entities.Add((Game.TypeNamed(type) ?? throw new ArgumentException($"{Game.Name} has no entity type '{type}'.", nameof(type)), x, z));
+        Entities.Add(Game.TypeNamed(type) is { IsNamed: false } found
+            ? (found, x, z)
+            : throw new ArgumentException($"{Game.Name} has no static, rigid or walking entity type '{type}'.", nameof(type)));
+        return this;
+    }
+
+    /// <summary>Puts a structure on the ground before the mesh starts. It belongs to the bot that was added last.</summary>
+    /// <param name="type">The name of a structure that is no machine.</param>
+    /// <param name="x">Where it stands.</param>
+    /// <param name="z">Where it stands.</param>
+    /// <param name="items">What is stored in it.</param>
+    public MeshSimulator WithStructure(string type, double x, double z, params (string Item, uint Units)[] items)
+    {
+        var kind = Game.Content.Structures.FirstOrDefault(kind => kind.Name == type && kind.Machine is null)
+            ?? throw new ArgumentException($"{Game.Name} has no structure '{type}' that is no machine.", nameof(type));
+        var owner = Bots.Count > 0 ? Bots.Count - 1 : throw new InvalidOperationException($"Add the bot that owns the {type} first.");
+        Structures.Add((kind, x, z, owner, StockOf(items)));
         return this;
     }
 
@@ -86,6 +107,7 @@ public sealed class MeshSimulator(GameDefinition game)
         ArgumentOutOfRangeException.ThrowIfNegative(firstSeed);
         var violations = new ConcurrentDictionary<int, string>();
         var figures = new ConcurrentDictionary<string, int>();
+        var state = new HiddenState(Game);
         Parallel.For(firstSeed, firstSeed + seeds, new ParallelOptions { MaxDegreeOfParallelism = Environment.ProcessorCount }, seed =>
         {
             if (Swarm.Run(seed, Rule.None, out var mesh, game: this) is { } violation)
@@ -95,10 +117,14 @@ public sealed class MeshSimulator(GameDefinition game)
         });
 
         var missed = Goals.Where(goal => !figures.ContainsKey(GameLedger.FigureOf(goal.Name))).Select(goal => $"In no seed: {goal.Name}");
+        string[] findings = [.. GameReview.Findings(Game, Previous), .. state.Findings().Distinct()];
         string[] problems = [.. violations.OrderBy(violation => violation.Key).Select(violation => violation.Value), .. missed];
-        return problems.Length == 0
-            ? $"{seeds} seeds from {firstSeed}: {string.Join(", ", figures.OrderBy(figure => figure.Key).Select(figure => $"{figure.Value} {figure.Key}"))}."
-            : throw new SimulationException(string.Join('\n', problems));
+        var warnings = findings.Select(finding => Game.IsStrict ? finding : $"Warning: {finding}");
+        var advice = problems.Any(problem => problem.Contains(GameLedger.BrokenInvariant, StringComparison.Ordinal)) ? [InvariantAdvice] : (string[])[];
+        var totals = string.Join(", ", figures.OrderBy(figure => figure.Key).Select(figure => $"{figure.Value} {figure.Key}"));
+        return problems.Length == 0 && (findings.Length == 0 || !Game.IsStrict)
+            ? string.Join('\n', [$"{seeds} seeds from {firstSeed}: {totals}.", .. warnings])
+            : throw new SimulationException(string.Join('\n', [.. warnings, .. problems, .. advice]));
     }
 
     /// <summary>Runs one seed again, and writes all its faults and events with their times.</summary>
@@ -107,6 +133,14 @@ public sealed class MeshSimulator(GameDefinition game)
     {
         if (Swarm.Run(seed, Rule.None, out _, log, game: this) is { } violation)
             throw new SimulationException(violation);
+    }
+
+    private Stock StockOf((string Item, uint Units)[] items)
+    {
+        var stock = new Stock();
+        foreach (var (item, units) in items)
+            stock[Game.Content.ItemNamed(item).Id] += units;
+        return stock;
     }
 }
 

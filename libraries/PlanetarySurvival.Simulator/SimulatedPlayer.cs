@@ -4,6 +4,7 @@ using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Snapshots;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Contracts.Tickets;
+using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.State;
 
 namespace PlanetarySurvival.Simulator;
@@ -138,6 +139,12 @@ internal class SimulatedPlayer
         Forget();
     }
 
+    public void LogOutInStorm(long microseconds)
+    {
+        if (_mesh.IsInStorm)
+            LogOut(() => _mesh.IsInStorm ? microseconds : Timeline.Second, waits: true);
+    }
+
     /// <summary>It logs in on another device; the connections of the first stay open.</summary>
     public void ChangeDevice()
     {
@@ -265,6 +272,12 @@ internal class SimulatedPlayer
         {
             var waiting = _inputs.Skip((int)first - 1).Take(ProtocolLimits.InputsPerPacketMax).ToArray();
             var buffer = new byte[InputPacket.SizeMax];
+            for (var i = 0u; i < waiting.Length; i++)
+            {
+                if (Bot?.Tails.GetValueOrDefault((first + i, waiting[i].Action)) is { } tail)
+                    primary.Send(GameAction.TailMessage(first + i, tail, buffer).ToArray());
+            }
+
             Send(primary, buffer[..new InputPacket(primary.Seen, _pose, first, waiting).Write(buffer)]);
             first += (uint)waiting.Length;
         }

@@ -1,7 +1,10 @@
+using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.World.Automation;
 using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Content;
+using PlanetarySurvival.World.Structures;
 
 namespace PlanetarySurvival.Simulator;
 
@@ -10,6 +13,7 @@ internal sealed partial class WholeMesh
 {
     private const ulong FirstBot = 101;
     private const ulong FirstEntity = 2_000_000;
+    private const ulong FirstStructure = 3_000_000;
 
     private bool _isUpgraded;
 
@@ -25,6 +29,12 @@ internal sealed partial class WholeMesh
 
     /// <summary>The build that a server starts with now.</summary>
     public GameDefinition? NextBuild() => Game?.Previous is { } previous && !_isUpgraded && Time.Chance(0.6) ? previous : Game?.Game;
+
+    /// <summary>Whether the faults are under way.</summary>
+    public bool IsInStorm { get; private set; }
+
+    /// <summary>Real faults rarely last until a message expires, so a strict game loses every eighth one during them.</summary>
+    public bool ExpiresEarly(BodyId message) => IsInStorm && Game is { Game.IsStrict: true } && message.Value % 8 == 0;
 
     // Most worlds have been active from the start. The others are activated when the faults begin.
     private void BeginGame()
@@ -44,6 +54,15 @@ internal sealed partial class WholeMesh
         {
             var place = Vertical.Above(ThinWorld.Beside(x, z), type.Motion == EntityMotion.Walking ? 0 : type.Shape.HalfY);
             OldWorld.Save(this, EntityRecord.Spawned(new BodyId(FirstEntity + (ulong)index), type, place));
+        }
+
+        foreach (var (index, (kind, x, z, owner, items)) in Game.Structures.Index())
+        {
+            var body = BuildRules.Standing(kind, new BodyId(FirstStructure + (ulong)index), ThinWorld.Beside(x, z), yaw: 0);
+            var structure = new Structure(new PlayerId(FirstBot + (ulong)owner), new MachineState(0, 0, default) { Items = items });
+            var built = EntityRecord.Built(kind, body, structure);
+            Matter.Give(built);
+            OldWorld.Save(this, built);
         }
     }
 

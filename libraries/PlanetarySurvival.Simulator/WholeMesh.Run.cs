@@ -72,7 +72,9 @@ internal sealed partial class WholeMesh
     {
         var storm = new Storm(this, Time.Now + duration);
         faults?.Invoke(storm);
+        IsInStorm = true;
         RunFor(duration);
+        IsInStorm = false;
         while (_isDown && Observer.Violation is null)
             RunFor(LookEvery);
 

@@ -11,7 +11,7 @@ public record struct Door(DoorState State);
 public record struct UseDoor(DoorState State);
 
 /// <summary>The same wish at the door, which may be on another server, and whether that player has the key.</summary>
-[Message(2)]
+[Message(2, MayExpire = true)]
 public record struct TurnDoor(DoorState State, bool HasKey);
 
 public enum DoorState : byte

@@ -17,7 +17,7 @@ public record struct Health(int Damage)
 public record struct Deaths(int Count, Harm LastCause);
 
 /// <summary>Damage to another entity, which may be on another server.</summary>
-[Message(1)]
+[Message(1, MayExpire = true)]
 public record struct Hurt(int Damage, Harm Cause);
 
 /// <summary>The player uses up a bandage.</summary>

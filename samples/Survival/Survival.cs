@@ -13,7 +13,7 @@ public sealed class Survival : IGame
 
     public void Define(GameBuilder game)
     {
-        // Worlds have stored a component 4, so that number cannot be used again.
+        game.Strict().Retire(4);
         game.Content("items.json");
         game.LootExpiresAfter(TimeSpan.FromHours(6));
         game.LitterExpiresAfter(TimeSpan.FromDays(3));

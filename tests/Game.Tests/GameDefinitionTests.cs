@@ -10,7 +10,14 @@ public sealed class GameDefinitionTests
         ["Wave cannot be used as component: it is marked as action"] = game => game.Players.With<Wave>(),
         ["Mana and Rage are both component 1"] = game => game.Players.With<Mana>().With<Rage>(),
         ["are both component 1"] = game => (_, _) = (game.Players.With<Mana>(), game.Walker(1, "wolf").With<Rage>()),
-        ["Aim has 8 bytes: the limit is 6"] = game => game.OnAction<Aim>((_, _) => { }),
+        ["Aim has 68 bytes: the limit is 64"] = game => game.OnAction<Aim>((_, _) => { }),
+        ["Forward cannot have the address To"] = game => game.OnAction<Forward>((_, _) => { }),
+        ["Mana is component 1, but that number is retired"] = game => game.Retire(1).Players.With<Mana>(),
+        ["needs a type With<Prose>(), and none With<Mana>()"] = game => game.Replaces<Mana, Prose>((_, ref _) => { }),
+        ["'wolf' cannot be held"] = game => game.Walker(1, "wolf").CanBeHeld(),
+        ["the limit is 100"] = game => game.Rigid(1, "book", BodyShape.Sphere(0.1f), 1).With<Prose>().CanBeHeld(),
+        ["the limit is 58"] = game => game.Walker(1, "mule").With<Prose>().HoldsItems(32),
+        ["'smelter' cannot have HoldsItems"] = game => game.Structure("smelter").HoldsItems(1),
         ["Dated cannot store its field At of type DateTime"] = game => game.Players.With<Dated>(),
         ["Maybe cannot store its field Value"] = game => game.Players.With<Maybe>(),
         ["Every<Mana> would never run"] = game => game.Every<Mana>(1, (_, ref _) => { }),
@@ -48,5 +55,11 @@ public sealed class GameDefinitionTests
     private record struct Wave;
 
     [Action(2)]
-    private record struct Aim(float X, float Y);
+    private record struct Aim(float X, float Y, ShortText Cry);
+
+    [Action(3)]
+    private record struct Forward(EntityAddress To);
+
+    [Component(4, Seen.Never)]
+    private record struct Prose(ShortText First, ShortText Second);
 }

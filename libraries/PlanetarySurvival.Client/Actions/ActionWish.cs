@@ -25,6 +25,9 @@ internal readonly record struct ActionWish(PlayerActionKind Kind, Hand Hand, Ite
     /// <summary>Of a game action: all of it, since it has no position.</summary>
     public PlayerAction GameAction { get; init; }
 
+    /// <summary>Of a game action: its bytes beyond the first six; null if they are all zero.</summary>
+    public byte[]? Tail { get; init; }
+
     /// <summary>Whether only a server that runs the game can read it. A released one would discard the whole packet.</summary>
     public bool NeedsGame => Kind == PlayerActionKind.Game || WideNumber != 0;
 

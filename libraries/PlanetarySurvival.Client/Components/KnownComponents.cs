@@ -1,3 +1,4 @@
+using PlanetarySurvival.Client.Prediction;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Game;
@@ -20,6 +21,8 @@ internal sealed class KnownComponents(GameDefinition? game)
     public GameContent Content => IsActive ? game!.Content : GameContent.Standard;
 
     public Bag Bag { get; private set; }
+
+    public KnownMovement Movement { get; } = new();
 
     /// <summary>The structures that the last message made passable or solid.</summary>
     public List<BodyId> Toggled { get; } = [];
@@ -63,6 +66,7 @@ internal sealed class KnownComponents(GameDefinition? game)
         _entries.Clear();
         IsActive = false;
         Bag = default;
+        Movement.Follow([]);
     }
 
     private void Take(in ComponentUpdate update, PlayerId own)
@@ -80,8 +84,11 @@ internal sealed class KnownComponents(GameDefinition? game)
         entry.IsPassable = update.IsPassable;
         entry.IsMissed = false;
         IsActive = true;
-        if (id == own)
-            Bag = update.Bag;
+        if (id != own)
+            return;
+
+        Bag = update.Bag;
+        Movement.Follow(update.Components);
     }
 
     private sealed class Entry

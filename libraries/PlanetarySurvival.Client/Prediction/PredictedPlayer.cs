@@ -122,7 +122,9 @@ internal sealed class PredictedPlayer(InputRing inputs, SolidStructures structur
 
     private void Apply(in PlayerInput input, VoxelField field)
     {
-        PlayerStep.Apply(ref _now.Body, ref _now.Inventory, ref _now.Progress, input, field, Region.Origin, structures, game.Content, game.Bag);
+        PlayerStep.Apply(
+            ref _now.Body, ref _now.Inventory, ref _now.Progress, input, field, Region.Origin, structures, game.Content, game.Bag,
+            game.Movement.Of(input));
         Apply(input.Action);
     }
 

@@ -104,7 +104,8 @@ public readonly record struct PlayerAction(PlayerActionKind Kind, Hand Hand, Ite
 
     /// <summary>
     /// Whether the item or recipe has a number from 256 on. That number is then in <see cref="Target"/> for a drop, and in <see cref="Z"/> otherwise. Like
-    /// <see cref="PlayerActionKind.Game"/>, it needs a world that runs a game.
+    /// <see cref="PlayerActionKind.Game"/>, it needs a world that runs a game. For an action of the game, it says that
+    /// <see cref="MessageKind.ActionTail"/> carries more bytes.
     /// </summary>
     public bool IsWide { get; init; }
 

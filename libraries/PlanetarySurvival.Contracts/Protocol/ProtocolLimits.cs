@@ -75,6 +75,11 @@ public enum MessageKind : byte
     /// <summary><see cref="Protocol.GameHello"/>, reliable.</summary>
     GameHello = 7,
 
+    /// <summary>
+    /// Unreliable: the sequence of an input (4), and what its <see cref="Players.PlayerActionKind.Game"/> action has beyond six bytes.
+    /// </summary>
+    ActionTail = 8,
+
     /// <summary><see cref="Snapshots.Snapshot"/>, unreliable.</summary>
     Snapshot = 16,
 

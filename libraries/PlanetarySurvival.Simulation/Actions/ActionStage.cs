@@ -1,6 +1,7 @@
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.Bodies;
 using PlanetarySurvival.Simulation.Borders;
 using PlanetarySurvival.Simulation.Rules;
@@ -25,16 +26,46 @@ internal sealed class ActionStage(
     /// <summary>An inventory that holds more of a material takes no more: a dig gives at most 10,000 units.</summary>
     private const uint CarriedMax = uint.MaxValue - (1 << 20);
 
+    // The present action as the game has allowed it; null if it has no handlers for that.
+    private BuiltInAction? _allowed;
+
     /// <summary>Applies the action of the input that was just applied, and answers it.</summary>
     public void Apply(Player player, in PlayerAction action)
     {
         var carried = player.Items;
+        _allowed = null;
         var (refusal, body) = Try(player, action);
+        var isOpen = errands.TryFollowUp(player, _allowed);
+        game.Flush();
+        if (refusal == ActionRefusal.None && !isOpen && _allowed is { } done)
+        {
+            var isNew = done.Target.Id.IsNone && player.Region.Entities.TryGet(body, out _);
+            game.Raise(player, PlayerEvent.AfterAction, isNew ? done with { Target = Created(player, body) } : done);
+        }
+
         if (refusal == ActionRefusal.None && !CraftRules.AreFor(action.Kind))
             player.LogExchange();
-        if (!errands.IsOpen(player.Id, player.Inputs.Applied))
+        if (!isOpen)
             Answer(player, action, refusal, body, carried);
     }
+
+    private static Entity Created(Player player, BodyId body)
+    {
+        player.Region.Entities.TryGet(body, out var entity);
+        return Surroundings.Of(entity) with { Metres = entity.Body.Place.DistanceMetres(player.Place) };
+    }
+
+    /// <summary>Whether the player reaches a place, and the game allows the action there.</summary>
+    private ActionRefusal Permits(Player player, in PlayerAction action, WorldPosition place) =>
+        Reaches(player, action, place) is not ActionRefusal.None and var refusal ? refusal : Asks(player, action, place);
+
+    private ActionRefusal Asks(Player player, in PlayerAction action, WorldPosition place) =>
+        (_allowed = game.Describe(player, action, place)) is { } asked
+            ? game.Raise(player, PlayerEvent.BeforeAction, asked)
+            : ActionRefusal.None;
+
+    private ActionRefusal Trade(Player player, in PlayerAction action) =>
+        Asks(player, action, player.Place) is not ActionRefusal.None and var refusal ? refusal : trades.Try(player, action);
 
     private (ActionRefusal Refusal, BodyId Body) Try(Player player, in PlayerAction action)
     {
@@ -51,7 +82,7 @@ internal sealed class ActionStage(
             PlayerActionKind.Dig or PlayerActionKind.Fill => (Edit(player, action, place), default),
             PlayerActionKind.Take => Take(player, action),
             PlayerActionKind.Drop => Drop(player, action, place),
-            PlayerActionKind.Trade => (trades.Try(player, action), default),
+            PlayerActionKind.Trade => (Trade(player, action), default),
             PlayerActionKind.Build => Build(player, action, place),
             > PlayerActionKind.Build and <= PlayerActionKind.Mend => Use(player, action),
             PlayerActionKind.Game => (Play(player, action), default),
@@ -83,7 +114,7 @@ internal sealed class ActionStage(
     {
         if (action.Item.Number >= Inventory.MaterialCount || !GroundEdits.TryBall(place, action.Size, out var ball))
             return ActionRefusal.Impossible;
-        if (Reaches(player, action, place) is not ActionRefusal.None and var refusal)
+        if (Permits(player, action, place) is not ActionRefusal.None and var refusal)
             return refusal;
         if (!player.Region.Id.Contains(place))
             return Elsewhere(player, action, place, world.Map.RegionAt(place)?.Region ?? default);
@@ -109,7 +140,7 @@ internal sealed class ActionStage(
         var (region, id) = (player.Region, new BodyId(action.Target));
         if (!region.Entities.TryGet(id, out var entity))
             return (TakeElsewhere(player, action, id), default);
-        if (Reaches(player, action, entity.Body.Place) is not ActionRefusal.None and var refusal)
+        if (Permits(player, action, entity.Body.Place) is not ActionRefusal.None and var refusal)
             return (refusal, default);
         if (!entity.IsDrop || region.Entities.IsFrozen(id))
             return (entity.IsDrop ? ActionRefusal.Elsewhere : ActionRefusal.Impossible, default);
@@ -124,7 +155,7 @@ internal sealed class ActionStage(
         if (!TryFind(id, out var holder, out var place))
             return ActionRefusal.Gone;
 
-        return Reaches(player, action, place) is not ActionRefusal.None and var refusal ? refusal : Elsewhere(player, action, place, holder);
+        return Permits(player, action, place) is not ActionRefusal.None and var refusal ? refusal : Elsewhere(player, action, place, holder);
     }
 
     /// <summary>Where a body is, here or beyond a border.</summary>
@@ -144,7 +175,7 @@ internal sealed class ActionStage(
 
     private (ActionRefusal Refusal, BodyId Body) Build(Player player, in PlayerAction action, WorldPosition place)
     {
-        if (Reaches(player, action, place) is not ActionRefusal.None and var unreached)
+        if (Permits(player, action, place) is not ActionRefusal.None and var unreached)
             return (unreached, default);
 
         var refusal = construction.TryBuild(player, action.Target, place, out var built);
@@ -167,7 +198,7 @@ internal sealed class ActionStage(
         var (holder, place) = (player.Region.Id, entity.Body.Place);
         if (!isHere && !TryFind(id, out holder, out place))
             return (ActionRefusal.Gone, default);
-        if (Reaches(player, action, place) is not ActionRefusal.None and var unreached)
+        if (Permits(player, action, place) is not ActionRefusal.None and var unreached)
             return (unreached, default);
         if (!isHere)
             return (Draw(player, world.Map.Region(holder) ?? world.Map.RegionAt(place)), default);
@@ -192,7 +223,7 @@ internal sealed class ActionStage(
         var (region, item) = (player.Region, action.ItemId);
         if (action.Size == 0 || world.Content.FindItem(item) is null)
             return (ActionRefusal.Impossible, default);
-        if (Reaches(player, action, place) is not ActionRefusal.None and var refusal)
+        if (Permits(player, action, place) is not ActionRefusal.None and var refusal)
             return (refusal, default);
         if (GroundQueries.Depth(world.Field, region.Origin, place.RelativeTo(region.Origin)) > 0)
             return (ActionRefusal.Blocked, default);

@@ -1,6 +1,8 @@
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Game;
+using PlanetarySurvival.Simulation.Rules;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Crafting;
@@ -34,7 +36,7 @@ namespace PlanetarySurvival.Simulation.Actions;
 ///      9     1  Entities         that come after it
 ///     10     n  ActionAnswer  for the player
 /// </code></remarks>
-internal sealed class Errands(ServerWorld world, GroundEdits edits)
+internal sealed class Errands(ServerWorld world, GroundEdits edits, GameStage game)
 {
     /// <summary>Errands that are not answered; more are refused.</summary>
     private const int OpenMax = 4096;
@@ -49,8 +51,13 @@ internal sealed class Errands(ServerWorld world, GroundEdits edits)
 
     private readonly List<Errand> _open = [];
 
-    /// <summary>Whether an action will be answered when another region has done it.</summary>
-    public bool IsOpen(PlayerId player, uint sequence) => Find(player, sequence) is not null;
+    /// <summary>Whether the player's last action will be answered when another region has done it. The game then hears of it too.</summary>
+    public bool TryFollowUp(Player player, in BuiltInAction? action)
+    {
+        var errand = Find(player.Id, player.Inputs.Applied);
+        errand?.BuiltIn = action;
+        return errand is not null;
+    }
 
     /// <summary>A player's hand reaches for a place in another region. Nothing was done if this is a refusal.</summary>
     public ActionRefusal Begin(Player player, in PlayerAction action, WorldPosition place, RegionId target)
@@ -334,6 +341,10 @@ internal sealed class Errands(ServerWorld world, GroundEdits edits)
             return;
 
         errand.Region.Transfers.OpenErrands--;
+        if (answer?.Refusal == ActionRefusal.None && errand.BuiltIn is { } done &&
+            world.Players.GetValueOrDefault(errand.Player) is { IsFrozen: false, Region.IsAuthoritative: true } actor)
+            game.Raise(actor, PlayerEvent.AfterAction, done);
+
         if (answer is null)
             world.OutcomeUnknown?.Invoke(errand.Player, errand.Sequence);
         else if (world.Players.GetValueOrDefault(errand.Player) is { Client: not null } player)
@@ -415,5 +426,7 @@ internal sealed class Errands(ServerWorld world, GroundEdits edits)
         public int Awaited { get; set; }
 
         public ActionAnswer? Answer { get; set; }
+
+        public BuiltInAction? BuiltIn { get; set; }
     }
 }

@@ -13,6 +13,8 @@ namespace PlanetarySurvival.Simulation.Actions;
 /// <summary>Digs and fills: of a ball, the part that lies in one region of ours.</summary>
 internal sealed class GroundEdits(ServerWorld world, GroundStage ground, GhostExchange ghosts, KnownStructures structures)
 {
+    public const double SizesPerMetre = 16;
+
     private const byte FullStrength = 255;
     private const int RadiusUnitsPerSize = WorldPosition.UnitsPerMetre / 16;
 

@@ -67,9 +67,10 @@ internal sealed class InputStage(ServerWorld world, ActionStage actions, GameSta
     {
         var before = player.Body;
         PlayerStep.Apply(
-            ref player.Body, ref player.Inventory, ref player.Progress, input, world.Field, region.Origin, world.Structures, world.Content, player.CountedBag);
+            ref player.Body, ref player.Inventory, ref player.Progress, input, world.Field, region.Origin, world.Structures, world.Content,
+            player.CountedBag, Mobility.In(player.Game.Components).For(Mobility.GenerationOf(input), player.Inputs.Applied));
         player.Yaw = input.Yaw;
-        player.Attendance.NoteInput(input, player.Body.Flags, world.Tick);
+        player.Attendance.NoteInput(Mobility.WithGeneration(input, 0), player.Body.Flags, world.Tick);
         Moved(player, before, region);
         if (input.Action.Kind != PlayerActionKind.None)
             actions.Apply(player, input.Action);

@@ -67,6 +67,10 @@ internal sealed class EntityCopies(ServerWorld world, EntityLists lists, Vicinit
     /// <summary>Whether the present owner of a region has sent all that is near.</summary>
     public bool IsListed(RegionView region) => _listings.GetValueOrDefault(region.Region)?.Epoch == region.Epoch;
 
+    /// <summary>Whether this server has the region around a place, or all that is near of it.</summary>
+    public bool IsKnown(WorldPosition place) =>
+        world.Map.RegionAt(place) is { } view && (world.Region(view.Region)?.IsAuthoritative ?? IsListed(view));
+
     public void Step()
     {
         if (world.Tick % EntityLists.TicksPerBatch != 0)
@@ -76,7 +80,10 @@ internal sealed class EntityCopies(ServerWorld world, EntityLists lists, Vicinit
         foreach (var (region, listing) in _listings)
         {
             if (listing.Copies.Count > 0 && (world.Tick - listing.Tick >= CopyTicks || world.Region(region) is not null))
+            {
                 ForgetOlder(listing);
+                listing.Epoch = 0;
+            }
         }
     }
 

@@ -74,7 +74,15 @@ internal sealed class GhostComponents(ServerWorld world)
         }
     }
 
-    private static Span<byte> Visible(GameDefinition game, Player player, Span<byte> buffer) => game.Visible(player.Game.Components, Seen.Nearby, buffer);
+    // The other server shows what the player holds.
+    private static Span<byte> Visible(GameDefinition game, Player player, Span<byte> buffer)
+    {
+        var block = player.Game.Components;
+        var length = game.Visible(block, Seen.Nearby, buffer).Length;
+        if (HeldEntity.IsAnyIn(block))
+            ComponentBlock.TrySet(buffer, ref length, 0, ComponentBlock.Find(block, 0));
+        return buffer[..length];
+    }
 
     private void Set(PlayerId player, bool isInGame, ReadOnlySpan<byte> components)
     {

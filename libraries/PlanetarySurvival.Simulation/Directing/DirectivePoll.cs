@@ -1,7 +1,9 @@
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.Chat;
+using PlanetarySurvival.Simulation.Rules;
 using PlanetarySurvival.Simulation.Sessions;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Simulation.Structures;
@@ -12,7 +14,8 @@ namespace PlanetarySurvival.Simulation.Directing;
 
 /// <summary>Polls the database for <see cref="Directives"/>, and hands each kind to the stage that acts on it.</summary>
 internal sealed class DirectivePoll(
-    ServerWorld world, ClientSessions sessions, Access access, ChatStage chat, Teleports teleports, MachineNetworks networks, StructureActions structures)
+    ServerWorld world, ClientSessions sessions, Access access, ChatStage chat, Teleports teleports, MachineNetworks networks,
+    StructureActions structures, GameStage game)
 {
     private const uint TicksPerPoll = ProtocolLimits.TickRate / 2;
 
@@ -35,7 +38,7 @@ internal sealed class DirectivePoll(
         _askedAt = world.Now;
         access.HasNewOwner = false;
         UpdateRequest();
-        _isInFlight = _request.Players.Count + _request.Owners.Count + _request.Regions.Count > 0;
+        _isInFlight = _request.Players.Count + _request.Owners.Count + _request.Regions.Count + _request.Sought.Count > 0;
         if (_isInFlight)
             world.Output.Requests.Add(_request);
     }
@@ -50,6 +53,7 @@ internal sealed class DirectivePoll(
 
         access.Loaded(load.Request.Owners, directives.Friends, _askedAt);
         MailDelivery.Deliver(world, directives.Mail);
+        world.Destinations.Located(load.Request.Sought, directives.Places);
         if (directives.Removals.Count > 0)
             Remove(directives.Removals);
     }
@@ -79,8 +83,9 @@ internal sealed class DirectivePoll(
         }
 
         var regions = Shared(_regions, _request.Regions);
-        if (players != _request.Players || owners != _request.Owners || regions != _request.Regions)
-            _request = new LoadDirectives(players, owners, regions);
+        var sought = Shared(world.Destinations.Sought, _request.Sought);
+        if (players != _request.Players || owners != _request.Owners || regions != _request.Regions || sought != _request.Sought)
+            _request = new LoadDirectives(players, owners, regions) { Sought = sought };
     }
 
     private static IReadOnlyList<T> Shared<T>(HashSet<T> now, IReadOnlyList<T> last)
@@ -103,10 +108,15 @@ internal sealed class DirectivePoll(
             select (region, id, part)).Take(RemovalsMax).ToArray();
         foreach (var (region, id, part) in removed)
         {
+            if (!game.TryTakeLeave(region, id, new EntityRemoval(RemovalCause.Operator, default)))
+                continue;
+
             if (part is not null && region.Entities.TryGet(id, out var structure))
                 structures.Remove(part, structure.Body);
             else
                 region.Entities.Remove(id);
         }
+
+        game.Flush();
     }
 }

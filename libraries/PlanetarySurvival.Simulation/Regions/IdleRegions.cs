@@ -52,7 +52,7 @@ internal sealed class IdleRegions(ServerWorld world, Vicinity vicinity)
     private static bool IsAtRest(OwnedRegion region) => region is
     {
         Players.Count: 0,
-        Entities: { IsAtRest: true, Game: { AwakeCount: 0, Messages.Length: 0 } },
+        Entities: { IsAtRest: true, Game: { AwakeCount: 0, HasBusyMessages: false } },
         Transfers: { Outgoing.Count: 0, Outcomes.Count: 0, Closing.Count: 0, QueuedDrops.Count: 0 },
         Paging.IsIdle: true,
     };

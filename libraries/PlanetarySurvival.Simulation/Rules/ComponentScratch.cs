@@ -1,3 +1,4 @@
+using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Game;
 
 namespace PlanetarySurvival.Simulation.Rules;
@@ -30,6 +31,52 @@ internal sealed class ComponentScratch
         }
 
         return memory;
+    }
+
+    /// <summary>Whether it has bytes that the game has retired or replaced.</summary>
+    public static bool IsOutdated(ReadOnlySpan<byte> block, GameDefinition game, EntityType? type)
+    {
+        foreach (var number in game.Retired)
+        {
+            if (!ComponentBlock.Find(block, number).IsEmpty)
+                return true;
+        }
+
+        foreach (var replacement in game.Replacements)
+        {
+            if (type?.Has(replacement.New) == true && !ComponentBlock.Find(block, replacement.Old.Number).IsEmpty)
+                return true;
+        }
+
+        return false;
+    }
+
+    /// <summary>Deletes those bytes, and calls the game's code for the replaced ones.</summary>
+    public void Upgrade(GameDefinition game, EntityType? type)
+    {
+        foreach (var number in game.Retired)
+            ComponentBlock.Remove(_block, ref _length, number);
+        foreach (var (_, old, component, convert) in game.Replacements)
+        {
+            if (type?.Has(component) != true || ComponentBlock.Find(Block, old.Number) is not { IsEmpty: false } bytes)
+                continue;
+
+            convert(bytes, Open(component));
+            ComponentBlock.Remove(_block, ref _length, old.Number);
+        }
+    }
+
+    /// <summary>Replaces the first bytes of a player's component 0.</summary>
+    public void SetReserved(ReadOnlySpan<byte> bytes)
+    {
+        if (!ComponentBlock.TrySet(_block, ref _length, 0, bytes))
+            throw new InvalidOperationException($"The player's components leave no room: the limit is {_block.Length} bytes.");
+    }
+
+    public void SetItems(in Stock items)
+    {
+        if (!HeldItems.TrySet(_block.AsSpan(0, ComponentBlock.EntityBytesMax), ref _length, items))
+            throw new InvalidOperationException("The items do not fit beside the entity's components.");
     }
 
     public void SetExpiry(uint expiry)

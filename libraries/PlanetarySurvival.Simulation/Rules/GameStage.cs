@@ -1,6 +1,10 @@
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
+using PlanetarySurvival.Simulation.Actions;
+using PlanetarySurvival.Simulation.Chat;
+using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Simulation.Structures;
 using PlanetarySurvival.World.Bodies;
@@ -8,8 +12,12 @@ using PlanetarySurvival.World.Bodies;
 namespace PlanetarySurvival.Simulation.Rules;
 
 /// <summary>Runs the game in each tick: it wakes entities, runs the systems that are due, moves walkers and delivers messages. It also runs actions.</summary>
-internal sealed class GameStage(ServerWorld world, Surroundings surroundings, Messages messages, Access access)
+internal sealed class GameStage(
+    ServerWorld world, Surroundings surroundings, Messages messages, Access access, StructureContents contents, ChatFilters filters)
 {
+    /// <summary>The entities of a region that each tick checks for replaced components.</summary>
+    private const int SweptRows = 32;
+
     private readonly Wakefulness _wakefulness = new(world, surroundings);
     private readonly List<(OwnedRegion Region, BodyId Id, Handler System)> _due = [];
 
@@ -17,10 +25,10 @@ internal sealed class GameStage(ServerWorld world, Surroundings surroundings, Me
     public Transaction? Transaction => messages.Transaction;
 
     /// <summary>The world runs the game from now on.</summary>
-    public void Activate(GameDefinition game)
+    public void Activate(GameDefinition game, HandlerTimes? times)
     {
         world.Game = game;
-        messages.Transaction ??= new Transaction(world, game, surroundings, access);
+        messages.Transaction ??= new Transaction(world, game, surroundings, access, contents) { Times = times };
     }
 
     public void Step()
@@ -39,7 +47,10 @@ internal sealed class GameStage(ServerWorld world, Surroundings surroundings, Me
 
             Walkers.Step(region, world);
             messages.Step(region);
-            Lifetimes.Step(region, world, Transaction.Committed);
+            Lifetimes.Step(region, world, Transaction);
+            messages.Flush();
+            if (game.Replacements.Length > 0)
+                Sweep(region, game);
             Transaction.Loot.Step(region);
         }
     }
@@ -58,30 +69,94 @@ internal sealed class GameStage(ServerWorld world, Surroundings surroundings, Me
     /// <summary>Runs the handler of a game action whose target the player reaches.</summary>
     public ActionRefusal Act(Player player, in PlayerAction action, in Entity target)
     {
-        var payload = GameAction.PayloadOf(action, stackalloc byte[Layout.ActionBytesMax]);
-        if (world.Game?.ActionOf(action.Size) is not { } handler || !handler.Event!.IsValid(payload))
+        if (world.Game?.ActionOf(action.Size) is not { } handler)
             return ActionRefusal.Impossible;
 
         // After a failover, inputs can come before the new connection's hello.
-        if (!player.SeesGame)
+        var payload = GameAction.PayloadOf(action, stackalloc byte[Layout.ActionBytesMax]);
+        if (!player.SeesGame || (action.IsWide && player.Client!.Tails?.TryCopy(player.Inputs.Applied, payload[GameAction.HeadBytes..]) != true))
             return ActionRefusal.TooSoon;
+        if (!handler.Event!.IsValid(payload))
+            return ActionRefusal.Impossible;
+        if (handler.Event.HasText(payload) && (!filters.IsReady(player.Client!) || filters.Of(player.Id) is { IsMuted: true }))
+            return filters.IsReady(player.Client!) ? ActionRefusal.Blocked : ActionRefusal.TooSoon;
 
-        var refusal = Transaction!.Run(player, [handler], new Trigger(target), payload);
+        var refusal = Transaction!.Run(player, [handler], new Trigger { Target = target, Hand = action.Hand }, payload);
         messages.Flush();
         return refusal;
+    }
+
+    /// <summary>A player's built-in action as the game's handlers see it; null if it has none for that.</summary>
+    public BuiltInAction? Describe(Player player, in PlayerAction action, WorldPosition place)
+    {
+        if (!Handles(PlayerEvent.BeforeAction) && !Handles(PlayerEvent.AfterAction))
+            return null;
+
+        var kind = action.Kind;
+        var hasTarget = kind is not (PlayerActionKind.Dig or PlayerActionKind.Fill or PlayerActionKind.Drop or PlayerActionKind.Build);
+        surroundings.TryFind(new EntityId(hasTarget ? action.Target : 0, IsPlayer: kind == PlayerActionKind.Trade), out var found);
+        var item = kind is PlayerActionKind.Fill or PlayerActionKind.Drop or PlayerActionKind.Trade or PlayerActionKind.Store
+            or PlayerActionKind.Fetch ? action.ItemId : found.Item;
+        return new BuiltInAction
+        {
+            Kind = kind,
+            By = player.Id,
+            Hand = action.Hand,
+            Place = place,
+            RadiusMetres = kind is PlayerActionKind.Dig or PlayerActionKind.Fill ? action.Size / GroundEdits.SizesPerMetre : 0,
+            Target = found.Region.IsNone ? default : found.Entity with { Metres = found.Entity.Place.DistanceMetres(player.Place) },
+            Item = item is { } id ? world.Content.FindItem(id)?.Name : null,
+            Structure = world.Content.FindStructure(kind == PlayerActionKind.Build ? action.Target : found.Item?.Number ?? 0)?.Name,
+        };
+    }
+
+    /// <summary>Runs the handlers before or after a built-in action. They bind every client, whether it shows the game or not.</summary>
+    public ActionRefusal Raise(Player player, PlayerEvent kind, in BuiltInAction action) => Handles(kind)
+        ? Run(player, new Trigger { Event = kind, BuiltIn = action, Target = action.Target, Hand = action.Hand })
+        : ActionRefusal.None;
+
+    /// <inheritdoc cref="Transaction.TryTakeLeave"/>
+    public bool TryTakeLeave(OwnedRegion region, BodyId id, in EntityRemoval removal) =>
+        Transaction?.TryTakeLeave(region, id, removal) != false;
+
+    public void Flush()
+    {
+        if (Transaction is not null)
+            messages.Flush();
     }
 
     public bool Handles(PlayerEvent kind) => world.Game?.HandlersOf(kind).IsEmpty == false;
 
     /// <summary>Runs the handlers of a <see cref="PlayerEvent"/>, unless the rules leave the player alone.</summary>
-    public ActionRefusal Raise(Player player, in Trigger trigger)
-    {
-        if (player is not { PlaysGame: true, Game.Destination: null } || !Handles(trigger.Event!.Value))
-            return ActionRefusal.None;
+    public ActionRefusal Raise(Player player, in Trigger trigger) =>
+        player is { PlaysGame: true, Game.Destination: null } && Handles(trigger.Event!.Value) ? Run(player, trigger) : ActionRefusal.None;
 
-        var refusal = Transaction!.Run(player, world.Game!.HandlersOf(trigger.Event.Value), trigger);
+    private ActionRefusal Run(Player player, in Trigger trigger)
+    {
+        var refusal = Transaction!.Run(player, world.Game!.HandlersOf(trigger.Event!.Value), trigger);
         messages.Flush();
         return refusal;
+    }
+
+    // Clients and other handlers read components too, so the conversion does not wait for a handler of the entity itself.
+    private void Sweep(OwnedRegion region, GameDefinition game)
+    {
+        foreach (var player in region.Players)
+        {
+            if (world.Tick % IdleRegions.TicksPerRound == 0 && player.Transfer is null &&
+                ComponentScratch.IsOutdated(player.Game.Components, game, game.Players))
+                Transaction!.Run(player, [Transaction.Nothing]);
+        }
+
+        var entities = region.Entities;
+        for (var i = 0; i < Math.Min(SweptRows, entities.Count); i++)
+        {
+            var entity = entities[entities.SweptRow = (entities.SweptRow + 1) % entities.Count];
+            var components = entity.Components;
+            if (entity.TypeIn(game) is { } type && ComponentScratch.IsOutdated(components.Bytes, game, type) &&
+                region.TryGetResident(entity.Body.Id, out _))
+                Transaction!.Run(region, entity, [Transaction.Nothing]);
+        }
     }
 
     private void RunPlayerSystems(GameDefinition game)

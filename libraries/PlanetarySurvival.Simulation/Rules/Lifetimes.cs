@@ -12,7 +12,7 @@ internal static class Lifetimes
     /// <summary>For each sweep, so that a region which opens after a month has no long tick.</summary>
     private const int RemovalsMax = 256;
 
-    public static void Step(OwnedRegion region, ServerWorld world, Action<OwnedRegion, GameEffects>? committed)
+    public static void Step(OwnedRegion region, ServerWorld world, Transaction transaction)
     {
         var (entities, now) = (region.Entities, world.Date.ToUnixTimeSeconds());
         if (world.Tick % TicksPerSweep != 0 || now < entities.NextExpiry)
@@ -32,10 +32,22 @@ internal static class Lifetimes
 
         for (var i = 0; i < expired?.Count; i++)
         {
-            var entity = expired[i];
-            var effects = new GameEffects { Taken = entity.Items(world.Content), Despawned = entity.IsDrop || entity.IsOwed ? 0 : 1 };
-            entities.Remove(entity.Body.Id);
-            committed?.Invoke(region, effects);
+            var (id, isGoods) = (expired[i].Body.Id, expired[i].IsDrop || expired[i].IsOwed);
+            var hasLeft = isGoods || transaction.TryTakeLeave(region, id, new EntityRemoval(RemovalCause.Expired, default));
+            entities.TryGet(id, out var entity);
+            var items = entity.Items(world.Content);
+            var effects = isGoods ? new GameEffects { Taken = items } : new GameEffects { Despawned = 1 };
+            if (hasLeft && (isGoods || items.IsEmpty))
+            {
+                entities.Remove(id);
+                transaction.Committed?.Invoke(region, effects);
+            }
+            else if (!hasLeft || !transaction.TryDespawn(region, entity))
+            {
+                entities.NextExpiry = 0;
+                continue;
+            }
+
             foreach (var (item, units) in effects.Taken)
                 world.Output.Requests.Add(new Expired(world.Content.FindItem(item)?.Name ?? $"#{item.Number}", units, IsItem: true));
             if (effects.Despawned > 0)

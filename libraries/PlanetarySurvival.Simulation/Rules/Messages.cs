@@ -7,14 +7,12 @@ using PlanetarySurvival.World.Bodies;
 namespace PlanetarySurvival.Simulation.Rules;
 
 /// <summary>
-/// Delivers messages exactly once (rule G2). Within a region, a message's removal and its effects share a log frame. To another region it goes as a transfer,
-/// whose target runs the handlers instead of keeping it. A refused message stays at its source, which finds the recipient again. Nothing is forwarded.
+/// Delivers messages exactly once (rule G2). Within a region, a message's removal and its effects share a log frame. To another region it
+/// goes as a transfer, whose target runs the handlers or, on the way to a far recipient, takes the message over. A refused one stays.
 /// </summary>
-internal sealed class Messages(ServerWorld world, Surroundings surroundings)
+internal sealed class Messages(ServerWorld world, MessageRoutes routes, PlaceEffects places)
 {
-    /// <summary>
-    /// Messages that are delivered at once after one handler. Further ones wait a tick, so that handlers which answer each other cannot hang it.
-    /// </summary>
+    /// <summary>Messages that are delivered at once after one handler. Further ones wait a tick, so that answers cannot hang it.</summary>
     private const int ChainMax = 64;
 
     /// <summary>Attempts for pending messages in each region and tick.</summary>
@@ -34,6 +32,8 @@ internal sealed class Messages(ServerWorld world, Surroundings surroundings)
     /// <summary>Runs the handlers; null until the world runs a game.</summary>
     public Transaction? Transaction { get; set; }
 
+    public PlaceEffects Places => places;
+
     /// <summary>Tries the pending messages of a region again.</summary>
     public void Step(OwnedRegion region)
     {
@@ -45,7 +45,7 @@ internal sealed class Messages(ServerWorld world, Surroundings surroundings)
         for (var i = 0; i < pending.Length && _due.Count < AttemptsMax; i++)
         {
             var message = pending[pending.Length > AttemptsMax ? (int)((world.Tick * 61L + i) % pending.Length) : i];
-            if (message.IsFrozen || message.Record.IsOwed || world.Tick < message.RetryTick)
+            if (world.Tick < message.RetryTick || message.IsFrozen || message.Record.IsOwed)
                 continue;
 
             var sender = Envelope.Of(message.Record.Components).From;
@@ -67,7 +67,7 @@ internal sealed class Messages(ServerWorld world, Surroundings surroundings)
         {
             // It stays in the queue meanwhile, which keeps its room in the region.
             var (region, message) = next;
-            var isDelivered = chain < chainMax && TryDeliver(region, message);
+            var isDelivered = chain < chainMax && Deliver(region, message, Letter.Of(message)) == ActionRefusal.None;
             Transaction.Outbox.Dequeue();
             if (isDelivered)
                 continue;
@@ -82,8 +82,12 @@ internal sealed class Messages(ServerWorld world, Surroundings surroundings)
     /// <summary>A transfer brings a message. False if it is refused, and nothing has changed.</summary>
     public bool TryReceive(OwnedRegion region, in EntityRecord message)
     {
-        if (Transaction is null || !TryDeliver(region, message))
+        if (Transaction is null)
             return false;
+
+        var letter = Letter.Of(message);
+        if (Deliver(region, message, letter) != ActionRefusal.None)
+            return MessageRoutes.TryTakeOver(region, message, letter);
 
         Flush();
         return true;
@@ -91,52 +95,80 @@ internal sealed class Messages(ServerWorld world, Surroundings surroundings)
 
     private void Attempt(OwnedRegion region, GameEntity pending)
     {
-        var (message, components) = (pending.Record, pending.Record.Components);
-        var envelope = Envelope.Of(components);
-        pending.RetryTick = world.Tick + RetryTicks;
-        if (TryDeliver(region, message))
+        var message = pending.Record;
+        var letter = Letter.Of(message);
+        var age = world.Tick - (pending.SinceTick ??= world.Tick);
+        var pause = letter.Kind == LetterKind.Near ? RetryTicks : Math.Min(RetryTicks + age / 8, ProtocolLimits.TickRate);
+        pending.RetryTick = world.Tick + (letter.IsWaiting ? ProtocolLimits.TickRate : pause);
+        var refusal = Deliver(region, message, letter);
+        if (refusal == ActionRefusal.None)
         {
             region.Entities.Remove(message.Body.Id);
             return;
         }
 
         // A date far ahead is from before the clock was set back.
-        if (envelope.ExpiresAt - world.Date.ToUnixTimeMilliseconds() is > 0 and < 2 * Transaction.MessageMilliseconds)
-        {
-            Transfer(region, message.Body.Id, envelope.To);
+        var left = letter.ExpiresAt - world.Date.ToUnixTimeMilliseconds();
+        var isInTime = left > 0 && left < 2 * (letter.Travels ? Letter.PostedMilliseconds : Letter.NearMilliseconds);
+        var isRefused = refusal is not (null or ActionRefusal.TooSoon) && letter.Kind == LetterKind.Posted && IsKnown(letter);
+        if (isInTime && !ExpiresEarly(message, letter) && routes.TryForward(region, pending, letter, isRefused))
             return;
-        }
 
         // Only a build that knows the message knows whether it has to be refunded.
-        var handler = world.Game!.UndeliveredOf((byte)message.Type);
-        var trigger = new Trigger(Sender: envelope.From, IsMessage: true);
-        if ((handler is not null || !world.Game.ReceiversOf((byte)message.Type).IsEmpty) &&
-            Transaction!.Run(region, message, handler is null ? [] : [handler], trigger, components.Bytes[Envelope.HeaderSize..]) == ActionRefusal.None)
+        var handler = world.Game!.UndeliveredOf(letter.Number);
+        var components = message.Components;
+        var payload = Letter.PayloadOf(message.Type, components);
+        if (IsKnown(letter) &&
+            Transaction!.Run(region, message, [handler ?? Transaction.Nothing], new Trigger { Letter = letter }, payload) == ActionRefusal.None)
             region.Entities.Remove(message.Body.Id);
         else
             pending.RetryTick = world.Tick + FailedRetryTicks;
     }
 
-    // A split or merge waits until the region has no open transfer.
-    private void Transfer(OwnedRegion region, BodyId message, EntityId to)
-    {
-        if (!region.Lifecycle.IsQuiescing && surroundings.TryFind(to, out var found) && found.Region != region.Id &&
-            (world.Map.RegionAround(found.Region) ?? world.Map.RegionAt(found.Entity.Place)) is { Open: true, Owner: { } owner } target &&
-            target.Region != region.Id && world.IsLinkedAndCurrent(owner))
-            region.Transfers.Queue(message, target.Region, new TransferPayload.Message());
-    }
+    private bool IsKnown(in Letter letter) => letter.Kind is LetterKind.Near or LetterKind.Posted
+        ? world.Game!.UndeliveredOf(letter.Number) is not null || !world.Game.ReceiversOf(letter.Number).IsEmpty
+        : letter.Kind != LetterKind.Unknown;
 
-    // A recipient with an open transfer takes nothing: its commit would have to wait for each new entry.
-    private bool TryDeliver(OwnedRegion region, in EntityRecord message)
+    private bool ExpiresEarly(in EntityRecord message, in Letter letter) =>
+        letter.Number > 0 && world.ExpiresEarly?.Invoke(message.Body.Id) == true;
+
+    // Null if the recipient is not here. One with an open transfer takes nothing: its commit would have to wait for each new entry.
+    private ActionRefusal? Deliver(OwnedRegion region, in EntityRecord message, in Letter letter)
     {
         var components = message.Components;
-        var (to, from, _) = Envelope.Of(components);
-        var handlers = world.Game!.ReceiversOf((byte)message.Type);
-        var payload = components.Bytes[Envelope.HeaderSize..];
-        var trigger = new Trigger(Sender: from, IsMessage: true);
-        return to.IsPlayer
-            ? world.Players.GetValueOrDefault(new PlayerId(to.Value)) is { IsInGame: true, Transfer: null } player && player.Region == region &&
-                Transaction!.Run(player, handlers, trigger, payload) == ActionRefusal.None
-            : region.TryGetResident(new BodyId(to.Value), out var entity) && Transaction!.Run(region, entity, handlers, trigger, payload) == ActionRefusal.None;
+        var payload = Letter.PayloadOf(message.Type, components);
+        if (letter.Kind == LetterKind.Unknown || ExpiresEarly(message, letter))
+            return null;
+        if (letter.Kind is LetterKind.Dig or LetterKind.Fill or LetterKind.Move)
+            return places.TryApply(region, message, letter, PlaceOrder.Read(payload), Transaction!) ? ActionRefusal.None : null;
+
+        var handlers = letter.Kind == LetterKind.Returned ? [Transaction.Nothing] : world.Game!.ReceiversOf(letter.Number);
+        var (to, trigger) = (letter.To.Id, new Trigger { Letter = letter });
+        if (to.IsPlayer)
+        {
+            return world.Players.GetValueOrDefault(new PlayerId(to.Value)) is { IsInGame: true, Transfer: null } player &&
+                player.Region == region && MessageRoutes.Reaches(letter, player.Place)
+                ? Transaction!.Run(player, handlers, trigger, payload)
+                : null;
+        }
+
+        if (region.TryGetResident(new BodyId(to.Value), out var entity))
+            return MessageRoutes.Reaches(letter, entity.Body.Place) ? Transaction!.Run(region, entity, handlers, trigger, payload) : null;
+
+        return world.Game!.TypeOf(letter.To.NamedType) is { IsNamed: true } type && region.Id.Contains(letter.To.Place)
+            ? DeliverToNew(region, EntityRecord.Spawned(new BodyId(to.Value), type, letter.To.Place), handlers, trigger, payload)
+            : null;
+    }
+
+    private ActionRefusal DeliverToNew(
+        OwnedRegion region, in EntityRecord named, ReadOnlySpan<Handler> handlers, in Trigger trigger, ReadOnlySpan<byte> payload)
+    {
+        if (region.Entities.RoomForEntities <= Transaction!.Outbox.Count || region.Entities.Add(named) != BodyRefusal.None)
+            return ActionRefusal.Full;
+
+        var refusal = Transaction.Run(region, named, handlers, trigger with { CreatesSelf = true }, payload);
+        if (refusal != ActionRefusal.None)
+            region.Entities.Remove(named.Body.Id);
+        return refusal;
     }
 }

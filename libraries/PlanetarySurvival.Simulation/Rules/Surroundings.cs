@@ -10,6 +10,8 @@ namespace PlanetarySurvival.Simulation.Rules;
 /// <summary>Finds players and entities for the game's handlers, whether they are in this server's regions or copies from beyond a border.</summary>
 internal sealed class Surroundings(ServerWorld world, GhostExchange ghosts, EntityCopies copies)
 {
+    public const int Corners = 8;
+
     private readonly List<Entity> _players = [];
     private readonly List<(Entity Entity, EntityType Type)> _entities = [];
     private readonly HashSet<RegionId> _listed = [];
@@ -45,6 +47,29 @@ internal sealed class Surroundings(ServerWorld world, GhostExchange ghosts, Enti
         return _entities;
     }
 
+    /// <summary>A corner of a cube around a place. Regions are larger, so each one that the cube touches has a corner.</summary>
+    public static WorldPosition Corner(WorldPosition place, double metres, int index)
+    {
+        var reach = (long)(metres * WorldPosition.UnitsPerMetre);
+        return place.Offset((index & 1) == 0 ? reach : -reach, (index & 2) == 0 ? reach : -reach, (index & 4) == 0 ? reach : -reach);
+    }
+
+    /// <summary>Whether this server knows the structures within a distance. It asks for the regions that it lacks.</summary>
+    public bool AreKnown(WorldPosition place, double metres, OwnedRegion region)
+    {
+        var areKnown = true;
+        for (var i = 0; i < Corners; i++)
+        {
+            if (copies.IsKnown(Corner(place, metres, i)))
+                continue;
+
+            world.Destinations.Want(Corner(place, metres, i), region);
+            areKnown = false;
+        }
+
+        return areKnown;
+    }
+
     public static Entity Of(PlayerId player, WorldPosition place) => new() { Id = player, Place = place, IsUpright = true };
 
     public static Entity Of(in EntityRecord entity) => new()
@@ -70,7 +95,7 @@ internal sealed class Surroundings(ServerWorld world, GhostExchange ghosts, Enti
     }
 
     // An entity that changes its region is in both for a moment. The higher revision is where it has arrived.
-    private bool TryFind(BodyId id, out Found found)
+    public bool TryFind(BodyId id, out Found found)
     {
         var (newest, holder) = copies.TryGet(id, out var copy) ? (copy.Entity, copy.Region) : default;
         foreach (var region in world.Regions)
@@ -80,7 +105,11 @@ internal sealed class Surroundings(ServerWorld world, GhostExchange ghosts, Enti
         }
 
         _found = newest.Components;
-        found = new Found(Of(newest), holder, world.Game is { } game ? newest.TypeIn(game) : null, _found.Bytes);
+        found = new Found(Of(newest), holder, world.Game is { } game ? newest.TypeIn(game) : null, _found.Bytes)
+        {
+            Item = newest.Motion == EntityMotion.None ? newest.Item : null,
+            IsAsleep = newest.IsOutsidePhysics && world.Region(holder)?.Entities.Game is { } all && all.Find(id)?.Row >= all.AwakeCount,
+        };
         return !holder.IsNone;
     }
 
@@ -133,4 +162,10 @@ internal readonly ref struct Found(Entity entity, RegionId region, EntityType? t
     public EntityType? Type { get; } = type;
 
     public ReadOnlySpan<byte> Components { get; } = components;
+
+    /// <summary>The item of an item drop, or the type of a structure.</summary>
+    public ItemId? Item { get; init; }
+
+    /// <summary>Only its own server knows a sleeping entity, so no handler may see it.</summary>
+    public bool IsAsleep { get; init; }
 }

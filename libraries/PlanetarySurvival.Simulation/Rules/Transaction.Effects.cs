@@ -14,8 +14,6 @@ namespace PlanetarySurvival.Simulation.Rules;
 // What a handler changes.
 internal sealed partial class Transaction
 {
-    public const long MessageMilliseconds = 10_000;
-
     /// <summary>Further outside its region, a new body would have no physics.</summary>
     private const double OutsideMetresMax = BodyWorld.MarginMetres - 10;
 
@@ -27,12 +25,21 @@ internal sealed partial class Transaction
 
     private WorldPosition Middle => _self.IsUpright ? Vertical.Above(_self.Place, 1) : _self.Place;
 
+    private bool IsFree => _entity.Motion is not (EntityMotion.None or EntityMotion.Message) && _self.NamedType == 0;
+
     private int RoomForRecords => RegionEntities.RestoredMax - _region.Entities.Game.Count - _putDown.Count;
 
     public override void Despawn()
     {
         Require(_entity.Motion is not (EntityMotion.None or EntityMotion.Message), nameof(Despawn), "a static, rigid or walking entity");
-        _effects.Despawned = 1;
+        if (_trigger.Event != PlayerEvent.Removed)
+            _effects.Despawned = 1;
+    }
+
+    public override void Log(string text)
+    {
+        Count();
+        _log.Write(Running!, _self.Id, text ?? "");
     }
 
     public override void RenewLifetime()
@@ -52,27 +59,6 @@ internal sealed partial class Transaction
         _lingerTicks = Math.Max(_lingerTicks, (uint)(time.TotalSeconds * ProtocolLimits.TickRate));
     }
 
-    public override void Give(ItemId item, uint units)
-    {
-        Count();
-        if (Content.FindItem(item) is null)
-            throw new ArgumentException($"The content has no item {item}.", nameof(item));
-        if (units > 0 && (_player is null || !GrantLimit.TryAdd(ref _items, item, units)))
-            PutDown(item, units);
-        _effects.Given[item] += units;
-    }
-
-    public override bool Take(ItemId item, uint units)
-    {
-        Count();
-        if (units == 0 || _items[item] < units)
-            return units == 0;
-
-        _items[item] -= units;
-        _effects.Taken[item] += units;
-        return true;
-    }
-
     public override void DropInventory()
     {
         Player(nameof(DropInventory));
@@ -81,10 +67,14 @@ internal sealed partial class Transaction
 
     public override void Teleport(WorldPosition place)
     {
-        Player(nameof(Teleport));
-        _destination = place.MetresFromCentre >= 1 && place.MetresFromCentre <= world.Planet.RadiusMetres + 1000
-            ? new Teleport(0, place, IsToSpawn: false)
-            : throw new ArgumentOutOfRangeException(nameof(place), $"{place} is the planet's centre, or more than 1000 m above its mean surface.");
+        Require(_player is not null || IsFree, nameof(Teleport), "a player or a static, rigid or walking entity");
+        if (place.MetresFromCentre < 1 || place.MetresFromCentre > world.Planet.RadiusMetres + 1000)
+            throw new ArgumentOutOfRangeException(nameof(place), $"{place} is the planet's centre, or more than 1000 m above its mean surface.");
+
+        if (_player is not null)
+            _destination = new Teleport(0, place, IsToSpawn: false);
+        else
+            Order(LetterKind.Move, _self.Place, new PlaceOrder(place));
     }
 
     public override void Respawn() => _destination = new Teleport(0, world.Options.SpawnPlace(world.Planet, Player(nameof(Respawn)).Id), IsToSpawn: true);
@@ -132,29 +122,13 @@ internal sealed partial class Transaction
             _refusal = reason;
     }
 
-    private protected override void Send(EntityId to, Layout message, ReadOnlySpan<byte> payload)
-    {
-        Count();
-        if (to.IsNone)
-            throw new ArgumentException($"{message.Name} has no recipient.", nameof(to));
-        if (_sent.Count == EffectsMax)
-            throw Exceeded($"sends more than {EffectsMax} messages");
-
-        // An undelivered message frees its own place. Without this reserve, a full region could never send its refunds.
-        var room = Math.Min(_region.Entities.RoomForMessages + (_entity.IsMessage ? EffectsMax : 0), RoomForRecords);
-        if (room <= Outbox.Count + _sent.Count + _created.Count)
-            throw Exceeded($"sends {message.Name} from a region in which {RegionEntities.CountMax} messages are pending");
-
-        if (!_entity.IsMessage && IsShareUsedUp())
-            throw Exceeded($"sends {message.Name}, but its entity has used up its share of the region's pending messages");
-
-        _sent.Add(new Envelope(to, _self.Id, Now + MessageMilliseconds).Seal(_region.NextBody(), message.Number, payload, _self.Place));
-    }
-
     private protected override EntityId Spawn(string type, WorldPosition place, Layout? component, ReadOnlySpan<byte> value)
     {
         CountRange(place.DistanceMetres(_self.Place));
-        var kind = Game.TypeNamed(type) ?? throw new ArgumentException($"{Game.Name} has no entity type '{type}'.", nameof(type));
+        RequirePlace(nameof(Spawn));
+        var kind = Game.TypeNamed(type) is { IsNamed: false } found
+            ? found
+            : throw new ArgumentException($"{Game.Name} has no static, rigid or walking entity type '{type}'.", nameof(type));
         if (component is not null && !kind.Has(component))
             throw new ArgumentException($"'{type}' is not declared With<{component.Name}>().", nameof(component));
 
@@ -173,27 +147,6 @@ internal sealed partial class Transaction
         return _created[^1].Body.Id;
     }
 
-    // The share shrinks as the region fills, so several busy senders leave room too. One without pending messages needs only room.
-    private bool IsShareUsedUp()
-    {
-        var share = (_region.Entities.RoomForMessages - Outbox.Count) / 4;
-        var pending = _region.Entities.Game.MessagesFrom(_self.Id);
-        if (pending + Outbox.Count + _sent.Count < share)
-            return false;
-
-        foreach (var (_, message) in Outbox)
-            pending += Envelope.Of(message.Components).From == _self.Id ? 1 : 0;
-        return pending > 0 && pending + _sent.Count >= share;
-    }
-
-    private void PutDown(ItemId item, uint units)
-    {
-        if (RoomForRecords <= Outbox.Count + _sent.Count + _created.Count)
-            throw Exceeded("puts down items in a region that owes over a thousand types of items already");
-
-        _putDown.Add(new OwedItems(item, units, world.LootExpiry));
-    }
-
     private WorldPosition LootPlace()
     {
         var above = _self.IsUpright ? Middle : Vertical.Above(Middle, _entity.Body.Shape.HalfY + 0.5);
@@ -208,6 +161,12 @@ internal sealed partial class Transaction
     {
         Require(_player is not null, method, "a player");
         return _player!;
+    }
+
+    private void RequirePlace(string member)
+    {
+        if (_self.NamedType != 0)
+            throw new InvalidOperationException($"{member} needs a place, but '{_type!.Name}' is a named entity. It can hold items and Post.");
     }
 
     private Gait Walker(string method) => Require(_entity.Motion == EntityMotion.Walking, method, "a walker").Gait;

@@ -19,11 +19,12 @@ internal sealed partial class Transaction
     private readonly Entity[] _near = new Entity[NearMax];
     private readonly DoubleVector[] _spawnPoints = [.. world.Options.SpawnPositions().DefaultIfEmpty().Select(DirectionOf)];
 
+    // Keeps the random numbers of two handlers apart, when they run on one entity in one tick.
+    private ulong _randomCount;
+
     public override Entity Self => _self;
 
     public override Entity Target => _trigger.Target;
-
-    public override EntityId Sender => _trigger.Sender;
 
     public override long Now => world.Date.ToUnixTimeMilliseconds();
 
@@ -33,13 +34,15 @@ internal sealed partial class Transaction
 
     public override double WaterDepthMetres => Math.Max(0, world.Planet.WaterMetres - _self.Place.MetresFromCentre);
 
-    public override Stock Items => _items;
-
     internal override ReadOnlySpan<byte> Payload => _payload.AsSpan(0, _payloadLength);
 
     internal override float LandingSpeed => _trigger.LandingSpeed;
 
     internal override Arrival Arrival => _trigger.Arrival;
+
+    internal override BuiltInAction BuiltIn => _trigger.BuiltIn;
+
+    internal override EntityRemoval Removal => _trigger.Removal;
 
     public override Entity? NearestPlayer(double metres)
     {
@@ -52,6 +55,32 @@ internal sealed partial class Transaction
         }
 
         return nearest;
+    }
+
+    public override Entity? Find(EntityId id)
+    {
+        Count();
+        if (id.IsPlayer)
+        {
+            foreach (var player in surroundings.Players)
+            {
+                if (player.Id == id)
+                    return InRange(player);
+            }
+        }
+
+        return !id.IsPlayer && surroundings.TryFind(id, out var found) && !found.IsAsleep ? InRange(found.Entity) : null;
+    }
+
+    public override GameRayHit? Raycast(GameRay ray, double metres)
+    {
+        CountRange(metres);
+        if (!DoubleVector.From(ray.Direction).IsFinite || ray.Direction == default)
+            throw new ArgumentOutOfRangeException(nameof(ray), $"{ray.Direction} is no direction.");
+
+        var end = WorldPosition.From(ray.From, (DoubleVector.From(ray.Direction).NormalizedOr(default) * metres).ToSingle());
+        CountRange(Math.Max(ray.From.DistanceMetres(_self.Place), end.DistanceMetres(_self.Place)));
+        return Rays.Cast(world, surroundings, _self, ray, metres);
     }
 
     public override bool Sees(Entity other)
@@ -69,8 +98,9 @@ internal sealed partial class Transaction
 
     public override bool HasAccess(Entity structure)
     {
-        var player = Player(nameof(HasAccess));
-        var isAllowed = structure.Owner.IsNone ? false : access.Allows(structure.Owner, player.Id);
+        Count();
+        var player = _trigger.BuiltIn.IsByRule ? _trigger.BuiltIn.By : Player(nameof(HasAccess)).Id;
+        var isAllowed = structure.Owner.IsNone || player.IsNone ? false : access.Allows(structure.Owner, player);
         if (isAllowed is null)
             Refuse(ActionRefusal.TooSoon);
         return isAllowed == true;
@@ -99,7 +129,7 @@ internal sealed partial class Transaction
     {
         Count();
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(count);
-        return (int)(BodyIds.Mix(_self.Id.Value, _region.Log.Number ^ (ulong)Now << 20, (ulong)_calls).Value % (ulong)count);
+        return (int)(BodyIds.Mix(_self.Id.Value, _region.Log.Number ^ (ulong)Now << 20, ++_randomCount).Value % (ulong)count);
     }
 
     private protected override Span<byte> Open(Layout component)
@@ -115,12 +145,17 @@ internal sealed partial class Transaction
         Count();
         var isFound = surroundings.TryFind(entity, out var found);
         bytes = ComponentBlock.Find(found.Components, component.Number);
-        return isFound && found.Type?.Has(component) == true && found.Entity.Place.DistanceMetres(_self.Place) <= RangeMetresMax;
+        return isFound && found.Type?.Has(component) == true && (!found.IsAsleep || entity == _self.Id) && InRange(found.Entity) is not null;
     }
 
     private protected override ReadOnlySpan<Entity> Near(Layout component, double metres)
     {
         CountRange(metres);
+
+        // A claim beyond a border must hold while its server is silent.
+        if (_trigger.Event == PlayerEvent.BeforeAction && !surroundings.AreKnown(_self.Place, metres, _region))
+            Refuse(ActionRefusal.TooSoon);
+
         var count = 0;
         if (Game.Players.Has(component))
         {
@@ -138,6 +173,9 @@ internal sealed partial class Transaction
     }
 
     private static DoubleVector DirectionOf(WorldPosition place) => DoubleVector.From(place).NormalizedOr(new DoubleVector(0, 1, 0));
+
+    private Entity? InRange(in Entity entity) =>
+        entity.Place.DistanceMetres(_self.Place) is <= RangeMetresMax and var metres ? entity with { Metres = metres } : null;
 
     // An entity that changes its region is listed twice.
     private void Insert(in Entity entity, double metresMax, ref int count)

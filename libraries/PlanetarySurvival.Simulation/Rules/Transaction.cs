@@ -11,11 +11,17 @@ namespace PlanetarySurvival.Simulation.Rules;
 /// Runs the game's handlers. They change copies, which replace the state only if all of them return. The changes then enter the region's log in one tick, so
 /// they become durable together. One object serves all handlers in turn.
 /// </summary>
-internal sealed partial class Transaction(ServerWorld world, GameDefinition game, Surroundings surroundings, Access access) : GameContext(game)
+internal sealed partial class Transaction(
+    ServerWorld world, GameDefinition game, Surroundings surroundings, Access access, StructureContents contents)
+    : GameContext(game)
 {
-    private const uint TicksPerReport = 10 * ProtocolLimits.TickRate;
+    /// <summary>For a transaction that only moves items or upgrades components.</summary>
+    public static readonly Handler Nothing = new("the mesh", static _ => { });
 
-    private readonly Dictionary<string, uint> _reportedTicks = new(StringComparer.Ordinal);
+    private static readonly Handler Upgrade = new(nameof(GameBuilder.Replaces), static c => ((Transaction)c).UpgradeComponents());
+    private static readonly Handler Vanish = new(nameof(EntityType.ExpiresAfter), static c => ((Transaction)c)._effects.Despawned = 1);
+
+    private readonly HandlerLog _log = new(world);
     private readonly ComponentScratch _components = new();
     private readonly byte[] _payload = new byte[Layout.MessageBytesMax];
     private readonly List<EntityRecord> _created = [];
@@ -27,8 +33,8 @@ internal sealed partial class Transaction(ServerWorld world, GameDefinition game
     private EntityType? _type;
     private Entity _self;
     private Trigger _trigger;
+    private Handler? _last;
     private int _payloadLength;
-    private Stock _items;
     private GameEffects _effects;
     private Teleport? _destination;
     private bool _dropsInventory;
@@ -43,6 +49,9 @@ internal sealed partial class Transaction(ServerWorld world, GameDefinition game
     public Overruns Overruns => field ??= new(world);
 
     public Loot Loot => field ??= new(world);
+
+    /// <summary>Null if nothing is timed.</summary>
+    public HandlerTimes? Times { get; init; }
 
     /// <summary>The name of the handler that runs now. Other threads may read it.</summary>
     public string? Running { get; private set; }
@@ -62,7 +71,6 @@ internal sealed partial class Transaction(ServerWorld world, GameDefinition game
         _entity = default;
         _type = Game.Players;
         _self = Surroundings.Of(player.Id, player.Place);
-        _items = player.Items;
         _components.Begin(player.Game.Components);
         return Run(handlers, trigger, payload);
     }
@@ -76,36 +84,58 @@ internal sealed partial class Transaction(ServerWorld world, GameDefinition game
         _player = null;
         _entity = entity;
         _type = entity.TypeIn(Game);
-        _self = Surroundings.Of(entity) with { Id = entity.IsMessage ? default : entity.Body.Id };
-        _items = default;
+        _self = Surroundings.Of(entity) with
+        {
+            Id = entity.IsMessage ? default : entity.Body.Id,
+            NamedType = _type is { IsNamed: true } ? _type.Number : default,
+        };
         _components.Begin(entity.IsMessage ? default : _entity.Components.Bytes);
         return Run(handlers, trigger, payload);
     }
 
+    /// <summary>Asks the game whether a message may dig or fill.</summary>
+    public ActionRefusal Ask(OwnedRegion region, in EntityRecord message, in BuiltInAction action) =>
+        Game.HandlersOf(PlayerEvent.BeforeAction) is { IsEmpty: false } checks
+            ? Run(region, message, checks, new Trigger { Event = PlayerEvent.BeforeAction, BuiltIn = action })
+            : ActionRefusal.None;
+
+    /// <summary>Runs the last handlers of an entity. The caller removes it, and then flushes. False if it has to try again later.</summary>
+    public bool TryTakeLeave(OwnedRegion region, BodyId id, in EntityRemoval removal) =>
+        Game.HandlersOf(PlayerEvent.Removed) is not { IsEmpty: false } handlers || !region.Entities.TryGet(id, out var entity) ||
+        entity.TypeIn(Game) is null ||
+        Run(region, entity, handlers, new Trigger { Event = PlayerEvent.Removed, Removal = removal }) != ActionRefusal.TooSoon;
+
+    /// <summary>Removes an entity, and puts down its items. False if there is no room for them.</summary>
+    public bool TryDespawn(OwnedRegion region, in EntityRecord entity) =>
+        Run(region, entity, [Vanish], new Trigger { Event = PlayerEvent.Removed }) == ActionRefusal.None;
+
     private ActionRefusal Run(ReadOnlySpan<Handler> handlers, in Trigger trigger, ReadOnlySpan<byte> payload)
     {
+        if (!AnyApplies(handlers))
+            return ActionRefusal.Impossible;
+
         Begin(trigger, payload);
-        var last = default(Handler);
         HandlerGuard.Begin();
         try
         {
-            foreach (var handler in handlers)
-            {
-                if (_refusal == ActionRefusal.None && (handler.Component is null || _type?.Has(handler.Component) == true))
-                    Call(last = handler);
-            }
-
-            _components.Close(_player is null ? ComponentBlock.EntityBytesMax : ComponentBlock.PlayerBytesMax);
-            if (trigger.Event == PlayerEvent.ReturnsToSpawn)
+            if (ComponentScratch.IsOutdated(_components.Block, Game, _type) && handlers[0] != Vanish)
+                Call(Upgrade);
+            ReceiveItems();
+            Call(handlers);
+            if (_effects.Despawned > 0 && _player is null && trigger.Event != PlayerEvent.Removed)
+                Call(Game.HandlersOf(PlayerEvent.Removed));
+            if (trigger.Event is PlayerEvent.ReturnsToSpawn or PlayerEvent.BeforeAction || _refusal != ActionRefusal.None)
                 return _refusal;
+
+            Close();
             if (_refusal == ActionRefusal.None)
                 Create();
         }
-        catch (Exception exception) when (last is not null)
+        catch (Exception exception) when (_last is not null)
         {
             if (HandlerGuard.Overrun is not null)
-                Overruns.Note(last, _self.Id, trigger);
-            Report(last, HandlerGuard.Overrun ?? exception);
+                Overruns.Note(_last, _self.Id, trigger);
+            _log.Failed(_last.Name, _self.Id, HandlerGuard.Overrun ?? exception);
             return ActionRefusal.Impossible;
         }
         finally
@@ -114,11 +144,33 @@ internal sealed partial class Transaction(ServerWorld world, GameDefinition game
             HandlerGuard.End();
         }
 
-        if (last is null && !_entity.IsMessage)
-            return ActionRefusal.Impossible;
         if (_refusal == ActionRefusal.None)
             Commit();
         return _refusal;
+    }
+
+    private bool Applies(Handler handler) => handler.Component is null || _type?.Has(handler.Component) == true;
+
+    private bool AnyApplies(ReadOnlySpan<Handler> handlers)
+    {
+        foreach (var handler in handlers)
+        {
+            if (Applies(handler))
+                return true;
+        }
+
+        return false;
+    }
+
+    private void UpgradeComponents() => _components.Upgrade(Game, _type);
+
+    private void Close()
+    {
+        CloseHands();
+        _components.Close(_player is null ? ComponentBlock.EntityBytesMax : ComponentBlock.PlayerBytesMax);
+        CloseItems();
+        if (_type is { IsNamed: true } && _components.Block.IsEmpty)
+            _effects.Despawned = 1;
     }
 
     private void Begin(in Trigger trigger, ReadOnlySpan<byte> payload)
@@ -127,7 +179,15 @@ internal sealed partial class Transaction(ServerWorld world, GameDefinition game
         _payloadLength = Math.Min(payload.Length, _payload.Length);
         payload[.._payloadLength].CopyTo(_payload);
         _trigger = trigger;
-        _effects = new GameEffects { Delivered = trigger.IsMessage && !_entity.IsMessage ? 1 : 0, Undelivered = _entity.IsMessage ? 1 : 0 };
+        _effects = new GameEffects
+        {
+            Delivered = trigger.IsMessage && !_entity.IsMessage ? 1 : 0,
+            Undelivered = _entity.IsMessage ? 1 : 0,
+            Spawned = trigger.CreatesSelf ? 1 : 0,
+        };
+        _last = null;
+        _hasItems = false;
+        BeginHands();
         _created.Clear();
         _sent.Clear();
         _putDown.Clear();
@@ -139,27 +199,33 @@ internal sealed partial class Transaction(ServerWorld world, GameDefinition game
         _exceeded = null;
     }
 
+    private void Call(ReadOnlySpan<Handler> handlers)
+    {
+        foreach (var handler in handlers)
+        {
+            if (_refusal == ActionRefusal.None && Applies(handler))
+                Call(handler);
+        }
+    }
+
     private void Call(Handler handler)
     {
+        _last = handler;
         Running = handler.Name;
+
+        // Switching off a check or a farewell must not stop what it belongs to.
         if (world.HandlersOff.Count > 0 && world.HandlersOff.Contains(handler.Name))
-            _refusal = ActionRefusal.Impossible;
+            _refusal = handler.PlayerEvent is PlayerEvent.BeforeAction or PlayerEvent.Removed ? _refusal : ActionRefusal.Impossible;
         else if (Overruns.MustRest(handler, _self.Id, _trigger.Sender))
             _refusal = ActionRefusal.TooSoon;
+        else if (Times is not null && handler.Index >= 0)
+            Times.Run(handler, this);
         else
             handler.Run(this);
 
         // The handler may have caught it.
         if ((_exceeded ?? HandlerGuard.Overrun) is { } exceeded)
             throw exceeded;
-    }
-
-    private void Report(Handler handler, Exception cause)
-    {
-        var isRepeat = _reportedTicks.TryGetValue(handler.Name, out var tick) && world.Tick - tick < TicksPerReport;
-        if (!isRepeat)
-            _reportedTicks[handler.Name] = world.Tick;
-        world.Output.Requests.Add(new HandlerFailed(handler.Name, _self.Id, cause) { IsRepeat = isRepeat });
     }
 
     private void Commit()
@@ -170,9 +236,13 @@ internal sealed partial class Transaction(ServerWorld world, GameDefinition game
 
         for (var i = 0; i < _putDown.Count; i++)
             Loot.PutDown(_region, _putDown[i], LootPlace(), dropsMax: EffectsMax - i);
+        CommitContents();
+        if (_grabbed is { } grabbed)
+            _region.Entities.Remove(grabbed);
+
         var hasEffects = _effects != default;
         if (_player is not null)
-            Commit(_player, hasEffects);
+            Commit(_player, hasEffects || _grabbed is not null || _created.Count > 0);
         else if (_effects.Despawned > 0)
             _region.Entities.Remove(_entity.Body.Id);
         else if (!_entity.IsMessage)
@@ -202,11 +272,12 @@ internal sealed partial class Transaction(ServerWorld world, GameDefinition game
         if (_lingerTicks > 0)
             player.Attendance.ExposedUntilTick = world.Tick + _lingerTicks;
 
-        var isExchange = hasEffects || _items != player.Items;
+        var isExchange = hasEffects || (_hasItems && _items != player.Items);
         if (!isExchange && _destination is null && _components.Block.SequenceEqual(player.Game.Components))
             return;
 
-        player.Items = _items;
+        if (_hasItems)
+            player.Items = _items;
         player.Game.Components = _components.Block;
         player.Game.Destination ??= _destination;
         player.Changed = player.Unsaved = true;
@@ -216,7 +287,7 @@ internal sealed partial class Transaction(ServerWorld world, GameDefinition game
 
     private void PutDownItems(Player player)
     {
-        foreach (var drop in Ruins.Above(player.Place, _items, _region.NextBody, world))
+        foreach (var drop in Ruins.Above(player.Place, OwnItems, _region.NextBody, world))
         {
             if (_region.Entities.TryAddLoot(drop.ExpiringAt(world.LootExpiry) with { DroppedBy = player.Id }, world.Options))
                 _items[drop.Item] -= drop.Units;
@@ -231,7 +302,13 @@ internal sealed partial class Transaction(ServerWorld world, GameDefinition game
         if (!_components.Block.SequenceEqual(_entity.Components.Bytes) || _entity.IsPassable != before.IsPassable ||
             _entity.Body.Velocity != before.Body.Velocity)
         {
-            _region.Entities.Change(_entity with { Components = new EntityComponents(_components.Block), Revision = before.Revision + 1 });
+            // A structure's contents may have changed meanwhile.
+            _region.Entities.Change(_entity with
+            {
+                Components = new EntityComponents(_components.Block),
+                Revision = before.Revision + 1,
+                Structure = before.Structure,
+            });
         }
         else if (resident is not null && _entity.Gait != before.Gait)
         {
@@ -251,17 +328,4 @@ internal sealed partial class Transaction(ServerWorld world, GameDefinition game
     }
 
     private InvalidOperationException Exceeded(string limit) => _exceeded ??= new InvalidOperationException($"The handler {limit}.");
-}
-
-/// <summary>Why a handler runs: for a system nothing is set.</summary>
-/// <param name="Target">Of an action.</param>
-/// <param name="Sender">Of a message.</param>
-/// <param name="IsMessage">Whether it is a message.</param>
-internal readonly record struct Trigger(Entity Target = default, EntityId Sender = default, bool IsMessage = false)
-{
-    public PlayerEvent? Event { get; init; }
-
-    public float LandingSpeed { get; init; }
-
-    public Arrival Arrival { get; init; }
 }

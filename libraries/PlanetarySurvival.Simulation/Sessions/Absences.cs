@@ -29,6 +29,7 @@ internal sealed class Absences(ServerWorld world, GameStage game)
         foreach (var player in world.Players.Values)
         {
             var attendance = player.Attendance;
+            attendance.IsLoginPending |= !player.PlaysGame;
             player.PlaysGame |= world.Game is not null && player.SeesGame;
             if (hasStalled || IsKeptWaiting(player))
                 attendance.PausedTick = world.Tick;
@@ -40,6 +41,8 @@ internal sealed class Absences(ServerWorld world, GameStage game)
             if (attendance is { IsDisconnectPending: true, PausedTick: null } && player is { Client: null, IsKicked: false })
                 game.Raise(player, new Trigger { Event = PlayerEvent.Disconnected });
             attendance.IsDisconnectPending = false;
+            if (attendance.IsLoginPending && player is { IsInGame: true, SeesGame: true, Transfer: null, Entrance: Entrance.Checked })
+                attendance.IsLoginPending = game.Raise(player, new Trigger { Event = PlayerEvent.LoggedIn }) == ActionRefusal.TooSoon;
         }
     }
 

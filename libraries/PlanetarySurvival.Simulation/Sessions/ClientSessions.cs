@@ -2,6 +2,7 @@ using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Contracts.Tickets;
+using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.Chat;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Simulation.Terrain;
@@ -137,6 +138,10 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
             case MessageKind.Input when !LacksRequiredGame(client):
                 if (_inputs.Take(client, message) is { } seen)
                     Saw(client, client.Player!, seen);
+                break;
+
+            case MessageKind.ActionTail when client.KnowsGame && message.Length > GameAction.TailOffset:
+                (client.Tails ??= new ActionTails()).Take(message);
                 break;
 
             case MessageKind.GroundHeld:
@@ -346,7 +351,9 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
 
         // It is told what was applied and goes on from there; what another one wanted beyond that is not its wish.
         player.Inputs.Reset(player.Inputs.Applied);
+        client.Tails = null;
         player.Stance.Restart();
+        player.Attendance.IsLoginPending |= client.Session > player.Session;
         player.Attendance.ActiveTick = world.Tick;
 
         // Where clients without the game may play, a new login has to show it again.

@@ -1,6 +1,7 @@
 using System.Runtime.InteropServices;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Snapshots;
+using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.Borders;
 using PlanetarySurvival.Simulation.State;
@@ -118,6 +119,43 @@ internal sealed class SceneCollector(ServerWorld world, GhostExchange ghosts, En
         {
             if (!world.Hosts(ghost.Id))
                 Show(ghost.Id, ghost.Frame, ghosts.Components.Of(ghost.Id));
+        }
+
+        if (world.Game is { HasHoldables: true })
+            ShowHeld();
+    }
+
+    // Last, because a copy of an entity may still be shown where it was grabbed.
+    private void ShowHeld()
+    {
+        foreach (var player in world.Players.Values)
+        {
+            if (player is { IsVisible: true, HasLeft: false, Region.IsAuthoritative: true })
+                ShowHeld(player.Game.Components, player.Pose, player.Place, player.Yaw);
+        }
+
+        foreach (var (id, _, place, frame, _) in ghosts.Ghosts)
+        {
+            if (!world.Hosts(id))
+                ShowHeld(ghosts.Components.Of(id), frame.Pose, place, (ushort)(frame.Turn * (65536 / EntityFrame.YawSteps)));
+        }
+    }
+
+    private void ShowHeld(ReadOnlySpan<byte> block, in QuantisedPose pose, WorldPosition feet, ushort yaw)
+    {
+        if (!HeldEntity.IsAnyIn(block))
+            return;
+
+        Span<byte> buffer = stackalloc byte[HeldEntity.PlayerBytes];
+        foreach (var hand in (ReadOnlySpan<Hand>)[Hand.Left, Hand.Right])
+        {
+            var held = HeldEntity.In(block, hand, buffer);
+            if (world.Game!.TypeOf(held.Type) is not { } type)
+                continue;
+
+            var tracked = pose.ToPose().Of(hand);
+            var entity = EntityRecord.Of(held, type, Poses.InWorld(tracked, feet, yaw).From);
+            Show(entity with { Body = entity.Body with { Rotation = Poses.RotationOf(tracked, feet, yaw) } }, isCopy: true);
         }
     }
 

@@ -1,3 +1,4 @@
+using System.Collections.ObjectModel;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
 
@@ -10,7 +11,11 @@ namespace PlanetarySurvival.Simulation.State;
 /// <param name="Players">The players on this server, and those whose clients have a standby connection to it.</param>
 /// <param name="Owners">The players whose friend lists are needed.</param>
 /// <param name="Regions">This server's regions that hold item drops or structures.</param>
-public sealed record LoadDirectives(IReadOnlyList<PlayerId> Players, IReadOnlyList<PlayerId> Owners, IReadOnlyList<RegionId> Regions) : SimulationRequest;
+public sealed record LoadDirectives(IReadOnlyList<PlayerId> Players, IReadOnlyList<PlayerId> Owners, IReadOnlyList<RegionId> Regions) : SimulationRequest
+{
+    /// <summary>The players that messages are looking for.</summary>
+    public IReadOnlyList<PlayerId> Sought { get; init; } = [];
+}
 
 /// <summary>How a <see cref="LoadDirectives"/> ended.</summary>
 /// <param name="Request">The request itself, not a copy.</param>
@@ -37,6 +42,9 @@ public sealed record Directives
 
     /// <summary>The first mail of each player beyond its saved cursor, in ascending order.</summary>
     public IReadOnlyList<Mail> Mail { get; init; } = [];
+
+    /// <summary>Where each of <see cref="LoadDirectives.Sought"/> was last saved. One that never was has no entry.</summary>
+    public IReadOnlyDictionary<PlayerId, WorldPosition> Places { get; init; } = ReadOnlyDictionary<PlayerId, WorldPosition>.Empty;
 }
 
 /// <summary>A player is to be moved. The order stays in the database until a <see cref="FinishTeleport"/> names it.</summary>

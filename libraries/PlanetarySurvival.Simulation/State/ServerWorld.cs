@@ -21,6 +21,7 @@ internal sealed class ServerWorld(string server, Guid incarnation, VoxelField fi
     private readonly Dictionary<RegionId, OwnedRegion> _regionsById = [];
     private OwnedRegions? _regions;
     private OwnedRegions? _dueRegions;
+    private Destinations? _destinations;
 
     public string Server { get; } = server;
 
@@ -69,6 +70,11 @@ internal sealed class ServerWorld(string server, Guid incarnation, VoxelField fi
 
     /// <summary>Tells the simulator of each input whose action went to another region, which never said what came of it.</summary>
     public Action<PlayerId, uint>? OutcomeUnknown { get; set; }
+
+    /// <summary>Lets the simulator choose messages of the game that expire instead of arriving.</summary>
+    public Func<BodyId, bool>? ExpiresEarly { get; set; }
+
+    public Destinations Destinations => _destinations ??= new(this);
 
     public MeshView Map { get; set; } = MeshView.Empty;
 

@@ -124,6 +124,12 @@ public sealed record HandlerFailed(string Handler, EntityId Entity, Exception Ca
     public bool IsRepeat { get; init; }
 }
 
+/// <summary>A handler of the game has written a line to the log.</summary>
+/// <param name="Handler">Its name.</param>
+/// <param name="Entity">What it ran on.</param>
+/// <param name="Text">One line, without control characters.</param>
+public sealed record HandlerLogged(string Handler, EntityId Entity, string Text) : Happening;
+
 /// <summary>So many units of an item, or entities of a type, have reached the end of their lifetime.</summary>
 public sealed record Expired(string Name, uint Count, bool IsItem) : Happening;
 

@@ -86,6 +86,13 @@ internal sealed class StatusBoard(
             }
         }
 
+        world.Destinations.ForgetOld();
+        foreach (var (cell, (from, _)) in world.Destinations.Cells)
+        {
+            draft.Wanted.Add(cell.Around(0));
+            draft.Wanted.Add(from.Around(0));
+        }
+
         IsRegionExpected = ExpectsRegion();
         var isClosed = handOver.IsClosed && !backups.AwaitsMigration && !handOvers.ConcernUs && !migrations.IsCommitted;
         draft.Counts = new SimulationCounts(

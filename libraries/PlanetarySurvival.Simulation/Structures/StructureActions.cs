@@ -1,5 +1,7 @@
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Game;
+using PlanetarySurvival.Simulation.Rules;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.World.Automation;
 using PlanetarySurvival.World.Bodies;
@@ -10,7 +12,7 @@ namespace PlanetarySurvival.Simulation.Structures;
 /// What players do with the structures of their own region. What the inventory loses the structure gains, and both go into the region's log together. Who built
 /// one may do everything with it; its friends do all but take it apart; others look into it and put things in, or strike it until it falls apart.
 /// </summary>
-internal sealed class StructureActions(ServerWorld world, MachineNetworks networks, BorderLinks links, Access access)
+internal sealed class StructureActions(ServerWorld world, StructureContents contents, Access access, GameStage game)
 {
     private const long TicksOfLook = Base.TicksPerSecond;
 
@@ -29,7 +31,7 @@ internal sealed class StructureActions(ServerWorld world, MachineNetworks networ
             return ActionRefusal.NotOwner;
         if (action.Kind is not (PlayerActionKind.Store or PlayerActionKind.Strike) && isAllowed != true)
             return Access.Refusal(isAllowed);
-        if (networks.Of(player.Region, entity.Body.Id) is not { } its || !networks.TryPrepare(its) || (its.IsLinked && !links.TryCatchUp(its)))
+        if (contents.Prepare(player.Region, entity.Body.Id) is not { } its)
             return ActionRefusal.TooSoon;
 
         return action.Kind switch
@@ -141,6 +143,8 @@ internal sealed class StructureActions(ServerWorld world, MachineNetworks networ
         // The bag of a player who destroys one storage after another would otherwise grow without bound.
         if (player.Game.Bag.Entries.Length > GrantLimit.TypesMax)
             return ActionRefusal.Overloaded;
+        if (!game.TryTakeLeave(player.Region, id, new EntityRemoval(RemovalCause.Destroyed, player.Id)))
+            return ActionRefusal.TooSoon;
 
         var (entity, items) = TakeStock(id, its);
         Record(StructureEventKind.Destroyed, player, entity, entity.Structure!.State.Items);
@@ -158,12 +162,19 @@ internal sealed class StructureActions(ServerWorld world, MachineNetworks networ
 
     private ActionRefusal Dismantle(Player player, in PlayerAction action, RunningBase its)
     {
-        var (entity, items) = TakeStock(new BodyId(action.Target), its);
+        var id = new BodyId(action.Target);
+        var (entity, items) = TakeStock(id, its);
         var carried = player.Items;
         carried.Add(items);
         if (world.Content.IsOverloaded(carried) && (!items.Bag.IsEmpty || player.IsOverloadedBy(carried, world.Content)))
             return ActionRefusal.Overloaded;
 
+        if (!game.TryTakeLeave(player.Region, id, new EntityRemoval(RemovalCause.Dismantled, player.Id)))
+            return ActionRefusal.TooSoon;
+
+        (entity, items) = TakeStock(id, its);
+        carried = player.Items;
+        carried.Add(items);
         player.Items = carried;
         Record(StructureEventKind.Dismantled, player, entity, entity.Structure!.State.Items);
         Remove(its, entity.Body);

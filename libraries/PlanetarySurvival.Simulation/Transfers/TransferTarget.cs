@@ -85,6 +85,7 @@ internal sealed class TransferTarget(
         var arrived = payload switch
         {
             TransferPayload.Message => messages.TryReceive(region, entity),
+            TransferPayload.Relocation => messages.Places.TryLand(region, entity),
             TransferPayload.Parcel parcel => links.TryDeliver(region, entity, parcel.Structure),
             TransferPayload.Items items => errands.TryGive(region, entity, items),
             TransferPayload.Fill fill => errands.TryFill(region, from, id.Source, entity, fill),

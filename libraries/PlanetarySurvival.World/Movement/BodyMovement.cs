@@ -45,14 +45,16 @@ internal static class BodyMovement
     // Of the way of a fall: a slope steeper than 45 degrees leaves more than this, two that meet leave less.
     private const double WedgedShare = 0.25;
 
-    public static void Move(ref PlayerBody body, in PlayerInput input, VoxelField field, SolidStructures? structures, WorldPosition origin)
+    public static void Move(
+        ref PlayerBody body, in PlayerInput input, VoxelField field, SolidStructures? structures, WorldPosition origin,
+        MovementFactors factors = default)
     {
         var frameOrigin = DoubleVector.From(origin);
         var feet = frameOrigin + FiniteOrZero(DoubleVector.From(body.Position));
         var solids = new Solids(field, structures, feet);
         var velocity = FiniteOrZero(DoubleVector.From(body.Velocity));
         var frame = new SurfaceFrame(feet);
-        var wish = new Wish(input, frame);
+        var wish = new Wish(input, frame, factors);
         var hasGround = IsWithinSpace(feet);
         var submerged = field.Planet.WaterMetres - feet.Length;
         var wasOnGround = (body.Flags & BodyFlags.OnGround) != 0;

@@ -48,7 +48,7 @@ internal static class Propulsion
     public static DoubleVector OnGround(DoubleVector velocity, in Wish wish, bool jumps)
     {
         var along = Approach(velocity - wish.Up * DoubleVector.Dot(velocity, wish.Up), wish.Level, GroundAcceleration);
-        return jumps ? along + wish.Up * JumpMetresPerSecond : along;
+        return jumps ? along + wish.Up * wish.Jump : along;
     }
 
     /// <summary>In the air: gravity, a little steering, and the jetpack.</summary>
@@ -114,9 +114,10 @@ internal readonly struct Wish
 {
     private const ushort QuarterTurn = 16384;
 
-    public Wish(in PlayerInput input, in SurfaceFrame frame)
+    public Wish(in PlayerInput input, in SurfaceFrame frame, MovementFactors factors = default)
     {
         Up = frame.Up;
+        Jump = Propulsion.JumpMetresPerSecond * factors.Jump;
         if (input.Right == 0 && input.Forward == 0)
             return;
 
@@ -124,14 +125,17 @@ internal readonly struct Wish
         var forward = frame.Forward * cosine + frame.Right * sine;
         var right = frame.Right * cosine - frame.Forward * sine;
         var running = (input.Buttons & PlayerButtons.Run) != 0;
-        Level = Scaled(right, forward, input, running ? Propulsion.RunMetresPerSecond : Propulsion.WalkMetresPerSecond);
+        Level = Scaled(right, forward, input, (running ? Propulsion.RunMetresPerSecond : Propulsion.WalkMetresPerSecond) * factors.Speed);
 
         // A head cannot look further up than up.
         var (pitchSine, pitchCosine) = Angle.SineCosine((ushort)Math.Clamp(input.Pitch, (short)-QuarterTurn, (short)QuarterTurn));
-        Look = Scaled(right, forward * pitchCosine + frame.Up * pitchSine, input, Propulsion.SwimMetresPerSecond);
+        Look = Scaled(right, forward * pitchCosine + frame.Up * pitchSine, input, Propulsion.SwimMetresPerSecond * factors.Speed);
     }
 
     public DoubleVector Up { get; }
+
+    /// <summary>Upwards from the ground.</summary>
+    public double Jump { get; }
 
     /// <summary>Along the ground.</summary>
     public DoubleVector Level { get; }

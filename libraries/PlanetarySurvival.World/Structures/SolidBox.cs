@@ -30,13 +30,16 @@ internal readonly struct SolidBox(BodyId structure, DoubleVector centre, BodySha
         DoubleVector Middle(SolidPart part) => centre + axes.Out(FloatVector.From(part.Middle)).ToDouble();
     }
 
-    /// <summary>Whether a line segment touches the box (the slab method).</summary>
-    public bool IsCrossedBy(DoubleVector from, DoubleVector to)
+    /// <summary>Whether a line segment touches the box.</summary>
+    public bool IsCrossedBy(DoubleVector from, DoubleVector to) => EntryOf(from, to) is not null;
+
+    /// <summary>The share of a line segment that lies before the box; null if it misses it (the slab method).</summary>
+    public float? EntryOf(DoubleVector from, DoubleVector to)
     {
         var start = Axes.In(FloatVector.From(from - Centre));
         var way = Axes.In(FloatVector.From(to - from));
         var (enter, leave) = (0f, 1f);
-        return Clip(start.X, way.X, Shape.HalfX) && Clip(start.Y, way.Y, Shape.HalfY) && Clip(start.Z, way.Z, Shape.HalfZ);
+        return Clip(start.X, way.X, Shape.HalfX) && Clip(start.Y, way.Y, Shape.HalfY) && Clip(start.Z, way.Z, Shape.HalfZ) ? enter : null;
 
         bool Clip(float at, float along, float half)
         {

@@ -32,6 +32,23 @@ public sealed partial class SolidStructures
         return IsSealedBetween(from, to, except);
     }
 
+    /// <summary>The first structure that a line segment meets, and the share of the segment before it; null if there is none.</summary>
+    internal (BodyId Structure, float Share)? FirstAlong(DoubleVector from, DoubleVector to, BodyId except)
+    {
+        var first = default((BodyId Structure, float Share)?);
+        var steps = (int)Math.Ceiling((to - from).Length / ReachMetres);
+        for (var step = 0; step < steps; step++)
+        {
+            foreach (ref readonly var box in Near(from + (to - from) * ((step + 0.5) / steps)))
+            {
+                if (box.Structure != except && box.EntryOf(from, to) is { } share && !(first?.Share <= share))
+                    first = (box.Structure, share);
+            }
+        }
+
+        return first;
+    }
+
     /// <summary>Whether only one of two points is in a closed room.</summary>
     internal bool IsSealedBetween(DoubleVector one, DoubleVector other, BodyId except = default) =>
         ClosedRoomAround(one, other, except) is not null || ClosedRoomAround(other, one, except) is not null;

@@ -36,6 +36,22 @@ public sealed class DirectiveTablesTests
     }
 
     [Fact]
+    public async Task A_poll_has_the_saved_places_of_the_players_that_messages_seek()
+    {
+        await using var database = await CreateAsync();
+        await ExecuteAsync(
+            database,
+            """
+            INSERT INTO players (player, epoch, session, inventory, x, y, z, updated_at) VALUES
+                (1, 1, 1, '', -34.5, 8000, 2, now()), (2, 1, 1, '', NULL, NULL, NULL, now()), (3, 1, 1, '', 1, 2, 3, now())
+            """);
+
+        var directives = await new DirectiveTables(database).ReadAsync(new LoadDirectives([], [], []) { Sought = [Ada, Ben, Di] }, default);
+
+        Assert.Equal(KeyValuePair.Create(Ada, WorldPosition.FromMetres(-34.5, 8000, 2)), Assert.Single(directives.Places));
+    }
+
+    [Fact]
     public async Task A_teleport_is_read_from_when_it_is_due_until_it_is_finished_by_its_own_id()
     {
         await using var database = await CreateAsync();

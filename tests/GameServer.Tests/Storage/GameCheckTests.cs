@@ -10,6 +10,8 @@ namespace PlanetarySurvival.GameServer.Tests.Storage;
 /// <summary>Which builds of a game a world accepts, on a real PostgreSQL.</summary>
 public sealed class GameCheckTests(WorldDatabase world) : IClassFixture<WorldDatabase>, IAsyncLifetime
 {
+    private readonly List<string> _warnings = [];
+
     public async ValueTask InitializeAsync()
     {
         if (PostgresServer.IsInstalled)
@@ -74,6 +76,32 @@ public sealed class GameCheckTests(WorldDatabase world) : IClassFixture<WorldDat
         Assert.Equal(Activation.Game, await StartAsync(game));
     }
 
+    [Fact]
+    public async Task An_inserted_enum_member_is_refused_for_a_strict_game_and_a_warning_for_any_other()
+    {
+        await StartAsync(new Farm<Kept.Crop>());
+        await StartAsync(new Farm<Appended.Crop> { IsStrict = true });
+
+        var conflicts = await Check(new Farm<Inserted.Crop> { IsStrict = true }).FindConflictsAsync(default);
+        Assert.Empty(_warnings);
+        await StartAsync(new Farm<Inserted.Crop>());
+
+        Assert.Contains(conflicts, conflict => conflict.Contains("Tame as the value 1 of Crop.Mood, but this build of Farm gives it the value 2"));
+        Assert.Equal(conflicts, _warnings);
+    }
+
+    [Fact]
+    public async Task A_strict_game_must_retire_a_component_that_it_drops_but_can_be_rolled_back()
+    {
+        await StartAsync(new Farm<Crop> { IsStrict = true });
+
+        var conflict = Assert.Single(await Check(new Farm<Weed> { IsStrict = true }).FindConflictsAsync(default));
+        await StartAsync(new Farm<Weed> { IsStrict = true, Retired = 1 });
+        await StartAsync(new Farm<Crop> { IsStrict = true });
+
+        Assert.Matches(@"component 1 'Crop'.*game.Replaces<Crop, TNew>.*game.Retire\(1\)", conflict);
+    }
+
     private async Task<Activation> StartAsync(IGame game)
     {
         var check = Check(game);
@@ -82,10 +110,56 @@ public sealed class GameCheckTests(WorldDatabase world) : IClassFixture<WorldDat
     }
 
     private WorldCheck Check(IGame game) =>
-        new(world.Source, new Planet(7, 8000), GameContent.Standard) { Game = new HostedGame(new GameDefinition(game)), ActivatesNewWorld = true };
+        new(world.Source, new Planet(7, 8000), GameContent.Standard)
+        {
+            Game = new HostedGame(new GameDefinition(game)),
+            ActivatesNewWorld = true,
+            Warn = _warnings.Add,
+        };
 
     [Component(1, Seen.Nearby)]
     private record struct Crop(int Height);
+
+    [Component(2, Seen.Nearby)]
+    private record struct Weed;
+
+    private static class Kept
+    {
+        public enum Mood : byte
+        {
+            Wild,
+            Tame,
+        }
+
+        [Component(1, Seen.Nearby)]
+        public record struct Crop(Mood Mood);
+    }
+
+    private static class Appended
+    {
+        public enum Mood : byte
+        {
+            Wild,
+            Tame,
+            Angry,
+        }
+
+        [Component(1, Seen.Nearby)]
+        public record struct Crop(Mood Mood);
+    }
+
+    private static class Inserted
+    {
+        public enum Mood : byte
+        {
+            Wild,
+            Angry,
+            Tame,
+        }
+
+        [Component(1, Seen.Nearby)]
+        public record struct Crop(Mood Mood);
+    }
 
     private static class Longer
     {
@@ -108,8 +182,13 @@ public sealed class GameCheckTests(WorldDatabase world) : IClassFixture<WorldDat
 
         public string Seed { get; init; } = "seed ";
 
+        public bool IsStrict { get; init; }
+
+        public byte Retired { get; init; } = byte.MaxValue;
+
         public void Define(GameBuilder game)
         {
+            (IsStrict ? game.Strict() : game).Retire(Retired);
             var items = Enumerable.Range(256, Items)
                 .Select(number => $$"""{ "number": {{number}}, "name": "{{Seed}}{{number}}", "grams": 1, "stack": 9 }""");
             game.Content(GameContent.Standard.Extend($$"""{ "items": [{{string.Join(',', items)}}] }""")).Players.With<TCrop>();

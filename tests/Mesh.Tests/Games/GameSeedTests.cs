@@ -22,6 +22,16 @@ public sealed class GameSeedTests(ITestOutputHelper output)
     [Trait("Tier", "2")]
     public void A_rolling_update_keeps_what_the_older_build_does_not_know() => Run(Market.Simulator().UpgradingFrom(GameDefinition.Of<Market.First>()));
 
+    public static TheoryData<string> Scenes => [.. CookbookScenes.Names];
+
+    [Theory]
+    [MemberData(nameof(Scenes))]
+    [Trait("Tier", "2")]
+    public void No_trouble_breaks_a_rule_of_the_cookbook(string scene) => Run(CookbookScenes.Simulator(scene), seeds: 2);
+
+    [Fact]
+    public void Items_add_up_exactly_in_the_whole_cookbook() => Run(CookbookScenes.Simulator(CookbookScenes.Names), seeds: 2);
+
     [Fact]
     public void A_broken_invariant_and_a_goal_that_is_missed_are_named()
     {
@@ -48,11 +58,11 @@ public sealed class GameSeedTests(ITestOutputHelper output)
     private static int? Number(string variable) =>
         Environment.GetEnvironmentVariable(variable) is { Length: > 0 } text ? int.Parse(text, CultureInfo.InvariantCulture) : null;
 
-    private void Run(MeshSimulator simulator)
+    private void Run(MeshSimulator simulator, int seeds = 8)
     {
         if (Number("PLANETARY_SEED") is not { } seed)
         {
-            output.WriteLine(simulator.Run(Number("PLANETARY_SEEDS") ?? Soak.Or(8, 300), Number("PLANETARY_FIRST_SEED") ?? 1));
+            output.WriteLine(simulator.Run(Number("PLANETARY_SEEDS") ?? Soak.Or(seeds, 300), Number("PLANETARY_FIRST_SEED") ?? 1));
             return;
         }
 

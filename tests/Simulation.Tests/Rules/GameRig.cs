@@ -7,7 +7,9 @@ using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.World;
+using PlanetarySurvival.World.Automation;
 using PlanetarySurvival.World.Bodies;
+using PlanetarySurvival.World.Structures;
 using PlanetarySurvival.World.Voxels;
 
 namespace PlanetarySurvival.Simulation.Tests.Rules;
@@ -66,6 +68,8 @@ internal sealed class GameRig
 
     public List<TeleportOrder> Teleports { get; } = [];
 
+    public HashSet<PlayerId> Muted { get; } = [];
+
     /// <summary>Added to the time of day.</summary>
     public TimeSpan Later { get; set; }
 
@@ -85,6 +89,16 @@ internal sealed class GameRig
 
     public static EntityRecord Entity(GameDefinition game, string type, ulong id, WorldPosition place) =>
         EntityRecord.Spawned(new BodyId(id), game.TypeNamed(type)!, place);
+
+    public static EntityRecord Built(GameDefinition game, string type, ulong id, WorldPosition foot, ulong owner, Stock items = default)
+    {
+        var kind = game.Content.Structures.Single(kind => kind.Name == type);
+        var structure = new Structure(new PlayerId(owner), new MachineState(0, 0, default) { Items = items });
+        return EntityRecord.Built(kind, BuildRules.Standing(kind, new BodyId(id), foot, yaw: 0), structure);
+    }
+
+    /// <summary>The units of an item in all entities and messages.</summary>
+    public long Units(string item) => Entities.Sum(entity => entity.Items(Game!.Content)[Game.Content.ItemNamed(item).Id]);
 
     public static EntitySave Row(EntityRecord entity)
     {
@@ -190,6 +204,9 @@ internal sealed class GameRig
         Owner.Output.Clear();
     }
 
+    private Dictionary<PlayerId, WorldPosition> Places() =>
+        _rows.Values.Where(row => row.Place is not null).ToDictionary(row => row.Player, row => row.Place!.Value);
+
     private void Answer(SimulationRequest request)
     {
         switch (request)
@@ -216,7 +233,8 @@ internal sealed class GameRig
                 Owner.DatabaseProbed(new DatabaseProbed([]));
                 break;
             case LoadDirectives load:
-                Owner.DirectivesLoaded(new DirectivesLoad(load, new Directives { Mail = Mail, Teleports = Teleports }));
+                var directives = new Directives { Mail = Mail, Teleports = Teleports, Muted = Muted };
+                Owner.DirectivesLoaded(new DirectivesLoad(load, load.Sought.Count == 0 ? directives : directives with { Places = Places() }));
                 break;
             case GenerateChunk { Blank.Id: var chunk }:
                 Owner.ChunkGenerated(ChunkVoxels.Generate(Planet, chunk));

@@ -16,6 +16,9 @@ namespace PlanetarySurvival.Simulation.Tests.Rules;
 /// <param name="game">Null for a client that does not show the game.</param>
 internal sealed class RigPlayer(GameRig rig, int connection, GameDefinition? game)
 {
+    /// <summary>What it sends as the tail of its action.</summary>
+    public byte[]? Tail;
+
     private readonly SeenWorld _world = new();
     private readonly byte[] _buffer = new byte[InputPacket.SizeMax];
     private SnapshotsSeen _seen;
@@ -36,7 +39,13 @@ internal sealed class RigPlayer(GameRig rig, int connection, GameDefinition? gam
 
     public bool IsSilent { get; set; }
 
+    /// <summary>Whether its inputs name the movement factors that it has been sent.</summary>
+    public bool Marks { get; set; } = true;
+
     public List<string> Heard { get; } = [];
+
+    /// <summary>Gets all that it is sent.</summary>
+    public Action<byte[]>? Received { get; set; }
 
     /// <summary>What the server has of it.</summary>
     public Player State => rig.Owner.World.Players[Id];
@@ -62,7 +71,7 @@ internal sealed class RigPlayer(GameRig rig, int connection, GameDefinition? gam
 
     /// <summary>Sends one of the game's actions, and returns its refusal.</summary>
     public ActionRefusal Perform<TAction>(TAction action, EntityId target = default)
-        where TAction : unmanaged => Do(GameAction.Of(Layout.Of<TAction>(Layout.Roles.Action), action, target, Hand.Right)).Refusal;
+        where TAction : unmanaged => Do(GameAction.Of(Layout.Of<TAction>(Layout.Roles.Action), action, target, Hand.Right, out Tail)).Refusal;
 
     /// <summary>Sends an action, repeats it as the SDK would, and runs until the next one may follow.</summary>
     public ActionAnswer Do(PlayerAction action)
@@ -106,7 +115,11 @@ internal sealed class RigPlayer(GameRig rig, int connection, GameDefinition? gam
         if (_last.Tick == 0 || IsSilent)
             return;
 
-        var packet = new InputPacket(_seen, QuantisedPose.Standing, _last.AppliedInput + 1, [Input with { Action = _answer is null ? _action : default }]);
+        if (_answer is null && Tail is not null)
+            rig.Owner.ClientMessage(connection, GameAction.TailMessage(_last.AppliedInput + 1, Tail, _buffer));
+
+        var input = Input with { Action = _answer is null ? _action : default };
+        var packet = new InputPacket(_seen, QuantisedPose.Standing, _last.AppliedInput + 1, [Marks ? Components.Movement.Mark(input) : input]);
         rig.Owner.ClientMessage(connection, _buffer.AsSpan(0, packet.Write(_buffer)));
     }
 
@@ -115,6 +128,7 @@ internal sealed class RigPlayer(GameRig rig, int connection, GameDefinition? gam
         if ((MessageKind)message[0] == MessageKind.ComponentUpdates && !Components.TryTake(message, Id))
             throw new InvalidDataException($"Player {Id} cannot read its component updates.");
 
+        Received?.Invoke(message.ToArray());
         IsWelcomed |= Welcome.TryRead(message, out _);
         if (ChatLine.TryRead(message, out var line))
             Heard.Add(line.Text);

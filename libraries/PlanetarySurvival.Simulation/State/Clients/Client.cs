@@ -83,6 +83,9 @@ internal sealed class Client(int connection, PlayerId id, ulong session, string 
     /// <summary>What it has been sent of components; null unless its hello named this server's game.</summary>
     public ComponentFeed? Components { get; set; }
 
+    /// <summary>Null until it sends one.</summary>
+    public ActionTails? Tails { get; set; }
+
     public bool KnowsGame => Components is not null;
 }
 

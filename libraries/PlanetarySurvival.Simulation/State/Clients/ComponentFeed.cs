@@ -27,7 +27,12 @@ internal sealed class ComponentFeed(uint sinceTick)
         if (world.Game is not { } game)
             return;
 
-        var visible = game.Visible(player.Game.Components, Seen.BySelf, stackalloc byte[ComponentBlock.PlayerBytesMax]);
+        Span<byte> buffer = stackalloc byte[ComponentBlock.PlayerBytesMax];
+        var length = game.Visible(player.Game.Components, Seen.BySelf, buffer).Length;
+        if (player.Game.Components is [0, ..])
+            AddMobilityAndHands(player.Game.Components, buffer, ref length);
+
+        var visible = buffer[..length];
         if (_ownLength >= 0 && _bag == player.Game.Bag && visible.SequenceEqual(_own.AsSpan(0, _ownLength)))
             return;
 
@@ -61,6 +66,17 @@ internal sealed class ComponentFeed(uint sinceTick)
 
         if (writer.Length > 1)
             Send(world, client, writer.Length);
+    }
+
+    // The components of held entities come with their bodies, as far as they are visible.
+    private static void AddMobilityAndHands(ReadOnlySpan<byte> block, Span<byte> buffer, ref int length)
+    {
+        Span<byte> stored = stackalloc byte[HeldEntity.PlayerBytes];
+        Span<byte> shown = stackalloc byte[HeldEntity.PlayerBytes];
+        Mobility.In(block).Write(shown);
+        foreach (var hand in (ReadOnlySpan<Hand>)[Hand.Left, Hand.Right])
+            new HeldEntity(HeldEntity.In(block, hand, stored).Id, 0, 0, []).Write(shown, hand);
+        ComponentBlock.TrySet(buffer, ref length, 0, shown);
     }
 
     private static WireWriter Begin(ServerWorld world, int size)

@@ -6,6 +6,7 @@ using PlanetarySurvival.Game;
 using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Content;
 using PlanetarySurvival.World.Movement;
+using PlanetarySurvival.World.Space;
 
 namespace PlanetarySurvival.Simulation.State;
 
@@ -121,6 +122,10 @@ internal readonly record struct EntityRecord(BodyRecord Body, ItemId Item, uint 
         };
     }
 
+    /// <summary>An entity that a player holds, as it would be in the world.</summary>
+    public static EntityRecord Of(in HeldEntity held, EntityType type, WorldPosition place) =>
+        Spawned(held.Id, type, place) with { Revision = held.Revision, Components = new EntityComponents(held.Components) };
+
     /// <summary>The body of anything but a structure, awake and unrotated.</summary>
     public static BodyRecord FreeBody(BodyId id, BodyShape shape, float kilograms, double x, double y, double z) =>
         new(id, shape, kilograms, Friction, Restitution, x, y, z, new Vector4(0, 0, 0, 1), default, default, id, 0, false);
@@ -139,10 +144,11 @@ internal readonly record struct EntityRecord(BodyRecord Body, ItemId Item, uint 
     public static EntityFrame FrameOf(WorldPosition centre, Vector4 rotation) =>
         new(GridPlace.Of(centre), SmallestThree.Pack(new Rotation(rotation.X, rotation.Y, rotation.Z, rotation.W)), false, default);
 
-    /// <summary>The items that an item drop holds, or that a structure consists of and stores.</summary>
+    /// <summary>The items that an item drop, entity or message holds, or that a structure consists of and stores.</summary>
     public Stock Items(GameContent content)
     {
-        var items = Structure?.State.Items ?? default;
+        var components = Components;
+        var items = Structure?.State.Items ?? (IsMessage ? Letter.Of(this).Items : HeldItems.In(components.Bytes));
         if (Structure is not null)
             items.Add(content.FindStructure(Item.Number)?.Cost ?? default);
         if (IsDrop)
@@ -159,6 +165,14 @@ internal readonly record struct EntityRecord(BodyRecord Body, ItemId Item, uint 
         var length = 0;
         Expiry.TrySet(block, ref length, expiry);
         return length == 0 ? this : this with { Components = new EntityComponents(block[..length]), Revision = 1 };
+    }
+
+    /// <summary>The same entity of the game, at rest and upright at another place.</summary>
+    public EntityRecord At(WorldPosition place)
+    {
+        var moved = DoubleVector.From(place);
+        var body = Body with { X = moved.X, Y = moved.Y, Z = moved.Z, Rotation = Walking.Upright(place, Gait.Yaw) };
+        return (this with { Body = body with { Velocity = default, Spin = default }, Gait = new Gait(Gait.Yaw, 0, false, default) }).Awake();
     }
 
     /// <summary>The same entity, awake, so that it finds its contacts again.</summary>

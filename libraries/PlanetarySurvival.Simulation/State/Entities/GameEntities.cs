@@ -20,6 +20,7 @@ internal sealed class GameEntities
     private readonly List<GameEntity> _entities = [];
     private readonly List<GameEntity> _messages = [];
     private readonly Dictionary<EntityId, int> _messagesBySender = [];
+    private readonly Dictionary<EntityId, int> _waitingByRecipient = [];
 
     // The first sleeper of each cell. The others are linked to it.
     private readonly Dictionary<(long X, long Y, long Z), GameEntity?> _cells = [];
@@ -34,6 +35,11 @@ internal sealed class GameEntities
     /// <summary>How many of the messages are <see cref="OwedItems"/>.</summary>
     public int OwedCount { get; private set; }
 
+    /// <summary>How many of the messages are <see cref="Letter.IsWaiting"/>.</summary>
+    public int WaitingCount { get; private set; }
+
+    public bool HasBusyMessages => _messages.Count > WaitingCount;
+
     /// <summary>Valid until an entity comes, goes, wakes or falls asleep.</summary>
     public ReadOnlySpan<GameEntity> Awake => CollectionsMarshal.AsSpan(_entities)[..AwakeCount];
 
@@ -46,6 +52,19 @@ internal sealed class GameEntities
     public GameEntity? Find(BodyId id) => _byId.Count == 0 ? null : _byId.GetValueOrDefault(id);
 
     public int MessagesFrom(EntityId sender) => _messagesBySender.GetValueOrDefault(sender);
+
+    public int WaitingFor(EntityId recipient) => _waitingByRecipient.GetValueOrDefault(recipient);
+
+    public void Replace(GameEntity entity, in EntityRecord record)
+    {
+        if (record.IsMessage)
+        {
+            CountMessage(entity.Record, -1);
+            CountMessage(record, 1);
+        }
+
+        entity.Record = record;
+    }
 
     public void Add(in EntityRecord record, bool isAwake)
     {
@@ -125,9 +144,11 @@ internal sealed class GameEntities
     private void CountMessage(in EntityRecord message, int change)
     {
         OwedCount += message.IsOwed ? change : 0;
-        var sender = Envelope.Of(message.Components).From;
-        if ((_messagesBySender[sender] = MessagesFrom(sender) + change) == 0)
-            _messagesBySender.Remove(sender);
+        var letter = Letter.Of(message);
+        WaitingCount += letter.IsWaiting ? change : 0;
+        var (counts, key) = letter.IsWaiting ? (_waitingByRecipient, letter.To.Id) : (_messagesBySender, letter.From.Id);
+        if ((counts[key] = counts.GetValueOrDefault(key) + change) == 0)
+            counts.Remove(key);
     }
 
     private void Link(GameEntity entity)
@@ -174,6 +195,12 @@ internal sealed class GameEntity(EntityRecord record)
 
     /// <summary>The earliest tick of a message's next attempt.</summary>
     public uint RetryTick { get; set; }
+
+    /// <summary>The tick of a message's first attempt here, or since it was readdressed.</summary>
+    public uint? SinceTick { get; set; }
+
+    /// <summary>The earliest tick at which a message's recipient is searched for again.</summary>
+    public uint SearchTick { get; set; }
 
     public int Row { get; set; }
 

@@ -65,6 +65,9 @@ internal sealed class RegionEntities(RegionId region, RegionLog log, UnsavedPart
     /// <summary>No entity expires before this; see <see cref="Expiry"/>.</summary>
     public uint NextExpiry { get; set; } = Expiry.Never;
 
+    /// <summary>The last row that was checked for components that the game has replaced.</summary>
+    public int SweptRow { get; set; }
+
     /// <summary>How many more static and walking entities fit.</summary>
     public int RoomForEntities => Math.Min(CountMax - Game.EntityCount, RestoredMax - Game.Count);
 
@@ -274,7 +277,7 @@ internal sealed class RegionEntities(RegionId region, RegionLog log, UnsavedPart
         NextExpiry = Math.Min(NextExpiry, entity.ExpiresAt);
         if (Game.Find(id) is { } resident)
         {
-            resident.Record = entity;
+            Game.Replace(resident, entity);
             LogUpdate(resident);
             return;
         }
@@ -306,13 +309,13 @@ internal sealed class RegionEntities(RegionId region, RegionLog log, UnsavedPart
             UrgentNumber = log.Number;
     }
 
-    /// <summary>Puts an item drop in the place of another, however full the region is. False if it cannot be placed: then nothing has changed.</summary>
+    /// <summary>Puts an item drop or entity in the place of another, however full the region is. False if it cannot be placed: then nothing has changed.</summary>
     public bool TryReplace(BodyId former, in EntityRecord drop)
     {
         if (!TryGet(former, out var replaced) || !Detach(former))
             return false;
 
-        if (Restore(drop) != BodyRefusal.None)
+        if (Restore(drop, isAwake: true) != BodyRefusal.None)
         {
             Restore(replaced.Awake());
             return false;

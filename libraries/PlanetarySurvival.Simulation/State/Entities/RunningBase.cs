@@ -120,6 +120,8 @@ internal sealed class RunningBase(GameContent content, OwnedRegion region, BaseM
     /// <summary>Gives up the time that it is behind, because nothing would happen in it.</summary>
     public void SkipTo(long now) => Time = Math.Max(Time, now);
 
+    public Stock ItemsOf(BodyId structure) => _machines![RowOf(structure)].Items;
+
     /// <summary>Puts units of an item into a structure, and returns how many found room.</summary>
     public uint Put(BodyId structure, ItemId item, uint units) => _machines!.PutAny(RowOf(structure), item, units);
 

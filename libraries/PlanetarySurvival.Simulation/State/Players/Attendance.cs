@@ -20,6 +20,9 @@ internal sealed class Attendance
     /// <summary>Its client has left or was lost, and the game has not heard of that yet.</summary>
     public bool IsDisconnectPending { get; set; }
 
+    /// <summary>The game has not heard of its login yet.</summary>
+    public bool IsLoginPending { get; set; }
+
     /// <summary>Ticks less inputs since an input last left it on the ground or in water.</summary>
     public int TicksBehind { get; set; }
 

@@ -1,6 +1,7 @@
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Game;
 using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Simulation.State;
@@ -18,8 +19,11 @@ internal abstract record TransferPayload
     /// <summary>An entity that goes on in the target region.</summary>
     public sealed record Entity : TransferPayload;
 
-    /// <summary>A message of the game, which the target delivers.</summary>
-    public sealed record Message : TransferPayload;
+    /// <summary>An entity of the game that is teleported. It is sent as it will be at that place.</summary>
+    public sealed record Relocation(WorldPosition Place) : TransferPayload;
+
+    /// <summary>A message of the game, which the target delivers. The place selects the target's part; the target does not read it.</summary>
+    public sealed record Message(WorldPosition? Place = null) : TransferPayload;
 
     /// <summary>Items for a player, who asked for them with that input. Unearned units give no experience.</summary>
     public sealed record Items(PlayerId Player, uint Sequence, uint UnearnedUnits = 0) : TransferPayload;
@@ -34,7 +38,8 @@ internal abstract record TransferPayload
     public PlayerId Owner => (this as Items)?.Player ?? (this as Fill)?.Player ?? default;
 
     /// <summary>Where it is used; null if that is where the entity is.</summary>
-    public WorldPosition? Destination => (this as Fill)?.Place ?? (this as Parcel)?.Place;
+    public WorldPosition? Destination =>
+        (this as Fill)?.Place ?? (this as Parcel)?.Place ?? (this as Relocation)?.Place ?? (this as Message)?.Place;
 
     public static TransferPayload Read(ref WireReader reader, out EntityRecord entity)
     {
@@ -52,8 +57,9 @@ internal abstract record TransferPayload
             : fill.Size > 0 ? fill
             : !fill.Player.IsNone ? new Items(fill.Player, fill.Sequence, (uint)fill.Place.X)
             : entity.IsMessage ? new Message()
+            : entity.Motion != EntityMotion.None && fill.Place != default ? new Relocation(fill.Place)
             : new Entity();
-        if (!entity.IsDrop && payload is not (Entity or Message))
+        if (!entity.IsDrop && payload is not (Entity or Message or Relocation))
             reader.Fail();
         return payload;
     }
@@ -61,7 +67,7 @@ internal abstract record TransferPayload
     public void Write(ref WireWriter writer, in EntityRecord entity, bool isExtended)
     {
         var place = Destination ?? new WorldPosition((this as Items)?.UnearnedUnits ?? 0, 0, 0);
-        entity.Write(ref writer);
+        (this is Relocation ? entity.At(place) : entity).Write(ref writer);
         writer.UInt64(Owner.Value);
         writer.UInt32((this as Items)?.Sequence ?? (this as Fill)?.Sequence ?? 0);
         writer.Byte((this as Fill)?.Size ?? 0);

@@ -7,6 +7,7 @@ public sealed class Pasture : IGame
 {
     public void Define(GameBuilder game)
     {
+        game.Strict();
         game.Content("items.json");
         Sheep.Define(game);
     }

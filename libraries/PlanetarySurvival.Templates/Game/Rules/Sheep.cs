@@ -1,10 +1,11 @@
+using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Game;
 
 namespace Rules;
 
-/// <summary>The wool on a sheep. Players nearby are sent it.</summary>
+/// <summary>The wool on a sheep, and all that it has ever grown. Players nearby are sent it.</summary>
 [Component(1, Seen.Nearby)]
-public record struct Fleece(uint Wool);
+public record struct Fleece(uint Wool, uint Grown);
 
 /// <summary>All the wool that a player has shorn.</summary>
 [Component(2, Seen.BySelf)]
@@ -15,7 +16,7 @@ public record struct Shepherd(uint WoolShorn);
 public record struct Shear;
 
 /// <summary>From the player to the sheep, which may be on another server.</summary>
-[Message(1)]
+[Message(1, MayExpire = true)]
 public record struct AskForWool;
 
 /// <summary>The sheep's answer.</summary>
@@ -34,9 +35,9 @@ public static class Sheep
 
         game.Every<Shepherd>(ticks: 90, CallSheep);
         game.Every<Fleece>(ticks: 9, Follow);
-        game.Every<Fleece>(ticks: 90, (c, ref fleece) => fleece.Wool = Math.Min(fleece.Wool + 1, WoolMax));
+        game.Every<Fleece>(ticks: 90, Grow);
 
-        game.OnAction<Shear>((c, _) => c.Send(c.Target, new AskForWool()));
+        game.OnAction<Shear>(AskSheep);
         game.OnMessage<AskForWool, Fleece>(GiveWool);
         game.OnMessage<Wool, Shepherd>(TakeWool);
 
@@ -56,6 +57,20 @@ public static class Sheep
             c.WalkTowards(player.Place, metresPerSecond: 5);
         else
             c.Stop();
+    }
+
+    private static void Grow(GameContext c, ref Fleece fleece)
+    {
+        if (fleece.Wool < WoolMax)
+            fleece = new Fleece(fleece.Wool + 1, fleece.Grown + 1);
+    }
+
+    private static void AskSheep(GameContext c, Shear _)
+    {
+        if (c.Read<Fleece>(c.Target) is null)
+            c.Refuse(ActionRefusal.Impossible);
+        else
+            c.Send(c.Target, new AskForWool());
     }
 
     private static void GiveWool(GameContext c, AskForWool _, ref Fleece fleece)

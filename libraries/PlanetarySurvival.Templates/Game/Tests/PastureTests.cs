@@ -13,12 +13,17 @@ public sealed class PastureTests(ITestOutputHelper output)
         var simulator = MeshSimulator.For<Pasture>()
             .WithBot(x: -3, z: 20, Herd)
             .WithBot(x: 3, z: 22, Herd)
-            .Always("no wool is lost", world => world.Units("wool") >= world.All<Shepherd>().Sum(player => player.Value.WoolShorn))
+            .Always("all wool that has grown is somewhere, once", world => AllWool(world) == world.All<Fleece>().Sum(sheep => sheep.Value.Grown))
             .Always("no fleece outgrows its sheep", world => world.All<Fleece>().All(sheep => sheep.Value.Wool <= Sheep.WoolMax))
             .Sometimes("a sheep is shorn", world => world.Units("wool") > 0);
 
         output.WriteLine(simulator.Run(seeds: 10));
     }
+
+    private static long AllWool(Census world) =>
+        world.All<Fleece>().Sum(sheep => sheep.Value.Wool)
+        + world.Pending<Wool>().Sum(wool => wool.Units)
+        + world.Units("wool");
 
     // It walks to and fro over the region boundary at x = 0, and shears twice a second.
     private static PlayerInput Herd(Bot bot)

@@ -1,0 +1,48 @@
+using System.Runtime.InteropServices;
+
+namespace PlanetarySurvival.Game;
+
+// How a game changes what a world has stored.
+public sealed partial class GameBuilder
+{
+    internal bool IsStrict { get; private set; }
+
+    internal HashSet<byte> Retired { get; } = [];
+
+    internal List<Replacement> Replacements { get; } = [];
+
+    /// <summary>
+    /// Turns warnings into errors. A server refuses a world whose enum members have changed, or that has a component which is neither
+    /// declared nor retired. The simulator fails on state outside components and on a forgotten <see cref="OnUndelivered"/>, and lets
+    /// some messages expire.
+    /// </summary>
+    public GameBuilder Strict()
+    {
+        IsStrict = true;
+        return this;
+    }
+
+    /// <summary>Gives up a component. Its bytes are deleted when a handler next runs on an entity. Its number cannot be used again.</summary>
+    public GameBuilder Retire(byte component)
+    {
+        Retired.Add(component > 0 ? component : throw new InvalidOperationException("Retire needs a component number from 1 to 255."));
+        return this;
+    }
+
+    /// <summary>
+    /// Converts a component that no type has any more into another, before any handler sees the entity, and deletes the old bytes. Keep
+    /// the old struct as it was. An entity whose old component was all zeros is not converted.
+    /// </summary>
+    /// <param name="convert">Changes the new component. It runs again if an earlier build writes the old one in a rolling update.</param>
+    public GameBuilder Replaces<TOld, TNew>(Conversion<TOld, TNew> convert)
+        where TOld : unmanaged
+        where TNew : unmanaged
+    {
+        var old = Layout.Of<TOld>(Layout.Roles.Component);
+        var component = Layout.Of<TNew>(Layout.Roles.Component);
+        var name = Name($"Replaces<{old.Name}, {component.Name}>", convert);
+        Replacements.Add(new Replacement(
+            name, old, component, (bytes, memory) => convert(old.Decode<TOld>(bytes), ref MemoryMarshal.AsRef<TNew>(memory))));
+        return this;
+    }
+}

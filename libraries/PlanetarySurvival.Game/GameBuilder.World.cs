@@ -1,0 +1,34 @@
+namespace PlanetarySurvival.Game;
+
+// How a game takes part in the standard rules.
+public sealed partial class GameBuilder
+{
+    /// <summary>
+    /// Declares a check of built-in actions, which may call <see cref="GameContext.Refuse"/>. It runs on the player, whatever its client,
+    /// and its changes are discarded. If it fails, the action is refused.
+    /// </summary>
+    public GameBuilder BeforeAction(Action<GameContext, BuiltInAction> handler) =>
+        Add(new Handler(Name(nameof(BeforeAction), handler), c => handler(c, c.BuiltIn)) { PlayerEvent = PlayerEvent.BeforeAction });
+
+    /// <summary>
+    /// Declares what else a built-in action does once it has succeeded. It runs on the player, whatever its client, and becomes durable
+    /// together with the action. If another region carries the action out, it runs with the answer, and a crash may skip it.
+    /// </summary>
+    public GameBuilder AfterAction(Action<GameContext, BuiltInAction> handler) =>
+        Add(new Handler(Name(nameof(AfterAction), handler), c => handler(c, c.BuiltIn)) { PlayerEvent = PlayerEvent.AfterAction });
+
+    /// <summary>
+    /// Declares what a structure or entity with the component does last. It becomes durable together with the removal. After
+    /// <see cref="GameContext.Despawn"/> it is part of that handler's transaction; no other removal can it prevent.
+    /// </summary>
+    public GameBuilder OnRemoved<TComponent>(Handler<EntityRemoval, TComponent> handler)
+        where TComponent : unmanaged
+    {
+        var component = Layout.Of<TComponent>(Layout.Roles.Component);
+        return Add(new Handler(Name($"OnRemoved<{component.Name}>", handler), c => handler(c, c.Removal, ref c.Get<TComponent>()))
+        {
+            Component = component,
+            PlayerEvent = PlayerEvent.Removed,
+        });
+    }
+}

@@ -1,0 +1,14 @@
+namespace PlanetarySurvival.Game;
+
+/// <summary>Moves the values of a former component into the one that replaces it.</summary>
+public delegate void Conversion<in TOld, TNew>(TOld old, ref TNew component);
+
+/// <summary>See <see cref="GameBuilder.Replaces"/>.</summary>
+/// <param name="Name">How failures are reported.</param>
+/// <param name="Old">The former component.</param>
+/// <param name="New">The one that replaces it.</param>
+/// <param name="Convert">Calls the game's code.</param>
+internal sealed record Replacement(string Name, Layout Old, Layout New, Replacement.Converter Convert)
+{
+    public delegate void Converter(ReadOnlySpan<byte> old, Span<byte> memory);
+}

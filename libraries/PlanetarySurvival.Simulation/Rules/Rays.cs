@@ -1,0 +1,78 @@
+using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Game;
+using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.World.Bodies;
+using PlanetarySurvival.World.Queries;
+using PlanetarySurvival.World.Space;
+
+namespace PlanetarySurvival.Simulation.Rules;
+
+/// <summary>Finds the first thing along a ray.</summary>
+internal static class Rays
+{
+    private const double BodyRadiusMetres = 0.4;
+
+    public static GameRayHit? Cast(ServerWorld world, Surroundings surroundings, in Entity self, in GameRay ray, double metres)
+    {
+        var from = DoubleVector.From(ray.From);
+        var way = DoubleVector.From(ray.Direction).NormalizedOr(default);
+        var hit = default(Entity?);
+        if (GroundQueries.TryRaycast(world.Field, ray.From, new GroundRayQuestion(default, way.ToSingle(), (float)metres), out var ground))
+        {
+            metres = ground.DistanceMetres;
+            hit = default(Entity);
+        }
+
+        var except = new BodyId(self.Id.IsPlayer ? 0 : self.Id.Value);
+        if (world.Structures.FirstAlong(from, from + way * metres, except) is var (id, share))
+        {
+            metres *= share;
+            hit = surroundings.TryFind(id, out var structure) ? structure.Entity : new Entity { Id = id };
+        }
+
+        foreach (var player in surroundings.Players)
+        {
+            if (player.Id != self.Id && Meets(from, way, player, BodyRadiusMetres, ref metres))
+                hit = player;
+        }
+
+        foreach (var (entity, type) in surroundings.EntitiesAround(self.Place))
+        {
+            var radius = entity.IsUpright ? BodyRadiusMetres : Math.Max(type.Shape.HalfX, Math.Max(type.Shape.HalfY, type.Shape.HalfZ));
+            if (type.Motion != EntityMotion.None && entity.Id != self.Id && Meets(from, way, entity, radius, ref metres))
+                hit = entity;
+        }
+
+        return hit is { } first
+            ? new GameRayHit(
+                WorldPosition.From(ray.From, (way * metres).ToSingle()), metres,
+                first.Id.IsNone ? default : first with { Metres = first.Place.DistanceMetres(self.Place) })
+            : null;
+    }
+
+    // A capsule is five overlapping spheres.
+    private static bool Meets(DoubleVector from, DoubleVector way, in Entity entity, double radius, ref double metres)
+    {
+        var place = DoubleVector.From(entity.Place);
+        if ((place - from).Length > metres + radius + 2)
+            return false;
+        if (!entity.IsUpright)
+            return Meets(place - from, way, radius, ref metres);
+
+        var (up, meets) = (place.NormalizedOr(default), false);
+        for (var i = 0; i < 5; i++)
+            meets |= Meets(place + up * (radius + 0.25 * i) - from, way, radius, ref metres);
+        return meets;
+    }
+
+    private static bool Meets(DoubleVector centre, DoubleVector way, double radius, ref double metres)
+    {
+        var along = DoubleVector.Dot(centre, way);
+        var halfChordSquared = radius * radius - (centre.LengthSquared - along * along);
+        if (halfChordSquared < 0 || along + Math.Sqrt(halfChordSquared) < 0 || along - Math.Sqrt(halfChordSquared) >= metres)
+            return false;
+
+        metres = Math.Max(0, along - Math.Sqrt(halfChordSquared));
+        return true;
+    }
+}

@@ -1,0 +1,104 @@
+using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Game;
+using PlanetarySurvival.Simulation.Actions;
+using PlanetarySurvival.Simulation.State;
+
+namespace PlanetarySurvival.Simulation.Rules;
+
+// What a handler sends: messages, terrain edits and the teleports of entities.
+internal sealed partial class Transaction
+{
+    public override EntityId Sender => _trigger.Sender;
+
+    public override EntityAddress SenderAddress => _trigger.Letter?.From ?? default;
+
+    public override void Dig(WorldPosition place, double radiusMetres, PlayerId by) =>
+        Edit(LetterKind.Dig, new PlaceOrder(place, By: by), radiusMetres);
+
+    public override void Fill(WorldPosition place, double radiusMetres, Material material, PlayerId by) =>
+        Edit(LetterKind.Fill, new PlaceOrder(place, Material: material, By: by), radiusMetres);
+
+    private protected override bool Send(
+        in EntityAddress to, Layout message, ReadOnlySpan<byte> payload, (ItemId Item, uint Units) items, bool isPosted)
+    {
+        Count();
+        if (to.Id.IsNone)
+            throw new ArgumentException($"{message.Name} has no recipient.", nameof(to));
+        if (!isPosted)
+            RequirePlace(nameof(Send));
+        if (!TryRemove(items.Item, items.Units))
+            return false;
+
+        var address = to.Place == default ? to with { Place = _self.Place } : to;
+        var letter = isPosted
+            ? new Letter(LetterKind.Posted, message.Number, address, _self, Now + Letter.PostedMilliseconds)
+            : new Letter(LetterKind.Near, message.Number, address, _self, Now + Letter.NearMilliseconds);
+        Send(letter with { Item = items.Item, Units = items.Units }, payload, message.Name);
+        return true;
+    }
+
+    private void Send(in Letter letter, ReadOnlySpan<byte> payload, string name)
+    {
+        if (_sent.Count == EffectsMax)
+            throw Exceeded($"sends more than {EffectsMax} messages");
+
+        // An undelivered message frees its own place. Without this reserve, a full region could never send its refunds.
+        var room = Math.Min(_region.Entities.RoomForMessages + (_entity.IsMessage ? EffectsMax : 0), RoomForRecords);
+        if (room <= Outbox.Count + _sent.Count + _created.Count)
+            throw Exceeded($"sends {name} from a region in which {RegionEntities.CountMax} messages are pending");
+        if (!_entity.IsMessage && IsShareUsedUp())
+            throw Exceeded($"sends {name}, but its entity has used up its share of the region's pending messages");
+
+        _sent.Add(letter.Seal(_region.NextBody(), payload, _self.Place));
+    }
+
+    // The items that an undelivered message still has go back to its sender, once.
+    private bool TrySendBack(ItemId item, uint units)
+    {
+        if (!_entity.IsMessage || _trigger.Letter is not { Kind: not LetterKind.Returned, From: { Id.IsNone: false } sender })
+            return false;
+
+        Send(new Letter(LetterKind.Returned, 0, sender, default, Now + Letter.PostedMilliseconds) { Item = item, Units = units }, [], "items");
+        return true;
+    }
+
+    // Regions may split meanwhile, so each of the smallest cells that the ball touches gets a message.
+    private void Edit(LetterKind kind, PlaceOrder order, double radiusMetres)
+    {
+        CountRange(order.Place.DistanceMetres(_self.Place));
+        RequirePlace(kind.ToString());
+        var size = Math.Round(radiusMetres * GroundEdits.SizesPerMetre);
+        if (size is not (>= PlayerAction.RadiusMin and <= PlayerAction.RadiusMax))
+            throw Exceeded($"edits the terrain within {radiusMetres:0.##} m: the limits are 0.5 and 2 m");
+        if ((int)order.Material >= Inventory.MaterialCount)
+            throw new InvalidOperationException($"{order.Material} is no material.");
+
+        Span<RegionId> cells = stackalloc RegionId[Surroundings.Corners];
+        for (var i = 0; i < cells.Length; i++)
+        {
+            // The brush also changes the voxels next to the ball.
+            var corner = Surroundings.Corner(order.Place, radiusMetres + 1, i);
+            cells[i] = RegionId.At(corner, RegionId.LevelMax);
+            if (!cells[..i].Contains(cells[i]))
+                Order(kind, corner, order with { Size = (byte)size });
+        }
+    }
+
+    private void Order(LetterKind kind, WorldPosition at, in PlaceOrder order) => Send(
+        new Letter(kind, 0, new EntityAddress { Place = at }, _self, Now + Letter.NearMilliseconds),
+        order.Write(stackalloc byte[PlaceOrder.Bytes]), kind == LetterKind.Move ? "a teleport" : "a terrain edit");
+
+    // The share shrinks as the region fills, so several busy senders leave room too. One without pending messages needs only room.
+    private bool IsShareUsedUp()
+    {
+        var share = (_region.Entities.RoomForMessages - Outbox.Count) / 4;
+        var pending = _region.Entities.Game.MessagesFrom(_self.Id);
+        if (pending + Outbox.Count + _sent.Count < share)
+            return false;
+
+        foreach (var (_, message) in Outbox)
+            pending += Envelope.Of(message.Components).From == _self.Id ? 1 : 0;
+        return pending > 0 && pending + _sent.Count >= share;
+    }
+}

@@ -1,0 +1,26 @@
+using PlanetarySurvival.Game;
+
+namespace PlanetarySurvival.Samples.Cookbook;
+
+/// <summary>Whether a player wears speed boots. Other clients draw them.</summary>
+[Component(13, Seen.Nearby)]
+public record struct Feet(bool HasBoots);
+
+/// <summary>A player who carries boots is half as fast again, and jumps higher. The client predicts that by itself.</summary>
+public static class Boots
+{
+    public const double Speed = 1.5;
+    public const double Jump = 1.2;
+
+    public static void Define(GameBuilder game)
+    {
+        game.Players.With<Feet>();
+        game.Every<Feet>(ticks: 15, Lace);
+    }
+
+    private static void Lace(GameContext c, ref Feet feet)
+    {
+        feet.HasBoots = c.Items[c.Content.ItemNamed("boots").Id] > 0;
+        c.SetMovement(feet.HasBoots ? Speed : 1, feet.HasBoots ? Jump : 1);
+    }
+}

@@ -1,0 +1,66 @@
+using System.Runtime.CompilerServices;
+using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Game;
+
+namespace PlanetarySurvival.Samples.Cookbook;
+
+/// <summary>The first member has founded the clan. Its coins are the items that it holds.</summary>
+[Component(12, Seen.Never)]
+public record struct Clan(Members Members);
+
+[InlineArray(16)]
+public struct Members
+{
+    private EntityId _first;
+}
+
+/// <summary>The player deposits or withdraws coins, or invites the player who is the action's target.</summary>
+[Action(7)]
+public record struct UseClan(ShortText Name, ClanWish Wish, ushort Coins);
+
+[Message(8, MayExpire = true)]
+public record struct ClanRequest(ClanWish Wish, ushort Coins, EntityId Guest);
+
+public enum ClanWish : byte
+{
+    Deposit,
+    Withdraw,
+    Invite,
+}
+
+/// <summary>A clan is a named entity, so all servers agree on its treasury. The first deposit founds it.</summary>
+public static class Clans
+{
+    /// <summary>Clans last, and a world has room for about 8,000 named entities, so founding one has a price.</summary>
+    public const ushort FirstDepositMin = 10;
+
+    public static void Define(GameBuilder game)
+    {
+        game.Named(4, "clan").With<Clan>().HoldsItems(kinds: 1);
+        game.OnAction<UseClan>(Ask);
+        game.OnMessage<ClanRequest, Clan>(Decide);
+    }
+
+    private static void Ask(GameContext c, UseClan use)
+    {
+        var request = new ClanRequest(use.Wish, use.Coins, c.Target);
+        if (!c.Post(c.Named("clan", use.Name.ToString()), request, "coin", use.Wish == ClanWish.Deposit ? use.Coins : 0u))
+            c.Refuse(ActionRefusal.NotCarried);
+    }
+
+    private static void Decide(GameContext c, ClanRequest request, ref Clan clan)
+    {
+        var all = clan.Members;
+        Span<EntityId> members = all;
+        if (members[0].IsNone && request is { Wish: ClanWish.Deposit, Coins: >= FirstDepositMin } && c.Take("coin", FirstDepositMin))
+            members[0] = c.Sender;
+
+        // A stranger's deposit goes straight back.
+        if (request.Wish == (members.Contains(c.Sender) ? ClanWish.Withdraw : ClanWish.Deposit))
+            c.Post(c.SenderAddress, new Parcel(), "coin", request.Coins);
+        else if (request is { Wish: ClanWish.Invite, Guest.IsPlayer: true } && c.Sender == members[0] &&
+            !members.Contains(request.Guest) && members.IndexOf(default(EntityId)) is >= 0 and var free)
+            members[free] = request.Guest;
+        clan.Members = all;
+    }
+}

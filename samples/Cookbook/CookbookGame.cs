@@ -1,0 +1,31 @@
+using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Game;
+
+namespace PlanetarySurvival.Samples.Cookbook;
+
+/// <summary>The player goes to the other side of the planet, which shows that pets and clans work at any distance.</summary>
+[Action(1)]
+public record struct Travel;
+
+/// <summary>Ordinary rules of survival games, one in each file. They use only the public game API, and work together.</summary>
+public sealed class CookbookGame : IGame
+{
+    public string Name => "Cookbook";
+
+    public void Define(GameBuilder game)
+    {
+        game.Strict();
+        game.Content("items.json");
+        game.OnAction<Travel>((c, _) => c.Teleport(new WorldPosition(-c.Self.Place.X, -c.Self.Place.Y, -c.Self.Place.Z)));
+        Claims.Define(game);
+        Stalls.Define(game);
+        Bows.Define(game);
+        Signs.Define(game);
+        Grenades.Define(game);
+        Pets.Define(game);
+        Clans.Define(game);
+        Boots.Define(game);
+        Throwing.Define(game);
+        Pickaxes.Define(game);
+    }
+}

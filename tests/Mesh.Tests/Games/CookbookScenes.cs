@@ -1,0 +1,164 @@
+using System.Numerics;
+using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Game;
+using PlanetarySurvival.Samples.Cookbook;
+using PlanetarySurvival.Simulator;
+
+namespace PlanetarySurvival.Mesh_Tests.Games;
+
+/// <summary>Bots that use the rules of <c>samples/Cookbook</c> across the region boundary at x = 0, and what must hold meanwhile.</summary>
+internal static class CookbookScenes
+{
+    private const uint TicksPerAction = 20;
+    private const double Estate = 200;
+    private const double Square = 150;
+    private const double Range = 170;
+    private const string Markup = "<b>Grüße</b> {0} %s '; DROP TABLE players; -- 你好";
+
+    private static readonly Dictionary<string, Func<MeshSimulator, MeshSimulator>> Scenes = new()
+    {
+        ["claims and grenades"] = Raid,
+        ["stalls and signs"] = Shop,
+        ["bows and boots"] = Archery,
+        ["pets and clans"] = Journey,
+        ["throwing and pickaxes"] = Quarry,
+    };
+
+    public static IEnumerable<string> Names => Scenes.Keys;
+
+    public static MeshSimulator Simulator(params IEnumerable<string> names)
+    {
+        var simulator = names.Aggregate(MeshSimulator.For<CookbookGame>(), (scenes, name) => Scenes[name](scenes));
+        AddsUp("coin", world => Clans.FirstDepositMin * world.All<Clan>().Count());
+        AddsUp("grain", _ => 0);
+        AddsUp("boots", _ => 0);
+        AddsUp("arrow", world => world.All<Archer>().Sum(one => one.Value.Misses));
+        AddsUp("grenade", world => world.All<Grenadier>().Sum(one => one.Value.Thrown));
+        AddsUp("gem", world => -world.All<Wear>().Sum(one => one.Value.Digs)
+            - Pickaxes.DigsMax * world.All<Miner>().Sum(one => one.Value.PickaxesWornOut));
+        return simulator;
+
+        void AddsUp(string item, Func<Census, long> usedUp)
+        {
+            var id = simulator.Game.Content.ItemNamed(item).Id;
+            var atFirst = simulator.Bots.Sum(bot => bot.Items[id]) + simulator.Structures.Sum(structure => structure.Items[id]);
+            simulator.Always($"each {item} is there once", world => world.Units(item) + usedUp(world) == atFirst);
+        }
+    }
+
+    // The claim's owner is far away. The raider digs and bombs within the claim, from both sides of the boundary, and then beside it.
+    private static MeshSimulator Raid(MeshSimulator simulator) => simulator
+        .WithBot(3, Estate + 300, bot => Act(bot, _ => default))
+        .WithStructure(Claims.Post, 3, Estate)
+        .WithBot(-3, Estate + 2, Plunder, ("grenade", 200), ("stone", 640))
+        .Always("the claimed ground is untouched", world => !world.EditedChunks.Any(chunk => IsAround(chunk, Estate - 8, Estate + 8)))
+        .Sometimes("a grenade blows a crater", world => world.EditedChunks.Any(chunk => IsAround(chunk, Estate + 20, Estate + 60)));
+
+    private static PlayerInput Plunder(Bot bot)
+    {
+        var isAway = bot.Tick % 900 > 300;
+        var input = bot.Towards(bot.Tick / 130 % 2 == 0 ? 4 : -4, isAway ? Estate + 40 : Estate + 2, runs: true);
+        var isInside = bot.Place.RelativeTo(default).Z < Estate + 12;
+        return Act(bot, input, turn => (turn % 4, isInside) switch
+        {
+            (0, _) => bot.Perform(new Lob(new Vector3(1, 0, 0))),
+            (1, true) => new PlayerAction(PlayerActionKind.Dig, Hand.Right, default, 12, 2500, -300, 0, 0),
+            (2, true) => new PlayerAction(PlayerActionKind.Fill, Hand.Right, Material.Stone, 8, -2500, 300, 0, 0),
+            _ => default,
+        });
+    }
+
+    // The owner writes on its sign and logs out. The customer buys more than there is, and then breaks the stall.
+    private static MeshSimulator Shop(MeshSimulator simulator) => simulator
+        .WithBot(-2, Square - 3, Advertise)
+        .WithStructure("stall", 1, Square, ("grain", 12))
+        .WithStructure("sign", 1, Square - 3)
+        .WithBot(-2, Square, Haggle, ("coin", 60))
+        .Always("a sign says exactly what its owner wrote", world => world.All<Inscription>().All(
+            sign => sign.Value.Text.IsEmpty || sign.Value.Text.ToString() == Markup))
+        .Sometimes("a sign is written on", world => world.All<Inscription>().Any(sign => !sign.Value.Text.IsEmpty))
+        .Sometimes("grain is sold", world => world.All<Till>().Any(till => till.Value.Sales > 0))
+        .Sometimes("the owner gets what a broken stall held", world =>
+            !world.All<Till>().Any() && world.All<Recipient>().Count(player => player.Value.Parcels > 0) >= 2);
+
+    private static PlayerInput Advertise(Bot bot)
+    {
+        if (bot.Tick == 200)
+            bot.LogOut(TimeSpan.FromSeconds(6));
+        return Act(bot, _ => bot.Nearest("sign") is { } sign ? bot.Perform(new Write(new ShortText(Markup)), sign) : default);
+    }
+
+    private static PlayerInput Haggle(Bot bot) => Act(bot, turn => (turn % 3, bot.Nearest("stall"), bot.Nearest("sign")) switch
+    {
+        (0, _, { } sign) => bot.Perform(new Write(new ShortText("Closed for good")), sign),
+        (1, { } stall, _) when turn > 6 => new PlayerAction(PlayerActionKind.Strike, Hand.Right, default, 0, 0, 0, 0, stall.Id.Value),
+        (_, { } stall, _) => bot.Perform(new Buy(), stall),
+        _ => default,
+    });
+
+    // The archer shoots as it runs to and fro, and drops and picks up its boots.
+    private static MeshSimulator Archery(MeshSimulator simulator) => simulator
+        .WithBot(-3, Range, Practise, ("arrow", 100), ("boots", 1))
+        .WithEntity("target", 6, Range).WithEntity("target", -6, Range)
+        .Sometimes("a target is hit", world => world.All<Score>().Any(target => target.Value.Hits > 0))
+        .Sometimes("boots are worn", world => world.All<Feet>().Any(player => player.Value.HasBoots));
+
+    private static PlayerInput Practise(Bot bot) => Act(bot, bot.Towards(bot.Tick / 110 % 2 == 0 ? 4 : -4, Range), turn => (turn % 8) switch
+    {
+        2 => new PlayerAction(PlayerActionKind.Drop, Hand.Right, default, 1, 0, 1200, 800, 0).With(bot.Content.ItemNamed("boots").Id),
+        5 or 6 => new PlayerAction(PlayerActionKind.Take, Hand.Right, default, 0, 0, 0, 0, bot.Nearest("boots")?.Id.Value ?? 0),
+        _ when bot.Nearest("target") is { } target => bot.Perform(new Shoot(target.Place.RelativeTo(bot.Place) - 0.8f * Vector3.UnitY)),
+        _ => default,
+    });
+
+    // One member stays at the north pole. The other takes its pet to the south pole.
+    private static MeshSimulator Journey(MeshSimulator simulator) => simulator
+        .WithBot(-2, -Square, bot => Bank(bot, travels: false), ("coin", 500))
+        .WithBot(2, -Square, bot => Bank(bot, travels: true), ("coin", 500))
+        .Always("nobody has two pets", world => world.All<Pet>().CountBy(pet => pet.Value.Owner).All(pets => pets.Value == 1))
+        .Always("nobody loses its pet", world => world.All<Keeper>().All(one => one.Value.Pet.IsNone || world.PlaceOf(one.Value.Pet) is not null))
+        .Always("there is one clan of that name", world => world.All<Clan>().Count() <= 1)
+        .Sometimes("a clan has two members", world => world.All<Clan>().Any(clan => clan.Value.Members is var all && !all[1].IsNone))
+        .Sometimes("coins reach the south pole", world => world.All<Recipient>().Any(one => one.Value.Parcels > 2 && IsSouth(world, one.Id)))
+        .Sometimes("a pet reaches the south pole", world => world.All<Pet>().Any(pet => IsSouth(world, pet.Id)));
+
+    private static PlayerInput Bank(Bot bot, bool travels) => Act(bot, turn => (turn % 6, travels) switch
+    {
+        (0, true) when turn % 30 == 12 => bot.Perform(new Travel()),
+        (1, true) when bot.Own<Keeper>().Pet.IsNone => bot.Perform(new Adopt()),
+        (1 or 4, false) => bot.Perform(new UseClan(new ShortText("Poles"), ClanWish.Invite, 0), new PlayerId(bot.Id.Value + 1)),
+        (2, false) or (3, true) => bot.Perform(new UseClan(new ShortText(travels ? " poles " : "Poles"), ClanWish.Deposit, 12)),
+        (5, _) => bot.Perform(new UseClan(new ShortText("POLES"), ClanWish.Withdraw, 5)),
+        _ => default,
+    });
+
+    // The miner walks over the boundary with a pickaxe or a ball in its hand, and throws either away now and then.
+    private static MeshSimulator Quarry(MeshSimulator simulator) => simulator
+        .WithBot(-2, -Estate, Work, ("stone", 640))
+        .WithEntity("ball", -1, -Estate + 1).WithEntity("ball", 1, -Estate - 1)
+        .Always("both balls exist once", world => world.All<Ball>().Count() == 2)
+        .Sometimes("a ball is thrown", world => world.All<Ball>().Any(ball => ball.Value.Throws > 0))
+        .Sometimes("a pickaxe wears out", world => world.All<Miner>().Any(miner => miner.Value.PickaxesWornOut > 0));
+
+    private static PlayerInput Work(Bot bot) => Act(bot, bot.Towards(bot.Tick / 150 % 2 == 0 ? 4 : -4, -Estate), turn =>
+        (turn % 14, bot.HeldIn(Hand.Right).IsNone) switch
+        {
+            ( < 3, true) when (bot.Nearest("ball") ?? bot.Nearest(Pickaxes.Type)) is { Metres: < 5 } near => bot.Perform(new Grab(), near),
+            (4, false) => bot.Perform(new LetGo(new Vector3(bot.Place.X > 0 ? -2 : 2, 1, 0))),
+            ( > 4, true) => bot.Perform(new Forge()),
+            ( > 4, false) => new PlayerAction(PlayerActionKind.Dig, Hand.Right, default, 8, (short)(turn % 5 * 700), -400, (short)(2000 + turn % 3 * 700), 0),
+            _ => default,
+        });
+
+    private static PlayerInput Act(Bot bot, Func<uint, PlayerAction> action) => Act(bot, default, action);
+
+    private static PlayerInput Act(Bot bot, PlayerInput input, Func<uint, PlayerAction> action) =>
+        bot.Tick % TicksPerAction == 0 ? input with { Action = action(bot.Tick / TicksPerAction) } : input;
+
+    private static bool IsSouth(Census world, EntityId id) => world.PlaceOf(id)?.Y < 0;
+
+    // A chunk has edges of 16 m.
+    private static bool IsAround(ChunkId chunk, double fromZ, double toZ) =>
+        chunk is { X: -1 or 0, Y: > 0 } && chunk.Z * 16 >= fromZ && chunk.Z * 16 + 16 <= toZ;
+}
