@@ -316,6 +316,9 @@ public sealed class Simulation
             case PeerFrameKind.Entities:
                 _entities.OnFrame(peer, frame);
                 break;
+            case PeerFrameKind.EntitiesCover:
+                _entities.OnCover(frame);
+                break;
             case PeerFrameKind.EntitiesConfirmed:
                 _entityLists.OnConfirmed(peer, frame);
                 break;

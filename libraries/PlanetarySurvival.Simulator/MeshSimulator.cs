@@ -64,7 +64,10 @@ public sealed class MeshSimulator(GameDefinition game)
         return this;
     }
 
-    /// <summary>Puts a structure on the ground before the mesh starts. It belongs to the bot that was added last.</summary>
+    /// <summary>
+    /// Puts a structure on the ground before the mesh starts. It belongs to the bot that was added last, or else to a player who never
+    /// logs in.
+    /// </summary>
     /// <param name="type">The name of a structure that is no machine.</param>
     /// <param name="x">Where it stands.</param>
     /// <param name="z">Where it stands.</param>
@@ -73,8 +76,7 @@ public sealed class MeshSimulator(GameDefinition game)
     {
         var kind = Game.Content.Structures.FirstOrDefault(kind => kind.Name == type && kind.Machine is null)
             ?? throw new ArgumentException($"{Game.Name} has no structure '{type}' that is no machine.", nameof(type));
-        var owner = Bots.Count > 0 ? Bots.Count - 1 : throw new InvalidOperationException($"Add the bot that owns the {type} first.");
-        Structures.Add((kind, x, z, owner, StockOf(items)));
+        Structures.Add((kind, x, z, Bots.Count - 1, StockOf(items)));
         return this;
     }
 

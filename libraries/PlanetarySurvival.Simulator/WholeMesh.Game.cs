@@ -59,7 +59,7 @@ internal sealed partial class WholeMesh
         foreach (var (index, (kind, x, z, owner, items)) in Game.Structures.Index())
         {
             var body = BuildRules.Standing(kind, new BodyId(FirstStructure + (ulong)index), ThinWorld.Beside(x, z), yaw: 0);
-            var structure = new Structure(new PlayerId(FirstBot + (ulong)owner), new MachineState(0, 0, default) { Items = items });
+            var structure = new Structure(new PlayerId((ulong)((long)FirstBot + owner)), new MachineState(0, 0, default) { Items = items });
             var built = EntityRecord.Built(kind, body, structure);
             Matter.Give(built);
             OldWorld.Save(this, built);

@@ -67,9 +67,28 @@ internal sealed class EntityCopies(ServerWorld world, EntityLists lists, Vicinit
     /// <summary>Whether the present owner of a region has sent all that is near.</summary>
     public bool IsListed(RegionView region) => _listings.GetValueOrDefault(region.Region)?.Epoch == region.Epoch;
 
-    /// <summary>Whether this server has the region around a place, or all that is near of it.</summary>
-    public bool IsKnown(WorldPosition place) =>
-        world.Map.RegionAt(place) is { } view && (world.Region(view.Region)?.IsAuthoritative ?? IsListed(view));
+    /// <summary>
+    /// Whether this server has the region around a place, or a recent list of all that is near one of its own regions. After a failover,
+    /// the list that it has may be for another border.
+    /// </summary>
+    public bool IsComplete(WorldPosition place, RegionId own) => world.Map.RegionAt(place) is { } view &&
+        (world.Region(view.Region)?.IsAuthoritative ?? (_listings.GetValueOrDefault(view.Region) is { } listing &&
+            listing.Cover.Epoch == view.Epoch && world.Tick - listing.Cover.Tick < CopyTicks && listing.Covered.Contains(own)));
+
+    public void OnCover(ReadOnlySpan<byte> frame)
+    {
+        var reader = new WireReader(frame[1..]);
+        var (packed, epoch, isEmpty) = (reader.UInt64(), reader.UInt64(), reader.Byte() != 0);
+        if (reader.Failed || !RegionId.TryUnpack(packed, out var region) || !world.IsCurrent(region, epoch))
+            return;
+
+        if (!_listings.TryGetValue(region, out var listing))
+            _listings.Add(region, listing = new Listing());
+        listing.Cover = (isEmpty || listing.Epoch == epoch ? epoch : 0, world.Tick);
+        listing.Covered.Clear();
+        while (reader.Remaining >= sizeof(ulong) && RegionId.TryUnpack(reader.UInt64(), out var covered))
+            listing.Covered.Add(covered);
+    }
 
     public void Step()
     {
@@ -83,6 +102,7 @@ internal sealed class EntityCopies(ServerWorld world, EntityLists lists, Vicinit
             {
                 ForgetOlder(listing);
                 listing.Epoch = 0;
+                listing.Cover = default;
             }
         }
     }
@@ -205,6 +225,11 @@ internal sealed class EntityCopies(ServerWorld world, EntityLists lists, Vicinit
     private sealed class Listing
     {
         public HashSet<EntityCopy> Copies { get; } = [];
+
+        /// <summary>This server's regions that the list is for, and the epoch and time of that statement.</summary>
+        public List<RegionId> Covered { get; } = [];
+
+        public (ulong Epoch, uint Tick) Cover { get; set; }
 
         public ulong Epoch { get; set; }
 

@@ -1,5 +1,6 @@
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.State;
 
 namespace PlanetarySurvival.Simulation.Borders;
@@ -16,6 +17,8 @@ namespace PlanetarySurvival.Simulation.Borders;
 ///     17     1  All       1: the receiver forgets the others of this region
 ///     18     n  Entities  see EntityFormat
 /// </code>Without All and entities, it is a renewal. A confirmation is kind 31 and the region. Earlier releases ignore both.
+/// For a game that checks built-in actions, a cover follows when the border changes, and once a second: kind 32, Region, Epoch, 1 if the
+/// list is empty, and the receiver's regions (8 each).
 /// </remarks>
 internal sealed class EntityLists(ServerWorld world)
 {
@@ -78,6 +81,8 @@ internal sealed class EntityLists(ServerWorld world)
         if (!_sent.TryGetValue((border.Peer, region.Id), out var sent) || sent.Entities != region.Entities)
             sent = _sent[(border.Peer, region.Id)] = new SentList(region.Entities);
 
+        var isNewBorder = sent.Border != border;
+
         // With the epoch in the sum, even an empty region sends one list.
         var ids = region.Epoch + ListRows(region, border, sent);
 
@@ -99,10 +104,27 @@ internal sealed class EntityLists(ServerWorld world)
         else if (isDue)
             world.Output.CommitPeer(border.Peer, Begin(region.Id, region.Epoch, isAll: false, bytes: 0).Length, region.Lease.Deadline);
 
+        if (world.BuiltGame?.HandlersOf(PlayerEvent.BeforeAction).IsEmpty == false &&
+            (isNewBorder || mayHaveBeenDropped || world.Tick - sent.CoverTick >= TicksPerList))
+            SendCover(region, border, sent);
+
         KeepChangedRows(region.Entities);
         sent.HasChanged |= _rows.Count > 0;
         if (!isAll && _rows.Count > 0)
             Send(region, border, isAll: false);
+    }
+
+    private void SendCover(OwnedRegion region, Border border, SentList sent)
+    {
+        sent.CoverTick = world.Tick;
+        var writer = new WireWriter(world.Output.Reserve(HeaderSize + sizeof(ulong) * border.Regions.Length));
+        writer.Byte((byte)PeerFrameKind.EntitiesCover);
+        writer.UInt64(region.Id.Packed);
+        writer.UInt64(region.Epoch);
+        writer.Byte(_rows.Count == 0 ? (byte)1 : (byte)0);
+        foreach (var view in border.Regions)
+            writer.UInt64(view.Region.Packed);
+        world.Output.CommitPeer(border.Peer, writer.Length, region.Lease.Deadline);
     }
 
     // Returns the sum of their ids.
@@ -207,6 +229,8 @@ internal sealed class EntityLists(ServerWorld world)
         public ulong Ids { get; set; }
 
         public uint Tick { get; set; }
+
+        public uint CoverTick { get; set; }
 
         public Deadline Deadline { get; set; }
 

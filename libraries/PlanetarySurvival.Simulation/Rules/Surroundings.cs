@@ -47,6 +47,9 @@ internal sealed class Surroundings(ServerWorld world, GhostExchange ghosts, Enti
         return _entities;
     }
 
+    /// <summary>Lists the entities anew. Between two ticks, lists can arrive and regions can open.</summary>
+    public void Refresh() => BeginEntities();
+
     /// <summary>A corner of a cube around a place. Regions are larger, so each one that the cube touches has a corner.</summary>
     public static WorldPosition Corner(WorldPosition place, double metres, int index)
     {
@@ -60,7 +63,7 @@ internal sealed class Surroundings(ServerWorld world, GhostExchange ghosts, Enti
         var areKnown = true;
         for (var i = 0; i < Corners; i++)
         {
-            if (copies.IsKnown(Corner(place, metres, i)))
+            if (copies.IsComplete(Corner(place, metres, i), region.Id))
                 continue;
 
             world.Destinations.Want(Corner(place, metres, i), region);

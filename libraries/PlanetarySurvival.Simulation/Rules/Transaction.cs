@@ -94,10 +94,14 @@ internal sealed partial class Transaction(
     }
 
     /// <summary>Asks the game whether a message may dig or fill.</summary>
-    public ActionRefusal Ask(OwnedRegion region, in EntityRecord message, in BuiltInAction action) =>
-        Game.HandlersOf(PlayerEvent.BeforeAction) is { IsEmpty: false } checks
-            ? Run(region, message, checks, new Trigger { Event = PlayerEvent.BeforeAction, BuiltIn = action })
-            : ActionRefusal.None;
+    public ActionRefusal Ask(OwnedRegion region, in EntityRecord message, in BuiltInAction action)
+    {
+        if (Game.HandlersOf(PlayerEvent.BeforeAction) is not { IsEmpty: false } checks)
+            return ActionRefusal.None;
+
+        surroundings.Refresh();
+        return Run(region, message, checks, new Trigger { Event = PlayerEvent.BeforeAction, BuiltIn = action });
+    }
 
     /// <summary>Runs the last handlers of an entity. The caller removes it, and then flushes. False if it has to try again later.</summary>
     public bool TryTakeLeave(OwnedRegion region, BodyId id, in EntityRemoval removal) =>

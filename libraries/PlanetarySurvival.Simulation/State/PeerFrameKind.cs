@@ -95,4 +95,7 @@ internal enum PeerFrameKind : byte
 
     /// <summary>The sender has the whole last list of a region's entities.</summary>
     EntitiesConfirmed = 31,
+
+    /// <summary>Which of the receiver's regions the last list of entities was made for. Older releases ignore it.</summary>
+    EntitiesCover = 32,
 }

@@ -64,7 +64,8 @@ internal sealed class KnownStructures(ServerWorld world, EntityCopies copies)
     }
 
     /// <summary>Whether this server knows the structures of the region around a place, as far as they are near.</summary>
-    public bool IsKnown(WorldPosition place) => copies.IsKnown(place);
+    public bool IsKnown(WorldPosition place) =>
+        world.Map.RegionAt(place) is { } view && (world.Region(view.Region)?.IsAuthoritative ?? copies.IsListed(view));
 
     /// <summary>Takes note of the structures that came or went.</summary>
     public void Update()

@@ -122,6 +122,8 @@ internal sealed class TestGameServer : IDisposable
     /// <summary>The chat messages that the client sent.</summary>
     public List<byte[]> Chat { get; } = [];
 
+    public List<byte[]> Tails { get; } = [];
+
     /// <summary>The last message of each kind that left, to be spoilt.</summary>
     public Dictionary<MessageKind, byte[]> Sent { get; } = [];
 
@@ -230,6 +232,15 @@ internal sealed class TestGameServer : IDisposable
             Chat.Add(message);
             return;
         }
+
+        if ((MessageKind)message[0] == MessageKind.ActionTail)
+        {
+            Tails.Add(message);
+            return;
+        }
+
+        if ((MessageKind)message[0] == MessageKind.GameHello)
+            return;
 
         var held = new GroundStamp[ProtocolLimits.GroundChunksMax];
         if (GroundHeld.TryRead(message, held, out var chunks))

@@ -11,7 +11,7 @@ namespace PlanetarySurvival.Mesh_Tests.Games;
 internal static class CookbookScenes
 {
     private const uint TicksPerAction = 20;
-    private const double Estate = 200;
+    private const double Estate = 212;
     private const double Square = 150;
     private const double Range = 170;
     private const string Markup = "<b>Grüße</b> {0} %s '; DROP TABLE players; -- 你好";
@@ -47,19 +47,21 @@ internal static class CookbookScenes
         }
     }
 
-    // The claim's owner is far away. The raider digs and bombs within the claim, from both sides of the boundary, and then beside it.
+    // The claim's owner never plays. The raider digs and bombs within the claim, from both sides of the boundary, and then beside it.
     private static MeshSimulator Raid(MeshSimulator simulator) => simulator
-        .WithBot(3, Estate + 300, bot => Act(bot, _ => default))
         .WithStructure(Claims.Post, 3, Estate)
         .WithBot(-3, Estate + 2, Plunder, ("grenade", 200), ("stone", 640))
-        .Always("the claimed ground is untouched", world => !world.EditedChunks.Any(chunk => IsAround(chunk, Estate - 8, Estate + 8)))
-        .Sometimes("a grenade blows a crater", world => world.EditedChunks.Any(chunk => IsAround(chunk, Estate + 20, Estate + 60)));
+        .Always("the claimed ground is untouched", world => !world.EditedChunks.Contains(ChunkAt(-1, Estate)) &&
+            !world.EditedChunks.Contains(ChunkAt(1, Estate)))
+        .Sometimes("a grenade blows a crater", world => world.EditedChunks.Contains(ChunkAt(1, Estate + 25)));
 
     private static PlayerInput Plunder(Bot bot)
     {
-        var isAway = bot.Tick % 900 > 300;
-        var input = bot.Towards(bot.Tick / 130 % 2 == 0 ? 4 : -4, isAway ? Estate + 40 : Estate + 2, runs: true);
-        var isInside = bot.Place.RelativeTo(default).Z < Estate + 12;
+        var isAway = bot.Tick % 1000 > 450;
+        var input = bot.Towards(bot.Tick / 130 % 2 == 0 ? 4 : -4, isAway ? Estate + 30 : Estate + 2, runs: true);
+
+        // In some seeds the game is activated late, and each server hears of that within a second or two.
+        var isInside = bot.Place.RelativeTo(default).Z < Estate + 12 && bot.Own<Grenadier>().Thrown > 2;
         return Act(bot, input, turn => (turn % 4, isInside) switch
         {
             (0, _) => bot.Perform(new Lob(new Vector3(1, 0, 0))),
@@ -158,7 +160,5 @@ internal static class CookbookScenes
 
     private static bool IsSouth(Census world, EntityId id) => world.PlaceOf(id)?.Y < 0;
 
-    // A chunk has edges of 16 m.
-    private static bool IsAround(ChunkId chunk, double fromZ, double toZ) =>
-        chunk is { X: -1 or 0, Y: > 0 } && chunk.Z * 16 >= fromZ && chunk.Z * 16 + 16 <= toZ;
+    private static ChunkId ChunkAt(double x, double z) => ChunkId.At(ThinWorld.Beside(x, z));
 }

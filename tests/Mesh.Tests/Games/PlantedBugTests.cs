@@ -1,5 +1,8 @@
+using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Game;
+using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Simulator;
+using PlanetarySurvival.World.Content;
 
 namespace PlanetarySurvival.Mesh_Tests.Games;
 
@@ -24,12 +27,19 @@ public sealed class PlantedBugTests
         $"(?s){message}", Assert.Throws<SimulationException>(() => Simulator(new Flock(bug, isStrict: true)).Run(seeds: 1)).Message);
 
     [Fact]
-    public void Items_add_up_exactly_although_the_simulator_grants_some_and_lets_messages_expire()
-    {
-        var simulator = Simulator(new Flock(Bug.None, isStrict: true))
-            .Sometimes("wool is granted", world => world.Grants.Any(grant => !grant.Bag.IsEmpty));
+    public void The_same_game_without_a_bug_passes_although_messages_expire() =>
+        Assert.Matches(@" [1-9]\d* messages undelivered", Simulator(new Flock(Bug.None, isStrict: true)).Run(seeds: 1));
 
-        Assert.Matches(@" [1-9]\d* messages undelivered", simulator.Run(seeds: 1, firstSeed: 1));
+    [Fact]
+    public void What_the_simulator_grants_is_not_counted()
+    {
+        var wool = new ItemId(256);
+        var census = new Census(new GameDefinition(new Flock(Bug.None, isStrict: true)));
+
+        census.Add(new PlayerId(1), default, default, new PlayerGameState { Bag = default(Bag).With(wool, 5) }.Extension);
+        census.Grants.Add(new Stock { [wool] = 3 });
+
+        Assert.Equal(2, census.Units("wool"));
     }
 
     [Fact]

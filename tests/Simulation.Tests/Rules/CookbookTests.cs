@@ -39,13 +39,14 @@ public sealed class CookbookTests
     public void A_claim_check_waits_while_a_neighbour_is_unknown_and_can_be_switched_off()
     {
         var rig = new GameRig(Game);
-        var player = rig.Join(GameRig.Beside(1980, 30));
+        var player = rig.Join(GameRig.Beside(2030, 30));
 
-        Assert.Equal(ActionRefusal.TooSoon, Dig(player, 1982, 30));
-        Assert.Contains(RegionId.At(GameRig.Beside(2020, 30)), rig.Owner.Status.Wanted);
+        Assert.Equal(ActionRefusal.TooSoon, Dig(player, 2032, 30));
+        Assert.Contains(RegionId.At(GameRig.Beside(2100, 30)), rig.Owner.Status.Wanted);
 
-        rig.Owner.World.HandlersOff.Add("BeforeAction Protect");
-        Assert.Equal(ActionRefusal.None, Dig(player, 1982, 30));
+        var off = LeaderAdvice.None with { Isolations = [new(default, default, "BeforeAction Protect", "off", false)] };
+        rig.Owner.MapChanged(rig.Owner.World.Map.With(off));
+        Assert.Equal(ActionRefusal.None, Dig(player, 2032, 30));
     }
 
     [Theory]

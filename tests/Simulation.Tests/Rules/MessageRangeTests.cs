@@ -26,6 +26,7 @@ public sealed class MessageRangeTests
 
         player.Perform(new Act());
         rig.RunUntil(() => !rig.Entities.Any(entity => entity.IsMessage));
+        rig.Run(2);
 
         Assert.Equal(arrivals, KnocksOf(rig, Box));
         Assert.Equal(1 - arrivals, rig.Happenings.OfType<HandlerLogged>().Count(line => line.Text == "undelivered"));
@@ -123,8 +124,8 @@ public sealed class MessageRangeTests
         rig.RunUntil(() => home.IdleAtNumber is not null);
         var back = rig.Rejoin(absent);
 
-        rig.RunUntil(() => back["brick"] == MessageRoutes.WaitingPerRecipientMax, seconds: 3);
-        Assert.Equal(MessageRoutes.WaitingPerRecipientMax, back.Own<Knocks>().Count);
+        rig.Run(2 * ProtocolLimits.TickRate);
+        Assert.Equal((64u, 64, 36u), (back["brick"], back.Own<Knocks>().Count, sender["brick"]));
     }
 
     [Fact]

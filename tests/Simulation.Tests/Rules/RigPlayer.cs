@@ -24,6 +24,8 @@ internal sealed class RigPlayer(GameRig rig, int connection, GameDefinition? gam
     private SnapshotsSeen _seen;
     private Snapshot _last;
     private PlayerAction _action;
+    private uint _actionInput;
+    private uint _sent;
     private ActionAnswer? _answer;
 
     public int Connection => connection;
@@ -78,7 +80,9 @@ internal sealed class RigPlayer(GameRig rig, int connection, GameDefinition? gam
     {
         for (var attempt = 1; ; attempt++)
         {
-            (_action, _answer) = (action, null);
+            _action = action;
+            _actionInput = _sent + 1;
+            _answer = null;
             rig.RunUntil(() => _answer is not null);
             rig.Run(PlayerAction.TicksBetween);
             if (_answer!.Value is not { Refusal: ActionRefusal.TooSoon or ActionRefusal.Elsewhere } || attempt == 8)
@@ -115,11 +119,12 @@ internal sealed class RigPlayer(GameRig rig, int connection, GameDefinition? gam
         if (_last.Tick == 0 || IsSilent)
             return;
 
-        if (_answer is null && Tail is not null)
-            rig.Owner.ClientMessage(connection, GameAction.TailMessage(_last.AppliedInput + 1, Tail, _buffer));
+        _sent = _last.AppliedInput + 1;
+        if (_sent == _actionInput && Tail is not null)
+            rig.Owner.ClientMessage(connection, GameAction.TailMessage(_sent, Tail, _buffer));
 
-        var input = Input with { Action = _answer is null ? _action : default };
-        var packet = new InputPacket(_seen, QuantisedPose.Standing, _last.AppliedInput + 1, [Marks ? Components.Movement.Mark(input) : input]);
+        var input = Input with { Action = _sent == _actionInput ? _action : default };
+        var packet = new InputPacket(_seen, QuantisedPose.Standing, _sent, [Marks ? Components.Movement.Mark(input) : input]);
         rig.Owner.ClientMessage(connection, _buffer.AsSpan(0, packet.Write(_buffer)));
     }
 
