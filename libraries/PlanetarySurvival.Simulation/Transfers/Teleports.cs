@@ -103,7 +103,7 @@ internal sealed class Teleports(ServerWorld world, OpenGround ground, GameStage 
     public RegionView? DueTarget(Player player)
     {
         if (player.Teleport is not { } teleport || world.Map.RegionAt(teleport.Place) is not { Open: true, Owner: { } owner } target ||
-            target.Region == player.Region.Id || !world.IsLinkedAndCurrent(owner))
+            target.Region == player.Region.Id || !world.IsLinkedAndCurrent(owner) || WaitsForGame(player))
             return null;
 
         if (player.TeleportAtTick is null && player.Client is { } client)
@@ -150,6 +150,9 @@ internal sealed class Teleports(ServerWorld world, OpenGround ground, GameStage 
         return false;
     }
 
+    // The game is to hear of the teleport. Waiting before it begins lets a client without the game play on meanwhile.
+    private bool WaitsForGame(Player player) => player.Landing is null && game.Handles(PlayerEvent.Teleported) && AwaitsHello(player);
+
     private bool AwaitsHello(Player player) =>
         player is { PlaysGame: false, Client: { } client } && world.Tick - client.SinceTick < Client.HelloTicksMax;
 
@@ -161,7 +164,7 @@ internal sealed class Teleports(ServerWorld world, OpenGround ground, GameStage 
 
     private void Step(Player player)
     {
-        if (world.HeldPlayers.Contains(player.Id) || (game.Handles(PlayerEvent.Teleported) && AwaitsHello(player)))
+        if (world.HeldPlayers.Contains(player.Id) || WaitsForGame(player))
             return;
 
         var region = player.Region;

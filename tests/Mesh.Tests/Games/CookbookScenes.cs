@@ -47,25 +47,26 @@ internal static class CookbookScenes
         }
     }
 
-    // The claim's owner never plays. The raider digs and bombs within the claim, from both sides of the boundary, and then beside it.
+    // The claim's owner never plays. The raider digs and bombs on both sides of the boundary, and then outside the claim.
     private static MeshSimulator Raid(MeshSimulator simulator) => simulator
         .WithStructure(Claims.Post, 3, Estate)
         .WithBot(-3, Estate + 2, Plunder, ("grenade", 200), ("stone", 640))
         .Always("the claimed ground is untouched", world => !world.EditedChunks.Contains(ChunkAt(-1, Estate)) &&
             !world.EditedChunks.Contains(ChunkAt(1, Estate)))
-        .Sometimes("a grenade blows a crater", world => world.EditedChunks.Contains(ChunkAt(1, Estate + 25)));
+        .Sometimes("a grenade blows a crater", world => world.EditedChunks.Contains(ChunkAt(-1, Estate + 25)));
 
+    // It never steers, because what it knows of its place can be seconds old.
     private static PlayerInput Plunder(Bot bot)
     {
-        var isAway = bot.Tick % 1000 > 450;
-        var input = bot.Towards(bot.Tick / 130 % 2 == 0 ? 4 : -4, isAway ? Estate + 30 : Estate + 2, runs: true);
+        var z = bot.Place.RelativeTo(default).Z;
+        var input = new PlayerInput(0, (sbyte)(bot.Tick > 450 && z < Estate + 25 ? 127 : 0), 0, 0, PlayerButtons.Run);
 
         // In some seeds the game is activated late, and each server hears of that within a second or two.
-        var isInside = bot.Place.RelativeTo(default).Z < Estate + 12 && bot.Own<Grenadier>().Thrown > 2;
-        return Act(bot, input, turn => (turn % 4, isInside) switch
+        var digs = z < Estate + 12 && bot.Own<Grenadier>().Thrown > 2;
+        return Act(bot, input, turn => (turn % 4, digs) switch
         {
-            (0, _) => bot.Perform(new Lob(new Vector3(1, 0, 0))),
-            (1, true) => new PlayerAction(PlayerActionKind.Dig, Hand.Right, default, 12, 2500, -300, 0, 0),
+            (0, _) => bot.Perform(new Lob(new Vector3(turn % 8, 1, 0))),
+            (1, true) => new PlayerAction(PlayerActionKind.Dig, Hand.Right, default, 12, (short)(turn % 3 * 2000), -300, 0, 0),
             (2, true) => new PlayerAction(PlayerActionKind.Fill, Hand.Right, Material.Stone, 8, -2500, 300, 0, 0),
             _ => default,
         });
