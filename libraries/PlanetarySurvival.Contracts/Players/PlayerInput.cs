@@ -40,7 +40,7 @@ public enum PlayerButtons : byte
 ///      1     1  Forward  forward movement axis, -127 to 127
 ///      2     2  Yaw      heading, 1/65536 turn, from the local frame's reference direction
 ///      4     2  Pitch    1/65536 turn, up is positive
-///      6     1  Buttons  bit 4: an action follows; bits 5 to 7: which of the game's movement factors it was predicted with
+///      6     1  Buttons  bit 4: an action follows; bits 5 to 7: the generation of a game's movement factors
 ///      7  0/17  Action   see PlayerAction; absent if bit 4 is not set
 /// </code></remarks>
 public readonly record struct PlayerInput(

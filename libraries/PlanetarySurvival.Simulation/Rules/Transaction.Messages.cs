@@ -40,7 +40,7 @@ internal sealed partial class Transaction
 
     private void Send(in Letter letter, ReadOnlySpan<byte> payload, string name)
     {
-        if (_sent.Count == EffectsMax)
+        if (_sent.Count >= EffectsMax && letter.Kind != LetterKind.Returned)
             throw Exceeded($"sends more than {EffectsMax} messages");
 
         // An undelivered message frees its own place. Without this reserve, a full region could never send its refunds.
