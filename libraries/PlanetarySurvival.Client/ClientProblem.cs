@@ -76,4 +76,7 @@ public enum ProblemReason
     Queued,
     /// <summary>The server logged the player out, because it was idle while others waited for a seat.</summary>
     Idle,
+
+    /// <summary>The world runs another game than this client. Only <see cref="GameClient.Warning"/> has this reason.</summary>
+    OtherGame,
 }

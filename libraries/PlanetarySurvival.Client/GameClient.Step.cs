@@ -38,8 +38,11 @@ public sealed partial class GameClient
         if (_clock.Slept > TimeSpan.Zero)
             _session.Wake(_clock.Slept);
         _session.Advance();
-        if (State == ClientState.Playing)
-            _names.Poll(_clock.Now);
+        if (State != ClientState.Playing)
+            return;
+
+        _names.Poll(_clock.Now);
+        _worldGame.Poll(_clock.Now);
     }
 
     private void OnMessage(ServerConnection connection, ReadOnlySpan<byte> message)

@@ -51,6 +51,7 @@ public sealed partial class GameClient : IDisposable
     private readonly FixedSteps _steps = new();
     private readonly StepRate _stepRate = new();
     private readonly NameCache _names;
+    private readonly WorldGameCheck _worldGame;
     private readonly Func<Planet, VoxelField> _openGround;
 
     private ClientState _stateTold;
@@ -79,6 +80,7 @@ public sealed partial class GameClient : IDisposable
         _acknowledged = new AcknowledgedInventory(_inputs, _predicted);
         _sender = new InputSender(_inputs);
         _names = new NameCache(login);
+        _worldGame = new WorldGameCheck(login, _components);
         _openGround = options.OpenGround;
         Name = login.Name;
     }
@@ -129,10 +131,12 @@ public sealed partial class GameClient : IDisposable
     public int? QueuePosition => _session.QueuePosition;
 
     /// <summary>
-    /// A problem that does not stop the client: <see cref="Step"/> has been called at a wrong rate for three seconds, or the gateway refuses the lookups of
-    /// <see cref="NameOf"/>.
+    /// A problem that does not stop the client: <see cref="Step"/> has been called at a wrong rate for three seconds, the world runs
+    /// another game, or the gateway refuses the lookups of <see cref="NameOf"/>.
     /// </summary>
-    public ClientProblem Warning => _stepRate.Warning.Reason != ProblemReason.None ? _stepRate.Warning : _names.Warning;
+    public ClientProblem Warning => _stepRate.Warning.Reason != ProblemReason.None ? _stepRate.Warning
+        : _worldGame.Warning.Reason != ProblemReason.None ? _worldGame.Warning
+        : _names.Warning;
 
     /// <summary>The player's id; 0 before the first ticket.</summary>
     public PlayerId Player => _session.Player;
@@ -226,6 +230,7 @@ public sealed partial class GameClient : IDisposable
             _acknowledged.Forget();
         _components.Clear();
         _names.Restart();
+        _worldGame.Restart();
         _chat.Restart();
         _session.Connect();
     }

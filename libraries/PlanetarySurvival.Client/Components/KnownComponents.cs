@@ -13,12 +13,12 @@ internal sealed class KnownComponents(GameDefinition? game)
     private readonly Dictionary<EntityId, Entry> _entries = [];
     private readonly Stack<Entry> _spares = new();
 
-    public GameDefinition? Game => game;
+    public GameDefinition? Game { get; set; } = game;
 
     /// <summary>Whether a server has answered the hello.</summary>
     public bool IsActive { get; private set; }
 
-    public GameContent Content => IsActive ? game!.Content : GameContent.Standard;
+    public GameContent Content => IsActive ? Game!.Content : GameContent.Standard;
 
     public Bag Bag { get; private set; }
 
@@ -38,14 +38,14 @@ internal sealed class KnownComponents(GameDefinition? game)
     {
         Toggled.Clear();
         var reader = new WireReader(message[1..]);
-        while (game is not null && reader.Remaining > 0 && !reader.Failed)
+        while (Game is not null && reader.Remaining > 0 && !reader.Failed)
         {
             var update = ComponentUpdate.Read(ref reader);
             if (!reader.Failed)
                 Take(update, own);
         }
 
-        return game is not null && reader.Complete;
+        return Game is not null && reader.Complete;
     }
 
     /// <summary>Forgets the entities that were out of view at this call and the previous one. Components can arrive before their entity.</summary>

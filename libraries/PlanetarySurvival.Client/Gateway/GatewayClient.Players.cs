@@ -50,6 +50,10 @@ public sealed partial class GatewayClient
         return players.Where(player => names.ContainsKey(player.ToString())).ToDictionary(player => player, player => names[player.ToString()]);
     }
 
+    /// <summary>Null if the world runs no game.</summary>
+    internal async Task<string?> GetGameNameAsync(GatewaySession session, CancellationToken cancellation) =>
+        (await GetAsync(session, "v1/game", GatewayJson.Default.GameAnswer, answer => answer, cancellation).ConfigureAwait(false)).Game;
+
     internal Task<IdentityAnswer[]> GetIdentitiesAsync(GatewaySession session, CancellationToken cancellation) =>
         GetAsync(session, "v1/account/identities", GatewayJson.Default.IdentitiesAnswer, answer => answer.Identities, cancellation);
 

@@ -36,6 +36,8 @@ internal sealed record ReturnAnswer(int? SecondsLeft);
 
 internal sealed record LeaderboardAnswer(RankedPlayer[]? Players);
 
+internal sealed record GameAnswer(string? Game);
+
 internal sealed record NamesAnswer(Dictionary<string, string>? Names);
 
 /// <summary>The fields of an RFC 9457 problem that are shown to people, and the place in a login queue.</summary>
@@ -55,5 +57,6 @@ internal sealed record ProblemAnswer(string? Title, string? Detail, int? QueuePo
 [JsonSerializable(typeof(ReturnAnswer))]
 [JsonSerializable(typeof(LeaderboardAnswer))]
 [JsonSerializable(typeof(NamesAnswer))]
+[JsonSerializable(typeof(GameAnswer))]
 [JsonSerializable(typeof(ProblemAnswer))]
 internal sealed partial class GatewayJson : JsonSerializerContext;

@@ -109,6 +109,9 @@ public sealed partial class PlayerLogin(GatewayClient gateway, string name, stri
     internal Task<Dictionary<PlayerId, string>> GetNamesAsync(PlayerId[] players, CancellationToken cancellation) =>
         AskAsync(session => gateway.GetNamesAsync(session, players, cancellation), cancellation);
 
+    internal Task<string?> GetGameNameAsync(CancellationToken cancellation = default) =>
+        AskAsync(session => gateway.GetGameNameAsync(session, cancellation), cancellation);
+
     internal Task<GameTicket> RequestTicketAsync(TicketRequest wanted, CancellationToken cancellation = default) =>
         AskAsync(session => gateway.RequestTicketAsync(session, wanted, cancellation), cancellation);
 

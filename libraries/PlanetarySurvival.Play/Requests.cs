@@ -33,8 +33,9 @@ internal sealed record Controls(
 internal sealed record ActionRequest(
     PlayerActionKind Kind, ushort Number = 0, byte Size = 1, string? Target = null, ushort Asked = 0, byte AskedSize = 0) : Request;
 
-/// <summary>An action of the survival game: see <see cref="Survivor.Do"/>.</summary>
-internal sealed record GameRequest(string Name) : Request;
+/// <summary>One of the game's actions. Fields that are left out are zero. The label is its name in the result.</summary>
+internal sealed record GameRequest(
+    string Name, string? Target = null, bool IsPlayer = false, Dictionary<string, string>? Fields = null, string? Label = null) : Request;
 
 internal sealed record Chat(string Text) : Request;
 

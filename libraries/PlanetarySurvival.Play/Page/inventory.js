@@ -11,14 +11,14 @@ export const select = index => (chosen = slots[index]?.number ?? chosen);
 export const step = by => select((slots.indexOf(selected()) + by + slots.length) % slots.length);
 
 export function showInventory({ inventory, experience, learned }, content) {
-  const state = JSON.stringify([inventory, experience, learned, chosen, content.recipes.length]);
+  const state = JSON.stringify([inventory, experience, learned, chosen, content.recipes.length, Object.keys(content.items).length]);
   if (state === shown) return;
   shown = state;
 
   const affords = ({ takes }) => Object.entries(takes).every(([item, units]) => inventory[item] >= units);
-  const useOf = item => (item < 16 ? 'Fill' : content.items[item] === 'bandage' && 'Heal');
   slots = [
-    ...Object.entries(inventory).map(([item, units]) => ({ number: +item, name: content.items[item], note: units, use: useOf(item) })),
+    ...Object.entries(inventory)
+      .map(([item, units]) => ({ number: +item, name: content.items[item], note: units, use: item < 16 && 'Fill' })),
     ...Object.entries(content.structures).filter(([, kind]) => affords(kind)).map(([item, { name }]) => ({ number: +item, name, note: 'build', use: 'Build' })),
   ];
   $('slots').replaceChildren(...slots.map((slot, index) => {

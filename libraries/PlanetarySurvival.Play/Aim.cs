@@ -1,5 +1,6 @@
 using System.Numerics;
 using PlanetarySurvival.Client;
+using PlanetarySurvival.Game;
 using PlanetarySurvival.World.Content;
 using PlanetarySurvival.World.Queries;
 
@@ -11,6 +12,7 @@ internal sealed record Aim(Vector3 Place, Vector3 Normal, BodyView? Body = null)
     // Servers allow 6 m from the hand, and the ray may start at the eyes.
     private const float ReachMetres = 5.2f;
     private const float StepMetres = 0.1f;
+    private const float PlayerRadiusMetres = 0.35f;
 
     public static Aim? Along(Placement pointer, GameClient client)
     {
@@ -31,6 +33,26 @@ internal sealed record Aim(Vector3 Place, Vector3 Normal, BodyView? Body = null)
         }
 
         return aim;
+    }
+
+    /// <summary>The target of a game's action: a player in front of what is aimed at, or else that body.</summary>
+    public static EntityId TargetAlong(Placement pointer, Aim? aim, GameClient client)
+    {
+        var direction = Vector3.Transform(Vector3.UnitZ, pointer.Rotation);
+        var reach = aim is null ? ReachMetres : Vector3.Distance(aim.Place, pointer.Position);
+        for (var metres = 0f; metres < reach; metres += StepMetres)
+        {
+            var place = pointer.Position + direction * metres;
+            foreach (var other in client.Others)
+            {
+                var spine = other.Head.Position - other.Body.Position;
+                var height = Math.Clamp(Vector3.Dot(place - other.Body.Position, spine) / spine.LengthSquared(), 0, 1);
+                if (Vector3.Distance(place, other.Body.Position + spine * height) < PlayerRadiusMetres)
+                    return other.Id;
+            }
+        }
+
+        return aim?.Body?.Id ?? default;
     }
 
     private static bool Touches(BodyView body, Vector3 place, GameContent content)

@@ -1,14 +1,14 @@
 // The panels in the middle of the screen. At most one is open. All their controls are buttons, so that the headset's menu can operate them too.
 import { $, element } from './hud.js';
 
-const PANELS = ['structure', 'players', 'crafting'];
+const PANELS = ['structure', 'players', 'crafting', 'actions'];
 const drawn = {};
 
 export const openPanel = () => PANELS.find(id => !$(id).hidden);
 
 // Closes all panels if the id is undefined.
 export function showPanel(id) {
-  for (const one of document.querySelectorAll('button')) one.blur();
+  for (const one of document.querySelectorAll('button, .dialog input')) /** @type {HTMLElement} */ (one).blur();
   for (const one of PANELS) $(one).hidden = one !== id;
   if (id) document.exitPointerLock();
 }

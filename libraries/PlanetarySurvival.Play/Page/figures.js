@@ -1,14 +1,15 @@
 // Other players, creatures, item drops and structures.
 import * as THREE from './three.module.js';
+import { look } from './hooks.js';
 import { BALL, BOX, LIMB, part, place, stretch } from './shapes.js';
 import { horizon, scene } from './stage.js';
-import { Crawler } from './survival.js';
 import { MATERIALS } from './terrain.js';
 
 const NAME_METRES = 40;
 const [WHITE, GREY, DARK] = ['#c9cdd2', '#4a5262', '#171c26'];
 
 export const colourOfItem = item => MATERIALS[item]?.getStyle() ?? `hsl(${(item * 67 + 41) % 360}, 55%, 40%)`;
+const colourOfType = name => `hsl(${[...name].reduce((sum, letter) => (sum * 31 + letter.codePointAt(0)) % 360, 0)}, 55%, 55%)`;
 
 export function createHand() {
   const hand = new THREE.Group();
@@ -59,11 +60,11 @@ class Avatar extends THREE.Group {
     this.label?.position.copy(at(eyes.x, eyes.y + 0.25, eyes.z));
     if (this.label) this.label.visible = this.body.position.distanceTo(horizon.position) < NAME_METRES;
   }
+}
 
-  release() {
-    this.label?.material.map.dispose();
-    this.label?.material.dispose();
-  }
+function release({ label }) {
+  label?.material.map.dispose();
+  label?.material.dispose();
 }
 
 function createLabel(name) {
@@ -79,29 +80,24 @@ function createLabel(name) {
 }
 
 class Body extends THREE.Group {
-  constructor({ item, shape }, content) {
+  constructor({ item, shape, type }, content) {
     super();
     const structure = content.structures[item];
+    const colour = type ? colourOfType(type) : colourOfItem(item);
+    if (type) this.add(this.label = createLabel(type).translateY(shape.halfY + 0.05));
     for (const { shape: { kind, halfX: x, halfY: y, halfZ: z }, middle } of structure?.parts ?? [{ shape }])
-      part(this, kind === 'Sphere' ? BALL : BOX, colourOfItem(item), [x, y, z], middle);
+      part(this, kind === 'Sphere' ? BALL : BOX, colour, [x, y, z], middle);
     if (!structure) return;
 
     const { halfX: x, halfY: y, halfZ: z } = shape;
     part(this, BOX, WHITE, [x + 0.03, 0.04, z + 0.03], [0, y, 0]);
     for (const corner of [[x, 0, z], [x, 0, -z], [-x, 0, z], [-x, 0, -z]]) part(this, BOX, DARK, [0.025, y, 0.025], corner);
-    this.halfWidth = x;
   }
 
-  show({ centre, door }) {
-    place(this, centre);
-    if (!door) return;
-
-    // The first part is the leaf, which swings around its left post and carries the lock.
-    const leaf = this.children[0];
-    this.locks ??= ['#58c77a', '#e5484d'].map(colour => part(leaf, BALL, colour, [0.1, 0.055, 2], [0.75, 0, 0]));
-    this.locks.forEach((lock, i) => (lock.visible = (door === 'Locked') === (i === 1)));
-    leaf.rotation.y += ((door === 'Open' ? Math.PI / 2 : 0) - leaf.rotation.y) * 0.25;
-    leaf.position.set(this.halfWidth * (Math.cos(leaf.rotation.y) - 1), 0, -this.halfWidth * Math.sin(leaf.rotation.y));
+  show(body) {
+    place(this, body.centre);
+    if (this.label) this.label.visible = this.position.distanceTo(horizon.position) < NAME_METRES;
+    look.animate?.(this, body);
   }
 }
 
@@ -112,12 +108,13 @@ export function showFigures(world, content) {
     const ids = new Set(seen.map(one => one.id));
     for (const [id, figure] of shown) {
       if (ids.has(id)) continue;
-      figure.removeFromParent().release?.();
+      release(figure.removeFromParent());
       shown.delete(id);
     }
 
     for (const one of seen) {
-      if (!shown.has(one.id)) scene.add(shown.set(one.id, one.type === 'crawler' ? new Crawler() : new Figure(one, content)).get(one.id));
+      const create = () => (Figure === Body && look.figureOf?.(one)) || new Figure(one, content);
+      if (!shown.has(one.id)) scene.add(shown.set(one.id, create()).get(one.id));
       shown.get(one.id).show(one);
     }
   }

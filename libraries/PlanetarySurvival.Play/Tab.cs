@@ -16,7 +16,7 @@ internal sealed class Tab(WebSocket socket, CancellationTokenSource end) : IDisp
     private readonly BlockingCollection<Request> _requests = new(QueuedMax);
     private readonly Channel<object> _messages = Channel.CreateBounded<object>(QueuedMax);
 
-    public static async Task<IResult> ServeAsync(HttpContext context, GatewayClient gateway, CancellationToken stopping)
+    public static async Task<IResult> ServeAsync(HttpContext context, GatewayClient gateway, GameBuilds builds, CancellationToken stopping)
     {
         if (!context.WebSockets.IsWebSocketRequest)
             return Site.Refuse(StatusCodes.Status400BadRequest, "This endpoint accepts only WebSocket requests.");
@@ -26,13 +26,13 @@ internal sealed class Tab(WebSocket socket, CancellationTokenSource end) : IDisp
         using var tab = new Tab(socket, end);
         await Task.WhenAll(
             tab.UntilClosedAsync(tab.ReceiveAsync), tab.UntilClosedAsync(tab.SendAsync),
-            Task.Factory.StartNew(() => tab.Play(gateway), TaskCreationOptions.LongRunning));
+            Task.Factory.StartNew(() => tab.Play(gateway, builds), TaskCreationOptions.LongRunning));
         return Results.Empty;
     }
 
     public void Dispose() => _requests.Dispose();
 
-    private void Play(GatewayClient gateway)
+    private void Play(GatewayClient gateway, GameBuilds builds)
     {
         try
         {
@@ -40,7 +40,7 @@ internal sealed class Tab(WebSocket socket, CancellationTokenSource end) : IDisp
                 throw new ArgumentException("The first message must be a login.");
 
             gateway.CreateAccountAsync(login.Name, login.Password, end.Token).GetAwaiter().GetResult();
-            using var game = new Game(gateway, login, Post);
+            using var game = new Game(gateway, builds, login, Post);
             game.Run(_requests, end.Token);
         }
         catch (Exception problem) when (problem is GatewayException or ArgumentException)

@@ -1,7 +1,9 @@
 using System.Collections.Concurrent;
 using System.Numerics;
 using PlanetarySurvival.Client;
+using PlanetarySurvival.Client.Components;
 using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Game;
 using PlanetarySurvival.World.Content;
 
 namespace PlanetarySurvival.Play;
@@ -12,6 +14,8 @@ internal sealed class Game : IDisposable
     // The page's frames drive the loop. While a slow or hidden page sends none, the client must still be updated.
     private static readonly TimeSpan FrameMax = TimeSpan.FromMilliseconds(20);
 
+    private readonly GameBuilds _builds;
+    private readonly PlayerLogin _player;
     private readonly GameClient _client;
     private readonly TerrainMeshes _terrain;
     private readonly ServerChanges _changes;
@@ -22,14 +26,18 @@ internal sealed class Game : IDisposable
     private int _lastMeshId;
     private Controls? _controls;
     private Aim? _aim;
+    private EntityId _target;
+    private GameView _game;
     private GameContent? _content;
 
-    public Game(GatewayClient gateway, Login login, Action<object> post)
+    public Game(GatewayClient gateway, GameBuilds builds, Login login, Action<object> post)
     {
         _post = post;
-        var player = new PlayerLogin(gateway, login.Name, login.Password);
-        _account = new Account(player, post);
-        _client = new GameClient(player, new GameClientOptions { Game = Survivor.Definition });
+        _builds = builds;
+        _game = new GameView(builds.Current);
+        _player = new PlayerLogin(gateway, login.Name, login.Password);
+        _account = new Account(_player, post);
+        _client = new GameClient(_player, new GameClientOptions { Game = _game.Definition });
         try
         {
             _terrain = new TerrainMeshes(_client, login.DetailMetres, login.ViewMetres);
@@ -41,6 +49,7 @@ internal sealed class Game : IDisposable
         }
 
         _changes = new ServerChanges(_client, post);
+        _client.Warned += warning => post(new { Type = "notice", warning.Text });
         _client.Heard += line => post(new { Type = "chat", line.Name, line.Text });
         _client.ActionAnswered += result => post(Views.Result(result, _actionNames.Remove(result.Number, out var name) ? name : $"{result.Kind}"));
         _client.TradeOffered += offer => post(Views.Offer(_client, offer));
@@ -62,6 +71,7 @@ internal sealed class Game : IDisposable
     public void Run(BlockingCollection<Request> requests, CancellationToken closed)
     {
         _post(new { Type = "begin" });
+        _post(_game.Describe());
         _client.Connect();
         while (_client.State is not (ClientState.Left or ClientState.Failed))
         {
@@ -73,15 +83,16 @@ internal sealed class Game : IDisposable
             for (var wait = FrameMax; requests.TryTake(out var request, wait); wait = TimeSpan.Zero)
                 Handle(request);
 
+            FollowBuild();
             Update();
             if (_content != _client.Content)
                 _post(Views.Content(_content = _client.Content));
             if (!ReferenceEquals(_controls, before))
-                _post(Views.Frame(_client, _aim, _terrain.IsComplete));
+                _post(Views.Frame(_client, _game, _aim, _target, _terrain.IsComplete));
         }
 
         if (_client.State == ClientState.Failed)
-            _post(new { Type = "end", _client.Problem.Text, _client.Problem.Reason });
+            _post(new { Type = "end", Text = DescribeFailure(closed), _client.Problem.Reason });
     }
 
     public void Dispose()
@@ -103,7 +114,7 @@ internal sealed class Game : IDisposable
                     _actionNames[Actions.Do(_client, open, _aim)] = "Open";
                     break;
                 case GameRequest action:
-                    _actionNames[Survivor.Do(_client, action.Name, _aim)] = action.Name;
+                    _actionNames[_game.Perform(_client, action)] = action.Label ?? action.Name;
                     break;
                 case ActionRequest action:
                     Actions.Do(_client, action, _aim);
@@ -131,6 +142,27 @@ internal sealed class Game : IDisposable
         : _client.State == ClientState.Playing ? "The message was not sent, because you write too fast."
         : "The message was not sent, because you are not connected.";
 
+    // Servers that refuse a client without their game give the same reason as for an old protocol.
+    private string DescribeFailure(CancellationToken closed)
+    {
+        var own = _game.Definition.Name;
+        return _client.Problem.Reason == ProblemReason.UpdateNeeded
+            && _player.GetGameNameAsync(closed).GetAwaiter().GetResult() is { } world && world != own
+            ? WorldGameCheck.Describe(world, own)
+            : _client.Problem.Text;
+    }
+
+    private void FollowBuild()
+    {
+        if (_builds.Current is var newest && newest == _game.Definition)
+            return;
+
+        _game = new GameView(newest);
+        _client.ReplaceGame(newest);
+        _post(_game.Describe());
+        _post(new { Type = "notice", Text = "The world runs the new build." });
+    }
+
     private void Update()
     {
         if (_controls is { } controls && !_client.Region.IsNone)
@@ -139,7 +171,9 @@ internal sealed class Game : IDisposable
             var (yaw, pitch) = _client.Heading(Vector3.Transform(Vector3.UnitZ, rotation * controls.Head.Rotation));
             _client.TrackInPlayArea(rotation, controls.Head, controls.LeftHand, controls.RightHand);
             _client.Update(new PlayerInput(controls.Right, controls.Forward, yaw, pitch, controls.Buttons));
-            _aim = Aim.Along(_client.PlayArea.Of(controls.Aim), _client);
+            var pointer = _client.PlayArea.Of(controls.Aim);
+            _aim = Aim.Along(pointer, _client);
+            _target = Aim.TargetAlong(pointer, _aim, _client);
         }
         else
         {

@@ -1,3 +1,4 @@
+using System.Reflection;
 using Microsoft.Net.Http.Headers;
 
 namespace PlanetarySurvival.Play;
@@ -7,7 +8,11 @@ internal static class Site
 {
     private const string Policy = "default-src 'self'; img-src data:; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
-    private static readonly EntityTagHeaderValue Version = new($"\"{typeof(Site).Assembly.ManifestModule.ModuleVersionId:N}\"");
+    // The program's own files replace those of the package.
+    private static readonly Assembly[] Sources = [Assembly.GetEntryAssembly()!, typeof(Site).Assembly];
+
+    private static readonly EntityTagHeaderValue Version =
+        new($"\"{string.Join('-', Sources.Select(source => $"{source.ManifestModule.ModuleVersionId:N}"))}\"");
 
     /// <summary>Any web page can send requests to loopback. The Host check stops DNS rebinding, and the Origin check stops other pages' WebSockets.</summary>
     public static Task AdmitOwnPageAsync(HttpContext context, RequestDelegate next)
@@ -24,7 +29,7 @@ internal static class Site
         return next(context);
     }
 
-    public static IResult ServeFile(string file) => typeof(Site).Assembly.GetManifestResourceStream($"page/{file}") is { } content
+    public static IResult ServeFile(string file) => Open(file) is { } content
         ? Results.Stream(content, $"text/{Path.GetExtension(file)[1..].Replace("js", "javascript")}; charset=utf-8", entityTag: Version)
         : Refuse(StatusCodes.Status404NotFound, $"/{file} does not exist.");
 
@@ -42,4 +47,7 @@ internal static class Site
     }
 
     public static IResult Refuse(int status, string reason) => Results.Text(reason, statusCode: status);
+
+    private static Stream? Open(string file) =>
+        Sources.Select(source => source.GetManifestResourceStream($"page/{file}")).FirstOrDefault(content => content is not null);
 }

@@ -3,6 +3,7 @@ import * as THREE from './three.module.js';
 import { confirmLine, openChat, restoreLines } from './chat.js';
 import { createHand, showFigures } from './figures.js';
 import { offerHeadset, readHeadset } from './headset.js';
+import { look } from './hooks.js';
 import { $, addLine, showResult, write } from './hud.js';
 import { select, selected, showInventory, step } from './inventory.js';
 import { listen, readKeyboard } from './keyboard.js';
@@ -11,10 +12,10 @@ import { showMenu } from './menu.js';
 import { showChange, showOverlay } from './overlay.js';
 import { openPanel, showPanel, togglePanel } from './panels.js';
 import { endReturning, showPlayers, takeBlocked, takeOffer, takeReturning, takeSpeaker } from './players.js';
+import { showRules, takeGame } from './rules.js';
 import { updateSky } from './sky.js';
 import { camera, renderer, rig, scene, shared, standAt } from './stage.js';
 import { lookInside, showStructure, takeResult } from './structure.js';
-import { forgetVitals, showVitals } from './survival.js';
 import { addMesh, clearMeshes, removeMesh, shiftMeshes } from './terrain.js';
 
 const [JUMP, RUN, JETPACK] = [1, 2, 8];
@@ -27,11 +28,16 @@ let content, frame;
 let [drawnAt, hasPlayed] = [0, false];
 
 write('name', name);
+$('components').hidden = look.showsComponents === false;
 receive({
   begin: () => {
     $('changes').replaceChildren();
     clearMeshes();
-    forgetVitals();
+    look.begin?.();
+  },
+  game: message => {
+    takeGame(message);
+    showFigures({ others: [], bodies: [] }, content);
   },
   content: message => {
     content = message;
@@ -66,29 +72,29 @@ receive({
 });
 
 const action = (kind, number) => send('action', { kind, number });
-const perform = name => send('game', { name });
 const aimed = () => frame?.world?.bodies.find(({ id }) => id === frame.world.aim?.body);
+const unlessBound = (command, standard) => () => look.command?.(command, aimed(), selected()) || standard();
 
 function use() {
-  if (aimed()?.door) perform('Lock');
-  else if (selected()?.use === 'Heal') perform('Heal');
-  else if (selected()?.use) action(selected().use, selected().number);
+  if (selected()?.use) action(selected().use, selected().number);
   else addLine('Select a material or a structure. Digging yields materials.');
 }
 
 const commands = {
   select,
   step,
-  use,
-  dig: () => (aimed()?.type ? perform('Attack') : aimed()?.door ? perform('Door') : action('Dig')),
+  use: unlessBound('use', use),
+  dig: unlessBound('dig', () => action('Dig')),
   take: () => action('Take'),
   drop: () => (selected() && selected().use !== 'Build' ? action('Drop', selected().number) : addLine('Select an item to drop.')),
   open: () => (openPanel() === 'structure' ? showPanel() : lookInside()),
-  strike: () => (aimed()?.type ? perform('Attack') : action('Strike')),
+  strike: unlessBound('strike', () => action('Strike')),
   mend: () => action('Mend'),
   chat: openChat,
   help: () => $('help').querySelector('dl').toggleAttribute('hidden'),
   crafting: () => togglePanel('crafting'),
+  actions: () => togglePanel('actions'),
+  components: () => $('components').toggleAttribute('hidden'),
   players: () => {
     togglePanel('players');
     if (openPanel()) send('blocked');
@@ -96,7 +102,8 @@ const commands = {
   close: () => showPanel(),
   nextPanel: () => {
     const first = content?.structures[aimed()?.item] ? commands.open : commands.players;
-    ({ structure: commands.players, players: commands.crafting, crafting: commands.close }[openPanel()] ?? first)();
+    const next = { structure: commands.players, players: commands.crafting, crafting: commands.actions, actions: commands.close };
+    (next[openPanel()] ?? first)();
   },
 };
 listen(commands, () => renderer.xr.isPresenting || sendControls(readKeyboard(0)));
@@ -147,7 +154,7 @@ function show({ world, isTerrainComplete }) {
   standAt(world);
   updateSky();
   showFigures(world, content);
-  showVitals(world);
+  look.show?.(world);
   showInventory(world, content);
   showStructure(world, content);
   showPlayers(world, content, name);
@@ -158,7 +165,8 @@ function show({ world, isTerrainComplete }) {
 
   const [{ aim }, body] = [world, aimed()];
   const label = body?.type ?? content.structures[body?.item]?.name ?? content.items[body?.item];
-  write('target', [label, body?.health, body?.door?.toLowerCase()].filter(Boolean).join(', '));
+  write('target', [label, ...(body && look.notesOf?.(body)) ?? []].filter(Boolean).join(', '));
+  showRules(world, world.target?.isPlayer ? world.target.name ?? 'a player' : label);
   marker.visible = aim !== null;
   if (!aim) return;
   marker.position.fromArray(aim.place);

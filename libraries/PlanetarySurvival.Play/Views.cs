@@ -2,6 +2,7 @@ using PlanetarySurvival.Client;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Game;
 using PlanetarySurvival.World.Content;
 
 namespace PlanetarySurvival.Play;
@@ -24,7 +25,7 @@ internal static class Views
         }),
     };
 
-    public static object Frame(GameClient client, Aim? aim, bool isTerrainComplete) => new
+    public static object Frame(GameClient client, GameView game, Aim? aim, EntityId target, bool isTerrainComplete) => new
     {
         Type = "frame",
         client.State,
@@ -44,7 +45,15 @@ internal static class Views
             client.Progress.Experience,
             Learned = client.Content.Technologies.Select(technology => technology.Number).Where(client.Progress.Knows).ToArray(),
             Inventory = Items(client.Items),
-            Vitals = Survivor.Vitals(client),
+            Components = game.ComponentsOf(client, client.Player),
+            Target = target.IsNone ? null : new
+            {
+                Id = $"{target.Value}",
+                target.IsPlayer,
+                Name = target.IsPlayer ? client.NameOf(new PlayerId(target.Value)) : null,
+                Text = $"{target}",
+                Components = game.ComponentsOf(client, target),
+            },
             Aim = aim is null ? null : new { aim.Place, aim.Normal, Body = $"{aim.Body?.Id.Value}" },
             Others = client.Others.ToArray()
                 .Select(other => new { Id = $"{other.Id}", Name = client.NameOf(other.Id), other.Body, other.Head, other.Left, other.Right }).ToArray(),
@@ -55,9 +64,8 @@ internal static class Views
                 body.Shape,
                 body.Type,
                 Item = body.ItemId.Number,
-                Health = Survivor.HealthOf(client, body.Id),
-                Door = Survivor.DoorOf(client, body.Id),
-            }),
+                Components = game.ComponentsOf(client, body.Id),
+            }).ToArray(),
         },
     };
 

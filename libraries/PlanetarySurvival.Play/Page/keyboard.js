@@ -19,9 +19,10 @@ export function turn(left, up) {
 
 // Calls changed when the held keys change, and an entry of commands for a key press or click.
 export function listen(commands, changed) {
-  const { dig, use, take, drop, select, step, chat, crafting, help, open, strike, mend, players, close } = commands;
+  const { dig, use, take, drop, select, step, chat, crafting, help, open, strike, mend, players, close, actions, components } = commands;
   const keys = {
     KeyX: dig, KeyC: use, KeyE: take, KeyQ: drop, KeyR: open, KeyG: strike, KeyM: mend, Enter: chat, KeyI: crafting, KeyP: players, KeyH: help, Escape: close,
+    KeyT: actions, KeyV: components,
   };
   const release = () => {
     held.clear();
