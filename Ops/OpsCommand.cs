@@ -7,6 +7,7 @@ using PlanetarySurvival.Ops.Capacity;
 using PlanetarySurvival.Ops.Completion;
 using PlanetarySurvival.Ops.Content;
 using PlanetarySurvival.Ops.Coordinators;
+using PlanetarySurvival.Ops.Inspecting;
 using PlanetarySurvival.Ops.Mesh;
 using PlanetarySurvival.Ops.Operators;
 using PlanetarySurvival.Ops.Players;
@@ -35,6 +36,7 @@ internal static partial class OpsCommand
             TeleportCommand.Create(output, errors),
             GiveCommand.Create(output, errors),
             HistoryCommand.Create(output, errors),
+            ShowCommands.Create(output, errors),
             RemoveCommand.Create(output, errors),
             .. PlayerCommands.Create(output, errors),
             KeyCommands.Create(output, errors),
@@ -50,7 +52,8 @@ internal static partial class OpsCommand
         // @everyone in free text, or @Ben as a name, is not the name of a response file.
         var parsing = new ParserConfiguration();
         if (args is not ["key", ..] &&
-            args.Any(word => word is "say" or "ban" or "kick" or "mute" or "unmute" or "teleport" or "give" or "history" or "remove"))
+            (args is ["show", ..] ||
+                args.Any(word => word is "say" or "ban" or "kick" or "mute" or "unmute" or "teleport" or "give" or "history" or "remove")))
             parsing.ResponseFileTokenReplacer = null;
 
         var parsed = ops.Parse(args, parsing);

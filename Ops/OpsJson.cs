@@ -3,6 +3,7 @@ using System.Text.Json.Serialization;
 using PlanetarySurvival.Ops.Capacity;
 using PlanetarySurvival.Ops.Content;
 using PlanetarySurvival.Ops.Coordinators;
+using PlanetarySurvival.Ops.Inspecting;
 using PlanetarySurvival.Ops.Mesh;
 using PlanetarySurvival.Ops.Players;
 using PlanetarySurvival.Ops.Smoke;
@@ -36,6 +37,8 @@ namespace PlanetarySurvival.Ops;
 [JsonSerializable(typeof(TeleportRequest))]
 [JsonSerializable(typeof(TeleportReply))]
 [JsonSerializable(typeof(IReadOnlyList<HistoryEntry>))]
+[JsonSerializable(typeof(StoredState))]
+[JsonSerializable(typeof(IReadOnlyList<StoredState>))]
 [JsonSerializable(typeof(PasswordReply))]
 [JsonSerializable(typeof(IReadOnlyList<ApiKeyRow>))]
 [JsonSerializable(typeof(IReadOnlyList<TransferStep>))]

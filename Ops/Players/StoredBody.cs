@@ -20,6 +20,9 @@ internal sealed record StoredBody(long Id, BodyKind Kind, int Type, PlayerPlace 
     private const int TypeOffset = 8;
     private const int PlaceOffset = 13;
 
+    /// <summary>The row's bytes, if the search has kept them.</summary>
+    public byte[]? State { get; init; }
+
     public static async Task<List<StoredBody>> StructuresOfAsync(NpgsqlDataSource database, long player, CancellationToken cancellation)
     {
         var owner = new byte[8];
@@ -48,6 +51,14 @@ internal sealed record StoredBody(long Id, BodyKind Kind, int Type, PlayerPlace 
             { Motion: not EntityMotion.None, Type: var type } => new StoredBody(id, BodyKind.Entities, type, place, Owner: 0),
             _ => new(id, isStructure ? BodyKind.Structures : BodyKind.Drops, entity?.Item.Number ?? state[TypeOffset], place, owner),
         };
+    }
+
+    /// <summary>Reads all of <see cref="State"/>.</summary>
+    public EntityRecord Decode()
+    {
+        var reader = new WireReader(State);
+        var entity = EntityFormat.Read(ref reader);
+        return reader.Failed ? throw new CommandException(ExitCode.Refused, $"This release cannot read row {Id} of region_lumps.") : entity;
     }
 
     private static double Metres(byte[] state, int axis) => BinaryPrimitives.ReadDoubleLittleEndian(state.AsSpan(PlaceOffset + 8 * axis));

@@ -14,6 +14,15 @@ internal sealed record BodySearch
     /// <summary>Null for structures and item drops.</summary>
     public BodyKind? Kind { get; init; }
 
+    /// <summary>The number of an entity type or a structure, depending on <see cref="Kind"/>.</summary>
+    public int? Type { get; init; }
+
+    /// <summary>Finds a body of any kind.</summary>
+    public long? Id { get; init; }
+
+    /// <summary>Whether the results have their <see cref="StoredBody.State"/>.</summary>
+    public bool KeepsState { get; init; }
+
     public (PlayerPlace Centre, double RadiusMetres)? Near { get; init; }
 
     public RegionId? Region { get; init; }
@@ -43,12 +52,13 @@ internal sealed record BodySearch
         {
             if (StoredBody.Read(row.GetInt64(1), (byte[])row[2], row.GetInt64(3)) is { } body && Matches(body) &&
                 (Unchanged is null || now - row.GetDateTime(4) > Unchanged))
-                bodies.Add(body);
+                bodies.Add(KeepsState ? body with { State = (byte[])row[2] } : body);
         }
     }
 
     private bool Matches(StoredBody body) =>
-        (Kind is null ? body.Kind != BodyKind.Entities : body.Kind == Kind) && (Owner is null || body.Owner == Owner) &&
+        (Kind is null ? body.Kind != BodyKind.Entities || Id is not null : body.Kind == Kind) &&
+        (Id is null || body.Id == Id) && (Type is null || body.Type == Type) && (Owner is null || body.Owner == Owner) &&
         (Near is not var (centre, radius) || body.Place.DistanceMetres(centre) <= radius) &&
         Region?.Contains(WorldPosition.FromMetres(body.Place.X, body.Place.Y, body.Place.Z)) != false;
 }

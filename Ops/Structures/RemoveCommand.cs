@@ -25,6 +25,14 @@ internal static class RemoveCommand
         CustomParser = result => Arguments.Name<BodyKind>(result),
     };
 
+    private static readonly Option<long?> Id = new("--id")
+    {
+        Description = "Removes this entity, structure or item drop.",
+        Arity = ArgumentArity.OneOrMore,
+        AllowMultipleArgumentsPerToken = true,
+        CustomParser = BodySelection.ParseId,
+    };
+
     private static readonly Option<bool> Yes = new("--yes") { Description = "Confirms the removal, which cannot be undone." };
 
     private static readonly Option<TimeSpan?> Abandoned = new("--abandoned")
@@ -51,9 +59,10 @@ internal static class RemoveCommand
     /// <param name="errors">For what went wrong.</param>
     public static Command Create(IAnsiConsole output, IAnsiConsole errors)
     {
-        var command = new Command("remove", "Removes structures and item drops by owner, age or area. Without --yes it only lists them.")
+        var command = new Command("remove", "Removes structures, item drops or entities. Without --yes it only lists them.")
         {
-            Owner, Ownerless, Only, Abandoned, Unchanged, Region, Places.Near, Places.Radius, Yes, Waiting.Option, Database.Option,
+            Id, BodySelection.Type, Owner, Ownerless, Only, Abandoned, Unchanged, Region, Places.Near, Places.Radius, Yes,
+            Waiting.Option, Database.Option,
         };
         return command.Running(errors, async (parsed, cancellation) =>
         {
@@ -63,6 +72,10 @@ internal static class RemoveCommand
             var needed = search.Unchanged is null ? SchemaStep.Removals : SchemaStep.Aging;
             var world = await WorldLookup.OpenAsync(database, needed, cancellation);
             search = search with { Owner = search.Owner ?? await world.FindPlayerAsync(parsed.GetValue(Owner), cancellation) };
+            search = BodySelection.WithType(search, parsed, world);
+            if (parsed.GetValue(Only) is { } only && only != search.Kind)
+                throw new CommandException(ExitCode.Usage, "That type is a structure, but --only asks for entities.");
+
             var bodies = await search.RunAsync(database, cancellation);
             if (bodies.Count == 0)
             {
@@ -76,11 +89,12 @@ internal static class RemoveCommand
 
             var did = search.Owner switch
             {
+                null when search is { Id: not null } or { Type: not null } => "remove by id or type",
                 null => "remove by age or area",
                 0 => "remove ownerless item drops",
                 var owner => $"remove property of the player {owner:x16}",
             };
-            await Database.Of(parsed).NoteAsync(did, Count(bodies) + Conditions(search), cancellation);
+            await Database.Of(parsed).NoteAsync(did, Count(bodies) + Conditions(search, world), cancellation);
             foreach (var ids in bodies.Select(body => body.Id).Distinct().Chunk(IdsPerStatement))
                 await database.ChangeRowsAsync(RemovalsSql.Save, [ids], cancellation);
 
@@ -96,6 +110,7 @@ internal static class RemoveCommand
         var search = new BodySearch
         {
             Owner = parsed.GetValue(Ownerless) ? 0 : null,
+            Id = parsed.GetValue(Id),
             Kind = parsed.GetValue(Only),
             Near = Places.SphereOf(parsed),
             Region = parsed.GetValue(Region),
@@ -103,19 +118,23 @@ internal static class RemoveCommand
             Abandoned = parsed.GetValue(Abandoned),
         };
         var hasOwner = parsed.GetValue(Owner) is not null;
+        var hasType = parsed.GetValue(BodySelection.Type) is not null;
         var mistake = search switch
         {
             { Owner: 0 } when hasOwner => "Pass only one of --owner NAME and --ownerless.",
             { Owner: 0, Kind: BodyKind.Structures } => "--ownerless applies only to item drops.",
             { Abandoned: not null } and ({ Owner: 0 } or { Kind: BodyKind.Entities }) => "--abandoned needs an owner; use --unchanged.",
-            { Near: null, Region: null, Unchanged: null, Abandoned: null } when !hasOwner =>
-                "Say what to remove, with --owner, --near, --region, --abandoned or --unchanged.",
+            { Owner: 0 } or { Kind: BodyKind.Drops } when hasType => "--type applies only to entities and structures.",
+            { Id: null, Near: null, Region: null, Unchanged: null, Abandoned: null } when !hasOwner && !hasType =>
+                "Say what to remove, with --id, --type, --owner, --near, --region, --abandoned or --unchanged.",
             _ => null,
         };
         return mistake is null ? search : throw new CommandException(ExitCode.Usage, mistake);
     }
 
-    private static string Conditions(BodySearch search) =>
+    private static string Conditions(BodySearch search, WorldLookup world) =>
+        (search.Id is { } id ? $" with the id {id:x16}" : "") +
+        (search.Type is { } type ? $" of the type {world.ContentName(type, search.Kind == BodyKind.Entities)}" : "") +
         (search.Near is var (centre, radius) ? FormattableString.Invariant($" within {radius} m of {centre}") : "") +
         (search.Region is { } region ? $" in region {region}" : "") +
         (search.Abandoned is { } absence ? $", abandoned for {absence}" : "") +

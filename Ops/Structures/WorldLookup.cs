@@ -1,12 +1,18 @@
 using Npgsql;
 using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Game;
+using PlanetarySurvival.Ops.Players;
 using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.Ops.Structures;
 
 /// <summary>Translates between the numbers in a world's tables and the names that operators use.</summary>
-internal sealed class WorldLookup(NpgsqlDataSource database, Dictionary<(int Number, bool IsEntity), string> content)
+internal sealed class WorldLookup(
+    NpgsqlDataSource database, Dictionary<(int Number, bool IsEntity), string> content, GameSchema schema)
 {
+    /// <summary>The components of all builds that the world has run.</summary>
+    public GameSchema Schema => schema;
+
     /// <summary>Reads the names of the world's items and structures. Refuses a database that lacks the migration which the command needs.</summary>
     public static async Task<WorldLookup> OpenAsync(NpgsqlDataSource database, SchemaStep needed, CancellationToken cancellation)
     {
@@ -16,11 +22,27 @@ internal sealed class WorldLookup(NpgsqlDataSource database, Dictionary<(int Num
         var content = await database.ReadRowsAsync(
             WorldSettingsSql.Content, [], row => (Kind: row.GetString(0), Number: row.GetInt32(1), Name: row.GetString(2)), cancellation);
         return new WorldLookup(database, content.Where(entry => entry.Kind is "item" or "structure" or "entity type")
-            .ToDictionary(entry => (entry.Number, entry.Kind == "entity type"), entry => entry.Name));
+            .ToDictionary(entry => (entry.Number, entry.Kind == "entity type"), entry => entry.Name), new GameSchema(content));
     }
 
     /// <summary>The name of an item or structure type, or its number if the world no longer has it.</summary>
     public string ContentName(int number, bool isEntity = false) => content.GetValueOrDefault((number, isEntity)) ?? $"#{number}";
+
+    /// <summary>The entity type or else the structure with a name. <see cref="BodyKind.Structures"/> skips the entity types.</summary>
+    public (BodyKind Kind, int Number) FindType(string name, BodyKind? only)
+    {
+        // An entity type is recorded with how it moves: "sheep (walking)".
+        var types = content.Where(entry => entry.Key.IsEntity ? only != BodyKind.Structures : IsStructure(entry.Key.Number))
+            .OrderByDescending(entry => entry.Key.IsEntity).ThenBy(entry => entry.Key.Number)
+            .Select(entry => (entry.Key, Name: entry.Key.IsEntity ? entry.Value[..entry.Value.LastIndexOf(" (")] : entry.Value)).ToList();
+        if (types.Find(type => type.Name.Equals(name.Trim(), StringComparison.OrdinalIgnoreCase)) is { Name: not null, Key: var found })
+            return (found.IsEntity ? BodyKind.Entities : BodyKind.Structures, found.Number);
+
+        var known = string.Join(", ", types.Select(type => type.Name));
+        throw new CommandException(ExitCode.Refused, $"The world has no such type. It has {known}.");
+
+        static bool IsStructure(int number) => number is >= Inventory.ItemCount and < ItemId.BagMin;
+    }
 
     /// <summary>The player with a login name, or else with an id, which is all that is left of a deleted player. Null for no text.</summary>
     public async Task<long?> FindPlayerAsync(string? nameOrId, CancellationToken cancellation)
