@@ -1,5 +1,4 @@
 using PlanetarySurvival.AppHost.Crowds;
-using PlanetarySurvival.AppHost.Playing;
 using PlanetarySurvival.AppHost.Precompiling;
 using PlanetarySurvival.Hosting;
 
@@ -18,7 +17,7 @@ mesh.WithMonitoring(); // Prometheus, Alertmanager and Grafana
 if (builder.ExecutionContext.IsRunMode)
 {
     builder.AddBots<Projects.Bots>("bots", mesh.Resource.BotCount, gateway, gameServers);
-    builder.AddPlay<Projects.Play>("play", gateway, mesh.Resource.Launch);
+    mesh.WithPlay<Projects.Play>();
     builder.AddPrecompilation(gateway.Resource, mesh.Resource.Launch);
 }
 

@@ -1,3 +1,4 @@
+using Microsoft.Extensions.DependencyInjection;
 using PlanetarySurvival.Hosting.Cache;
 using PlanetarySurvival.Hosting.Coordinators;
 using PlanetarySurvival.Hosting.Database;
@@ -5,6 +6,9 @@ using PlanetarySurvival.Hosting.GameServers;
 using PlanetarySurvival.Hosting.Gateways;
 using PlanetarySurvival.Hosting.Launch;
 using PlanetarySurvival.Hosting.Monitoring;
+using PlanetarySurvival.Hosting.Playing;
+using PlanetarySurvival.Hosting.Reloading;
+using PlanetarySurvival.Hosting.Screens;
 using PlanetarySurvival.Hosting.Secrets;
 using PlanetarySurvival.Hosting.Watching;
 
@@ -58,7 +62,12 @@ public static class MeshPartExtensions
             .WithTicketSecret(mesh.Resource.TicketSecret)
             .WithStopRequest(launch)));
         if (!launch.Publishes)
+        {
             builder.AddWatching(coordinators, servers, mesh.Resource.MeshSecret);
+            var resources = servers.Select(server => server.Resource).ToList();
+            builder.Services.AddEarlyService(services => ActivatorUtilities.CreateInstance<GameNotices>(services, resources));
+        }
+
         return mesh.Resource.GameServers = servers;
     }
 
@@ -90,6 +99,26 @@ public static class MeshPartExtensions
     {
         var parts = mesh.Resource;
         mesh.ApplicationBuilder.AddMonitoring(parts.Coordinators, parts.GameServers, parts.Gateway, parts.Launch);
+        return mesh;
+    }
+
+    /// <summary>Adds <c>play</c>, which shows the game in a browser. It is not published.</summary>
+    /// <typeparam name="TProject">The project that calls <c>PlayHost.RunAsync</c>.</typeparam>
+    public static IResourceBuilder<PlanetaryMeshResource> WithPlay<TProject>(this IResourceBuilder<PlanetaryMeshResource> mesh)
+        where TProject : IProjectMetadata, new()
+    {
+        if (!mesh.Resource.Launch.Publishes)
+            mesh.ApplicationBuilder.AddPlay<TProject>(mesh.Resource);
+        return mesh;
+    }
+
+    /// <summary>
+    /// Rebuilds the game server when a file of its project or of a referenced one is saved, and replaces the running servers while players
+    /// stay connected. It does nothing in a test, under an IDE's debugger, or if <c>MeshHost:Reload</c> is false.
+    /// </summary>
+    public static IResourceBuilder<PlanetaryMeshResource> WithReload(this IResourceBuilder<PlanetaryMeshResource> mesh)
+    {
+        mesh.ApplicationBuilder.AddReload(mesh.Resource);
         return mesh;
     }
 

@@ -1,4 +1,5 @@
 using PlanetarySurvival.Hosting.Launch;
+using PlanetarySurvival.Hosting.Reloading;
 
 namespace Aspire.Hosting.ApplicationModel;
 
@@ -36,6 +37,9 @@ public sealed class PlanetaryMeshResource : Resource, IResourceWithWaitSupport
     internal IResourceBuilder<IResourceWithConnectionString>? KnownDatabase { get; set; }
 
     internal IResourceBuilder<IResourceWithConnectionString>? KnownCache { get; set; }
+
+    /// <summary>Set if the game servers are reloaded.</summary>
+    internal BuildFolders? Builds { get; set; }
 
     /// <summary>The application's resources that refer to the mesh.</summary>
     internal HashSet<IResource> Clients { get; } = [];

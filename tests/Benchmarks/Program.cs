@@ -30,6 +30,8 @@ return args switch
     ["start", var loops] when IsNumber(loops, out var number) => await StartFigures.RunAsync(number),
     ["local", var bots, var seconds, .. { Length: <= 1 } checkout] when Numbers([bots, seconds]) is [var crowd, var time] =>
         await LocalFigures.RunAsync(crowd, time, checkout.FirstOrDefault(".")),
+    ["reload"] => await ReloadFigures.RunAsync(rounds: 3),
+    ["reload", var rounds] when IsNumber(rounds, out var number) => await ReloadFigures.RunAsync(number),
     ["capacity"] => await CapacityFigures.RunAsync(players: 200, servers: 1, seconds: 60),
     ["capacity", .. var more] when Numbers(more) is [var players, var servers] => await CapacityFigures.RunAsync(players, servers, seconds: 60),
     ["capacity", .. var more] when Numbers(more) is [var players, var servers, var seconds] => await CapacityFigures.RunAsync(players, servers, seconds),
@@ -104,6 +106,8 @@ static int Help()
         start [loops]      seconds from "dotnet run" until the bots play, with this many busy loops per core (default: none)
         local <bots> <seconds> [folder]
                            a local run of the Debug build here or in <folder>: start-up, the login in Play, CPU, and garbage collections
+        reload [rounds]    seconds from saving a rule in the template's game until the world runs it, beside stop, build and start;
+                           fails above half of that (3 rounds, six minutes)
         capacity [players servers [seconds]]
                            CPU, memory and tick time of the game servers for a crowd with 50 players in view, beside bare UDP sockets and LiteNetLib;
                            fails below 88 inputs or snapshots per player and second (200 players, 1 server, 60 s)

@@ -11,7 +11,7 @@ internal static class StudioProjects
             var mesh = new HttpClient { BaseAddress = new(app.Configuration["MESH_URI"]!) };
             mesh.DefaultRequestHeaders.Authorization = new("Bearer", app.Configuration["MESH_APIKEY"]);
             app.MapGet("/buy", async () =>
-                $"{(await mesh.PutAsJsonAsync("/v1/admin/players/ada/mail/order-1", new { items = new { wool = 1 } })).StatusCode}");
+                $"{(await mesh.PutAsJsonAsync("/v1/admin/players/grace/mail/order-1", new { items = new { wool = 3 } })).StatusCode}");
             app.Run();
             """);
         Write("Studio/Studio.csproj", Read("AppHost/AppHost.csproj")
@@ -27,6 +27,7 @@ internal static class StudioProjects
             var builder = DistributedApplication.CreateBuilder(new DistributedApplicationOptions { Args = args, DisableDashboard = true });
             var sql = builder.AddConnectionString("sql");
             var mesh = builder.AddPlanetaryMesh<Projects.Server, Projects.Coordinator, Projects.Gateway>("mesh", database: sql);
+            mesh.WithPlay<Projects.Play>().WithReload();
             builder.AddProject<Projects.Shop>("shop").WithHttpEndpoint(int.Parse(builder.Configuration["shop-port"]!))
                 .WithReference(mesh).WaitFor(mesh);
             builder.Build().Run();

@@ -30,6 +30,15 @@ public sealed class PackageFeed(string folder) : IDisposable
             File.Copy(package, Path.Combine(folder, Path.GetFileName(package)));
     }
 
+    /// <summary>Fills the folder, and creates a game from its template. The user's own templates stay as they are.</summary>
+    public async Task CreateGameAsync(string game)
+    {
+        string[] hive = ["--debug:custom-hive", $"{folder} templates"];
+        await FillAsync();
+        await ChildProcess.RunAsync(folder, ["dotnet", "new", "install", $"./PlanetarySurvival.Templates.{Version}.nupkg", .. hive]);
+        await ChildProcess.RunAsync(Directory.CreateDirectory(game).FullName, ["dotnet", "new", "planetary-game", .. hive]);
+    }
+
     /// <summary>Removes this version from NuGet's cache.</summary>
     public void Dispose()
     {

@@ -15,6 +15,7 @@ internal static class LaunchArguments
           --ports free         use any free ports instead of the fixed ones
           --no-monitoring      do not start Prometheus, Alertmanager and Grafana
           --monitoring         start them (the default)
+          --no-reload          do not put saved changes of the game into the running world
           --publisher KIND     run nothing; write the Aspire manifest (manifest) or the Helm chart (kubernetes)
           --output-path PATH   output file or folder of the publisher
           --version            show the version
@@ -23,7 +24,7 @@ internal static class LaunchArguments
         Any other setting can be given as --Section:Key=value. See docs/apphost.md.
         """;
 
-    private static readonly string[] Switches = ["--fresh", "--monitoring", "--no-monitoring"];
+    private static readonly string[] Switches = ["--fresh", "--monitoring", "--no-monitoring", "--no-reload"];
 
     private static readonly string[] Known = ["--bots", "--data", "--ports", "--servers", .. Switches];
 

@@ -28,6 +28,8 @@ internal static class LaunchSetup
             GameServers = settings.Number("servers", 3, LocalLaunch.GameServersMax),
             Bots = settings.Number("bots", isTest ? 0 : 24, LocalLaunch.BotsMax),
             Monitoring = settings.Switch("monitoring", standard: !isTest) && !settings.Switch("no-monitoring", standard: false),
+            Reloads = builder.ExecutionContext.IsRunMode && settings.Switch("reload", standard: !isTest)
+                && !settings.Switch("no-reload", standard: false),
             IsFresh = settings.Switch("fresh", standard: false),
             DataFolder = Path.GetFullPath(data ?? (isTest ? Path.Combine(Path.GetTempPath(), $"mesh-test-{Guid.NewGuid():n}") : standard)),
             HasDefaultDataFolder = data is null && !isTest,

@@ -39,6 +39,9 @@ internal sealed class LocalLaunch
     /// <summary>Whether Prometheus, Alertmanager and Grafana are part of the graph.</summary>
     public required bool Monitoring { get; init; }
 
+    /// <summary>Whether <c>WithReload</c> has an effect.</summary>
+    public bool Reloads { get; init; }
+
     /// <summary>Where the world and the logs lie.</summary>
     public required string DataFolder { get; init; }
 

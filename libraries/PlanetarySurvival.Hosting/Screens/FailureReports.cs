@@ -48,9 +48,6 @@ internal sealed class FailureReports(
             // A log has no end to wait for.
         }
 
-        return lines.Where(line => !IsStackFrame(line)).TakeLast(LinesMax);
+        return lines.Where(line => !ConsoleLine.IsStackFrame(line)).TakeLast(LinesMax);
     }
-
-    private static bool IsStackFrame(string line) =>
-        line.Contains("   at ", StringComparison.Ordinal) || line.Contains("--- End of ", StringComparison.Ordinal);
 }

@@ -1,4 +1,3 @@
-using System.Globalization;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using PlanetarySurvival.Hosting.Launch;
@@ -38,8 +37,8 @@ internal sealed partial class LogFiles(LocalLaunch launch, ResourceNotificationS
         {
             try
             {
-                foreach (var line in lines)
-                    Write(file, line.Content);
+                foreach (var (time, text) in lines.Select(ConsoleLine.Of))
+                    file.Write(time, text);
                 isFailing = false;
             }
             catch (IOException problem)
@@ -50,15 +49,6 @@ internal sealed partial class LogFiles(LocalLaunch launch, ResourceNotificationS
                 isFailing = true;
             }
         }
-    }
-
-    // Aspire puts a timestamp before each line.
-    private static void Write(LogFile file, string line)
-    {
-        if (line.Split(' ', 2) is [var stamp, var text] && DateTimeOffset.TryParse(stamp, CultureInfo.InvariantCulture, out var time))
-            file.Write(time.UtcDateTime, text);
-        else
-            file.Write(DateTime.UtcNow, line);
     }
 
     private static partial class Log

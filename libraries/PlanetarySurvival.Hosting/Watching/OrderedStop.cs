@@ -52,7 +52,7 @@ internal sealed class OrderedStop(
     // Clients, then gateway and game servers, then coordinators, then the rest.
     private int StageOf(IResource resource) => resource is not ProjectResource ? 3
         : mesh.Coordinators.Any(coordinator => coordinator.Resource == resource) ? 2
-        : mesh.Launch.IsPart(resource) ? 1
+        : mesh.Programs.Any(program => program.Resource == resource) ? 1
         : 0;
 
     private Task StopAsync(IResource resource) => !GracefulStop.CanStop(resource) && IsIn(resource, KnownResourceStates.Running)

@@ -19,6 +19,9 @@ internal sealed partial class Watcher(
     private readonly Dictionary<IResource, Run> _runs = [];
     private readonly Dictionary<IResource, Task> _restarts = [];
 
+    /// <summary>A resource whose exit is handled by whoever has set this.</summary>
+    public IResource? OnTrial { get; set; }
+
     /// <summary>Completes when all restarts in progress have finished.</summary>
     public Task UntilRestartedAsync()
     {
@@ -62,6 +65,7 @@ internal sealed partial class Watcher(
         else if (state == KnownResourceStates.Finished || state == KnownResourceStates.Exited)
         {
             run.HasEnded = true;
+            run.IsStopWanted |= update.Resource == OnTrial;
 
             // A server that got SIGTERM from elsewhere exits with 0, and is restarted all the same.
             if (!run.IsStopWanted && !(update.Snapshot.ExitCode == 0 && update.Resource.HasAnnotationOfType<MayFinish>()))

@@ -40,9 +40,11 @@ internal sealed class PlayPage(IPage page)
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
 
     /// <summary>Opens the page as a player whose account has <see cref="Walker.Password"/>.</summary>
-    public static Task<Visit> OpenAsync(MeshApplication mesh, IBrowser browser, string name, int width, int height)
+    public static Task<Visit> OpenAsync(MeshApplication mesh, IBrowser browser, string name, int width, int height) =>
+        OpenAsync(mesh.App.GetEndpoint("play", "http"), browser, name, width, height);
+
+    public static Task<Visit> OpenAsync(Uri address, IBrowser browser, string name, int width, int height)
     {
-        var address = mesh.App.GetEndpoint("play", "http");
         var stored = new { origin = address.GetLeftPart(UriPartial.Authority), localStorage = new[] { new { name = "password", value = Walker.Password } } };
         return Visit.OpenAsync(
             browser, new Uri(address, $"/?quality=low&name={name}"),
@@ -58,19 +60,16 @@ internal sealed class PlayPage(IPage page)
 
     public Task<string[]> DrawnNamesAsync() => ReadAsync<string[]>("[...avatars.values()].map(avatar => avatar.label?.name ?? '')");
 
+    /// <summary>Turns to the nearest entity that has a label. True if the page showed one of this type as the target before that.</summary>
+    public Task<bool> AimAtEntityAsync(string type) => AimAsync("label", type);
+
     public async Task<DrawnCrawler[]> CrawlersAsync() => JsonSerializer.Deserialize<DrawnCrawler[]>(await ReadAsync<string>("""
         JSON.stringify([...bodies].filter(([, one]) => one.health).map(([Id, { health, position: { x, y, z } }]) =>
           ({ Id, Health: health, X: x - centre.x, Y: y - centre.y, Z: z - centre.z })))
         """))!;
 
     /// <summary>Turns to the nearest crawler. True if the page showed one as the target before that.</summary>
-    public Task<bool> AimAtCrawlerAsync() => ReadAsync<bool>("""
-        (([nearest]) => {
-          const way = nearest && rig.worldToLocal(nearest.position.clone()).sub(camera.position);
-          if (way) turn(Math.atan2(-way.x, -way.z), Math.atan2(way.y, Math.hypot(way.x, way.z)) - camera.rotation.x);
-          return target.textContent.startsWith('crawler');
-        })([...bodies.values()].filter(one => one.health).sort((a, b) => a.position.distanceTo(horizon.position) - b.position.distanceTo(horizon.position)))
-        """);
+    public Task<bool> AimAtCrawlerAsync() => AimAsync("health", "crawler");
 
     /// <summary>Makes -z forward again.</summary>
     public Task LookAheadAsync() => ReadAsync<double>("(turn(-rig.rotation.y, 0), 0)");
@@ -141,6 +140,15 @@ internal sealed class PlayPage(IPage page)
         await UntilDrawnAsync();
         return place;
     }
+
+    private Task<bool> AimAsync(string property, string type) => ReadAsync<bool>($$"""
+        (([nearest]) => {
+          const way = nearest && rig.worldToLocal(nearest.position.clone()).sub(camera.position);
+          if (way) turn(Math.atan2(-way.x, -way.z), Math.atan2(way.y, Math.hypot(way.x, way.z)) - camera.rotation.x);
+          return target.textContent.startsWith('{{type}}');
+        })([...bodies.values()].filter(one => one.{{property}})
+          .sort((a, b) => a.position.distanceTo(horizon.position) - b.position.distanceTo(horizon.position)))
+        """);
 
     private Task<T> ReadAsync<T>(string expression, object? at = null) => page.EvaluateAsync<T>($"async at => {{ {Modules} return {expression}; }}", at);
 }

@@ -12,6 +12,9 @@ mesh.AddGameServers<Projects.Server>(coordinators, world, cache);
 mesh.AddGateway<Projects.Gateway>(coordinators, world, cache);
 mesh.WithMonitoring();
 
+// Only in a local run: the game in a browser, and each saved rule in the running world.
+mesh.WithPlay<Projects.Play>().WithReload();
+
 // A service of your own gets MESH_URI and MESH_APIKEY, and is deployed with the mesh:
 // builder.AddProject<Projects.Shop>("shop").WithReference(mesh, MeshRole.Shop).WaitFor(mesh);
 

@@ -1,0 +1,26 @@
+using PlanetarySurvival.Hosting.Launch;
+
+namespace PlanetarySurvival.Hosting.Playing;
+
+internal static class PlaySetup
+{
+    private const int HttpPort = 8090;
+
+    /// <summary>Adds the browser client. It waits for nothing, because its page shows what the login is waiting for.</summary>
+    public static void AddPlay<TProject>(this IDistributedApplicationBuilder builder, PlanetaryMeshResource mesh)
+        where TProject : IProjectMetadata, new()
+    {
+        var name = mesh.Launch.NamePart(builder, "play");
+        var port = mesh.Launch.Ports.Take(name, "http", HttpPort);
+        builder.AddProgram<TProject>(name)
+            .WithHttp(port, env: null)
+            .WithArgs("--port", $"{port}", "--gateway", mesh.Gateway.GetEndpoint("http").NumericUrl())
+            .WithArgs(start =>
+            {
+                foreach (var argument in mesh.Builds is { } builds ? (string[])["--builds", builds.Root] : [])
+                    start.Args.Add(argument);
+            })
+            .WithHttpReadiness("/")
+            .WithLink("Play", "/");
+    }
+}

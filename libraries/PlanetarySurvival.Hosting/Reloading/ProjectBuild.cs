@@ -1,0 +1,58 @@
+using System.Diagnostics;
+using PlanetarySurvival.Hosting.Launch;
+
+namespace PlanetarySurvival.Hosting.Reloading;
+
+/// <summary>Builds a project and those that it references.</summary>
+internal sealed class ProjectBuild(string project, string configuration)
+{
+    private static readonly TimeSpan TimeMax = TimeSpan.FromMinutes(10);
+
+    private bool _needsRestore;
+
+    /// <summary>Returns the errors; none if the build succeeded.</summary>
+    /// <param name="changed">The files that have changed since the last call.</param>
+    /// <param name="cancellation">Ends the build.</param>
+    public async Task<string[]> RunAsync(IEnumerable<string> changed, CancellationToken cancellation)
+    {
+        _needsRestore |= changed.Any(SourceFiles.IsProjectFile);
+        using var process = Process.Start(Describe())!;
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        limit.CancelAfter(TimeMax);
+        try
+        {
+            var output = await Task.WhenAll(
+                process.StandardOutput.ReadToEndAsync(limit.Token), process.StandardError.ReadToEndAsync(limit.Token));
+            await process.WaitForExitAsync(limit.Token);
+            if (process.ExitCode == 0)
+            {
+                _needsRestore = false;
+                return [];
+            }
+
+            string[] errors = [.. output.SelectMany(text => text.Split(['\r', '\n'], StringSplitOptions.RemoveEmptyEntries)).Distinct()];
+            return errors is [] ? [$"MSBuild exited with code {process.ExitCode}."] : errors;
+        }
+        catch (OperationCanceledException)
+        {
+            process.Kill(entireProcessTree: true);
+            cancellation.ThrowIfCancellationRequested();
+            return [$"The build did not end within {TimeMax.TotalMinutes} minutes."];
+        }
+    }
+
+    // One MSBuild process: further ones would outlive the build and keep its output pipe open.
+    private ProcessStartInfo Describe() => new(BuiltPrograms.Dotnet,
+    [
+        "msbuild", project, $"-property:Configuration={configuration}", $"-restore:{_needsRestore}", "-maxCpuCount:1", "-nologo",
+        "-terminalLogger:off", "-verbosity:quiet", "-consoleLoggerParameters:ErrorsOnly;ShowProjectFile=false",
+    ])
+    {
+        WorkingDirectory = Path.GetDirectoryName(project),
+        RedirectStandardOutput = true,
+        RedirectStandardError = true,
+
+        // The build is too short for profiling to pay.
+        Environment = { ["DOTNET_TieredPGO"] = "0" },
+    };
+}

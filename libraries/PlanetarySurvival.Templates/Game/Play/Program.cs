@@ -1,0 +1,1 @@
+return await PlanetarySurvival.Play.PlayHost.RunAsync<Rules.Pasture>(args);
