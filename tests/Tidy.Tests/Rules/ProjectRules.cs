@@ -28,6 +28,7 @@ public static partial class ProjectRules
         ["PlanetarySurvival.Play"] = ["PlanetarySurvival.Client"],
         ["Play"] = ["PlanetarySurvival.Play", "Survival"],
         ["Survival"] = ["PlanetarySurvival.Game"],
+        ["Cookbook"] = ["PlanetarySurvival.Game"],
         ["LiteNet"] = ["PlanetarySurvival.Contracts"],
         ["GodotPlayer"] = ["PlanetarySurvival.Client"],
         ["Native"] = ["PlanetarySurvival.World"],
