@@ -88,14 +88,14 @@ internal static class CookbookScenes
     private static PlayerInput Advertise(Bot bot)
     {
         if (bot.Tick == 200)
-            bot.LogOut(TimeSpan.FromSeconds(6));
+            bot.LogOut(TimeSpan.FromSeconds(4));
         return Act(bot, _ => bot.Nearest("sign") is { } sign ? bot.Perform(new Write(new ShortText(Markup)), sign) : default);
     }
 
     private static PlayerInput Haggle(Bot bot) => Act(bot, turn => (turn % 3, bot.Nearest("stall"), bot.Nearest("sign")) switch
     {
         (0, _, { } sign) => bot.Perform(new Write(new ShortText("Closed for good")), sign),
-        (1, { } stall, _) when turn > 6 => new PlayerAction(PlayerActionKind.Strike, Hand.Right, default, 0, 0, 0, 0, stall.Id.Value),
+        (_, { } stall, _) when turn > 9 && turn % 6 != 2 => new PlayerAction(PlayerActionKind.Strike, Hand.Right, default, 0, 0, 0, 0, stall.Id.Value),
         (_, { } stall, _) => bot.Perform(new Buy(), stall),
         _ => default,
     });

@@ -27,10 +27,11 @@ public sealed class GameSeedTests(ITestOutputHelper output)
     [Theory]
     [MemberData(nameof(Scenes))]
     [Trait("Tier", "2")]
-    public void No_trouble_breaks_a_rule_of_the_cookbook(string scene) => Run(CookbookScenes.Simulator(scene), seeds: 2);
+    public void No_trouble_breaks_a_rule_of_the_cookbook(string scene) => Run(CookbookScenes.Simulator(scene), seeds: 5);
 
     [Fact]
-    public void Items_add_up_exactly_in_the_whole_cookbook() => Run(CookbookScenes.Simulator(CookbookScenes.Names), seeds: 2);
+    [Trait("Tier", "2")]
+    public void Items_add_up_exactly_in_the_whole_cookbook() => Run(CookbookScenes.Simulator(CookbookScenes.Names), seeds: 5);
 
     [Fact]
     public void A_broken_invariant_and_a_goal_that_is_missed_are_named()
