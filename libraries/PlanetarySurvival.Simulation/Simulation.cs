@@ -8,6 +8,7 @@ using PlanetarySurvival.Simulation.Bodies;
 using PlanetarySurvival.Simulation.Borders;
 using PlanetarySurvival.Simulation.Chat;
 using PlanetarySurvival.Simulation.Directing;
+using PlanetarySurvival.Simulation.Edits;
 using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.Simulation.Replication;
 using PlanetarySurvival.Simulation.Rules;

@@ -4,6 +4,7 @@ using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.Bodies;
 using PlanetarySurvival.Simulation.Borders;
+using PlanetarySurvival.Simulation.Edits;
 using PlanetarySurvival.Simulation.Rules;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Simulation.Structures;

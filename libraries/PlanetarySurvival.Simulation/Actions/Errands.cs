@@ -2,6 +2,7 @@ using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
+using PlanetarySurvival.Simulation.Edits;
 using PlanetarySurvival.Simulation.Rules;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.World.Bodies;

@@ -2,7 +2,7 @@ using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
-using PlanetarySurvival.Simulation.Actions;
+using PlanetarySurvival.Simulation.Edits;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Simulation.Structures;
 using PlanetarySurvival.World.Bodies;

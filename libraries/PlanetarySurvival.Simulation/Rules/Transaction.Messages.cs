@@ -1,7 +1,7 @@
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
-using PlanetarySurvival.Simulation.Actions;
+using PlanetarySurvival.Simulation.Edits;
 using PlanetarySurvival.Simulation.State;
 
 namespace PlanetarySurvival.Simulation.Rules;

@@ -3,7 +3,6 @@ using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
 using PlanetarySurvival.Samples.Cookbook;
-using PlanetarySurvival.Simulator;
 
 namespace PlanetarySurvival.Mesh_Tests.Games;
 

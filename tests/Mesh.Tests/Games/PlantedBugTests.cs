@@ -1,7 +1,6 @@
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.State;
-using PlanetarySurvival.Simulator;
 using PlanetarySurvival.World.Content;
 
 namespace PlanetarySurvival.Mesh_Tests.Games;

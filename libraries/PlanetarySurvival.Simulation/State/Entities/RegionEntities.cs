@@ -309,7 +309,7 @@ internal sealed class RegionEntities(RegionId region, RegionLog log, UnsavedPart
             UrgentNumber = log.Number;
     }
 
-    /// <summary>Puts an item drop or entity in the place of another, however full the region is. False if it cannot be placed: then nothing has changed.</summary>
+    /// <summary>Puts an item drop or entity in the place of another, however full the region is. False if nothing has changed.</summary>
     public bool TryReplace(BodyId former, in EntityRecord drop)
     {
         if (!TryGet(former, out var replaced) || !Detach(former))

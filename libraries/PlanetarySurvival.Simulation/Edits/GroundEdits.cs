@@ -8,7 +8,7 @@ using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.World.Edits;
 using PlanetarySurvival.World.Structures;
 
-namespace PlanetarySurvival.Simulation.Actions;
+namespace PlanetarySurvival.Simulation.Edits;
 
 /// <summary>Digs and fills: of a ball, the part that lies in one region of ours.</summary>
 internal sealed class GroundEdits(ServerWorld world, GroundStage ground, GhostExchange ghosts, KnownStructures structures)

@@ -1,6 +1,6 @@
 using PlanetarySurvival.Contracts.Space;
 
-namespace PlanetarySurvival.Simulation.Actions;
+namespace PlanetarySurvival.Simulation.Edits;
 
 /// <summary>
 /// Counts the units that were filled in, by chunk, so that digging them out again earns no experience. It is not replicated: a region changes its owner

@@ -3,10 +3,11 @@ using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.Rules;
 using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Structures;
 using PlanetarySurvival.World.Automation;
 using PlanetarySurvival.World.Bodies;
 
-namespace PlanetarySurvival.Simulation.Structures;
+namespace PlanetarySurvival.Simulation.Actions;
 
 /// <summary>
 /// What players do with the structures of their own region. What the inventory loses the structure gains, and both go into the region's log together. Who built
