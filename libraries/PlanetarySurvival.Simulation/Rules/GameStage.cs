@@ -4,7 +4,6 @@ using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.Chat;
 using PlanetarySurvival.Simulation.Edits;
-using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Simulation.Structures;
 using PlanetarySurvival.World.Bodies;
@@ -17,6 +16,7 @@ internal sealed class GameStage(
 {
     /// <summary>The entities of a region that each tick checks for replaced components.</summary>
     private const int SweptRows = 32;
+    private const uint TicksPerPlayerSweep = 15;
 
     private readonly Wakefulness _wakefulness = new(world, surroundings);
     private readonly List<(OwnedRegion Region, BodyId Id, Handler System)> _due = [];
@@ -143,7 +143,7 @@ internal sealed class GameStage(
     {
         foreach (var player in region.Players)
         {
-            if (world.Tick % IdleRegions.TicksPerRound == 0 && player.Transfer is null &&
+            if (world.Tick % TicksPerPlayerSweep == 0 && player.Transfer is null &&
                 ComponentScratch.IsOutdated(player.Game.Components, game, game.Players))
                 Transaction!.Run(player, [Transaction.Nothing]);
         }
