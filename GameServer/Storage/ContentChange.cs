@@ -24,7 +24,9 @@ internal sealed class ContentChange(GameContent content, Dictionary<ContentId, s
     public IEnumerable<string> FlawsOfNewNames =>
         content.NameFlaws.Where(flaw => !recorded.ContainsKey(new ContentId(flaw.Kind, flaw.Number))).Select(flaw => flaw.Text);
 
-    /// <summary>The same for all builds that have the same numbers and names. Release 1.1 knew no enum members, so they are left out.</summary>
+    /// <summary>
+    /// The same for all builds that have the same numbers and names. Release 1.1 knew no enum members, so they are left out.
+    /// </summary>
     public string Fingerprint => Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join(
         '\n', _names.Where(entry => !entry.Key.IsMember).Select(entry => $"{entry.Key} {entry.Value}").Order(StringComparer.Ordinal)))));
 
@@ -76,7 +78,9 @@ internal sealed class ContentChange(GameContent content, Dictionary<ContentId, s
         }
     }
 
-    /// <summary>Names the recorded components that the game neither declares, replaces nor retires. Their bytes would stay for good.</summary>
+    /// <summary>
+    /// Names the recorded components that the game neither declares, replaces nor retires. Their bytes would stay for good.
+    /// </summary>
     public IEnumerable<string> AbandonedComponents() =>
         from entry in Removed
         where entry.Key.Kind == Layout.Roles.Component && !game!.Retired.Contains((byte)entry.Key.Number)
@@ -106,7 +110,8 @@ internal sealed class ContentChange(GameContent content, Dictionary<ContentId, s
 
     private IEnumerable<string> ChangedMembers()
     {
-        var values = _names.Where(entry => entry.Key.IsMember).ToDictionary(entry => (entry.Key.Kind, entry.Value), entry => entry.Key.Number);
+        var values = _names.Where(entry => entry.Key.IsMember)
+            .ToDictionary(entry => (entry.Key.Kind, entry.Value), entry => entry.Key.Number);
         foreach (var (id, name) in recorded.Where(entry => entry.Key.IsMember))
         {
             var change = values.TryGetValue((id.Kind, name), out var value) ? value == id.Number ? null : $"gives it the value {value}"

@@ -7,7 +7,9 @@ using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.GameServer.Storage;
 
-/// <summary>Reads friend lists, block lists, mutes, teleports, mail and the places of players. Its methods throw what the database throws.</summary>
+/// <summary>
+/// Reads friend lists, block lists, mutes, teleports, mail and the places of players. Its methods throw what the database throws.
+/// </summary>
 /// <remarks>
 /// The poll is one batch without an explicit transaction, which is one round trip. Its results do not depend on each other.
 /// </remarks>
@@ -52,7 +54,8 @@ internal sealed class DirectiveTables(NpgsqlDataSource database, Func<bool>? has
 
         PlayerId Player(int column) => new((ulong)row.GetInt64(column));
 
-        WorldPosition Place(int first) => WorldPosition.FromMetres(row.GetDouble(first), row.GetDouble(first + 1), row.GetDouble(first + 2));
+        WorldPosition Place(int first) =>
+            WorldPosition.FromMetres(row.GetDouble(first), row.GetDouble(first + 1), row.GetDouble(first + 2));
 
         TeleportOrder Teleport() => new(
             Player(0), (ulong)row.GetInt64(1),

@@ -66,8 +66,8 @@ public sealed partial class GameClient
     }
 
     /// <summary>
-    /// Returns the entity in a hand of this player; none if it is empty. It is among <see cref="Bodies"/> too, but half a round trip behind,
-    /// so draw it at the controller.
+    /// Returns the entity in a hand of this player; none if it is empty. It is among <see cref="Bodies"/> too, but half a round trip
+    /// behind, so draw it at the controller.
     /// </summary>
     [Experimental("PSGAME")]
     public EntityId HeldIn(Hand hand) => HeldEntity.In(_components.Of(Player), hand, stackalloc byte[HeldEntity.PlayerBytes]).Id;

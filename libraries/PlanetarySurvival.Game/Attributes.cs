@@ -46,6 +46,8 @@ public sealed class MessageAttribute(byte number) : Attribute
     /// <summary>The message's number.</summary>
     public byte Number { get; } = number;
 
-    /// <summary>Says that it needs no <see cref="GameBuilder.OnUndelivered"/>: nothing is lost with it, or only items, which come back.</summary>
+    /// <summary>
+    /// Says that it needs no <see cref="GameBuilder.OnUndelivered"/>: nothing is lost with it, or only items, which come back.
+    /// </summary>
     public bool MayExpire { get; set; }
 }

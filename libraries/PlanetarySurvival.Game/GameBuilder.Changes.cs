@@ -22,7 +22,9 @@ public sealed partial class GameBuilder
         return this;
     }
 
-    /// <summary>Gives up a component. Its bytes are deleted when a handler next runs on an entity. Its number cannot be used again.</summary>
+    /// <summary>
+    /// Gives up a component. Its bytes are deleted when a handler next runs on an entity. Its number cannot be used again.
+    /// </summary>
     public GameBuilder Retire(byte component)
     {
         Retired.Add(component > 0 ? component : throw new InvalidOperationException("Retire needs a component number from 1 to 255."));

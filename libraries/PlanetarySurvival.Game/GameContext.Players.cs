@@ -16,7 +16,9 @@ public abstract partial class GameContext
     /// <summary>Returns a player's hand, and where it points.</summary>
     public abstract GameRay HandOf(Hand hand);
 
-    /// <summary>Sets how fast a player walks, runs, swims and jumps from now on. Its client predicts that, so nothing is corrected.</summary>
+    /// <summary>
+    /// Sets how fast a player walks, runs, swims and jumps from now on. Its client predicts that, so nothing is corrected.
+    /// </summary>
     /// <param name="speed">0 to 2, in steps of 0.01. The standard is 1.</param>
     /// <param name="jump">The same for the speed at which it leaves the ground.</param>
     public abstract void SetMovement(double speed, double jump);

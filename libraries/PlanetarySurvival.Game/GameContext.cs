@@ -174,9 +174,9 @@ public abstract partial class GameContext
     public abstract void DropInventory();
 
     /// <summary>
-    /// Moves a player or a static, rigid or walking entity to any place on the planet, or onto the ground above it if it is in rock. Until a
-    /// player arrives, it cannot act and no handler runs on it; an entity carries on meanwhile. To another region that takes half a second
-    /// or more. After ten seconds it is given up; see <see cref="Arrival"/>.
+    /// Moves a player or a static, rigid or walking entity to any place on the planet, or onto the ground above it if it is in rock. Until
+    /// a player arrives, it cannot act and no handler runs on it; an entity carries on meanwhile. To another region that takes half a
+    /// second or more. After ten seconds it is given up; see <see cref="Arrival"/>.
     /// </summary>
     public abstract void Teleport(WorldPosition place);
 
@@ -184,8 +184,9 @@ public abstract partial class GameContext
     public abstract void Respawn();
 
     /// <summary>
-    /// Destroys the terrain in a ball, shortly after the handler. Like a player's dig, it is left out where something is built on the ground,
-    /// or where a handler of <see cref="GameBuilder.BeforeAction"/> refuses it. It counts as a message for each region that it touches.
+    /// Destroys the terrain in a ball, shortly after the handler. Like a player's dig, it is left out where something is built on the
+    /// ground, or where a handler of <see cref="GameBuilder.BeforeAction"/> refuses it. It counts as a message for each region that it
+    /// touches.
     /// </summary>
     /// <param name="place">The centre, within <see cref="RangeMetresMax"/>.</param>
     /// <param name="radiusMetres">0.5 to 2.</param>

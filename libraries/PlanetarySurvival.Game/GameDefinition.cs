@@ -148,7 +148,8 @@ public sealed class GameDefinition
 
     private void CheckNumbers()
     {
-        if (StoredLayouts.GroupBy(layout => (layout.Role, layout.Number)).FirstOrDefault(same => same.Count() > 1) is { Key: var (role, number) } same)
+        if (StoredLayouts.GroupBy(layout => (layout.Role, layout.Number))
+            .FirstOrDefault(same => same.Count() > 1) is { Key: var (role, number) } same)
             throw new InvalidOperationException($"{string.Join(" and ", same.Select(layout => layout.Name))} are both {role} {number}.");
         if (StoredLayouts.GroupBy(layout => (layout.Role, layout.Name)).FirstOrDefault(twins => twins.Count() > 1) is { } twins)
             throw new InvalidOperationException($"Two {twins.Key.Role}s are both called {twins.Key.Name}.");
@@ -172,7 +173,8 @@ public sealed class GameDefinition
             return;
         if (type == Players || type.IsHoldable)
             throw new InvalidOperationException($"'{type.Name}' cannot have HoldsItems: players do anyway, and what they hold never does.");
-        if (type.Motion == EntityMotion.None && Content.Structures.First(kind => kind.Name == type.Name) is not { Machine: null, Stacks: > 0 })
+        if (type.Motion == EntityMotion.None &&
+            Content.Structures.First(kind => kind.Name == type.Name) is not { Machine: null, Stacks: > 0 })
             throw new InvalidOperationException($"'{type.Name}' cannot have HoldsItems: it needs stacks, and must not be a machine.");
     }
 

@@ -127,7 +127,9 @@ internal sealed class Layout
         return false;
     }
 
-    /// <summary>Whether at least <see cref="Size"/> bytes from a client hold only valid booleans, enums and text, and finite numbers.</summary>
+    /// <summary>
+    /// Whether at least <see cref="Size"/> bytes from a client hold only valid booleans, enums and text, and finite numbers.
+    /// </summary>
     public bool IsValid(ReadOnlySpan<byte> bytes)
     {
         foreach (var field in _fields)
@@ -188,7 +190,8 @@ internal sealed class Layout
         static int Align(int offset, int alignment) => (offset + alignment - 1) / alignment * alignment;
     }
 
-    private static int LowBits(object value) => (int)(value is ulong large ? (long)large : Convert.ToInt64(value, CultureInfo.InvariantCulture));
+    private static int LowBits(object value) =>
+        (int)(value is ulong large ? (long)large : Convert.ToInt64(value, CultureInfo.InvariantCulture));
 
     private static int? SizeOf(Type type) => Type.GetTypeCode(type) switch
     {

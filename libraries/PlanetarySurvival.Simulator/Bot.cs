@@ -94,7 +94,9 @@ public sealed class Bot
     /// <summary>Returns the entity in one of its hands; none if that is empty.</summary>
     public EntityId HeldIn(Hand hand) => HeldEntity.In(Components.Of(Id), hand, stackalloc byte[HeldEntity.PlayerBytes]).Id;
 
-    /// <summary>Logs out once its inputs are acknowledged, and comes back with <see cref="Tick"/> at 1. It stays once the faults are over.</summary>
+    /// <summary>
+    /// Logs out once its inputs are acknowledged, and comes back with <see cref="Tick"/> at 1. It stays once the faults are over.
+    /// </summary>
     /// <param name="time">Up to 15 seconds.</param>
     public void LogOut(TimeSpan time)
     {

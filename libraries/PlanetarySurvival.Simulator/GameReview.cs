@@ -12,8 +12,8 @@ internal static class GameReview
     private static IEnumerable<string> ForgottenRefunds(GameDefinition game) =>
         from message in game.Handlers.Select(handler => handler.Event).OfType<Layout>().Distinct()
         where message is { Role: Layout.Roles.Message, MayExpire: false } && game.UndeliveredOf(message.Number) is null
-        select $"Whatever a {message.Name} stands for is lost if it is not delivered. Add game.OnUndelivered<{message.Name}>(…), or declare " +
-            $"[Message({message.Number}, MayExpire = true)] if nothing is lost.";
+        select $"Whatever a {message.Name} stands for is lost if it is not delivered. Add game.OnUndelivered<{message.Name}>(…), " +
+            $"or declare [Message({message.Number}, MayExpire = true)] if nothing is lost.";
 
     // As a server that starts on the previous build's world.
     private static IEnumerable<string> Changes(GameDefinition game, GameDefinition previous)
@@ -22,7 +22,8 @@ internal static class GameReview
         var removed =
             from entry in change.Removed
             where entry.Key is { IsInFile: true } or { Kind: "entity type" or Layout.Roles.Message }
-            select $"The previous build has {entry.Key} '{entry.Value}', and a server refuses a world that still uses it. Keep it declared.";
+            select $"The previous build has {entry.Key} '{entry.Value}', and a server refuses a world that still uses it. " +
+                "Keep it declared.";
         return change.Conflicts().Concat(change.Warnings).Union(change.AbandonedComponents()).Concat(removed);
     }
 }

@@ -23,7 +23,8 @@ internal sealed class HiddenState
     {
         var owners = game.Code.Select(code => code is Delegate handler ? handler.Target : code).OfType<object>().Distinct();
         var captured = owners.SelectMany(owner => FieldsOf(owner.GetType()).Select(field => (field, (object?)owner)));
-        var statics = TypesOf(game).SelectMany(type => type.GetFields(Declared | BindingFlags.Static)).Select(field => (field, (object?)null));
+        var statics = TypesOf(game).SelectMany(type => type.GetFields(Declared | BindingFlags.Static))
+            .Select(field => (field, (object?)null));
         _before =
         [
             .. from found in statics.Concat(captured)
@@ -42,7 +43,8 @@ internal sealed class HiddenState
     // An assembly that also holds tests has unrelated state, so only the classes with the game's handlers are searched there.
     private static IEnumerable<Type> TypesOf(GameDefinition game)
     {
-        var roots = game.Code.Select(code => Outermost(code is Delegate handler ? handler.Method.DeclaringType : code.GetType())).ToHashSet();
+        var roots = game.Code.Select(code => Outermost(code is Delegate handler ? handler.Method.DeclaringType : code.GetType()))
+            .ToHashSet();
         var simulator = typeof(HiddenState).Assembly.GetName().Name;
         return
             from assembly in roots.OfType<Type>().Select(type => type.Assembly).Distinct()

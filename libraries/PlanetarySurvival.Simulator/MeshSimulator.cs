@@ -122,7 +122,8 @@ public sealed class MeshSimulator(GameDefinition game)
         string[] findings = [.. GameReview.Findings(Game, Previous), .. state.Findings().Distinct()];
         string[] problems = [.. violations.OrderBy(violation => violation.Key).Select(violation => violation.Value), .. missed];
         var warnings = findings.Select(finding => Game.IsStrict ? finding : $"Warning: {finding}");
-        var advice = problems.Any(problem => problem.Contains(GameLedger.BrokenInvariant, StringComparison.Ordinal)) ? [InvariantAdvice] : (string[])[];
+        var advice = problems.Any(problem =>
+            problem.Contains(GameLedger.BrokenInvariant, StringComparison.Ordinal)) ? [InvariantAdvice] : (string[])[];
         var totals = string.Join(", ", figures.OrderBy(figure => figure.Key).Select(figure => $"{figure.Value} {figure.Key}"));
         return problems.Length == 0 && (findings.Length == 0 || !Game.IsStrict)
             ? string.Join('\n', [$"{seeds} seeds from {firstSeed}: {totals}.", .. warnings])

@@ -156,7 +156,9 @@ internal sealed class ActionStage(
         if (!TryFind(id, out var holder, out var place))
             return ActionRefusal.Gone;
 
-        return Permits(player, action, place) is not ActionRefusal.None and var refusal ? refusal : Elsewhere(player, action, place, holder);
+        return Permits(player, action, place) is not ActionRefusal.None and var refusal
+            ? refusal
+            : Elsewhere(player, action, place, holder);
     }
 
     /// <summary>Where a body is, here or beyond a border.</summary>

@@ -74,7 +74,8 @@ internal sealed class GameStage(
 
         // After a failover, inputs can come before the new connection's hello.
         var payload = GameAction.PayloadOf(action, stackalloc byte[Layout.ActionBytesMax]);
-        if (!player.SeesGame || (action.IsWide && player.Client!.Tails?.TryCopy(player.Inputs.Applied, payload[GameAction.HeadBytes..]) != true))
+        if (!player.SeesGame ||
+            (action.IsWide && player.Client!.Tails?.TryCopy(player.Inputs.Applied, payload[GameAction.HeadBytes..]) != true))
             return ActionRefusal.TooSoon;
         if (!handler.Event!.IsValid(payload))
             return ActionRefusal.Impossible;

@@ -33,7 +33,8 @@ internal sealed class HandlerLog(ServerWorld world)
         if (lines <= LinesPerSecondMax)
             world.Output.Requests.Add(new HandlerLogged(handler, self, OneLine(text)));
         else if (lines == LinesPerSecondMax + 1)
-            world.Output.Requests.Add(new HandlerLogged(handler, self, $"(more than {LinesPerSecondMax} lines in this second are left out)"));
+            world.Output.Requests.Add(
+                new HandlerLogged(handler, self, $"(more than {LinesPerSecondMax} lines in this second are left out)"));
     }
 
     // The text may be a player's, and must not pass for further lines or steer a terminal.

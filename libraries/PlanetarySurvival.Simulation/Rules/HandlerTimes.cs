@@ -2,7 +2,9 @@ using PlanetarySurvival.Game;
 
 namespace PlanetarySurvival.Simulation.Rules;
 
-/// <summary>How often and for how long each of a game's handlers has run, by <see cref="Handler.Index"/>. Other threads may read it.</summary>
+/// <summary>
+/// How often and for how long each of a game's handlers has run, by <see cref="Handler.Index"/>. Other threads may read it.
+/// </summary>
 /// <param name="handlers">Their number.</param>
 /// <param name="clock">In microseconds. No decision depends on it.</param>
 internal sealed class HandlerTimes(int handlers, Func<long> clock)

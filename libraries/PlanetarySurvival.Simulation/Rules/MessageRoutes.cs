@@ -38,7 +38,9 @@ internal sealed class MessageRoutes(ServerWorld world, Surroundings surroundings
         letter.Travels && region.Id.Contains(letter.To.Place) && region.Entities.RoomForMessages > RegionEntities.CountMax / 4 &&
         region.Entities.Add((letter with { IsWaiting = false }).Reseal(message, letter.To.Place)) == BodyRefusal.None;
 
-    /// <summary>Takes the next step for a message that was not delivered here. False if it would have to wait, and there is no room.</summary>
+    /// <summary>
+    /// Takes the next step for a message that was not delivered here. False if it would have to wait, and there is no room.
+    /// </summary>
     /// <param name="region">Has the message.</param>
     /// <param name="pending">The message.</param>
     /// <param name="letter">What it says.</param>

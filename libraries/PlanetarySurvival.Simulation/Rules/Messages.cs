@@ -119,7 +119,8 @@ internal sealed class Messages(ServerWorld world, MessageRoutes routes, PlaceEff
         var components = message.Components;
         var payload = Letter.PayloadOf(message.Type, components);
         if (IsKnown(letter) &&
-            Transaction!.Run(region, message, [handler ?? Transaction.Nothing], new Trigger { Letter = letter }, payload) == ActionRefusal.None)
+            Transaction!.Run(
+                region, message, [handler ?? Transaction.Nothing], new Trigger { Letter = letter }, payload) == ActionRefusal.None)
             region.Entities.Remove(message.Body.Id);
         else
             pending.RetryTick = world.Tick + FailedRetryTicks;

@@ -58,7 +58,8 @@ internal sealed class PlaceEffects(ServerWorld world, GroundEdits edits, OpenGro
     }
 
     private bool TryEdit(
-        OwnedRegion region, in EntityRecord message, in Letter letter, in PlaceOrder order, Transaction transaction, ref GameEffects effects)
+        OwnedRegion region, in EntityRecord message, in Letter letter, in PlaceOrder order, Transaction transaction,
+            ref GameEffects effects)
     {
         _edits = (world.Tick, _edits.Tick == world.Tick ? _edits.Count + 1 : 1);
         if (_edits.Count > EditsPerTickMax)

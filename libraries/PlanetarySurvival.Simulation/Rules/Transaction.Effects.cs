@@ -69,7 +69,8 @@ internal sealed partial class Transaction
     {
         Require(_player is not null || IsFree, nameof(Teleport), "a player or a static, rigid or walking entity");
         if (place.MetresFromCentre < 1 || place.MetresFromCentre > world.Planet.RadiusMetres + 1000)
-            throw new ArgumentOutOfRangeException(nameof(place), $"{place} is the planet's centre, or more than 1000 m above its mean surface.");
+            throw new ArgumentOutOfRangeException(
+                nameof(place), $"{place} is the planet's centre, or more than 1000 m above its mean surface.");
 
         if (_player is not null)
             _destination = new Teleport(0, place, IsToSpawn: false);
@@ -166,7 +167,8 @@ internal sealed partial class Transaction
     private void RequirePlace(string member)
     {
         if (_self.NamedType != 0)
-            throw new InvalidOperationException($"{member} needs a place, but '{_type!.Name}' is a named entity. It can hold items and Post.");
+            throw new InvalidOperationException(
+                $"{member} needs a place, but '{_type!.Name}' is a named entity. It can hold items and Post.");
     }
 
     private Gait Walker(string method) => Require(_entity.Motion == EntityMotion.Walking, method, "a walker").Gait;

@@ -59,7 +59,8 @@ internal sealed partial class Transaction
         if (!_entity.IsMessage || _trigger.Letter is not { Kind: not LetterKind.Returned, From: { Id.IsNone: false } sender })
             return false;
 
-        Send(new Letter(LetterKind.Returned, 0, sender, default, Now + Letter.PostedMilliseconds) { Item = item, Units = units }, [], "items");
+        Send(new Letter(LetterKind.Returned, 0, sender, default, Now + Letter.PostedMilliseconds) { Item = item, Units = units }, [],
+            "items");
         return true;
     }
 

@@ -145,7 +145,8 @@ internal sealed partial class Transaction
         Count();
         var isFound = surroundings.TryFind(entity, out var found);
         bytes = ComponentBlock.Find(found.Components, component.Number);
-        return isFound && found.Type?.Has(component) == true && (!found.IsAsleep || entity == _self.Id) && InRange(found.Entity) is not null;
+        return isFound && found.Type?.Has(component) == true && (!found.IsAsleep || entity == _self.Id) &&
+            InRange(found.Entity) is not null;
     }
 
     private protected override ReadOnlySpan<Entity> Near(Layout component, double metres)

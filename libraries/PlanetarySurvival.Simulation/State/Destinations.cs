@@ -4,7 +4,9 @@ using PlanetarySurvival.Contracts.Space;
 
 namespace PlanetarySurvival.Simulation.State;
 
-/// <summary>What the game's messages need from outside the tick: regions that are active and linked to, and the places of players.</summary>
+/// <summary>
+/// What the game's messages need from outside the tick: regions that are active and linked to, and the places of players.
+/// </summary>
 internal sealed class Destinations(ServerWorld world)
 {
     /// <summary>Further regions and players get their turn when these have been served.</summary>

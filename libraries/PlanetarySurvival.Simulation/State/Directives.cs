@@ -11,7 +11,8 @@ namespace PlanetarySurvival.Simulation.State;
 /// <param name="Players">The players on this server, and those whose clients have a standby connection to it.</param>
 /// <param name="Owners">The players whose friend lists are needed.</param>
 /// <param name="Regions">This server's regions that hold item drops or structures.</param>
-public sealed record LoadDirectives(IReadOnlyList<PlayerId> Players, IReadOnlyList<PlayerId> Owners, IReadOnlyList<RegionId> Regions) : SimulationRequest
+public sealed record LoadDirectives(
+    IReadOnlyList<PlayerId> Players, IReadOnlyList<PlayerId> Owners, IReadOnlyList<RegionId> Regions) : SimulationRequest
 {
     /// <summary>The players that messages are looking for.</summary>
     public IReadOnlyList<PlayerId> Sought { get; init; } = [];

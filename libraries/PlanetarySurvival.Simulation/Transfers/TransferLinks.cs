@@ -5,8 +5,8 @@ using PlanetarySurvival.Simulation.State;
 namespace PlanetarySurvival.Simulation.Transfers;
 
 /// <summary>
-/// The links that transfers need beyond the <see cref="LinkPlan"/>, because a teleport or message leads to a server that is no neighbour. The server
-/// with the lower name dials, so the other one asks it through the coordinator.
+/// The links that transfers need beyond the <see cref="LinkPlan"/>, because a teleport or message leads to a server that is no neighbour.
+/// The server with the lower name dials, so the other one asks it through the coordinator.
 /// </summary>
 internal sealed class TransferLinks(ServerWorld world, TransferRelay relay)
 {

@@ -27,7 +27,8 @@ public sealed class GameInputTests
 
         var sequence = server.Acting!.History.FindIndex(input => input.Action.IsWide) + 1;
         Assert.NotEmpty(server.Tails);
-        Assert.All(server.Tails, tail => Assert.Equal([(byte)MessageKind.ActionTail, .. BitConverter.GetBytes(sequence), .. " world"u8], tail));
+        Assert.All(server.Tails, tail =>
+            Assert.Equal([(byte)MessageKind.ActionTail, .. BitConverter.GetBytes(sequence), .. " world"u8], tail));
         Assert.Equal(3, (byte)server.Acting.History[^1].Buttons >> 5);
     }
 

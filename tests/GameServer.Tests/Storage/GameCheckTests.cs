@@ -86,7 +86,8 @@ public sealed class GameCheckTests(WorldDatabase world) : IClassFixture<WorldDat
         Assert.Empty(_warnings);
         await StartAsync(new Farm<Inserted.Crop>());
 
-        Assert.Contains(conflicts, conflict => conflict.Contains("Tame as the value 1 of Crop.Mood, but this build of Farm gives it the value 2"));
+        Assert.Contains(conflicts, conflict =>
+            conflict.Contains("Tame as the value 1 of Crop.Mood, but this build of Farm gives it the value 2"));
         Assert.Equal(conflicts, _warnings);
     }
 

@@ -94,7 +94,8 @@ internal static class CookbookScenes
     private static PlayerInput Haggle(Bot bot) => Act(bot, turn => (turn % 3, bot.Nearest("stall"), bot.Nearest("sign")) switch
     {
         (0, _, { } sign) => bot.Perform(new Write(new ShortText("Closed for good")), sign),
-        (_, { } stall, _) when turn > 9 && turn % 6 != 2 => new PlayerAction(PlayerActionKind.Strike, Hand.Right, default, 0, 0, 0, 0, stall.Id.Value),
+        (_, { } stall, _) when turn > 9 && turn % 6 != 2 =>
+            new PlayerAction(PlayerActionKind.Strike, Hand.Right, default, 0, 0, 0, 0, stall.Id.Value),
         (_, { } stall, _) => bot.Perform(new Buy(), stall),
         _ => default,
     });
@@ -119,10 +120,12 @@ internal static class CookbookScenes
         .WithBot(-2, -Square, bot => Bank(bot, travels: false), ("coin", 500))
         .WithBot(2, -Square, bot => Bank(bot, travels: true), ("coin", 500))
         .Always("nobody has two pets", world => world.All<Pet>().CountBy(pet => pet.Value.Owner).All(pets => pets.Value == 1))
-        .Always("nobody loses its pet", world => world.All<Keeper>().All(one => one.Value.Pet.IsNone || world.PlaceOf(one.Value.Pet) is not null))
+        .Always("nobody loses its pet", world =>
+            world.All<Keeper>().All(one => one.Value.Pet.IsNone || world.PlaceOf(one.Value.Pet) is not null))
         .Always("there is one clan of that name", world => world.All<Clan>().Count() <= 1)
         .Sometimes("a clan has two members", world => world.All<Clan>().Any(clan => clan.Value.Members is var all && !all[1].IsNone))
-        .Sometimes("coins reach the south pole", world => world.All<Recipient>().Any(one => one.Value.Parcels > 2 && IsSouth(world, one.Id)))
+        .Sometimes("coins reach the south pole", world =>
+            world.All<Recipient>().Any(one => one.Value.Parcels > 2 && IsSouth(world, one.Id)))
         .Sometimes("a pet reaches the south pole", world => world.All<Pet>().Any(pet => IsSouth(world, pet.Id)));
 
     private static PlayerInput Bank(Bot bot, bool travels) => Act(bot, turn => (turn % 6, travels) switch
@@ -149,7 +152,8 @@ internal static class CookbookScenes
             ( < 3, true) when (bot.Nearest("ball") ?? bot.Nearest(Pickaxes.Type)) is { Metres: < 5 } near => bot.Perform(new Grab(), near),
             (4, false) => bot.Perform(new LetGo(new Vector3(bot.Place.X > 0 ? -2 : 2, 1, 0))),
             ( > 4, true) => bot.Perform(new Forge()),
-            ( > 4, false) => new PlayerAction(PlayerActionKind.Dig, Hand.Right, default, 8, (short)(turn % 5 * 700), -400, (short)(2000 + turn % 3 * 700), 0),
+            ( > 4, false) => new PlayerAction(
+                PlayerActionKind.Dig, Hand.Right, default, 8, (short)(turn % 5 * 700), -400, (short)(2000 + turn % 3 * 700), 0),
             _ => default,
         });
 

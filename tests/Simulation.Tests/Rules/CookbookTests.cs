@@ -138,7 +138,8 @@ public sealed class CookbookTests
         var rig = new GameRig(Game, [GameRig.Built(Game, "sign", Thing.Value, GameRig.Beside(4, 30), owner: 1)]);
         var writer = rig.Join(GameRig.Beside(2, 30));
 
-        var action = GameAction.Of(Layout.Of<Write>(Layout.Roles.Action), new Write(new ShortText("a long text")), Thing, Hand.Right, out _);
+        var action = GameAction.Of(
+            Layout.Of<Write>(Layout.Roles.Action), new Write(new ShortText("a long text")), Thing, Hand.Right, out _);
 
         Assert.Equal(ActionRefusal.TooSoon, writer.Do(action).Refusal);
         Assert.True(writer.Read<Inscription>(Thing).Text.IsEmpty);

@@ -234,7 +234,8 @@ internal sealed class GameRig
                 break;
             case LoadDirectives load:
                 var directives = new Directives { Mail = Mail, Teleports = Teleports, Muted = Muted };
-                Owner.DirectivesLoaded(new DirectivesLoad(load, load.Sought.Count == 0 ? directives : directives with { Places = Places() }));
+                Owner.DirectivesLoaded(
+                    new DirectivesLoad(load, load.Sought.Count == 0 ? directives : directives with { Places = Places() }));
                 break;
             case GenerateChunk { Blank.Id: var chunk }:
                 Owner.ChunkGenerated(ChunkVoxels.Generate(Planet, chunk));

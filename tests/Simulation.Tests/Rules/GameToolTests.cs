@@ -125,7 +125,8 @@ public sealed class GameToolTests
             game.Static(1, "sign", BodyShape.Sphere(1)).With<After>();
             game.Retire(4).Replaces<Before, After>((old, ref now) => now = new After(old.Third, old.Second, old.First));
         }));
-        var (one, two, three) = (new ShortText(new string('1', 60)), new ShortText(new string('2', 60)), new ShortText(new string('3', 60)));
+        var (one, two, three) = (new ShortText(new string('1', 60)), new ShortText(new string('2', 60)),
+            new ShortText(new string('3', 60)));
         byte[] stored = [2, 180, .. Layout.Of<Before>(Layout.Roles.Component).Encode(new Before(one, two, three), new byte[180]), 4, 1, 9];
         var signs = Enumerable.Range(1, 100).Select(id => GameRig.Entity(game, "sign", (ulong)id, GameRig.Beside(id, 500)));
 

@@ -52,7 +52,8 @@ public sealed class MessageRangeTests
     public void No_handler_sees_a_sleeping_entity_because_other_servers_would_not()
     {
         var game = Define(c => c.Post(c.Find(Box)!.Value, new Look()));
-        EntityRecord[] boxes = [GameRig.Entity(game, "box", 77, GameRig.Beside(20, 10)), GameRig.Entity(game, "box", 78, GameRig.Beside(30, 10))];
+        EntityRecord[] boxes = [GameRig.Entity(game, "box", 77, GameRig.Beside(20, 10)),
+            GameRig.Entity(game, "box", 78, GameRig.Beside(30, 10))];
         var rig = new GameRig(game, boxes);
         var player = rig.Join(GameRig.Beside(10, 10));
         player.Perform(new Act());
@@ -171,7 +172,8 @@ public sealed class MessageRangeTests
         game.OnAction<Act>((c, _) => act(c));
         game.OnMessage<Knock, Knocks>((_, _, ref knocks) => knocks.Count++);
         game.OnUndelivered<Knock>((c, _) => c.Log("undelivered"));
-        game.OnMessage<Look, Knocks>((c, _, ref _) => c.Log($"{c.Find(new BodyId(78)).HasValue} {c.Read<Knocks>(new BodyId(78)).HasValue}"));
+        game.OnMessage<Look, Knocks>((c, _, ref _) =>
+            c.Log($"{c.Find(new BodyId(78)).HasValue} {c.Read<Knocks>(new BodyId(78)).HasValue}"));
         game.OnMessage<Go, Knocks>((c, go, ref _) => c.Teleport(go.Place));
         game.OnRemoved<Knocks>((c, removal, ref _) => c.Log($"{removal.Cause} with {c.Items[c.Content.ItemNamed("brick").Id]}"));
     }));

@@ -73,7 +73,8 @@ internal sealed class RigPlayer(GameRig rig, int connection, GameDefinition? gam
 
     /// <summary>Sends one of the game's actions, and returns its refusal.</summary>
     public ActionRefusal Perform<TAction>(TAction action, EntityId target = default)
-        where TAction : unmanaged => Do(GameAction.Of(Layout.Of<TAction>(Layout.Roles.Action), action, target, Hand.Right, out Tail)).Refusal;
+        where TAction : unmanaged =>
+            Do(GameAction.Of(Layout.Of<TAction>(Layout.Roles.Action), action, target, Hand.Right, out Tail)).Refusal;
 
     /// <summary>Sends an action, repeats it as the SDK would, and runs until the next one may follow.</summary>
     public ActionAnswer Do(PlayerAction action)

@@ -172,7 +172,8 @@ internal readonly record struct EntityRecord(BodyRecord Body, ItemId Item, uint 
     {
         var moved = DoubleVector.From(place);
         var body = Body with { X = moved.X, Y = moved.Y, Z = moved.Z, Rotation = Walking.Upright(place, Gait.Yaw) };
-        return (this with { Body = body with { Velocity = default, Spin = default }, Gait = new Gait(Gait.Yaw, 0, false, default) }).Awake();
+        return (this with { Body = body with { Velocity = default, Spin = default }, Gait = new Gait(Gait.Yaw, 0, false, default) })
+            .Awake();
     }
 
     /// <summary>The same entity, awake, so that it finds its contacts again.</summary>

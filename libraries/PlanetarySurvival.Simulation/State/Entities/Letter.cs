@@ -44,7 +44,8 @@ internal readonly record struct Letter(LetterKind Kind, byte Number, EntityAddre
         if (message.Type < Type)
         {
             var place = message.Body.Place;
-            return new Letter(LetterKind.Near, (byte)message.Type, new() { Id = to, Place = place }, new() { Id = from, Place = place }, expiresAt);
+            return new Letter(
+                LetterKind.Near, (byte)message.Type, new() { Id = to, Place = place }, new() { Id = from, Place = place }, expiresAt);
         }
 
         var reader = new WireReader(components.Bytes[Envelope.HeaderSize..]);
@@ -56,7 +57,8 @@ internal readonly record struct Letter(LetterKind Kind, byte Number, EntityAddre
             Units = units,
             IsWaiting = isWaiting,
         };
-        return reader.Failed || message.Type > Type || kind > LetterKind.Unknown || item.Number is >= Inventory.ItemCount and < ItemId.BagMin
+        return reader.Failed || message.Type > Type || kind > LetterKind.Unknown ||
+            item.Number is >= Inventory.ItemCount and < ItemId.BagMin
             ? new Letter(LetterKind.Unknown, 0, default, default, expiresAt)
             : letter;
     }

@@ -22,7 +22,9 @@ internal abstract record TransferPayload
     /// <summary>An entity of the game that is teleported. It is sent as it will be at that place.</summary>
     public sealed record Relocation(WorldPosition Place) : TransferPayload;
 
-    /// <summary>A message of the game, which the target delivers. The place selects the target's part; the target does not read it.</summary>
+    /// <summary>
+    /// A message of the game, which the target delivers. The place selects the target's part; the target does not read it.
+    /// </summary>
     public sealed record Message(WorldPosition? Place = null) : TransferPayload;
 
     /// <summary>Items for a player, who asked for them with that input. Unearned units give no experience.</summary>

@@ -13,7 +13,7 @@ public sealed class PastureTests(ITestOutputHelper output)
         var simulator = MeshSimulator.For<Pasture>()
             .WithBot(x: -3, z: 20, Herd)
             .WithBot(x: 3, z: 22, Herd)
-            .Always("all wool that has grown is somewhere, once", world => AllWool(world) == world.All<Fleece>().Sum(sheep => sheep.Value.Grown))
+            .Always("no wool is lost or doubled", world => AllWool(world) == world.All<Fleece>().Sum(sheep => sheep.Value.Grown))
             .Always("no fleece outgrows its sheep", world => world.All<Fleece>().All(sheep => sheep.Value.Wool <= Sheep.WoolMax))
             .Sometimes("a sheep is shorn", world => world.Units("wool") > 0);
 
