@@ -39,6 +39,7 @@ public sealed class DirectiveTablesTests
     public async Task A_poll_has_the_saved_places_of_the_players_that_messages_seek()
     {
         await using var database = await CreateAsync();
+        await new MigrationRun(database, "GameServer", Migration.ReadAll(typeof(PlayerTable).Assembly)).ApplyAsync(default);
         await ExecuteAsync(
             database,
             """

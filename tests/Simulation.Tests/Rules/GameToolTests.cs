@@ -1,5 +1,6 @@
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.Rules;
 using PlanetarySurvival.Simulation.State;
@@ -98,6 +99,39 @@ public sealed class GameToolTests
 
         Assert.Equal(ActionRefusal.Impossible, dig.Refusal);
         Assert.Equal($"Drop stone entity {drop.Body:x16} 0", Assert.Single(rig.Happenings.OfType<HandlerLogged>()).Text);
+    }
+
+    [Fact]
+    public void A_check_trusts_a_neighbours_list_only_for_the_border_that_it_was_recently_made_for()
+    {
+        var rig = Rig(_ => { });
+        var copies = rig.Replica.Shown.Copies;
+        var place = GameRig.Beside(1, 1);
+        var covered = RegionId.At(GameRig.Beside(-1, 1));
+        var neighbour = RegionId.At(place).Packed;
+        byte[] header = [(byte)PeerFrameKind.EntitiesCover, .. BitConverter.GetBytes(neighbour), .. BitConverter.GetBytes(1L)];
+
+        copies.OnCover([.. header, 0, .. BitConverter.GetBytes(covered.Packed)]);
+        Assert.False(copies.IsComplete(place, covered), "The list itself has not come.");
+        copies.OnCover([.. header, 1, .. BitConverter.GetBytes(covered.Packed)]);
+        Assert.True(copies.IsComplete(place, covered));
+        Assert.False(copies.IsComplete(place, RegionId.At(GameRig.Beside(1, -1))));
+        rig.Run(3 * ProtocolLimits.TickRate);
+        Assert.False(copies.IsComplete(place, covered));
+    }
+
+    [Fact]
+    public void A_client_without_the_game_plays_on_while_its_teleport_waits_for_a_hello()
+    {
+        var rig = Rig(game => game.OnTeleported((_, _) => { }));
+        var player = rig.Join(GameRig.Beside(10, 10), showsGame: false);
+        var applied = player.State.Inputs.Applied;
+
+        rig.Teleports.Add(new TeleportOrder(player.Id, 1, GameRig.Beside(-500, 10)));
+        rig.Run(4 * ProtocolLimits.TickRate);
+
+        Assert.InRange(player.Place.DistanceMetres(GameRig.Beside(-500, 10)), 0, 1);
+        Assert.InRange(player.State.Inputs.Applied - applied, 350u, 360u);
     }
 
     [Fact]
