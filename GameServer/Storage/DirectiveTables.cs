@@ -49,17 +49,16 @@ internal sealed class DirectiveTables(NpgsqlDataSource database, Func<bool>? has
         if (_hasAllTables)
             directives = directives with { Blocked = await NextListsAsync(), Muted = await NextAsync(() => Player(0)), Teleports = await NextAsync(Teleport) };
         if (request.Sought.Count > 0)
-            directives = directives with { Places = (await NextAsync(() => (Player(0), Place(1)))).ToDictionary() };
+            directives = directives with { Places = (await NextAsync(() => (Player(0), SavedPlace()))).ToDictionary() };
         return readsMail ? directives with { Mail = await NextAsync(() => ReadMail(row)) } : directives;
 
         PlayerId Player(int column) => new((ulong)row.GetInt64(column));
 
-        WorldPosition Place(int first) =>
-            WorldPosition.FromMetres(row.GetDouble(first), row.GetDouble(first + 1), row.GetDouble(first + 2));
+        WorldPosition SavedPlace() => new(row.GetInt64(1), row.GetInt64(2), row.GetInt64(3));
 
         TeleportOrder Teleport() => new(
             Player(0), (ulong)row.GetInt64(1),
-            row.IsDBNull(2) ? null : Place(2))
+            row.IsDBNull(2) ? null : WorldPosition.FromMetres(row.GetDouble(2), row.GetDouble(3), row.GetDouble(4)))
         {
             IsByPlayer = !row.GetBoolean(5),
         };

@@ -44,7 +44,7 @@ public sealed class DirectiveTablesTests
             database,
             """
             INSERT INTO players (player, epoch, session, inventory, x, y, z, updated_at) VALUES
-                (1, 1, 1, '', -34.5, 8000, 2, now()), (2, 1, 1, '', NULL, NULL, NULL, now()), (3, 1, 1, '', 1, 2, 3, now())
+                (1, 1, 1, '', -35328, 8192000, 2048, now()), (2, 1, 1, '', NULL, NULL, NULL, now()), (3, 1, 1, '', 1, 2, 3, now())
             """);
 
         var directives = await new DirectiveTables(database).ReadAsync(new LoadDirectives([], [], []) { Sought = [Ada, Ben, Di] }, default);
