@@ -12,7 +12,7 @@ internal static class GameReview
     private static IEnumerable<string> ForgottenRefunds(GameDefinition game) =>
         from message in game.Handlers.Select(handler => handler.Event).OfType<Layout>().Distinct()
         where message is { Role: Layout.Roles.Message, MayExpire: false } && game.UndeliveredOf(message.Number) is null
-        select $"Whatever a {message.Name} stands for is lost if it is not delivered. Add game.OnUndelivered<{message.Name}>(…), " +
+        select $"Whatever {message.Name} stands for is lost if it is not delivered. Add game.OnUndelivered<{message.Name}>(…), " +
             $"or declare [Message({message.Number}, MayExpire = true)] if nothing is lost.";
 
     // As a server that starts on the previous build's world.

@@ -46,7 +46,7 @@ public sealed class PlantedBugTests
     {
         var summary = Simulator(new Flock(Bug.HasNoRefund, isStrict: false)).Run(seeds: 1);
 
-        Assert.Contains("Warning: Whatever a Wool stands for is lost", summary);
+        Assert.Contains("Warning: Whatever Wool stands for is lost", summary);
     }
 
     [Fact]
