@@ -109,6 +109,11 @@ internal sealed partial class WholeMesh
         Ledger.Rebase();
         Observer.Rebase();
         RunFor(AfterForfeit);
+
+        // As "ops forfeit --all". A player may first visit such a region in the next storm, when nothing may be forfeited.
+        foreach (var (region, _) in Database.Notes.Where(note => note.Value.Use == JournalUse.Needed && !Map.Overlaps(note.Key)).ToArray())
+            Database.Forfeit(region);
+
         var checks = Matter.Checks;
         RunUntil(Recovery, () => Matter.Checks == checks ? ["a region has no owner"] : Troubles(), "matter cannot be counted");
         Matter.CheckOwners();
