@@ -144,7 +144,7 @@ internal sealed class StructureActions(ServerWorld world, StructureContents cont
         // The bag of a player who destroys one storage after another would otherwise grow without bound.
         if (player.Game.Bag.Entries.Length > GrantLimit.TypesMax)
             return ActionRefusal.Overloaded;
-        if (!game.TryTakeLeave(player.Region, id, new EntityRemoval(RemovalCause.Destroyed, player.Id)))
+        if (!game.TryRunOnRemoved(player.Region, id, new EntityRemoval(RemovalCause.Destroyed, player.Id)))
             return ActionRefusal.TooSoon;
 
         var (entity, items) = TakeStock(id, its);
@@ -170,7 +170,7 @@ internal sealed class StructureActions(ServerWorld world, StructureContents cont
         if (world.Content.IsOverloaded(carried) && (!items.Bag.IsEmpty || player.IsOverloadedBy(carried, world.Content)))
             return ActionRefusal.Overloaded;
 
-        if (!game.TryTakeLeave(player.Region, id, new EntityRemoval(RemovalCause.Dismantled, player.Id)))
+        if (!game.TryRunOnRemoved(player.Region, id, new EntityRemoval(RemovalCause.Dismantled, player.Id)))
             return ActionRefusal.TooSoon;
 
         (entity, items) = TakeStock(id, its);

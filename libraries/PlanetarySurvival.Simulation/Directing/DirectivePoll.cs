@@ -109,7 +109,7 @@ internal sealed class DirectivePoll(
             select (region, id, part)).Take(RemovalsMax).ToArray();
         foreach (var (region, id, part) in removed)
         {
-            if (!game.TryTakeLeave(region, id, new EntityRemoval(RemovalCause.Operator, default)))
+            if (!game.TryRunOnRemoved(region, id, new EntityRemoval(RemovalCause.Operator, default)))
                 continue;
 
             if (part is not null && region.Entities.TryGet(id, out var structure))

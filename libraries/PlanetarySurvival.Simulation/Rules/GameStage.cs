@@ -116,9 +116,9 @@ internal sealed class GameStage(
         ? Run(player, new Trigger { Event = kind, BuiltIn = action, Target = action.Target, Hand = action.Hand })
         : ActionRefusal.None;
 
-    /// <inheritdoc cref="Transaction.TryTakeLeave"/>
-    public bool TryTakeLeave(OwnedRegion region, BodyId id, in EntityRemoval removal) =>
-        Transaction?.TryTakeLeave(region, id, removal) != false;
+    /// <inheritdoc cref="Transaction.TryRunOnRemoved"/>
+    public bool TryRunOnRemoved(OwnedRegion region, BodyId id, in EntityRemoval removal) =>
+        Transaction?.TryRunOnRemoved(region, id, removal) != false;
 
     public void Flush()
     {
@@ -142,11 +142,13 @@ internal sealed class GameStage(
     // Clients and other handlers read components too, so the conversion does not wait for a handler of the entity itself.
     private void Sweep(OwnedRegion region, GameDefinition game)
     {
-        foreach (var player in region.Players)
+        if (world.Tick % TicksPerPlayerSweep == 0)
         {
-            if (world.Tick % TicksPerPlayerSweep == 0 && player.Transfer is null &&
-                ComponentScratch.IsOutdated(player.Game.Components, game, game.Players))
-                Transaction!.Run(player, [Transaction.Nothing]);
+            foreach (var player in region.Players)
+            {
+                if (player.Transfer is null && ComponentScratch.IsOutdated(player.Game.Components, game, game.Players))
+                    Transaction!.Run(player, [Transaction.Nothing]);
+            }
         }
 
         var entities = region.Entities;

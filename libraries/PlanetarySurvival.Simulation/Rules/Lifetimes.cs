@@ -33,16 +33,14 @@ internal static class Lifetimes
         for (var i = 0; i < expired?.Count; i++)
         {
             var (id, isGoods) = (expired[i].Body.Id, expired[i].IsDrop || expired[i].IsOwed);
-            var hasLeft = isGoods || transaction.TryTakeLeave(region, id, new EntityRemoval(RemovalCause.Expired, default));
             entities.TryGet(id, out var entity);
-            var items = entity.Items(world.Content);
-            var effects = isGoods ? new GameEffects { Taken = items } : new GameEffects { Despawned = 1 };
-            if (hasLeft && (isGoods || items.IsEmpty))
+            var effects = isGoods ? new GameEffects { Taken = entity.Items(world.Content) } : new GameEffects { Despawned = 1 };
+            if (isGoods || (entity.TypeIn(world.Game!) is null && entity.Items(world.Content).IsEmpty))
             {
                 entities.Remove(id);
                 transaction.Committed?.Invoke(region, effects);
             }
-            else if (!hasLeft || !transaction.TryDespawn(region, entity))
+            else if (!transaction.TryExpire(region, entity))
             {
                 entities.NextExpiry = 0;
                 continue;

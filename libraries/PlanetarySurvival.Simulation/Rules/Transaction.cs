@@ -18,7 +18,7 @@ internal sealed partial class Transaction(
     public static readonly Handler Nothing = new("the mesh", static _ => { });
 
     private static readonly Handler Upgrade = new(nameof(GameBuilder.Replaces), static c => ((Transaction)c).UpgradeComponents());
-    private static readonly Handler Vanish = new(nameof(EntityType.ExpiresAfter), static c => ((Transaction)c)._effects.Despawned = 1);
+    private static readonly Handler DespawnOnly = new(nameof(EntityType.ExpiresAfter), static c => ((Transaction)c)._effects.Despawned = 1);
 
     private readonly HandlerLog _log = new(world);
     private readonly ComponentScratch _components = new();
@@ -102,15 +102,24 @@ internal sealed partial class Transaction(
         return Run(region, message, checks, new Trigger { Event = PlayerEvent.BeforeAction, BuiltIn = action });
     }
 
-    /// <summary>Runs the last handlers of an entity. The caller removes it, and then flushes. False if it has to try again later.</summary>
-    public bool TryTakeLeave(OwnedRegion region, BodyId id, in EntityRemoval removal) =>
+    /// <summary>The caller removes the entity afterwards, and then flushes. False if it has to try again later.</summary>
+    public bool TryRunOnRemoved(OwnedRegion region, BodyId id, in EntityRemoval removal) =>
         Game.HandlersOf(PlayerEvent.Removed) is not { IsEmpty: false } handlers || !region.Entities.TryGet(id, out var entity) ||
         entity.TypeIn(Game) is null ||
         Run(region, entity, handlers, new Trigger { Event = PlayerEvent.Removed, Removal = removal }) != ActionRefusal.TooSoon;
 
-    /// <summary>Removes an entity, and puts down its items. False if there is no room for them.</summary>
-    public bool TryDespawn(OwnedRegion region, in EntityRecord entity) =>
-        Run(region, entity, [Vanish], new Trigger { Event = PlayerEvent.Removed }) == ActionRefusal.None;
+    /// <summary>Runs an entity's OnRemoved handlers, removes it and puts down its items, all or nothing. False if it has to wait.</summary>
+    public bool TryExpire(OwnedRegion region, in EntityRecord entity)
+    {
+        var trigger = new Trigger { Event = PlayerEvent.Removed, Removal = new EntityRemoval(RemovalCause.Expired, default) };
+        var handlers = entity.TypeIn(Game) is null ? [] : Game.HandlersOf(PlayerEvent.Removed);
+        var refusal = Run(region, entity, [.. handlers, DespawnOnly], trigger);
+
+        // A handler that fails does not keep the entity alive.
+        if (refusal is not (ActionRefusal.None or ActionRefusal.TooSoon) && !handlers.IsEmpty)
+            refusal = Run(region, entity, [DespawnOnly], trigger);
+        return refusal == ActionRefusal.None;
+    }
 
     private ActionRefusal Run(ReadOnlySpan<Handler> handlers, in Trigger trigger, ReadOnlySpan<byte> payload)
     {
@@ -121,7 +130,7 @@ internal sealed partial class Transaction(
         HandlerGuard.Begin();
         try
         {
-            if (ComponentScratch.IsOutdated(_components.Block, Game, _type) && handlers[0] != Vanish)
+            if (ComponentScratch.IsOutdated(_components.Block, Game, _type) && handlers[0] != DespawnOnly)
                 Call(Upgrade);
             ReceiveItems();
             Call(handlers);
@@ -216,7 +225,7 @@ internal sealed partial class Transaction(
         _last = handler;
         Running = handler.Name;
 
-        // Switching off a check or a farewell must not stop what it belongs to.
+        // Switching off a BeforeAction or OnRemoved handler must not block the action or the removal.
         if (world.HandlersOff.Count > 0 && world.HandlersOff.Contains(handler.Name))
             _refusal = handler.PlayerEvent is PlayerEvent.BeforeAction or PlayerEvent.Removed ? _refusal : ActionRefusal.Impossible;
         else if (Overruns.MustRest(handler, _self.Id, _trigger.Sender))

@@ -104,6 +104,27 @@ public sealed class MessageRangeTests
     }
 
     [Fact]
+    public void OnRemoved_has_no_effect_while_an_expired_holder_waits_for_room_for_its_items()
+    {
+        var game = Define(c => c.Send(Box, new Knock(), "brick", 3));
+        var box = GameRig.Entity(game, "box", Box.Value, GameRig.Beside(20, 10));
+        var rig = new GameRig(game, [box.ExpiringAt((uint)DateTimeOffset.UnixEpoch.AddYears(56).AddHours(1).ToUnixTimeSeconds())]);
+        rig.Join(GameRig.Beside(10, 10), items: ("brick", 3)).Perform(new Act());
+        rig.RunUntil(() => KnocksOf(rig, Box) == 1 && !rig.Entities.Any(entity => entity.IsMessage));
+        var entities = rig.Owner.World.Regions.Single(region => region.Entities.TryGet(Box, out _)).Entities;
+        for (var id = 1000UL; entities.Game.Count < RegionEntities.RestoredMax; id++)
+            Assert.Equal(BodyRefusal.None, entities.Restore(GameRig.Entity(game, "box", id, GameRig.Beside(300, 300))));
+
+        rig.Later = TimeSpan.FromHours(2);
+        rig.Run(60);
+        Assert.Equal(1, KnocksOf(rig, Box));
+
+        entities.Remove(new BodyId(1000));
+        rig.Run(60);
+        Assert.Equal(3u, Assert.Single(rig.Entities, entity => entity.IsDrop).Units);
+    }
+
+    [Fact]
     public void A_post_waits_for_an_offline_player_and_what_exceeds_its_share_comes_back()
     {
         var rig = new GameRig(Define(c =>
@@ -175,7 +196,11 @@ public sealed class MessageRangeTests
         game.OnMessage<Look, Knocks>((c, _, ref _) =>
             c.Log($"{c.Find(new BodyId(78)).HasValue} {c.Read<Knocks>(new BodyId(78)).HasValue}"));
         game.OnMessage<Go, Knocks>((c, go, ref _) => c.Teleport(go.Place));
-        game.OnRemoved<Knocks>((c, removal, ref _) => c.Log($"{removal.Cause} with {c.Items[c.Content.ItemNamed("brick").Id]}"));
+        game.OnRemoved<Knocks>((c, removal, ref knocks) =>
+        {
+            knocks.Count++;
+            c.Log($"{removal.Cause} with {c.Items[c.Content.ItemNamed("brick").Id]}");
+        });
     }));
 
     [Component(1, Seen.Nearby)]
