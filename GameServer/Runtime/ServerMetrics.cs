@@ -76,8 +76,8 @@ internal sealed class ServerMetrics
         meter.CreateObservableCounter(
             "game_handler_calls_total", () => ByHandler(times => times.Calls, 1), description: "Calls of the game's handlers.");
         meter.CreateObservableCounter(
-            "game_handler_seconds_total", () =>
-                ByHandler(times => times.Microseconds, 1e-6), description: "Time spent in the game's handlers.");
+            "game_handler_seconds_total", () => ByHandler(times => times.Microseconds, 1e-6),
+            description: "Time spent in the game's handlers.");
         meter.CreateObservableCounter(
             "checkpoint_dependencies_dropped_total", () => Volatile.Read(ref _dependenciesDropped),
             description: "Checkpoints that were committed without that of a neighbour, which had not saved for 15 s.");

@@ -16,7 +16,7 @@ internal sealed class GroundEdits(ServerWorld world, GroundStage ground, GhostEx
     public const double SizesPerMetre = 16;
 
     private const byte FullStrength = 255;
-    private const int RadiusUnitsPerSize = WorldPosition.UnitsPerMetre / 16;
+    private const int RadiusUnitsPerSize = WorldPosition.UnitsPerMetre / (int)SizesPerMetre;
 
     private readonly TerrainChanges _changes = new();
     private readonly RecentFills _fills = new();
