@@ -34,6 +34,42 @@ jobs:
       - run: sudo bash .ci/install-packages
       - run: bash .ci/run
 
+  native:
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { system: windows-2022, runtime: win-x64 }
+          - { system: macos-15, runtime: osx-arm64 }
+          # The library needs at least the glibc that it was built with.
+          - { system: ubuntu-22.04, runtime: linux-x64 }
+          - { system: ubuntu-24.04, runtime: linux-bionic-arm64 }
+    runs-on: ${{ matrix.system }}
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-dotnet@v5
+        with: { global-json-file: global.json }
+      - if: matrix.runtime == 'linux-bionic-arm64'
+        run: echo "$ANDROID_NDK_LATEST_HOME/toolchains/llvm/prebuilt/linux-x86_64/bin" >> "$GITHUB_PATH"
+      - run: ./build native ${{ matrix.runtime }}
+
+      # The parts have files in common, which concurrent downloads into one folder could corrupt.
+      - run: tar -cf ${{ matrix.runtime }}.tar -C artifacts/engines .
+      - uses: actions/upload-artifact@v4
+        with: { name: 'native-${{ matrix.runtime }}', path: '*.tar', retention-days: 1 }
+
+  engines:
+    needs: native
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    steps:
+      - uses: actions/download-artifact@v5
+        with: { pattern: 'native-*', merge-multiple: true }
+      - run: mkdir engines && for part in ./*.tar; do tar -xf "$part" -C engines; done
+      - uses: actions/upload-artifact@v4
+        with: { name: engines, path: engines }
+
   readme:
     strategy:
       fail-fast: false

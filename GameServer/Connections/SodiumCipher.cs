@@ -20,7 +20,7 @@ internal sealed unsafe partial class SodiumCipher : ISealCipher
 
     /// <summary>Null without a libsodium for this system, or without AES instructions.</summary>
     public static SealCipherFactory? Factory { get; } =
-        NativeLibrary.TryLoad(Library, typeof(SodiumCipher).Assembly, null, out _) && sodium_init() >= 0 && crypto_aead_aes256gcm_is_available() == 1
+        NativeLibrary.TryLoad(Library, typeof(SodiumCipher).Assembly, null, out _) && sodium_init() >= 0 && IsAvailable()
             ? key => new SodiumCipher(key)
             : null;
 
@@ -50,6 +50,18 @@ internal sealed unsafe partial class SodiumCipher : ISealCipher
     {
         _isDisposed = true;
         CryptographicOperations.ZeroMemory(_memory);
+    }
+
+    // On ARM64, libsodium 1.0.22 does not ask the processor: its Linux build always says no, and its Android build always yes.
+    // A build without the cipher fails to expand a key.
+    private static bool IsAvailable()
+    {
+        if (RuntimeInformation.ProcessArchitecture != Architecture.Arm64)
+            return crypto_aead_aes256gcm_is_available() == 1;
+
+        var state = stackalloc byte[(int)crypto_aead_aes256gcm_statebytes() + 15];
+        return System.Runtime.Intrinsics.Arm.Aes.IsSupported
+            && crypto_aead_aes256gcm_beforenm(((nint)state + 15) & ~15, stackalloc byte[SealKey.KeySize]) == 0;
     }
 
     private static void Check(ReadOnlySpan<byte> nonce, ReadOnlySpan<byte> plaintext, ReadOnlySpan<byte> ciphertext, ReadOnlySpan<byte> tag)

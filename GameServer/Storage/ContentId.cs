@@ -30,11 +30,7 @@ internal readonly record struct ContentId(string Kind, int Number)
 
     /// <summary>Every piece of the content, with its name.</summary>
     public static Dictionary<ContentId, string> NamesIn(GameContent content) =>
-        content.Items.Select(item => (Item(item.Id.Number), item.Name))
-            .Concat(content.Structures.Select(structure => (Structure(structure.Item.Number), structure.Name)))
-            .Concat(content.Recipes.Select(recipe => (Recipe(recipe.Number), recipe.Name)))
-            .Concat(content.Technologies.Select(technology => (Technology(technology.Number), technology.Name)))
-            .ToDictionary();
+        content.Names.ToDictionary(entry => new ContentId(entry.Kind, entry.Number), entry => entry.Name);
 
     public override string ToString() => $"{Kind} {Number}";
 }

@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Npgsql;
 using NpgsqlTypes;
 using PlanetarySurvival.Contracts.Mesh;
@@ -14,6 +15,19 @@ internal sealed class GameActivation(NpgsqlDataSource database, MeshBoard mesh)
 {
     /// <summary>The world's activation, and what the servers could run.</summary>
     public Task<GameState> ReadAsync(CancellationToken cancellation) => database.RunSerializableAsync(ReadAsync, cancellation);
+
+    /// <summary>What players' clients may know of the game.</summary>
+    public Task<GameNameReply> DescribeAsync(bool withContent, CancellationToken cancellation) =>
+        database.RunSerializableAsync(async (connection, token) =>
+        {
+            var (_, game) = await ReadActivationAsync(connection, token);
+            if (game is null || !withContent)
+                return new GameNameReply(game);
+
+            var content = await connection.ReadRowsAsync(
+                WorldSettingsSql.Content, [], row => new ContentReply(row.GetString(0), row.GetInt32(1), row.GetString(2)), token);
+            return new GameNameReply(game, content.FindAll(entry => !entry.Kind.StartsWith("message", StringComparison.Ordinal)));
+        }, cancellation);
 
     /// <summary>Activates the mailbox, and a game unless that is null. Returns why not, or null.</summary>
     public Task<string?> ActivateAsync(string? game, CancellationToken cancellation) => database.RunSerializableAsync(async (connection, token) =>
@@ -85,3 +99,12 @@ internal sealed record GameState(string? Game, bool HasMailbox, IReadOnlyList<Se
 /// <param name="Game">The game that it was built with; null if none.</param>
 /// <param name="Conflict">Why that game does not fit the world; null if it does.</param>
 internal sealed record ServerGame(string Name, bool IsUpgraded, string? Game, string? Conflict);
+
+/// <summary>The reply of <c>/v1/game</c>.</summary>
+/// <param name="Game">The game that the world runs; null if none.</param>
+/// <param name="Content">What the world has recorded of it, if that was asked for.</param>
+internal sealed record GameNameReply(
+    string? Game, [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] IReadOnlyList<ContentReply>? Content = null);
+
+/// <summary>An item, structure, recipe, technology, entity type, component or action, a field of one, or a member of an enum.</summary>
+internal sealed record ContentReply(string Kind, int Number, string Name);

@@ -26,9 +26,10 @@ internal static class GamesSetup
             .WithDescription("It cannot be undone, and released game servers no longer start on the world. 409: a game server could not run it.")
             .Accepts<ActivationRequest>("application/json").Produces<GameState>().ProducesProblem(StatusCodes.Status409Conflict);
 
-        app.MapGet("/v1/game", async (GameActivation activation, CancellationToken token) =>
-                new GameNameReply((await activation.ReadAsync(token)).Game))
-            .RequireAuthorization().RequireRateLimiting(RateLimits.PerAddress).WithSummary("Get the name of the world's game");
+        app.MapGet("/v1/game", (GameActivation activation, CancellationToken token, bool content = false) =>
+                activation.DescribeAsync(content, token))
+            .RequireAuthorization().RequireRateLimiting(RateLimits.PerAddress).WithSummary("Get the name of the world's game")
+            .WithDescription("With content=true, also the numbers and names that the world has recorded of it, except for messages.");
         app.MapMail();
     }
 
@@ -55,6 +56,3 @@ internal static class GamesSetup
 /// <param name="Game">The name of the servers' game; null for the mailbox alone.</param>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 internal sealed record ActivationRequest([property: JsonRequired] string? Game);
-
-/// <summary>The game that the world runs; null if none.</summary>
-internal sealed record GameNameReply(string? Game);

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Net.Http.Json;
 using System.Text.Json.Serialization;
+using PlanetarySurvival.Ops.Exporting;
 using Spectre.Console;
 
 namespace PlanetarySurvival.Ops.Content;
@@ -22,8 +23,9 @@ internal static class GameCommands
         {
             name, mailboxOnly,
         };
-        return new Command("game", "Shows or activates the world's game.")
+        return new Command("game", "Shows or activates the world's game, or exports a game for clients in other engines.")
         {
+            ExportCommand.Create(output, errors),
             show.AskingGateway(errors,
                 async (gateway, _, cancellation) =>
                     Show(await gateway.ReadAsync(Route, OpsJson.Default.GameReply, cancellation), output)),

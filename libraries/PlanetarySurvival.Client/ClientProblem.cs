@@ -77,6 +77,6 @@ public enum ProblemReason
     /// <summary>The server logged the player out, because it was idle while others waited for a seat.</summary>
     Idle,
 
-    /// <summary>The world runs another game than this client. Only <see cref="GameClient.Warning"/> has this reason.</summary>
+    /// <summary>The world runs another game than this client. A warning, unless <c>RequireMatchingGame</c> is set.</summary>
     OtherGame,
 }

@@ -44,11 +44,8 @@ public sealed partial class GameClient
     public TComponent? Read<TComponent>(EntityId entity)
         where TComponent : unmanaged
     {
-        var (layout, game) = (Sent<TComponent>(), _components.Game!);
-        var type = entity.IsPlayer ? game.Players : _surroundings.TypeOf(new BodyId(entity.Value), game);
-        return type?.Has(layout) == true && _components.Has(entity) && (layout.Seen == Seen.Nearby || entity == Player)
-            ? layout.Decode<TComponent>(ComponentBlock.Find(_components.Of(entity), layout.Number))
-            : null;
+        var layout = Sent<TComponent>();
+        return TryRead(layout, entity, out var bytes) ? layout.Decode<TComponent>(bytes) : null;
     }
 
     /// <summary>Performs one of the game's actions. It is refused as <see cref="ActionRefusal.Impossible"/> if the world does not run the game.</summary>

@@ -59,6 +59,13 @@ public sealed class GameClientOptions
     public GameDefinition? Game { get; init; }
 
     /// <summary>
+    /// Whether a login fails with <see cref="ProblemReason.OtherGame"/> if the world runs another game than <see cref="Game"/>, or lacks
+    /// or contradicts one of its items, entity types, components, actions or fields. A world that has more, or runs no game, fits.
+    /// </summary>
+    [Experimental("PSGAME")]
+    public bool RequireMatchingGame { get; init; }
+
+    /// <summary>
     /// Whether to request the gateway's UDP relay, for networks that cannot reach the game servers directly. A gateway may also assign it unrequested.
     /// </summary>
     public bool UseRelay { get; init; }

@@ -45,15 +45,7 @@ public sealed class EntityType
 
     /// <summary>Gives every entity of this type a component, also those that exist already.</summary>
     public EntityType With<TComponent>()
-        where TComponent : unmanaged
-    {
-        var layout = Layout.Of<TComponent>(Layout.Roles.Component);
-        if (_components[layout.Number] is { } other && other != layout)
-            throw new InvalidOperationException($"{other.Name} and {layout.Name} are both component {layout.Number}.");
-
-        _components[layout.Number] = layout;
-        return this;
-    }
+        where TComponent : unmanaged => With(Layout.Of<TComponent>(Layout.Roles.Component));
 
     /// <summary>
     /// Removes each entity of this type when so much time has passed since it was spawned, or since its last
@@ -90,6 +82,15 @@ public sealed class EntityType
             throw new InvalidOperationException($"'{Name}' cannot be held: only rigid entities can.");
 
         IsHoldable = true;
+        return this;
+    }
+
+    internal EntityType With(Layout layout)
+    {
+        if (_components[layout.Number] is { } other && other != layout)
+            throw new InvalidOperationException($"{other.Name} and {layout.Name} are both component {layout.Number}.");
+
+        _components[layout.Number] = layout;
         return this;
     }
 

@@ -175,13 +175,13 @@ public sealed partial class GameBuilder
         return earlier == 0 ? name : $"{name} #{earlier + 1}";
     }
 
-    private GameBuilder Add(Handler handler)
+    internal GameBuilder Add(Handler handler)
     {
         Handlers.Add(handler with { Index = Handlers.Count });
         return this;
     }
 
-    private EntityType Add(EntityType type)
+    internal EntityType Add(EntityType type)
     {
         ArgumentException.ThrowIfNullOrWhiteSpace(type.Name, "name");
         if (type.Number == 0)

@@ -96,12 +96,21 @@ public sealed class GameDefinition
     /// <summary>All that stored data and clients depend on beside the content. A later build may add entries, but not change one.</summary>
     internal IEnumerable<(string Kind, int Number, string Name)> Schema =>
     [
-        .. _types.Values.Select(type => ("entity type", (int)type.Number, $"{type.Name} ({type.KindName})")),
-        .. StoredLayouts.Select(layout => (layout.Role, (int)layout.Number, layout.Name)),
-        .. StoredLayouts.SelectMany(layout => layout.Fields.Select((name, i) => ($"{layout.Role} {layout.Number} field", i + 1, name))),
+        .. SchemaOf(_types.Values, StoredLayouts),
         .. StoredLayouts.SelectMany(layout => layout.Members.Select(
             member => ($"{layout.Role} {layout.Number} field {member.Field} member", member.Value, member.Name))),
     ];
+
+    /// <summary>What a client and its world must agree on: the content, and the part of the schema that clients use.</summary>
+    internal IEnumerable<(string Kind, int Number, string Name)> ClientSchema =>
+        [.. Content.Names, .. SchemaOf(ClientTypes, ClientLayouts)];
+
+    /// <summary>The entity types that clients see.</summary>
+    internal IEnumerable<EntityType> ClientTypes => _types.Values.Where(type => !type.IsNamed).OrderBy(type => type.Number);
+
+    /// <summary>The actions, and the components that clients are sent.</summary>
+    internal IEnumerable<Layout> ClientLayouts =>
+        _layouts.Where(layout => layout.Role == Layout.Roles.Action || layout.Seen != Seen.Never).OrderBy(layout => layout.Number);
 
     private IEnumerable<Layout> StoredLayouts => _layouts.Union(Replacements.Select(replacement => replacement.Old));
 
@@ -145,6 +154,15 @@ public sealed class GameDefinition
 
         return buffer[..length];
     }
+
+    private static IEnumerable<(string Kind, int Number, string Name)> SchemaOf(
+        IEnumerable<EntityType> types, IEnumerable<Layout> layouts) =>
+    [
+        .. types.Select(type => ("entity type", (int)type.Number, $"{type.Name} ({type.KindName})")),
+        .. layouts.Select(layout => (layout.Role, (int)layout.Number, layout.Name)),
+        .. layouts.SelectMany(layout => layout.Fields.Select(
+            (field, i) => ($"{layout.Role} {layout.Number} field", i + 1, $"{field.Name}: {field.Type}"))),
+    ];
 
     private void CheckNumbers()
     {

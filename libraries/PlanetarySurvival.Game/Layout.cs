@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
 using System.Reflection;
 using System.Runtime.CompilerServices;
@@ -18,6 +19,12 @@ internal sealed class Layout
     /// <summary>In memory, a field can be followed by up to seven bytes of padding.</summary>
     public const int MemoryBytesMax = 8 * ComponentBytesMax;
 
+    private static readonly Type[] FieldTypes =
+    [
+        typeof(bool), typeof(byte), typeof(sbyte), typeof(char), typeof(short), typeof(ushort), typeof(int), typeof(uint), typeof(float),
+        typeof(long), typeof(ulong), typeof(double), typeof(ShortText),
+    ];
+
     private readonly Field[] _fields;
 
     private Layout(Type type, int memorySize)
@@ -33,12 +40,37 @@ internal sealed class Layout
         if (memorySize > MemoryBytesMax)
             throw Wrong($"has {memorySize} bytes: the limit is {bytesMax}");
 
+        // Without its fields, a struct of one byte would pass for an empty one.
+        if (Declared(typeof(Probe), BindingFlags.Instance | BindingFlags.NonPublic) is [])
+            throw Wrong("has lost its fields in a native build: set IlcGenerateCompleteTypeMetadata to true in the project");
+
         (_fields, var size, _) = Flatten(type, "");
         Size = _fields.Sum(field => field.Size);
         if (Size > bytesMax)
             throw Wrong($"has {Size} bytes: the limit is {bytesMax}");
         if (size != memorySize)
             throw Wrong("has a memory layout that cannot be stored: use only numbers, booleans, enums, inline arrays and plain structs of those");
+    }
+
+    /// <summary>A layout without a type, from the entries of <see cref="Fields"/>. Its memory is its encoding.</summary>
+    public Layout(string role, byte number, string name, Seen seen, IEnumerable<(string Name, string Type)> fields)
+    {
+        Role = role;
+        Number = number;
+        Name = name;
+        Seen = seen;
+        var all = new List<Field>();
+        foreach (var field in fields)
+        {
+            var type = Array.Find(FieldTypes, type => NameOf(type) == field.Type) ?? throw Wrong($"has a field of the type {field.Type}");
+            all.Add(new Field(field.Name, type, Size, SizeOf(type) ?? ShortText.BytesMax));
+            Size += all[^1].Size;
+        }
+
+        _fields = [.. all];
+        MemorySize = Size;
+        if (number == 0 || Size > (role == Roles.Action ? ActionBytesMax : ComponentBytesMax))
+            throw Wrong($"cannot have the number {number} and {Size} bytes");
     }
 
     public string Name { get; }
@@ -56,14 +88,12 @@ internal sealed class Layout
     public int MemorySize { get; }
 
     /// <summary>Each field's name and type, in encoding order.</summary>
-    public IEnumerable<string> Fields =>
-        _fields.Select(one => one.Type == typeof(ShortText) ? $"{one.Name}: Text" : $"{one.Name}: {Type.GetTypeCode(one.Type)}");
+    public IEnumerable<(string Name, string Type)> Fields => _fields.Select(one => (one.Name, NameOf(one.Type)));
 
     /// <summary>The members of its enums: the field, counted from 1, the low 32 bits of a value, and the first name for that.</summary>
     public IEnumerable<(int Field, int Value, string Name)> Members => _fields
-        .SelectMany((one, index) => one.Type.GetFields(BindingFlags.Public | BindingFlags.Static)
+        .SelectMany((one, index) => Declared(one.Type, BindingFlags.Public | BindingFlags.Static)
             .Where(_ => one.Type.IsEnum)
-            .OrderBy(member => member.MetadataToken)
             .Select(member => (Field: index + 1, Value: LowBits(member.GetRawConstantValue()!), member.Name)))
         .DistinctBy(member => (member.Field, member.Value));
 
@@ -171,7 +201,7 @@ internal sealed class Layout
             type.IsDefined(typeof(UnsafeValueTypeAttribute)))
             throw Wrong(path.Length == 0 ? "must have a sequential layout" : $"cannot store its field {path} of type {type.Name}");
 
-        var members = type.GetFields(BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic).OrderBy(field => field.MetadataToken).ToArray();
+        var members = Declared(type, BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic);
         var parts = type.GetCustomAttribute<InlineArrayAttribute>() is { } array
             ? Enumerable.Range(0, array.Length).Select(i => (members[0].FieldType, Path: $"{path}[{i}]"))
             : members.Select(field => (field.FieldType, Path: $"{path}.{field.Name.Split('>')[0].TrimStart('<')}".TrimStart('.')));
@@ -189,6 +219,13 @@ internal sealed class Layout
 
         static int Align(int offset, int alignment) => (offset + alignment - 1) / alignment * alignment;
     }
+
+    // The order of the fields is the wire format. NativeAOT has no metadata tokens, but always returns that order.
+    [UnconditionalSuppressMessage("Trimming", "IL2070", Justification = "The package's targets keep the fields, and Probe checks that.")]
+    private static FieldInfo[] Declared(Type type, BindingFlags kinds) =>
+        [.. type.GetFields(kinds).OrderBy(field => field.HasMetadataToken() ? field.MetadataToken : 0)];
+
+    private static string NameOf(Type type) => type == typeof(ShortText) ? "Text" : Type.GetTypeCode(type).ToString();
 
     private static int LowBits(object value) =>
         (int)(value is ulong large ? (long)large : Convert.ToInt64(value, CultureInfo.InvariantCulture));
@@ -217,4 +254,6 @@ internal sealed class Layout
     }
 
     private readonly record struct Field(string Name, Type Type, int Offset, int Size);
+
+    private readonly record struct Probe(byte Value);
 }

@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using System.Numerics;
 using PlanetarySurvival.Client;
-using PlanetarySurvival.Client.Components;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Game;
 using PlanetarySurvival.World.Content;
@@ -148,7 +147,7 @@ internal sealed class Game : IDisposable
         var own = _game.Definition.Name;
         return _client.Problem.Reason == ProblemReason.UpdateNeeded
             && _player.GetGameNameAsync(closed).GetAwaiter().GetResult() is { } world && world != own
-            ? WorldGameCheck.Describe(world, own)
+            ? GameMatch.DescribeOther(world, own)
             : _client.Problem.Text;
     }
 

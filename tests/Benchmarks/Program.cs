@@ -39,6 +39,8 @@ return args switch
     ["overload", .. var more] when Numbers(more) is [var players, var seconds] => await OverloadFigures.RunAsync(players, seconds),
     ["sdk"] => await SdkFigures.RunAsync(),
     ["sdk-client", var gateway] => await SdkFigures.PlayAsync(new Uri(gateway)),
+    ["native"] => await NativeFigures.RunAsync(),
+    ["native-managed", var gateway] => await NativeFigures.PlayAsync(new Uri(gateway)),
     ["reconnect"] => await ReconnectFigures.RunAsync(players: 1000),
     ["reconnect", var players] when IsNumber(players, out var number) => await ReconnectFigures.RunAsync(number),
     ["play"] => await PlayFigures.RunAsync(50, "good", 60),
@@ -114,6 +116,8 @@ static int Help()
         overload [players seconds]
                            one server is offered more players than it can carry; fails if a session is lost or nobody is queued (600, 150 s)
         sdk                CPU time of one SDK client with 50 players in view, and its longest steps while it joins
+        native             the C library beside the managed SDK, with 50 players in view and terrain being meshed; fails above 1.2 times
+                           its CPU, 100 MB, or 2 ms for an update at p99 (four minutes)
         reconnect [players]
                            seconds until a crowd is back in the world after gateway, coordinators and game servers were killed (1000 players)
         play [bots network [seconds]]

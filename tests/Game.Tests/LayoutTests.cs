@@ -20,7 +20,9 @@ public sealed class LayoutTests
         Assert.Equal(
             "01 0201000000000000 030000000000000001 04000000 000000000506 0708000000 000000000000803F".Replace(" ", ""), Convert.ToHexString(bytes));
         Assert.Equal(bytes, layout.Encode(layout.Decode<Mixed>(bytes), new byte[255]));
-        Assert.Equal(["Flag: Boolean", "Count: Int64", "Who.Value: UInt64", "Who.IsPlayer: Boolean", "Day: Int32", "Slots[0]: UInt16"], layout.Fields.Take(6));
+        Assert.Equal(
+            ["Flag: Boolean", "Count: Int64", "Who.Value: UInt64", "Who.IsPlayer: Boolean", "Day: Int32", "Slots[0]: UInt16"],
+            layout.Fields.Take(6).Select(field => $"{field.Name}: {field.Type}"));
     }
 
     [Fact]

@@ -1,6 +1,8 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Npgsql;
+using PlanetarySurvival.Client;
+using PlanetarySurvival.Game;
 using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.Gateway.Tests;
@@ -51,6 +53,32 @@ public sealed class GameTests(GatewayFixture fixture) : IClassFixture<GatewayFix
         await AssertRefusedAsync(Game, """{"game":"Farm"}""", 409, "cannot change to another");
 
         Task ChangeAsync(string columns) => fixture.ExecuteAsync($"UPDATE server_games SET {columns} WHERE server = '{servers[0].Name}'");
+    }
+
+    [Fact]
+    public async Task A_client_fits_a_world_that_has_more_and_is_told_by_name_what_differs_or_is_missing()
+    {
+        using var gateway = new GatewayClient(fixture.Gateway.Client.BaseAddress!);
+        var login = new PlayerLogin(gateway, await NewPlayerAsync(), GatewayUnderTest.Password);
+        var game = GameDefinition.Of<Samples.Survival>();
+        Assert.Null(await CompareAsync());
+
+        var released = File.ReadLines(SourceRoot.Find("tests", "Fixtures", "e97e50fd", "world.sql"))
+            .Where(line => line.StartsWith("INSERT INTO public.world_content", StringComparison.Ordinal));
+        await fixture.ExecuteAsync($"DELETE FROM world_content; UPDATE world_settings SET game = 'Survival'; {string.Concat(released)}");
+        Assert.Null(await CompareAsync());
+        Assert.DoesNotContain((await login.GetGameAsync(default)).Content!, entry => entry.Name is "Hurt" or "Cause: Byte");
+
+        await fixture.ExecuteAsync("""
+            DELETE FROM world_content WHERE name = 'Attack';
+            UPDATE world_content SET name = 'Damage: Int16' WHERE kind = 'component 1 field'
+            """);
+        Assert.Equal(
+            "This client's build of Survival does not fit the world: action 2 is 'Attack' in the client, but missing in the world; " +
+            "component 1 field 1 is 'Damage: Int32' in the client, but 'Damage: Int16' in the world.",
+            await CompareAsync());
+
+        async Task<string?> CompareAsync() => GameMatch.Compare(game, await login.GetGameAsync(default));
     }
 
     [Fact]

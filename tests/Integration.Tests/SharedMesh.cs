@@ -20,7 +20,7 @@ public sealed class SharedMesh : ICollectionFixture<MeshApplication>, ITestClass
     private static readonly Type[] Phases =
     [
         typeof(LiveMapTests), typeof(RelayTests), typeof(PlayControlsTests), typeof(PlayTests), typeof(SurvivalTests),
-        typeof(RestartTests), typeof(LostCloudRegionTests), typeof(FaultTests), typeof(CrashTests),
+        typeof(HeadsetTests), typeof(RestartTests), typeof(LostCloudRegionTests), typeof(FaultTests), typeof(CrashTests),
     ];
 
     public IReadOnlyCollection<T?> OrderTestClasses<T>(IReadOnlyCollection<T?> testClasses) where T : ITestClass =>

@@ -1,4 +1,4 @@
-using PlanetarySurvival.World_Bits;
+using PlanetarySurvival.Native.Hashes;
 
 // Prints what must be the same bits on every machine, runtime and vector width, line by line; the width goes to the error stream.
 Console.Out.NewLine = "\n";

@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 
@@ -26,7 +25,7 @@ internal sealed class ChatChannel(SendToPrimary send)
     private static readonly TimeSpan Overlap = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan ReplayMax = TimeSpan.FromSeconds(30);
 
-    private readonly uint _stream = (uint)RandomNumberGenerator.GetInt32(int.MaxValue);
+    private readonly uint _stream = (uint)Random.Shared.Next();
     private readonly List<(NumberedSay Say, TimeSpan At)> _said = [];
     private readonly Dictionary<(PlayerId Player, uint Stream), (uint Number, TimeSpan At)> _newest = [];
     private readonly Queue<ChatLine> _heard = [];

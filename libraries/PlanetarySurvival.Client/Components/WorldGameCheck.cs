@@ -30,7 +30,7 @@ internal sealed class WorldGameCheck(PlayerLogin login, KnownComponents componen
         _request = null;
         _dueAt = answer.Exception?.InnerException is GatewayException { Transient: true } ? now + PauseAfterFailure : TimeSpan.MaxValue;
         if (answer is { IsCompletedSuccessfully: true, Result: { } other } && other != game.Name)
-            Warning = new ClientProblem(ProblemReason.OtherGame, Describe(other, game.Name));
+            Warning = new ClientProblem(ProblemReason.OtherGame, GameMatch.DescribeOther(other, game.Name));
     }
 
     /// <summary>The next login may be to another world.</summary>
@@ -40,7 +40,4 @@ internal sealed class WorldGameCheck(PlayerLogin login, KnownComponents componen
         _dueAt = null;
         Warning = ClientProblem.None;
     }
-
-    public static string Describe(string world, string client) =>
-        $"The world runs the game {world}, but this client was built for {client}.";
 }

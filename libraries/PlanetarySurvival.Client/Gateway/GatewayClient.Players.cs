@@ -54,6 +54,20 @@ public sealed partial class GatewayClient
     internal async Task<string?> GetGameNameAsync(GatewaySession session, CancellationToken cancellation) =>
         (await GetAsync(session, "v1/game", GatewayJson.Default.GameAnswer, answer => answer, cancellation).ConfigureAwait(false)).Game;
 
+    /// <summary>With all that the world has recorded of its game. A gateway of release 1.0 knows no games.</summary>
+    internal async Task<GameAnswer> GetGameAsync(GatewaySession session, CancellationToken cancellation)
+    {
+        try
+        {
+            return await GetAsync(session, "v1/game?content=true", GatewayJson.Default.GameAnswer, answer => answer, cancellation)
+                .ConfigureAwait(false);
+        }
+        catch (GatewayException exception) when (exception.Status == HttpStatusCode.NotFound)
+        {
+            return new GameAnswer(Game: null);
+        }
+    }
+
     internal Task<IdentityAnswer[]> GetIdentitiesAsync(GatewaySession session, CancellationToken cancellation) =>
         GetAsync(session, "v1/account/identities", GatewayJson.Default.IdentitiesAnswer, answer => answer.Identities, cancellation);
 

@@ -15,8 +15,8 @@ namespace PlanetarySurvival.Client;
 /// </summary>
 public sealed partial class GatewayClient : IDisposable
 {
-    /// <summary>The largest answer that is read, in bytes.</summary>
-    internal const int AnswerBytesMax = 64 * 1024;
+    /// <summary>The largest answer that is read, in bytes. The list of a game's content has about 50 for each entry.</summary>
+    internal const int AnswerBytesMax = 8 * 1024 * 1024;
 
     /// <summary>The longest wait that an answer may ask for; a longer one is cut to it.</summary>
     internal static readonly TimeSpan RetryAfterMax = TimeSpan.FromSeconds(30);

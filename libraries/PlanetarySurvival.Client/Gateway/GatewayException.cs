@@ -21,9 +21,13 @@ public sealed class GatewayException(GatewayFailure failure, string message, Tim
     /// <summary>The place in the login queue, if that is why a ticket was refused.</summary>
     internal (int Position, string Pass)? Queue { get; init; }
 
+    /// <summary>Whether the client has refused the world's game.</summary>
+    internal bool IsOtherGame { get; init; }
+
     /// <summary>What the failure of a login or a ticket request means to the player.</summary>
     internal ProblemReason Reason => (Failure, Status) switch
     {
+        _ when IsOtherGame => ProblemReason.OtherGame,
         (GatewayFailure.Unreachable, _) => ProblemReason.GatewayUnreachable,
         (GatewayFailure.Unavailable or GatewayFailure.TooManyRequests, _) => ProblemReason.GatewayBusy,
         (_, HttpStatusCode.Unauthorized) => ProblemReason.WrongPassword,

@@ -36,7 +36,9 @@ internal sealed record ReturnAnswer(int? SecondsLeft);
 
 internal sealed record LeaderboardAnswer(RankedPlayer[]? Players);
 
-internal sealed record GameAnswer(string? Game);
+internal sealed record GameAnswer(string? Game, ContentAnswer[]? Content = null);
+
+internal sealed record ContentAnswer(string Kind, int Number, string Name);
 
 internal sealed record NamesAnswer(Dictionary<string, string>? Names);
 

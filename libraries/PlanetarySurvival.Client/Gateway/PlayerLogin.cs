@@ -112,6 +112,9 @@ public sealed partial class PlayerLogin(GatewayClient gateway, string name, stri
     internal Task<string?> GetGameNameAsync(CancellationToken cancellation = default) =>
         AskAsync(session => gateway.GetGameNameAsync(session, cancellation), cancellation);
 
+    internal Task<GameAnswer> GetGameAsync(CancellationToken cancellation) =>
+        AskAsync(session => gateway.GetGameAsync(session, cancellation), cancellation);
+
     internal Task<GameTicket> RequestTicketAsync(TicketRequest wanted, CancellationToken cancellation = default) =>
         AskAsync(session => gateway.RequestTicketAsync(session, wanted, cancellation), cancellation);
 

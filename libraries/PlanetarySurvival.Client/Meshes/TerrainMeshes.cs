@@ -33,11 +33,7 @@ public sealed class TerrainMeshes : IDisposable
     public TerrainMeshes(GameClient client, int detailMetres = 60, int viewMetres = 2500)
     {
         ArgumentNullException.ThrowIfNull(client);
-        if (detailMetres is < 25 or > 200)
-            throw new ArgumentOutOfRangeException(nameof(detailMetres), detailMetres, "The full-resolution distance must be 25 to 200 m.");
-        if (viewMetres < detailMetres || viewMetres > 10_000)
-            throw new ArgumentOutOfRangeException(nameof(viewMetres), viewMetres, $"The view distance must be {detailMetres} to 10,000 m.");
-
+        CheckDistances(detailMetres, viewMetres);
         (_client, _detailMetres, _viewMetres) = (client, detailMetres, viewMetres);
         client.GroundChanged += OnGroundChanged;
     }
@@ -86,6 +82,14 @@ public sealed class TerrainMeshes : IDisposable
     {
         _isDisposed = true;
         _client.GroundChanged -= OnGroundChanged;
+    }
+
+    internal static void CheckDistances(int detailMetres, int viewMetres)
+    {
+        if (detailMetres is < 25 or > 200)
+            throw new ArgumentOutOfRangeException(nameof(detailMetres), detailMetres, "The full-resolution distance must be 25 to 200 m.");
+        if (viewMetres < detailMetres || viewMetres > 10_000)
+            throw new ArgumentOutOfRangeException(nameof(viewMetres), viewMetres, $"The view distance must be {detailMetres} to 10,000 m.");
     }
 
     private void Apply(MeshChanges changes)

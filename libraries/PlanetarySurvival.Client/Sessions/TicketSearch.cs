@@ -111,6 +111,12 @@ internal sealed class TicketSearch(PlayerLogin login, GameClientOptions options)
     private async Task<Found> FindAsync(TicketRequest wanted, CancellationToken cancellation)
     {
         var warmUp = WarmUp.Done;
+
+        // Before the first ticket, which would take the player over from another device. A queued client has passed already.
+        if (options is { RequireMatchingGame: true, Game: { } game } && wanted is { Resume: null, QueuePass: null }
+            && GameMatch.Compare(game, await login.GetGameAsync(cancellation).ConfigureAwait(false)) is { } difference)
+            throw new GatewayException(GatewayFailure.Refused, difference) { IsOtherGame = true };
+
         var ticket = await login.RequestTicketAsync(wanted, cancellation).ConfigureAwait(false);
         await warmUp.ConfigureAwait(false);
         var port = options.Transport == GameTransport.LiteNetLib ? ticket.LiteNetLibPort : ticket.Port;

@@ -100,9 +100,9 @@ public readonly ref struct ConnectRequest(ushort version, ConnectReason reason, 
     private static void Prove(ReadOnlySpan<byte> bytes, in TicketSecret secret, Span<byte> proof)
     {
         Span<byte> key = stackalloc byte[TicketSecret.Size];
-        Span<byte> hash = stackalloc byte[HMACSHA256.HashSizeInBytes];
+        Span<byte> hash = stackalloc byte[ClientCryptography.HashSize];
         secret.CopyTo(key);
-        HMACSHA256.HashData(key, bytes, hash);
+        ClientCryptography.Current.Authenticate(key, bytes, hash);
         hash[..16].CopyTo(proof);
     }
 }

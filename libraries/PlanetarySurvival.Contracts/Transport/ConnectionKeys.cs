@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using PlanetarySurvival.Contracts.Tickets;
 
 namespace PlanetarySurvival.Contracts.Transport;
@@ -52,7 +51,7 @@ public readonly record struct ConnectionKeys(SealKey ClientToServer, SealKey Ser
     private static SealKey Derive(ReadOnlySpan<byte> material, ReadOnlySpan<byte> salt, ReadOnlySpan<byte> purpose, SealCipherFactory? ciphers)
     {
         Span<byte> key = stackalloc byte[SealKey.KeySize];
-        HKDF.DeriveKey(HashAlgorithmName.SHA256, material, key, salt, purpose);
+        ClientCryptography.Current.DeriveKey(material, key, salt, purpose);
         return ciphers is null ? new SealKey(key) : new SealKey(ciphers(key));
     }
 }

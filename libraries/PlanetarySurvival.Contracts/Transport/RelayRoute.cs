@@ -1,5 +1,4 @@
 using System.Buffers.Binary;
-using System.Security.Cryptography;
 using System.Text;
 
 namespace PlanetarySurvival.Contracts.Transport;
@@ -20,7 +19,12 @@ public readonly record struct RelayRoute(ulong Server, RelayPass Pass)
     public const int Size = 9 + RelayPass.Size;
 
     /// <summary>Returns the number that identifies a server: the first eight bytes of the SHA-256 of its name.</summary>
-    public static ulong NumberOf(string server) => BinaryPrimitives.ReadUInt64LittleEndian(SHA256.HashData(Encoding.UTF8.GetBytes(server)));
+    public static ulong NumberOf(string server)
+    {
+        Span<byte> hash = stackalloc byte[ClientCryptography.HashSize];
+        ClientCryptography.Current.Hash(Encoding.UTF8.GetBytes(server), hash);
+        return BinaryPrimitives.ReadUInt64LittleEndian(hash);
+    }
 
     /// <summary>Returns the number that identifies a server's LiteNetLib port: that of its name followed by <c>/litenetlib</c>.</summary>
     public static ulong LiteNetNumberOf(string server) => NumberOf(server + "/litenetlib");

@@ -15,7 +15,7 @@ public sealed class SealKey : IDisposable
     private readonly ISealCipher _cipher;
 
     /// <summary>Copies the key.</summary>
-    public SealKey(ReadOnlySpan<byte> key) => _cipher = new PlatformCipher(key);
+    public SealKey(ReadOnlySpan<byte> key) => _cipher = ClientCryptography.Current.CreateCipher(key);
 
     internal SealKey(ISealCipher cipher) => _cipher = cipher;
 

@@ -97,6 +97,7 @@ internal sealed class ContentReader(GameContent? basis, string file)
         return new GameContent(grams, stacks, [.. _items.Values], [.. _technologies.Values], [.. _recipes.Values], [.. _structures.Values])
         {
             NameFlaws = _flaws,
+            Sources = [.. basis?.Sources ?? [], file],
         };
     }
 

@@ -51,6 +51,18 @@ public sealed class GameContent
 
     internal IReadOnlyList<NameFlaw> NameFlaws { get; init; } = [];
 
+    /// <summary>The texts that it was read from: a complete one, then each extension.</summary>
+    internal IReadOnlyList<string> Sources { get; init; } = [];
+
+    /// <summary>Every entry, as a world records it.</summary>
+    internal IEnumerable<(string Kind, int Number, string Name)> Names =>
+    [
+        .. Items.Select(item => ("item", (int)item.Id.Number, item.Name)),
+        .. Structures.Select(structure => ("structure", (int)structure.Item.Number, structure.Name)),
+        .. Recipes.Select(recipe => ("recipe", recipe.Number, recipe.Name)),
+        .. Technologies.Select(technology => ("technology", technology.Number, technology.Name)),
+    ];
+
     /// <summary>
     /// Parses content. Throws a <see cref="FormatException"/> that names the invalid entry for unknown names, numbers out of range, duplicates, cyclic
     /// technology prerequisites, and recipes that do not conserve materials.

@@ -43,13 +43,13 @@ internal sealed class PlayPage(IPage page)
     public static Task<Visit> OpenAsync(MeshApplication mesh, IBrowser browser, string name, int width, int height) =>
         OpenAsync(mesh.App.GetEndpoint("play", "http"), browser, name, width, height);
 
-    public static Task<Visit> OpenAsync(Uri address, IBrowser browser, string name, int width, int height)
+    public static Task<Visit> OpenAsync(Uri address, IBrowser browser, string name, int width, int height, string script = "")
     {
         var stored = new { origin = address.GetLeftPart(UriPartial.Authority), localStorage = new[] { new { name = "password", value = Walker.Password } } };
         return Visit.OpenAsync(
             browser, new Uri(address, $"/?quality=low&name={name}"),
             new() { ViewportSize = new() { Width = width, Height = height }, StorageState = JsonSerializer.Serialize(new { origins = new[] { stored } }) },
-            FewFrames);
+            FewFrames + script);
     }
 
     public async Task<string> TextAsync(string selector) => await page.Locator(selector).TextContentAsync() ?? "";
@@ -57,6 +57,8 @@ internal sealed class PlayPage(IPage page)
     public Task UntilDrawnAsync() => Expect(page.Locator("#view")).ToHaveAttributeAsync("aria-busy", "false", new() { Timeout = 120_000 });
 
     public Task<double[]> FeetAsync() => ReadAsync<double[]>("feet.toArray()");
+
+    public Task<double[]> PlayAreaAsync() => ReadAsync<double[]>("rig.getWorldPosition(new Vector3()).sub(centre).toArray()");
 
     public Task<string[]> DrawnNamesAsync() => ReadAsync<string[]>("[...avatars.values()].map(avatar => avatar.label?.name ?? '')");
 

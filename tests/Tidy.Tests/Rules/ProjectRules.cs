@@ -24,6 +24,8 @@ public static partial class ProjectRules
         ["PlanetarySurvival.Game"] = ["PlanetarySurvival.World", "PlanetarySurvival.Weaver"],
         ["PlanetarySurvival.Weaver"] = [],
         ["PlanetarySurvival.Client"] = ["PlanetarySurvival.Game", "PlanetarySurvival.World", "PlanetarySurvival.Contracts"],
+        ["PlanetarySurvival.Unity"] = [],
+        ["PlanetarySurvival.Native"] = ["PlanetarySurvival.Client", "PlanetarySurvival.Unity"],
         ["Walk"] = ["PlanetarySurvival.Client"],
         ["PlanetarySurvival.Play"] = ["PlanetarySurvival.Client"],
         ["Play"] = ["PlanetarySurvival.Play", "Survival"],

@@ -1,11 +1,9 @@
-using System.Runtime.InteropServices;
-using System.Security.Cryptography;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.World;
 using PlanetarySurvival.World.Voxels;
 
-namespace PlanetarySurvival.World_Bits;
+namespace PlanetarySurvival.Native.Hashes;
 
 /// <summary>Two players who follow a script of random inputs, one from the pole and one from the hills.</summary>
 internal static class Walk
@@ -16,7 +14,7 @@ internal static class Walk
     /// <summary>The hash of all their states, tick by tick.</summary>
     public static string Hash(int ticks)
     {
-        using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
+        var hash = new Digest();
         var planet = new Planet(20261123, 8000);
         var field = new VoxelField(planet);
         var demand = new ChunkDemand(field);
@@ -34,16 +32,16 @@ internal static class Walk
             foreach (var walker in walkers)
             {
                 walker.Step(field, input);
-                Append(hash, walker.Region);
-                Append(hash, walker.Body.Position);
-                Append(hash, walker.Body.Velocity);
-                Append(hash, walker.Body.Flags);
+                hash.Add(walker.Region);
+                hash.Add(walker.Body.Position);
+                hash.Add(walker.Body.Velocity);
+                hash.Add(walker.Body.Flags);
                 for (var material = 0; material < Inventory.MaterialCount; material++)
-                    Append(hash, walker.Inventory[material]);
+                    hash.Add(walker.Inventory[material]);
             }
         }
 
-        return Convert.ToHexString(hash.GetHashAndReset()).ToLowerInvariant();
+        return hash.ToString();
     }
 
     private static void Look(ChunkDemand demand, Planet planet, Walker[] walkers)
@@ -56,10 +54,6 @@ internal static class Walk
         while (demand.TryTake(out var chunk))
             demand.Install(ChunkVoxels.Generate(planet, chunk));
     }
-
-    // Types without padding only.
-    private static void Append<T>(IncrementalHash hash, T value)
-        where T : unmanaged => hash.AppendData(MemoryMarshal.AsBytes(new ReadOnlySpan<T>(ref value)));
 
     private sealed class Walker(WorldPosition place)
     {

@@ -1,10 +1,8 @@
-using System.Runtime.InteropServices;
-using System.Security.Cryptography;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.World;
 
-namespace PlanetarySurvival.World_Bits;
+namespace PlanetarySurvival.Native.Hashes;
 
 /// <summary>
 /// Hashes of the terrain of a few planets: whole chunks at, over and under the surface, voxels asked for alone, and the surface itself.
@@ -28,50 +26,50 @@ internal static class TerrainBits
 
     private static string Chunks(Planet planet)
     {
-        using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
+        var hash = new Digest();
         var (density, material) = (new sbyte[ChunkId.Voxels], new byte[ChunkId.Voxels]);
         foreach (var chunk in ChunksOf(planet))
         {
             planet.Generate(chunk, density, material);
-            hash.AppendData(MemoryMarshal.AsBytes(density.AsSpan()));
-            hash.AppendData(material);
-            Append(hash, planet.Classify(chunk));
+            hash.AddAll<sbyte>(density);
+            hash.AddAll<byte>(material);
+            hash.Add(planet.Classify(chunk));
         }
 
-        return Hex(hash);
+        return hash.ToString();
     }
 
     private static string Voxels(Planet planet)
     {
-        using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
+        var hash = new Digest();
         foreach (var chunk in ChunksOf(planet))
         {
             for (var i = 0; i < ChunkId.EdgeVoxels; i++)
             {
                 var (x, y, z) = ((chunk.X << 5) + i, (chunk.Y << 5) + ((i * 7) & 31), (chunk.Z << 5) + ((i * 13) & 31));
-                Append(hash, planet.DensityOfVoxel(x, y, z));
-                Append(hash, planet.MaterialOfVoxel(x, y, z));
+                hash.Add(planet.DensityOfVoxel(x, y, z));
+                hash.Add(planet.MaterialOfVoxel(x, y, z));
             }
         }
 
-        return Hex(hash);
+        return hash.ToString();
     }
 
     private static string Surfaces(Planet planet)
     {
-        using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
+        var hash = new Digest();
         foreach (var direction in Directions())
         {
             var place = planet.Surface(direction);
-            Append(hash, place);
+            hash.Add(place);
             var origin = RegionId.At(place).Origin;
-            Append(hash, planet.Density(origin, place.RelativeTo(origin) + new System.Numerics.Vector3(0.3f, -0.7f, 0.9f)));
-            Append(hash, planet.MaterialAt(place));
+            hash.Add(planet.Density(origin, place.RelativeTo(origin) + new System.Numerics.Vector3(0.3f, -0.7f, 0.9f)));
+            hash.Add(planet.MaterialAt(place));
         }
 
         for (ulong player = 1; player <= 50; player++)
-            Append(hash, planet.SpawnPlace(new PlayerId(player)));
-        return Hex(hash);
+            hash.Add(planet.SpawnPlace(new PlayerId(player)));
+        return hash.ToString();
     }
 
     private static IEnumerable<ChunkId> ChunksOf(Planet planet)
@@ -99,9 +97,4 @@ internal static class TerrainBits
             return (long)(state >> 43) - (1 << 20);
         }
     }
-
-    private static void Append<T>(IncrementalHash hash, T value)
-        where T : unmanaged => hash.AppendData(MemoryMarshal.AsBytes(new ReadOnlySpan<T>(ref value)));
-
-    private static string Hex(IncrementalHash hash) => Convert.ToHexString(hash.GetHashAndReset()).ToLowerInvariant();
 }

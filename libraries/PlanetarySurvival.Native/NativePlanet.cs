@@ -16,7 +16,7 @@ namespace PlanetarySurvival.Native;
 
 /// <summary>
 /// A C API to the terrain and player movement for clients outside .NET, with results bit-identical to the server's. Arguments use the wire formats of
-/// <c>docs/protocol.md</c>. <c>planet.h</c> documents each function.
+/// <c>docs/protocol.md</c>. <c>samples/Native/planet.h</c> documents each function.
 /// </summary>
 public static unsafe class NativePlanet
 {

@@ -1,0 +1,169 @@
+using System.Runtime.InteropServices;
+using System.Text;
+using PlanetarySurvival.Engine;
+using PlanetarySurvival.Native.Hashes;
+using static PlanetarySurvival.Native.Clients;
+
+namespace PlanetarySurvival.Native;
+
+/// <summary>The functions of planetary.h, which documents them.</summary>
+internal static class Exports
+{
+    [UnmanagedCallersOnly(EntryPoint = "ps_last_error")]
+    public static nint GetLastError() => LastError.Address;
+
+    [UnmanagedCallersOnly(EntryPoint = "ps_get_hashes")]
+    public static Status GetHashes(Pointer<byte> text, uint capacity, Pointer<uint> count) =>
+        Call(new Output<byte>(text, capacity, count), static output => output.Write(HashLines()));
+
+    [UnmanagedCallersOnly(EntryPoint = "ps_open")]
+    public static Status Open(Pointer<Options> options, Pointer<ulong> client) =>
+        Call((options, client), static a =>
+        {
+            a.client.Value("client") = Clients.Open(a.options.Value("options"));
+            return Status.Ok;
+        });
+
+    [UnmanagedCallersOnly(EntryPoint = "ps_close")]
+    public static Status Close(ulong client) => Clients.Close(client);
+
+    [UnmanagedCallersOnly(EntryPoint = "ps_close_all")]
+    public static Status CloseAll() => Clients.CloseAll();
+
+    [UnmanagedCallersOnly(EntryPoint = "ps_create_account")]
+    public static Status CreateAccount(ulong client, Pointer<byte> name, Pointer<byte> password, Pointer<uint> request) =>
+        Call(client, (name, password, request),
+            static (c, a) => c.Account.Create(a.name.Text("name"), a.password.Text("password"), ref a.request.Value("request")));
+
+    [UnmanagedCallersOnly(EntryPoint = "ps_log_in")]
+    public static Status LogIn(ulong client, Pointer<byte> name, Pointer<byte> password, Pointer<uint> request) =>
+        Call(client, (name, password, request),
+            static (c, a) => c.Account.LogIn(a.name.Text("name"), a.password.Text("password"), ref a.request.Value("request")));
+
+    [UnmanagedCallersOnly(EntryPoint = "ps_resume_login")]
+    public static Status ResumeLogin(ulong client, Pointer<byte> name, Pointer<byte> token, Pointer<uint> request) =>
+        Call(client, (name, token, request),
+            static (c, a) => c.Account.Resume(a.name.Text("name"), a.token.Text("refresh_token"), ref a.request.Value("request")));
+
+    [UnmanagedCallersOnly(EntryPoint = "ps_sign_in")]
+    public static Status SignIn(ulong client, Pointer<byte> name, Pointer<uint> request) =>
+        Call(client, (name, request),
+            static (c, a) => c.Account.SignIn(a.name.IsNull ? null : a.name.Text("wanted_name"), ref a.request.Value("request")));
+
+    [UnmanagedCallersOnly(EntryPoint = "ps_answer_proof")]
+    public static Status AnswerProof(ulong client, uint number, Pointer<Proof> proof) =>
+        Call(client, (number, proof), static (c, a) => c.Account.AnswerProof(a.number, a.proof));
+
+    [UnmanagedCallersOnly(EntryPoint = "ps_link")]
+    public static Status Link(ulong client, Pointer<Proof> proof, Pointer<uint> request) =>
+        Call(client, (proof, request), static (c, a) => c.Account.Link(a.proof.Value("proof"), ref a.request.Value("request")));
+
+    [UnmanagedCallersOnly(EntryPoint = "ps_request")]
+    public static Status Request(ulong client, RequestKind kind, Pointer<byte> text, Pointer<uint> request) =>
+        Call(client, (kind, text, request), static (c, a) => c.Account.Request(a.kind, a.text, ref a.request.Value("request")));
+
+    [UnmanagedCallersOnly(EntryPoint = "ps_answer_http")]
+    public static Status AnswerHttp(ulong client, uint number, int status, int retryAfter, Pointer<byte> body, uint size) =>
+        Call(client, (number, status, retryAfter, body, size),
+            static (c, a) => c.Http.Answer(a.number, a.status, a.retryAfter, a.body.Elements(a.size, "body")));
+
+    [UnmanagedCallersOnly(EntryPoint = "ps_connect")]
+    public static Status Connect(ulong client) => Call(client, 0, static (c, _) => c.Connect());
+
+    [UnmanagedCallersOnly(EntryPoint = "ps_leave")]
+    public static Status Leave(ulong client) => Call(client, 0, static (c, _) => c.Leave());
+
+    [UnmanagedCallersOnly(EntryPoint = "ps_update")]
+    public static Status Update(ulong client, Pointer<Controls> controls) =>
+        Call(client, controls, static (c, controls) => c.Update(controls.Value("controls")));
+
+    [UnmanagedCallersOnly(EntryPoint = "ps_track")]
+    public static Status Track(ulong client, Pointer<Poses> poses) =>
+        Call(client, poses, static (c, poses) => c.Track(null, poses.Value("poses")));
+
+    [UnmanagedCallersOnly(EntryPoint = "ps_track_in_play_area")]
+    public static Status TrackInPlayArea(ulong client, Pointer<Quat> rotation, Pointer<Poses> poses) =>
+        Call(client, (rotation, poses), static (c, a) => c.Track(a.rotation.Value("rotation"), a.poses.Value("poses")));
+
+    [UnmanagedCallersOnly(EntryPoint = "ps_recentre")]
+    public static Status Recentre(ulong client, Pointer<Vec3> shift) =>
+        Call(client, shift, static (c, shift) => c.Recentre(out shift.Value("shift")));
+
+    [UnmanagedCallersOnly(EntryPoint = "ps_get_player")]
+    public static Status GetPlayer(ulong client, Pointer<PlayerView> player) =>
+        Call(client, player, static (c, player) => c.GetPlayer(out player.Value("player")));
+
+    [UnmanagedCallersOnly(EntryPoint = "ps_get_others")]
+    public static Status GetOthers(ulong client, Pointer<Avatar> array, uint capacity, Pointer<uint> count) =>
+        Call(client, new Output<Avatar>(array, capacity, count), static (c, output) => c.GetOthers(output));
+
+    [UnmanagedCallersOnly(EntryPoint = "ps_get_bodies")]
+    public static Status GetBodies(ulong client, Pointer<Body> array, uint capacity, Pointer<uint> count) =>
+        Call(client, new Output<Body>(array, capacity, count), static (c, output) => c.GetBodies(output));
+
+    [UnmanagedCallersOnly(EntryPoint = "ps_get_component")]
+    public static Status GetComponent(ulong client, ulong id, int isPlayer, int component, Pointer<byte> value, uint size) =>
+        Call(client, (id, isPlayer, component, value, size),
+            static (c, a) => c.GetComponent(new(a.id, a.isPlayer != 0), a.component, a.value.Elements(a.size, "value")));
+
+    [UnmanagedCallersOnly(EntryPoint = "ps_get_text")]
+    public static Status GetText(ulong client, TextKind kind, ulong id, Pointer<byte> array, uint capacity, Pointer<uint> count) =>
+        Call(client, (kind, id, output: new Output<byte>(array, capacity, count)),
+            static (c, a) => a.output.Write(c.GetText(a.kind, a.id)));
+
+    [UnmanagedCallersOnly(EntryPoint = "ps_get_items")]
+    public static Status GetItems(ulong client, ItemsKind kind, int number, Pointer<Item> array, uint capacity, Pointer<uint> count) =>
+        Call(client, (kind, number, output: new Output<Item>(array, capacity, count)),
+            static (c, a) => c.GetItems(a.kind, a.number, a.output));
+
+    [UnmanagedCallersOnly(EntryPoint = "ps_get_statistics")]
+    public static Status GetStatistics(ulong client, Pointer<Statistics> statistics) =>
+        Call(client, statistics, static (c, statistics) => c.GetStatistics(out statistics.Value("statistics")));
+
+    [UnmanagedCallersOnly(EntryPoint = "ps_act")]
+    public static Status Act(ulong client, Pointer<BuiltInAction> action, Pointer<uint> number) =>
+        Call(client, (action, number), static (c, a) => c.Act(a.action.Value("action"), out a.number.Value("number")));
+
+    [UnmanagedCallersOnly(EntryPoint = "ps_perform")]
+    public static Status Perform(
+        ulong client, int action, Pointer<byte> value, uint size, ulong target, int isPlayer, Hand hand, Pointer<uint> number) =>
+        Call(client, (action, value, size, target, isPlayer, hand, number),
+            static (c, a) => c.Perform(
+                a.action, a.value.Elements(a.size, "value"), new(a.target, a.isPlayer != 0), a.hand, out a.number.Value("number")));
+
+    [UnmanagedCallersOnly(EntryPoint = "ps_say")]
+    public static Status Say(ulong client, Pointer<byte> text) => Call(client, text, static (c, text) => c.Say(text.Text("text")));
+
+    [UnmanagedCallersOnly(EntryPoint = "ps_get_mesh")]
+    public static Status GetMesh(
+        ulong client, uint number, Pointer<Vertex> vertices, uint vertexCapacity, Pointer<int> indices, uint indexCapacity) =>
+        Call(client, (number, vertices, vertexCapacity, indices, indexCapacity),
+            static (c, a) => c.Meshes.Copy(
+                a.number, a.vertices.Elements(a.vertexCapacity, "vertices"), a.indices.Elements(a.indexCapacity, "indices")));
+
+    [UnmanagedCallersOnly(EntryPoint = "ps_raycast")]
+    public static Status Raycast(ulong client, Pointer<TerrainRay> ray, Pointer<TerrainHit> hit) =>
+        Call(client, (ray, hit), static (c, a) => c.Raycast(a.ray.Value("ray"), out a.hit.Value("hit")));
+
+    [UnmanagedCallersOnly(EntryPoint = "ps_next_event")]
+    public static Status NextEvent(ulong client, Pointer<ClientEvent> next) =>
+        Call(client, next, static (c, next) => c.NextEvent(out next.Value("event")));
+
+    private static Status Write(this Output<byte> output, string? text)
+    {
+        var status = output.Reserve(text is null ? 0 : Encoding.UTF8.GetByteCount(text) + 1, out var room);
+        if (!room.IsEmpty)
+            room[Encoding.UTF8.GetBytes(text, room)] = 0;
+        return text is null ? Status.None : status;
+    }
+
+    private static string HashLines()
+    {
+        const int ticks = 100_000;
+        SodiumCryptography.Install();
+        using var lines = new StringWriter { NewLine = "\n" };
+        TerrainBits.Print(lines);
+        lines.WriteLine($"walk {ticks} {Walk.Hash(ticks)}");
+        return lines.ToString();
+    }
+}

@@ -1,0 +1,86 @@
+// The C library's side of NativeFigures: native GATEWAY MANIFEST SECONDS. It prints one line for each frame while it plays.
+#include <chrono>
+#include <cmath>
+#include <cstdio>
+#include <cstdlib>
+#include <ctime>
+#include <fstream>
+#include <sstream>
+#include <string>
+#include <thread>
+#include <vector>
+
+#include <planetary.h>
+
+using Clock = std::chrono::steady_clock;
+
+static bool check(ps_status status) {
+    if (status >= 0) return status == PS_OK;
+    std::fprintf(stderr, "%s\n", ps_last_error());
+    std::exit(1);
+}
+
+// How long this thread has waited for a core.
+static double queued_milliseconds() {
+    double running = 0, queued = 0;
+    std::ifstream("/proc/thread-self/schedstat") >> running >> queued;
+    return queued / 1e6;
+}
+
+static long peak_kilobytes() {
+    std::ifstream status("/proc/self/status");
+    long kilobytes = 0;
+    for (std::string word; status >> word;)
+        if (word == "VmHWM:") status >> kilobytes;
+    return kilobytes;
+}
+
+int main(int, char **arguments) {
+    std::ostringstream file;
+    file << std::ifstream(arguments[2]).rdbuf();
+    const std::string manifest = file.str();
+    const ps_options options = {PS_ABI_VERSION, PS_AXES_UNITY, 0, 0, 0, arguments[1], manifest.c_str()};
+    ps_client client;
+    uint32_t creation, request, in_view, count;
+    check(ps_open(&options, &client));
+    check(ps_create_account(client, "bot-native", "measured on its own", &creation));
+
+    std::vector<ps_vertex> vertices;
+    std::vector<int32_t> indices;
+    std::vector<ps_avatar> others(256);
+    std::vector<ps_body> bodies(1024);
+    ps_player player = {};
+    auto due = Clock::now();
+    for (int frames = 0; frames < 90 * std::atoi(arguments[3]) && player.state != PS_STATE_FAILED;) {
+        std::this_thread::sleep_until(due += std::chrono::nanoseconds(1000000000 / 90));
+        const float x = player.feet.x - player.planet_centre.x, z = player.feet.z - player.planet_centre.z;
+        const float inwards = (std::hypot(x, z) - 20) / 5;
+        const ps_controls controls = {0, 1, {-z - inwards * x, 0, x - inwards * z}, PS_BUTTON_RUN};
+        const double queued = queued_milliseconds();
+        const auto began = Clock::now();
+        check(ps_update(client, &controls));
+        const std::chrono::duration<double, std::milli> took = Clock::now() - began;
+        const double waited = queued_milliseconds() - queued;
+
+        for (ps_event event; check(ps_next_event(client, &event));) {
+            if (event.kind == PS_EVENT_REQUEST_DONE)
+                check(event.number == creation ? ps_log_in(client, "bot-native", "measured on its own", &request) : ps_connect(client));
+            if (event.kind != PS_EVENT_MESH_ADDED) continue;
+            vertices.resize(event.mesh.vertex_count);
+            indices.resize(event.mesh.index_count);
+            check(ps_get_mesh(client, event.number, vertices.data(), event.mesh.vertex_count, indices.data(), event.mesh.index_count));
+        }
+
+        check(ps_get_player(client, &player));
+        check(ps_get_others(client, others.data(), 256, &in_view));
+        check(ps_get_bodies(client, bodies.data(), 1024, &count));
+        if (player.state != PS_STATE_PLAYING) continue;
+
+        frames++;
+        const double seconds = static_cast<double>(std::clock()) / CLOCKS_PER_SEC;
+        std::printf("%f %f %d %u %f %ld\n", took.count(), waited, !(player.flags & PS_FLAG_TERRAIN_COMPLETE), in_view, seconds,
+                    frames % 90 == 0 ? peak_kilobytes() : 0);
+    }
+
+    return check(ps_close(client)) && player.state == PS_STATE_PLAYING ? 0 : 1;
+}

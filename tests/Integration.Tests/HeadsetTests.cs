@@ -1,0 +1,92 @@
+using Microsoft.Playwright;
+using PlanetarySurvival.Client;
+using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Integration.Tests.Browsers;
+using PlanetarySurvival.Testing;
+using static Microsoft.Playwright.Assertions;
+
+namespace PlanetarySurvival.Integration.Tests;
+
+/// <summary>Play's VR mode on an emulated headset, on a real mesh.</summary>
+[Collection(SharedMesh.Name)]
+[TestClass(DisableParallelization = true)]
+[Trait("Tier", "2")]
+public sealed class HeadsetTests(MeshApplication mesh, Chromium chromium) : Phase
+{
+    private const string Name = "wearer";
+
+    private IPage _page = null!;
+    private PlayPage _player = null!;
+    private EmulatedHeadset _headset = null!;
+
+    protected override MeshApplication Application => mesh;
+
+    [Fact]
+    public async Task A_player_enters_VR_walks_steps_in_the_room_digs_and_crafts_in_the_menu()
+    {
+        await using var visit = await OpenAsync();
+        await _player.UntilDrawnAsync();
+        await _page.Locator("#vr").ClickAsync();
+        await Wait.UntilAsync(
+            () => _page.EvaluateAsync<bool>("import('/stage.js').then(stage => stage.renderer.xr.isPresenting)"), "VR starts");
+
+        await WalkAsync();
+        await StepInTheRoomAsync();
+        await _headset.PointDownAsync();
+        await _headset.PressAsync("right", "trigger");
+        await Expect(_page.Locator("#lines")).ToContainTextAsync("Dig: gained");
+        await CraftAsync();
+
+        await _page.GotoAsync("about:blank");
+        await mesh.UntilAsync(now => now.Players == 0, "the player left");
+    }
+
+    private async Task<Visit> OpenAsync()
+    {
+        var browser = await chromium.GetAsync();
+        using var gateway = new GatewayClient(mesh.Gateway.BaseAddress!);
+        await gateway.CreateAccountAsync(Name, Walker.Password);
+        var carried = default(Inventory);
+        carried[(int)Material.Stone] = 64;
+        await (Spawn.At(15, 25) with { Carried = carried }).SaveAsync(mesh, Name);
+
+        var device = await EmulatedHeadset.ScriptAsync();
+        var visit = await PlayPage.OpenAsync(mesh.App.GetEndpoint("play", "http"), browser, Name, 640, 400, device);
+        _page = visit.Page;
+        _player = new PlayPage(_page);
+        _headset = new EmulatedHeadset(_page);
+        return visit;
+    }
+
+    private async Task WalkAsync()
+    {
+        var start = await _player.RestAsync();
+        await _headset.MoveStickAsync("left", 0, -0.4);
+        await Wait.UntilAsync(async () => (await _player.FeetAsync())[2] < start[2] - 2, "the player walks forward");
+        await _headset.MoveStickAsync("left", 0, 0);
+    }
+
+    // The body follows the head to within 0.2 m, and the world stays where it is for the player.
+    private async Task StepInTheRoomAsync()
+    {
+        var feet = await _player.RestAsync();
+        var playArea = await _player.PlayAreaAsync();
+        await _headset.StepAsideAsync(1);
+        await Wait.UntilAsync(async () => (await _player.FeetAsync())[0] > feet[0] + 0.7, "the body follows the head");
+        await _player.RestAsync();
+        Assert.Equal(playArea[0], (await _player.PlayAreaAsync())[0], tolerance: 0.1);
+    }
+
+    // The buttons that can be pressed are the technologies that the dig has paid for, then the recipes. The last is the spear's.
+    private async Task CraftAsync()
+    {
+        await _headset.PressAsync("left", "y-button");
+        await _headset.PressAsync("left", "y-button");
+        await Expect(_page.Locator("#crafting")).ToBeVisibleAsync();
+        Assert.True(await _page.EvaluateAsync<bool>("import('/menu.js').then(menu => menu.board.visible)"));
+
+        await _headset.FlickStickAsync("right", 0, -1);
+        await _headset.PressAsync("right", "trigger");
+        await Expect(_page.Locator("#slots")).ToContainTextAsync("spear");
+    }
+}

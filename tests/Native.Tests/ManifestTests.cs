@@ -1,0 +1,32 @@
+using PlanetarySurvival.Game;
+using PlanetarySurvival.Native.Manifests;
+
+namespace PlanetarySurvival.Native.Tests;
+
+public sealed class ManifestTests
+{
+    public static TheoryData<Type> Games => [typeof(Samples.Survival), typeof(Samples.Cookbook.CookbookGame)];
+
+    [Theory]
+    [MemberData(nameof(Games))]
+    public void A_game_read_from_its_manifest_is_the_same_to_a_client(Type type)
+    {
+        var game = new GameDefinition((IGame)Activator.CreateInstance(type)!);
+
+        var read = GameManifest.Read(GameManifest.Of(game).ToJson());
+
+        Assert.Equal(game.ClientSchema.Order(), read.ClientSchema.Order());
+        Assert.Equal(game.ClientLayouts.Select(one => (one.Name, one.Seen, one.Size)).Order(),
+            read.ClientLayouts.Select(one => (one.Name, one.Seen, one.Size)).Order());
+        Assert.Equal(TypesOf(game), TypesOf(read));
+        Assert.Equal(game.Content.Recipes, read.Content.Recipes);
+        Assert.Equal(game.Content.Structures.Select(kind => (kind.Shape, kind.Cost)),
+            read.Content.Structures.Select(kind => (kind.Shape, kind.Cost)));
+    }
+
+    private static IEnumerable<string> TypesOf(GameDefinition game) =>
+        from type in game.ClientTypes.Append(game.Players)
+            .Concat(game.Content.Structures.Select(kind => game.StructureOf(kind.Item.Number)))
+        where type is not null
+        select $"{type.Name} {type.Shape} {string.Join(' ', type.Components.Where(one => one.Seen != Seen.Never).Select(one => one.Name))}";
+}
