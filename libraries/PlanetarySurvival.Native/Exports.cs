@@ -94,8 +94,8 @@ internal static class Exports
         Call(client, player, static (c, player) => c.GetPlayer(out player.Value("player")));
 
     [UnmanagedCallersOnly(EntryPoint = "ps_get_others")]
-    public static Status GetOthers(ulong client, Pointer<Avatar> array, uint capacity, Pointer<uint> count) =>
-        Call(client, new Output<Avatar>(array, capacity, count), static (c, output) => c.GetOthers(output));
+    public static Status GetOthers(ulong client, Pointer<PlayerAvatar> array, uint capacity, Pointer<uint> count) =>
+        Call(client, new Output<PlayerAvatar>(array, capacity, count), static (c, output) => c.GetOthers(output));
 
     [UnmanagedCallersOnly(EntryPoint = "ps_get_bodies")]
     public static Status GetBodies(ulong client, Pointer<Body> array, uint capacity, Pointer<uint> count) =>

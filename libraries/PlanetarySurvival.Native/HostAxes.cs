@@ -29,7 +29,7 @@ internal readonly struct HostAxes(Axes axes)
         return new() { Position = Position(placement.Position), Rotation = new(axis.X, axis.Y, axis.Z, placement.Rotation.W) };
     }
 
-    public Avatar Out(in AvatarView view) => new()
+    public PlayerAvatar Out(in AvatarView view) => new()
     {
         Id = view.Id.Value,
         Body = Out(view.Body),

@@ -45,7 +45,7 @@ internal sealed partial class NativeClient
         return Status.Ok;
     }
 
-    public Status GetOthers(Output<Avatar> output)
+    public Status GetOthers(Output<PlayerAvatar> output)
     {
         var others = _client is null ? [] : _client.Others;
         var status = output.Reserve(others.Length, out var room);

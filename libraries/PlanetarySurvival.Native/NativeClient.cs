@@ -14,7 +14,7 @@ internal sealed partial class NativeClient : IDisposable
     private const int ManifestBytesMax = 16 * 1024 * 1024;
     private const int UnreadEventsMax = 16_384;
     private const Option AllOptions = Option.HostHttp | Option.Relay | Option.NoTerrain | Option.Counterclockwise;
-    private const Button AllButtons = Button.Jump | Button.Run | Button.Gather | Button.Jetpack;
+    private const ButtonKind AllButtons = ButtonKind.Jump | ButtonKind.Run | ButtonKind.Gather | ButtonKind.Jetpack;
 
     private readonly EventQueue _events = new();
     private readonly TimeProvider _time;

@@ -117,7 +117,7 @@ static int Help()
                            one server is offered more players than it can carry; fails if a session is lost or nobody is queued (600, 150 s)
         sdk                CPU time of one SDK client with 50 players in view, and its longest steps while it joins
         native             the C library beside the managed SDK, with 50 players in view and terrain being meshed; fails above 1.2 times
-                           its CPU, 100 MB, or 2 ms for an update at p99 (four minutes)
+                           its CPU, 100 MB, or 2 ms for an update at p99 (three minutes)
         reconnect [players]
                            seconds until a crowd is back in the world after gateway, coordinators and game servers were killed (1000 players)
         play [bots network [seconds]]

@@ -43,7 +43,7 @@ namespace PlanetarySurvival.MonoHost
                 var distance = MathF.Sqrt(x * x + z * z) + 0.01f;
                 var inwards = (distance - 20) / 5;
                 var look = new Vec3(-z - inwards * x, 0, x - inwards * z);
-                _client.Update(new Controls { Forward = _frames > 72 ? 1 : 0, Look = look, Buttons = Button.Run });
+                _client.Update(new Controls { Forward = _frames > 72 ? 1 : 0, Look = look, Buttons = ButtonKind.Run });
                 while (_client.NextEvent(out var next))
                     Handle(next);
                 if (player.State != State.Playing || (player.Flags & Flag.GameActive) == 0)

@@ -17,6 +17,7 @@ public sealed partial class HeaderTests
     private static readonly Dictionary<string, string> OtherNames = new()
     {
         ["PlayerView"] = "player",
+        ["PlayerAvatar"] = "avatar",
         ["BuiltInAction"] = "action",
         ["MeshHeader"] = "mesh",
         ["TerrainRay"] = "ray",

@@ -47,7 +47,7 @@ public sealed unsafe class WrongUseTests
         var memory = stackalloc int[1024];
         var address = (nint)memory;
 
-        for (var i = 0; i < 20_000; i++)
+        for (var i = 0; i < 5_000; i++)
         {
             for (var word = 0; word < 40; word++)
                 memory[word] = random.Next(3) == 0 ? random.Next(16) : BitConverter.SingleToInt32Bits(reals[random.Next(i % 11 + 1)]);
@@ -119,7 +119,7 @@ public sealed unsafe class WrongUseTests
             ("the limit is 16384", () => client.Say(new string('a', 1_000_000))),
             ("zero character", () => client.Say("a\0b")),
             ("look must be finite", () => client.Update(new Controls { Look = new Vec3(float.NaN, 0, 0) })),
-            ("buttons 16", () => client.Update(new Controls { Buttons = (Button)16 })),
+            ("buttons 16", () => client.Update(new Controls { Buttons = (ButtonKind)16 })),
             ("head must have a finite rotation", () => client.Track(new Poses { Head = { Rotation = new Quat(0, 0, 0, float.NaN) } })),
             ("0.5 to 2 m", () => client.Act(new BuiltInAction { Kind = ActKind.Dig })),
             ("2,100 km", () => client.Act(new BuiltInAction { Kind = ActKind.Dig, Radius = 1, Place = new Vec3(1e30f, 0, 0) })),

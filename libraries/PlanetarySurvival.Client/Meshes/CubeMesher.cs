@@ -17,6 +17,7 @@ internal sealed class CubeMesher(Planet planet)
     private readonly VoxelField _field = new(planet, chunksMax: 128) { TakesAllDeltas = true };
     private readonly ChunkMesher _mesher = new();
     private readonly byte[] _delta = new byte[ChunkDelta.DeltaBytesMax];
+    private readonly HashSet<(int From, int To)> _openEdges = [];
     private MeshVertex[] _vertices = [];
     private int[] _indices = [];
 
@@ -44,9 +45,16 @@ internal sealed class CubeMesher(Planet planet)
         if (size.IsEmpty)
             return null;
 
-        var (vertices, indices) = (_vertices[..size.Vertices], _indices[..size.Indices]);
+        _openEdges.Clear();
         if (cube.Level > 0)
-            (vertices, indices) = WithSkirt(vertices, indices, cube);
+            FindOpenEdges(_indices.AsSpan(0, size.Indices));
+
+        // Meshes live long. A collection would stop the game's thread while it copies them, so they are allocated where nothing moves.
+        var vertices = GC.AllocateUninitializedArray<MeshVertex>(size.Vertices + 2 * _openEdges.Count, pinned: true);
+        var indices = GC.AllocateUninitializedArray<int>(size.Indices + 6 * _openEdges.Count, pinned: true);
+        _vertices.AsSpan(0, size.Vertices).CopyTo(vertices);
+        _indices.AsSpan(0, size.Indices).CopyTo(indices);
+        AddSkirt(vertices, indices, size, cube);
         return new TerrainMesh(cube.Origin, cube.Level, vertices, indices);
     }
 
@@ -80,26 +88,28 @@ internal sealed class CubeMesher(Planet planet)
         return lowest < margin && highest > -margin;
     }
 
-    // Meshes of different levels do not join. A strip that hangs from the open edges into the rock hides the cracks.
-    private static (MeshVertex[], int[]) WithSkirt(MeshVertex[] vertices, int[] indices, Cube cube)
+    private void FindOpenEdges(ReadOnlySpan<int> indices)
     {
-        var open = new HashSet<(int From, int To)>();
         for (var i = 0; i < indices.Length; i++)
         {
             var (from, to) = (indices[i], indices[i % 3 == 2 ? i - 2 : i + 1]);
-            if (!open.Remove((to, from)))
-                open.Add((from, to));
+            if (!_openEdges.Remove((to, from)))
+                _openEdges.Add((from, to));
         }
+    }
 
-        var (allVertices, allIndices) = (vertices.ToList(), indices.ToList());
-        foreach (var (from, to) in open)
+    // Meshes of different levels do not join. A strip that hangs from the open edges into the rock hides the cracks.
+    private void AddSkirt(MeshVertex[] vertices, int[] indices, MeshSize size, Cube cube)
+    {
+        var (next, index) = (size.Vertices, size.Indices);
+        foreach (var (from, to) in _openEdges)
         {
-            var next = allVertices.Count;
-            allVertices.AddRange([Sunk(vertices[from]), Sunk(vertices[to])]);
-            allIndices.AddRange([to, from, next, to, next, next + 1]);
+            vertices[next] = Sunk(vertices[from]);
+            vertices[next + 1] = Sunk(vertices[to]);
+            ((ReadOnlySpan<int>)[to, from, next, to, next, next + 1]).CopyTo(indices.AsSpan(index));
+            next += 2;
+            index += 6;
         }
-
-        return ([.. allVertices], [.. allIndices]);
 
         // The skirt of a cave's ceiling would stick out of the ground above it.
         MeshVertex Sunk(MeshVertex vertex)

@@ -19,6 +19,7 @@ public sealed class TerrainMeshes : IDisposable
     private readonly int _viewMetres;
     private readonly HashSet<TerrainMesh> _meshes = [];
     private readonly HashSet<ChunkId> _edited = [];
+    private readonly MeshThread _thread = new();
 
     // The tree belongs to the job while one runs, and to the caller's thread between jobs.
     private MeshTree? _tree;
@@ -70,8 +71,7 @@ public sealed class TerrainMeshes : IDisposable
         if (_tree.Centre is not { } centre || centre.DistanceMetres(_client.Position) > RecentreMetres)
             _tree.MoveTo(_client.Position, field);
 
-        // Not on the thread pool: with few cores, meshing would delay the game's I/O.
-        _job = _tree.HasWork ? Task.Factory.StartNew(_tree.Work, default, TaskCreationOptions.LongRunning, TaskScheduler.Default) : null;
+        _job = _tree.HasWork ? _thread.Start(_tree.Work) : null;
 
         if (changes is not null)
             Apply(changes);

@@ -13,15 +13,15 @@ using PlanetarySurvival.Testing;
 namespace PlanetarySurvival.Benchmarks.Clients;
 
 /// <summary>
-/// The C library beside the managed SDK, in two processes at the same time. Both run around the pole among 50 players, at 90 frames a
-/// second, and keep the terrain's meshes at the default distances.
+/// The C library beside the managed SDK, in two processes at the same time. Each runs around the pole among 50 players, at 90 frames
+/// a second, and keeps the terrain's meshes at the default distances.
 /// </summary>
 internal static class NativeFigures
 {
     private const int Others = 50;
     private const int Seconds = 80;
 
-    /// <summary>CPU time counts from here, when the managed SDK is compiled and both have the first meshes.</summary>
+    /// <summary>CPU time counts from here, when both have the first meshes.</summary>
     private const int WarmSeconds = 30;
 
     public static async Task<int> RunAsync()
@@ -40,9 +40,11 @@ internal static class NativeFigures
             throw new TimeoutException($"Fewer than {Others} bots are playing.");
 
         var gateway = $"{mesh.App.GetEndpoint("gateway", "http")}";
-        var both = await Task.WhenAll(
-            MeasureAsync(host, gateway, SourceRoot.Find("tests", "Ops.Tests", "Golden", "Survival.manifest.json"), $"{Seconds}"),
-            MeasureAsync("dotnet", typeof(NativeFigures).Assembly.Location, "native-managed", gateway));
+        var manifest = SourceRoot.Find("tests", "Ops.Tests", "Golden", "Survival.manifest.json");
+
+        // Without tiers, as the SDK's README advises, the managed code is at its fastest from the start.
+        string[] sdk = ["env", "DOTNET_TieredCompilation=0", "dotnet", typeof(NativeFigures).Assembly.Location, "native-managed", gateway];
+        var both = await Task.WhenAll(MeasureAsync([host, gateway, manifest, $"{Seconds}"]), MeasureAsync(sdk));
         var (native, managed) = (both[0], both[1]);
         Console.WriteLine(FormattableString.Invariant($"""
 
@@ -53,6 +55,8 @@ internal static class NativeFigures
 
             CPU of the C library over that of the managed SDK: {native.Cores / managed.Cores:0.00}
             """));
+
+        // The server and the bots take the cores from the game's thread. A player's device does not run them.
         return native is { InView: >= Others * 0.9, Megabytes: < 100 } && native.Cores <= 1.2 * managed.Cores && native.Own[1] < 2 ? 0 : 1;
     }
 
@@ -102,13 +106,13 @@ internal static class NativeFigures
         }
     }
 
-    private static async Task<Row> MeasureAsync(string program, params string[] arguments)
+    private static async Task<Row> MeasureAsync(string[] command)
     {
-        using var process = Process.Start(new ProcessStartInfo(program, arguments) { RedirectStandardOutput = true })!;
+        using var process = Process.Start(new ProcessStartInfo(command[0], command[1..]) { RedirectStandardOutput = true })!;
         var lines = (await process.StandardOutput.ReadToEndAsync()).Split('\n', StringSplitOptions.RemoveEmptyEntries);
         await process.WaitForExitAsync();
         if (process.ExitCode != 0)
-            throw new InvalidOperationException($"{program} has exited with {process.ExitCode}.");
+            throw new InvalidOperationException($"{string.Join(' ', command)} has exited with {process.ExitCode}.");
 
         var frames = Array.ConvertAll(lines, Frame.Parse);
         var meshing = Array.FindAll(frames, frame => frame.IsMeshing);

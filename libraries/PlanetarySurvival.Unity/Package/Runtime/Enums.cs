@@ -62,7 +62,7 @@ namespace PlanetarySurvival.Engine
 
     /// <summary>The buttons that are held.</summary>
     [Flags]
-    public enum Button
+    public enum ButtonKind
     {
         None = 0,
         Jump = 1,

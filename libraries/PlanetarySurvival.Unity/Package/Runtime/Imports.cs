@@ -72,7 +72,7 @@ namespace PlanetarySurvival.Engine
         public static extern Status ps_get_player(ulong client, out PlayerView player);
 
         [DllImport(Library)]
-        public static extern Status ps_get_others(ulong client, Avatar* avatars, uint capacity, out uint count);
+        public static extern Status ps_get_others(ulong client, PlayerAvatar* avatars, uint capacity, out uint count);
 
         [DllImport(Library)]
         public static extern Status ps_get_bodies(ulong client, Body* bodies, uint capacity, out uint count);

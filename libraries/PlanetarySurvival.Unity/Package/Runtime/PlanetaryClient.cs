@@ -13,7 +13,7 @@ namespace PlanetarySurvival.Engine
     public sealed unsafe partial class PlanetaryClient : IDisposable
     {
         private readonly ulong _handle;
-        private Avatar[] _others = new Avatar[128];
+        private PlayerAvatar[] _others = new PlayerAvatar[128];
         private Body[] _bodies = new Body[512];
         private Item[] _items = new Item[128];
         private byte[] _text = new byte[256];
@@ -86,11 +86,11 @@ namespace PlanetarySurvival.Engine
         public Vec3 Recentre() => Checked(ps_recentre(_handle, out var shift), shift);
 
         /// <summary>The other players in view; valid until the next call.</summary>
-        public ReadOnlySpan<Avatar> GetOthers()
+        public ReadOnlySpan<PlayerAvatar> GetOthers()
         {
             while (true)
             {
-                fixed (Avatar* others = _others)
+                fixed (PlayerAvatar* others = _others)
                 {
                     if (Fits(ps_get_others(_handle, others, (uint)_others.Length, out var count), count, ref _others))
                         return _others.AsSpan(0, (int)count);
@@ -138,7 +138,7 @@ namespace PlanetarySurvival.Engine
         }
 
         /// <summary>A component of a player, also the own one. False if it has none, or it has not arrived yet.</summary>
-        public bool TryGet<T>(in Avatar player, out T component)
+        public bool TryGet<T>(in PlayerAvatar player, out T component)
             where T : unmanaged, IGameComponent => TryGet(player.Id, isPlayer: 1, out component);
 
         /// <summary>A component of a structure or entity.</summary>

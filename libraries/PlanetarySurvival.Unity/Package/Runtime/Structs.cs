@@ -31,7 +31,7 @@ namespace PlanetarySurvival.Engine
     {
         public float Right, Forward;
         public Vec3 Look;
-        public Button Buttons;
+        public ButtonKind Buttons;
     }
 
     /// <summary>A hand. A finger is straight at 0 and fully bent at 1.</summary>
@@ -49,7 +49,7 @@ namespace PlanetarySurvival.Engine
     }
 
     /// <summary>A player as it is drawn in this frame.</summary>
-    public struct Avatar
+    public struct PlayerAvatar
     {
         public ulong Id;
         public Placement Body;
@@ -63,7 +63,7 @@ namespace PlanetarySurvival.Engine
         public Reason Reason;
         public int QueuePosition;
         public Flag Flags;
-        public Avatar Avatar;
+        public PlayerAvatar Avatar;
         public Placement PlayArea;
         public Vec3 Feet, Velocity, PlanetCentre;
         public float PlanetRadius;

@@ -13,9 +13,9 @@ public sealed class PlanetaryPlayer : MonoBehaviour
     public string Gateway = "http://127.0.0.1:8080";
     public string PlayerName = "ada";
     public string Password = "a long password";
-    public TextAsset Manifest;
-    public Material Ground;
-    public Mesh Figure;
+    [Tooltip("NAME.manifest.json from 'ops game export'")] public TextAsset Manifest;
+    [Tooltip("Any lit material")] public Material Ground;
+    [Tooltip("Drawn for each other player, such as Unity's capsule")] public Mesh Figure;
 
     private readonly Dictionary<uint, MeshFilter> _terrain = new Dictionary<uint, MeshFilter>();
     private PlanetaryClient _client;
