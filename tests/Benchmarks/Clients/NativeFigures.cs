@@ -42,9 +42,12 @@ internal static class NativeFigures
         var gateway = $"{mesh.App.GetEndpoint("gateway", "http")}";
         var manifest = SourceRoot.Find("tests", "Ops.Tests", "Golden", "Survival.manifest.json");
 
+        // Shared cores differ in speed by up to a factor of two, so both get the same one.
+        string[] core = ["taskset", "-c", $"{Environment.ProcessorCount - 1}"];
+
         // Without tiers, as the SDK's README advises, the managed code is at its fastest from the start.
         string[] sdk = ["env", "DOTNET_TieredCompilation=0", "dotnet", typeof(NativeFigures).Assembly.Location, "native-managed", gateway];
-        var both = await Task.WhenAll(MeasureAsync([host, gateway, manifest, $"{Seconds}"]), MeasureAsync(sdk));
+        var both = await Task.WhenAll(MeasureAsync([.. core, host, gateway, manifest, $"{Seconds}"]), MeasureAsync([.. core, .. sdk]));
         var (native, managed) = (both[0], both[1]);
         Console.WriteLine(FormattableString.Invariant($"""
 
@@ -56,7 +59,7 @@ internal static class NativeFigures
             CPU of the C library over that of the managed SDK: {native.Cores / managed.Cores:0.00}
             """));
 
-        // The server and the bots take the cores from the game's thread. A player's device does not run them.
+        // The server, the bots and the other client take the core from the game's thread. A player's device runs none of them.
         return native is { InView: >= Others * 0.9, Megabytes: < 100 } && native.Cores <= 1.2 * managed.Cores && native.Own[1] < 2 ? 0 : 1;
     }
 
