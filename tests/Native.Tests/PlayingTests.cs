@@ -159,6 +159,9 @@ public sealed class PlayingTests
         using var scene = new Scene(Scene.Generated("Survival.manifest.json"));
         scene.Play();
         scene.SendComponents([1, 1, 30]);
+
+        // The client's first sweep of its view creates delegates. It comes two to three seconds after the welcome.
+        scene.Run(3 * ProtocolLimits.TickRate);
         Frames();
 
         Assert.Equal(0, Frames());

@@ -88,10 +88,11 @@ internal sealed class Scene : IDisposable
         }
     }
 
-    /// <summary>The gateway answers in real time, so the clock stands still while it is asked for a ticket.</summary>
+    /// <summary>The gateway answers in real time, so the clock stands still during the login and while a ticket is requested.</summary>
     public void TickServer()
     {
-        if (Clients.Call(Client.Handle, 0, static (client, _) => client.PendingTicket is { IsCompleted: false } ? Status.None : 0) != 0)
+        var ticket = Clients.Call(Client.Handle, 0, static (client, _) => client.PendingTicket is { IsCompleted: false } ? Status.None : 0);
+        if (ticket == Status.None || Client.Player.State == State.Idle)
             return;
 
         _clock.Advance(TimeSpan.FromSeconds(1.0 / ProtocolLimits.TickRate));
