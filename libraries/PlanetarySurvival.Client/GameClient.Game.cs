@@ -58,8 +58,8 @@ public sealed partial class GameClient
     public uint Perform<TAction>(TAction action, EntityId target = default, Hand hand = Hand.Right)
         where TAction : unmanaged
     {
-        var encoded = GameAction.Of(RequiredGame().LayoutOf<TAction>(Layout.Roles.Action), action, target, hand, out var tail);
-        return Act(new ActionWish(PlayerActionKind.Game, hand, default, 0, Position, 0) { GameAction = encoded, Tail = tail });
+        var layout = RequiredGame().LayoutOf<TAction>(Layout.Roles.Action);
+        return Perform(layout, layout.Encode(action, stackalloc byte[Layout.ActionBytesMax]), target, hand);
     }
 
     /// <summary>

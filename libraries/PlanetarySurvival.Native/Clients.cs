@@ -38,7 +38,7 @@ internal static class Clients
             if (!ByHandle.TryGetValue(all.handle, out var client))
                 return Stale(all.handle);
 
-            lock (client.Turn)
+            lock (client.CallLock)
                 return ByHandle.ContainsKey(all.handle) ? all.call(client, all.arguments) : Stale(all.handle);
         });
 
@@ -49,7 +49,7 @@ internal static class Clients
         return Status.Ok;
     });
 
-    /// <summary>Goes on after a failure. A client that another thread has just closed is none.</summary>
+    /// <summary>Closes every client even if one fails. A handle that another thread has just closed is no error.</summary>
     public static Status CloseAll() => Call(0, static _ =>
         ByHandle.Keys.Select(Close).Where(status => status != Status.StaleHandle).Append(Status.Ok).Min());
 

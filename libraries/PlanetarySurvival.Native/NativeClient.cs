@@ -58,8 +58,7 @@ internal sealed partial class NativeClient : IDisposable
         Meshes = new NativeMeshes(_events, _axes, _options.HasFlag(Option.Counterclockwise));
     }
 
-    /// <summary>Held during each call.</summary>
-    public Lock Turn { get; } = new();
+    public Lock CallLock { get; } = new();
 
     public HostHttp Http { get; }
 
@@ -178,11 +177,11 @@ internal sealed partial class NativeClient : IDisposable
 
     public void Dispose()
     {
-        // Otherwise the servers take it for a lost connection, and keep the player in the world for a while.
         using (Account)
         using (_client)
         using (_terrain)
         {
+            // Without a goodbye, the servers see a lost connection and keep the player in the world for a while.
             _client?.Leave();
             _client?.Poll();
         }
@@ -238,7 +237,7 @@ internal sealed partial class NativeClient : IDisposable
         if (IsConnected)
             throw new WrongStateException($"The client is {_client!.State}: leave before another login.");
 
-        // It raises the results of actions since the last update.
+        // Polling reports the results of actions that were queued after the last update.
         _client?.Poll();
         foreach (var mesh in _terrain?.Current ?? [])
             Meshes.Remove(mesh);

@@ -301,7 +301,8 @@ typedef struct ps_action {
     ps_item asked;
 } ps_action;
 
-/* Queues an action, and sets *number to what its one PS_EVENT_ACTION repeats. Six are sent per second. */
+/* Queues an action, and sets *number to what its one PS_EVENT_ACTION repeats. Six are sent per second. It fails while
+   16,384 results are unread. */
 ps_status ps_act(ps_client client, const ps_action *action, uint32_t *number);
 
 /* The same for an action of the game, given as its generated struct. target is a player, a body or 0. */

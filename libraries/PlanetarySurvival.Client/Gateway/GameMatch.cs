@@ -7,7 +7,7 @@ internal static class GameMatch
 {
     private const int ListedMax = 3;
 
-    /// <summary>Names what does not fit; null if everything does. A gateway of release 1.1 tells only the game's name.</summary>
+    /// <summary>Names what does not fit; null if everything does.</summary>
     public static string? Compare(GameDefinition game, GameAnswer world)
     {
         if (world.Game is null)

@@ -54,7 +54,7 @@ public sealed partial class GatewayClient
     internal async Task<string?> GetGameNameAsync(GatewaySession session, CancellationToken cancellation) =>
         (await GetAsync(session, "v1/game", GatewayJson.Default.GameAnswer, answer => answer, cancellation).ConfigureAwait(false)).Game;
 
-    /// <summary>With all that the world has recorded of its game. A gateway of release 1.0 knows no games.</summary>
+    /// <summary>The game and its recorded content. A gateway of release 1.1 or earlier lacks the route, which counts as no game.</summary>
     internal async Task<GameAnswer> GetGameAsync(GatewaySession session, CancellationToken cancellation)
     {
         try

@@ -3,15 +3,12 @@ using System.Runtime.InteropServices;
 namespace PlanetarySurvival.Client.Meshes;
 
 /// <summary>
-/// Runs one job at a time at a low priority, so that with few cores it delays neither frames nor the pool's I/O. The thread stays between
-/// jobs, because starting one takes milliseconds on busy cores.
+/// Runs one job at a time outside the thread pool, whose I/O it would delay on few cores. The thread stays between jobs, because starting
+/// one takes milliseconds on busy cores.
 /// </summary>
 internal sealed class MeshThread
 {
-    private const int Niceness = 10;
-
-    // SCHED_BATCH: waking such a thread never takes the core from the caller.
-    private const int Batch = 3;
+    private const int SchedBatch = 3;
 
     private static readonly TimeSpan IdleMax = TimeSpan.FromMinutes(1);
 
@@ -38,7 +35,11 @@ internal sealed class MeshThread
 
     private void Run()
     {
-        LowerPriority();
+        // Waking a batch thread never preempts the game's thread, and it still gets its share of busy cores. If a sandbox refuses the
+        // call, the default policy stays.
+        if (OperatingSystem.IsLinux() || OperatingSystem.IsAndroid())
+            _ = sched_setscheduler(0, SchedBatch, priority: 0);
+
         while (Take() is { } job)
             job.RunSynchronously(TaskScheduler.Default);
     }
@@ -55,18 +56,6 @@ internal sealed class MeshThread
             return job;
         }
     }
-
-    // Linux ignores .NET's thread priorities. Where a sandbox refuses these calls, the thread keeps the normal one.
-    private static void LowerPriority()
-    {
-        if (OperatingSystem.IsLinux() || OperatingSystem.IsAndroid())
-            _ = (nice(Niceness), sched_setscheduler(0, Batch, priority: 0));
-        else
-            Thread.CurrentThread.Priority = ThreadPriority.BelowNormal;
-    }
-
-    [DllImport("libc")]
-    private static extern int nice(int increment);
 
     [DllImport("libc")]
     private static extern int sched_setscheduler(int thread, int policy, in int priority);
