@@ -6,15 +6,15 @@ namespace PlanetarySurvival.Client.Meshes;
 /// Runs one job at a time outside the thread pool, whose I/O it would delay on few cores. The thread stays between jobs, because starting
 /// one takes milliseconds on busy cores.
 /// </summary>
-internal sealed class MeshThread
+/// <param name="idleMax">The thread ends after this time without a job, also if nobody disposes it.</param>
+internal sealed class MeshThread(TimeSpan idleMax) : IDisposable
 {
     private const int SchedBatch = 3;
-
-    private static readonly TimeSpan IdleMax = TimeSpan.FromMinutes(1);
 
     private readonly object _gate = new();
     private Task? _next;
     private bool _isAlive;
+    private bool _isDisposed;
 
     /// <summary>The previous job must have ended.</summary>
     public Task<T> Start<T>(Func<T> work)
@@ -33,6 +33,16 @@ internal sealed class MeshThread
         return job;
     }
 
+    /// <summary>Ends the thread after its job, without waiting for it.</summary>
+    public void Dispose()
+    {
+        lock (_gate)
+        {
+            _isDisposed = true;
+            Monitor.Pulse(_gate);
+        }
+    }
+
     private void Run()
     {
         // Waking a batch thread never preempts the game's thread, and it still gets its share of busy cores. If a sandbox refuses the
@@ -48,8 +58,8 @@ internal sealed class MeshThread
     {
         lock (_gate)
         {
-            if (_next is null)
-                Monitor.Wait(_gate, IdleMax);
+            if (_next is null && !_isDisposed)
+                Monitor.Wait(_gate, idleMax);
             var job = _next;
             _next = null;
             _isAlive = job is not null;

@@ -19,7 +19,7 @@ public sealed class TerrainMeshes : IDisposable
     private readonly int _viewMetres;
     private readonly HashSet<TerrainMesh> _meshes = [];
     private readonly HashSet<ChunkId> _edited = [];
-    private readonly MeshThread _thread = new();
+    private readonly MeshThread _thread = new(idleMax: TimeSpan.FromMinutes(1));
 
     // The tree belongs to the job while one runs, and to the caller's thread between jobs.
     private MeshTree? _tree;
@@ -82,6 +82,7 @@ public sealed class TerrainMeshes : IDisposable
     {
         _isDisposed = true;
         _client.GroundChanged -= OnGroundChanged;
+        _thread.Dispose();
     }
 
     internal static void CheckDistances(int detailMetres, int viewMetres)
