@@ -14,15 +14,18 @@ namespace PlanetarySurvival.Benchmarks.Clients;
 
 /// <summary>
 /// The C library beside the managed SDK, in two processes at the same time. Each runs around the pole among 50 players, at 90 frames
-/// a second, and keeps the terrain's meshes at the default distances.
+/// a second, and keeps the terrain's meshes at the default distances. Both follow one point, which the wall clock moves, so that they
+/// rebuild the same meshes.
 /// </summary>
 internal static class NativeFigures
 {
     private const int Others = 50;
-    private const int Seconds = 80;
+    private const int Seconds = 100;
+    private const int LapSeconds = 20;
+    private const int RadiusMetres = 20;
 
-    /// <summary>CPU time counts from here, when both have the first meshes.</summary>
-    private const int WarmSeconds = 30;
+    /// <summary>The last two laps. By then, both must have meshed the terrain up to the horizon, which costs more than all laps.</summary>
+    private const int SteadySeconds = 2 * LapSeconds;
 
     public static async Task<int> RunAsync()
     {
@@ -33,6 +36,9 @@ internal static class NativeFigures
             "c++", "-O2", "tests/Benchmarks/Clients/native.cpp", "-Iartifacts/engines/c/include", $"-L{library}", "-lplanetary",
             $"-Wl,-rpath,{library}", "-o", host]);
 
+        // The mesh and the bots inherit these cores. The last one stands for a player's device, which runs neither.
+        var device = Environment.ProcessorCount - 1;
+        await ChildProcess.RunAsync(SourceRoot.Find(), ["taskset", "-apc", $"0-{Math.Max(0, device - 1)}", $"{Environment.ProcessId}"]);
         Environment.SetEnvironmentVariable("Simulation__PlayersPerServerMax", $"{2 * Others}");
         await using var mesh = await RunningMesh.StartAsync(servers: 1);
         using var crowd = mesh.Begin(1, "good", more: ["--light", $"{Others - 1}", "--relay", "0", "--behaviours", "wander=1"]);
@@ -43,24 +49,25 @@ internal static class NativeFigures
         var manifest = SourceRoot.Find("tests", "Ops.Tests", "Golden", "Survival.manifest.json");
 
         // Shared cores differ in speed by up to a factor of two, so both get the same one.
-        string[] core = ["taskset", "-c", $"{Environment.ProcessorCount - 1}"];
+        string[] core = ["taskset", "-c", $"{device}"];
 
         // Without tiers, as the SDK's README advises, the managed code is at its fastest from the start.
         string[] sdk = ["env", "DOTNET_TieredCompilation=0", "dotnet", typeof(NativeFigures).Assembly.Location, "native-managed", gateway];
-        var both = await Task.WhenAll(MeasureAsync([.. core, host, gateway, manifest, $"{Seconds}"]), MeasureAsync([.. core, .. sdk]));
+        string[] cpp = [host, gateway, manifest, $"{Seconds}", $"{LapSeconds}", $"{RadiusMetres}"];
+        var both = await Task.WhenAll(MeasureAsync([.. core, .. cpp]), MeasureAsync([.. core, .. sdk]));
         var (native, managed) = (both[0], both[1]);
+        double[] ratios = [native.Cpu / managed.Cpu, native.SteadyCpu / managed.SteadyCpu];
         Console.WriteLine(FormattableString.Invariant($"""
 
-                                         ps_update or Update while meshing, ms: p50, p99, max
-                         in view  cores  peak MB  frames  on the clock         less waiting for a core
+                                 CPU seconds              updates while meshing, ms
+                         meshes  in all  steady  peak MB  frames    p50    p99    max
             C library    {native}
             managed SDK  {managed}
 
-            CPU of the C library over that of the managed SDK: {native.Cores / managed.Cores:0.00}
+            CPU of the C library over that of the managed SDK: {ratios[0]:0.00} in all, {ratios[1]:0.00} in the last {SteadySeconds} s
             """));
 
-        // The server, the bots and the other client take the core from the game's thread. A player's device runs none of them.
-        return native is { InView: >= Others * 0.9, Megabytes: < 100 } && native.Cores <= 1.2 * managed.Cores && native.Own[1] < 2 ? 0 : 1;
+        return ratios.Max() <= 1.2 && native.Megabytes < 100 && native.UpdateAt(percent: 99) < 2 ? 0 : 1;
     }
 
     /// <summary>The managed process, which prints what native.cpp does.</summary>
@@ -71,24 +78,25 @@ internal static class NativeFigures
         await gateway.CreateAccountAsync(name, password);
         using var client = new GameClient(new PlayerLogin(gateway, name, password), new() { Game = GameDefinition.Of<Samples.Survival>() });
         using var terrain = new TerrainMeshes(client);
-        using var schedule = File.OpenHandle("/proc/thread-self/schedstat");
         var pacer = new TickPacer(ProtocolLimits.TickRate);
         var frames = new List<Frame>(Seconds * ProtocolLimits.TickRate);
+        var meshes = 0;
+        terrain.Added += _ => meshes++;
         client.Connect();
         while (frames.Count < frames.Capacity && client.State != ClientState.Failed)
         {
             pacer.Wait();
-            var place = client.Position.RelativeTo(default) with { Y = 0 };
-            var look = new Vector3(-place.Z, 0, place.X) - (place.Length() - 20) / 5 * place;
+            var angle = (DateTime.UtcNow - DateTime.UnixEpoch).TotalSeconds % LapSeconds / LapSeconds * Math.Tau;
+            var target = RadiusMetres * new Vector3((float)Math.Cos(angle), 0, (float)Math.Sin(angle));
+            var look = target - (client.Position.RelativeTo(default) with { Y = 0 });
             var (yaw, _) = client.Region.IsNone ? default : client.Heading(look);
-            var queued = QueuedMilliseconds();
             var began = Stopwatch.GetTimestamp();
-            client.Update(new PlayerInput(0, 127, yaw, 0, PlayerButtons.Run));
+            client.Update(new PlayerInput(0, (sbyte)(Math.Min(look.Length(), 1) * sbyte.MaxValue), yaw, 0, PlayerButtons.Run));
             terrain.Update();
             var took = Stopwatch.GetElapsedTime(began).TotalMilliseconds;
-            var waited = QueuedMilliseconds() - queued;
+            var seconds = Environment.CpuUsage.TotalTime.TotalSeconds;
             if (client.State == ClientState.Playing)
-                frames.Add(new(took, waited, !terrain.IsComplete, client.Others.Length, Environment.CpuUsage.TotalTime.TotalSeconds, 0));
+                frames.Add(new(took, !terrain.IsComplete, client.Others.Length, meshes, seconds, 0));
         }
 
         using var self = Process.GetCurrentProcess();
@@ -96,17 +104,10 @@ internal static class NativeFigures
         foreach (var frame in frames)
         {
             Console.WriteLine(FormattableString.Invariant(
-                $"{frame.Took} {frame.Waited} {(frame.IsMeshing ? 1 : 0)} {frame.InView} {frame.CpuSeconds} {kilobytes}"));
+                $"{frame.Took} {(frame.IsMeshing ? 1 : 0)} {frame.InView} {frame.Meshes} {frame.CpuSeconds} {kilobytes}"));
         }
 
         return client.State == ClientState.Playing ? 0 : 1;
-
-        double QueuedMilliseconds()
-        {
-            Span<byte> line = stackalloc byte[128];
-            line = line[..RandomAccess.Read(schedule, line, 0)];
-            return long.Parse(line[(line.IndexOf((byte)' ') + 1)..line.LastIndexOf((byte)' ')], CultureInfo.InvariantCulture) / 1e6;
-        }
     }
 
     private static async Task<Row> MeasureAsync(string[] command)
@@ -118,34 +119,32 @@ internal static class NativeFigures
             throw new InvalidOperationException($"{string.Join(' ', command)} has exited with {process.ExitCode}.");
 
         var frames = Array.ConvertAll(lines, Frame.Parse);
-        var meshing = Array.FindAll(frames, frame => frame.IsMeshing);
-        var warm = frames[(WarmSeconds * ProtocolLimits.TickRate)..];
+        var steady = frames[^(SteadySeconds * ProtocolLimits.TickRate)..];
+        if (frames[..^steady.Length].All(frame => frame.IsMeshing) || steady.Average(frame => frame.InView) < Others * 0.9)
+            throw new InvalidOperationException($"{string.Join(' ', command)} has not meshed the terrain in time, or not seen the crowd.");
+
         return new Row(
-            warm.Average(frame => frame.InView), (warm[^1].CpuSeconds - warm[0].CpuSeconds) / (Seconds - WarmSeconds),
-            frames.Max(frame => frame.PeakKilobytes) / 1024, meshing.Length,
-            Quantiles(meshing.Select(frame => frame.Took)), Quantiles(meshing.Select(frame => Math.Max(0, frame.Took - frame.Waited))));
+            frames[^1].Meshes, frames[^1].CpuSeconds - frames[0].CpuSeconds, steady[^1].CpuSeconds - steady[0].CpuSeconds,
+            frames.Max(frame => frame.PeakKilobytes) / 1024,
+            [.. frames.Where(frame => frame.IsMeshing).Select(frame => frame.Took).Order()]);
     }
 
-    private static double[] Quantiles(IEnumerable<double> values)
-    {
-        double[] sorted = [.. values.Order()];
-        return [sorted[sorted.Length / 2], sorted[sorted.Length * 99 / 100], sorted[^1]];
-    }
-
-    private readonly record struct Frame(double Took, double Waited, bool IsMeshing, double InView, double CpuSeconds, double PeakKilobytes)
+    private readonly record struct Frame(double Took, bool IsMeshing, double InView, double Meshes, double CpuSeconds, double PeakKilobytes)
     {
         public static Frame Parse(string line)
         {
             var values = Array.ConvertAll(line.Split(' '), value => double.Parse(value, CultureInfo.InvariantCulture));
-            return new Frame(values[0], values[1], values[2] != 0, values[3], values[4], values[5]);
+            return new Frame(values[0], values[1] != 0, values[2], values[3], values[4], values[5]);
         }
     }
 
-    private sealed record Row(double InView, double Cores, double Megabytes, int Frames, double[] Clock, double[] Own)
+    private sealed record Row(double Meshes, double Cpu, double SteadyCpu, double Megabytes, double[] SortedUpdates)
     {
+        public double UpdateAt(int percent) => SortedUpdates[(SortedUpdates.Length - 1) * percent / 100];
+
         public override string ToString() => string.Create(
             CultureInfo.InvariantCulture,
-            $"{InView,7:0}  {Cores,5:0.000}  {Megabytes,7:0}  {Frames,6}  {Clock[0],5:0.00} {Clock[1],5:0.00} {Clock[2],6:0.0}   " +
-            $"{Own[0],5:0.00} {Own[1],5:0.00} {Own[2],6:0.0}");
+            $"{Meshes,6:0}  {Cpu,6:0.0}  {SteadyCpu,6:0.00}  {Megabytes,7:0}  {SortedUpdates.Length,6}  " +
+            $"{UpdateAt(50),5:0.00}  {UpdateAt(99),5:0.00}  {UpdateAt(100),5:0.0}");
     }
 }

@@ -1,4 +1,5 @@
-// The C library's side of NativeFigures: native GATEWAY MANIFEST SECONDS. It prints one line for each frame while it plays.
+// The C library's side of NativeFigures: native GATEWAY MANIFEST SECONDS LAP_SECONDS RADIUS. It prints a line for each frame of play.
+#include <algorithm>
 #include <chrono>
 #include <cmath>
 #include <cstdio>
@@ -20,13 +21,6 @@ static bool check(ps_status status) {
     std::exit(1);
 }
 
-// How long this thread has waited for a core.
-static double queued_milliseconds() {
-    double running = 0, queued = 0;
-    std::ifstream("/proc/thread-self/schedstat") >> running >> queued;
-    return queued / 1e6;
-}
-
 static long peak_kilobytes() {
     std::ifstream status("/proc/self/status");
     long kilobytes = 0;
@@ -41,7 +35,7 @@ int main(int, char **arguments) {
     const std::string manifest = file.str();
     const ps_options options = {PS_ABI_VERSION, PS_AXES_UNITY, 0, 0, 0, arguments[1], manifest.c_str()};
     ps_client client;
-    uint32_t creation, request, in_view, count;
+    uint32_t creation, request, in_view, count, meshes = 0;
     check(ps_open(&options, &client));
     check(ps_create_account(client, "bot-native", "measured on its own", &creation));
 
@@ -49,23 +43,25 @@ int main(int, char **arguments) {
     std::vector<int32_t> indices;
     std::vector<ps_avatar> others(256);
     std::vector<ps_body> bodies(1024);
+    const double lap = std::atof(arguments[4]), radius = std::atof(arguments[5]);
     ps_player player = {};
     auto due = Clock::now();
     for (int frames = 0; frames < 90 * std::atoi(arguments[3]) && player.state != PS_STATE_FAILED;) {
         std::this_thread::sleep_until(due += std::chrono::nanoseconds(1000000000 / 90));
-        const float x = player.feet.x - player.planet_centre.x, z = player.feet.z - player.planet_centre.z;
-        const float inwards = (std::hypot(x, z) - 20) / 5;
-        const ps_controls controls = {0, 1, {-z - inwards * x, 0, x - inwards * z}, PS_BUTTON_RUN};
-        const double queued = queued_milliseconds();
+        const std::chrono::duration<double> now = std::chrono::system_clock::now().time_since_epoch();
+        const double angle = std::fmod(now.count(), lap) / lap * 2 * M_PI;
+        const float x = radius * std::cos(angle) - (player.feet.x - player.planet_centre.x);
+        const float z = radius * std::sin(angle) - (player.feet.z - player.planet_centre.z);
+        const ps_controls controls = {0, std::min(std::hypot(x, z), 1.0f), {x, 0, z}, PS_BUTTON_RUN};
         const auto began = Clock::now();
         check(ps_update(client, &controls));
         const std::chrono::duration<double, std::milli> took = Clock::now() - began;
-        const double waited = queued_milliseconds() - queued;
 
         for (ps_event event; check(ps_next_event(client, &event));) {
             if (event.kind == PS_EVENT_REQUEST_DONE)
                 check(event.number == creation ? ps_log_in(client, "bot-native", "measured on its own", &request) : ps_connect(client));
             if (event.kind != PS_EVENT_MESH_ADDED) continue;
+            meshes++;
             vertices.resize(event.mesh.vertex_count);
             indices.resize(event.mesh.index_count);
             check(ps_get_mesh(client, event.number, vertices.data(), event.mesh.vertex_count, indices.data(), event.mesh.index_count));
@@ -78,7 +74,7 @@ int main(int, char **arguments) {
 
         frames++;
         const double seconds = static_cast<double>(std::clock()) / CLOCKS_PER_SEC;
-        std::printf("%f %f %d %u %f %ld\n", took.count(), waited, !(player.flags & PS_FLAG_TERRAIN_COMPLETE), in_view, seconds,
+        std::printf("%f %d %u %u %f %ld\n", took.count(), !(player.flags & PS_FLAG_TERRAIN_COMPLETE), in_view, meshes, seconds,
                     frames % 90 == 0 ? peak_kilobytes() : 0);
     }
 
