@@ -18,8 +18,8 @@ internal sealed class HostHttp(EventQueue events) : HttpMessageHandler
         if (status is not (0 or (>= 100 and <= 599)))
             throw new ArgumentException($"status must be 100 to 599, or 0 if there was no response, but is {status}.");
 
-        return _questions.Answer(number, body.Length > GatewayClient.AnswerBytesMax
-            ? (0, 0, Encoding.UTF8.GetBytes($"The response has more than {GatewayClient.AnswerBytesMax} bytes."))
+        return _questions.Answer(number, body.Length > GatewayClient.ContentBytesMax
+            ? (0, 0, Encoding.UTF8.GetBytes($"The response has more than {GatewayClient.ContentBytesMax} bytes."))
             : (status, retryAfter, body.ToArray()));
     }
 

@@ -57,15 +57,14 @@ public sealed partial class GatewayClient
     /// <summary>The game and its recorded content. A gateway of release 1.1 or earlier lacks the route, which counts as no game.</summary>
     internal async Task<GameAnswer> GetGameAsync(GatewaySession session, CancellationToken cancellation)
     {
-        try
-        {
-            return await GetAsync(session, "v1/game?content=true", GatewayJson.Default.GameAnswer, answer => answer, cancellation)
-                .ConfigureAwait(false);
-        }
-        catch (GatewayException exception) when (exception.Status == HttpStatusCode.NotFound)
-        {
+        using var request = Authorized(session, HttpMethod.Get, "v1/game?content=true");
+        using var answer = await SendAsync(request, cancellation, _contentHttp).ConfigureAwait(false);
+        if (answer.StatusCode == HttpStatusCode.NotFound)
             return new GameAnswer(Game: null);
-        }
+
+        await ThrowUnlessSuccessAsync(answer, cancellation).ConfigureAwait(false);
+        return await ReadAsync(answer, GatewayJson.Default.GameAnswer, cancellation).ConfigureAwait(false)
+            ?? throw Malformed(answer, "the game is missing");
     }
 
     internal Task<IdentityAnswer[]> GetIdentitiesAsync(GatewaySession session, CancellationToken cancellation) =>

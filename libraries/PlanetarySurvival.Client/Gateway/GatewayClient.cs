@@ -15,14 +15,18 @@ namespace PlanetarySurvival.Client;
 /// </summary>
 public sealed partial class GatewayClient : IDisposable
 {
-    /// <summary>The largest answer that is read, in bytes. The list of a game's content has about 50 for each entry.</summary>
-    internal const int AnswerBytesMax = 8 * 1024 * 1024;
+    /// <summary>The largest answer that is read, in bytes.</summary>
+    internal const int AnswerBytesMax = 64 * 1024;
+
+    /// <summary>The same for the list of a game's content, which has about 50 bytes for each entry.</summary>
+    internal const int ContentBytesMax = 8 * 1024 * 1024;
 
     /// <summary>The longest wait that an answer may ask for; a longer one is cut to it.</summary>
     internal static readonly TimeSpan RetryAfterMax = TimeSpan.FromSeconds(30);
 
     private readonly HttpMessageHandler _handler;
     private readonly HttpClient _http;
+    private readonly HttpClient _contentHttp;
 
     /// <summary>Creates a client for the gateway at an address such as <c>http://127.0.0.1:8080</c>.</summary>
     /// <param name="address">An absolute http or https address. Its path is kept as a prefix.</param>
@@ -34,11 +38,14 @@ public sealed partial class GatewayClient : IDisposable
 
         Address = address;
         _handler = handler ?? GatewayTransport.CreateHandler(address);
-        _http = new HttpClient(_handler)
+        _http = Create(AnswerBytesMax);
+        _contentHttp = Create(ContentBytesMax);
+
+        HttpClient Create(int answerBytesMax) => new(_handler, disposeHandler: false)
         {
             BaseAddress = address.AbsolutePath.EndsWith('/') ? address : new Uri(address.AbsoluteUri + "/"),
             Timeout = TimeSpan.FromSeconds(15),
-            MaxResponseContentBufferSize = AnswerBytesMax,
+            MaxResponseContentBufferSize = answerBytesMax,
         };
     }
 
@@ -109,7 +116,12 @@ public sealed partial class GatewayClient : IDisposable
     }
 
     /// <inheritdoc/>
-    public void Dispose() => _http.Dispose();
+    public void Dispose()
+    {
+        _http.Dispose();
+        _contentHttp.Dispose();
+        _handler.Dispose();
+    }
 
     private async Task<GatewaySession> RequestSessionAsync(HttpRequestMessage request, CancellationToken cancellation)
     {
@@ -163,11 +175,11 @@ public sealed partial class GatewayClient : IDisposable
     private static HttpRequestMessage Post<T>(string path, T body, JsonTypeInfo<T> type) =>
         new(HttpMethod.Post, path) { Content = JsonContent.Create(body, type) };
 
-    private async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellation)
+    private async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellation, HttpClient? http = null)
     {
         try
         {
-            return await _http.SendAsync(request, cancellation).ConfigureAwait(false);
+            return await (http ?? _http).SendAsync(request, cancellation).ConfigureAwait(false);
         }
         catch (HttpRequestException exception)
         {

@@ -27,6 +27,20 @@ public sealed class GatewayClientTests
     }
 
     [Fact]
+    public async Task Only_the_content_of_a_game_may_exceed_the_limit_of_an_answer()
+    {
+        using var stage = new Stage();
+        await stage.GatewayClient.CreateAccountAsync("ada", "a long password", Cancellation);
+        stage.Gateway.Answers["GET /v1/game"] = (200, """{"game":"Pasture"}""".PadRight(GatewayClient.AnswerBytesMax + 1));
+
+        Assert.Equal("Pasture", (await stage.Login.GetGameAsync(Cancellation)).Game);
+        await Assert.ThrowsAsync<GatewayException>(() => stage.Login.GetGameNameAsync(Cancellation));
+
+        stage.Gateway.Answers["GET /v1/game"] = (200, """{"game":"Pasture"}""".PadRight(GatewayClient.ContentBytesMax + 1));
+        await Assert.ThrowsAsync<GatewayException>(() => stage.Login.GetGameAsync(Cancellation));
+    }
+
+    [Fact]
     public async Task A_player_on_the_move_is_asked_to_come_again_later()
     {
         using var stage = new Stage();
