@@ -17,16 +17,16 @@ internal sealed class GameActivation(NpgsqlDataSource database, MeshBoard mesh)
     public Task<GameState> ReadAsync(CancellationToken cancellation) => database.RunSerializableAsync(ReadAsync, cancellation);
 
     /// <summary>What players' clients may know of the game.</summary>
-    public Task<GameNameReply> DescribeAsync(bool withContent, CancellationToken cancellation) =>
+    public Task<GameReply> DescribeAsync(bool withContent, CancellationToken cancellation) =>
         database.RunSerializableAsync(async (connection, token) =>
         {
             var (_, game) = await ReadActivationAsync(connection, token);
             if (game is null || !withContent)
-                return new GameNameReply(game);
+                return new GameReply(game);
 
             var content = await connection.ReadRowsAsync(
                 WorldSettingsSql.Content, [], row => new ContentReply(row.GetString(0), row.GetInt32(1), row.GetString(2)), token);
-            return new GameNameReply(game, content.FindAll(entry => !entry.Kind.StartsWith("message", StringComparison.Ordinal)));
+            return new GameReply(game, content.FindAll(entry => !entry.Kind.StartsWith("message", StringComparison.Ordinal)));
         }, cancellation);
 
     /// <summary>Activates the mailbox, and a game unless that is null. Returns why not, or null.</summary>
@@ -103,7 +103,7 @@ internal sealed record ServerGame(string Name, bool IsUpgraded, string? Game, st
 /// <summary>The reply of <c>/v1/game</c>.</summary>
 /// <param name="Game">The game that the world runs; null if none.</param>
 /// <param name="Content">What the world has recorded of it, if that was asked for.</param>
-internal sealed record GameNameReply(
+internal sealed record GameReply(
     string? Game, [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] IReadOnlyList<ContentReply>? Content = null);
 
 /// <summary>An item, structure, recipe, technology, entity type, component or action, a field of one, or a member of an enum.</summary>

@@ -29,6 +29,7 @@ public sealed class MeshThreadTests
         Assert.NotSame(thread, await RunJobAsync(meshes));
     }
 
+    // Awaiting the job itself could continue the test on the mesh thread.
     private static Task<Thread> RunJobAsync(MeshThread meshes) =>
         meshes.Start(() => Thread.CurrentThread).ContinueWith(job => job.Result, TaskScheduler.Default);
 }
