@@ -32,17 +32,29 @@ judge() {
   result "$(jq -r --argjson before "$lost_before" '"\(.disconnects - $before) sessions lost; " +
     "\(.inputs.safe) inputs acknowledged, \(.inputs.safeBroken) of them lost; " +
     "\(.items.lost + .structures.lost) items lost, \(.items.doubled + .structures.doubled) doubled; \(.transfers) transfers; " +
-    "longest pause \([0, .pauses[].milliseconds] | max | round) ms"' "$report")"
+    "longest pause \([0, .pauses[].milliseconds] | max | round) ms"' "$report")$(pauses_by_fault)"
+
   jq -e "$1"' and .players == .bots and .inputs.safe > 0 and .items.checks > 0
     and ([.inputs.safeBroken, .items.lost, .items.doubled, .structures.lost, .structures.doubled] | unique) == [0]' "$report" > /dev/null ||
     fail "$(cat "$work/result"). See $report."
 }
 
+# A line with the longest pause from each fault to the next. A step lists its faults in $work/faults, as "NAME UNIX-TIME".
+pauses_by_fault() {
+  jq -j --rawfile faults "$work/faults" '[$faults | splits("\n") | select(. != "") | split(" ") | { name: .[0], at: .[1] | tonumber }] as $faults
+    | [.longestGaps[] | { at: (.from[:19] + "Z" | fromdate), milliseconds }] as $gaps
+    | range($faults | length) as $i
+    | [$gaps[] | select(.at >= $faults[$i].at and .at < ($faults[$i + 1].at // infinite)).milliseconds]
+    | "\n     \($faults[$i].name): \(max | round) ms"' "$report"
+}
+
 # BUILD COMMAND...
 play_through() {
   start_players "$1" bot
+  : > "$work/faults"
   "${@:2}"
   sleep 10
+
   stop_players || fail "Not all bots were playing at the end. See $report."
 }
 
