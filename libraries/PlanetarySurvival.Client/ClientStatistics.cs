@@ -25,6 +25,9 @@ public sealed class ClientStatistics
     /// <summary>Times that the primary connection was lost, whether or not another server took over immediately.</summary>
     public long SessionsLost { get; internal set; }
 
+    /// <summary>Those of <see cref="SessionsLost"/> in which no standby took over, and the client came back with a new ticket.</summary>
+    public long Reconnects { get; internal set; }
+
     /// <summary>Standby connections that were opened.</summary>
     public long Standbys { get; internal set; }
 
@@ -82,6 +85,7 @@ public sealed class ClientStatistics
         Refused += earlier.Refused;
         Transfers += earlier.Transfers;
         SessionsLost += earlier.SessionsLost;
+        Reconnects += earlier.Reconnects;
         Standbys += earlier.Standbys;
         Corrections += earlier.Corrections;
         CorrectionMetresMax = Math.Max(CorrectionMetresMax, earlier.CorrectionMetresMax);

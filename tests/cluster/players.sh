@@ -29,11 +29,11 @@ stop_players() {
 
 # Checks the report: JQ-CONDITION.
 judge() {
-  result "$(jq -r --argjson before "$lost_before" '"\(.disconnects - $before) sessions lost; " +
+  result "$(jq -r --argjson before "$lost_before" '"\(.disconnects - $before) players lost their server" +
+    "\(if .reconnects then ", \(.reconnects) their session" else "" end); " +
     "\(.inputs.safe) inputs acknowledged, \(.inputs.safeBroken) of them lost; " +
     "\(.items.lost + .structures.lost) items lost, \(.items.doubled + .structures.doubled) doubled; \(.transfers) transfers; " +
     "longest pause \([0, .pauses[].milliseconds] | max | round) ms"' "$report")$(pauses_by_fault)"
-
   jq -e "$1"' and .players == .bots and .inputs.safe > 0 and .items.checks > 0
     and ([.inputs.safeBroken, .items.lost, .items.doubled, .structures.lost, .structures.doubled] | unique) == [0]' "$report" > /dev/null ||
     fail "$(cat "$work/result"). See $report."
@@ -54,7 +54,6 @@ play_through() {
   : > "$work/faults"
   "${@:2}"
   sleep 10
-
   stop_players || fail "Not all bots were playing at the end. See $report."
 }
 

@@ -91,7 +91,9 @@ internal sealed class LiteNetConnection : ServerConnection
 
     protected override void SendDue(TimeSpan now)
     {
-        _manager.PingInterval = now - _signOfLifeAt > SilentWayMax ? SilentPingMilliseconds : TransportLimits.KeepAliveMicros / 1000;
+        _manager.PingInterval = IsProbing(now) ? ProbeMilliseconds
+            : now - _signOfLifeAt > SilentWayMax ? SilentPingMilliseconds
+            : TransportLimits.KeepAliveMicros / 1000;
         _manager.ManualUpdate((float)(now - _updatedAt).TotalMilliseconds);
         _updatedAt = now;
     }

@@ -70,6 +70,7 @@ internal sealed class NativeConnection(
     {
         _now = Micros(now);
         Send(handshake.Write(Datagram, _now));
+        handshake.Connection?.KeepAliveMicros = IsProbing(now) ? 1000 * ProbeMilliseconds : TransportLimits.KeepAliveMicros;
         while (handshake.Connection?.WriteDue(Datagram, _now) is > 0 and var length)
             Send(length);
     }

@@ -9,6 +9,14 @@ internal abstract class ServerConnection(ServerPlace place, ConnectReason reason
     /// <summary>Servers send at least every half second. After this long without a datagram, the next way is tried.</summary>
     public static readonly TimeSpan SilentWayMax = TimeSpan.FromSeconds(1);
 
+    /// <summary>A keep-alive is overdue. Behind a relay, the client then looks for another relay until <see cref="QuickSearchMax"/>.</summary>
+    public static readonly TimeSpan SilentRelayMax = TimeSpan.FromSeconds(0.6);
+
+    public static readonly TimeSpan QuickSearchMax = TimeSpan.FromSeconds(3);
+
+    /// <summary>The time between pings while a way is in doubt.</summary>
+    protected const int ProbeMilliseconds = 50;
+
     // Three keep-alives. A server that was only paused goes on sending to the former way, which must not count for one that leads nowhere.
     private static readonly TimeSpan UnansweredWayMax = TimeSpan.FromSeconds(1.6);
 
@@ -26,6 +34,11 @@ internal abstract class ServerConnection(ServerPlace place, ConnectReason reason
     public ServerWay Way { get; set; } = place.Ways[0];
 
     public abstract bool Connected { get; }
+
+    public bool IsRelayed => Place.Ways[0].Route is not null;
+
+    /// <summary>A way that works answers pings within this time, the validation of its address included.</summary>
+    public TimeSpan AnswerMax => TimeSpan.FromMilliseconds(4 * ProbeMilliseconds) + 2 * RoundTrip;
 
     /// <summary>Why the server refused or ended the connection; null if it has not.</summary>
     public abstract DenyReason? Ended { get; }
@@ -77,7 +90,10 @@ internal abstract class ServerConnection(ServerPlace place, ConnectReason reason
     /// <summary>Sends what is due, on the next way if the current one has failed.</summary>
     public void Update(TimeSpan now)
     {
-        if (now - _wayTakenAt > SilentWayMax && (now - SignOfLifeAt > SilentWayMax || now - AnsweredAt > UnansweredWayMax))
+        var hasFailed = IsOnTrial(now)
+            ? now - _wayTakenAt > AnswerMax && now - AnsweredAt > AnswerMax
+            : now - _wayTakenAt > SilentWayMax && (now - SignOfLifeAt > SilentWayMax || now - AnsweredAt > UnansweredWayMax);
+        if (hasFailed)
         {
             (Way, _wayTakenAt) = (Place.Ways[(Array.IndexOf(Place.Ways, Way) + 1) % Place.Ways.Length], now);
             OnSilence();
@@ -86,6 +102,9 @@ internal abstract class ServerConnection(ServerPlace place, ConnectReason reason
         SendDue(now);
     }
 
+    /// <summary>Whether it has just fallen back from the relay to the server's own address. That is usually private, so it must answer at once.</summary>
+    public bool IsOnTrial(TimeSpan now) => Connected && IsRelayed && Way.Route is null && now - _wayTakenAt < SilentWayMax;
+
     /// <summary>Tells the server that the connection is over.</summary>
     public abstract void SayClosed();
 
@@ -93,7 +112,11 @@ internal abstract class ServerConnection(ServerPlace place, ConnectReason reason
 
     protected abstract void SendDue(TimeSpan now);
 
-    /// <summary>Called once a second while the server does not answer.</summary>
+    /// <summary>Whether pings are due every <see cref="ProbeMilliseconds"/>.</summary>
+    protected bool IsProbing(TimeSpan now) =>
+        IsOnTrial(now) || (IsRelayed && now - SignOfLifeAt > SilentRelayMax && now - SignOfLifeAt < QuickSearchMax);
+
+    /// <summary>Called with each change of way, about once a second while the server does not answer.</summary>
     protected virtual void OnSilence()
     {
     }

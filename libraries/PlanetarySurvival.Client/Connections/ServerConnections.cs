@@ -120,14 +120,23 @@ internal sealed class ServerConnections(GameClientOptions options, MessageReceiv
     // is heard.
     private void RebindIfSilent(TimeSpan now)
     {
-        var (lastAt, patience) = (_reboundAt, SilentHandshakeMax);
+        ServerConnection? last = null;
+        var patience = SilentHandshakeMax;
         foreach (var connection in _open)
         {
-            lastAt = connection.SignOfLifeAt > lastAt ? connection.SignOfLifeAt : lastAt;
+            last = last?.SignOfLifeAt >= connection.SignOfLifeAt ? last : connection;
             patience = connection.Connected ? ServerConnection.SilentWayMax : patience;
         }
 
-        if (_open.Count == 0 || now - lastAt <= patience)
+        if (last is null || last.IsOnTrial(now))
+            return;
+
+        // Each new flow may meet the dead relay again, until the balancer has noticed.
+        var silence = now - last.SignOfLifeAt;
+        var isDue = last is { Connected: true, IsRelayed: true } && silence < ServerConnection.QuickSearchMax
+            ? silence > ServerConnection.SilentRelayMax && now - _reboundAt > last.AnswerMax
+            : silence > patience && now - _reboundAt > patience;
+        if (!isDue)
             return;
 
         _reboundAt = now;

@@ -29,7 +29,7 @@ public sealed class UdpSocket : IDatagramSocket
         catch (SocketException exception)
         {
             // A datagram that cannot leave is a lost one. After a sleep or a change of network the port itself may be dead: the next takes another.
-            if (exception.SocketErrorCode is not (SocketError.WouldBlock or SocketError.ConnectionReset or SocketError.ConnectionRefused))
+            if (!ConcernsOneDatagram(exception.SocketErrorCode))
                 Close(ref socket);
         }
     }
@@ -73,6 +73,11 @@ public sealed class UdpSocket : IDatagramSocket
 
         return socket;
     }
+
+    // The connections to other servers share the port, and must keep it when one server's address has no route or a firewall rejects it.
+    private static bool ConcernsOneDatagram(SocketError error) => error is SocketError.WouldBlock or SocketError.NoBufferSpaceAvailable
+        or SocketError.ConnectionReset or SocketError.ConnectionRefused or SocketError.NetworkUnreachable or SocketError.HostUnreachable
+        or SocketError.HostDown or SocketError.AccessDenied or SocketError.AddressNotAvailable or SocketError.InvalidArgument;
 
     private static int Receive(ref Socket? socket, Span<byte> buffer)
     {

@@ -220,7 +220,10 @@ internal sealed class Session : IDisposable
         {
             _candidate = null;
             if (connection.Reason == ConnectReason.Resume)
+            {
                 CountLoss();
+                _statistics.Reconnects++;
+            }
         }
         else if (_candidate is { Connected: false } late)
         {

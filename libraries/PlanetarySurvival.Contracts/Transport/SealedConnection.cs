@@ -113,6 +113,9 @@ public sealed class SealedConnection : IDisposable
     /// <summary>The time at which the peer last acknowledged a new datagram, in microseconds.</summary>
     public long AcknowledgedAt { get; private set; }
 
+    /// <summary>A ping is due when nothing was sent for this many microseconds. Shorten it to test a way.</summary>
+    public int KeepAliveMicros { get; set; } = TransportLimits.KeepAliveMicros;
+
     /// <summary>Why the peer closed the connection; null if it has not.</summary>
     public DenyReason? Ended { get; private set; }
 
@@ -173,7 +176,7 @@ public sealed class SealedConnection : IDisposable
             return WriteClosed(reason, datagram, now);
 
         var timeout = _budget.TimeoutMicros;
-        var isDue = _pathAnswer is not null || now - _sentAt >= TransportLimits.KeepAliveMicros ||
+        var isDue = _pathAnswer is not null || now - _sentAt >= KeepAliveMicros ||
             _owed >= TransportLimits.AcknowledgeDatagrams || (_owed > 0 && now - _owedSince >= TransportLimits.AcknowledgeMicros) ||
             _reliableOut.IsDue(now, timeout) || (_bulkOut.IsDue(now, timeout) && MaySendBulk(now));
         return isDue && CanSend ? Seal(default, datagram, now) : 0;
@@ -297,7 +300,7 @@ public sealed class SealedConnection : IDisposable
 
     private int Seal(ReadOnlySpan<byte> message, Span<byte> datagram, long now)
     {
-        var isSilent = now - _sentAt >= TransportLimits.KeepAliveMicros;
+        var isSilent = now - _sentAt >= KeepAliveMicros;
         var writer = Begin(datagram, now);
         if (_pathAnswer is { } answer && Room(writer, message) > 17)
         {

@@ -44,6 +44,7 @@ internal sealed class CrowdCount(int asked, Crew crew, LightCrowd light)
             Transfers = Sum(s => s.Transfers),
             TransferMilliseconds = m.TransferMilliseconds.ToQuantiles(),
             Disconnects = Sum(s => s.SessionsLost),
+            Reconnects = Sum(s => s.Reconnects),
             Failures = bots.Sum(bot => bot.Failures),
             Relogs = bots.Sum(bot => bot.Relogging.Count),
             KilobitsPerSecond = new BandwidthReport(m.DownKilobits.ToQuantiles(), m.UpKilobits.ToQuantiles()),

@@ -42,6 +42,9 @@ public sealed record CrowdReport
     /// <summary>Sessions that were lost, also those that were taken up again.</summary>
     public required long Disconnects { get; init; }
 
+    /// <summary>Those in which no standby took over, so that the client needed a new ticket.</summary>
+    public long Reconnects { get; init; }
+
     /// <summary>Clients that gave up and were replaced by new ones.</summary>
     public required long Failures { get; init; }
 

@@ -49,7 +49,7 @@ public sealed class RelayTests
         stage.Run(ProtocolLimits.TickRate);
 
         stage.AssertAllArrived(server);
-        Assert.Equal((1 + lost, lost), (stage.Gateway.Tickets, stage.Client.Statistics.SessionsLost));
+        Assert.Equal((1 + lost, lost, lost), (stage.Gateway.Tickets, stage.Client.Statistics.SessionsLost, stage.Client.Statistics.Reconnects));
     }
 
     [Fact]

@@ -46,11 +46,47 @@ public sealed class WayTests
         using var stage = new Stage(new GameClientOptions { OpenSocket = () => network });
         var server = await stage.PlayAsync();
 
-        network.IsFlowDead = true;
+        network.DeadFlows = 1;
         stage.Run(3 * ProtocolLimits.TickRate);
 
         stage.AssertAllArrived(server);
         Assert.Equal((1, 1, 0), (network.Rebinds, stage.Gateway.Tickets, stage.Client.Statistics.SessionsLost));
+    }
+
+    [Fact]
+    public async Task A_balancer_that_picks_the_dead_relay_four_times_in_a_row_costs_less_than_two_seconds()
+    {
+        var network = new Network();
+        using var stage = new Stage(new GameClientOptions { OpenSocket = () => network, UseRelay = true });
+        var server = stage.Server("game-server-0");
+        using var relay = new TestRelay(server);
+        (stage.Relay, stage.Gateway.RelayPort, network.Passes) = (relay, relay.Port, to => to.Port == stage.Gateway.RelayPort);
+        await stage.PlayAsync(server);
+        stage.Run(ProtocolLimits.TickRate);
+
+        network.DeadFlows = 4;
+        stage.Run(19 * ProtocolLimits.TickRate / 10);
+
+        Assert.InRange(stage.Made.Count - stage.Client.Statistics.InputsApplied, 0, 20);
+        stage.AssertAllArrived(server);
+    }
+
+    [Fact]
+    public void A_destination_that_the_system_refuses_does_not_cost_the_port()
+    {
+        using var server = new UdpClient(new IPEndPoint(IPAddress.Loopback, 0));
+        using var socket = new UdpSocket();
+        IPEndPoint? from = null;
+
+        var ports = Enumerable.Range(0, 5).Select(_ =>
+        {
+            socket.Send([1], new IPEndPoint(IPAddress.Loopback, 0).Serialize());
+            socket.Send([1], server.Client.LocalEndPoint!.Serialize());
+            server.Receive(ref from);
+            return from.Port;
+        });
+
+        Assert.Single(ports.Distinct());
     }
 
     [Fact]
@@ -119,23 +155,23 @@ public sealed class WayTests
 
         public Func<IPEndPoint, bool> Passes { get; set; } = _ => true;
 
-        /// <summary>Nothing passes in either direction until the source port changes.</summary>
-        public bool IsFlowDead { get; set; }
+        /// <summary>Nothing passes in either direction until the source port has changed so many times.</summary>
+        public int DeadFlows { get; set; }
 
         public int Rebinds { get; private set; }
 
         public void Send(ReadOnlySpan<byte> datagram, SocketAddress to)
         {
             var target = (IPEndPoint)new IPEndPoint(IPAddress.Any, 0).Create(to);
-            if (!IsFlowDead && Passes(target))
+            if (DeadFlows == 0 && Passes(target))
                 _socket.Send(datagram, new IPEndPoint(IPAddress.Loopback, target.Port).Serialize());
         }
 
-        public int Receive(Span<byte> buffer) => IsFlowDead ? 0 : _socket.Receive(buffer);
+        public int Receive(Span<byte> buffer) => DeadFlows > 0 ? 0 : _socket.Receive(buffer);
 
         public void Rebind()
         {
-            (IsFlowDead, Rebinds) = (false, Rebinds + 1);
+            (DeadFlows, Rebinds) = (Math.Max(0, DeadFlows - 1), Rebinds + 1);
             _socket.Rebind();
         }
 
