@@ -20,6 +20,9 @@ internal partial class ServerNode
     /// <summary>A slow reply must not delay the next request.</summary>
     private const int HeartbeatsAwaitedMax = 2;
 
+    /// <summary>Followers get a heartbeat this often, so that the next leader knows the lease's length and has a connection.</summary>
+    private const long FollowerInterval = 5_000_000;
+
     private const long WantedFor = 60_000_000;
     private const int WantedMax = 64;
 
@@ -29,6 +32,7 @@ internal partial class ServerNode
     private readonly Dictionary<ulong, MeshView> _knownMaps = [];
     private ulong _lastRequest;
     private long _heartbeatSentAt;
+    private long _followersDueAt;
     private int _routineReplies;
     private bool _isMapUnreadable;
     private ulong _term;
@@ -57,8 +61,18 @@ internal partial class ServerNode
             _wantedUntil.Remove(region);
         _heartbeatSentAt = _now;
         _nextStep = Math.Min(_nextStep, _now + interval);
-        Call(Heartbeat(status, _knownMaps[++_lastRequest] = _isMapUnreadable ? MeshView.Empty : inbox.Map));
+        Call(NextHeartbeat(status));
+        if (_now < _followersDueAt)
+            return;
+
+        // Nobody waits for these replies, because a follower may hang.
+        _followersDueAt = _now + FollowerInterval;
+        foreach (var follower in Enumerable.Range(0, options.Coordinators.Count).Where(index => index != Coordinator))
+            Requests.Enqueue(new CallCoordinator(follower, NextHeartbeat(status), _now));
     }
+
+    private Wire.HeartbeatRequest NextHeartbeat(SimulationStatus status) =>
+        Heartbeat(status, _knownMaps[++_lastRequest] = _isMapUnreadable ? MeshView.Empty : inbox.Map);
 
     private Wire.HeartbeatRequest Heartbeat(SimulationStatus status, MeshView known) => new()
     {
@@ -81,6 +95,7 @@ internal partial class ServerNode
         LeaseMilliseconds = (uint)Math.Ceiling(NamedLease.TotalMilliseconds),
         Database = (Wire.DatabaseContact)status.Database,
         Unreachable = { status.Unreachable },
+        SilentOwners = { status.SilentOwners.Select(owner => ByteString.CopyFrom(owner.ToByteArray())) },
         Relay = { status.Relay.Select(one => new Wire.RelayedFrame { Server = one.Server, Payload = ByteString.CopyFrom(one.Payload) }) },
         Regions = { (IsTicking ? status.Regions : []).Where(region => !region.IsProvisional).Select(Held) },
         Expected = { (IsTicking ? status.Expected : []).Select(expected => Pair(expected.Region, expected.Epoch)) },
@@ -91,6 +106,9 @@ internal partial class ServerNode
     private void OnHeartbeat(CallCoordinator call, Wire.HeartbeatRequest request, Wire.HeartbeatReply? reply)
     {
         _knownMaps.Remove(request.Request, out var known);
+        if (reply is not { Ok: true } && call.Coordinator != Coordinator)
+            return;
+
         var isRoutine = reply is { Ok: true, Map: null, Relay.Count: 0, ReplicaChanges.Count: 0 };
         _routineReplies = isRoutine ? Math.Min(_routineReplies + 1, CalmAfter) : 0;
         if (reply is not { Ok: true } || reply.Request != request.Request)

@@ -22,6 +22,9 @@ internal partial class ServerNode(
 
     private const long RetryAfter = 100_000;
 
+    /// <summary>The search for a new leader passes over a coordinator that has just hung, for longer than an election takes.</summary>
+    private const long AvoidedFor = 2_000_000;
+
     private readonly ILogger _logger = loggers.CreateLogger<MeshLink>();
     private readonly Wire.RegisterRequest _self = new()
     {
@@ -35,6 +38,7 @@ internal partial class ServerNode(
     // The calls that are neither answered nor older than Patience.
     private readonly List<CallCoordinator> _awaited = [];
     private volatile Membership _membership;
+    private (int Coordinator, long Until) _avoided;
     private long _registerAt;
     private long _releaseAt;
     private long _now;
@@ -64,6 +68,7 @@ internal partial class ServerNode(
         while (_awaited is [var oldest, ..] && IsDue(oldest.SentAt + (long)Patience.TotalMicroseconds))
         {
             _awaited.RemoveAt(0);
+            _avoided = (oldest.Coordinator, now + AvoidedFor);
             TurnFrom(oldest.Coordinator, leadership: null);
         }
 
@@ -101,8 +106,11 @@ internal partial class ServerNode(
     {
         var named = options.Coordinators.ToList().FindIndex(
             address => address.TrimEnd('/').Equals(leadership?.LeaderAddress.TrimEnd('/'), StringComparison.OrdinalIgnoreCase));
+        var next = (asked + 1) % options.Coordinators.Count;
+        if (next == _avoided.Coordinator && _now < _avoided.Until)
+            next = (next + 1) % options.Coordinators.Count;
         if (Coordinator == asked)
-            Coordinator = named >= 0 && named != asked ? named : (asked + 1) % options.Coordinators.Count;
+            Coordinator = named >= 0 && named != asked ? named : next;
     }
 
     private void OnRegister(CallCoordinator call, Wire.RegisterReply? reply)

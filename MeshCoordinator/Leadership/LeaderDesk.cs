@@ -14,6 +14,7 @@ internal sealed class LeaderDesk(IMeshLog log, TimeProvider time, IOptions<Plann
 {
     private readonly Lock _gate = new();
     private readonly ReadBarriers _barriers = new(log, time);
+    private readonly NamedLeases _namedLeases = new();
     private LeaderMemory? _memory;
 
     /// <summary>Raised when something was learned that the planner should look at now.</summary>
@@ -72,16 +73,22 @@ internal sealed class LeaderDesk(IMeshLog log, TimeProvider time, IOptions<Plann
             : null;
 
     /// <summary>Takes in a heartbeat. False if this coordinator does not lead.</summary>
-    public bool TryHear(ServerReport report) => TryLead((state, memory, _) =>
+    public bool TryHear(ServerReport report)
     {
-        if (state.Find(report.Incarnation) is not { State: not ServerState.Dead })
-            return;
+        lock (_gate)
+            _namedLeases.Note(report.Incarnation, report.Lease, Now);
 
-        memory.HasNews |= !report.Repeats(memory.Reports.Of(report.Incarnation));
-        memory.Reports.Observe(report);
-        if (memory is { HasNews: true, IsPlannerIdle: true })
-            Nudge();
-    });
+        return TryLead((state, memory, _) =>
+        {
+            if (state.Find(report.Incarnation) is not { State: not ServerState.Dead })
+                return;
+
+            memory.HasNews |= !report.Repeats(memory.Reports.Of(report.Incarnation));
+            memory.Reports.Observe(report);
+            if (memory is { HasNews: true, IsPlannerIdle: true })
+                Nudge();
+        });
+    }
 
     /// <summary>The answer after a read barrier that was begun after the heartbeat was heard; null if its term is over.</summary>
     public HeartbeatAnswer? Answer(LeadingTerm term, ServerReport report)
@@ -131,7 +138,7 @@ internal sealed class LeaderDesk(IMeshLog log, TimeProvider time, IOptions<Plann
 
         // The moment of first use is later than the election, so waits that are counted from it are long enough.
         if (_memory?.Term != leading)
-            _memory = new LeaderMemory(leading, Now, planning.Value.PlayersPerRegionMax);
+            _memory = new LeaderMemory(leading, Now, planning.Value.PlayersPerRegionMax, _namedLeases);
 
         return _memory;
     }

@@ -5,11 +5,11 @@ using PlanetarySurvival.MeshCoordinator.Planning;
 namespace PlanetarySurvival.MeshCoordinator.Leadership;
 
 /// <summary>What a leader knows beside the log, for one time of leading. Guarded by the lock of <see cref="LeaderDesk"/>.</summary>
-internal sealed class LeaderMemory(LeadingTerm term, TimeSpan electedAt, int playersPerRegionMax)
+internal sealed class LeaderMemory(LeadingTerm term, TimeSpan electedAt, int playersPerRegionMax, NamedLeases namedLeases)
 {
     public LeadingTerm Term { get; } = term;
 
-    public MeshReports Reports { get; } = new(electedAt, playersPerRegionMax);
+    public MeshReports Reports { get; } = new(electedAt, playersPerRegionMax) { NamedLeases = namedLeases };
 
     public ClockVote Clock { get; } = new();
 

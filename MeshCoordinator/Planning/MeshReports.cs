@@ -42,6 +42,9 @@ internal sealed class MeshReports(TimeSpan electedAt, int playersPerRegionMax = 
     /// <summary>Whether that attempt is too old to tell: a hung database fails nothing until a request times out.</summary>
     public bool IsDatabaseInDoubt { get; set; }
 
+    /// <summary>Includes what this coordinator heard before its election.</summary>
+    public NamedLeases NamedLeases { get; init; } = new();
+
     /// <summary>Which servers reach the database.</summary>
     public DatabaseContacts Database { get; } = new();
 
@@ -183,18 +186,21 @@ internal sealed class MeshReports(TimeSpan electedAt, int playersPerRegionMax = 
 
     /// <summary>
     /// Whether an incarnation has been silent for so long that its regions are taken over. One that still answers the others is not gone: it keeps
-    /// them while its permission may last.
+    /// them while its lease may last, and has the time of the longest lease to find a new leader.
     /// </summary>
-    public bool IsMissed(IncarnationId incarnation, PlanRules rules, TimeSpan now)
+    public bool IsMissed(Holder server, PlanRules rules, TimeSpan now)
     {
-        var answersOthers = Gossip.GetValueOrDefault(incarnation.Value) is { State: GossipState.Alive };
-        var lease = LeaseOf(incarnation);
-        var silenceMax = (rules.SuspectAfter ?? lease * PlanRules.SuspectAfterLeases) + lease * (answersOthers ? PlanRules.HeardByOthersGraceLeases : 0);
-        return SilenceOf(incarnation, now) > silenceMax || Faults.IsDown(incarnation);
+        var (incarnation, lease) = (server.Incarnation, LeaseOf(server.Incarnation));
+        var silence = SilenceOf(incarnation, now);
+        var patient = Of(incarnation) is null ? LeaseRules.LeaseMax : lease;
+        return Faults.IsDown(incarnation) || (silence > SuspectAfter(lease) &&
+            (silence > SuspectAfter(patient) + patient * PlanRules.HeardByOthersGraceLeases || !AnswersOthers(server, now)));
+
+        TimeSpan SuspectAfter(TimeSpan length) => rules.SuspectAfter ?? length * PlanRules.SuspectAfterLeases;
     }
 
     /// <summary>How long the leases of an incarnation last at most.</summary>
-    public TimeSpan LeaseOf(IncarnationId incarnation) => Of(incarnation)?.Lease ?? LeaseRules.LeaseMax;
+    public TimeSpan LeaseOf(IncarnationId incarnation) => Of(incarnation)?.Lease ?? NamedLeases.Of(incarnation);
 
     /// <summary>What the owner of a region said last about its current epoch.</summary>
     public HeldReport? Held(RegionRecord region)
@@ -271,6 +277,11 @@ internal sealed class MeshReports(TimeSpan electedAt, int playersPerRegionMax = 
     /// <summary>Regions that were wanted at or after a moment and are not active, in the order of their ids.</summary>
     public IEnumerable<RegionId> WantedSince(TimeSpan moment, MeshState except) =>
         _wanted.Where(w => w.Value >= moment && !except.Regions.ContainsKey(w.Key)).Select(w => w.Key).Order();
+
+    // Gossip can take seconds to probe a member, so the replicas of its regions know better.
+    private bool AnswersOthers(Holder server, TimeSpan now) =>
+        Gossip.GetValueOrDefault(server.Incarnation.Value) is { State: GossipState.Alive } &&
+        !_servers.Values.Any(report => report.SilentOwners.Contains(server.Incarnation) && IsRecent(report.Incarnation, now));
 
     private void Hear(IncarnationId owner, HeldReport held, TimeSpan at)
     {

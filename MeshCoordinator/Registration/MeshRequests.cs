@@ -88,6 +88,7 @@ internal static class MeshRequests
             Contents = [.. request.Regions.Select(one => (Region(one.Region), one.Drops, one.Structures, one.GameEntities))],
             Database = Enum.IsDefined(request.Database) ? (DatabaseContact)request.Database : DatabaseContact.Unknown,
             Unreachable = [.. request.Unreachable.Take(MeshLimits.ServersMax).Select(Name)],
+            SilentOwners = [.. request.SilentOwners.Take(MeshLimits.ServersMax).Select(Incarnation)],
             Relay = [.. request.Relay.Take(RelayedMax).Select(Relayed)],
             Zone = Encoding.UTF8.GetByteCount(request.Zone) <= MeshLimits.NameBytesMax ? request.Zone
                 : Refuse<string>($"The zone name is longer than {MeshLimits.NameBytesMax} bytes."),

@@ -126,9 +126,9 @@ static int Help()
                            chaos experiments: recovery time, player pauses and data loss, while players keep crossing region boundaries
                            with 2 % packet loss (10 rounds, 24 bots, 3 servers); a calm round lasts a minute, injects no fault
                            and reports the CPU usage of a game server
-        moves [transfers] [drains] [restart] [vanish]
+        moves [transfers] [drains] [restart] [vanish] [vanish-with-leader]
                            the gap between applied inputs in transfers, drains, a rolling restart and the loss of a server's machine,
-                           on loopback and with a round trip of 60 ms (all four: four minutes)
+                           on loopback and with a round trip of 60 ms (all five: six minutes)
         transfers [count]  the gap that players see at a transfer, and what is lost, while the leader is killed once a minute (100000, about an hour)
         upgrade <folder>   a rolling upgrade from the built checkout in <folder> to this build, while the old bots play; fails if a session or
                            acknowledged data is lost (three minutes)

@@ -9,7 +9,7 @@ public static class MeshChannel
     // Includes the TLS handshake, which goes on after the call that began it has run into its deadline.
     private static readonly TimeSpan ConnectTimeout = TimeSpan.FromSeconds(5);
 
-    // Calls fail at once between two attempts. gRPC's default grows from 1 s to 2 minutes, but a new leader gives servers only 2 s to report.
+    // Calls fail at once between two attempts. gRPC's default grows from 1 s to 2 minutes, but a new leader may give servers only 1 s to report.
     private static readonly TimeSpan ReconnectPause = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan KeepAlive = TimeSpan.FromSeconds(2);
 

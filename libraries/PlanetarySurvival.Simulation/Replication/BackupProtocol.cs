@@ -59,6 +59,20 @@ internal sealed class BackupProtocol(ServerWorld world)
     /// </summary>
     public bool AwaitsMigration => _replicas.Values.Any(replica => replica.IsSealAccepted && IsMigrating(replica) && Expects(replica.Region, replica));
 
+    /// <summary>The owners that have sent no log for half a second, although their players' states are logged 30 times a second.</summary>
+    public IReadOnlyList<Guid> SilentOwners()
+    {
+        List<Guid>? silent = null;
+        foreach (var (id, replica) in _replicas)
+        {
+            if (replica.Players.Count > 0 && world.Tick - replica.HeardTick > ProtocolLimits.TickRate / 2 &&
+                world.Map.Region(id) is { Owner: not null } view && view.Epoch == replica.Epoch && silent?.Contains(view.OwnerIncarnation) != true)
+                (silent ??= []).Add(view.OwnerIncarnation);
+        }
+
+        return silent ?? (IReadOnlyList<Guid>)[];
+    }
+
     private bool IsMigrating(Replica replica) => replica.Sealed && _heirOf.TryGetValue(replica.Region, out var epoch) && epoch == replica.Epoch;
 
     // Whether each owner that this server holds a replica for is linked. Every tick asks, so the owners are listed once for each map.

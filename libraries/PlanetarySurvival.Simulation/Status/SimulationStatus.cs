@@ -36,6 +36,9 @@ public sealed record SimulationStatus(
     /// <summary>Servers that this one cannot replicate to.</summary>
     public IReadOnlyList<string> Unreachable { get; init; } = [];
 
+    /// <summary>Incarnations whose regions with players this server replicates, and which have stopped sending their logs.</summary>
+    public IReadOnlyList<Guid> SilentOwners { get; init; } = [];
+
     /// <summary>Servers that this one needs a link to because of a teleport.</summary>
     public IReadOnlyList<string> Links { get; init; } = [];
 

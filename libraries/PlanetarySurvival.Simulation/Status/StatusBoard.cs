@@ -110,6 +110,7 @@ internal sealed class StatusBoard(
             ? [.. backups.Expected.Concat(Reshaped()).Select(region => (region, world.Map.Epochs.Of(region) + 1)).Union(migrations.Expected)]
             : [];
         draft.Unreachable = _reachability.Unreachable();
+        draft.SilentOwners = backups.SilentOwners();
         links.Collect(draft.Links);
         draft.Relay = relay.Current();
         _boundaries.Step();

@@ -36,6 +36,8 @@ internal sealed class StatusDraft
 
     public IReadOnlyList<string> Unreachable { get; set; } = [];
 
+    public IReadOnlyList<Guid> SilentOwners { get; set; } = [];
+
     public IReadOnlyList<RelayedFrame> Relay { get; set; } = [];
 
     public void Clear()
@@ -60,6 +62,7 @@ internal sealed class StatusDraft
         ExpectsRegion = Counts.ExpectsRegion,
         Expected = Expected,
         Unreachable = Unreachable,
+        SilentOwners = SilentOwners,
         Relay = Relay,
         Links = Links.Count == 0 ? [] : [.. Links],
         Neighbours = Copy(Neighbours, last.Neighbours),

@@ -11,16 +11,17 @@ namespace PlanetarySurvival.Benchmarks.Trials;
 /// </summary>
 internal sealed class MoveFigures(RunningMesh mesh)
 {
-    public static readonly string[] Phases = ["transfers", "drains", "restart", "vanish"];
+    public static readonly string[] Phases = ["transfers", "drains", "restart", "vanish", "vanish-with-leader"];
 
     private const int BotsPerCrowd = 8;
     private const int Drains = 12;
     private const int Vanishings = 3;
+    private const int VanishingsWithLeader = 8;
 
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan Crossing = TimeSpan.FromSeconds(40);
     private static readonly TimeSpan Rest = TimeSpan.FromSeconds(1.5);
-    private static readonly TimeSpan StoppedFor = TimeSpan.FromSeconds(4);
+    private static readonly TimeSpan StoppedFor = TimeSpan.FromSeconds(5);
 
     private readonly IReadOnlyList<HttpClient> _coordinators = MeshMap.Coordinators(mesh.App, 3);
     private readonly List<(string Name, DateTimeOffset From, DateTimeOffset Until)> _steps = [];
@@ -60,7 +61,9 @@ internal sealed class MoveFigures(RunningMesh mesh)
         foreach (var service in phases.Contains("restart") ? services : [])
             await StepAsync($"restart {service}", () => mesh.RestartAsync(service, Patience));
         for (var i = 0; i < Vanishings && phases.Contains("vanish"); i++)
-            await StepAsync("vanish", VanishAsync);
+            await StepAsync("vanish", async () => await VanishAsync(await FullestAsync()));
+        for (var i = 0; i < VanishingsWithLeader && phases.Contains("vanish-with-leader"); i++)
+            await StepAsync("vanish with the leader", async () => await VanishAsync(await FullestAsync(), await LeaderAsync()));
     }
 
     private async Task StepAsync(string name, Func<Task> step)
@@ -83,13 +86,15 @@ internal sealed class MoveFigures(RunningMesh mesh)
         await CommandAsync(server, "undrain");
     }
 
-    private async Task VanishAsync()
+    private async Task VanishAsync(params string[] services)
     {
-        var process = mesh.Signal(await FullestAsync(), "STOP");
+        var processes = Array.ConvertAll(services, service => mesh.Signal(service, "STOP"));
         await Task.Delay(StoppedFor);
-        RunningMesh.Signal(process, "CONT");
+        Array.ForEach(processes, process => RunningMesh.Signal(process, "CONT"));
         await Task.Delay(StoppedFor);
     }
+
+    private async Task<string> LeaderAsync() => (await MeshMap.UntilAsync(_coordinators, map => map.IsSettled, Patience)).Self;
 
     private async Task CommandAsync(string server, string command)
     {
@@ -114,6 +119,11 @@ internal sealed class MoveFigures(RunningMesh mesh)
             Row($"{steps.Key}: transfers", moves[true].Select(move => move.Milliseconds));
             Row($"{steps.Key}: moves with a region", moves[false].Select(move => move.Milliseconds));
             Row($"{steps.Key}: longest of each second", gaps.Select(gap => gap.Milliseconds));
+            if (steps.Count() > 1)
+            {
+                Row($"{steps.Key}: longest of each round", steps.Select(
+                    step => gaps.Where(gap => gap.From >= step.From && gap.From < step.Until).Max(gap => gap.Milliseconds)));
+            }
         }
     }
 

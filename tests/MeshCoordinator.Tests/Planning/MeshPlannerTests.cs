@@ -266,6 +266,24 @@ public sealed class MeshPlannerTests
         Assert.Equal(ServerState.Suspect, mesh.State.Servers["game-server-0"].State);
     }
 
+    [Theory]
+    [InlineData(GossipState.Alive, false, 2.7)]
+    [InlineData(GossipState.Alive, true, 1)]
+    [InlineData(GossipState.Suspect, false, 1)]
+    public void A_new_leader_waits_long_for_a_server_unless_others_miss_it_too(GossipState state, bool isMissedByReplica, double seconds)
+    {
+        var (servers, silent) = (Given.Servers(2), Given.Holder(0));
+        var member = new GossipMember(silent.Incarnation.Value, silent.Server, GossipKind.GameServer, new IPEndPoint(IPAddress.Loopback, 7779));
+        var reports = new MeshReports(TimeSpan.Zero);
+        reports.Gossip = new Dictionary<Guid, GossipOpinion> { [member.Incarnation] = new(member, state) };
+        reports.NamedLeases.Note(silent.Incarnation, TimeSpan.FromSeconds(1.5), TimeSpan.Zero);
+        var due = TimeSpan.FromSeconds(seconds);
+        reports.Observe(Given.Report(servers, Given.Incarnation(1), due) with { SilentOwners = isMissedByReplica ? [silent.Incarnation] : [] });
+
+        Assert.False(reports.IsMissed(silent, Given.Rules, due * 0.99));
+        Assert.True(reports.IsMissed(silent, Given.Rules, due * 1.01));
+    }
+
     [Fact]
     public void If_owner_and_backup_are_silent_at_once_the_region_waits_for_the_backup_and_not_for_ever()
     {

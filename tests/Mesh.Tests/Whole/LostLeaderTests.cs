@@ -1,0 +1,55 @@
+using PlanetarySurvival.MeshCoordinator.Mesh;
+
+namespace PlanetarySurvival.Mesh_Tests.Whole;
+
+/// <summary>A machine vanishes with a game server and the leading coordinator on it.</summary>
+public sealed class LostLeaderTests
+{
+    private const long Millisecond = Timeline.Millisecond;
+
+    // In these seeds all servers have the default lease. Clocks may be a tenth slow, so its 1.65 s can take 1.83 s.
+    [Theory]
+    [InlineData(2)]
+    [InlineData(3)]
+    [InlineData(5)]
+    public void The_new_leader_waits_for_the_lost_servers_own_lease_and_not_for_the_longest(int seed)
+    {
+        var mesh = new WholeMesh(seed);
+        RegionRecord? before = null;
+        RegionRecord? after = null;
+
+        Assert.Null(mesh.Run(10 * Timeline.Second, _ => mesh.Time.After(6 * Timeline.Second, () =>
+        {
+            before = mesh.Map.Regions.Values.First(region => region is { Open: true, BackupSynced: true, Moving: false });
+            var leader = mesh.Leader!;
+            mesh.Servers[before.Owner.Server].Stop(3 * Timeline.Second);
+            leader.Stop(3 * Timeline.Second);
+            mesh.Time.After(500 * Millisecond, () => mesh.Elect(leader.Log.Index));
+            mesh.Time.After(2500 * Millisecond, () => after = mesh.Map.Regions[before.Id]);
+        })));
+
+        Assert.True(after!.Open && after.Epoch > before!.Epoch);
+    }
+
+    [Fact]
+    public void The_replica_of_a_region_with_players_tells_the_leader_that_its_owner_is_silent()
+    {
+        var mesh = new WholeMesh(2);
+        RegionRecord? region = null;
+        var told = new List<bool>();
+
+        Assert.Null(mesh.Run(10 * Timeline.Second, _ => mesh.Time.After(6 * Timeline.Second, () =>
+        {
+            var played = mesh.Owned.First(owned => owned is { View.BackupSynced: true, IsAuthoritative: true, Players.Count: > 0 })!;
+            region = mesh.Map.Regions[played.Id];
+            Look();
+            mesh.Servers[region.Owner.Server].Stop(3 * Timeline.Second);
+            mesh.Time.After(900 * Millisecond, Look);
+        })));
+
+        Assert.Equal([false, true], told);
+
+        void Look() => mesh.Leader!.Desk.TryLead((_, memory, _) =>
+            told.Add(memory.Reports.Of(region!.Backup!.Value.Incarnation)!.SilentOwners.Contains(region.Owner.Incarnation)));
+    }
+}
