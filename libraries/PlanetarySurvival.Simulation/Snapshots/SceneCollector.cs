@@ -117,8 +117,8 @@ internal sealed class SceneCollector(ServerWorld world, GhostExchange ghosts, En
 
         foreach (var ghost in ghosts.Ghosts)
         {
-            if (!world.Hosts(ghost.Id))
-                Show(ghost.Id, ghost.Frame, ghosts.Components.Of(ghost.Id));
+            if (!world.Hosts(ghost.Id) && Scene.ShowGhost(EntityTraits.Avatar(ghost.Id), ghost.Frame, ghost.Tick) is { } row && world.Game is { } game)
+                ShowComponents(game, row, ghosts.Components.Of(ghost.Id), isPassable: false);
         }
 
         if (world.Game is { HasHoldables: true })
@@ -167,7 +167,8 @@ internal sealed class SceneCollector(ServerWorld world, GhostExchange ghosts, En
                 continue;
 
             var frame = new EntityFrame(GridPlace.Of(player.Place), EntityFrame.Yaw(player.Yaw), false, player.Pose);
-            Show(player.Id, frame, player.Game.Components);
+            if (Scene.Show(EntityTraits.Avatar(player.Id), frame) is { } row && world.Game is { } game)
+                ShowComponents(game, row, player.Game.Components, isPassable: false);
         }
 
         var own = region.Entities;
@@ -218,12 +219,6 @@ internal sealed class SceneCollector(ServerWorld world, GhostExchange ghosts, En
             else if (Scene.IsKept(body.Resting))
                 shown.NoteKept(i);
         }
-    }
-
-    private void Show(PlayerId player, in EntityFrame frame, ReadOnlySpan<byte> components)
-    {
-        if (Scene.Show(EntityTraits.Avatar(player), frame) is { } row && world.Game is { } game)
-            ShowComponents(game, row, components, isPassable: false);
     }
 
     // Returns the row in which it can rest. The game's entities have none, and neither has a structure whose game is not active yet.

@@ -115,7 +115,7 @@ internal sealed class ClientView(int bytesPerSecondMax)
             ? new SnapshotWriter(buffer, own, Own(own.Tick - (uint)BitOperations.TrailingZeroCount(known)))
             : new SnapshotWriter(buffer, own, default);
         FollowScene(scene);
-        foreach (var slot in Choose(_schedule.Advance(ticks, stackalloc byte[SlotSchedule.Capacity]), scene.Tick, writer.Bits))
+        foreach (var slot in Choose(_schedule.Advance(ticks, stackalloc byte[SlotSchedule.Capacity]), scene, ticks, writer.Bits))
             WriteUpdate(ref writer, scene, slot);
 
         _bits -= writer.Bits;
@@ -228,19 +228,21 @@ internal sealed class ClientView(int bytesPerSecondMax)
 
     /// <summary>Narrows the slots that need attention to those that this snapshot updates. Their last updates stand in for their sizes.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    private Span<byte> Choose(Span<byte> slots, uint tick, int usedBits)
+    private Span<byte> Choose(Span<byte> slots, Scene scene, uint passedTicks, int usedBits)
     {
-        var (count, needed) = (0, 0);
+        var (count, needed, tick) = (0, 0, scene.Tick);
+        var entities = scene.Entities;
         foreach (var slot in slots)
         {
             ref var seen = ref _slots[slot];
-            var (isKnown, waited) = (Known(seen, tick) != 0, tick - seen.SentTick);
-            if (seen.IsLeaving ? !isKnown : isKnown ? waited > seen.Phase(tick) : waited >= AppearTicks)
+            var isKnown = Known(seen, tick) != 0;
+            var wait = isKnown ? seen.Wait(entities[seen.Row], tick, passedTicks) : 0;
+            if (seen.IsLeaving ? !isKnown : isKnown ? wait == 0 : tick - seen.SentTick >= AppearTicks)
                 (slots[count++], needed) = (slot, needed + seen.Bits);
             else if (seen.IsLeaving)
                 _schedule.Remove(slot);
             else if (isKnown)
-                _schedule.Set(slot, seen.Ticks - seen.Phase(tick));
+                _schedule.Set(slot, wait);
         }
 
         var room = (int)_bits - usedBits;
@@ -292,7 +294,7 @@ internal sealed class ClientView(int bytesPerSecondMax)
             writer.Copy(slot, age == 0 ? EntityChange.Appears : goesOn ? EntityChange.GoesOn : EntityChange.Changes, age, code, bits);
         (seen.Sent, seen.SentTick) = (Older(seen.Sent, scene.Tick - seen.SentTick) | 1, scene.Tick);
         if (age > 0)
-            _schedule.Set(slot, seen.Ticks - seen.Phase(scene.Tick));
+            _schedule.Set(slot, seen.Wait(scene.Entities[seen.Row], scene.Tick, passedTicks: 0));
     }
 
     /// <summary>An entity that the client knows, or is about to. It has 24 bytes, because reading the slots of all clients is bound by cache misses.</summary>
@@ -313,7 +315,27 @@ internal sealed class ClientView(int bytesPerSecondMax)
 
         public bool IsLeaving;
 
-        /// <summary>Ticks since its interval began. All clients count from the same tick, so that they have the same baselines and share encodings.</summary>
-        public readonly uint Phase(uint tick) => Ticks == TicksMax ? (tick + Row) % TicksMax : (tick + Row) & (Ticks - 1u);
+        /// <summary>
+        /// Ticks until its next update; 0 if that is due. All clients begin an interval in the same tick, so that they have the same baselines and share
+        /// encodings. A ghost's intervals are whole numbers of its samples.
+        /// </summary>
+        /// <param name="entity">The entity.</param>
+        /// <param name="tick">The present tick.</param>
+        /// <param name="passedTicks">Since the client's last snapshot.</param>
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
+        public readonly uint Wait(in SceneEntity entity, uint tick, uint passedTicks)
+        {
+            var waited = tick - SentTick;
+            if (entity.SampleTick == 0)
+            {
+                var phase = Ticks == TicksMax ? (tick + Row) % TicksMax : (tick + Row) & (Ticks - 1u);
+                return waited > phase ? 0 : Ticks - phase;
+            }
+
+            var (samples, age) = (Math.Clamp(Ticks / 2u, 1, TicksMax / Scene.GhostTicks), tick - entity.SampleTick);
+            var passed = (((uint)entity.Samples + Row) & (samples - 1)) * Scene.GhostTicks + age;
+            var isDue = waited > passed;
+            return isDue && age < passedTicks ? 0 : (uint)Math.Max(1, isDue ? (int)(Scene.GhostTicks - age) : (int)(samples * Scene.GhostTicks - passed));
+        }
     }
 }

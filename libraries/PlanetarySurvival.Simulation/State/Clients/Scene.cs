@@ -14,6 +14,9 @@ internal sealed class Scene
     /// <summary>Entities at a time; further ones are not shown until others are gone.</summary>
     public const int EntitiesMax = 8192;
 
+    /// <summary>Ticks between two states of a ghost.</summary>
+    public const uint GhostTicks = 3;
+
     /// <summary>Rows that item drops leave to structures, and structures to players.</summary>
     private const int ReservedRows = 512;
 
@@ -77,6 +80,33 @@ internal sealed class Scene
         if (!_rows.TryGetValue(KeyOf(traits), out var row) && !TryAdd(traits, frame, out row))
             return null;
 
+        _entities[row].SampleTick = 0;
+        return Show(row, frame);
+    }
+
+    /// <summary>
+    /// The same for a ghost, whose states arrive only every third tick, and with jitter. It takes the newest at even intervals, and a late one shifts those
+    /// that follow. Clients are updated only in these ticks: in between they would get an old state with a new time.
+    /// </summary>
+    /// <param name="traits">Of the ghost.</param>
+    /// <param name="frame">Its newest state.</param>
+    /// <param name="heardTick">The tick after which that arrived.</param>
+    public int? ShowGhost(in EntityTraits traits, in EntityFrame frame, uint heardTick)
+    {
+        if (!_rows.TryGetValue(KeyOf(traits), out var row) && !TryAdd(traits, frame, out row))
+            return null;
+
+        ref var entity = ref _entities[row];
+        if (entity.SampleTick != 0 && (Tick - entity.SampleTick < GhostTicks || heardTick < entity.SampleTick))
+            return Show(row, _frames[row]);
+
+        entity.SampleTick = Tick;
+        entity.Samples++;
+        return Show(row, frame);
+    }
+
+    private int Show(int row, in EntityFrame frame)
+    {
         ref var entity = ref _entities[row];
         if (frame != _frames[row])
         {

@@ -24,6 +24,12 @@ internal struct SceneEntity
     /// <summary>The newest of its encodings in this tick, counted from 1; 0 if it has none.</summary>
     public int LastCode;
 
+    /// <summary>For a ghost, the tick in which it took its present state; otherwise 0. See <see cref="Scene.ShowGhost"/>.</summary>
+    public uint SampleTick;
+
+    /// <summary>Counts a ghost's samples, and wraps.</summary>
+    public byte Samples;
+
     public EntityKind Kind;
 
     /// <summary>Whether it is an item drop, which gives way to players and structures.</summary>
