@@ -34,6 +34,9 @@ internal sealed partial class TickLoop(
     /// <summary>Keeps the place at which a tick threw.</summary>
     public TickTrail? Trail { get; init; }
 
+    /// <summary>Whether no client is connected, so that nobody notices when ticks run in groups. Called by the tick thread.</summary>
+    public Func<bool> IsUnwatched { get; init; } = () => false;
+
     /// <summary>What a tick threw; null if none did.</summary>
     public Exception? Failure => _failure;
 
@@ -100,6 +103,8 @@ internal sealed partial class TickLoop(
             var ended = MonotonicClock.NowMicroseconds;
             meter.Add(now, ended, schedule);
             metrics.TickTook(ended - now);
+            if (IsUnwatched())
+                schedule.Group();
         }
     }
 

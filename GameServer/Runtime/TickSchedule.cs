@@ -13,13 +13,18 @@ public sealed class TickSchedule(long startMicroseconds, int tickRate)
     /// <summary>Missed ticks that are caught up at once; if more are missing, all are skipped.</summary>
     public const int CatchUpMax = 3;
 
+    private const int TicksPerGroup = 4;
+
     private long _next;
 
+    // The ticks before this one are all due together with the last of them.
+    private long _groupEnd;
+
     /// <summary>When the next tick is due, in clock microseconds.</summary>
-    public long DueMicroseconds => DueAt(_next);
+    public long DueMicroseconds => DueAt(Math.Max(_next, _groupEnd - 1));
 
     /// <summary>When the tick that began last was due.</summary>
-    public long BegunDueMicroseconds => DueAt(_next - 1);
+    public long BegunDueMicroseconds => DueAt(Math.Max(_next, _groupEnd) - 1);
 
     /// <summary>Ticks that began a whole period or more after they were due.</summary>
     public long Late { get; private set; }
@@ -33,7 +38,7 @@ public sealed class TickSchedule(long startMicroseconds, int tickRate)
         if (nowMicroseconds < DueMicroseconds)
             return false;
 
-        var missed = MissedAt(nowMicroseconds);
+        var missed = MissedAt(nowMicroseconds) - Math.Max(0, _groupEnd - 1 - _next);
         if (missed > 0)
             Late++;
         if (missed > CatchUpMax)
@@ -44,6 +49,16 @@ public sealed class TickSchedule(long startMicroseconds, int tickRate)
 
         _next++;
         return true;
+    }
+
+    /// <summary>
+    /// Lets the next four ticks run together, when the last of them is due, unless such a group is under way. Most of an idle tick's
+    /// cost is the wake-up and its cold caches. Call it after a tick.
+    /// </summary>
+    public void Group()
+    {
+        if (_next >= _groupEnd)
+            _groupEnd = _next + TicksPerGroup;
     }
 
     // Ticks that are due now beside the next one.

@@ -49,12 +49,13 @@ internal static class SimulationSetup
         {
             var tick = services.GetRequiredService<ServerTick>();
             var planet = services.GetRequiredService<Planet>();
+            var simulation = services.GetRequiredService<Simulation.Simulation>();
             return new TickLoop(
                 tick.Run, tick.React, () => WarmUp.Run(planet), tick.RunLast, services.GetRequiredService<TickTimer>(),
                 services.GetRequiredService<TickMeter>(),
                 services.GetRequiredService<ServerMetrics>(), services.GetRequiredService<IHostApplicationLifetime>(),
                 services.GetRequiredService<ILogger<TickLoop>>())
-            { Trail = services.GetRequiredService<Simulation.Simulation>().World.Trail };
+            { Trail = simulation.World.Trail, IsUnwatched = () => !simulation.HasClients };
         });
         builder.Services.AddHostedService(services => services.GetRequiredService<TickLoop>());
         builder.Services.AddHostedService<TickWatch>();

@@ -290,8 +290,8 @@ internal sealed partial class RaftLog : BackgroundService, IMeshLog, IAsyncDispo
         LowerElectionTimeout = _options.OwnElectionTimeout.Min,
         UpperElectionTimeout = _options.OwnElectionTimeout.Max,
 
-        // 56 ms at 200 ms, whoever leads: two late heartbeats on a busy machine start no election.
-        HeartbeatThreshold = 0.28 * _options.ElectionTimeoutMillisecondsMin / _options.OwnElectionTimeout.Min,
+        // 66 ms at 200 ms, whoever leads: two late heartbeats on a busy machine start no election.
+        HeartbeatThreshold = 0.33 * _options.ElectionTimeoutMillisecondsMin / _options.OwnElectionTimeout.Min,
 
         // RaftTimeouts shortens the limit of outgoing requests, which includes connecting.
         RequestTimeout = RaftTimeouts.RequestMax,

@@ -6,7 +6,7 @@ namespace PlanetarySurvival.MeshCoordinator.Leadership;
 internal sealed class ReadBarriers(IMeshLog log, TimeProvider time)
 {
     /// <summary>Just below Raft's heartbeat period. Each round restarts that period, so shared rounds replace Raft's own instead of adding to them.</summary>
-    public static readonly TimeSpan SharedInterval = TimeSpan.FromMilliseconds(50);
+    public static readonly TimeSpan SharedInterval = TimeSpan.FromMilliseconds(60);
 
     private readonly Lock _gate = new();
     private TaskCompletionSource<LeadingTerm?>? _next;

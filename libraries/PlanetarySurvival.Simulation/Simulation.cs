@@ -177,6 +177,9 @@ public sealed class Simulation
     /// <summary>The players in this server's regions. For the thread that steps.</summary>
     public int PlayerCount => _world.Players.Count;
 
+    /// <summary>Whether any client is connected, standby connections included. For the thread that steps.</summary>
+    public bool HasClients => _sessions.HasClients;
+
     /// <summary>What others in the process may know; replaced every few ticks, read by any thread.</summary>
     public SimulationStatus Status => _board.Status;
 

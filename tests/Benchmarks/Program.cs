@@ -30,6 +30,7 @@ return args switch
     ["start", var loops] when IsNumber(loops, out var number) => await StartFigures.RunAsync(number),
     ["local", var bots, var seconds, .. { Length: <= 1 } checkout] when Numbers([bots, seconds]) is [var crowd, var time] =>
         await LocalFigures.RunAsync(crowd, time, checkout.FirstOrDefault(".")),
+    ["idle", .. var others] => await IdleFigures.RunAsync(others),
     ["reload"] => await ReloadFigures.RunAsync(rounds: 3),
     ["reload", var rounds] when IsNumber(rounds, out var number) => await ReloadFigures.RunAsync(number),
     ["capacity"] => await CapacityFigures.RunAsync(players: 200, servers: 1, seconds: 60),
@@ -108,6 +109,8 @@ static int Help()
         start [loops]      seconds from "dotnet run" until the bots play, with this many busy loops per core (default: none)
         local <bots> <seconds> [folder]
                            a local run of the Debug build here or in <folder>: start-up, the login in Play, CPU, and garbage collections
+        idle [folder]      CPU of game servers and coordinators with nobody playing, 15 s after the start, alternating with the Release
+                           build in <folder> (three minutes for each)
         reload [rounds]    seconds from saving a rule in the template's game until the world runs it, beside stop, build and start;
                            fails above half of that (3 rounds, six minutes)
         capacity [players servers [seconds]]

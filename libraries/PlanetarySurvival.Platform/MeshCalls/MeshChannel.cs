@@ -6,6 +6,9 @@ namespace PlanetarySurvival.ServiceDefaults;
 /// <summary>Makes gRPC channels between programs of the mesh.</summary>
 public static class MeshChannel
 {
+    // The client sends a window update for each eighth of this. With the default of 64 KB, that answered every third message of a link.
+    private const int StreamWindowBytes = 1 << 20;
+
     // Includes the TLS handshake, which goes on after the call that began it has run into its deadline.
     private static readonly TimeSpan ConnectTimeout = TimeSpan.FromSeconds(5);
 
@@ -29,6 +32,7 @@ public static class MeshChannel
             KeepAlivePingPolicy = HttpKeepAlivePingPolicy.WithActiveRequests,
             PooledConnectionIdleTimeout = Timeout.InfiniteTimeSpan,
             EnableMultipleHttp2Connections = true,
+            InitialHttp2StreamWindowSize = StreamWindowBytes,
             UseProxy = false,
             SslOptions = MeshCertificate.Of(secret).ForClient(),
         };

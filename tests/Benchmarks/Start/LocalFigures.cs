@@ -31,7 +31,7 @@ internal static class LocalFigures
 
         // CPU is measured in the second half, after most of the tiered compilation.
         var time = TimeSpan.FromSeconds(seconds);
-        var collections = Task.WhenAll(Running("GameServer").Select(server => CollectionsAsync(server.Id, time)));
+        var collections = Task.WhenAll(LocalRun.Processes(checkout, "GameServer").Select(server => CollectionsAsync(server.Id, time)));
         await Task.Delay(time / 2);
         var before = Array.ConvertAll(Programs, CpuSeconds);
         await Task.Delay(time / 2);
@@ -42,10 +42,7 @@ internal static class LocalFigures
             $"median {pauses.ElementAtOrDefault(pauses.Length / 2):0.0} ms, longest {pauses.LastOrDefault():0.0} ms");
         return 0;
 
-        double CpuSeconds(string program) => Running(program).Sum(process => process.TotalProcessorTime.TotalSeconds);
-
-        IEnumerable<Process> Running(string program) =>
-            Process.GetProcessesByName(program).Where(process => process.MainModule?.FileName.StartsWith(checkout, StringComparison.Ordinal) is true);
+        double CpuSeconds(string program) => LocalRun.Processes(checkout, program).Sum(process => process.TotalProcessorTime.TotalSeconds);
     }
 
     private static async Task OpenPlayAsync(string chromium, string address)

@@ -74,6 +74,27 @@ public class TickScheduleTests
         }
     }
 
+    [Fact]
+    public void Grouped_ticks_keep_the_rate_with_a_quarter_of_the_wake_ups_and_are_not_late()
+    {
+        var schedule = new TickSchedule(Start, Rate);
+        var (ticks, wakeUps) = (0, 0);
+        for (var now = Start; now <= Start + 4_000_000; now = schedule.DueMicroseconds, wakeUps++)
+        {
+            for (; schedule.TryBegin(now); ticks++)
+            {
+                Assert.Equal(now, schedule.BegunDueMicroseconds);
+                schedule.Group();
+            }
+        }
+
+        Assert.Equal((4 * Rate + 1, Rate + 1, 0, 0), (ticks, wakeUps, schedule.Late, schedule.Skipped));
+
+        // A client has connected. The group that is due still runs together.
+        Assert.Equal(4, Begun(schedule, schedule.DueMicroseconds));
+        Assert.Equal((1, 0), (Begun(schedule, schedule.DueMicroseconds), schedule.Late));
+    }
+
     private static int Begun(TickSchedule schedule, long now)
     {
         var begun = 0;
