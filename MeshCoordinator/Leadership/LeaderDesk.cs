@@ -125,8 +125,10 @@ internal sealed class LeaderDesk(IMeshLog log, TimeProvider time, IOptions<Plann
         void Judge(RegionEpochPair asked)
         {
             var decision = LeaseRules.Judge(state, report.Incarnation, asked.Region, asked.Epoch);
-            if (decision is LeaseDecision.Granted or LeaseDecision.Reserved)
+            if (decision is LeaseDecision.Granted)
                 memory.Leases.Confirm(asked.Region, Now);
+            else if (decision is LeaseDecision.Reserved)
+                memory.Leases.Reserve(asked.Region, new FormerOwner(asked.Epoch, report.Incarnation), Now);
             leases.Add(new LeaseJudgement(asked, decision));
         }
     }

@@ -9,10 +9,19 @@ namespace PlanetarySurvival.MeshCoordinator.Leases;
 internal sealed class LeaseBook(TimeSpan electedAt)
 {
     private readonly Dictionary<RegionId, TimeSpan> _confirmed = [];
+    private readonly Dictionary<RegionId, (FormerOwner Holder, TimeSpan At)> _reserved = [];
     private readonly Dictionary<RegionId, Fence> _fences = [];
 
     /// <summary>Notes a confirmation, before it is sent.</summary>
     public void Confirm(RegionId region, TimeSpan now) => _confirmed[region] = now;
+
+    /// <summary>The same for the reserved lease of a migration's target (rule L8), for which the target itself need not wait.</summary>
+    public void Reserve(RegionId region, FormerOwner holder, TimeSpan now)
+    {
+        if (_reserved.TryGetValue(region, out var earlier) && earlier.Holder != holder && !(_confirmed.GetValueOrDefault(region) > earlier.At))
+            _confirmed[region] = earlier.At;
+        _reserved[region] = (holder, now);
+    }
 
     /// <summary>Notes that the database is being asked to raise the fence of an epoch.</summary>
     public void AskFence(RegionId region, ulong epoch, TimeSpan now)
@@ -45,17 +54,19 @@ internal sealed class LeaseBook(TimeSpan electedAt)
             return fence.RaisedAt is not null || now - fence.AskedAt >= LeaseRules.FencePatience;
 
         var lease = region.FormerOwners.Max(former => leaseOf?.Invoke(former.Incarnation) ?? LeaseRules.LeaseMax);
-        return now >= fence.RaisedAt + LeaseRules.FenceWait(lease) && now >= LastConfirmation(region.Id) + LeaseRules.ConfirmationWait(lease);
+        return now >= fence.RaisedAt + LeaseRules.FenceWait(lease) && now >= LastConfirmation(region) + LeaseRules.ConfirmationWait(lease);
     }
 
     // The leader before may have confirmed until this one was elected.
-    private TimeSpan LastConfirmation(RegionId region)
+    private TimeSpan LastConfirmation(RegionRecord region)
     {
-        var last = electedAt;
-        foreach (var shared in SharedSpace.Of(region))
+        var (last, owner) = (electedAt, new FormerOwner(region.Epoch, region.Owner.Incarnation));
+        foreach (var shared in SharedSpace.Of(region.Id))
         {
             if (_confirmed.TryGetValue(shared, out var at) && at > last)
                 last = at;
+            if (_reserved.TryGetValue(shared, out var reserved) && reserved.Holder != owner && reserved.At > last)
+                last = reserved.At;
         }
 
         return last;

@@ -2,8 +2,8 @@ using PlanetarySurvival.MeshCoordinator.Mesh;
 
 namespace PlanetarySurvival.Mesh_Tests.Whole;
 
-/// <summary>A machine vanishes with a game server and the leading coordinator on it.</summary>
-public sealed class LostLeaderTests
+/// <summary>How long players wait when a game server falls silent without a reported exit.</summary>
+public sealed class VanishedMachineTests
 {
     private const long Millisecond = Timeline.Millisecond;
 
@@ -12,7 +12,7 @@ public sealed class LostLeaderTests
     [InlineData(2)]
     [InlineData(3)]
     [InlineData(5)]
-    public void The_new_leader_waits_for_the_lost_servers_own_lease_and_not_for_the_longest(int seed)
+    public void A_leader_that_replaces_one_lost_with_the_server_waits_for_that_servers_own_lease(int seed)
     {
         var mesh = new WholeMesh(seed);
         RegionRecord? before = null;
@@ -26,6 +26,24 @@ public sealed class LostLeaderTests
             leader.Stop(3 * Timeline.Second);
             mesh.Time.After(500 * Millisecond, () => mesh.Elect(leader.Log.Index));
             mesh.Time.After(2500 * Millisecond, () => after = mesh.Map.Regions[before.Id]);
+        })));
+
+        Assert.True(after!.Open && after.Epoch > before!.Epoch);
+    }
+
+    [Fact]
+    public void The_target_of_a_migration_does_not_wait_for_its_own_reserved_lease_when_the_owner_vanishes()
+    {
+        var mesh = new WholeMesh(2);
+        RegionRecord? before = null;
+        RegionRecord? after = null;
+
+        Assert.Null(mesh.Run(10 * Timeline.Second, _ => mesh.Time.After(6 * Timeline.Second, () =>
+        {
+            before = mesh.Map.Regions.Values.First(region => region is { Open: true, BackupSynced: true, Moving: false });
+            mesh.Servers[before.Owner.Server].Stop(3 * Timeline.Second);
+            mesh.Order(new MeshCommand.Move(before.Id, before.Epoch));
+            mesh.Time.After(2000 * Millisecond, () => after = mesh.Map.Regions[before.Id]);
         })));
 
         Assert.True(after!.Open && after.Epoch > before!.Epoch);
