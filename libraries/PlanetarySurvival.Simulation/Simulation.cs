@@ -432,7 +432,7 @@ public sealed class Simulation
     {
         _saves.DiskAnswered();
         if (_world.Region(region) is { } ours && ours.Epoch == epoch)
-            ours.Log.Written(number, keepsBypass: ours.Durability.KeepsJournalBypassed);
+            ours.Log.Written(number, keepsBypass: ours.Durability.KeepsJournalBypassed || _saves.AvoidsDisk(ours));
     }
 
     /// <summary>A <see cref="GenerateChunk"/> was done.</summary>

@@ -38,8 +38,21 @@ internal sealed class SaveSchedule(ServerWorld world)
     private const uint HeldTicksMax = 15 * ProtocolLimits.TickRate;
 
     private uint _diskAnsweredTick;
+    private (uint Tick, int Count) _lateAnswers;
 
-    public void DiskAnswered() => _diskAnsweredTick = world.Tick;
+    /// <summary>
+    /// Whether the disk's last three answers were all too late, and the database can take its place. Otherwise each region would wait another
+    /// second for it, and a player who crosses between them might never be acknowledged.
+    /// </summary>
+    public bool AvoidsDisk(OwnedRegion region) => _lateAnswers.Count >= 3 && !region.Durability.IsDatabaseSlow;
+
+    public void DiskAnswered()
+    {
+        // One flush answers for several regions.
+        if (_lateAnswers.Tick != world.Tick)
+            _lateAnswers = (world.Tick, world.Tick - _diskAnsweredTick >= JournalWaitTicksMax ? _lateAnswers.Count + 1 : 0);
+        _diskAnsweredTick = world.Tick;
+    }
 
     public void Step()
     {
@@ -54,7 +67,7 @@ internal sealed class SaveSchedule(ServerWorld world)
                 continue;
 
             var saves = region.Durability;
-            if (isDiskStalled || IsHandOverLate(region) ? AwaitsJournal(region) : IsHeldBackByJournal(region))
+            if (isDiskStalled || AvoidsDisk(region) || IsHandOverLate(region) ? AwaitsJournal(region) : IsHeldBackByJournal(region))
                 region.Log.BypassJournal();
             if (saves.PendingSave is { } pending ? IsOutdated(region, pending) : region.IsAuthoritative && IsDue(region))
                 Prepare(region);
