@@ -133,7 +133,10 @@ internal static class CookbookScenes
         (0, true) when turn % 30 == 12 => bot.Perform(new Travel()),
         (1, true) when bot.Own<Keeper>().Pet.IsNone => bot.Perform(new Adopt()),
         (1 or 4, false) => bot.Perform(new UseClan(new ShortText("Poles"), ClanWish.Invite, 0), new PlayerId(bot.Id.Value + 1)),
-        (2, false) or (3, true) => bot.Perform(new UseClan(new ShortText(travels ? " poles " : "Poles"), ClanWish.Deposit, 12)),
+        (2, false) => bot.Perform(new UseClan(new ShortText("Poles"), ClanWish.Deposit, 12)),
+
+        // Not earlier, or the traveller might found the clan, and the other's invitations would not count.
+        (3, true) when turn > 12 => bot.Perform(new UseClan(new ShortText(" poles "), ClanWish.Deposit, 12)),
         (5, _) => bot.Perform(new UseClan(new ShortText("POLES"), ClanWish.Withdraw, 5)),
         _ => default,
     });

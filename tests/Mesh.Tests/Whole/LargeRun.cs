@@ -24,7 +24,9 @@ internal sealed class LargeRun(int players, int servers, Action<string> report)
         _mesh.Network.HasSpikes = false;
         report($"{players} players on {servers} servers\n{PhaseCost.Heading}");
         Populate();
-        Measure("settlements", () => _mesh.RunFor(10 * Second));
+
+        // Settlers walk in circles of up to 45 s, and cause saves only when they cross a boundary. A shorter phase would see a chance part of that.
+        Measure("settlements", () => _mesh.RunFor(45 * Second));
         Gather();
         Measure("crowd", () => _mesh.RunFor(5 * Second));
         Measure("rolling update", Update);
