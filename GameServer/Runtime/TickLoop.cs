@@ -34,8 +34,8 @@ internal sealed partial class TickLoop(
     /// <summary>Keeps the place at which a tick threw.</summary>
     public TickTrail? Trail { get; init; }
 
-    /// <summary>Whether no client is connected, so that nobody notices when ticks run in groups. Called by the tick thread.</summary>
-    public Func<bool> IsUnwatched { get; init; } = () => false;
+    /// <summary>Without clients, nobody notices that ticks run in groups. Called by the tick thread.</summary>
+    public Func<bool> HasClients { get; init; } = () => true;
 
     /// <summary>What a tick threw; null if none did.</summary>
     public Exception? Failure => _failure;
@@ -103,8 +103,8 @@ internal sealed partial class TickLoop(
             var ended = MonotonicClock.NowMicroseconds;
             meter.Add(now, ended, schedule);
             metrics.TickTook(ended - now);
-            if (IsUnwatched())
-                schedule.Group();
+            if (!HasClients())
+                schedule.GroupNextTicks();
         }
     }
 

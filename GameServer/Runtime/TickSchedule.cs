@@ -55,7 +55,7 @@ public sealed class TickSchedule(long startMicroseconds, int tickRate)
     /// Lets the next four ticks run together, when the last of them is due, unless such a group is under way. Most of an idle tick's
     /// cost is the wake-up and its cold caches. Call it after a tick.
     /// </summary>
-    public void Group()
+    public void GroupNextTicks()
     {
         if (_next >= _groupEnd)
             _groupEnd = _next + TicksPerGroup;

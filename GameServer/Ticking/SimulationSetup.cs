@@ -55,7 +55,7 @@ internal static class SimulationSetup
                 services.GetRequiredService<TickMeter>(),
                 services.GetRequiredService<ServerMetrics>(), services.GetRequiredService<IHostApplicationLifetime>(),
                 services.GetRequiredService<ILogger<TickLoop>>())
-            { Trail = simulation.World.Trail, IsUnwatched = () => !simulation.HasClients };
+            { Trail = simulation.World.Trail, HasClients = () => simulation.HasClients };
         });
         builder.Services.AddHostedService(services => services.GetRequiredService<TickLoop>());
         builder.Services.AddHostedService<TickWatch>();

@@ -290,7 +290,7 @@ internal sealed partial class RaftLog : BackgroundService, IMeshLog, IAsyncDispo
         LowerElectionTimeout = _options.OwnElectionTimeout.Min,
         UpperElectionTimeout = _options.OwnElectionTimeout.Max,
 
-        // 66 ms at 200 ms, whoever leads: two late heartbeats on a busy machine start no election.
+        // 66 ms at 200 ms, whoever leads: three heartbeats fit into the shortest election time-out.
         HeartbeatThreshold = 0.33 * _options.ElectionTimeoutMillisecondsMin / _options.OwnElectionTimeout.Min,
 
         // RaftTimeouts shortens the limit of outgoing requests, which includes connecting.

@@ -18,7 +18,8 @@ internal sealed class LeaseBook(TimeSpan electedAt)
     /// <summary>The same for the reserved lease of a migration's target (rule L8), for which the target itself need not wait.</summary>
     public void Reserve(RegionId region, FormerOwner holder, TimeSpan now)
     {
-        if (_reserved.TryGetValue(region, out var earlier) && earlier.Holder != holder && !(_confirmed.GetValueOrDefault(region) > earlier.At))
+        // The lease of an earlier target counts like any other.
+        if (_reserved.TryGetValue(region, out var earlier) && earlier.Holder != holder && earlier.At > _confirmed.GetValueOrDefault(region))
             _confirmed[region] = earlier.At;
         _reserved[region] = (holder, now);
     }
@@ -60,7 +61,8 @@ internal sealed class LeaseBook(TimeSpan electedAt)
     // The leader before may have confirmed until this one was elected.
     private TimeSpan LastConfirmation(RegionRecord region)
     {
-        var (last, owner) = (electedAt, new FormerOwner(region.Epoch, region.Owner.Incarnation));
+        var last = electedAt;
+        var owner = new FormerOwner(region.Epoch, region.Owner.Incarnation);
         foreach (var shared in SharedSpace.Of(region.Id))
         {
             if (_confirmed.TryGetValue(shared, out var at) && at > last)

@@ -18,7 +18,12 @@ internal sealed class NamedLeases
     public void Note(IncarnationId incarnation, TimeSpan lease, TimeSpan now)
     {
         if (now - _recentSince > KeptFor)
-            (_older, _recent, _recentSince) = (_recent, [], now);
+        {
+            _older = _recent;
+            _recent = [];
+            _recentSince = now;
+        }
+
         _recent[incarnation] = lease;
     }
 

@@ -188,13 +188,15 @@ internal sealed class MeshReports(TimeSpan electedAt, int playersPerRegionMax = 
     /// Whether an incarnation has been silent for so long that its regions are taken over. One that still answers the others is not gone: it keeps
     /// them while its lease may last, and has the time of the longest lease to find a new leader.
     /// </summary>
-    public bool IsMissed(Holder server, PlanRules rules, TimeSpan now)
+    public bool IsMissed(IncarnationId incarnation, PlanRules rules, TimeSpan now)
     {
-        var (incarnation, lease) = (server.Incarnation, LeaseOf(server.Incarnation));
         var silence = SilenceOf(incarnation, now);
-        var patient = Of(incarnation) is null ? LeaseRules.LeaseMax : lease;
-        return Faults.IsDown(incarnation) || (silence > SuspectAfter(lease) &&
-            (silence > SuspectAfter(patient) + patient * PlanRules.HeardByOthersGraceLeases || !AnswersOthers(server, now)));
+        var lease = LeaseOf(incarnation);
+        if (Faults.IsDown(incarnation) || (silence > SuspectAfter(lease) && !AnswersOthers(incarnation, now)))
+            return true;
+
+        var longest = Of(incarnation) is null ? LeaseRules.LeaseMax : lease;
+        return silence > SuspectAfter(longest) + longest * PlanRules.HeardByOthersGraceLeases;
 
         TimeSpan SuspectAfter(TimeSpan length) => rules.SuspectAfter ?? length * PlanRules.SuspectAfterLeases;
     }
@@ -279,9 +281,9 @@ internal sealed class MeshReports(TimeSpan electedAt, int playersPerRegionMax = 
         _wanted.Where(w => w.Value >= moment && !except.Regions.ContainsKey(w.Key)).Select(w => w.Key).Order();
 
     // Gossip can take seconds to probe a member, so the replicas of its regions know better.
-    private bool AnswersOthers(Holder server, TimeSpan now) =>
-        Gossip.GetValueOrDefault(server.Incarnation.Value) is { State: GossipState.Alive } &&
-        !_servers.Values.Any(report => report.SilentOwners.Contains(server.Incarnation) && IsRecent(report.Incarnation, now));
+    private bool AnswersOthers(IncarnationId incarnation, TimeSpan now) =>
+        Gossip.GetValueOrDefault(incarnation.Value) is { State: GossipState.Alive } &&
+        !_servers.Values.Any(report => report.SilentOwners.Contains(incarnation) && IsRecent(report.Incarnation, now));
 
     private void Hear(IncarnationId owner, HeldReport held, TimeSpan at)
     {

@@ -7,6 +7,7 @@ gateway=https://$balancer
 # BUILD PREFIX
 start_players() {
   report=${log%.log}-$2.json
+  : > "$work/faults"
   # Real players have machines of their own. Without priority, the bots stall for seconds while the nodes are busy.
   SSL_CERT_FILE=$work/pki/ca.crt nice -n -10 dotnet "$cache/bots-$1/Bots.dll" --gateway "$gateway" --count $players \
     --relay 100 --prefix "$2" --report "$report" > "${report%.json}.log" 2>&1 &
@@ -41,17 +42,17 @@ judge() {
 
 # A line with the longest pause from each fault to the next. A step lists its faults in $work/faults, as "NAME UNIX-TIME".
 pauses_by_fault() {
-  jq -j --rawfile faults "$work/faults" '[$faults | splits("\n") | select(. != "") | split(" ") | { name: .[0], at: .[1] | tonumber }] as $faults
-    | [.longestGaps[] | { at: (.from[:19] + "Z" | fromdate), milliseconds }] as $gaps
+  jq -j --rawfile faults "$work/faults" '
+    [$faults | splits("\n") | select(. != "") | split(" ") | { name: .[0], at: .[1] | tonumber }] as $faults
+    | [.longestGaps[]? | { at: (.from[:19] + "Z" | fromdate), milliseconds }] as $gaps
     | range($faults | length) as $i
     | [$gaps[] | select(.at >= $faults[$i].at and .at < ($faults[$i + 1].at // infinite)).milliseconds]
-    | "\n     \($faults[$i].name): \(max | round) ms"' "$report"
+    | "\n     \($faults[$i].name): \(max // 0 | round) ms"' "$report"
 }
 
 # BUILD COMMAND...
 play_through() {
   start_players "$1" bot
-  : > "$work/faults"
   "${@:2}"
   sleep 10
   stop_players || fail "Not all bots were playing at the end. See $report."

@@ -9,9 +9,10 @@ internal abstract class ServerConnection(ServerPlace place, ConnectReason reason
     /// <summary>Servers send at least every half second. After this long without a datagram, the next way is tried.</summary>
     public static readonly TimeSpan SilentWayMax = TimeSpan.FromSeconds(1);
 
-    /// <summary>A keep-alive is overdue. Behind a relay, the client then looks for another relay until <see cref="QuickSearchMax"/>.</summary>
+    /// <summary>After this silence a keep-alive is overdue, and a client behind a relay starts to look for another relay.</summary>
     public static readonly TimeSpan SilentRelayMax = TimeSpan.FromSeconds(0.6);
 
+    /// <summary>After this silence, the search for a relay slows down to one new port a second.</summary>
     public static readonly TimeSpan QuickSearchMax = TimeSpan.FromSeconds(3);
 
     /// <summary>The time between pings while a way is in doubt.</summary>
@@ -102,7 +103,10 @@ internal abstract class ServerConnection(ServerPlace place, ConnectReason reason
         SendDue(now);
     }
 
-    /// <summary>Whether it has just fallen back from the relay to the server's own address. That is usually private, so it must answer at once.</summary>
+    /// <summary>
+    /// Whether the connection has just fallen back from the relay to the server's own address. That address is usually private, so it is
+    /// given up unless it answers within <see cref="AnswerMax"/>.
+    /// </summary>
     public bool IsOnTrial(TimeSpan now) => Connected && IsRelayed && Way.Route is null && now - _wayTakenAt < SilentWayMax;
 
     /// <summary>Tells the server that the connection is over.</summary>

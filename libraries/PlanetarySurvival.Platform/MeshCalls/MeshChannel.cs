@@ -6,13 +6,14 @@ namespace PlanetarySurvival.ServiceDefaults;
 /// <summary>Makes gRPC channels between programs of the mesh.</summary>
 public static class MeshChannel
 {
-    // The client sends a window update for each eighth of this. With the default of 64 KB, that answered every third message of a link.
+    // The client sends a window update for each eighth of this. The default of 64 KB would need one for every few messages.
     private const int StreamWindowBytes = 1 << 20;
 
     // Includes the TLS handshake, which goes on after the call that began it has run into its deadline.
     private static readonly TimeSpan ConnectTimeout = TimeSpan.FromSeconds(5);
 
-    // Calls fail at once between two attempts. gRPC's default grows from 1 s to 2 minutes, but a new leader may give servers only 1 s to report.
+    // Calls fail at once between two attempts. gRPC's default grows from 1 s to 2 minutes, but a new leader may give servers only 1 s
+    // to report.
     private static readonly TimeSpan ReconnectPause = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan KeepAlive = TimeSpan.FromSeconds(2);
 

@@ -19,7 +19,7 @@ namespace PlanetarySurvival.Simulation.Borders;
 /// </code></remarks>
 internal sealed class GhostExchange(ServerWorld world)
 {
-    private const uint TicksPerBatch = Scene.GhostTicks;
+    private const uint TicksPerBatch = Scene.TicksPerGhostSample;
     private const uint TicksPerComponents = 3 * TicksPerBatch;
     private const int HeaderSize = 17;
 

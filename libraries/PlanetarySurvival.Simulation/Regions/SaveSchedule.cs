@@ -41,8 +41,8 @@ internal sealed class SaveSchedule(ServerWorld world)
     private (uint Tick, int Count) _lateAnswers;
 
     /// <summary>
-    /// Whether the disk's last three answers were all too late, and the database can take its place. Otherwise each region would wait another
-    /// second for it, and a player who crosses between them might never be acknowledged.
+    /// Whether the disk's last three answers were all too late, and the database can take its place. Otherwise each region would wait
+    /// another second for it, and a player who crosses between them might never be acknowledged.
     /// </summary>
     public bool AvoidsDisk(OwnedRegion region) => _lateAnswers.Count >= 3 && !region.Durability.IsDatabaseSlow;
 

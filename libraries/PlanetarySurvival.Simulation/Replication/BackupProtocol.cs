@@ -65,8 +65,9 @@ internal sealed class BackupProtocol(ServerWorld world)
         List<Guid>? silent = null;
         foreach (var (id, replica) in _replicas)
         {
-            if (replica.Players.Count > 0 && world.Tick - replica.HeardTick > ProtocolLimits.TickRate / 2 &&
-                world.Map.Region(id) is { Owner: not null } view && view.Epoch == replica.Epoch && silent?.Contains(view.OwnerIncarnation) != true)
+            var isSilent = replica.Players.Count > 0 && world.Tick - replica.HeardTick > ProtocolLimits.TickRate / 2;
+            if (isSilent && world.Map.Region(id) is { Owner: not null } view && view.Epoch == replica.Epoch &&
+                silent?.Contains(view.OwnerIncarnation) != true)
                 (silent ??= []).Add(view.OwnerIncarnation);
         }
 

@@ -117,7 +117,10 @@ internal sealed class SceneCollector(ServerWorld world, GhostExchange ghosts, En
 
         foreach (var ghost in ghosts.Ghosts)
         {
-            if (!world.Hosts(ghost.Id) && Scene.ShowGhost(EntityTraits.Avatar(ghost.Id), ghost.Frame, ghost.Tick) is { } row && world.Game is { } game)
+            if (world.Hosts(ghost.Id))
+                continue;
+
+            if (Scene.ShowGhost(EntityTraits.Avatar(ghost.Id), ghost.Frame, ghost.Tick) is { } row && world.Game is { } game)
                 ShowComponents(game, row, ghosts.Components.Of(ghost.Id), isPassable: false);
         }
 

@@ -60,7 +60,9 @@ public sealed class WayTests
         using var stage = new Stage(new GameClientOptions { OpenSocket = () => network, UseRelay = true });
         var server = stage.Server("game-server-0");
         using var relay = new TestRelay(server);
-        (stage.Relay, stage.Gateway.RelayPort, network.Passes) = (relay, relay.Port, to => to.Port == stage.Gateway.RelayPort);
+        stage.Relay = relay;
+        stage.Gateway.RelayPort = relay.Port;
+        network.Passes = to => to.Port == stage.Gateway.RelayPort;
         await stage.PlayAsync(server);
         stage.Run(ProtocolLimits.TickRate);
 

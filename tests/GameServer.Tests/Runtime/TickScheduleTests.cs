@@ -84,7 +84,7 @@ public class TickScheduleTests
             for (; schedule.TryBegin(now); ticks++)
             {
                 Assert.Equal(now, schedule.BegunDueMicroseconds);
-                schedule.Group();
+                schedule.GroupNextTicks();
             }
         }
 

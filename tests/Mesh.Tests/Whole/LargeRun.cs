@@ -25,7 +25,7 @@ internal sealed class LargeRun(int players, int servers, Action<string> report)
         report($"{players} players on {servers} servers\n{PhaseCost.Heading}");
         Populate();
 
-        // Settlers walk in circles of up to 45 s, and cause saves only when they cross a boundary. A shorter phase would see a chance part of that.
+        // Settlers walk in circles of up to 45 s, and cause saves when they cross a boundary. The phase covers a whole circle.
         Measure("settlements", () => _mesh.RunFor(45 * Second));
         Gather();
         Measure("crowd", () => _mesh.RunFor(5 * Second));

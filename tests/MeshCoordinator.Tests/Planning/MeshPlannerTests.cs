@@ -273,15 +273,17 @@ public sealed class MeshPlannerTests
     public void A_new_leader_waits_long_for_a_server_unless_others_miss_it_too(GossipState state, bool isMissedByReplica, double seconds)
     {
         var (servers, silent) = (Given.Servers(2), Given.Holder(0));
-        var member = new GossipMember(silent.Incarnation.Value, silent.Server, GossipKind.GameServer, new IPEndPoint(IPAddress.Loopback, 7779));
+        var address = new IPEndPoint(IPAddress.Loopback, 7779);
+        var member = new GossipMember(silent.Incarnation.Value, silent.Server, GossipKind.GameServer, address);
         var reports = new MeshReports(TimeSpan.Zero);
         reports.Gossip = new Dictionary<Guid, GossipOpinion> { [member.Incarnation] = new(member, state) };
         reports.NamedLeases.Note(silent.Incarnation, TimeSpan.FromSeconds(1.5), TimeSpan.Zero);
         var due = TimeSpan.FromSeconds(seconds);
-        reports.Observe(Given.Report(servers, Given.Incarnation(1), due) with { SilentOwners = isMissedByReplica ? [silent.Incarnation] : [] });
+        var ofReplica = Given.Report(servers, Given.Incarnation(1), due);
+        reports.Observe(ofReplica with { SilentOwners = isMissedByReplica ? [silent.Incarnation] : [] });
 
-        Assert.False(reports.IsMissed(silent, Given.Rules, due * 0.99));
-        Assert.True(reports.IsMissed(silent, Given.Rules, due * 1.01));
+        Assert.False(reports.IsMissed(silent.Incarnation, Given.Rules, due * 0.99));
+        Assert.True(reports.IsMissed(silent.Incarnation, Given.Rules, due * 1.01));
     }
 
     [Fact]

@@ -40,9 +40,15 @@ public sealed class GhostSampleTests
         for (var tick = 1u; tick <= Ticks; tick++)
         {
             if (tick == nextArrival)
-                (made, heard, nextArrival) = (made + 3, tick - 1, made + 6 + random.Next(jitterTicks + 1));
+            {
+                made += 3;
+                heard = tick - 1;
+                nextArrival = made + 3 + random.Next(jitterTicks + 1);
+            }
+
+            var frame = new EntityFrame(new GridPlace(2 * made, 4_000_000, 0), 0, IsGhost: true, default);
             scene.Begin(tick);
-            scene.ShowGhost(EntityTraits.Avatar(new PlayerId(2)), new EntityFrame(new GridPlace(2 * made, 4_000_000, 0), 0, true, default), heard);
+            scene.ShowGhost(EntityTraits.Avatar(new PlayerId(2)), frame, heard);
             scene.End();
             if (tick % snapshotInterval != 0)
                 continue;

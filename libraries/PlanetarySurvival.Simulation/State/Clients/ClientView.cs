@@ -316,8 +316,8 @@ internal sealed class ClientView(int bytesPerSecondMax)
         public bool IsLeaving;
 
         /// <summary>
-        /// Ticks until its next update; 0 if that is due. All clients begin an interval in the same tick, so that they have the same baselines and share
-        /// encodings. A ghost's intervals are whole numbers of its samples.
+        /// Ticks until its next update; 0 if that is due. All clients begin an interval in the same tick, so that they have the same
+        /// baselines and share encodings. A ghost's intervals are whole numbers of its samples.
         /// </summary>
         /// <param name="entity">The entity.</param>
         /// <param name="tick">The present tick.</param>
@@ -332,10 +332,16 @@ internal sealed class ClientView(int bytesPerSecondMax)
                 return waited > phase ? 0 : Ticks - phase;
             }
 
-            var (samples, age) = (Math.Clamp(Ticks / 2u, 1, TicksMax / Scene.GhostTicks), tick - entity.SampleTick);
-            var passed = (((uint)entity.Samples + Row) & (samples - 1)) * Scene.GhostTicks + age;
-            var isDue = waited > passed;
-            return isDue && age < passedTicks ? 0 : (uint)Math.Max(1, isDue ? (int)(Scene.GhostTicks - age) : (int)(samples * Scene.GhostTicks - passed));
+            const uint perSample = Scene.TicksPerGhostSample;
+            var samples = Math.Clamp(Ticks / 2u, 1, TicksMax / perSample);
+            var age = tick - entity.SampleTick;
+            var sinceInterval = (((uint)entity.Samples + Row) & (samples - 1)) * perSample + age;
+            var isDue = waited > sinceInterval;
+            if (isDue && age < passedTicks)
+                return 0;
+
+            // An update that has missed its sample waits for the next one. A late sample is looked for in every tick.
+            return (uint)Math.Max(1, (int)(isDue ? perSample - age : samples * perSample - sinceInterval));
         }
     }
 }

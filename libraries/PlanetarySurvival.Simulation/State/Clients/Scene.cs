@@ -15,7 +15,7 @@ internal sealed class Scene
     public const int EntitiesMax = 8192;
 
     /// <summary>Ticks between two states of a ghost.</summary>
-    public const uint GhostTicks = 3;
+    public const uint TicksPerGhostSample = 3;
 
     /// <summary>Rows that item drops leave to structures, and structures to players.</summary>
     private const int ReservedRows = 512;
@@ -85,8 +85,9 @@ internal sealed class Scene
     }
 
     /// <summary>
-    /// The same for a ghost, whose states arrive only every third tick, and with jitter. It takes the newest at even intervals, and a late one shifts those
-    /// that follow. Clients are updated only in these ticks: in between they would get an old state with a new time.
+    /// The same for a ghost, whose states arrive only every third tick, and with jitter. The scene samples the newest state at even
+    /// intervals, and a late one shifts the samples that follow. Clients are updated only in the ticks of samples: in between they would
+    /// get an old state with a new time.
     /// </summary>
     /// <param name="traits">Of the ghost.</param>
     /// <param name="frame">Its newest state.</param>
@@ -97,7 +98,7 @@ internal sealed class Scene
             return null;
 
         ref var entity = ref _entities[row];
-        if (entity.SampleTick != 0 && (Tick - entity.SampleTick < GhostTicks || heardTick < entity.SampleTick))
+        if (entity.SampleTick != 0 && (Tick - entity.SampleTick < TicksPerGhostSample || heardTick < entity.SampleTick))
             return Show(row, _frames[row]);
 
         entity.SampleTick = Tick;
