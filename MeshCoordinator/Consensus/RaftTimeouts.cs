@@ -115,7 +115,7 @@ internal sealed partial class RaftTimeouts(
     private void OnStatusChanged(ClusterMemberStatusChangedEventArgs change) => _changed.Beat();
 
     // A candidate waits for every voter, so its requests must end before its election does. The leader that fell silent is the least likely to answer.
-    private TimeSpan CandidateLimit(RaftClusterMember member) => member == _lastLeader ? Timeout / 2 : Timeout;
+    private TimeSpan CandidateLimit(RaftClusterMember member) => member == _lastLeader ? Timeout / 4 : Timeout;
 
     // A round that no majority accepts, such as the first of a term, waits for every voter, and no heartbeat is sent meanwhile. So a voter whose last
     // request failed gets the long limit only if it has introduced itself lately and under this leader: then it is slow, not hanging.
