@@ -1,9 +1,11 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
 using System.Globalization;
+using System.Text;
 using PlanetarySurvival.Bots.Behaviours;
 using PlanetarySurvival.Bots.Crowds;
 using PlanetarySurvival.Bots.Network;
+using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.ServiceDefaults;
 
 ProcessSession.BeginIfConfigured();
@@ -24,6 +26,7 @@ var gateway = new Option<Uri>("--gateway")
 var count = Number("--count", 24, 1, CrowdOptions.CountMax, "Number of bots.");
 var light = Number("--light", 0, 0, CrowdOptions.CountMax, "Number of additional light bots, which load the servers but neither see others nor predict.");
 var sprint = new Option<bool>("--sprint") { Description = "Light bots run tight laps around the pole, and cross a region boundary every second or two." };
+var game = new Option<string?>("--game") { Description = "The name of the world's game, such as Survival. Light bots then play it." };
 var duration = Number("--duration", 0.0, 0, 31_536_000, "Seconds to play after all bots have joined; 0 plays until Ctrl+C.");
 var report = new Option<FileInfo?>("--report") { Description = "Write the final report to this file as JSON." };
 var prefix = new Option<string>("--prefix") { Description = "Accounts are named <prefix>-1, <prefix>-2 …", DefaultValueFactory = _ => "bot" };
@@ -63,10 +66,16 @@ prefix.Validators.Add(result =>
         result.AddError($"--prefix must have 1 to {CrowdOptions.PrefixLengthMax} characters.");
 });
 
+game.Validators.Add(result =>
+{
+    if (Encoding.UTF8.GetByteCount(result.GetValueOrDefault<string?>() ?? "") is 0 or > GameHello.NameBytesMax)
+        result.AddError($"--game must have 1 to {GameHello.NameBytesMax} bytes.");
+});
+
 var command = new RootCommand("Runs many simulated players in one process. They walk, talk, dig, build and fight across region boundaries.")
 {
-    gateway, count, light, sprint, duration, report, prefix, seed, behaviours, relay, liteNetLib, relog, network, loss, delay, jitter, reorder, duplicate,
-    bandwidth, blackout,
+    gateway, count, light, sprint, game, duration, report, prefix, seed, behaviours, relay, liteNetLib, relog, network, loss, delay,
+    jitter, reorder, duplicate, bandwidth, blackout,
 };
 command.SetAction((arguments, _) => Crowd.RunAsync(new CrowdOptions
 {
@@ -74,6 +83,7 @@ command.SetAction((arguments, _) => Crowd.RunAsync(new CrowdOptions
     Count = arguments.GetValue(count),
     Light = arguments.GetValue(light),
     Sprint = arguments.GetValue(sprint),
+    Game = arguments.GetValue(game),
     Duration = TimeSpan.FromSeconds(arguments.GetValue(duration)),
     Report = arguments.GetValue(report),
     Prefix = arguments.GetValue(prefix)!,

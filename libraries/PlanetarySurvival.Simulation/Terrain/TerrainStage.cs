@@ -13,7 +13,7 @@ internal sealed class TerrainStage(ServerWorld world, TerrainOptions options)
     // A third of a second: the fastest body comes 20 m further, and the demand looks a second ahead.
     private const uint TicksPerRound = 30;
 
-    // What a tick hands over at most. A worker makes 6 chunks in a tick without vectors and 138 with the widest (docs/benchmarks.md).
+    // What a tick hands over at most. A worker on a Zen 5 core makes 6 chunks in a tick without vectors and 138 with the widest.
     private const int RequestsPerTickMax = 32;
 
     private readonly ChunkDemand _demand = new(world.Field);

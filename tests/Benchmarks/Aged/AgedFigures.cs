@@ -2,7 +2,6 @@ using System.Diagnostics;
 using System.Globalization;
 using Microsoft.Extensions.Logging.Abstractions;
 using Npgsql;
-using PlanetarySurvival.Benchmarks.Server;
 using PlanetarySurvival.Bots.Reports;
 using PlanetarySurvival.Client;
 using PlanetarySurvival.Contracts.Players;

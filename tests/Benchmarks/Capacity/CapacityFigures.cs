@@ -1,5 +1,4 @@
 using System.Globalization;
-using PlanetarySurvival.Benchmarks.Transport;
 using PlanetarySurvival.Bots.Reports;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Transport;
@@ -21,7 +20,7 @@ internal static class CapacityFigures
 
     private static readonly TimeSpan SampleEvery = TimeSpan.FromSeconds(2);
 
-    public static async Task<int> RunAsync(int players, int servers, int seconds)
+    public static async Task<int> RunAsync(int players, int servers, int seconds, string? game)
     {
         if (players <= SdkBots)
         {
@@ -29,13 +28,15 @@ internal static class CapacityFigures
             return 1;
         }
 
-        var (report, load) = await PlayAsync(players, servers, seconds);
+        var (report, load) = await PlayAsync(players, servers, seconds, game);
         var light = report.Light!;
         var traffic = new Traffic(players, PayloadBytes(report.KilobitsPerSecond.Up), PayloadBytes(report.KilobitsPerSecond.Down));
-        var (plain, liteNetLib) = (Cores("plain", traffic), Cores("litenetlib", traffic));
+        var plain = Baseline.Cores("plain", traffic, BaselineSeconds);
+        var liteNetLib = Baseline.Cores("litenetlib", traffic, BaselineSeconds);
         Console.WriteLine(string.Create(CultureInfo.InvariantCulture, $"""
 
             players {report.Players + light.Players} of {players}, game servers {servers}, in view {light.InView:0}, measured for {report.SecondsMeasured:0} s
+            {light.PlayingGame} of them play the game
             per player and second: {light.InputsAppliedPerSecond:0.0} inputs applied, {light.SnapshotsPerSecond:0.0} snapshots received
             {report.Transfers + light.Transfers} transfers, {report.Disconnects + light.Disconnects} sessions lost, {InputsLost(report)} inputs lost
 
@@ -54,14 +55,18 @@ internal static class CapacityFigures
         var isLoaded = report.Players + light.Players == players && Math.Min(light.InputsAppliedPerSecond, light.SnapshotsPerSecond) >= RateMin;
         if (!isLoaded)
             Console.Error.WriteLine($"The figures do not count: all players must be connected, with at least {RateMin} inputs and snapshots per second.");
-        return isLoaded && InputsLost(report) == 0 ? 0 : 1;
+        var isPlayed = game is null || light.PlayingGame == light.Players;
+        if (!isPlayed)
+            Console.Error.WriteLine($"The figures do not count: all light bots must play {game}.");
+        return isLoaded && isPlayed && InputsLost(report) == 0 ? 0 : 1;
     }
 
-    private static async Task<(CrowdReport Report, ServerLoad Load)> PlayAsync(int players, int servers, int seconds)
+    private static async Task<(CrowdReport Report, ServerLoad Load)> PlayAsync(int players, int servers, int seconds, string? game)
     {
         Environment.SetEnvironmentVariable("Simulation__PlayersPerServerMax", $"{players}");
         await using var mesh = await RunningMesh.StartAsync(servers);
-        using var crowd = mesh.Begin(SdkBots, "good", seconds, "--light", $"{players - SdkBots}", "--relay", "0", "--behaviours", "wander=1");
+        string[] options = ["--light", $"{players - SdkBots}", "--relay", "0", "--behaviours", "wander=1"];
+        using var crowd = mesh.Begin(SdkBots, "good", seconds, game is null ? options : [.. options, "--game", game]);
         var (samples, playing) = (new List<ServerSample>(), crowd.ReportAsync());
         for (; !playing.IsCompleted; await Task.WhenAny(playing, Task.Delay(SampleEvery)))
             samples.Add(await ServerSample.TakeAsync(mesh, servers));
@@ -75,6 +80,4 @@ internal static class CapacityFigures
 
     private static int PayloadBytes(Quantiles kilobitsPerSecond) =>
         Math.Max(1, (int)(kilobitsPerSecond.P50 * 1000 / 8 / ProtocolLimits.TickRate) - SealedConnection.Overhead);
-
-    private static double Cores(string way, Traffic traffic) => TransportFigures.Measure(way, traffic, BaselineSeconds).CoresAtFullRate;
 }

@@ -96,7 +96,7 @@ internal static class EdgeFigures
         start.ArgumentList.Add("edge-relay");
         start.ArgumentList.Add(serverPort.ToString(CultureInfo.InvariantCulture));
 
-        // As after minutes of play; see TransportFigures.
+        // As after minutes of play; compilation would count as the relay's time.
         start.Environment["DOTNET_TieredCompilation"] = "0";
         var process = Process.Start(start)!;
         port = int.Parse(process.StandardOutput.ReadLine()!, CultureInfo.InvariantCulture);

@@ -47,7 +47,7 @@ internal sealed class CrowdEntrance(CrowdOptions options, Crew crew, LightCrowd 
         if (number <= options.Count)
             Ready.Enqueue(new Bot(login, _behaviours[number - 1], seed, crew, client, options.RelogEvery));
         else
-            light.Ready.Enqueue(new LightBot(login, client, OrbitOf(number - options.Count - 1), seed));
+            light.Ready.Enqueue(new LightBot(login, client, OrbitOf(number - options.Count - 1), seed) { Game = options.Game });
     }
 
     private Orbit OrbitOf(int index) => options.Sprint ? Orbit.Sprint(index) : new Orbit(index, options.Light);

@@ -24,6 +24,9 @@ public sealed class CrowdOptions
     /// <summary>Whether light bots run tight laps around the pole, for as many transfers as possible.</summary>
     public bool Sprint { get; init; }
 
+    /// <summary>The name of the game that light bots play; null for none.</summary>
+    public string? Game { get; init; }
+
     /// <summary>How long to play once everyone is in; zero plays until a signal.</summary>
     public TimeSpan Duration { get; init; }
 

@@ -43,6 +43,12 @@ public sealed class LightBot : IDisposable
         _session.Connect();
     }
 
+    /// <summary>The name of the game that it asks to play; null for none.</summary>
+    public string? Game { get; init; }
+
+    /// <summary>Whether its server has accepted <see cref="Game"/>, so that the game's rules apply to it.</summary>
+    public bool PlaysGame { get; private set; }
+
     /// <summary>Its position in the newest snapshot, in metres from the north pole.</summary>
     public Vector3 Feet { get; private set; }
 
@@ -98,7 +104,7 @@ public sealed class LightBot : IDisposable
 
     public void Dispose() => _session.Dispose();
 
-    // Terrain edits, chat and trade offers are acknowledged by the transport and not read.
+    // Terrain edits, components, chat and trade offers are acknowledged by the transport and not read.
     private void OnMessage(ServerConnection connection, ReadOnlySpan<byte> message)
     {
         switch (message.IsEmpty ? MessageKind.None : (MessageKind)message[0])
@@ -112,6 +118,9 @@ public sealed class LightBot : IDisposable
                 break;
             case MessageKind.StandbyOffer when StandbyOffer.TryRead(message, out var offer):
                 _session.Offer(offer);
+                break;
+            case MessageKind.ComponentUpdates:
+                PlaysGame = true;
                 break;
             case MessageKind.Wait:
                 _session.Wait(connection);
@@ -147,6 +156,9 @@ public sealed class LightBot : IDisposable
             _inputs.Resume(applied);
             Span<byte> noTerrain = stackalloc byte[GroundHeld.SizeMax];
             connection.Send(noTerrain[..GroundHeld.Write(noTerrain, [])], Delivery.Reliable);
+            Span<byte> hello = stackalloc byte[GameHello.SizeMax];
+            if (Game is not null)
+                connection.Send(hello[..new GameHello(Game).Write(hello)], Delivery.Reliable);
         }
 
         return true;

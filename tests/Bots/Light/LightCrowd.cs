@@ -59,6 +59,7 @@ internal sealed class LightCrowd(int asked, Action<string> say) : IDisposable
             _bots.Sum(bot => bot.Transfers), _bots.Sum(bot => bot.Disconnects), _bots.Sum(bot => bot.InputsLost), _transferMilliseconds.ToQuantiles())
         {
             Queued = _bots.Count(bot => bot.IsQueued),
+            PlayingGame = playing.Count(bot => bot.PlaysGame),
         };
     }
 

@@ -124,6 +124,9 @@ public sealed record LightReport(
 {
     /// <summary>Those who wait in a login queue.</summary>
     public int Queued { get; init; }
+
+    /// <summary>Those whose server has accepted the game that they named.</summary>
+    public int PlayingGame { get; init; }
 }
 
 /// <summary>Kilobits of UDP payload that one player received and sent in a second.</summary>

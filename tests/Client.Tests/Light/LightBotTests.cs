@@ -15,7 +15,7 @@ public sealed class LightBotTests
         var (first, second) = (stage.Server("game-server-0"), stage.Server("game-server-1"));
         stage.Gateway.Target = first;
         await stage.GatewayClient.CreateAccountAsync("ada", "a long password", TestContext.Current.CancellationToken);
-        using var bot = new LightBot(stage.Login, new GameClientOptions(), new Orbit(0, 1), seed: 1);
+        using var bot = new LightBot(stage.Login, new GameClientOptions(), new Orbit(0, 1), seed: 1) { Game = "Survival" };
         var start = stage.Clock.GetTimestamp();
         RunUntil(() => bot.InputsApplied > ProtocolLimits.TickRate);
         Assert.NotEqual(0u, first.SnapshotTickSeen);
@@ -28,6 +28,7 @@ public sealed class LightBotTests
         second.TakeOver(player);
         RunUntil(() => bot is { IsInOrbit: true, Transfers: 1 });
 
+        Assert.All([first, second], server => Assert.Equal(["Survival"], server.GamesNamed));
         Assert.Equal((0, 0), (bot.Disconnects, bot.InputsLost));
         Assert.InRange(Legs.Distance(bot.Feet, new Orbit(0, 1).Target), 0, 5);
         bot.Leave();

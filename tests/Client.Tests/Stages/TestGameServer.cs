@@ -119,6 +119,8 @@ internal sealed class TestGameServer : IDisposable
     /// <summary>Which edited chunks the client said it has, each time that it began to follow this server.</summary>
     public List<GroundStamp[]> GroundTold { get; } = [];
 
+    public List<string> GamesNamed { get; } = [];
+
     /// <summary>The chat messages that the client sent.</summary>
     public List<byte[]> Chat { get; } = [];
 
@@ -239,8 +241,11 @@ internal sealed class TestGameServer : IDisposable
             return;
         }
 
-        if ((MessageKind)message[0] == MessageKind.GameHello)
+        if (GameHello.TryRead(message, out var hello))
+        {
+            GamesNamed.Add(hello.Game);
             return;
+        }
 
         var held = new GroundStamp[ProtocolLimits.GroundChunksMax];
         if (GroundHeld.TryRead(message, held, out var chunks))

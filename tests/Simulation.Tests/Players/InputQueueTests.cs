@@ -84,7 +84,7 @@ public class InputQueueTests
         }
     }
 
-    /// <summary>The figures of docs/benchmarks.md, and that the queue stops less than a rule that knows only how many inputs wait.</summary>
+    /// <summary>Prints the age of inputs, and checks that the queue stalls less than a rule that knows only its length.</summary>
     [Fact]
     public void On_each_path_players_stop_less_than_by_fixed_thresholds()
     {

@@ -6,8 +6,7 @@ using PlanetarySurvival.World.Voxels;
 
 namespace PlanetarySurvival.World.Tests.Voxels;
 
-/// <summary>Hours of edits and of chunks that come and go, as fast as they run. The benchmark program has the same for thirty hours on real
-/// ground.</summary>
+/// <summary>Hours of edits and of chunks that come and go, as fast as they run.</summary>
 [CollectionDefinition(nameof(LongRunTests), DisableParallelization = true)]
 [Collection(nameof(LongRunTests))]
 public class LongRunTests

@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using LiteNetLib;
 
-namespace PlanetarySurvival.Benchmarks.Transport;
+namespace PlanetarySurvival.Benchmarks.Capacity;
 
 /// <summary>As the game server used it before: its own threads receive and send. Nothing is sealed.</summary>
 internal sealed class LiteNetLibServer : ITransportServer

@@ -1,43 +1,20 @@
 using System.Diagnostics;
 using System.Globalization;
 
-namespace PlanetarySurvival.Benchmarks.Transport;
+namespace PlanetarySurvival.Benchmarks.Capacity;
 
 /// <summary>
-/// What 500 clients at 90 Hz cost a server in processor time, all of its threads together: over plain sockets, over our transport and over LiteNetLib, one
-/// after the other in the same run. The server is a process of its own; this one has the clients.
+/// The CPU time of a server that only carries a crowd's datagrams, over plain sockets or LiteNetLib. The server is a process of its own;
+/// this one has the clients.
 /// </summary>
-internal static class TransportFigures
+internal static class Baseline
 {
     private const int WarmSeconds = 4;
-    private static readonly string[] Ways = ["plain", "ours", "litenetlib"];
-
-    public static int Run(int seconds)
-    {
-        var traffic = new Traffic(Clients: 500, InputBytes: 60, SnapshotBytes: 600);
-        Console.WriteLine($"{traffic.Clients} clients at 90 Hz, {traffic.InputBytes} bytes in and {traffic.SnapshotBytes} out; {seconds} s each; server CPU");
-        Console.WriteLine("transport   received/s     sent/s  us per datagram  % of a core at full rate  vs plain");
-        var plain = 0.0;
-        foreach (var way in Ways)
-        {
-            var (received, sent, each, cores) = Measure(way, traffic, seconds);
-            plain = plain == 0 ? each : plain;
-            Console.WriteLine(FormattableString.Invariant(
-                $"{way,-10} {received / seconds,11:0} {sent / seconds,10:0} {each,16:0.00} {cores * 100,25:0.0} {each / plain,9:0.00}"));
-        }
-
-        return 0;
-    }
 
     /// <summary>The server's process: says its port, and then what the measured seconds cost.</summary>
     public static int Serve(string way, Traffic traffic, int seconds)
     {
-        using ITransportServer server = way switch
-        {
-            "plain" => new PlainServer(traffic),
-            "ours" => new OurServer(traffic),
-            _ => new LiteNetLibServer(),
-        };
+        using ITransportServer server = way == "plain" ? new PlainServer(traffic) : new LiteNetLibServer();
         Console.WriteLine(server.Port);
 
         var snapshot = new byte[traffic.SnapshotBytes];
@@ -63,12 +40,12 @@ internal static class TransportFigures
     }
 
     /// <summary>Runs one transport. The cost per datagram is scaled to 90 Hz in both directions, which a busy machine may not reach.</summary>
-    public static (long Received, long Sent, double MicrosPerDatagram, double CoresAtFullRate) Measure(string way, Traffic traffic, int seconds)
+    public static double Cores(string way, Traffic traffic, int seconds)
     {
         var program = Environment.ProcessPath!;
         var start = new ProcessStartInfo(program) { RedirectStandardOutput = true };
         if (Path.GetFileNameWithoutExtension(program) == "dotnet")
-            start.ArgumentList.Add(typeof(TransportFigures).Assembly.Location);
+            start.ArgumentList.Add(typeof(Baseline).Assembly.Location);
         foreach (var argument in (string[])["transport-server", way, $"{traffic.Clients}", $"{traffic.InputBytes}", $"{traffic.SnapshotBytes}", $"{seconds}"])
             start.ArgumentList.Add(argument);
 
@@ -76,12 +53,7 @@ internal static class TransportFigures
         start.Environment["DOTNET_TieredCompilation"] = "0";
         using var server = Process.Start(start)!;
         var port = int.Parse(server.StandardOutput.ReadLine()!, CultureInfo.InvariantCulture);
-        using var clients = way switch
-        {
-            "plain" => new PlainClients(port, traffic),
-            "ours" => new OurClients(port, traffic),
-            _ => (ITransportClients)new LiteNetLibClients(port, traffic),
-        };
+        using ITransportClients clients = way == "plain" ? new PlainClients(port, traffic) : new LiteNetLibClients(port, traffic);
         var input = new byte[traffic.InputBytes];
         input[0] = 1;
         var figures = server.StandardOutput.ReadLineAsync();
@@ -89,8 +61,7 @@ internal static class TransportFigures
         var parts = (figures.GetAwaiter().GetResult() ?? throw new InvalidOperationException($"The server of {way} exited without results."))
             .Split(' ').Select(part => double.Parse(part, CultureInfo.InvariantCulture)).ToArray();
         server.WaitForExit();
-        var each = parts[2] / (parts[0] + parts[1]);
-        return ((long)parts[0], (long)parts[1], each, each * traffic.Clients * 180 / 1e6);
+        return parts[2] / (parts[0] + parts[1]) * traffic.Clients * 180 / 1e6;
     }
 }
 

@@ -2,7 +2,7 @@ using System.Diagnostics;
 using System.Text.Json;
 using PlanetarySurvival.Integration.Tests.Crashes;
 
-namespace PlanetarySurvival.Benchmarks.Server;
+namespace PlanetarySurvival.Benchmarks.Aged;
 
 /// <summary>The game servers of a mesh that has two.</summary>
 internal sealed class ServerPair(RunningMesh mesh)

@@ -3,7 +3,7 @@ using System.Net;
 using System.Net.Sockets;
 using PlanetarySurvival.Contracts.Transport;
 
-namespace PlanetarySurvival.Benchmarks.Transport;
+namespace PlanetarySurvival.Benchmarks.Capacity;
 
 /// <summary>The least that the same datagrams can cost: one thread receives, the tick sends.</summary>
 internal sealed class PlainServer : ITransportServer
