@@ -1,11 +1,9 @@
-using System.Diagnostics.CodeAnalysis;
 using PlanetarySurvival.Game;
 using PlanetarySurvival.ServiceDefaults;
 
 namespace PlanetarySurvival.GameServer;
 
 /// <summary>Runs a game server. A game's server project consists of one call.</summary>
-[Experimental("PSGAME")]
 public static class GameServerHost
 {
     /// <summary>Runs a server with a game until it is stopped, and returns the process's exit code.</summary>

@@ -1,11 +1,9 @@
-using System.Diagnostics.CodeAnalysis;
 using PlanetarySurvival.ServiceDefaults;
 using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.Gateway;
 
 /// <summary>Runs a gateway. A game's gateway project consists of one call.</summary>
-[Experimental("PSGAME")]
 public static class GatewayHost
 {
     /// <summary>Runs a gateway until it is stopped, and returns the process's exit code.</summary>

@@ -1,4 +1,3 @@
-using System.Diagnostics.CodeAnalysis;
 using PlanetarySurvival.MeshCoordinator.Consensus;
 using PlanetarySurvival.ServiceDefaults;
 using PlanetarySurvival.Storage;
@@ -6,7 +5,6 @@ using PlanetarySurvival.Storage;
 namespace PlanetarySurvival.MeshCoordinator;
 
 /// <summary>Runs a coordinator. A game's coordinator project consists of one call.</summary>
-[Experimental("PSGAME")]
 public static class CoordinatorHost
 {
     /// <summary>Runs a coordinator until it is stopped, and returns the process's exit code.</summary>

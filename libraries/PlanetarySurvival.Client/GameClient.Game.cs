@@ -1,4 +1,3 @@
-using System.Diagnostics.CodeAnalysis;
 using System.Numerics;
 using PlanetarySurvival.Client.Actions;
 using PlanetarySurvival.Contracts.Players;
@@ -30,7 +29,6 @@ public sealed partial class GameClient
 
     /// <summary>Returns a component of this player. It is all zeros until <see cref="IsGameActive"/>.</summary>
     /// <exception cref="InvalidOperationException">The client has no game, or is never sent that component.</exception>
-    [Experimental("PSGAME")]
     public TComponent Own<TComponent>()
         where TComponent : unmanaged
     {
@@ -40,7 +38,6 @@ public sealed partial class GameClient
 
     /// <summary>Returns a component of one of <see cref="Others"/> or <see cref="Bodies"/>; null if that has none, or it has not arrived yet.</summary>
     /// <exception cref="InvalidOperationException">The client has no game, or is never sent that component.</exception>
-    [Experimental("PSGAME")]
     public TComponent? Read<TComponent>(EntityId entity)
         where TComponent : unmanaged
     {
@@ -54,7 +51,6 @@ public sealed partial class GameClient
     /// <param name="hand">The hand that does it.</param>
     /// <returns>The action number, which identifies the result in <see cref="ActionAnswered"/>.</returns>
     /// <exception cref="InvalidOperationException">The client has no game, or the game has no such action.</exception>
-    [Experimental("PSGAME")]
     public uint Perform<TAction>(TAction action, EntityId target = default, Hand hand = Hand.Right)
         where TAction : unmanaged
     {
@@ -66,7 +62,6 @@ public sealed partial class GameClient
     /// Returns the entity in a hand of this player; none if it is empty. It is among <see cref="Bodies"/> too, but half a round trip
     /// behind, so draw it at the controller.
     /// </summary>
-    [Experimental("PSGAME")]
     public EntityId HeldIn(Hand hand) => HeldEntity.In(_components.Of(Player), hand, stackalloc byte[HeldEntity.PlayerBytes]).Id;
 
     /// <summary>Like <see cref="Drop"/>, for an item of any type.</summary>

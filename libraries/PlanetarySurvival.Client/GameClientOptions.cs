@@ -1,4 +1,3 @@
-using System.Diagnostics.CodeAnalysis;
 using System.Net;
 using PlanetarySurvival.Game;
 using PlanetarySurvival.World;
@@ -55,14 +54,12 @@ public sealed class GameClientOptions
     /// The game that this client shows. Without one, or in a world that runs another, the client sees none of the game's entities and items, and the game's
     /// rules leave its player alone.
     /// </summary>
-    [Experimental("PSGAME")]
     public GameDefinition? Game { get; init; }
 
     /// <summary>
     /// Whether a login fails with <see cref="ProblemReason.OtherGame"/> if the world runs another game than <see cref="Game"/>, or lacks
     /// or contradicts one of its items, entity types, components, actions or fields. A world that has more, or runs no game, fits.
     /// </summary>
-    [Experimental("PSGAME")]
     public bool RequireMatchingGame { get; init; }
 
     /// <summary>

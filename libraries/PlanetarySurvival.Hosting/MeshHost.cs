@@ -1,10 +1,8 @@
-using System.Diagnostics.CodeAnalysis;
 using PlanetarySurvival.Hosting.Launch;
 
 namespace PlanetarySurvival.Hosting;
 
 /// <summary>The whole of an AppHost's program: <see cref="MeshCommandLine"/> and the default mesh.</summary>
-[Experimental("PSGAME")]
 public static class MeshHost
 {
     /// <summary>Runs the mesh until it is stopped, or publishes it, as the command line says. Returns the process's exit code.</summary>

@@ -1,9 +1,6 @@
-using System.Diagnostics.CodeAnalysis;
-
 namespace PlanetarySurvival.Hosting;
 
 /// <summary>The parts of the mesh that a game's AppHost can configure and refer to.</summary>
-[Experimental("PSGAME")]
 public sealed class MeshResources
 {
     internal MeshResources(IResourceBuilder<PlanetaryMeshResource> mesh) => Mesh = mesh;

@@ -1,4 +1,3 @@
-using System.Diagnostics.CodeAnalysis;
 using System.Net;
 using System.Net.Sockets;
 using PlanetarySurvival.Client;
@@ -7,7 +6,6 @@ using PlanetarySurvival.Game;
 namespace PlanetarySurvival.Play;
 
 /// <summary>Serves a game to browsers on this machine. A game's Play project consists of one call.</summary>
-[Experimental("PSGAME")]
 public static class PlayHost
 {
     /// <summary>Runs until it is stopped, and returns the process's exit code.</summary>
