@@ -17,13 +17,13 @@ internal sealed record CapacityPlan(
     int GameServers, int Gateways, double Cores, double CoresBusy, double MemoryGibibytes, int StorageGibibytes, int Nodes, double MegabitsOut,
     double TerabytesOut, MonthlyCost Dollars, double MegabitsBetweenServers, double DatabaseRows)
 {
-    // Measured (docs/benchmarks.md: capacity, seeing, edge, play). The first two fit 110 players on three servers of a 2.0 GHz Xeon.
+    // Measured (docs/benchmarks.md: capacity, edge, play). The first two fit 100 players of the survival game on three servers.
     private const double CoresPerServer = 0.12;
-    private const double CoresPerPlayer = 0.0034;
-    private const double RelayCoresPerPlayer = 2 * 90 / 112_000.0;
+    private const double CoresPerPlayer = 0.0048;
+    private const double RelayCoresPerPlayer = 2 * 90 / 113_000.0;
 
     // The payload, and 28 bytes of IP and UDP 90 times a second.
-    private const double KilobitsPerPlayer = 226 + 20;
+    private const double KilobitsPerPlayer = 202 + 20;
 
     // The busiest phase of the run with 1,000 players on 25 servers (docs/benchmarks.md).
     private const double PeerKilobitsPerPlayer = 45;

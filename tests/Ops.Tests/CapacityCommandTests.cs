@@ -9,7 +9,7 @@ public sealed class CapacityCommandTests
     [InlineData("0", "40", 3)]
     [InlineData("1000", "40", 26)]
     [InlineData("1001", "40", 27)]
-    [InlineData("1000", "500", 4)]
+    [InlineData("1000", "500", 5)]
     public async Task There_are_servers_for_the_players_or_for_their_cores_and_one_more(string players, string perServer, int servers)
     {
         var run = await RunAsync("--players", players, "--players-per-server", perServer, "--json");
@@ -17,10 +17,10 @@ public sealed class CapacityCommandTests
         Assert.Equal(servers, JsonSerializer.Deserialize(run.Output, OpsJson.Default.CapacityPlan)!.GameServers);
     }
 
-    /// <summary>Half of 246 Mbit/s for 720 hours are 39,852 GB.</summary>
+    /// <summary>Half of 222 Mbit/s for 720 hours are 35,964 GB.</summary>
     [Fact]
     public async Task Traffic_is_paid_for_those_who_are_there() =>
-        Assert.Contains("$39,852", (await RunAsync("--presence", "0.5", "--traffic-price", "1")).Output, StringComparison.Ordinal);
+        Assert.Contains("$35,964", (await RunAsync("--presence", "0.5", "--traffic-price", "1")).Output, StringComparison.Ordinal);
 
     [Theory]
     [InlineData("--players", "-1")]
