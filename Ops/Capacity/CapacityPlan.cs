@@ -17,7 +17,8 @@ internal sealed record CapacityPlan(
     int GameServers, int Gateways, double Cores, double CoresBusy, double MemoryGibibytes, int StorageGibibytes, int Nodes, double MegabitsOut,
     double TerabytesOut, MonthlyCost Dollars, double MegabitsBetweenServers, double DatabaseRows)
 {
-    // Measured (docs/benchmarks.md: capacity, edge, play). The first two fit 100 players of the survival game on three servers.
+    // From docs/benchmarks.md (capacity, edge, play). The first two add up to the CPU of 100 survival players on three servers;
+    // how it divides between them is an estimate.
     private const double CoresPerServer = 0.12;
     private const double CoresPerPlayer = 0.0048;
     private const double RelayCoresPerPlayer = 2 * 90 / 113_000.0;
