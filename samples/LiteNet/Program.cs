@@ -37,12 +37,19 @@ for (var tick = 0; tick < 10_000 && await ticks.WaitForNextTickAsync(); tick++)
             throw new InvalidOperationException($"The server refused the ticket: {reason}.");
     }
 
-    if (primary is { ConnectionState: ConnectionState.Disconnected })
-        return isLeaving ? 0 : 1;
-    if (primary is not null && me.Tick > 0 && !isLeaving)
+    if (isLeaving && connections.Values.All(connection => connection.Manager.ConnectedPeersCount == 0))
+        return 0;
+    if (!isLeaving && primary is { ConnectionState: ConnectionState.Disconnected })
+        return 1;
+    if (!isLeaving && primary is not null && me.Tick > 0)
         Run(primary);
     foreach (var (manager, _) in connections.Values)
+    {
+        // Every server is told until it closes the connection, because the player may be on its way to any of them.
+        if (isLeaving)
+            manager.SendToAll([(byte)MessageKind.Leave], DeliveryMethod.ReliableOrdered);
         manager.ManualUpdate(12);
+    }
 }
 
 Console.Error.WriteLine("No other server took the player over in two minutes. Does the mesh have only one?");
@@ -97,12 +104,9 @@ void Run(NetPeer server)
 {
     if (me.Region != region)
         Console.WriteLine($"grace {(region.IsNone ? "is in" : "crossed the border to")} region {region = me.Region} on {server.Tag}.");
-    if (server != (firstServer ??= server))
-    {
-        server.Send([(byte)MessageKind.Leave], DeliveryMethod.ReliableOrdered);
-        isLeaving = true;
+    isLeaving = server != (firstServer ??= server);
+    if (isLeaving)
         return;
-    }
 
     // Players start at the north pole, where regions meet at x = 0 and z = 0. Yaw 0 faces +z there, and a quarter turn +x. This leads around the pole.
     var yaw = (ushort)(16_384 * (region.X < 0 ? (region.Z < 0 ? 1 : 2) : (region.Z < 0 ? 0 : 3)));

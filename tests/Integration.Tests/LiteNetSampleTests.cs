@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.Integration.Tests;
@@ -15,6 +16,11 @@ public sealed class LiteNetSampleTests(MeshApplication mesh)
         await Wait.UntilAsync(() => sample.HasExited, "the sample ends", TimeSpan.FromMinutes(3));
 
         Assert.True(sample.ExitCode == 0, sample.Output);
-        Assert.Matches(@"(?s)is in region \S+ on (\S+)\.\s.*crossed the border to region \S+ on (?!\1)game-server.*disconnected: Left", sample.Output);
+        var crossing = Regex.Match(sample.Output, @"(?s)is in region \S+ on (\S+)\.\s.*crossed the border to region \S+ on (?!\1)(\S+)\.\s");
+        Assert.True(crossing.Success, sample.Output);
+        Assert.Contains($"{crossing.Groups[2]} disconnected: Left", sample.Output, StringComparison.Ordinal);
+
+        // The player may be on its way back, so the first server must not be left connected.
+        Assert.Contains($"{crossing.Groups[1]} disconnected", sample.Output, StringComparison.Ordinal);
     }
 }
