@@ -27,8 +27,8 @@ internal sealed record CapacityPlan(
     private const double KilobitsPerPlayer = 202 + 20;
 
     // The busiest phase of the run with 1,000 players on 25 servers (docs/benchmarks.md).
-    private const double PeerKilobitsPerPlayer = 45;
-    private const double RowsPerPlayer = 0.9;
+    private const double PeerKilobitsPerPlayer = 41;
+    private const double RowsPerPlayer = 1.04;
 
     // Three each of coordinators, CockroachDB and Redis; Prometheus and Grafana.
     private const double OtherCores = 3 * (1 + 2 + 0.5) + 1 + 0.5;
