@@ -103,10 +103,10 @@ void Receive(NetPeer peer, ReadOnlySpan<byte> message)
 void Run(NetPeer server)
 {
     if (me.Region != region)
+    {
         Console.WriteLine($"grace {(region.IsNone ? "is in" : "crossed the border to")} region {region = me.Region} on {server.Tag}.");
-    isLeaving = server != (firstServer ??= server);
-    if (isLeaving)
-        return;
+        isLeaving = server != (firstServer ??= server);
+    }
 
     // Players start at the north pole, where regions meet at x = 0 and z = 0. Yaw 0 faces +z there, and a quarter turn +x. This leads around the pole.
     var yaw = (ushort)(16_384 * (region.X < 0 ? (region.Z < 0 ? 1 : 2) : (region.Z < 0 ? 0 : 3)));

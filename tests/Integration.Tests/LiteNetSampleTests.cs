@@ -16,7 +16,8 @@ public sealed class LiteNetSampleTests(MeshApplication mesh)
         await Wait.UntilAsync(() => sample.HasExited, "the sample ends", TimeSpan.FromMinutes(3));
 
         Assert.True(sample.ExitCode == 0, sample.Output);
-        var crossing = Regex.Match(sample.Output, @"(?s)is in region \S+ on (\S+)\.\s.*crossed the border to region \S+ on (?!\1)(\S+)\.\s");
+        var crossing = Regex.Match(
+            sample.Output, @"(?s)is in region \S+ on (\S+)\.\s.*crossed the border to region \S+ on (?!\1)(\S+)\.\s");
         Assert.True(crossing.Success, sample.Output);
         Assert.Contains($"{crossing.Groups[2]} disconnected: Left", sample.Output, StringComparison.Ordinal);
 
