@@ -38,7 +38,7 @@ internal abstract class ClientConnection(int id) : IDisposable
     public abstract int PortOffset { get; }
 
     /// <summary>What the transport has measured of the network path.</summary>
-    public abstract ClientPath Path { get; }
+    public abstract ClientPath PathAt(long now);
 
     public void Enter() => Volatile.Write(ref _isPresent, 1);
 

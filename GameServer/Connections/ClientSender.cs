@@ -229,7 +229,7 @@ internal sealed class ClientSender(
         }
         else if (connection.IsPresent && connection.Id % RoundsPerReport == _round % RoundsPerReport)
         {
-            var path = connection.Path with { IsRelaySilent = connection.Probe.IsRelaySilent };
+            var path = connection.PathAt(now) with { IsRelaySilent = connection.Probe.IsRelaySilent };
             inbox.Measure(connection, path);
             if (connection.Id % RoundsPerMetric == _round % RoundsPerMetric)
                 metrics.PathMeasured(path);

@@ -19,6 +19,7 @@ internal sealed class LiteNetConnection(LiteNetAdmission admission, ushort proto
     private readonly long _acceptedAt = MonotonicClock.NowMicroseconds;
     private long? _closedAt;
     private bool _hasKeys = true;
+    private DatagramReceipt _receipt;
 
     public LiteNetAdmission Admission => admission;
 
@@ -40,12 +41,9 @@ internal sealed class LiteNetConnection(LiteNetAdmission admission, ushort proto
 
     public override int PortOffset => portOffset;
 
-    /// <summary>LiteNetLib has no congestion control and does not know which unreliable packets arrive, so the budget stays at its initial value.</summary>
-    public override ClientPath Path => Peer is null ? ClientPath.Unknown : ClientPath.Unknown with
-    {
-        RoundTripMilliseconds = Peer.RoundTripTime,
-        BulkBytesWaiting = Peer.GetPacketsCountInReliableQueue(1, ordered: true) * Peer.Mtu,
-    };
+    public LiteNetCongestion Congestion { get; } = new(MonotonicClock.NowMicroseconds);
+
+    public override ClientPath PathAt(long now) => Peer is null ? ClientPath.Unknown : Congestion.PathAt(now, Peer);
 
     /// <summary>The id in an <see cref="Alias"/>.</summary>
     public static int IdOf(IPEndPoint alias)
@@ -67,7 +65,12 @@ internal sealed class LiteNetConnection(LiteNetAdmission admission, ushort proto
         packet = default;
         cookie = null;
         lock (_cipherLock)
-            return _hasKeys ? admission.Cipher.Open(datagram, out packet, out cookie).ToDropReason() : DropReason.Unconnected;
+        {
+            var reason = _hasKeys ? admission.Cipher.Open(datagram, out packet, out cookie).ToDropReason() : DropReason.Unconnected;
+            var (newest, mask) = admission.Cipher.Received;
+            _receipt = new DatagramReceipt(newest, mask, newest == _receipt.Newest ? _receipt.Clock : (ushort)(MonotonicClock.NowMicroseconds / 1000));
+            return reason;
+        }
     }
 
     public override bool TrySend(ReadOnlySpan<byte> message, Delivery delivery, long now, long deadline)
@@ -77,6 +80,9 @@ internal sealed class LiteNetConnection(LiteNetAdmission admission, ushort proto
             return false;
 
         Peer?.Send(message, channel, delivery == Delivery.Unreliable ? DeliveryMethod.Unreliable : DeliveryMethod.ReliableOrdered);
+        Congestion.Sent(message, delivery, now);
+        if (delivery == Delivery.Unreliable && Congestion.OwesReceipts)
+            SendReceipt();
         if (delivery == Delivery.Unreliable && Route is { } route && Peer is { } peer &&
             Probe.Due(route.Client, (long)(peer.TimeSinceLastPacket * 1000), now) is [_, ..] probe)
             peer.NetManager.SendUnconnectedMessage(probe, route);
@@ -103,5 +109,14 @@ internal sealed class LiteNetConnection(LiteNetAdmission admission, ushort proto
             _hasKeys = false;
             admission.Cipher.Dispose();
         }
+    }
+
+    // LiteNetLib merges it with the snapshot.
+    private void SendReceipt()
+    {
+        Span<byte> receipt = stackalloc byte[DatagramReceipt.Size];
+        lock (_cipherLock)
+            _receipt.Write(receipt);
+        Peer?.Send(receipt, DeliveryMethod.Unreliable);
     }
 }

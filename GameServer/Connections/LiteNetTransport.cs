@@ -127,6 +127,7 @@ internal sealed partial class LiteNetTransport : IClientTransport, INetLogger
         var isTooFast = Volatile.Read(ref connection.Queued) >= MessagesQueuedMax;
         if (!isTooFast && message.Length is > 0 and <= TransportLimits.ClientMessageBytesMax)
         {
+            connection.Congestion.Received(message, MonotonicClock.NowMicroseconds);
             _inbox.Add(connection, message);
             return;
         }

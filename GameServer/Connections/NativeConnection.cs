@@ -19,7 +19,7 @@ internal sealed class NativeConnection(int id, SealedConnection end, NativeSocke
 
     public override int PortOffset => 0;
 
-    public override ClientPath Path => new(end.RoundTripMicros / 1000f, end.LossShare, end.BytesPerSecond, end.BulkBytesWaiting);
+    public override ClientPath PathAt(long now) => ClientPath.Of(end, now);
 
     public override bool TrySend(ReadOnlySpan<byte> message, Delivery delivery, long now, long deadline)
     {

@@ -9,6 +9,7 @@ using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Snapshots;
 using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Game;
 using PlanetarySurvival.World;
 
 namespace PlanetarySurvival.Client;
@@ -199,6 +200,7 @@ public sealed partial class GameClient
             Origin = WorldPosition.From(snapshot.Region.Origin, snapshot.Body.Position);
 
         Statistics.Snapshots++;
+        _meter.CountSnapshot();
         _inputs.Acknowledge(snapshot.AppliedInput, snapshot.SafeInput);
         _acknowledged.Note(snapshot);
         _actions.Settle(_inputs.Safe, _clock.Now);
@@ -225,14 +227,19 @@ public sealed partial class GameClient
         if (_session.Acts && _inputs.TryAdd(_components.Movement.Mark(_room.Steer(input, Position, Body.Flags))))
         {
             _yaw = input.Yaw;
+            _poses.Turn(_yaw);
             var moved = _predicted.Predict(Field!);
             _ownView.Step(moved);
             _room.Step(moved);
             RefuseActionsWithoutGame();
             if (_actions.TryLeave(_inputs.Made, _session.Primary!, out var wish, IsGameActive))
             {
-                _inputs.Attach(wish.From(Position));
+                _inputs.Attach(wish.From(Position), new ActionContext(Pose, wish.View, wish.Tail));
                 _predicted.PredictAction();
+            }
+            else if (input.Action.Kind != PlayerActionKind.None)
+            {
+                _inputs.Attach(input.Action, new ActionContext(Pose, ViewOf(input.Action), default));
             }
 
             return true;
@@ -253,20 +260,23 @@ public sealed partial class GameClient
     private uint Act(in ActionWish wish)
     {
         ObjectDisposedException.ThrowIf(_isDisposed, this);
-        return _actions.Add(wish, State is ClientState.Playing or ClientState.Waiting or ClientState.Reconnecting);
+        var plays = State is ClientState.Playing or ClientState.Waiting or ClientState.Reconnecting;
+        return _actions.Add(wish with { View = ViewOf(wish.From(Position)) }, plays);
     }
 
-    private void Send()
+    // What the last frame showed, for the actions that have lag compensation.
+    private ActionView ViewOf(in PlayerAction action) => action.Kind is PlayerActionKind.Take or PlayerActionKind.Game && _framedAt > 0
+        ? _surroundings.Describe(new ActionView(_playback.Shown), GameAction.TargetOf(action), Me.Head, Me.Of(action.Hand))
+        : default;
+
+    private void Send(in QuantisedPose pose)
     {
         SayHello();
         if (_session.Primary is { Connected: true } primary && State != ClientState.Leaving)
-        {
-            _actions.SendTails(primary, _inputs.Applied);
-            _sender.Send(primary, Pose);
-        }
+            _sender.Send(primary, pose);
 
         _session.Send();
-        _meter.Measure(_clock.Now, _session.Connections, _session.Primary, _playback);
+        _meter.Measure(_clock.Now, _session.Connections, _session.Primary);
         Statistics.Read(_session, _inputs, _acknowledged);
     }
 

@@ -39,7 +39,8 @@ public sealed partial class GameClient : IDisposable
     private readonly PredictedPlayer _predicted;
     private readonly AcknowledgedInventory _acknowledged;
     private readonly OpenActions _actions = new();
-    private readonly NetworkMeter _meter = new();
+    private readonly NetworkMeter _meter;
+    private readonly FramePoses _poses = new();
     private readonly KnownGround _ground = new();
     private readonly ChatChannel _chat;
     private readonly Queue<TradeOffer> _offers = [];
@@ -78,7 +79,8 @@ public sealed partial class GameClient : IDisposable
         _surroundings = new Surroundings(_components);
         _predicted = new PredictedPlayer(_inputs, _surroundings.Structures, _components);
         _acknowledged = new AcknowledgedInventory(_inputs, _predicted);
-        _sender = new InputSender(_inputs);
+        _sender = new InputSender(_inputs, _playback);
+        _meter = new NetworkMeter(_inputs, _sender, _playback);
         _names = new NameCache(login);
         _worldGame = new WorldGameCheck(login, _components);
         _openGround = options.OpenGround;
@@ -199,7 +201,11 @@ public sealed partial class GameClient : IDisposable
     public ref readonly Progress Progress => ref _predicted.Progress;
 
     /// <summary>The pose of the player's head, hands and fingers in body space. <see cref="Track"/> sets it from scene placements.</summary>
-    public QuantisedPose Pose { get; set; } = QuantisedPose.Standing;
+    public QuantisedPose Pose
+    {
+        get => _poses.Current;
+        set => _poses.Set(value);
+    }
 
     /// <summary>The planet; null before the first welcome.</summary>
     public Planet? Planet => Field?.Planet;
@@ -250,7 +256,11 @@ public sealed partial class GameClient : IDisposable
                 Make(step);
 
             // Once, however many steps there were, and never without one: servers limit the packet rate.
-            Send();
+            Send(_poses.EndFrame(_steps.LastStepShare));
+        }
+        else
+        {
+            _poses.EndFrame(share: 1);
         }
 
         Frame(_steps.Part);
@@ -268,7 +278,7 @@ public sealed partial class GameClient : IDisposable
         if (State is ClientState.Playing or ClientState.Waiting)
             _stepRate.Count(_clock.Now);
         var made = Make(input);
-        Send();
+        Send(_poses.EndFrame(share: 1));
         Tell();
         return made;
     }
@@ -277,7 +287,7 @@ public sealed partial class GameClient : IDisposable
     public void Poll()
     {
         Receive();
-        Send();
+        Send(_poses.EndFrame(share: 1));
         Tell();
     }
 
@@ -309,7 +319,7 @@ public sealed partial class GameClient : IDisposable
     public void Track(in Placement head, in Placement left, in Placement right, in FingerBends fingers = default)
     {
         var body = new Placement(Me.Body.Position, Upright.Facing(Position, _yaw));
-        Pose = AvatarView.PoseOf(body, head, left, right, fingers);
+        _poses.Track(AvatarView.PoseOf(body, head, left, right, fingers), _yaw);
     }
 
     /// <summary>
@@ -324,7 +334,7 @@ public sealed partial class GameClient : IDisposable
     public void TrackInPlayArea(Quaternion rotation, in Placement head, in Placement left, in Placement right, in FingerBends fingers = default)
     {
         _room.Track(rotation, head.Position);
-        Pose = AvatarView.PoseOf(_room.Body(Upright.Facing(Position, _yaw)), head, left, right, fingers);
+        _poses.Track(AvatarView.PoseOf(_room.Body(Upright.Facing(Position, _yaw)), head, left, right, fingers), _yaw);
     }
 
     /// <summary>Converts a direction in the scene to the yaw and pitch of a <see cref="PlayerInput"/> that looks and walks that way.</summary>
@@ -353,7 +363,7 @@ public sealed partial class GameClient : IDisposable
     public uint Fill(Vector3 place, float radiusMetres, Material material, Hand hand = Hand.Right) =>
         Act(ActionWish.Ball(PlayerActionKind.Fill, hand, InWorld(place), radiusMetres, material));
 
-    /// <summary>Picks up an item drop within 6 m of the hand.</summary>
+    /// <summary>Picks up an item drop that is within 6 m of the hand, now or as <see cref="Bodies"/> shows it.</summary>
     /// <param name="body">The id of the item drop.</param>
     /// <param name="hand">The hand that reaches for it.</param>
     /// <returns>The action number, which identifies the result in <see cref="ActionAnswered"/>.</returns>

@@ -1,4 +1,5 @@
 using System.Net;
+using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Game;
 using PlanetarySurvival.World;
 using PlanetarySurvival.World.Voxels;
@@ -43,6 +44,9 @@ public sealed class GameClientOptions
     /// least needed is closed for a new one.
     /// </summary>
     internal int StandbysMax { get; init; } = 8;
+
+    /// <summary>The additions to protocol 5 that the client offers. Tests play a released client with none.</summary>
+    internal ProtocolExtensions Extensions { get; init; } = ExtensionList.Known;
 
     /// <summary>Looks up the addresses of a host name.</summary>
     internal Func<string, CancellationToken, Task<IPAddress[]>> Resolve { get; init; } = Dns.GetHostAddressesAsync;

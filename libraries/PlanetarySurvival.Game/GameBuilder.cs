@@ -137,11 +137,14 @@ public sealed partial class GameBuilder
     /// has checked that the player's hand reaches it.
     /// </summary>
     public GameBuilder OnAction<TAction>(Action<GameContext, TAction> handler)
-        where TAction : unmanaged
-    {
-        var action = Layout.Of<TAction>(Layout.Roles.Action);
-        return Add(new Handler(Name($"OnAction<{action.Name}>", handler), c => handler(c, action.Decode<TAction>(c.Payload))) { Event = action });
-    }
+        where TAction : unmanaged => Add(HandlerOf(handler));
+
+    /// <summary>
+    /// Like <see cref="OnAction"/>, with lag compensation: the handler also runs if the hand reaches the target only where the player saw
+    /// it. <see cref="GameContext.Target"/> has its present place, and <see cref="GameContext.FindAsSeen"/> the other.
+    /// </summary>
+    public GameBuilder OnActionAsSeen<TAction>(Action<GameContext, TAction> handler)
+        where TAction : unmanaged => Add(HandlerOf(handler) with { IsAsSeen = true });
 
     /// <summary>Declares what a message does to a recipient that has the component. All handlers that match one recipient form one transaction.</summary>
     public GameBuilder OnMessage<TMessage, TComponent>(Handler<TMessage, TComponent> handler)
@@ -193,5 +196,12 @@ public sealed partial class GameBuilder
 
         Types.Add(type);
         return type;
+    }
+
+    private Handler HandlerOf<TAction>(Action<GameContext, TAction> handler)
+        where TAction : unmanaged
+    {
+        var action = Layout.Of<TAction>(Layout.Roles.Action);
+        return new Handler(Name($"OnAction<{action.Name}>", handler), c => handler(c, action.Decode<TAction>(c.Payload))) { Event = action };
     }
 }

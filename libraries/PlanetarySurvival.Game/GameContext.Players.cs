@@ -7,7 +7,7 @@ namespace PlanetarySurvival.Game;
 // A player's body, and what it holds in its hands.
 public abstract partial class GameContext
 {
-    /// <summary>A player's eyes, and where they look. Poses are sent apart from actions, so put an aim into the action itself.</summary>
+    /// <summary>A player's eyes, and where they look. In an action, that is the pose of the input that carries it.</summary>
     public abstract GameRay Head { get; }
 
     /// <summary>In an action: the hand that performs it.</summary>
@@ -33,6 +33,7 @@ public abstract partial class GameContext
     /// <summary>
     /// In an action: takes its <see cref="Target"/> into a hand. It refuses the action if the hand is full, or the type is not declared
     /// with <see cref="EntityType.CanBeHeld"/>. A held entity goes wherever its player goes, but runs no systems and gets no messages.
+    /// The hand may reach the target where it is now, or where the player saw it.
     /// </summary>
     public abstract void Grab(Hand hand);
 

@@ -98,12 +98,28 @@ public abstract partial class GameContext
     public abstract Entity? Find(EntityId id);
 
     /// <summary>
+    /// Like <see cref="Find"/>, with lag compensation: in one of the game's actions, <see cref="Entity.Place"/> and
+    /// <see cref="Entity.Metres"/> are where the player saw the entity when it acted. In other handlers it is <see cref="Find"/>.
+    /// </summary>
+    public abstract Entity? FindAsSeen(EntityId id);
+
+    /// <summary>
     /// Returns the first terrain, solid structure, player or entity of the game along a ray, other than <see cref="Self"/>; or null.
     /// Players and walkers are capsules, and other entities are spheres. They are where the server has them now.
     /// </summary>
     /// <param name="ray">It must begin and end within <see cref="RangeMetresMax"/>.</param>
     /// <param name="metres">Its length.</param>
     public abstract GameRayHit? Raycast(GameRay ray, double metres);
+
+    /// <summary>
+    /// Like <see cref="Raycast"/>, with lag compensation: in one of the game's actions, the ray meets players and moving entities where
+    /// the player saw them when it acted, also beyond a border. Terrain and structures count as they are now, and the hit's
+    /// <see cref="GameRayHit.Entity"/> has its present place. In other handlers it is <see cref="Raycast"/>.
+    /// </summary>
+    /// <remarks>The rewind is the latency that the server has measured for that client, at most 250 ms, plus its interpolation delay.</remarks>
+    /// <param name="ray">It must begin and end within <see cref="RangeMetresMax"/>.</param>
+    /// <param name="metres">Its length.</param>
+    public abstract GameRayHit? RaycastAsSeen(GameRay ray, double metres);
 
     /// <summary>Whether neither terrain nor a structure lies between <see cref="Self"/> and another entity.</summary>
     public abstract bool Sees(Entity other);

@@ -26,6 +26,9 @@ internal sealed record Handler(string Name, Action<GameContext> Run)
     /// <summary>The period of a system.</summary>
     public uint Ticks { get; init; }
 
+    /// <summary>Whether the player may also reach the action's target where it saw it.</summary>
+    public bool IsAsSeen { get; init; }
+
     /// <summary>Whether it runs for a message that was not delivered.</summary>
     public bool IsForUndelivered { get; init; }
 }

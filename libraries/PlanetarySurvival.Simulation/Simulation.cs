@@ -120,7 +120,7 @@ public sealed class Simulation
         _bases = new BaseStage(_world, networks, links, _ghosts, vicinity);
         _strays = new StrayStructures(_world, networks);
         _piles = new DropPiles(_world);
-        var surroundings = new Surroundings(_world, _ghosts, _entities);
+        var surroundings = new Surroundings(_world, _ghosts, _entities, new LagCompensation(_world, _scene.Scene));
         var openGround = new OpenGround(_world);
         var messages = new Messages(_world, new MessageRoutes(_world, surroundings), new PlaceEffects(_world, edits, openGround));
         var contents = new StructureContents(networks, links);
@@ -196,6 +196,7 @@ public sealed class Simulation
     {
         _world.Tick++;
         _world.Now = nowMicroseconds;
+        _world.TickTimes.Add(_world.Tick, nowMicroseconds);
         _world.Date = time;
         _world.StopPhase = _stopPhase;
         _world.Time = time.ToUnixTimeMilliseconds() * Base.TicksPerSecond / 1000;
@@ -302,7 +303,7 @@ public sealed class Simulation
                 _migrationTarget.OnHandOver(peerIncarnation, frame);
                 FollowMap();
                 break;
-            case PeerFrameKind.ForwardedInputs:
+            case PeerFrameKind.ForwardedInputs or PeerFrameKind.ForwardedRun:
                 _sessions.OnForwardedInputs(frame);
                 break;
             case PeerFrameKind.TeleportFinished:

@@ -55,7 +55,7 @@ internal sealed class AnswerLedger(WholeMesh mesh)
             if (path is not { Server.IsAlive: true, HasTimedOut: false } || !player.Has(path) || IsCutOff(player))
                 _open.Remove(key);
             else if (key.Input > player.Last.SafeInput || path.Server is not { IsRunning: true, IsTicking: true } ||
-                mesh.Network.IsAnyCut(player.Name, path.Server.Name))
+                mesh.Network.IsAnyCut(player.Name, path.Server.Name) || mesh.Time.Now < player.Link.CongestedUntil)
                 _open[key] = open with { Since = mesh.Time.Now };
             else if (mesh.Time.Now - since > WaitMax)
                 mesh.Observer.Lost($"A1: {path.Server.Name} does not answer the action in input {key.Input} of {player.Name}");

@@ -147,6 +147,9 @@ internal sealed partial class GameServerProcess : Process
             _simulation.ClientMessage(path.Connection, message);
     });
 
+    public void ClientPathChanged(PlayerPath path, ClientPath measured) =>
+        _arrived.Enqueue(() => _simulation.ClientPathChanged(path.Connection, measured));
+
     /// <summary>As <c>ActivationWatch</c>.</summary>
     private void ActivateInTime()
     {

@@ -67,7 +67,7 @@ internal sealed class Liveness(WholeMesh mesh)
     {
         if (player.Server is not { } server || player.Inputs <= player.Last.SafeInput || server.World.Players.GetValueOrDefault(player.Id) is not { } avatar)
             return false;
-        if (server.World.HeldPlayers.Contains(player.Id))
+        if (server.World.HeldPlayers.Contains(player.Id) || mesh.Time.Now < player.Link.CongestedUntil)
             return false;
         if (!mesh.Database.IsHealthy && avatar.Region.Paging.PagedOut.IsNear(avatar.Place))
             return false;

@@ -14,15 +14,8 @@ internal sealed class Network(Timeline time, Script? script)
     /// <summary>Between machines of one place: mostly well under a millisecond, now and then held up.</summary>
     public long Near() => IsSpike(0.01) ? time.Between(5 * Timeline.Millisecond, 80 * Timeline.Millisecond) : time.Between(50L, 600);
 
-    /// <summary>To players: some 10 ms with jitter, so that one datagram may overtake another.</summary>
-    public long Far() => script is not null ? script.ClientTicks * Script.TickLength - Script.TickLength / 2
-        : IsSpike(0.02) ? time.Between(30 * Timeline.Millisecond, 150 * Timeline.Millisecond) : time.Between(5_000L, 20_000);
-
     public long BetweenPeers() =>
         Near() + PeerDelay + (script is null ? 0 : Math.Max(0, time.Pick(script.LinkTicksMax + 1) - 1) * Script.TickLength);
-
-    /// <summary>Whether a datagram to or from a player is lost.</summary>
-    public bool Loses() => script is null && time.Chance(0.02);
 
     public bool HasCuts => _cuts.Count > 0;
 

@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using PlanetarySurvival.Client.Snapshots;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
@@ -33,6 +34,8 @@ internal class SimulatedPlayer
     public SimulatedPlayer(WholeMesh mesh, ulong id, Role role)
     {
         (_mesh, Role, Id, Name) = (mesh, role, new PlayerId(id), $"player-{id}");
+        Link = new PlayerLink(mesh, id);
+        SendsRuns = mesh.Script is null && id % 3 != 0;
         if (mesh.Script is null)
             StepInTime();
     }
@@ -42,6 +45,11 @@ internal class SimulatedPlayer
     public string Name { get; }
 
     public Role Role { get; }
+
+    public PlayerLink Link { get; }
+
+    /// <summary>Whether it sends input runs, as the SDK does, or the packets of plain protocol 5.</summary>
+    public bool SendsRuns { get; set; }
 
     public int InputsPerStep { get; set; } = 3;
 
@@ -268,6 +276,22 @@ internal class SimulatedPlayer
 
         // Without anything new the last one again, since it also says which snapshots came.
         var first = Math.Min(_last.AppliedInput + 1, (uint)_inputs.Count);
+        if (SendsRuns)
+            SendRun(primary, first);
+        else
+            SendPackets(primary, first);
+    }
+
+    private void SendRun(PlayerPath primary, uint first)
+    {
+        var buffer = new byte[InputRun.SizeMax];
+        var waiting = CollectionsMarshal.AsSpan(_inputs)[((int)first - 1)..];
+        Send(primary, buffer[..InputRun.Write(buffer, primary.Seen, first, waiting, _pose, sequence =>
+            new ActionContext(_pose, new ActionView(primary.Seen.Tick), Bot?.Tails.GetValueOrDefault((sequence, Input(sequence).Action))))]);
+    }
+
+    private void SendPackets(PlayerPath primary, uint first)
+    {
         for (var packets = 0; packets < PacketsPerStepMax && first <= _inputs.Count; packets++)
         {
             var waiting = _inputs.Skip((int)first - 1).Take(ProtocolLimits.InputsPerPacketMax).ToArray();

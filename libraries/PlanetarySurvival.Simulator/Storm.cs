@@ -33,7 +33,7 @@ internal sealed partial class Storm(WholeMesh mesh, long end)
             HoldUp, StopLong, Part, CutServers, CutServers, CutServersForGood, BreakLinks, RefuseLinks, CutFromCoordinator, CutFromCoordinators,
             Elect, ElectNobody, LoseLeader, RestartCoordinator, LoseLogs, LoseDatabase, SlowDatabase, Reshape, Reshape,
             CutPlayer, LosePlayer, Relog, Relog, Kick, Ban, ChangeDevice, CutFromDatabase, Teleport, Teleport, Grant, Grant,
-            StallTick, PoisonState, SetClock, TeleportIntoOutage,
+            StallTick, PoisonState, SetClock, TeleportIntoOutage, ChangeLink, StallLink,
             .. withDisasters ? new Action[] { LoseDisk, CorruptDisk, LoseMachine, Restore, LoseCloudRegion } : [],
         ];
         var shares = all.Distinct().ToDictionary(fault => fault, _ => Shares[_time.Pick(Shares.Length)]);
@@ -41,6 +41,7 @@ internal sealed partial class Storm(WholeMesh mesh, long end)
         // The parts of a region stay together then, so that they can be united again.
         if (_time.Chance(0.5))
             _mesh.Order(new MeshCommand.PauseBalancing(true));
+        ChangeLinks();
         Mix(PausesMax[_time.Pick(PausesMax.Length)], [.. all.SelectMany(fault => Enumerable.Repeat(fault, shares[fault]))]);
     }
 

@@ -94,6 +94,8 @@ internal sealed partial class WholeMesh
 
     public AgreedLog Log => _log;
 
+    public int Seed => _seed;
+
     public Timeline Time { get; }
 
     public TerrainOptions Terrain { get; }

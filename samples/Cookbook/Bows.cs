@@ -47,7 +47,8 @@ public static class Bows
             c.Refuse(ActionRefusal.Blocked);
         archer.NextShotAt = c.Now + DrawMilliseconds;
 
-        var hit = c.Raycast(new GameRay(c.HandOf(c.ActingHand).From, shot.Aim), RangeMetres)?.Entity ?? default;
+        // A moving target counts where the archer saw it.
+        var hit = c.RaycastAsSeen(new GameRay(c.HandOf(c.ActingHand).From, shot.Aim), RangeMetres)?.Entity ?? default;
         var isTarget = c.Read<Score>(hit) is not null;
         if (!(isTarget ? c.Send(hit, new Arrow(), "arrow", 1) : c.Take("arrow", 1)))
             c.Refuse(ActionRefusal.NotCarried);

@@ -4,6 +4,7 @@ using PlanetarySurvival.Benchmarks.Capacity;
 using PlanetarySurvival.Benchmarks.Clients;
 using PlanetarySurvival.Benchmarks.Creatures;
 using PlanetarySurvival.Benchmarks.Edge;
+using PlanetarySurvival.Benchmarks.Links;
 using PlanetarySurvival.Benchmarks.Play;
 using PlanetarySurvival.Benchmarks.Start;
 using PlanetarySurvival.Benchmarks.Trials;
@@ -38,6 +39,8 @@ return args switch
     ["moves", .. var phases] when phases.All(MoveFigures.Phases.Contains) => await MoveFigures.RunAsync(phases is [] ? MoveFigures.Phases : phases),
     ["upgrade", var checkout] => await RollingUpgrade.RunAsync(checkout, rollsBack: false),
     ["rollback", var checkout] => await RollingUpgrade.RunAsync(checkout, rollsBack: true),
+    ["links"] => LinkFigures.Run(seeds: 4),
+    ["links", var seeds] when IsNumber(seeds, out var number) => LinkFigures.Run(number),
     ["creatures"] => CreatureFigures.Run(seconds: 60),
     ["creatures", var seconds] when IsNumber(seconds, out var number) => CreatureFigures.Run(number),
     ["transport-server", var way, .. var more] when Numbers(more) is [var clients, var input, var snapshot, var seconds] =>
@@ -78,7 +81,7 @@ static int Help()
         native             the C library beside the managed SDK, with 50 players in view and terrain being meshed; fails above 1.2 times
                            its CPU, 100 MB, or 2 ms for an update at p99 (three minutes)
         play [bots network [seconds]]
-                           latency and prediction error in a full mesh, against the goals; network is good, home, mobile or awful (50 bots, good, 60 s)
+                           latency and prediction error in a full mesh, against the goals; network is one of the bots' profiles (50 bots, good, 60 s)
         trials kill-server|stop-server|drain-server|kill-leader|stop-leader|kill-database|hang-database|kill-cache|kill-all|all|calm [rounds bots servers]
                            chaos experiments: recovery time, player pauses and data loss, while players keep crossing region boundaries
                            with 2 % packet loss (10 rounds, 24 bots, 3 servers); a calm round lasts a minute, injects no fault
@@ -91,6 +94,8 @@ static int Help()
         rollback <folder>  the same, followed by a rolling update back to that checkout (five minutes)
         edge [seconds]     the UDP relay's throughput per core and added round-trip time, also under a flood of invalid datagrams;
                            compared with nginx, if installed (10 s each)
+        links [seeds]      lag, bandwidth, hand motion and hits on narrow, distant and jittery links, in simulated time; fails if a
+                           required figure is missed (4 seeds)
         creatures [seconds]
                            a server's tick with 1000 hunting creatures, and with 10000 sleeping ones (60 s)
         aged               login, tick, polls and failover in a world of one year, beside one of a tenth its size (17 minutes)

@@ -4,7 +4,7 @@ using System.Globalization;
 using System.Text;
 using PlanetarySurvival.Bots.Behaviours;
 using PlanetarySurvival.Bots.Crowds;
-using PlanetarySurvival.Bots.Network;
+using PlanetarySurvival.Client.Links;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.ServiceDefaults;
 
@@ -54,6 +54,15 @@ var jitter = Number<double?>("--jitter", null, 0, 10_000, "Maximum deviation fro
 var reorder = Number<double?>("--reorder", null, 0, 100, "Reordered datagrams, in percent.");
 var duplicate = Number<double?>("--duplicate", null, 0, 100, "Duplicated datagrams, in percent.");
 var bandwidth = Number<double?>("--bandwidth", null, 1, 10_000_000, "Bandwidth limit in each direction, in kbit/s.");
+var uplink = Number<double?>("--uplink", null, 1, 10_000_000, "Bandwidth limit from each bot, in kbit/s.");
+var downlink = Number<double?>("--downlink", null, 1, 10_000_000, "Bandwidth limit to each bot, in kbit/s.");
+var queue = Number<double?>("--queue", null, 0, 100_000, "The queue before each bandwidth limit, in kB.");
+var pathChange = Number<double?>("--path-change", null, 1, 86_400, "Seconds between changes of address and route.");
+var stall = new Option<Blackouts?>("--stall")
+{
+    Description = "Like --blackout, but datagrams wait in the queue instead of being lost.",
+    CustomParser = result => Parsed<Blackouts?>(result, text => Blackouts.Parse(text)),
+};
 var blackout = new Option<Blackouts?>("--blackout")
 {
     Description = "Periodic network outage as LENGTH/PERIOD in seconds, such as 2/60. With 2/60/all, it hits all bots at once.",
@@ -75,7 +84,7 @@ game.Validators.Add(result =>
 var command = new RootCommand("Runs many simulated players in one process. They walk, talk, dig, build and fight across region boundaries.")
 {
     gateway, count, light, sprint, game, duration, report, prefix, seed, behaviours, relay, liteNetLib, relog, network, loss, delay,
-    jitter, reorder, duplicate, bandwidth, blackout,
+    jitter, reorder, duplicate, bandwidth, uplink, downlink, queue, pathChange, stall, blackout,
 };
 command.SetAction((arguments, _) => Crowd.RunAsync(new CrowdOptions
 {
@@ -108,9 +117,20 @@ NetworkConditions Conditions(ParseResult arguments)
         Jitter = Milliseconds(jitter) ?? named.Jitter,
         ReorderPercent = arguments.GetValue(reorder) ?? named.ReorderPercent,
         DuplicatePercent = arguments.GetValue(duplicate) ?? named.DuplicatePercent,
-        KilobitsPerSecond = arguments.GetValue(bandwidth) ?? named.KilobitsPerSecond,
+        Up = Limited(named.Up, uplink),
+        Down = Limited(named.Down, downlink),
+        Stall = arguments.GetValue(stall) ?? named.Stall,
+        PathChange = arguments.GetValue(pathChange) is { } seconds
+            ? new PathChanges(TimeSpan.FromSeconds(seconds), DelayMax: TimeSpan.FromMilliseconds(30), ChangesAddress: true)
+            : named.PathChange,
         Blackout = arguments.GetValue(blackout) ?? named.Blackout,
     };
+
+    Bottleneck Limited(Bottleneck profile, Option<double?> option)
+    {
+        var limited = (arguments.GetValue(option) ?? arguments.GetValue(bandwidth)) is { } rate ? Bottleneck.Shallow(rate) : profile;
+        return limited with { QueueBytes = (int?)(1000 * arguments.GetValue(queue)) ?? limited.QueueBytes };
+    }
 
     TimeSpan? Milliseconds(Option<double?> option) => arguments.GetValue(option) is { } number ? TimeSpan.FromMilliseconds(number) : null;
 }

@@ -1,4 +1,5 @@
 using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.World.Bodies;
 using PlanetarySurvival.World.Content;
@@ -27,6 +28,9 @@ internal readonly record struct ActionWish(PlayerActionKind Kind, Hand Hand, Ite
 
     /// <summary>Of a game action: its bytes beyond the first six; null if they are all zero.</summary>
     public byte[]? Tail { get; init; }
+
+    /// <summary>What the player saw when it was asked for. Its tick is a moment of the playback clock.</summary>
+    public ActionView View { get; init; }
 
     /// <summary>Whether only a server that runs the game can read it. A released one would discard the whole packet.</summary>
     public bool NeedsGame => Kind == PlayerActionKind.Game || WideNumber != 0;

@@ -1,7 +1,6 @@
 using PlanetarySurvival.Client.Connections;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
-using PlanetarySurvival.Game;
 
 namespace PlanetarySurvival.Client.Actions;
 
@@ -82,20 +81,6 @@ internal sealed class OpenActions
         {
             if (open.Sequence != 0 && open.Sequence == answer.Sequence && (isPrimary || open.Server == server))
                 open.Answer = answer;
-        }
-    }
-
-    /// <summary>Before a packet of inputs: sends the tails of the next two actions that a server has not applied.</summary>
-    public void SendTails(ServerConnection server, uint applied)
-    {
-        Span<byte> buffer = stackalloc byte[GameAction.TailMessageSizeMax];
-        for (int i = 0, left = 2; i < _count && left > 0; i++)
-        {
-            if (_open[i].Sequence <= applied || _open[i].Wish.Tail is not { } tail)
-                continue;
-
-            server.Send(GameAction.TailMessage(_open[i].Sequence, tail, buffer), Delivery.Unreliable);
-            left--;
         }
     }
 

@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Sockets;
 using LiteNetLib;
 using LiteNetLib.Layers;
+using PlanetarySurvival.Contracts.Congestion;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Transport;
 
@@ -16,6 +17,7 @@ internal sealed class LiteNetConnection : ServerConnection
     private readonly TicketLayer _ticket;
     private readonly TrafficCount _traffic;
     private readonly RebindingPort _manager;
+    private readonly ReceiptLog _receipts;
 
     // Not handled inside LiteNetLib's callback, which would catch and log the game's exceptions.
     private readonly Queue<NetPacketReader> _received = [];
@@ -23,6 +25,7 @@ internal sealed class LiteNetConnection : ServerConnection
     private NetPacketReader? _taken;
     private DenyReason? _ended;
     private bool _connected;
+    private bool _hasSentMessage;
     private TimeSpan _signOfLifeAt;
     private TimeSpan _polledAt;
     private TimeSpan _updatedAt;
@@ -31,6 +34,7 @@ internal sealed class LiteNetConnection : ServerConnection
         : base(place, reason, now)
     {
         (_ticket, _traffic, _signOfLifeAt, _updatedAt) = (ticket, traffic, now, now);
+        _receipts = new ReceiptLog(Micros(now));
         var listener = new EventBasedNetListener();
         listener.PeerConnectedEvent += _ => _connected = true;
         listener.NetworkReceiveEvent += (_, reader, _, _) => _received.Enqueue(reader);
@@ -58,12 +62,20 @@ internal sealed class LiteNetConnection : ServerConnection
 
     public override TimeSpan RoundTrip => TimeSpan.FromMilliseconds(_peer?.RoundTripTime ?? 0);
 
-    public override double LossOut => 0;
+    public override (ulong Sent, ulong Received) Incoming => _ticket.Cipher?.Incoming ?? default;
 
     public override TimeSpan SignOfLifeAt => _signOfLifeAt;
 
+    public override CongestionControl Control => _receipts.Control;
+
     // The layer sends wherever the last datagram came from, so a way that works in one direction only is not kept.
     protected override TimeSpan AnsweredAt => _signOfLifeAt;
+
+    public override bool HasRoom()
+    {
+        _receipts.Pass(Micros(_polledAt));
+        return Control.HasRoomForMessage;
+    }
 
     public override void Poll(TimeSpan now)
     {
@@ -73,13 +85,22 @@ internal sealed class LiteNetConnection : ServerConnection
 
     public override bool TryTake(out ReadOnlySpan<byte> message)
     {
-        _taken?.Recycle();
-        message = _received.TryDequeue(out _taken) ? _taken.GetRemainingBytesSpan() : default;
-        return _taken is not null;
+        while (true)
+        {
+            _taken?.Recycle();
+            message = _received.TryDequeue(out _taken) ? _taken.GetRemainingBytesSpan() : default;
+            if (!DatagramReceipt.TryRead(message, out var receipt))
+                return _taken is not null;
+
+            _receipts.Received(new SnapshotsSeen(receipt.Newest, receipt.Mask), Micros(_polledAt), receipt.Clock);
+        }
     }
 
-    public override void Send(ReadOnlySpan<byte> message, Delivery delivery) =>
+    public override void Send(ReadOnlySpan<byte> message, Delivery delivery)
+    {
+        _hasSentMessage |= delivery == Delivery.Unreliable;
         _peer?.Send(message, delivery == Delivery.Unreliable ? DeliveryMethod.Unreliable : DeliveryMethod.ReliableOrdered);
+    }
 
     public override void SayClosed() => _peer?.Disconnect();
 
@@ -96,9 +117,20 @@ internal sealed class LiteNetConnection : ServerConnection
             : TransportLimits.KeepAliveMicros / 1000;
         _manager.ManualUpdate((float)(now - _updatedAt).TotalMilliseconds);
         _updatedAt = now;
+        _hasSentMessage = false;
     }
 
     protected override void OnSilence() => _manager.Rebind();
+
+    // LiteNetLib merges a step's messages into few datagrams.
+    private void Sent(int length)
+    {
+        _traffic.Sent(length);
+        if (_hasSentMessage && _ticket.Cipher is { } cipher)
+            _receipts.Sent(cipher.Sent, length + CongestionControl.HeaderBytes, Micros(_polledAt));
+        else
+            _receipts.SentStream(length + CongestionControl.HeaderBytes);
+    }
 
     private sealed class RebindingPort(INetEventListener listener, PacketLayerBase layer) : NetManager(listener, layer)
     {
@@ -136,7 +168,7 @@ internal sealed class LiteNetConnection : ServerConnection
         {
             (endPoint, connection._ticket.Route) = (connection.Way, connection.Way.Route);
             connection._ticket.Wrap(ref data, ref offset, ref length);
-            connection._traffic.Sent(length);
+            connection.Sent(length);
         }
     }
 }

@@ -1,3 +1,4 @@
+using PlanetarySurvival.Contracts.Congestion;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Transport;
 
@@ -21,9 +22,11 @@ internal sealed class NativeConnection(
 
     public override TimeSpan RoundTrip => TimeSpan.FromMicroseconds(handshake.Connection?.RoundTripMicros ?? 0);
 
-    public override double LossOut => handshake.Connection?.LossShare ?? 0;
+    public override (ulong Sent, ulong Received) Incoming => handshake.Connection?.Incoming ?? default;
 
     public override TimeSpan SignOfLifeAt => handshake.Connection is { } end ? TimeSpan.FromMicroseconds(end.HeardAt) : OpenedAt;
+
+    public override CongestionControl? Control => handshake.Connection?.Control;
 
     protected override TimeSpan AnsweredAt => handshake.Connection is { } end ? TimeSpan.FromMicroseconds(end.AcknowledgedAt) : OpenedAt;
 
@@ -38,6 +41,12 @@ internal sealed class NativeConnection(
     }
 
     public override void Poll(TimeSpan now) => _now = Micros(now);
+
+    public override bool HasRoom()
+    {
+        Control?.Pass(_now);
+        return Control is { HasRoomForMessage: true };
+    }
 
     public override bool TryTake(out ReadOnlySpan<byte> message)
     {
@@ -70,12 +79,11 @@ internal sealed class NativeConnection(
     {
         _now = Micros(now);
         Send(handshake.Write(Datagram, _now));
+        handshake.Connection?.SendsClock = Extensions.HasFlag(ProtocolExtensions.Clocks);
         handshake.Connection?.KeepAliveMicros = IsProbing(now) ? 1000 * ProbeMilliseconds : TransportLimits.KeepAliveMicros;
         while (handshake.Connection?.WriteDue(Datagram, _now) is > 0 and var length)
             Send(length);
     }
-
-    private static long Micros(TimeSpan time) => time.Ticks / TimeSpan.TicksPerMicrosecond;
 
     private void Send(int length)
     {

@@ -1,4 +1,5 @@
 using PlanetarySurvival.Client.Snapshots;
+using PlanetarySurvival.Contracts.Congestion;
 using PlanetarySurvival.Contracts.Protocol;
 
 namespace PlanetarySurvival.Client.Connections;
@@ -47,8 +48,25 @@ internal abstract class ServerConnection(ServerPlace place, ConnectReason reason
     /// <summary>Smoothed; zero before it was measured.</summary>
     public abstract TimeSpan RoundTrip { get; }
 
+    /// <summary>The mean deviation of the round trip.</summary>
+    public TimeSpan Variation => TimeSpan.FromMicroseconds(Control?.VariationMicros ?? 0);
+
     /// <summary>The part of what was sent that did not arrive.</summary>
-    public abstract double LossOut { get; }
+    public double LossOut => Control?.LossShare ?? 0;
+
+    /// <summary>The datagrams that the server has sent, as far as is known, and how many of them have come.</summary>
+    public abstract (ulong Sent, ulong Received) Incoming { get; }
+
+    /// <summary>Of the uplink; null before the connection stands.</summary>
+    public abstract CongestionControl? Control { get; }
+
+    public bool HasOfferedExtensions { get; set; }
+
+    /// <summary>Those that the server has accepted.</summary>
+    public ProtocolExtensions Extensions { get; set; }
+
+    /// <summary>What the server has last said of its load.</summary>
+    public ServerStatus Status { get; set; } = ServerStatus.Normal;
 
     public TimeSpan OpenedAt { get; } = now;
 
@@ -78,6 +96,9 @@ internal abstract class ServerConnection(ServerPlace place, ConnectReason reason
 
     /// <summary>When the server last showed that it receives the client's datagrams.</summary>
     protected abstract TimeSpan AnsweredAt { get; }
+
+    /// <summary>Whether congestion control allows another unreliable message in this step.</summary>
+    public abstract bool HasRoom();
 
     /// <summary>Begins a step of the client, and reads the connection's own socket if it has one.</summary>
     public abstract void Poll(TimeSpan now);
@@ -115,6 +136,8 @@ internal abstract class ServerConnection(ServerPlace place, ConnectReason reason
     public abstract void Dispose();
 
     protected abstract void SendDue(TimeSpan now);
+
+    protected static long Micros(TimeSpan time) => time.Ticks / TimeSpan.TicksPerMicrosecond;
 
     /// <summary>Whether pings are due every <see cref="ProbeMilliseconds"/>.</summary>
     protected bool IsProbing(TimeSpan now) =>

@@ -69,7 +69,7 @@ internal sealed class ServerConnections(GameClientOptions options, MessageReceiv
             if (now - connection.SignOfLifeAt > (connection.Connected ? options.ConnectionSilenceMax : ConnectMax))
                 End(connection, byServer: false, DenyReason.None);
             else
-                connection.Update(now);
+                Update(connection, now);
         }
     }
 
@@ -114,6 +114,19 @@ internal sealed class ServerConnections(GameClientOptions options, MessageReceiv
         while (_open is [.., var last])
             Close(last);
         _socket?.Dispose();
+    }
+
+    // On standby connections too, so that the extensions hold from the moment at which a server takes over.
+    private void Update(ServerConnection connection, TimeSpan now)
+    {
+        if (connection is { Connected: true, HasOfferedExtensions: false } && options.Extensions != ProtocolExtensions.None)
+        {
+            Span<byte> offer = stackalloc byte[ExtensionList.Size];
+            connection.Send(offer[..new ExtensionList(IsAnswer: false, options.Extensions).Write(offer)], Delivery.Reliable);
+            connection.HasOfferedExtensions = true;
+        }
+
+        connection.Update(now);
     }
 
     // A load balancer pins a UDP flow to one relay, even a dead one, and a new source port is a new flow. The port is shared, so it stays while any server
@@ -165,7 +178,12 @@ internal sealed class ServerConnections(GameClientOptions options, MessageReceiv
         while (_open.Contains(connection) && connection.TryTake(out var message))
         {
             _family = connection.Way.AddressFamily;
-            received(connection, message);
+            if (ExtensionList.TryRead(message, out var list) && list.IsAnswer)
+                connection.Extensions = list.Extensions & options.Extensions;
+            else if (ServerStatus.TryRead(message, out var status))
+                connection.Status = status;
+            else
+                received(connection, message);
         }
 
         if (connection.Ended is { } reason && _open.Contains(connection))

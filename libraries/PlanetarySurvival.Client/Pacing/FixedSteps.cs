@@ -11,6 +11,7 @@ internal sealed class FixedSteps
 
     private double? _framedAt;
     private double _due;
+    private double _frameTicks = 1;
     private PlayerInput _frame;
     private PlayerButtons _unsentButtons;
     private PlayerAction _unsentAction;
@@ -18,10 +19,14 @@ internal sealed class FixedSteps
     /// <summary>The interpolation fraction after all due steps were taken, 0 to 1.</summary>
     public float Part => (float)_due;
 
+    /// <summary>When the last step was due, as a share of the time from the frame before to this one.</summary>
+    public float LastStepShare => (float)Math.Clamp(1 - _due / _frameTicks, 0, 1);
+
     /// <summary>Adds a frame at a time in ticks. Returns whether a step is due.</summary>
     public bool Add(in PlayerInput input, double now)
     {
-        _due += _framedAt is { } before ? Math.Min(now - before, CatchUpTicksMax) : 1;
+        _frameTicks = _framedAt is { } before ? Math.Min(now - before, CatchUpTicksMax) : 1;
+        _due += _frameTicks;
         (_framedAt, _frame) = (now, input);
         _unsentButtons |= input.Buttons;
         if (input.Action.Kind != PlayerActionKind.None)

@@ -16,6 +16,9 @@ internal sealed class InputRing
 
     private readonly PlayerInput[] _inputs = new PlayerInput[Capacity];
 
+    // Made with the first action, which load generators never have.
+    private ActionContext[]? _contexts;
+
     /// <summary>Sequence of the newest input; 0 before the first.</summary>
     public uint Made { get; private set; }
 
@@ -60,11 +63,15 @@ internal sealed class InputRing
     }
 
     /// <summary>Lets an action ride in the newest input, before it is sent for the first time.</summary>
-    public void Attach(in PlayerAction action)
+    public void Attach(in PlayerAction action, in ActionContext context)
     {
+        (_contexts ??= new ActionContext[Capacity])[Made % Capacity] = context;
         ref var newest = ref _inputs[Made % Capacity];
         newest = newest with { Action = action };
     }
+
+    /// <summary>What was attached with the action of an input.</summary>
+    public ActionContext ContextOf(uint sequence) => _contexts?[sequence % Capacity] ?? default;
 
     /// <summary>Learns what the acting server has applied and what is safe.</summary>
     public void Acknowledge(uint applied, uint safe)

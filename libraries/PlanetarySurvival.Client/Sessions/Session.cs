@@ -16,6 +16,7 @@ internal sealed class Session : IDisposable
     private readonly TicketSearch _search;
     private readonly StandbyOffers _offers;
     private readonly Departures _departures;
+    private readonly RateHandOver _rates = new();
 
     private Authority _authority;
     private RelayEntrance? _relay;
@@ -126,7 +127,11 @@ internal sealed class Session : IDisposable
     }
 
     /// <summary>Lets the transport send what is queued and find out who is gone.</summary>
-    public void Send() => _connections.Update(_now);
+    public void Send()
+    {
+        _rates.Step(_now, _connections, Primary);
+        _connections.Update(_now);
+    }
 
     /// <summary>Says goodbye, to those that stand by as well: the player may be on its way to one of them.</summary>
     public void Leave()

@@ -44,6 +44,9 @@ internal sealed class PlaybackClock
     /// <summary>Times that the shown moment jumped.</summary>
     public int Jumps { get; private set; }
 
+    /// <summary>Whether <see cref="TickOf"/> knows the ticks of the acting server.</summary>
+    public bool HasServer => !_restarts;
+
     private double Target { get; set; }
 
     /// <summary>Another server speaks from now on, and counts other ticks.</summary>

@@ -2,6 +2,7 @@ using System.Numerics;
 using PlanetarySurvival.Client.Components;
 using PlanetarySurvival.Client.Snapshots;
 using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
 using PlanetarySurvival.World.Bodies;
@@ -113,6 +114,41 @@ internal sealed class Surroundings(KnownComponents components)
             };
         }
     }
+
+    /// <summary>
+    /// Adds the delays of what an action may be meant for, as it was placed last: its target, and what moves nearest to where the player
+    /// looks or points.
+    /// </summary>
+    public ActionView Describe(ActionView view, EntityId target, in Placement head, in Placement hand)
+    {
+        for (var i = 0; i < ActionView.EntitiesMax; i++)
+        {
+            var best = (Id: target, Cosine: i == 0 && TrailOf(target) is not null ? 2f : -2f);
+            foreach (ref readonly var avatar in Avatars)
+                Consider(avatar.Id, avatar.Head.Position, head, hand, ref best);
+            foreach (ref readonly var body in Bodies)
+                Consider(body.Id, body.Centre.Position, head, hand, ref best);
+            if (best.Cosine < -1)
+                break;
+
+            view = view.With(best.Id.Value, TrailOf(best.Id)!.Behind);
+        }
+
+        return view;
+
+        void Consider(EntityId id, Vector3 place, in Placement head, in Placement hand, ref (EntityId Id, float Cosine) best)
+        {
+            var cosine = Math.Max(CosineTo(place, head), CosineTo(place, hand));
+            if (cosine > best.Cosine && view.DelayOf(id.Value) is null && TrailOf(id) is { IsMoving: true })
+                best = (id, cosine);
+        }
+    }
+
+    private static float CosineTo(Vector3 place, in Placement from) =>
+        Vector3.Dot(Vector3.Normalize(place - from.Position), Vector3.Transform(Vector3.UnitZ, from.Rotation));
+
+    private Trail? TrailOf(EntityId id) =>
+        id.IsPlayer ? _avatars.Trails.GetValueOrDefault(new PlayerId(id.Value)).Trail : _bodies.Trails.GetValueOrDefault(new BodyId(id.Value)).Trail;
 
     private bool Stand(in BodyState body) => components.Content.FindStructure(body.Item.Number) is { } kind && !components.IsPassable(body.Id) &&
         Structures.Stand(body.Id, kind, body.Place, body.Rotation);

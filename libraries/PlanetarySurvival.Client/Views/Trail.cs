@@ -52,6 +52,9 @@ internal sealed class Trail(int parts)
     /// <summary>How much later than the clock's moment this thing is shown, because it is heard of less often; ticks.</summary>
     public double Behind { get; private set; } = GapTicksFirst;
 
+    /// <summary>Whether it has changed so lately that the moment at which it is shown matters.</summary>
+    public bool IsMoving => _shownAt - _changedAt < GapTicksMax;
+
     /// <summary>Takes one moment, in whatever order they come.</summary>
     /// <param name="time">On the clock's line.</param>
     /// <param name="place">Of the first part.</param>

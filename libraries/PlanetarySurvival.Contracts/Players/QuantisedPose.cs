@@ -40,6 +40,11 @@ public readonly record struct QuantisedPose(QuantisedPart Head, QuantisedPart Le
     /// <summary>Converts the pose to metres and quaternions.</summary>
     public AvatarPose ToPose() => new(Head.ToPose(), Left.ToPose(), Right.ToPose());
 
+    /// <summary>The pose at a share of the way from this one to another. The fingers are those of the nearer one.</summary>
+    internal QuantisedPose Towards(in QuantisedPose other, float share) => new(
+        Head.Towards(other.Head, share), Left.Towards(other.Left, share), Right.Towards(other.Right, share),
+        share < 0.5f ? Fingers : other.Fingers);
+
     /// <summary>Writes <see cref="Size"/> bytes.</summary>
     public void Write(ref WireWriter writer)
     {
@@ -92,6 +97,18 @@ public readonly record struct QuantisedPart(short X, short Y, short Z, uint Rota
 
     /// <summary>Reads <see cref="Size"/> bytes. Malformed data sets <see cref="WireReader.Failed"/>.</summary>
     public static QuantisedPart Read(ref WireReader reader) => new(reader.Int16(), reader.Int16(), reader.Int16(), reader.UInt32());
+
+    internal QuantisedPart Towards(in QuantisedPart other, float share)
+    {
+        if (this == other)
+            return this;
+
+        var (from, to) = (ToPose(), other.ToPose());
+        var turn = Quaternion.Lerp(QuaternionOf(from.Rotation), QuaternionOf(to.Rotation), share);
+        return Of(new TrackedPose(Vector3.Lerp(from.Position, to.Position, share), new Rotation(turn.X, turn.Y, turn.Z, turn.W)));
+
+        static Quaternion QuaternionOf(in Rotation rotation) => new(rotation.X, rotation.Y, rotation.Z, rotation.W);
+    }
 
     private static short Units(float metres) =>
         float.IsNaN(metres) ? (short)0 : (short)Math.Round(Math.Clamp((double)metres * UnitsPerMetre, short.MinValue, short.MaxValue));

@@ -7,7 +7,7 @@ namespace PlanetarySurvival.Contracts.Protocol;
 /// Inputs are sent redundantly, so the next packet makes up for a lost one.
 /// </summary>
 /// <param name="seen">The snapshots received on this connection.</param>
-/// <param name="pose">The current pose of head, hands and fingers. It does not affect movement, so only the latest is needed.</param>
+/// <param name="pose">The pose of head, hands and fingers at the last input. The server interpolates the poses that are lost.</param>
 /// <param name="firstSequence">The sequence number of the first input.</param>
 /// <param name="inputs">The inputs, one per tick, in order.</param>
 /// <remarks><code>
@@ -31,7 +31,7 @@ public readonly ref struct InputPacket(SnapshotsSeen seen, QuantisedPose pose, u
     /// <summary>The snapshots received on this connection.</summary>
     public SnapshotsSeen Seen { get; } = seen;
 
-    /// <summary>The current pose of head, hands and fingers.</summary>
+    /// <summary>The pose of head, hands and fingers at the last input.</summary>
     public QuantisedPose Pose { get; } = pose;
 
     /// <summary>The sequence number of the first input.</summary>

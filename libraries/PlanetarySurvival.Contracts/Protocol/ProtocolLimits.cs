@@ -80,6 +80,15 @@ public enum MessageKind : byte
     /// </summary>
     ActionTail = 8,
 
+    /// <summary><see cref="ExtensionList"/>, reliable.</summary>
+    ExtensionsOffered = 9,
+
+    /// <summary><see cref="Protocol.InputRun"/>, unreliable. Sent only with <see cref="ProtocolExtensions.InputRuns"/>.</summary>
+    InputRun = 10,
+
+    /// <summary><see cref="Protocol.DownlinkHint"/>, reliable.</summary>
+    DownlinkHint = 11,
+
     /// <summary><see cref="Snapshots.Snapshot"/>, unreliable.</summary>
     Snapshot = 16,
 
@@ -109,6 +118,15 @@ public enum MessageKind : byte
 
     /// <summary>A list of <see cref="ComponentUpdate"/>, reliable. Sent only after a <see cref="GameHello"/>.</summary>
     ComponentUpdates = 25,
+
+    /// <summary><see cref="ExtensionList"/>, reliable. Sent only in answer to <see cref="ExtensionsOffered"/>.</summary>
+    ExtensionsAccepted = 26,
+
+    /// <summary><see cref="Protocol.ServerStatus"/>, reliable. Sent only with <see cref="ProtocolExtensions.ServerStatus"/>.</summary>
+    ServerStatus = 27,
+
+    /// <summary><see cref="Protocol.DatagramReceipt"/>, unreliable. Sent only on LiteNetLib, after an <see cref="InputRun"/>.</summary>
+    DatagramReceipt = 28,
 }
 
 /// <summary>Why a client connects.</summary>

@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using PlanetarySurvival.Contracts.Protocol;
 
 namespace PlanetarySurvival.Contracts.Transport;
 
@@ -29,6 +30,15 @@ public sealed class PacketCipher(SealKey sealing, SealKey opening, uint remote) 
 
     private uint _sent;
     private ReplayWindow _replay;
+
+    /// <summary>The sequence number of the last datagram that was encrypted.</summary>
+    internal uint Sent => _sent;
+
+    /// <summary>The datagrams that the other end has sent, as far as is known, and how many of them have come.</summary>
+    internal (ulong Sent, ulong Received) Incoming => (_replay.Newest, _replay.Count);
+
+    /// <summary>The newest datagrams that have come.</summary>
+    internal SnapshotsSeen Received { get; private set; }
 
     /// <summary>Reads the receiver's connection id. Returns false if the kind or length is not that of an encrypted LiteNetLib packet.</summary>
     public static bool TryReadAddressee(ReadOnlySpan<byte> datagram, out uint connection)
@@ -82,6 +92,7 @@ public sealed class PacketCipher(SealKey sealing, SealKey opening, uint remote) 
             return DatagramFate.Forged;
 
         _replay.Add(sequence);
+        Received = Received.With(sequence);
         cookie = datagram[0] == (byte)DatagramKind.LiteNetCookie ? new Guid(text[..CookieSize]) : null;
         packet = cookie is null ? text : text[CookieSize..];
         return DatagramFate.Taken;

@@ -48,10 +48,9 @@ internal sealed class PieceSender(FrameKind kind, int window, int queuedMax)
         return CanSendNew || FindLost(now, timeout) != _next;
     }
 
-    /// <summary>Writes as many pieces as fit, the oldest lost ones first. True if there was one.</summary>
-    public bool Write(ref WireWriter writer, int room, ulong sequence, long now, long timeout)
+    /// <summary>Writes as many pieces as fit, the oldest lost ones first.</summary>
+    public void Write(ref WireWriter writer, int room, ulong sequence, long now, long timeout)
     {
-        var any = false;
         while (_first != _end)
         {
             var number = FindLost(now, timeout);
@@ -69,10 +68,7 @@ internal sealed class PieceSender(FrameKind kind, int window, int queuedMax)
             (piece.SentIn, piece.SentAt) = (sequence, now);
             if (number == _next)
                 _next++;
-            any = true;
         }
-
-        return any;
     }
 
     /// <summary>The datagram with this sequence came.</summary>

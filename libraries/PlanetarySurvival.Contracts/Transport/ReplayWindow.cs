@@ -12,6 +12,9 @@ internal struct ReplayWindow
     /// <summary>The newest sequence that came; 0 before the first.</summary>
     public ulong Newest { get; private set; }
 
+    /// <summary>How many have come. The rest up to <see cref="Newest"/> are lost, or late.</summary>
+    public ulong Count { get; private set; }
+
     /// <summary>Whether this one may still come for the first time.</summary>
     public readonly bool IsNew(ulong sequence)
     {
@@ -36,6 +39,7 @@ internal struct ReplayWindow
         }
 
         Word(ref this, sequence) |= Bit(sequence);
+        Count++;
     }
 
     private static ulong Bit(ulong sequence) => 1ul << (int)(sequence % 64);

@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using PlanetarySurvival.Contracts.Congestion;
 using PlanetarySurvival.Contracts.Protocol;
 
 namespace PlanetarySurvival.Contracts.Transport;
@@ -32,12 +33,13 @@ public sealed class SealedConnection : IDisposable
     internal const int MaskBits = 32;
     private const int HeaderSize = 8;
     private const int AnswerSize = 7;
+    private const int ClockSize = 3;
 
     // Sequences and acknowledgements travel in part; whoever is so far ahead of the answers says no more.
     private const ulong UnansweredMax = 32_768;
 
-    // A stream is never starved by what the game sends: a datagram of bulk goes in every 100 ms.
-    private const long BulkMicrosMax = 100_000;
+    // On a full link, bare acknowledgements would take much of the rate. Those of unreliable messages can wait for the next message.
+    private const long FullAcknowledgeMicros = 60_000;
     private const long ChallengeMicros = 50_000;
     private const long LingerMicros = 2_000_000;
 
@@ -47,7 +49,7 @@ public sealed class SealedConnection : IDisposable
     private readonly uint _remote;
     private readonly AddressCookies? _cookies;
     private readonly Guid _nonce;
-    private readonly PathBudget _budget;
+    private readonly CongestionControl _control;
     private readonly SentDatagrams _sent = new();
     private readonly PieceSender _reliableOut = new(FrameKind.Reliable, TransportLimits.ReliableWindow, TransportLimits.ReliableQueuedMax);
     private readonly PieceSender _bulkOut = new(FrameKind.Bulk, TransportLimits.BulkWindow, TransportLimits.BulkQueuedMax);
@@ -63,7 +65,7 @@ public sealed class SealedConnection : IDisposable
     private int _owed;
     private long _owedSince;
     private long _sentAt;
-    private long _bulkAt;
+    private bool _owesForFragment;
     private Guid? _pathAnswer;
     private NetworkAddress? _candidate;
     private long _challengedAt;
@@ -81,8 +83,8 @@ public sealed class SealedConnection : IDisposable
         _reliableIn = new PieceReceiver(
             TransportLimits.ReliableWindow, isServer ? TransportLimits.ClientMessageBytesMax : TransportLimits.ServerMessageBytesMax);
         _bulkIn = new PieceReceiver(isServer ? 0 : TransportLimits.BulkWindow, TransportLimits.ServerMessageBytesMax);
-        _budget = new PathBudget(now);
-        (HeardAt, AcknowledgedAt, _sentAt, _newestAt, _bulkAt, _challengedAt) = (now, now, now, now, now, now - ChallengeMicros);
+        _control = new CongestionControl(now);
+        (HeardAt, AcknowledgedAt, _sentAt, _newestAt, _challengedAt) = (now, now, now, now, now - ChallengeMicros);
     }
 
     /// <summary>Creates the server's end.</summary>
@@ -120,16 +122,25 @@ public sealed class SealedConnection : IDisposable
     public DenyReason? Ended { get; private set; }
 
     /// <summary>The smoothed round-trip time in microseconds; 0 before the first measurement.</summary>
-    public long RoundTripMicros => _budget.RoundTripMicros;
+    public long RoundTripMicros => _control.RoundTripMicros;
 
     /// <summary>The fraction of recently sent datagrams that were lost.</summary>
-    public float LossShare => _budget.LossShare;
+    public float LossShare => _control.LossShare;
 
-    /// <summary>The bandwidth that congestion control currently allows, in bytes per second.</summary>
-    public int BytesPerSecond => _budget.BytesPerSecond;
+    /// <summary>The bandwidth that congestion control currently allows, in bytes per second with IP and UDP headers.</summary>
+    public int BytesPerSecond => _control.BytesPerSecond;
 
     /// <summary>The number of queued bulk bytes that the peer has not acknowledged.</summary>
     public int BulkBytesWaiting => _bulkOut.BytesWaiting;
+
+    /// <summary>Whether datagrams carry this end's clock. A client sets it once that is agreed; the other end follows by itself.</summary>
+    internal bool SendsClock { get; set; }
+
+    /// <summary>It paces the streams. The caller must keep its unreliable messages within the rate.</summary>
+    internal CongestionControl Control => _control;
+
+    /// <summary>The datagrams that the peer has sent, as far as is known, and how many of them have come.</summary>
+    internal (ulong Sent, ulong Received) Incoming => (_replay.Newest, _replay.Count);
 
     /// <summary>Reads the receiver's connection id from a datagram. Returns false if its kind or length is not that of an encrypted datagram.</summary>
     public static bool TryReadAddressee(ReadOnlySpan<byte> datagram, out uint connection)
@@ -165,20 +176,22 @@ public sealed class SealedConnection : IDisposable
         if (message.IsEmpty || message.Length > ProtocolLimits.DatagramBytesMax)
             throw new ArgumentException($"Unreliable messages have 1 to {ProtocolLimits.DatagramBytesMax} bytes, not {message.Length}.", nameof(message));
 
+        _control.Pass(now);
         return _closing is null && CanSend ? Seal(message, datagram, now) : 0;
     }
 
     /// <summary>Writes the next due datagram without an unreliable message, and returns its length. Call it until it returns 0.</summary>
     public int WriteDue(Span<byte> datagram, long now)
     {
-        _budget.Judge(now);
+        _control.Pass(now);
         if (_closing is { } reason)
             return WriteClosed(reason, datagram, now);
 
-        var timeout = _budget.TimeoutMicros;
+        var timeout = _control.TimeoutMicros;
+        var patience = _control.HasRoom || _owesForFragment ? TransportLimits.AcknowledgeMicros : FullAcknowledgeMicros;
         var isDue = _pathAnswer is not null || now - _sentAt >= KeepAliveMicros ||
-            _owed >= TransportLimits.AcknowledgeDatagrams || (_owed > 0 && now - _owedSince >= TransportLimits.AcknowledgeMicros) ||
-            _reliableOut.IsDue(now, timeout) || (_bulkOut.IsDue(now, timeout) && MaySendBulk(now));
+            _owed >= TransportLimits.AcknowledgeDatagrams || (_owed > 0 && now - _owedSince >= patience) ||
+            (_control.HasRoomForReliable && _reliableOut.IsDue(now, timeout)) || (_control.HasRoomForBulk && _bulkOut.IsDue(now, timeout));
         return isDue && CanSend ? Seal(default, datagram, now) : 0;
     }
 
@@ -191,6 +204,8 @@ public sealed class SealedConnection : IDisposable
         if (_candidate is null || now - _challengedAt < ChallengeMicros || _closing is not null || !CanSend)
             return 0;
 
+        // Everything else still goes to the old address.
+        _control.IgnoreLoss();
         _challengedAt = now;
         var writer = Begin(datagram, now);
         writer.Byte((byte)FrameKind.PathChallenge);
@@ -229,14 +244,18 @@ public sealed class SealedConnection : IDisposable
             return DatagramFate.Taken;
         }
 
+        var hasClock = opened[AnswerSize..] is [(byte)FrameKind.Clock, _, _, ..];
+        var first = AnswerSize + (hasClock ? ClockSize : 0);
+
         // Looked at in full before anything of it counts: what is refused is not acknowledged, and comes again.
-        if (Read(opened, from, now, act: false) is not DatagramFate.Taken and var refused)
+        if (Read(opened, first, from, now, act: false) is not DatagramFate.Taken and var refused)
             return refused;
 
-        Acknowledge(opened, now);
-        Note(sequence, now, elicits: opened.Length > AnswerSize);
+        SendsClock |= hasClock;
+        Acknowledge(opened, hasClock ? BinaryPrimitives.ReadUInt16LittleEndian(opened[(AnswerSize + 1)..]) : null, now);
+        Note(sequence, now, elicits: opened.Length > first);
         NoteAddress(sequence, from);
-        return Read(opened, from, now, act: true);
+        return Read(opened, first, from, now, act: true);
     }
 
     /// <summary>
@@ -246,7 +265,11 @@ public sealed class SealedConnection : IDisposable
     {
         delivery = Delivery.Reliable;
         if (_reliableIn.TryTake(out message))
+        {
+            if (DownlinkHint.TryRead(message, out var hint))
+                _control.StartAt(hint.BytesPerSecond);
             return true;
+        }
 
         delivery = Delivery.Bulk;
         if (_bulkIn.TryTake(out message))
@@ -283,8 +306,6 @@ public sealed class SealedConnection : IDisposable
 
     private bool CanSend => _sent.Newest - _sent.NewestArrived < UnansweredMax;
 
-    private bool MaySendBulk(long now) => _budget.HasRoom(now) || now - _bulkAt >= BulkMicrosMax;
-
     private int WriteClosed(DenyReason reason, Span<byte> datagram, long now)
     {
         if (_closesSent >= ClosesMin || now - _closedAt < CloseMicros)
@@ -302,6 +323,12 @@ public sealed class SealedConnection : IDisposable
     {
         var isSilent = now - _sentAt >= KeepAliveMicros;
         var writer = Begin(datagram, now);
+        if (SendsClock && Room(writer, message) >= ClockSize)
+        {
+            writer.Byte((byte)FrameKind.Clock);
+            writer.UInt16((ushort)(now / 1000));
+        }
+
         if (_pathAnswer is { } answer && Room(writer, message) > 17)
         {
             writer.Byte((byte)FrameKind.PathAnswer);
@@ -309,10 +336,11 @@ public sealed class SealedConnection : IDisposable
             _pathAnswer = null;
         }
 
-        var (sequence, timeout) = (_sent.Newest + 1, _budget.TimeoutMicros);
-        _reliableOut.Write(ref writer, Room(writer, message), sequence, now, timeout);
-        if (MaySendBulk(now) && _bulkOut.Write(ref writer, Room(writer, message), sequence, now, timeout))
-            _bulkAt = now;
+        var (sequence, timeout) = (_sent.Newest + 1, _control.TimeoutMicros);
+        if (_control.HasRoomForReliable)
+            _reliableOut.Write(ref writer, Room(writer, message), sequence, now, timeout);
+        if (_control.HasRoomForBulk)
+            _bulkOut.Write(ref writer, Room(writer, message), sequence, now, timeout);
 
         if (!message.IsEmpty)
         {
@@ -324,7 +352,7 @@ public sealed class SealedConnection : IDisposable
             writer.Byte((byte)FrameKind.Ping);
         }
 
-        return Finish(datagram, writer.Length, now);
+        return Finish(datagram, writer.Length, now, message.Length);
     }
 
     private int Room(in WireWriter writer, ReadOnlySpan<byte> message) =>
@@ -344,23 +372,25 @@ public sealed class SealedConnection : IDisposable
         return writer;
     }
 
-    private int Finish(Span<byte> datagram, int length, long now)
+    private int Finish(Span<byte> datagram, int length, long now, int messageBytes = 0)
     {
         Span<byte> nonce = stackalloc byte[SealKey.NonceSize];
         WriteNonce(nonce, _sent.Newest + 1);
         var text = datagram[HeaderSize..length];
+        var hasFrames = text[AnswerSize..] is not ([] or [(byte)FrameKind.Clock, _, _]);
         _sealing.Seal(nonce, text, text, datagram.Slice(length, SealKey.TagSize), datagram[..HeaderSize]);
         length += SealKey.TagSize;
-        _sent.Add(length, now);
-        _budget.Sent(length);
-        (_sentAt, _owed) = (now, 0);
+        var bytes = length + CongestionControl.HeaderBytes;
+        _sent.Add(bytes, now);
+        _control.Sent(bytes, streamBytes: messageBytes == 0 ? bytes : length - Overhead - messageBytes, awaitsAcknowledgement: hasFrames);
+        (_sentAt, _owed, _owesForFragment) = (now, 0, false);
         return length;
     }
 
     // Checks every frame, or acts on them. Both ways run the same lines, so that they cannot differ.
-    private DatagramFate Read(ReadOnlySpan<byte> opened, in NetworkAddress from, long now, bool act)
+    private DatagramFate Read(ReadOnlySpan<byte> opened, int first, in NetworkAddress from, long now, bool act)
     {
-        var reader = new WireReader(opened[AnswerSize..]);
+        var reader = new WireReader(opened[first..]);
         while (!reader.Complete)
         {
             var kind = (FrameKind)reader.Byte();
@@ -382,6 +412,7 @@ public sealed class SealedConnection : IDisposable
                         return DatagramFate.BeyondWindow;
                     if (act)
                         stream.Add(piece);
+                    _owesForFragment |= act;
                     break;
                 case FrameKind.Ping:
                     break;
@@ -411,7 +442,7 @@ public sealed class SealedConnection : IDisposable
         return DatagramFate.Taken;
     }
 
-    private void Acknowledge(ReadOnlySpan<byte> opened, long now)
+    private void Acknowledge(ReadOnlySpan<byte> opened, ushort? clock, long now)
     {
         var newest = (_sent.Newest & ~0xfffful) | BinaryPrimitives.ReadUInt16LittleEndian(opened);
         if (newest > _sent.Newest)
@@ -424,9 +455,6 @@ public sealed class SealedConnection : IDisposable
         var isNews = newest > _sent.NewestArrived;
         AcknowledgedAt = isNews ? now : AcknowledgedAt;
         Acknowledge(newest);
-        if (isNews && opened[6] < 255 && _sent.Age(newest, now) is >= 0 and var age)
-            _budget.Measured(age - opened[6] * 1000L);
-
         var mask = BinaryPrimitives.ReadUInt32LittleEndian(opened[2..]) & ~_sent.ArrivedBefore(newest);
         for (var sequence = newest - 1; mask != 0 && sequence != 0; sequence--, mask >>= 1)
         {
@@ -434,12 +462,14 @@ public sealed class SealedConnection : IDisposable
                 Acknowledge(sequence);
         }
 
-        _sent.GiveUp(_budget);
+        if (newest == _sent.NewestArrived && opened[6] < 255 && _sent.Age(newest, now) is >= 0 and var age)
+            _control.Measured(now - age, age - opened[6] * 1000L, isFirst: isNews, arrivedAt: (ushort?)(clock - opened[6]));
+        _sent.Settle(_control, now);
     }
 
     private void Acknowledge(ulong sequence)
     {
-        if (!_sent.TryArrive(sequence, _budget))
+        if (!_sent.TryArrive(sequence, _control))
             return;
 
         _reliableOut.Acknowledge(sequence);

@@ -1,3 +1,5 @@
+using PlanetarySurvival.Contracts.Congestion;
+
 namespace PlanetarySurvival.Contracts.Transport;
 
 /// <summary>What is known of the newest 1024 datagrams that were sent: when, how large, and whether they came.</summary>
@@ -20,7 +22,7 @@ internal sealed class SentDatagrams
     public void Add(int bytes, long now) => _ring[++Newest % Size] = new Sent { At = (uint)now, Bytes = (ushort)bytes };
 
     /// <summary>Notes that one came. True if that is news.</summary>
-    public bool TryArrive(ulong sequence, PathBudget budget)
+    public bool TryArrive(ulong sequence, CongestionControl control)
     {
         if (sequence > NewestArrived)
             (_arrived, NewestArrived) = (sequence - NewestArrived < 64 ? _arrived << (int)(sequence - NewestArrived) : 0, sequence);
@@ -34,7 +36,7 @@ internal sealed class SentDatagrams
             return false;
 
         sent.Arrived = true;
-        budget.Arrived(sent.Bytes);
+        control.Arrived(sent.Bytes);
         return true;
     }
 
@@ -44,13 +46,13 @@ internal sealed class SentDatagrams
     /// <summary>Microseconds since one of the newest was sent; -1 if that is not known any more.</summary>
     public long Age(ulong sequence, long now) => Newest - sequence < Size ? (uint)now - _ring[sequence % Size].At : -1;
 
-    /// <summary>Gives up those that no mask can name any more.</summary>
-    public void GiveUp(PathBudget budget)
+    /// <summary>Tells the fate of those that no mask can name any more.</summary>
+    public void Settle(CongestionControl control, long now)
     {
         for (; _judged + SealedConnection.MaskBits < NewestArrived; _judged++)
         {
-            if (Newest - _judged < Size && _judged > 0 && !_ring[_judged % Size].Arrived)
-                budget.Lost();
+            if (Newest - _judged < Size && _judged > 0)
+                control.Settled(now - Age(_judged, now), _ring[_judged % Size].Bytes, _ring[_judged % Size].Arrived);
         }
     }
 

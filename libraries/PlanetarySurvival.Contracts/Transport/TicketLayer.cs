@@ -32,6 +32,9 @@ public sealed class TicketLayer(ConnectReason reason, byte[] ticket, TicketSecre
     /// <summary>Why the server refused the ticket; null if it has not.</summary>
     public DenyReason? Refused { get; private set; }
 
+    /// <summary>Null until the server has accepted the ticket.</summary>
+    internal PacketCipher? Cipher => _cipher;
+
     /// <summary>Turns an outgoing packet into a datagram. Until the server has accepted the ticket, that datagram is the connection request.</summary>
     public void Wrap(ref byte[] data, ref int offset, ref int length)
     {

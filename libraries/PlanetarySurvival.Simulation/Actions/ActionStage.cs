@@ -107,9 +107,21 @@ internal sealed class ActionStage(
         if (!game.TryFindTarget(player, action, out var target))
             return ActionRefusal.Gone;
 
-        var place = target.IsUpright ? Vertical.Above(target.Place, 1) : target.Place;
-        return !target.Id.IsNone && Reaches(player, action, place) is not ActionRefusal.None and var refusal ? refusal : game.Act(player, action, target);
+        var refusal = target.Id.IsNone ? ActionRefusal.None : Reaches(player, action, MiddleOf(target));
+        return refusal == ActionRefusal.None || (game.IsJudgedAsSeen(action, target) && ReachesAsSeen(player, action, target))
+            ? game.Act(player, action, target, reachesNow: refusal == ActionRefusal.None)
+            : refusal;
     }
+
+    private static WorldPosition MiddleOf(in Entity entity) => entity.IsUpright ? Vertical.Above(entity.Place, 1) : entity.Place;
+
+    private bool ReachesAsSeen(Player player, in PlayerAction action, in Entity target) =>
+        Reaches(player, action, MiddleOf(game.AsSeen(target, player))) == ActionRefusal.None;
+
+    /// <summary>Like <see cref="Permits"/>, but the player may also reach the item drop where it saw it.</summary>
+    private ActionRefusal PermitsTaking(Player player, in PlayerAction action, WorldPosition place) =>
+        Reaches(player, action, place) is not ActionRefusal.None and var refusal &&
+        !ReachesAsSeen(player, action, new Entity { Id = new BodyId(action.Target), Place = place }) ? refusal : Asks(player, action, place);
 
     private ActionRefusal Edit(Player player, in PlayerAction action, WorldPosition place)
     {
@@ -141,7 +153,7 @@ internal sealed class ActionStage(
         var (region, id) = (player.Region, new BodyId(action.Target));
         if (!region.Entities.TryGet(id, out var entity))
             return (TakeElsewhere(player, action, id), default);
-        if (Permits(player, action, entity.Body.Place) is not ActionRefusal.None and var refusal)
+        if (PermitsTaking(player, action, entity.Body.Place) is not ActionRefusal.None and var refusal)
             return (refusal, default);
         if (!entity.IsDrop || region.Entities.IsFrozen(id))
             return (entity.IsDrop ? ActionRefusal.Elsewhere : ActionRefusal.Impossible, default);
@@ -156,7 +168,7 @@ internal sealed class ActionStage(
         if (!TryFind(id, out var holder, out var place))
             return ActionRefusal.Gone;
 
-        return Permits(player, action, place) is not ActionRefusal.None and var refusal
+        return PermitsTaking(player, action, place) is not ActionRefusal.None and var refusal
             ? refusal
             : Elsewhere(player, action, place, holder);
     }

@@ -18,9 +18,6 @@ internal sealed class InputStage(ServerWorld world, ActionStage actions, GameSta
     /// <summary>How far a player gets beyond its region while no neighbour takes it over: the wall, in metres beyond the hysteresis.</summary>
     private const float WallMetres = 4;
 
-    /// <summary>Packets that acknowledge a snapshot older than half a second have waited in a queue, where more inputs are waiting behind them.</summary>
-    private const uint RoundTripTicksMax = 45;
-
     /// <summary>A client predicts so many inputs ahead. A body that is further behind moves without them, so that nobody hovers.</summary>
     private const int HoverTicksMax = ProtocolLimits.InputsOutstandingMax;
 
@@ -45,31 +42,40 @@ internal sealed class InputStage(ServerWorld world, ActionStage actions, GameSta
             return;
 
         using var visit = world.Trail.Enter(region.Id, player.Id);
-        if (player.Stance.Take(player.Body, player.Yaw, world.Field, region.Origin, world.Tick) is { } refusal)
-            world.Refuse(player, refusal);
-
         var without = player.Inputs.TicksWithout;
         player.Inputs.Serve(world.Now);
         var due = player.Inputs.Due();
         world.TicksWithoutInput += player.Inputs.TicksWithout - without;
-        var isCaughtUp = player.Inputs.Waiting == 1 && world.Tick - player.Client?.Seen.Tick <= RoundTripTicksMax;
-        if (!player.Time.TrySpend(due, isCaughtUp))
+        if (player.Client is { Welcomed: true } client && client.Backlog.Step(player.Inputs, client.Path.IsInTouch, world.Tick, world.Now) is { } backlog)
+            player.Time.LimitTo(backlog);
+        if (!player.Time.TrySpend(ref due))
             world.Refuse(player, Refusal.InputTooSoon);
         var attendance = player.Attendance;
         attendance.TicksBehind = attendance.PausedTick is null ? Math.Min(attendance.TicksBehind + 1, HoverTicksMax) : 0;
         if (due == 0 && (player.Client is null ? attendance.ExposedUntilTick is not null : attendance.TicksBehind == HoverTicksMax))
             Drift(player, region);
+        if (due == 0)
+            TakePose(player, region);
         for (; due > 0; due--)
-            Apply(player, player.Inputs.Take(), region);
+            Apply(player, player.Inputs.Take(), region, isShown: due == 1);
     }
 
-    private void Apply(Player player, in PlayerInput input, OwnedRegion region)
+    private void TakePose(Player player, OwnedRegion region)
+    {
+        var inputs = player.Inputs;
+        if (player.Stance.Take(inputs.Pose, inputs.Applied, player.Body, player.Yaw, world.Field, region.Origin, world.Tick) is { } refusal)
+            world.Refuse(player, refusal);
+    }
+
+    private void Apply(Player player, in PlayerInput input, OwnedRegion region, bool isShown)
     {
         var before = player.Body;
         PlayerStep.Apply(
             ref player.Body, ref player.Inventory, ref player.Progress, input, world.Field, region.Origin, world.Structures, world.Content,
             player.CountedBag, Mobility.In(player.Game.Components).For(Mobility.GenerationOf(input), player.Inputs.Applied));
         player.Yaw = input.Yaw;
+        if (isShown || input.Action.Kind != PlayerActionKind.None)
+            TakePose(player, region);
         player.Attendance.NoteInput(Mobility.WithGeneration(input, 0), player.Body.Flags, world.Tick);
         Moved(player, before, region);
         if (input.Action.Kind != PlayerActionKind.None)

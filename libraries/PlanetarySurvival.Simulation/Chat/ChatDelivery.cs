@@ -54,7 +54,7 @@ internal sealed class ChatDelivery(ServerWorld world, ChatHistory history, ChatF
         if (chat.Next is not { } next || (!chat.IsNumbered && (player.IsFrozen || !player.Region.IsAuthoritative)))
             return;
 
-        for (next = Math.Max(next, history.Start); next < history.End; next++)
+        for (next = Math.Max(next, history.Start); next < history.End && chat.Credit.HasRoom(world.Tick, client.Path); next++)
         {
             if (Hears(client, player, next))
                 Send(client, history[next].Message);
@@ -67,6 +67,7 @@ internal sealed class ChatDelivery(ServerWorld world, ChatHistory history, ChatF
     {
         var buffer = world.Output.Reserve(NumberedLine.SizeMax);
         var length = client.Chat.IsNumbered && line.Number != 0 ? line.Write(buffer) : line.Line.Write(buffer);
+        client.Chat.Credit.Spend(length);
         world.Output.CommitClient(client.Connection, length, Delivery.Reliable);
     }
 

@@ -66,8 +66,15 @@ internal sealed class GameStage(
         return true;
     }
 
-    /// <summary>Runs the handler of a game action whose target the player reaches.</summary>
-    public ActionRefusal Act(Player player, in PlayerAction action, in Entity target)
+    /// <inheritdoc cref="Surroundings.AsSeen"/>
+    public Entity AsSeen(in Entity entity, Player by) => surroundings.AsSeen(entity, by);
+
+    /// <summary>Whether a game action counts if the player reaches its target only where it saw it.</summary>
+    public bool IsJudgedAsSeen(in PlayerAction action, in Entity target) => world.Game?.ActionOf(action.Size) is { } handler &&
+        (handler.IsAsSeen || (surroundings.TryFind(target.Id, out var found) && found.Type is { IsHoldable: true }));
+
+    /// <summary>Runs the handler of a game action whose target the player reaches, now or where it saw it.</summary>
+    public ActionRefusal Act(Player player, in PlayerAction action, in Entity target, bool reachesNow)
     {
         if (world.Game?.ActionOf(action.Size) is not { } handler)
             return ActionRefusal.Impossible;
@@ -82,7 +89,8 @@ internal sealed class GameStage(
         if (handler.Event.HasText(payload) && (!filters.IsReady(player.Client!) || filters.Of(player.Id) is { IsMuted: true }))
             return filters.IsReady(player.Client!) ? ActionRefusal.Blocked : ActionRefusal.TooSoon;
 
-        var refusal = Transaction!.Run(player, [handler], new Trigger { Target = target, Hand = action.Hand }, payload);
+        var trigger = new Trigger { Target = target, Hand = action.Hand, IsAction = true, MustGrab = !reachesNow && !handler.IsAsSeen };
+        var refusal = Transaction!.Run(player, [handler], trigger, payload);
         messages.Flush();
         return refusal;
     }

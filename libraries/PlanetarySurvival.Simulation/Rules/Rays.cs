@@ -12,7 +12,8 @@ internal static class Rays
 {
     private const double BodyRadiusMetres = 0.4;
 
-    public static GameRayHit? Cast(ServerWorld world, Surroundings surroundings, in Entity self, in GameRay ray, double metres)
+    /// <summary>With <paramref name="seenBy"/>, players and moving entities are where that player saw them. The hit has their present state.</summary>
+    public static GameRayHit? Cast(ServerWorld world, Surroundings surroundings, in Entity self, in GameRay ray, double metres, Player? seenBy)
     {
         var from = DoubleVector.From(ray.From);
         var way = DoubleVector.From(ray.Direction).NormalizedOr(default);
@@ -32,14 +33,15 @@ internal static class Rays
 
         foreach (var player in surroundings.Players)
         {
-            if (player.Id != self.Id && Meets(from, way, player, BodyRadiusMetres, ref metres))
+            if (player.Id != self.Id && Meets(from, way, surroundings.AsSeen(player, seenBy), BodyRadiusMetres, ref metres))
                 hit = player;
         }
 
         foreach (var (entity, type) in surroundings.EntitiesAround(self.Place))
         {
             var radius = entity.IsUpright ? BodyRadiusMetres : Math.Max(type.Shape.HalfX, Math.Max(type.Shape.HalfY, type.Shape.HalfZ));
-            if (type.Motion != EntityMotion.None && entity.Id != self.Id && Meets(from, way, entity, radius, ref metres))
+            if (type.Motion != EntityMotion.None && entity.Id != self.Id &&
+                Meets(from, way, surroundings.AsSeen(entity, seenBy), radius, ref metres))
                 hit = entity;
         }
 

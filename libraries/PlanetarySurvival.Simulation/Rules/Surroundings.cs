@@ -8,7 +8,7 @@ using PlanetarySurvival.World.Bodies;
 namespace PlanetarySurvival.Simulation.Rules;
 
 /// <summary>Finds players and entities for the game's handlers, whether they are in this server's regions or copies from beyond a border.</summary>
-internal sealed class Surroundings(ServerWorld world, GhostExchange ghosts, EntityCopies copies)
+internal sealed class Surroundings(ServerWorld world, GhostExchange ghosts, EntityCopies copies, LagCompensation past)
 {
     public const int Corners = 8;
 
@@ -46,6 +46,9 @@ internal sealed class Surroundings(ServerWorld world, GhostExchange ghosts, Enti
 
         return _entities;
     }
+
+    /// <summary>An entity at the place where a player saw it when it acted; as it is now without a player.</summary>
+    public Entity AsSeen(in Entity entity, Player? by) => by is null ? entity : entity with { Place = past.PlaceOf(entity, by) };
 
     /// <summary>Lists the entities anew. Between two ticks, lists can arrive and regions can open.</summary>
     public void Refresh() => BeginEntities();

@@ -44,6 +44,9 @@ internal sealed partial class Transaction
 
     internal override EntityRemoval Removal => _trigger.Removal;
 
+    /// <summary>The player whose action of the game is being handled; null in any other handler.</summary>
+    private Player? Actor => _trigger.IsAction ? _player : null;
+
     public override Entity? NearestPlayer(double metres)
     {
         CountRange(metres);
@@ -72,16 +75,11 @@ internal sealed partial class Transaction
         return !id.IsPlayer && surroundings.TryFind(id, out var found) && !found.IsAsleep ? InRange(found.Entity) : null;
     }
 
-    public override GameRayHit? Raycast(GameRay ray, double metres)
-    {
-        CountRange(metres);
-        if (!DoubleVector.From(ray.Direction).IsFinite || ray.Direction == default)
-            throw new ArgumentOutOfRangeException(nameof(ray), $"{ray.Direction} is no direction.");
+    public override Entity? FindAsSeen(EntityId id) => Find(id) is { } entity ? InRange(surroundings.AsSeen(entity, Actor)) : null;
 
-        var end = WorldPosition.From(ray.From, (DoubleVector.From(ray.Direction).NormalizedOr(default) * metres).ToSingle());
-        CountRange(Math.Max(ray.From.DistanceMetres(_self.Place), end.DistanceMetres(_self.Place)));
-        return Rays.Cast(world, surroundings, _self, ray, metres);
-    }
+    public override GameRayHit? Raycast(GameRay ray, double metres) => Raycast(ray, metres, seenBy: null);
+
+    public override GameRayHit? RaycastAsSeen(GameRay ray, double metres) => Raycast(ray, metres, Actor);
 
     public override bool Sees(Entity other)
     {
@@ -171,6 +169,17 @@ internal sealed partial class Transaction
         }
 
         return _near.AsSpan(0, count);
+    }
+
+    private GameRayHit? Raycast(GameRay ray, double metres, Player? seenBy)
+    {
+        CountRange(metres);
+        if (!DoubleVector.From(ray.Direction).IsFinite || ray.Direction == default)
+            throw new ArgumentOutOfRangeException(nameof(ray), $"{ray.Direction} is no direction.");
+
+        var end = WorldPosition.From(ray.From, (DoubleVector.From(ray.Direction).NormalizedOr(default) * metres).ToSingle());
+        CountRange(Math.Max(ray.From.DistanceMetres(_self.Place), end.DistanceMetres(_self.Place)));
+        return Rays.Cast(world, surroundings, _self, ray, metres, seenBy);
     }
 
     private static DoubleVector DirectionOf(WorldPosition place) => DoubleVector.From(place).NormalizedOr(new DoubleVector(0, 1, 0));

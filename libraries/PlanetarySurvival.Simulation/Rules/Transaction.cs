@@ -134,6 +134,8 @@ internal sealed partial class Transaction(
                 Call(Upgrade);
             ReceiveItems();
             Call(handlers);
+            if (trigger.MustGrab && _grabbed is null && _refusal != ActionRefusal.Elsewhere)
+                _refusal = ActionRefusal.OutOfReach;
             if (_effects.Despawned > 0 && _player is null && trigger.Event != PlayerEvent.Removed)
                 Call(Game.HandlersOf(PlayerEvent.Removed));
             if (trigger.Event is PlayerEvent.ReturnsToSpawn or PlayerEvent.BeforeAction || _refusal != ActionRefusal.None)

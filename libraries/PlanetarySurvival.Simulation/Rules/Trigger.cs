@@ -13,6 +13,12 @@ internal readonly record struct Trigger
     /// <summary>Of an action.</summary>
     public Hand Hand { get; init; }
 
+    /// <summary>Whether it is one of the game's actions.</summary>
+    public bool IsAction { get; init; }
+
+    /// <summary>Whether the player reaches the target only where it saw it, which counts for nothing but a grab.</summary>
+    public bool MustGrab { get; init; }
+
     /// <summary>The message that arrives or has expired.</summary>
     public Letter? Letter { get; init; }
 

@@ -5,25 +5,29 @@ using PlanetarySurvival.Simulation.State;
 namespace PlanetarySurvival.Simulation.Sessions;
 
 /// <summary>
-/// Takes input packets. A client sends to its former server for a round trip after its player has moved, so that server forwards them, and the new one
-/// needs no round trip to go on.
+/// Takes input packets and input runs. A client sends to its former server for a round trip after its player has moved, so that server
+/// forwards them, and the new one needs no round trip to go on.
 /// </summary>
 /// <remarks><code>
 /// offset  size  field
-///      0     1  Kind         28
+///      0     1  Kind         28, or 33 for a run
 ///      1     8  Player
 ///      9     8  Session
 ///     17     8  PlayerEpoch  at the receiver
-///     25     n  InputPacket
-/// </code></remarks>
+///     25   0/4  Tick         the sender's, in which the run's views count; only in kind 33
+///      .     n  Inputs       an InputPacket, or an InputRun
+/// </code>Release 1.2 ignores kind 33, so a run is followed by its first inputs as kind 28.
+/// </remarks>
 internal sealed class ClientInputs(ServerWorld world)
 {
-    private const int HeaderSize = 25;
+    private const int HeaderSizeMax = 29;
 
     /// <summary>A client that has not followed its player after a second has to repeat its inputs at the new server.</summary>
     private const uint ForwardTicks = ProtocolLimits.TickRate;
 
     private const int ForwardedPerTickMax = 4;
+
+    private readonly PlayerInput[] _inputs = new PlayerInput[InputRun.InputsMax];
 
     /// <summary>Returns the snapshots that the packet acknowledges; null if it was not for a player here.</summary>
     public SnapshotsSeen? Take(Client client, ReadOnlySpan<byte> message)
@@ -39,12 +43,15 @@ internal sealed class ClientInputs(ServerWorld world)
             return null;
         }
 
-        var seen = Add(player, message);
-        if (seen is null)
+        if (Add(player, client, message, tickShift: 0) is not { } received)
+        {
             world.Refuse(player, Refusal.PacketUnreadable);
-        else
-            client.PacketsLeft--;
-        return seen;
+            return null;
+        }
+
+        client.PacketsLeft--;
+        client.Backlog.Received(received, world.TickTimes.At(received.Seen.Tick), world.Tick);
+        return received.Seen;
     }
 
     /// <summary>Inputs count only for a player who has just arrived, and whose client is here to get the answers to its actions.</summary>
@@ -54,41 +61,77 @@ internal sealed class ClientInputs(ServerWorld world)
     {
         var reader = new WireReader(frame[1..]);
         var (id, session, epoch) = (new PlayerId(reader.UInt64()), reader.UInt64(), reader.UInt64());
+        var tick = frame[0] == (byte)PeerFrameKind.ForwardedRun ? reader.UInt32() : world.Tick;
         if (reader.Failed || world.Players.GetValueOrDefault(id) is not { } player || (player.Session, player.Epoch) != (session, epoch))
             return;
 
         if (player.Client is null)
             attach(player);
-        if (player is { ArrivalUnconfirmed: true, Client.Join: null } && player.Client.Session == session)
-            Add(player, frame[HeaderSize..]);
+        if (player is { ArrivalUnconfirmed: true, Client: { Join: null } client } && client.Session == session)
+            Add(player, client, frame[^reader.Remaining..], tickShift: (long)world.Tick - tick);
     }
 
-    private static SnapshotsSeen? Add(Player player, ReadOnlySpan<byte> message)
+    private ReceivedInputs? Add(Player player, Client client, ReadOnlySpan<byte> message, long tickShift)
     {
-        Span<PlayerInput> inputs = stackalloc PlayerInput[ProtocolLimits.InputsPerPacketMax];
-        if (!InputPacket.TryRead(message, inputs, out var packet))
+        var (queue, tick) = (player.Inputs, world.Tick + 1);
+        if (message is not [(byte)MessageKind.InputRun, ..])
+            return InputPacket.TryRead(message, _inputs, out var packet) ? ReceivedInputs.Add(packet, queue, tick) : null;
+        if (!InputRun.TryRead(message, _inputs, out var run))
             return null;
 
-        player.Inputs.Add(packet);
-        player.Stance.Claim(packet.Pose, packet.LastSequence);
-        return packet.Seen;
+        var last = run.FirstSequence + (uint)run.Inputs.Length - 1;
+        var isComplete = run.Pose is not null && run.FirstSequence <= queue.FirstMissing;
+        var hasNews = queue.Add(run.FirstSequence, run.Inputs, tick);
+        if (run.Pose is { } newest)
+            queue.AddPose(last, newest);
+        for (var i = 0; i < run.Inputs.Length; i++)
+        {
+            var sequence = run.FirstSequence + (uint)i;
+            if (run.Inputs[i].Action.Kind == PlayerActionKind.None || !run.TryGetContext(i, out var pose, out var view, out var tail))
+                continue;
+
+            queue.AddContext(sequence, pose, view with { Tick = view.Tick > 0 ? view.Tick + tickShift : 0 });
+            if (!tail.IsEmpty && client.KnowsGame)
+                (client.Tails ??= new ActionTails()).Add(sequence, tail);
+        }
+
+        return new ReceivedInputs(run.Seen, last, isComplete, hasNews);
     }
 
     private void Forward(Client client, ReadOnlySpan<byte> message)
     {
         if (client.Forwarding is not { } to || world.Tick - to.SinceTick > ForwardTicks || to.Session != client.Session || to.Server == world.Server ||
-            message.Length > InputPacket.SizeMax || !world.IsLinkedAndCurrent(to.Server))
+            message.Length > InputRun.SizeMax || !world.IsLinkedAndCurrent(to.Server))
             return;
 
         client.Forwarded = (world.Tick, client.Forwarded.Tick == world.Tick ? client.Forwarded.Packets + 1 : 1);
         if (client.Forwarded.Packets > ForwardedPerTickMax)
             return;
 
-        var writer = new WireWriter(world.Output.Reserve(HeaderSize + message.Length));
-        writer.Byte((byte)PeerFrameKind.ForwardedInputs);
+        if (!InputRun.TryRead(message, _inputs, out var run))
+        {
+            Forward(client, to, PeerFrameKind.ForwardedInputs, message);
+            return;
+        }
+
+        Forward(client, to, PeerFrameKind.ForwardedRun, message);
+        if (run.Pose is not { } pose)
+            return;
+
+        Span<byte> buffer = stackalloc byte[InputPacket.SizeMax];
+        var packet = new InputPacket(run.Seen, pose, run.FirstSequence, run.Inputs[..Math.Min(run.Inputs.Length, ProtocolLimits.InputsPerPacketMax)]);
+        Forward(client, to, PeerFrameKind.ForwardedInputs, buffer[..packet.Write(buffer)]);
+    }
+
+    private void Forward(Client client, in InputForwarding to, PeerFrameKind kind, ReadOnlySpan<byte> message)
+    {
+        var writer = new WireWriter(world.Output.Reserve(HeaderSizeMax + message.Length));
+        writer.Byte((byte)kind);
         writer.UInt64(client.Id.Value);
         writer.UInt64(to.Session);
         writer.UInt64(to.PlayerEpoch);
+        if (kind == PeerFrameKind.ForwardedRun)
+            writer.UInt32(world.Tick);
         writer.Bytes(message);
         world.Output.CommitPeer(to.Server, writer.Length, Deadline.None);
     }

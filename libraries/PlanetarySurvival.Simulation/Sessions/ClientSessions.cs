@@ -124,7 +124,7 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
     public void PathChanged(int connection, in ClientPath path)
     {
         if (_clients.TryGetValue(connection, out var client))
-            client.Path = path;
+            client.Measured(path);
     }
 
     public void Message(int connection, ReadOnlySpan<byte> message)
@@ -135,7 +135,7 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
         using var visit = world.Trail.Enter(default, client.Id);
         switch ((MessageKind)message[0])
         {
-            case MessageKind.Input when !LacksRequiredGame(client):
+            case MessageKind.Input or MessageKind.InputRun when !LacksRequiredGame(client):
                 if (_inputs.Take(client, message) is { } seen)
                     Saw(client, client.Player!, seen);
                 break;
@@ -156,6 +156,13 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
             case MessageKind.GameHello when GameHello.TryRead(message, out var hello) && hello.Game == world.BuiltGame?.Name:
                 client.Components = new ComponentFeed(world.Tick);
                 break;
+
+            case MessageKind.ExtensionsOffered when client.Extensions is null && ExtensionList.TryRead(message, out var offer):
+                var answer = new ExtensionList(IsAnswer: true, offer.Extensions & ExtensionList.Known);
+                client.Extensions = answer.Extensions;
+                world.Output.CommitClient(connection, answer.Write(world.Output.Reserve(ExtensionList.Size)), Delivery.Reliable);
+                break;
+
             case MessageKind.Leave when message.Length == 1:
                 client.Player?.Attendance.IsDisconnectPending = true;
                 Leave(client, DenyReason.Left);
@@ -350,7 +357,8 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
         client.Join = client.Join is { } join ? join with { PlayerTick = world.Tick } : null;
 
         // It is told what was applied and goes on from there; what another one wanted beyond that is not its wish.
-        player.Inputs.Reset(player.Inputs.Applied);
+        player.Inputs.Reset(player.Inputs.Applied, player.Pose);
+        client.Backlog = default;
         client.Tails = null;
         player.Stance.Restart();
         player.Attendance.IsLoginPending |= client.Session > player.Session;

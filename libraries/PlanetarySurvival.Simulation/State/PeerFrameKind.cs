@@ -98,4 +98,7 @@ internal enum PeerFrameKind : byte
 
     /// <summary>Which of the receiver's regions the last list of entities was made for. Older releases ignore it.</summary>
     EntitiesCover = 32,
+
+    /// <summary>An input run that a client sent to its former server. Older releases ignore it.</summary>
+    ForwardedRun = 33,
 }

@@ -44,6 +44,8 @@ internal sealed class ServerWorld(string server, Guid incarnation, VoxelField fi
     /// <summary>Which chunks of it have edits.</summary>
     public GroundLedger Ground { get; } = new(field);
 
+    public TickTimes TickTimes { get; } = new();
+
     public SimulationOptions Options { get; } = options;
 
     /// <summary>The game that this server was built with; null if there is none.</summary>

@@ -129,7 +129,7 @@ internal sealed class TransferTarget(
         }
 
         Decide(region, id, arrived: true, Traveller.Of(record.Id, record.Epoch));
-        var player = Player.From(record with { Epoch = record.Epoch + 1 }, region, world);
+        var player = Player.From(record with { Epoch = record.Epoch + 1 }, region, world, former?.Inputs);
         (player.Time, player.ArrivalUnconfirmed) = (time, from != world.Server);
         world.Admit(player);
         if (client is not null)

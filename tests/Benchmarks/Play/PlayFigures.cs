@@ -26,7 +26,7 @@ internal static class PlayFigures
 
     private static bool Print(CrowdReport r)
     {
-        var isLoopback = r.Network == new Bots.Network.NetworkConditions().ToString();
+        var isLoopback = r.Network == new Client.Links.NetworkConditions().ToString();
         Goal[] goals =
         [
             new("players connected at the end", r.Players, r.Bots, AtLeast: true),

@@ -1,8 +1,8 @@
 using System.Diagnostics;
 using PlanetarySurvival.Bots.Behaviours;
-using PlanetarySurvival.Bots.Network;
 using PlanetarySurvival.Bots.Reports;
 using PlanetarySurvival.Client;
+using PlanetarySurvival.Client.Links;
 using PlanetarySurvival.Contracts.Players;
 
 namespace PlanetarySurvival.Bots.Crowds;

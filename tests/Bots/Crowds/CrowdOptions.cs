@@ -1,5 +1,5 @@
 using PlanetarySurvival.Bots.Behaviours;
-using PlanetarySurvival.Bots.Network;
+using PlanetarySurvival.Client.Links;
 
 namespace PlanetarySurvival.Bots.Crowds;
 
@@ -52,7 +52,7 @@ public sealed class CrowdOptions
     public TimeSpan RelogEvery { get; init; }
 
     /// <summary>What the network does to the players' datagrams.</summary>
-    public NetworkConditions Network { get; init; } = new();
+    internal NetworkConditions Network { get; init; } = new();
 
     /// <summary>The password of a bot's account.</summary>
     public static string PasswordOf(string name) => $"{name} walks by night";

@@ -26,7 +26,7 @@ public sealed class QueueTests
     }
 
     [Fact]
-    public async Task A_client_sends_no_more_packets_while_its_server_is_behind_and_all_inputs_arrive()
+    public async Task A_client_sends_few_packets_while_its_server_does_not_answer_and_all_inputs_arrive()
     {
         using var stage = new Stage();
         var server = await stage.PlayAsync();
@@ -42,7 +42,7 @@ public sealed class QueueTests
             stage.Made.Add(default);
         }
 
-        Assert.InRange(stage.Client.Statistics.PacketsSent - before, Steps, Steps + 5);
+        Assert.InRange(stage.Client.Statistics.PacketsSent - before, Steps / 10, Steps / 3);
         stage.Settle(server);
         Assert.Equal(stage.Made, server.Acting!.History);
     }

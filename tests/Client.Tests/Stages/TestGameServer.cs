@@ -47,7 +47,7 @@ internal sealed class TestPlayer
     };
 }
 
-/// <summary>A small server for one player that speaks the real messages over a real socket, ticked by the stage.</summary>
+/// <summary>A small server for one player that speaks plain protocol 5 over a real socket, ticked by the stage.</summary>
 internal sealed class TestGameServer : IDisposable
 {
     public const ulong Seed = 20261123;
@@ -240,6 +240,9 @@ internal sealed class TestGameServer : IDisposable
             Tails.Add(message);
             return;
         }
+
+        if ((MessageKind)message[0] == MessageKind.ExtensionsOffered)
+            return;
 
         if (GameHello.TryRead(message, out var hello))
         {

@@ -1,3 +1,4 @@
+using PlanetarySurvival.Contracts.Congestion;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Tests.Protocol;
 using PlanetarySurvival.Contracts.Transport;
@@ -146,7 +147,7 @@ public class AttackTests
         }
 
         // In the five seconds until it counts as gone: no more than the first guess of what its way bears.
-        Assert.InRange(sent, 1, 5.2 * PathBudget.BytesPerSecondFirst);
+        Assert.InRange(sent, 1, 5.2 * RateControl.BytesPerSecondFirst);
     }
 
     // A datagram of a client that plays by its own rules.

@@ -12,13 +12,15 @@ public class StreamTests
     public void Every_reliable_message_comes_once_and_in_order_over_any_network(int seed)
     {
         var random = new Random(seed);
-        var path = new SimulatedPath(seed)
+        var jitter = TimeSpan.FromMicroseconds(random.Next(40_000));
+        var path = new SimulatedPath(seed, new()
         {
-            Loss = random.NextDouble() * 0.4,
-            Repeats = random.NextDouble() * 0.3,
-            DelayMicros = random.Next(100_000),
-            JitterMicros = random.Next(80_000),
-        };
+            LossPercent = random.NextDouble() * 40,
+            DuplicatePercent = random.NextDouble() * 30,
+            ReorderPercent = random.NextDouble() * 50,
+            Delay = jitter + TimeSpan.FromMicroseconds(random.Next(100_000)),
+            Jitter = jitter,
+        });
         var sent = new Dictionary<(bool ToServer, Delivery), List<byte[]>>
         {
             [(false, Delivery.Reliable)] = [],

@@ -4,6 +4,7 @@ using PlanetarySurvival.Client;
 using PlanetarySurvival.Client.Connections;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Tickets;
+using PlanetarySurvival.GameServer.Connections;
 using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.GameServer.Tests.Connections;
@@ -53,6 +54,36 @@ public class LiteNetSdkTests
                 return condition();
             },
             what);
+    }
+
+    [Fact]
+    public async Task A_client_that_sends_input_runs_gets_receipts_for_its_congestion_control()
+    {
+        await using var server = await TestServer.StartAsync(ticks: false);
+        var messages = 0;
+        using var connections = new ServerConnections(
+            new GameClientOptions { Transport = GameTransport.LiteNetLib }, (_, message) => messages += message is [_] ? 0 : 1, (_, _, _) => { });
+        using var seal = new TicketSeal(TestServer.TicketSecret);
+        var ticket = UdpClient.Ticket(standby: true);
+        var place = new ServerPlace(server.Name, "", [new(new IPEndPoint(IPAddress.Loopback, server.LiteNetLibPort), null)]);
+        var (now, clients) = (TimeSpan.Zero, server.Get<ClientConnections>());
+        var connection = connections.Connect(place, ConnectReason.Standby, seal.Seal(ticket), ticket.Secret, now);
+
+        await Wait.UntilAsync(
+            () =>
+            {
+                now += TimeSpan.FromMilliseconds(10);
+                connections.Receive(now);
+                connection.Send([(byte)MessageKind.InputRun], Delivery.Unreliable);
+                connections.Update(now);
+                clients.Send(1, [(byte)MessageKind.Snapshot], Delivery.Unreliable);
+                clients.Flush();
+                return connection.Control!.RoundTripMicros > 0;
+            },
+            "a round trip from a receipt");
+
+        // The transport keeps the receipts to itself.
+        Assert.Equal(0, messages);
     }
 
     [Fact]

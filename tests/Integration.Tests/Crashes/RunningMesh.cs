@@ -60,7 +60,7 @@ public class RunningMesh : IAsyncDisposable
 
     /// <summary>Lets a crowd in, in a process of its own. It plays for so many seconds, or until it is told to end.</summary>
     /// <param name="bots">How many.</param>
-    /// <param name="network">One of <see cref="Bots.Network.NetworkConditions.ByName"/>.</param>
+    /// <param name="network">A profile of the bots' <c>--network</c>.</param>
     /// <param name="seconds">0 for no end.</param>
     /// <param name="more">Further options of the bots.</param>
     public Crowd Begin(int bots, string network, int seconds = 0, params ReadOnlySpan<string> more) =>

@@ -15,6 +15,9 @@ internal sealed class LargeRun(int players, int servers, Action<string> report)
 
     private readonly WholeMesh _mesh = new(seed: 2, servers: servers, zones: 3, isMeasured: true) { DrainingMax = 8 * Second };
 
+    // Apart from the mesh's randomness, so that runs of two sizes begin with the same settlements. Their layout decides how often they save.
+    private readonly Random _places = new(2);
+
     /// <summary>What each phase cost, by its name.</summary>
     public Dictionary<string, PhaseCost> Costs { get; } = [];
 
@@ -42,7 +45,7 @@ internal sealed class LargeRun(int players, int servers, Action<string> report)
     // Beyond 7 km the squares would leave the upper half of the planet, so they are bent around it.
     private WorldPosition Near(double x, double z, double metres)
     {
-        (x, z) = (x + _mesh.Time.Between(-metres, metres), z + _mesh.Time.Between(-metres, metres));
+        (x, z) = (x + metres * (2 * _places.NextDouble() - 1), z + metres * (2 * _places.NextDouble() - 1));
         var height = Math.Sqrt(Math.Max((double)ThinWorld.RadiusMetres * ThinWorld.RadiusMetres - x * x - z * z, 1e6));
         return ThinWorld.Planet.Surface(WorldPosition.FromMetres(x, height, z));
     }

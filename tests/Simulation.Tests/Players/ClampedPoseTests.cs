@@ -25,8 +25,7 @@ public class ClampedPoseTests
         {
             var head = new TrackedPose(new Vector3(aside, eyes, 0), Rotation.None);
             var hand = head with { Position = head.Position + new Vector3(0.2f * MathF.Sin(tick / 10f), 0, 0.4f) };
-            stance.Claim(QuantisedPose.Of(new AvatarPose(head, hand, hand), 0), tick);
-            stance.Take(default, 0, field, place, tick);
+            stance.Take(QuantisedPose.Of(new AvatarPose(head, hand, hand), 0), tick, default, 0, field, place, tick);
             Assert.Equal(ReachAnswer.Plausible, PoseRules.Check(stance.Pose.ToPose()));
             seen.Add(stance.Pose.ToPose().Right.Position.X);
         }

@@ -36,16 +36,6 @@ public class StanceTests
     }
 
     [Fact]
-    public void A_packet_that_was_overtaken_brings_no_old_pose_back()
-    {
-        var pose = Standing(right: new Vector3(0.3f, 1.3f, 0.5f));
-        Take(pose, 100);
-        Take(QuantisedPose.Standing, 99);
-
-        Assert.Equal(pose, _stance.Pose);
-    }
-
-    [Fact]
     public void A_hand_too_far_away_is_held_at_arms_length_and_the_head_goes_on()
     {
         var pose = Standing(head: new Vector3(0, 1.5f, 0.1f), right: new Vector3(0, 1, 30));
@@ -112,9 +102,9 @@ public class StanceTests
     {
         // Feet twenty metres below the ground: no head is free there.
         var buried = _body with { Position = _body.Position - new Vector3(0, 20, 0) };
-        _stance.Claim(Standing(head: new Vector3(0, 1.5f, 0.1f)), 100);
+        var pose = Standing(head: new Vector3(0, 1.5f, 0.1f));
 
-        Assert.Equal(Refusal.PoseInRock, _stance.Take(buried, 0, _field, _origin, _tick));
+        Assert.Equal(Refusal.PoseInRock, _stance.Take(pose, 100, buried, 0, _field, _origin, _tick));
         Assert.Equal(QuantisedPose.Standing, _stance.Pose);
     }
 
@@ -130,11 +120,7 @@ public class StanceTests
         }
     }
 
-    private Refusal? Take(QuantisedPose pose, uint input)
-    {
-        _stance.Claim(pose, input);
-        return _stance.Take(_body, 0, _field, _origin, _tick);
-    }
+    private Refusal? Take(QuantisedPose pose, uint input) => _stance.Take(pose, input, _body, 0, _field, _origin, _tick);
 
     private static QuantisedPose Standing(Vector3? head = null, Vector3? right = null)
     {

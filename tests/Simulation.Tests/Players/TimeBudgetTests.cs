@@ -1,3 +1,4 @@
+using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Testing;
 
@@ -79,16 +80,24 @@ public class TimeBudgetTests
     }
 
     [Fact]
-    public void What_was_saved_up_for_catching_up_dissolves_while_playing()
+    public void What_was_saved_up_for_catching_up_is_gone_within_a_second_of_play()
     {
-        var time = TimeBudget.Full(0);
-        for (var tick = 1; tick <= 30 * SecondTicks; tick++)
-        {
-            time.Pass(tick * 11_111L);
-            Assert.True(time.TrySpend(1, isCaughtUp: true));
-        }
+        var player = new Steered(new UnevenPath(1)) { Time = TimeBudget.Full(0) };
+        while (player.Tick < SecondTicks)
+            player.Step();
 
-        Assert.True(time.Microseconds <= 500_000);
+        Assert.InRange(player.Time.Microseconds, 480_000, 500_000);
+    }
+
+    [Fact]
+    public void Advanced_time_gives_no_dash()
+    {
+        var player = new Steered(new UnevenPath(1) { Speed = 4 });
+        while (player.Tick < SecondTicks)
+            player.Step();
+
+        // The second itself, the reserve of half a second, and a quarter of the rest.
+        Assert.InRange(player.Applied, 135u, 158u);
     }
 
     [Theory]
@@ -123,8 +132,10 @@ public class TimeBudgetTests
     private sealed class Steered(UnevenPath path)
     {
         private readonly InputQueue _inputs = new();
-        private TimeBudget _time = TimeBudget.Calm(0);
+        private InputBacklog _backlog;
         private Conduct _conduct;
+
+        public TimeBudget Time = TimeBudget.Calm(0);
 
         public UnevenPath Path => path;
 
@@ -134,19 +145,23 @@ public class TimeBudgetTests
 
         public uint Applied => _inputs.Applied;
 
-        public override string ToString() => $"{Applied} of {path.Made} inputs applied, {_inputs.Waiting} wait, {_time.Microseconds} µs left";
+        public override string ToString() => $"{Applied} of {path.Made} inputs applied, {_inputs.Waiting} wait, {Time.Microseconds} µs left";
 
         public void Step()
         {
             Tick++;
-            path.RunTo(Tick, _inputs.Applied, packet => _inputs.Add(packet));
-            _time.Pass(Tick * 1_000_000L / 90);
+            path.RunTo(Tick, _inputs.Applied, Receive);
+            Time.Pass(Tick * 1_000_000L / 90);
             _conduct.Pass(Tick * 1_000_000L / 90);
             var due = _inputs.Due();
-            if (!_time.TrySpend(due, _inputs.Waiting == 1))
+            if (_backlog.Step(_inputs, isInTouch: false, Tick, Tick * 1_000_000L / 90) is { } backlog)
+                Time.LimitTo(backlog);
+            if (!Time.TrySpend(ref due))
                 _conduct.Note(Refusal.InputTooSoon);
             for (; due > 0; due--)
                 _inputs.Take();
         }
+
+        private void Receive(InputPacket packet) => _backlog.Received(ReceivedInputs.Add(packet, _inputs, Tick), packet.Seen.Tick * 1_000_000L / 90, Tick);
     }
 }

@@ -13,7 +13,7 @@ internal sealed class UnevenPath(int seed)
     private const uint PacketsPerTick = 4;
 
     private readonly Random _random = new(seed);
-    private readonly PriorityQueue<(uint First, uint Last), double> _underway = new();
+    private readonly PriorityQueue<(uint First, uint Last, uint Seen), double> _underway = new();
     private readonly List<double> _madeAt = [];
     private readonly PlayerInput[] _inputs = new PlayerInput[ProtocolLimits.InputsPerPacketMax];
     private double _heldUntil;
@@ -60,7 +60,7 @@ internal sealed class UnevenPath(int seed)
             var count = (int)(packet.Last - packet.First + 1);
             for (var i = 0; i < count; i++)
                 _inputs[i] = InputOf(packet.First + (uint)i);
-            arrive(new InputPacket(default, QuantisedPose.Standing, packet.First, _inputs.AsSpan(0, count)));
+            arrive(new InputPacket(new SnapshotsSeen(packet.Seen, 0), QuantisedPose.Standing, packet.First, _inputs.AsSpan(0, count)));
         }
     }
 
@@ -70,6 +70,7 @@ internal sealed class UnevenPath(int seed)
     private void Send(uint first, uint last)
     {
         if (_random.NextDouble() >= Loss)
-            _underway.Enqueue((first, last), Math.Max(_next, _heldUntil) + DelayTicks + (_random.NextDouble() * 2 - 1) * JitterTicks);
+            _underway.Enqueue(
+                (first, last, (uint)Math.Max(0, _next - DelayTicks)), Math.Max(_next, _heldUntil) + DelayTicks + (_random.NextDouble() * 2 - 1) * JitterTicks);
     }
 }

@@ -112,7 +112,7 @@ public class OwnedRegionTests
         var player = new Player(new PlayerId(5), "x", 1, 3, Region());
         for (var input = 1u; input <= 20; input++)
         {
-            player.Inputs.Reset(input);
+            player.Inputs.Reset(input, QuantisedPose.Standing);
             player.LogExchange();
         }
 

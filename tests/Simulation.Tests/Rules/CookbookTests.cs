@@ -101,7 +101,11 @@ public sealed class CookbookTests
         archer.State.Region.Entities.Add(sign);
         Shoot(aim);
         archer.State.Region.Entities.Remove(sign.Body.Id);
-        rig.Join(GameRig.Beside(10, 10)).Put(Vertical.Above(WorldPosition.From(hand, 3 * aim), -1));
+
+        // A bystander is in the way once the archer has seen it there.
+        var bystander = rig.Join(GameRig.Beside(10, 10));
+        for (var i = 0; i < 30; i++)
+            bystander.Put(Vertical.Above(WorldPosition.From(hand, 3 * aim), -1));
         Shoot(aim);
 
         Assert.Equal((1u, 3u, 5u), (archer.Read<Score>(Thing).Hits, archer.Own<Archer>().Misses, archer["arrow"]));

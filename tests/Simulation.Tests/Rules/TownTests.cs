@@ -174,7 +174,8 @@ public sealed class TownTests
         var door = LockedHabitat.Built(1, "door", GameRig.Beside(1, 500), owner: 1);
         var world = new GameRig(GameDefinition.Of<Survival>(), [door]).Owner.World;
         var ghosts = new GhostExchange(world);
-        var surroundings = new Surroundings(world, ghosts, new EntityCopies(world, new EntityLists(world), new Vicinity(world, ghosts)));
+        var copies = new EntityCopies(world, new EntityLists(world), new Vicinity(world, ghosts));
+        var surroundings = new Surroundings(world, ghosts, copies, new LagCompensation(world, new Scene()));
 
         Assert.Empty(surroundings.EntitiesAround(GameRig.Beside(-600, 500)));
         Assert.Single(surroundings.EntitiesAround(GameRig.Beside(-78, 500)));

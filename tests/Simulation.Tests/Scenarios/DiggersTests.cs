@@ -131,7 +131,7 @@ public class DiggersTests
                 {
                     Body = player.Body with { Position = lump.Body.Place.RelativeTo(region.Origin) + new System.Numerics.Vector3(0.8f, 0.3f, 0) },
                 };
-                beside.Inputs.Reset(player.Inputs.Applied);
+                beside.Inputs.Reset(player.Inputs.Applied, QuantisedPose.Standing);
                 world.Restore(beside);
             }
         }

@@ -8,8 +8,6 @@ namespace PlanetarySurvival.Simulation.Tests.Snapshots;
 
 public class ClientViewTests
 {
-    private static readonly ClientPath Wide = ClientPath.Unknown with { BytesPerSecondMax = 1_000_000 };
-
     [Theory]
     [InlineData(1)]
     [InlineData(2)]
@@ -138,30 +136,22 @@ public class ClientViewTests
         Assert.Equal(0, stage.AllocatedByServer(100));
     }
 
-    [Fact]
-    public void Random_loss_costs_no_budget_but_a_queue_does()
+    [Theory]
+    [InlineData(6_000, 2_000, 4)]
+    [InlineData(10_000, 0, 2)]
+    [InlineData(20_000, 0, 1)]
+    [InlineData(20_000, 8_000, 2)]
+    public void Snapshots_with_their_headers_fill_what_the_streams_leave_of_the_link(int rate, int streams, int interval)
     {
-        var budget = new SendBudget(32_000);
-        var whole = budget.BitsPerSnapshot;
-        Follow(ref budget, Wide with { LossShare = 0.05f });
-        Assert.Equal(whole, budget.BitsPerSnapshot);
+        var share = SnapshotShare.Of(ClientPath.Unknown with { BytesPerSecondMax = rate, StreamBytesPerSecond = streams }, 28_000);
 
-        Follow(ref budget, Wide with { LossShare = 0.05f, RoundTripMilliseconds = 150 });
-        Assert.InRange(budget.BitsPerSnapshot, SendBudget.BytesPerSecondMin * 8 / 90, whole / 2);
-
-        for (var i = 0; i < 10; i++)
-            Follow(ref budget, Wide);
-        Assert.Equal(whole, budget.BitsPerSnapshot);
-
-        Follow(ref budget, Wide with { BytesPerSecondMax = 20_000 });
-        Assert.Equal(16_000 * 8 / 90, budget.BitsPerSnapshot);
-
-        static void Follow(ref SendBudget budget, ClientPath path)
-        {
-            for (uint tick = 1; tick <= 270; tick++)
-                budget.Follow(tick, path);
-        }
+        Assert.Equal((interval, true), (share.Interval, share.IsLinkLimited));
+        Assert.InRange((share.Bits / 8.0 + 60) * ProtocolLimits.TickRate / interval, 0.99 * (rate - streams), rate - streams);
     }
+
+    [Fact]
+    public void On_a_wide_link_the_operators_limit_holds_and_a_busy_server_keeps_the_size() =>
+        Assert.Equal(new SnapshotShare(3, 8 * 28_000 / 90, IsLinkLimited: false), SnapshotShare.Of(ClientPath.Unknown, 28_000, loadInterval: 3));
 
     [Fact]
     public void A_viewer_looks_where_the_head_is_turned()

@@ -32,7 +32,8 @@ public sealed class GhostSampleTests
 
     private static List<(int Tick, int MadeTick)> Watch(int jitterTicks, int snapshotInterval)
     {
-        var (scene, view, client, random) = (new Scene(), new ClientView(28_000), new SeenWorld(), new Random(1));
+        var (scene, view, client, random) = (new Scene(), new ClientView(), new SeenWorld(), new Random(1));
+        var share = SnapshotShare.Of(ClientPath.Unknown, 28_000, snapshotInterval);
         var viewer = new Viewer(new PlayerId(1), new GridPlace(0, 4_000_000, 0), System.Numerics.Vector3.UnitX);
         var (buffer, seen) = (new byte[ProtocolLimits.DatagramBytesMax], default(SnapshotsSeen));
         var (made, heard, nextArrival) = (0, 0u, 3);
@@ -54,9 +55,9 @@ public sealed class GhostSampleTests
                 continue;
 
             if (view.IsLookDue(tick, viewer.Player))
-                view.Look(scene, viewer, snapshotInterval);
+                view.Look(scene, viewer, share);
             var own = new Snapshot(tick, new RegionId(0, 0, 1, 0), 1, 1, tick, tick, default, default);
-            Assert.True(client.TryRead(buffer.AsSpan(0, view.Write(buffer, scene, own, seen, ClientPath.Unknown)), out _));
+            Assert.True(client.TryRead(buffer.AsSpan(0, view.Write(buffer, scene, own, seen, share)), out _));
             seen = seen.With(tick);
             if (tick > SettledFrom && client.Avatars is [var ghost] && ghost.Tick == tick)
                 updates.Add(((int)tick, GridPlace.Of(ghost.Place).X / 2));

@@ -148,10 +148,11 @@ internal sealed class SeenStage
     {
         var own = new Snapshot(Tick, new RegionId(0, 0, 1, 0), RegionEpoch, 1, Tick, Tick / 2, new PlayerBody(new(Tick, 0, 1), default, default, 0), default);
         var viewer = new Viewer(new PlayerId(PlayerId), _things[0].Frame.Place, System.Numerics.Vector3.UnitX);
-        _view ??= new ClientView(Budget);
+        _view ??= new ClientView();
+        var share = SnapshotShare.Of(ClientPath.Unknown with { BytesPerSecondMax = 2_000_000 }, Budget);
         if (_view.IsLookDue(own.Tick, viewer.Player))
-            _view.Look(_scene, viewer);
-        var length = _view.Write(_buffer, _scene, own, _told, ClientPath.Unknown with { BytesPerSecondMax = 2_000_000 });
+            _view.Look(_scene, viewer, share);
+        var length = _view.Write(_buffer, _scene, own, _told, share);
         Bytes += length;
         LargestMessage = Math.Max(LargestMessage, length);
         return _buffer.AsSpan(0, length);

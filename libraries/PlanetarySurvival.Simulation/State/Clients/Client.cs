@@ -13,6 +13,9 @@ internal sealed class Client(int connection, PlayerId id, ulong session, string 
     /// <summary>A client that has not named the game after this time does not have it.</summary>
     public const uint HelloTicksMax = 3 * ProtocolLimits.TickRate;
 
+    /// <summary>The SDK lowers its interpolation delay by 5 % of the time, and a link is measured ten times a second.</summary>
+    private const float PeakDecayMilliseconds = 5;
+
     public int Connection { get; } = connection;
 
     public PlayerId Id { get; } = id;
@@ -57,8 +60,25 @@ internal sealed class Client(int connection, PlayerId id, ulong session, string 
     /// <summary>What it sees of the world; null before its first snapshot.</summary>
     public ClientView? View { get; set; }
 
-    /// <summary>What the way to it bears.</summary>
-    public ClientPath Path { get; set; } = ClientPath.Unknown;
+    /// <summary>What the link to it bears.</summary>
+    public ClientPath Path { get; private set; } = ClientPath.Unknown;
+
+    /// <summary>About the longest round trip of the last seconds.</summary>
+    public float RoundTripPeakMilliseconds { get; private set; }
+
+    public InputBacklog Backlog;
+
+    /// <summary>The additions to the protocol that it was granted; null until it asks.</summary>
+    public ProtocolExtensions? Extensions { get; set; }
+
+    /// <summary>What it was last told, or assumes.</summary>
+    public ServerStatus Status { get; set; } = ServerStatus.Normal;
+
+    /// <summary>The tick from which its status is looked at again.</summary>
+    public uint StatusTick { get; set; }
+
+    /// <summary>The ticks since its last status in which its link has limited its snapshots.</summary>
+    public uint LimitedTicks { get; set; }
 
     /// <summary>Servers that it was offered to stand by on: which process, and when.</summary>
     public Dictionary<string, (Guid Incarnation, uint Tick)> Offers { get; } = [];
@@ -87,6 +107,13 @@ internal sealed class Client(int connection, PlayerId id, ulong session, string 
     public ActionTails? Tails { get; set; }
 
     public bool KnowsGame => Components is not null;
+
+    public void Measured(in ClientPath path)
+    {
+        Path = path;
+        RoundTripPeakMilliseconds = Math.Max(
+            path.RoundTripMilliseconds + 2 * path.VariationMilliseconds, RoundTripPeakMilliseconds - PeakDecayMilliseconds);
+    }
 }
 
 /// <summary>A client on its way in: with which ticket, since when, and when it had its player.</summary>

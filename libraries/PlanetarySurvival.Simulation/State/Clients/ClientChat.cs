@@ -8,6 +8,8 @@ internal sealed class ClientChat(uint connectedTick)
 {
     public uint ConnectedTick { get; } = connectedTick;
 
+    public StreamCredit Credit { get; } = new(share: 0.125f, burstSeconds: 2);
+
     /// <summary>Whether the client has sent a <see cref="ChatResume"/>.</summary>
     public bool IsNumbered { get; set; }
 

@@ -14,8 +14,7 @@ namespace PlanetarySurvival.Simulation.State;
 /// The hot methods bypass tiered compilation. A server that is busy from its start would otherwise run precompiled code at half the speed, and have no CPU
 /// time to replace it.
 /// </remarks>
-/// <param name="bytesPerSecondMax">Of snapshots.</param>
-internal sealed class ClientView(int bytesPerSecondMax)
+internal sealed class ClientView
 {
     /// <summary>Ticks between looks at who is near and how urgent it is.</summary>
     private const uint LookTicks = 8;
@@ -37,13 +36,20 @@ internal sealed class ClientView(int bytesPerSecondMax)
     /// <summary>About what slot, kind of change and age of an entity take.</summary>
     private const int PrefixBits = 6;
 
+    /// <summary>On a narrow link, a larger snapshot would be a queue by itself.</summary>
+    private const int BurstSnapshots = 3;
+
+    private const int GapSteps = 8;
+
+    /// <summary>The SDK forgets a long gap between two updates in about two seconds, which are so many looks.</summary>
+    private const int GapLooks = 22;
+
     private const int DatagramBits = 8 * ProtocolLimits.DatagramBytesMax;
 
     private readonly Slot[] _slots = new Slot[SnapshotLimits.SlotsMax];
     private readonly byte[] _slotOf = new byte[Scene.EntitiesMax];
     private readonly Snapshot[] _own = new Snapshot[SnapshotLimits.TicksKept];
     private SlotSchedule _schedule;
-    private SendBudget _budget = new(bytesPerSecondMax);
     private ulong _received;
     private ulong _sent;
     private float _bits;
@@ -58,13 +64,20 @@ internal sealed class ClientView(int bytesPerSecondMax)
     /// <summary>The scene's row of the entity in a slot; -1 if the slot is free or its entity is leaving.</summary>
     public int RowOf(int slot) => _slotOf[_slots[slot].Row] == slot + 1 ? _slots[slot].Row : -1;
 
+    /// <summary>The longest recent gap between two updates of an entity, in ticks; null if the client is not sent that entity.</summary>
+    public double? UpdateTicksOf(int row) => _slotOf[row] is > 0 and var slot ? Math.Max((double)_slots[slot - 1].Gap / GapSteps, 1) : null;
+
+    /// <summary>Whether the budget has made updates less frequent than they should be.</summary>
+    public bool IsStretched => _stretch > 1;
+
     /// <summary>Lets go of what is far away, takes in what is near, and sets each entity's interval.</summary>
     /// <param name="scene">Everything there is.</param>
     /// <param name="viewer">The client's eyes.</param>
-    /// <param name="interval">Ticks between two snapshots. Each keeps its size, so a longer interval means fewer updates.</param>
+    /// <param name="share">The size and interval of its snapshots.</param>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    public void Look(Scene scene, in Viewer viewer, int interval = 1)
+    public void Look(Scene scene, in Viewer viewer, in SnapshotShare share)
     {
+        var interval = share.Interval;
         _lookedTick = scene.Tick;
         var entities = scene.Entities;
         var wanted = 0f;
@@ -80,13 +93,14 @@ internal sealed class ClientView(int bytesPerSecondMax)
             if (ticks != seen.Ticks)
                 _schedule.Set(slot, 0);
             seen.Ticks = ticks;
+            seen.NoteGap(entity, scene.Tick, interval);
             wanted += (float)seen.Bits * interval / Math.Max(ticks, interval);
             if (!viewer.Sees(entity.Place, Urgency.ForgetSteps))
                 Leave(slot);
         }
 
         // All intervals are stretched by as much as makes them fit the budget.
-        _stretch = Math.Clamp(_stretch * (0.5f + 0.5f * wanted / (0.95f * _budget.BitsPerSnapshot - OwnBits)), 0.05f, 20);
+        _stretch = Math.Clamp(_stretch * (0.5f + 0.5f * wanted / (0.95f * share.Bits - OwnBits)), 0.05f, 20);
         // In a crowd something always lacks a slot. Unless the scene has changed, choosing the nearest again can wait.
         var isChosen = scene.Tick - _chosenTick < ChoiceTicks && Math.Max(scene.CameTick, scene.GoneTick) <= _chosenTick;
         if (!isChosen)
@@ -98,17 +112,16 @@ internal sealed class ClientView(int bytesPerSecondMax)
     /// <param name="scene">Everything there is.</param>
     /// <param name="own">The client's player.</param>
     /// <param name="seen">The snapshots that the client says it has.</param>
-    /// <param name="path">The way to it.</param>
+    /// <param name="share">The size and interval of its snapshots.</param>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    public int Write(Span<byte> buffer, Scene scene, in Snapshot own, SnapshotsSeen seen, in ClientPath path)
+    public int Write(Span<byte> buffer, Scene scene, in Snapshot own, SnapshotsSeen seen, in SnapshotShare share)
     {
         var ticks = Math.Min(own.Tick - _lastTick, 64);
         _received = Older(_received, ticks);
         _sent = own.HasAuthorityOf(Own(_lastTick)) ? Older(_sent, ticks) : 0;
         if (seen.Tick != 0 && own.Tick - seen.Tick is > 0 and < SnapshotLimits.TicksKept and var age)
             _received |= 1UL << (int)age | Older(seen.Mask, age + 1);
-        _budget.Follow(own.Tick, path);
-        _bits = Math.Min(_bits + _budget.BitsPerSnapshot, DatagramBits);
+        _bits = Math.Clamp(_bits + share.Bits, -DatagramBits, share.IsLinkLimited ? BurstSnapshots * share.Bits : DatagramBits);
 
         // The baseline is the newest snapshot that the client has of the same authority.
         var writer = (_received & _sent) is > 0 and var known
@@ -314,6 +327,17 @@ internal sealed class ClientView(int bytesPerSecondMax)
         public byte Ticks;
 
         public bool IsLeaving;
+
+        /// <summary>A decaying maximum of the ticks between two updates, in eighths. The client's interpolation delay follows the same.</summary>
+        public byte Gap;
+
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
+        public void NoteGap(in SceneEntity entity, uint tick, int interval)
+        {
+            var planned = entity.SampleTick == 0 ? Ticks : Math.Max(Ticks / 2, 1) * (int)Scene.TicksPerGhostSample;
+            var gap = GapSteps * Math.Min(Math.Max(Math.Max(planned, interval), Sent == 0 ? 0 : (int)(tick - SentTick)), TicksMax);
+            Gap = (byte)Math.Max(gap, Gap - (Gap - gap + GapLooks - 1) / GapLooks);
+        }
 
         /// <summary>
         /// Ticks until its next update; 0 if that is due. All clients begin an interval in the same tick, so that they have the same

@@ -15,6 +15,7 @@ internal sealed class ComponentFeed(uint sinceTick)
     /// <summary>Nothing is queued for a client that has acknowledged no snapshot for so long: a full reliable queue would end its connection.</summary>
     private const uint SilenceTicksMax = ProtocolLimits.TickRate;
 
+    private readonly StreamCredit _credit = new(share: 0.25f, burstSeconds: 0.25f);
     private readonly uint[] _sent = new uint[SnapshotLimits.SlotsMax];
     private readonly byte[] _own = new byte[ComponentBlock.PlayerBytesMax];
     private int _ownLength = -1;
@@ -49,7 +50,7 @@ internal sealed class ComponentFeed(uint sinceTick)
     public void Step(ServerWorld world, Player player, Scene scene, SceneComponents components)
     {
         var client = player.Client!;
-        if (world.Tick - Math.Max(client.Seen.Tick, sinceTick) > SilenceTicksMax)
+        if (world.Tick - Math.Max(client.Seen.Tick, sinceTick) > SilenceTicksMax || !_credit.HasRoom(world.Tick, client.Path))
             return;
 
         SendOwn(world, player);
@@ -86,5 +87,9 @@ internal sealed class ComponentFeed(uint sinceTick)
         return writer;
     }
 
-    private static void Send(ServerWorld world, Client client, int length) => world.Output.CommitClient(client.Connection, length, Delivery.Reliable);
+    private void Send(ServerWorld world, Client client, int length)
+    {
+        _credit.Spend(length);
+        world.Output.CommitClient(client.Connection, length, Delivery.Reliable);
+    }
 }

@@ -1,6 +1,8 @@
 using System.Runtime.CompilerServices;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Snapshots;
+using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Game;
 using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Simulation.State;
@@ -22,6 +24,9 @@ internal sealed class Scene
 
     /// <summary>The states of this many rows lie side by side for each tick, so that one tick's work touches few memory pages.</summary>
     private const int BlockRows = 32;
+
+    /// <summary>A longer step between two ticks is a teleport.</summary>
+    private const float StepMetresMax = 5;
 
     private const uint SpeedTicks = 8;
     private const int RestBytesMax = 4;
@@ -62,6 +67,18 @@ internal sealed class Scene
     /// <summary>The state of a present entity so many ticks ago, at most 63.</summary>
     public ref readonly EntityFrame Before(int row, int ticks) =>
         ref _entities[row].HasHistory ? ref Frame(row, Tick - (uint)ticks) : ref _frames[row];
+
+    /// <summary>The row of a present entity; null if it is not shown.</summary>
+    public int? RowOf(EntityId id) => _rows.TryGetValue((!id.IsPlayer, id.Value), out var row) ? row : null;
+
+    /// <summary>Where clients were shown a present entity at a moment, which is clamped to the ticks that are kept.</summary>
+    public WorldPosition PlaceAt(int row, double tick)
+    {
+        // A ghost keeps each sample for three ticks, while clients move it on towards the next.
+        var ticks = Math.Clamp(Tick - tick - (_entities[row].SampleTick == 0 ? 0 : 1), 0, SnapshotLimits.TicksKept - 1);
+        var (later, earlier) = (Before(row, (int)ticks).Place.ToWorld(), Before(row, (int)Math.Ceiling(ticks)).Place.ToWorld());
+        return later.DistanceMetres(earlier) > StepMetresMax ? later : WorldPosition.From(later, earlier.RelativeTo(later) * (float)(ticks % 1));
+    }
 
     /// <summary>Begins a tick. The caller then shows every entity, or only those that are not kept if it skips the kept ones.</summary>
     public void Begin(uint tick, bool skipsKept = false)

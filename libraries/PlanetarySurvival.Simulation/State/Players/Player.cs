@@ -72,7 +72,7 @@ internal sealed class Player(PlayerId id, string name, ulong session, ulong epoc
     /// <summary>Head, hands and fingers, relative to the body; always such as a person could hold them.</summary>
     public QuantisedPose Pose => Stance.Pose;
 
-    public InputQueue Inputs { get; } = new();
+    public InputQueue Inputs { get => field ??= new(); init; }
 
     /// <summary>Time that it may still use.</summary>
     public TimeBudget Time;
@@ -158,8 +158,8 @@ internal sealed class Player(PlayerId id, string name, ulong session, ulong epoc
     /// <summary>Its place in the world.</summary>
     public WorldPosition Place => WorldPosition.From(Region.Origin, Body.Position);
 
-    /// <summary>A player from a transfer, a replica or a journal. It has no client yet.</summary>
-    public static Player From(in PlayerRecord record, OwnedRegion region, ServerWorld world)
+    /// <summary>A player from a transfer, a replica or a journal. It has no client yet, and may reuse the queue of its former copy.</summary>
+    public static Player From(in PlayerRecord record, OwnedRegion region, ServerWorld world, InputQueue? inputs = null)
     {
         var player = new Player(record.Id, record.Name, record.Session, record.Epoch, region)
         {
@@ -168,6 +168,7 @@ internal sealed class Player(PlayerId id, string name, ulong session, ulong epoc
             Progress = record.Progress,
             Game = PlayerGameState.Of(record.Extension),
             Yaw = record.Yaw,
+            Inputs = inputs ?? new InputQueue(),
             Stance = new Stance(record.Pose),
             LossCounted = record.LossCounted,
             PlaysGame = record.PlaysGame,
@@ -176,7 +177,7 @@ internal sealed class Player(PlayerId id, string name, ulong session, ulong epoc
             Time = TimeBudget.Full(world.Now),
             Changed = true,
         };
-        player.Inputs.Reset(record.AppliedInput);
+        player.Inputs.Reset(record.AppliedInput, record.Pose);
         return player;
     }
 

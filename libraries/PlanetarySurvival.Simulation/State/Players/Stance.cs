@@ -8,35 +8,24 @@ namespace PlanetarySurvival.Simulation.State;
 /// <summary>A player's head, hands and fingers: what the client says, as far as a person could do it.</summary>
 internal sealed class Stance(QuantisedPose pose)
 {
-    private QuantisedPose _claimed = pose;
-    private uint _claimedInput;
     private uint _takenInput;
     private uint _takenTick;
 
     /// <summary>What others see and what tools are held by, relative to the body.</summary>
     public QuantisedPose Pose { get; private set; } = pose;
 
-    /// <summary>A packet brought a pose. One that was overtaken on the way changes nothing.</summary>
-    /// <param name="pose">Relative to the body.</param>
-    /// <param name="input">The newest input of the packet.</param>
-    public void Claim(in QuantisedPose pose, uint input)
-    {
-        if (input >= _claimedInput)
-            (_claimed, _claimedInput) = (pose, input);
-    }
-
     /// <summary>Another client, or the same anew, begins to count where it wants.</summary>
-    public void Restart() => (_claimedInput, _takenInput) = (0, 0);
+    public void Restart() => _takenInput = 0;
 
-    /// <summary>Takes over the newest pose. If a person could not hold it, says why; then it is clamped, or all stays as it was.</summary>
-    public Refusal? Take(in PlayerBody body, ushort yaw, VoxelField field, WorldPosition origin, uint tick)
+    /// <summary>Takes over the pose of an input. If a person could not hold it, says why; then it is clamped, or all stays as it was.</summary>
+    public Refusal? Take(in QuantisedPose claim, uint input, in PlayerBody body, ushort yaw, VoxelField field, WorldPosition origin, uint tick)
     {
-        if (_claimed == Pose)
+        if (claim == Pose)
             return null;
 
         // Packets come in bursts, so that the client's own count says better than ours how long a movement took.
-        var ticks = (int)Math.Min(Math.Max(_claimedInput - (long)_takenInput, tick - _takenTick), int.MaxValue);
-        var claimed = _claimed.ToPose();
+        var ticks = (int)Math.Min(Math.Max(input - (long)_takenInput, tick - _takenTick), int.MaxValue);
+        var claimed = claim.ToPose();
         var pose = PoseRules.WithHandsInReach(PoseRules.WithHeadInReach(claimed));
         if (PoseRules.Check(pose) != ReachAnswer.Plausible)
             return Refusal.PoseImpossible;
@@ -50,14 +39,14 @@ internal sealed class Stance(QuantisedPose pose)
         if (PoseRules.CheckMotion(Pose.ToPose(), pose, ticks) != ReachAnswer.Plausible)
             return Refusal.PoseTooFast;
 
-        (_takenInput, _takenTick) = (_claimedInput, tick);
+        (_takenInput, _takenTick) = (input, tick);
         if (pose == claimed)
         {
-            Pose = _claimed;
+            Pose = claim;
             return null;
         }
 
-        Pose = QuantisedPose.Of(pose, _claimed.Fingers);
+        Pose = QuantisedPose.Of(pose, claim.Fingers);
         return isInRock ? Refusal.PoseInRock : Refusal.PoseImpossible;
     }
 }

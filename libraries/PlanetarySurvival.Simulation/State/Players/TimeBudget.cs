@@ -4,7 +4,7 @@ namespace PlanetarySurvival.Simulation.State;
 
 /// <summary>
 /// The server's time that a player has not used yet. Time comes in by the server's clock and goes out by inputs, so that no client moves faster than
-/// time passes for long, however it makes or sends them. What is saved up while a client is cut off lets it catch up, and dissolves when it has.
+/// time passes for long, however it makes or sends them. It is saved only for the inputs that a client can have made, see <see cref="InputBacklog"/>.
 /// </summary>
 internal struct TimeBudget
 {
@@ -17,11 +17,24 @@ internal struct TimeBudget
     /// <summary>All inputs that a client may hold back, on top of that.</summary>
     private const int MicrosecondsMax = CalmMicroseconds + ProtocolLimits.InputsOutstandingMax * 1_000_000 / ProtocolLimits.TickRate;
 
+    /// <summary>On top of a backlog: a client makes up for so much of a long frame.</summary>
+    private const int HitchMicroseconds = 250_000;
+
+    /// <summary>Savings go at this many times the speed of time. A single packet that says otherwise than the next costs little.</summary>
+    private const int ForfeitedInputsPerTick = 8;
+
+    /// <summary>Advanced time pays for one extra input in so many ticks, so it gives no dash.</summary>
+    private const int TicksPerAdvancedInput = 4;
+
     private const uint Stamped = 1u << 31;
     private const int StampBits = 18;
     private const int StampMilliseconds = 10;
 
     private long _clock;
+
+    // The part of the budget that was advanced.
+    private int _advanced;
+    private int _turn;
 
     private TimeBudget(long now, long microseconds) => (_clock, Microseconds) = (now, (int)Math.Min(microseconds, MicrosecondsMax));
 
@@ -59,19 +72,27 @@ internal struct TimeBudget
         _clock = now;
     }
 
+    /// <summary>Gives up, for one tick, what is saved beyond a backlog of so many microseconds.</summary>
+    public void LimitTo(long backlog)
+    {
+        var surplus = Microseconds - Math.Max(backlog + HitchMicroseconds, CalmMicroseconds);
+        var forfeited = (int)Math.Clamp(surplus, 0, ForfeitedInputsPerTick * InputMicroseconds);
+        Microseconds -= forfeited;
+        _advanced = Math.Max(_advanced - forfeited, 0);
+    }
+
     /// <summary>
     /// Takes the time of a tick's inputs. False if there was not enough and half a second had to be advanced: once, for whoever is short for a reason that
     /// the server does not see; again and again, for whoever makes inputs faster than time passes.
     /// </summary>
-    /// <param name="inputs">That are taken, at most <see cref="InputQueue.TakenPerTickMax"/>.</param>
-    /// <param name="isCaughtUp">Whether no more inputs wait, here or on the way. Only then do savings dissolve.</param>
-    public bool TrySpend(int inputs, bool isCaughtUp)
+    /// <param name="inputs">Those that are due; then those that may be taken.</param>
+    public bool TrySpend(ref int inputs)
     {
+        _turn = (_turn + 1) % TicksPerAdvancedInput;
+        inputs = Math.Min(inputs, Math.Max((Microseconds - _advanced) / InputMicroseconds, _turn == 0 ? 2 : 1));
         var isEnough = Microseconds >= inputs * InputMicroseconds;
         Microseconds += (isEnough ? 0 : CalmMicroseconds) - inputs * InputMicroseconds;
-
-        if (isCaughtUp && Microseconds > CalmMicroseconds)
-            Microseconds -= Math.Min(InputMicroseconds / 4, Microseconds - CalmMicroseconds);
+        _advanced = Math.Min(isEnough ? _advanced : CalmMicroseconds, Microseconds);
         return isEnough;
     }
 

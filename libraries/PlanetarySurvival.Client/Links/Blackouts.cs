@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace PlanetarySurvival.Bots.Network;
+namespace PlanetarySurvival.Client.Links;
 
 /// <summary>
 /// Times in which nothing gets through: one in each stretch of <paramref name="Every"/>, at a moment that only the seed and the stretch decide.
@@ -8,7 +8,7 @@ namespace PlanetarySurvival.Bots.Network;
 /// <param name="Length">Of each; zero for none.</param>
 /// <param name="Every">One in so long.</param>
 /// <param name="ForAll">All players at the same time, as when a data centre's line is cut; else each on its own.</param>
-public readonly record struct Blackouts(TimeSpan Length, TimeSpan Every, bool ForAll)
+internal readonly record struct Blackouts(TimeSpan Length, TimeSpan Every, bool ForAll)
 {
     /// <summary>Reads <c>2/60</c>: two seconds in each minute; or <c>2/60/all</c>. Fails with <see cref="FormatException"/>, for people.</summary>
     public static Blackouts Parse(string text)
@@ -25,22 +25,25 @@ public readonly record struct Blackouts(TimeSpan Length, TimeSpan Every, bool Fo
     }
 
     /// <summary>Whether nothing gets through at that moment.</summary>
-    public bool IsDark(TimeSpan now, int seed)
+    public bool IsDark(TimeSpan now, int seed) => EndAfter(now, seed) > now;
+
+    /// <summary>The end of the blackout that a moment is in; otherwise that moment.</summary>
+    public TimeSpan EndAfter(TimeSpan now, int seed)
     {
         if (Length <= TimeSpan.Zero)
-            return false;
+            return now;
 
         var stretch = now.Ticks / Every.Ticks;
-        var begin = Share(ForAll ? 0 : seed, stretch) * (Every - Length).Ticks;
-        return now.Ticks % Every.Ticks - begin is >= 0 and var passed && passed < Length.Ticks;
+        var begin = Every * stretch + (Every - Length) * Share(ForAll ? 0 : seed, stretch);
+        return now >= begin && now < begin + Length ? begin + Length : now;
     }
 
     /// <summary>One line for people.</summary>
     public override string ToString() =>
         string.Create(CultureInfo.InvariantCulture, $"{Length.TotalSeconds} s outage every {Every.TotalSeconds} s{(ForAll ? " for all" : "")}");
 
-    // From 0 to 1, by the last step of SplitMix64: neighbours have nothing in common.
-    private static double Share(int seed, long stretch)
+    /// <summary>From 0 to 1, by the last step of SplitMix64: neighbours have nothing in common.</summary>
+    public static double Share(int seed, long stretch)
     {
         var bits = ((ulong)(uint)seed << 32) + (ulong)(stretch + 1) * 0x9E3779B97F4A7C15;
         bits = (bits ^ (bits >> 30)) * 0xBF58476D1CE4E5B9;

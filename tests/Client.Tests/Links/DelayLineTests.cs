@@ -1,8 +1,8 @@
 using System.Buffers.Binary;
-using PlanetarySurvival.Bots.Network;
+using PlanetarySurvival.Client.Links;
 using PlanetarySurvival.Testing;
 
-namespace PlanetarySurvival.Client.Tests.Network;
+namespace PlanetarySurvival.Client.Tests.Links;
 
 public sealed class DelayLineTests
 {
@@ -56,13 +56,44 @@ public sealed class DelayLineTests
     [Fact]
     public void A_narrow_place_makes_datagrams_wait_and_loses_what_would_wait_too_long()
     {
-        // 90 datagrams of 1000 bytes a second are 720 kbit/s.
-        var conditions = new NetworkConditions { KilobitsPerSecond = 360 };
-        var arrived = Send(conditions, 900, bytes: 1000);
+        // 90 datagrams of 1000 bytes a second, with their headers, are 720 kbit/s.
+        var narrow = new Bottleneck(360, QueueBytes: 9000);
+        var arrived = Send(new NetworkConditions { Up = narrow }, 900, bytes: 1000 - LinkDirection.HeaderBytes);
 
         Assert.InRange(arrived.Count, 450, 470);
-        Assert.InRange(arrived[^1].Took, DelayLine.QueueMax - Milliseconds(50), DelayLine.QueueMax + Milliseconds(50));
+        Assert.InRange(arrived[^1].Took, Milliseconds(180), Milliseconds(230));
+        Assert.Equal(900, Send(new NetworkConditions { Down = narrow }, 900, bytes: 1000).Count);
     }
+
+    [Fact]
+    public void A_stall_loses_nothing_and_its_queue_drains_at_the_spare_rate()
+    {
+        var stall = new Blackouts(Milliseconds(500), TimeSpan.FromSeconds(10), ForAll: false);
+        var arrived = Send(new NetworkConditions { Up = new Bottleneck(144, 32_000), Stall = stall }, 1800, bytes: 72);
+
+        // It uses half of the rate, so each queue is gone after as long as the stall took.
+        Assert.Equal(Enumerable.Range(0, 1800), arrived.Select(a => a.Number));
+        Assert.InRange(arrived.Max(a => a.Took), Milliseconds(490), Milliseconds(510));
+        Assert.InRange(arrived.Count(a => a.Took > Milliseconds(10)), 170, 185);
+    }
+
+    [Fact]
+    public void Each_path_has_its_own_delay_in_both_directions()
+    {
+        var conditions = new NetworkConditions { PathChange = new PathChanges(TimeSpan.FromSeconds(1), Milliseconds(80), false) };
+        var (up, down) = (new LinkDirection(conditions, isUp: true, 5), new LinkDirection(conditions, isUp: false, 5));
+        TimeSpan[] moments = [.. Enumerable.Range(0, 20).Select(i => Milliseconds(500 * i))];
+        TimeSpan?[] delays = [.. moments.Select(now => up.Send(1, now) - now)];
+
+        Assert.Equal(delays, moments.Select(now => down.Send(1, now) - now));
+        Assert.Equal(10, delays.Distinct().Count());
+        Assert.All(delays, delay => Assert.InRange(delay!.Value, TimeSpan.Zero, Milliseconds(80)));
+    }
+
+    [Theory]
+    [InlineData("wifi")]
+    [InlineData(" Wi-Fi ")]
+    public void A_profile_is_found_as_people_type_it(string name) => Assert.Same(NetworkConditions.ByName["wifi"], NetworkConditions.Named(name));
 
     [Fact]
     public void The_same_seed_loses_and_delays_the_same()
@@ -76,7 +107,7 @@ public sealed class DelayLineTests
     [Fact]
     public void A_warm_line_allocates_nothing()
     {
-        var line = new DelayLine(NetworkConditions.ByName["awful"], 1);
+        var line = new DelayLine(new LinkDirection(NetworkConditions.ByName["awful"], isUp: true, 1));
         Pass(line, 0, 2000);
 
         var before = Allocations.SoFar();
@@ -88,7 +119,7 @@ public sealed class DelayLineTests
     [Fact]
     public void What_waits_is_bounded()
     {
-        var line = new DelayLine(new NetworkConditions { Delay = TimeSpan.FromMinutes(1) }, 1);
+        var line = new DelayLine(new LinkDirection(new NetworkConditions { Delay = TimeSpan.FromMinutes(1) }, isUp: true, 1));
 
         Assert.All(Enumerable.Range(0, DelayLine.DatagramsMax), _ => Assert.True(line.TryAdd([1], null, default)));
         Assert.False(line.TryAdd([1], null, default));
@@ -122,7 +153,7 @@ public sealed class DelayLineTests
     // One datagram a tick, looked for every millisecond.
     private static List<(int Number, TimeSpan Took)> Send(NetworkConditions conditions, int count, int bytes = 8, int seed = 3)
     {
-        var line = new DelayLine(conditions, seed);
+        var line = new DelayLine(new LinkDirection(conditions, isUp: true, seed));
         var arrived = new List<(int, TimeSpan)>();
         var buffer = new byte[bytes];
         for (var i = 0; i < count + 90; i++)
