@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Numerics;
 using PlanetarySurvival.Client;
+using PlanetarySurvival.Client.Links;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Game;
 using PlanetarySurvival.World.Content;
@@ -15,6 +16,7 @@ internal sealed class Game : IDisposable
 
     private readonly GameBuilds _builds;
     private readonly PlayerLogin _player;
+    private readonly ConditionedSocket _link = new(new UdpSocket(), new(), Random.Shared.Next(), TimeProvider.System.GetTimestamp());
     private readonly GameClient _client;
     private readonly TerrainMeshes _terrain;
     private readonly ServerChanges _changes;
@@ -36,7 +38,7 @@ internal sealed class Game : IDisposable
         _game = new GameView(builds.Current);
         _player = new PlayerLogin(gateway, login.Name, login.Password);
         _account = new Account(_player, post);
-        _client = new GameClient(_player, new GameClientOptions { Game = _game.Definition });
+        _client = new GameClient(_player, new GameClientOptions { Game = _game.Definition, OpenSocket = () => _link });
         try
         {
             _terrain = new TerrainMeshes(_client, login.DetailMetres, login.ViewMetres);
@@ -71,6 +73,7 @@ internal sealed class Game : IDisposable
     {
         _post(new { Type = "begin" });
         _post(_game.Describe());
+        _post(new { Type = "profiles", Profiles = NetworkConditions.ByName.Select(one => new { Name = one.Key, Text = $"{one.Value}" }) });
         _client.Connect();
         while (_client.State is not (ClientState.Left or ClientState.Failed))
         {
@@ -124,14 +127,23 @@ internal sealed class Game : IDisposable
                 case Chat chat:
                     _post(new { Type = "said", Problem = Say(chat.Text) });
                     break;
+                case ChooseNetwork network:
+                    Choose(NetworkConditions.Named(network.Name));
+                    break;
                 default:
-                    throw new ArgumentException("After the login, a message's type must be controls, action, game, chat, blocked, block or return.");
+                    throw new ArgumentException("After the login, a message's type must be controls, action, game, chat, blocked, block, return or network.");
             }
         }
-        catch (ArgumentException problem)
+        catch (Exception problem) when (problem is ArgumentException or FormatException)
         {
             _post(new { Type = "notice", Text = problem.Message.Split(" (Parameter")[0] });
         }
+    }
+
+    private void Choose(NetworkConditions profile)
+    {
+        _link.Conditions = profile;
+        _post(new { Type = "profile", Name = NetworkConditions.ByName.First(one => one.Value == profile).Key, Text = $"{profile}" });
     }
 
     /// <summary>Returns why the line was not sent, or null.</summary>

@@ -14,6 +14,7 @@ namespace PlanetarySurvival.Play;
 [JsonDerivedType(typeof(ListBlocked), "blocked")]
 [JsonDerivedType(typeof(Block), "block")]
 [JsonDerivedType(typeof(ReturnToSpawn), "return")]
+[JsonDerivedType(typeof(ChooseNetwork), "network")]
 internal record Request;
 
 /// <summary>The first message. The distances are those of <see cref="TerrainMeshes"/>.</summary>
@@ -38,6 +39,9 @@ internal sealed record GameRequest(
     string Name, string? Target = null, bool IsPlayer = false, Dictionary<string, string>? Fields = null, string? Label = null) : Request;
 
 internal sealed record Chat(string Text) : Request;
+
+/// <summary>Puts a simulated link between the client and the servers. The name is that of a profile.</summary>
+internal sealed record ChooseNetwork(string Name) : Request;
 
 internal abstract record AccountRequest : Request;
 

@@ -33,6 +33,14 @@ internal static class Views
         client.QueuePosition,
         client.Server,
         RoundTrip = client.Network.RoundTrip.TotalMilliseconds,
+        Network = new
+        {
+            Lag = client.Network.InputLag.TotalMilliseconds,
+            Loss = Math.Max(client.Network.LossIn, client.Network.LossOut),
+            client.Network.IsServerBusy,
+            client.Network.IsDownloadLimited,
+            client.Network.IsUploadLimited,
+        },
         IsTerrainComplete = isTerrainComplete,
         World = client.Region.IsNone ? null : new
         {

@@ -23,7 +23,7 @@ public sealed partial class PlayControlsTests(MeshApplication mesh, Chromium chr
     protected override MeshApplication Application => mesh;
 
     [Fact]
-    public async Task A_player_operates_a_machine_trades_chats_blocks_and_returns_to_the_spawn()
+    public async Task A_player_operates_a_machine_trades_chats_blocks_chooses_a_link_and_returns_to_the_spawn()
     {
         await using var visit = await OpenAsync();
         _page = visit.Page;
@@ -37,6 +37,7 @@ public sealed partial class PlayControlsTests(MeshApplication mesh, Chromium chr
             await BlockAsync();
         }
 
+        await ChooseLinkAsync();
         await ReturnAsync();
         await _page.GotoAsync("about:blank");
         await mesh.UntilAsync(now => now.Players == 0, "the players left");
@@ -44,6 +45,9 @@ public sealed partial class PlayControlsTests(MeshApplication mesh, Chromium chr
 
     [GeneratedRegex(@"spawn in \d+ s")]
     private static partial Regex Countdown();
+
+    [GeneratedRegex(@"^lag (1[7-9]\d|[2-9]\d\d|\d{4,}) ms")]
+    private static partial Regex LagOfDistantPlayer();
 
     private async Task<Visit> OpenAsync()
     {
@@ -128,6 +132,16 @@ public sealed partial class PlayControlsTests(MeshApplication mesh, Chromium chr
         await _page.Keyboard.PressAsync("p");
         await ClickAsync("#players", "partner", "Block", "partner is blocked.");
         await ClickAsync("#players", "partner", "Unblock", "partner is no longer blocked.");
+    }
+
+    private async Task ChooseLinkAsync()
+    {
+        var choice = _page.GetByLabel("Simulated link");
+        await choice.SelectOptionAsync("distant");
+        await Expect(_page.Locator("#quality")).ToHaveTextAsync(LagOfDistantPlayer());
+        await choice.SelectOptionAsync("wifi");
+        await Wait.UntilAsync(async () => (await choice.GetAttributeAsync("title"))!.Contains("stall", StringComparison.Ordinal), "Wi-Fi is on");
+        Assert.EndsWith("network=wifi", _page.Url, StringComparison.Ordinal);
     }
 
     private async Task ReturnAsync()

@@ -9,6 +9,7 @@ import { select, selected, showInventory, step } from './inventory.js';
 import { listen, readKeyboard } from './keyboard.js';
 import { keepName, name, receive, send } from './link.js';
 import { showMenu } from './menu.js';
+import { showNetwork, takeProfile, takeProfiles } from './network.js';
 import { showChange, showOverlay } from './overlay.js';
 import { openPanel, showPanel, togglePanel } from './panels.js';
 import { endReturning, showPlayers, takeBlocked, takeOffer, takeReturning, takeSpeaker } from './players.js';
@@ -47,6 +48,8 @@ receive({
   mesh: addMesh,
   removed: ({ id }) => removeMesh(id),
   change: showChange,
+  profiles: takeProfiles,
+  profile: takeProfile,
   teleported: ({ shift }) => {
     shiftMeshes(shift);
     endReturning();
@@ -160,6 +163,7 @@ function show({ world, isTerrainComplete }) {
   showPlayers(world, content, name);
   showMenu(renderer.xr.isPresenting);
   showOverlay(frame);
+  showNetwork(frame.network);
   $('view').ariaBusy = !isTerrainComplete;
   Object.assign($('fuel'), { max: Math.max($('fuel').max, world.fuel), value: world.fuel, hidden: world.fuel >= $('fuel').max });
 
