@@ -120,6 +120,10 @@ internal static class Exports
     public static Status GetStatistics(ulong client, Pointer<Statistics> statistics) =>
         Call(client, statistics, static (c, statistics) => c.GetStatistics(out statistics.Value("statistics")));
 
+    [UnmanagedCallersOnly(EntryPoint = "ps_get_network_status")]
+    public static Status GetNetworkStatus(ulong client, Pointer<NetworkStatus> status) =>
+        Call(client, status, static (c, status) => c.GetNetworkStatus(out status.Value("status")));
+
     [UnmanagedCallersOnly(EntryPoint = "ps_act")]
     public static Status Act(ulong client, Pointer<BuiltInAction> action, Pointer<uint> number) =>
         Call(client, (action, number), static (c, a) => c.Act(a.action.Value("action"), out a.number.Value("number")));

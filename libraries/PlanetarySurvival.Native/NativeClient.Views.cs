@@ -155,6 +155,20 @@ internal sealed partial class NativeClient
         return Status.Ok;
     }
 
+    public Status GetNetworkStatus(out NetworkStatus status)
+    {
+        var network = _client?.Network ?? default;
+        status = new()
+        {
+            InputLagSeconds = (float)network.InputLag.TotalSeconds,
+            SnapshotsPerSecond = (float)network.SnapshotsPerSecond,
+            IsServerBusy = network.IsServerBusy ? 1 : 0,
+            IsDownloadLimited = network.IsDownloadLimited ? 1 : 0,
+            IsUploadLimited = network.IsUploadLimited ? 1 : 0,
+        };
+        return Status.Ok;
+    }
+
     public Status Raycast(in TerrainRay ray, out TerrainHit hit)
     {
         var question = new GroundRayQuestion(

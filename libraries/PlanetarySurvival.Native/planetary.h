@@ -267,6 +267,14 @@ typedef struct ps_statistics {
 
 ps_status ps_get_statistics(ps_client client, ps_statistics *statistics);
 
+/* More of NetworkQuality: whether lag comes from the server or from the player's link. Each flag is 0 or 1. */
+typedef struct ps_network_status {
+    float input_lag_seconds, snapshots_per_second;
+    int32_t is_server_busy, is_download_limited, is_upload_limited;
+} ps_network_status;
+
+ps_status ps_get_network_status(ps_client client, ps_network_status *status);
+
 /* ---- Actions ---- */
 
 enum { PS_HAND_RIGHT = 0, PS_HAND_LEFT = 1 };

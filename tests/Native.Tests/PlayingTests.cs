@@ -55,6 +55,24 @@ public sealed class PlayingTests
     }
 
     [Fact]
+    public void The_network_status_tells_a_busy_server_from_a_full_link()
+    {
+        using var scene = new Scene();
+        scene.Play();
+        var message = new byte[ServerStatus.Size];
+
+        new ServerStatus(90, 45, IsLinkLimited: false).Write(message);
+        scene.Server.SendRaw(message);
+        scene.RunUntil(() => scene.Client.NetworkStatus is { IsServerBusy: 1, InputLagSeconds: > 0, SnapshotsPerSecond: > 0 });
+        Assert.Equal(0, scene.Client.NetworkStatus.IsDownloadLimited);
+
+        new ServerStatus(90, 90, IsLinkLimited: true).Write(message);
+        scene.Server.SendRaw(message);
+        scene.RunUntil(() => scene.Client.NetworkStatus.IsDownloadLimited == 1);
+        Assert.Equal(0, scene.Client.NetworkStatus.IsServerBusy);
+    }
+
+    [Fact]
     public void A_step_in_the_room_moves_the_body_and_not_the_play_area()
     {
         using var scene = new Scene(axes: Axes.OpenXr);

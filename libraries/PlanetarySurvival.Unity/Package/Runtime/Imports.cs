@@ -90,6 +90,9 @@ namespace PlanetarySurvival.Engine
         public static extern Status ps_get_statistics(ulong client, out Statistics statistics);
 
         [DllImport(Library)]
+        public static extern Status ps_get_network_status(ulong client, out NetworkStatus status);
+
+        [DllImport(Library)]
         public static extern Status ps_act(ulong client, in BuiltInAction action, out uint number);
 
         [DllImport(Library)]

@@ -56,6 +56,9 @@ namespace PlanetarySurvival.Engine
 
         public Statistics Statistics => Checked(ps_get_statistics(_handle, out var statistics), statistics);
 
+        /// <summary>Whether lag comes from the server or from the player's link.</summary>
+        public NetworkStatus NetworkStatus => Checked(ps_get_network_status(_handle, out var status), status);
+
         /// <summary>The hashes that show whether this device computes the same bits as the servers. It takes seconds.</summary>
         public static string GetHashes()
         {

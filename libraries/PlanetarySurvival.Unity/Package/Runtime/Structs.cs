@@ -97,6 +97,13 @@ namespace PlanetarySurvival.Engine
         public float LossIn, LossOut, BytesInPerSecond, BytesOutPerSecond;
     }
 
+    /// <summary>Whether lag comes from the server or from the player's link. Each flag is 0 or 1.</summary>
+    public struct NetworkStatus
+    {
+        public float InputLagSeconds, SnapshotsPerSecond;
+        public int IsServerBusy, IsDownloadLimited, IsUploadLimited;
+    }
+
     /// <summary>An action that every game has. Each kind uses some of the fields.</summary>
     public struct BuiltInAction
     {
