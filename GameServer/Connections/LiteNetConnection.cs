@@ -68,7 +68,8 @@ internal sealed class LiteNetConnection(LiteNetAdmission admission, ushort proto
         {
             var reason = _hasKeys ? admission.Cipher.Open(datagram, out packet, out cookie).ToDropReason() : DropReason.Unconnected;
             var (newest, mask) = admission.Cipher.Received;
-            _receipt = new DatagramReceipt(newest, mask, newest == _receipt.Newest ? _receipt.Clock : (ushort)(MonotonicClock.NowMicroseconds / 1000));
+            var arrivedAt = newest == _receipt.Newest ? _receipt.Clock : (ushort)(MonotonicClock.NowMicroseconds / 1000);
+            _receipt = new DatagramReceipt(newest, mask, arrivedAt);
             return reason;
         }
     }

@@ -202,6 +202,7 @@ public sealed partial class GameBuilder
         where TAction : unmanaged
     {
         var action = Layout.Of<TAction>(Layout.Roles.Action);
-        return new Handler(Name($"OnAction<{action.Name}>", handler), c => handler(c, action.Decode<TAction>(c.Payload))) { Event = action };
+        var name = Name($"OnAction<{action.Name}>", handler);
+        return new Handler(name, c => handler(c, action.Decode<TAction>(c.Payload))) { Event = action };
     }
 }

@@ -116,7 +116,9 @@ public abstract partial class GameContext
     /// the player saw them when it acted, also beyond a border. Terrain and structures count as they are now, and the hit's
     /// <see cref="GameRayHit.Entity"/> has its present place. In other handlers it is <see cref="Raycast"/>.
     /// </summary>
-    /// <remarks>The rewind is the latency that the server has measured for that client, at most 250 ms, plus its interpolation delay.</remarks>
+    /// <remarks>
+    /// The rewind is the latency that the server has measured for that client, at most 250 ms, plus its interpolation delay.
+    /// </remarks>
     /// <param name="ray">It must begin and end within <see cref="RangeMetresMax"/>.</param>
     /// <param name="metres">Its length.</param>
     public abstract GameRayHit? RaycastAsSeen(GameRay ray, double metres);

@@ -131,7 +131,8 @@ internal sealed class Game : IDisposable
                     Choose(NetworkConditions.Named(network.Name));
                     break;
                 default:
-                    throw new ArgumentException("After the login, a message's type must be controls, action, game, chat, blocked, block, return or network.");
+                    throw new ArgumentException(
+                        "After the login, a message's type must be controls, action, game, chat, blocked, block, return or network.");
             }
         }
         catch (Exception problem) when (problem is ArgumentException or FormatException)

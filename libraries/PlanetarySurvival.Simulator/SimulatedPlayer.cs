@@ -286,8 +286,10 @@ internal class SimulatedPlayer
     {
         var buffer = new byte[InputRun.SizeMax];
         var waiting = CollectionsMarshal.AsSpan(_inputs)[((int)first - 1)..];
-        Send(primary, buffer[..InputRun.Write(buffer, primary.Seen, first, waiting, _pose, sequence =>
-            new ActionContext(_pose, new ActionView(primary.Seen.Tick), Bot?.Tails.GetValueOrDefault((sequence, Input(sequence).Action))))]);
+        Send(primary, buffer[..InputRun.Write(buffer, primary.Seen, first, waiting, _pose, ContextOf)]);
+
+        ActionContext ContextOf(uint sequence) =>
+            new(_pose, new ActionView(primary.Seen.Tick), Bot?.Tails.GetValueOrDefault((sequence, Input(sequence).Action)));
     }
 
     private void SendPackets(PlayerPath primary, uint first)

@@ -7,7 +7,8 @@ public enum GameTransport
     Native,
 
     /// <summary>
-    /// LiteNetLib, which the operator must have enabled. It opens a socket for each server and ignores <see cref="GameClientOptions.OpenSocket"/>.
+    /// LiteNetLib, which the operator must have enabled. It opens a socket for each server and ignores
+    /// <see cref="GameClientOptions.OpenSocket"/>.
     /// </summary>
     LiteNetLib,
 }

@@ -11,8 +11,8 @@ namespace PlanetarySurvival.Client.Links;
 /// <param name="seed">The same seed loses the same.</param>
 /// <param name="begunAt">The timestamp from which blackouts are counted: the same for all players.</param>
 /// <param name="time">The clock.</param>
-internal sealed class ConditionedSocket(IDatagramSocket socket, NetworkConditions conditions, int seed, long begunAt, TimeProvider? time = null)
-    : IDatagramSocket
+internal sealed class ConditionedSocket(
+    IDatagramSocket socket, NetworkConditions conditions, int seed, long begunAt, TimeProvider? time = null) : IDatagramSocket
 {
     private const int DatagramBytesMax = 2048;
     private static readonly TimeSpan HalfTick = TimeSpan.FromSeconds(0.5 / 90);

@@ -1,3 +1,5 @@
+using PlanetarySurvival.Contracts.Congestion;
+
 namespace PlanetarySurvival.Client.Links;
 
 /// <summary>
@@ -9,8 +11,7 @@ namespace PlanetarySurvival.Client.Links;
 /// <param name="seed">The same for both directions of a link, so that they stall and change their route together.</param>
 internal sealed class LinkDirection(NetworkConditions conditions, bool isUp, int seed)
 {
-    /// <summary>The IPv4 and UDP headers.</summary>
-    public const int HeaderBytes = 28;
+    public const int HeaderBytes = CongestionControl.HeaderBytes;
 
     // An overtaken datagram comes after up to this many later ones, at 90 a second.
     private const double OvertakenByMax = 3;
@@ -39,7 +40,8 @@ internal sealed class LinkDirection(NetworkConditions conditions, bool isUp, int
         if (Conditions.Blackout.IsDark(now, seed) || Loses() || PassBottleneck(bytes + HeaderBytes, now) is not { } passed)
             return null;
 
-        var arrival = passed + Conditions.Delay + Conditions.PathChange.DelayAt(now, seed) + Conditions.Jitter * (2 * _random.NextDouble() - 1);
+        var jitter = Conditions.Jitter * (2 * _random.NextDouble() - 1);
+        var arrival = passed + Conditions.Delay + Conditions.PathChange.DelayAt(now, seed) + jitter;
         return Happens(Conditions.ReorderPercent)
             ? arrival + Interval * (1 + OvertakenByMax * _random.NextDouble())
             : _arrivalOfLast = Later(arrival, _arrivalOfLast);

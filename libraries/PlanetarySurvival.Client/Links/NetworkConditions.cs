@@ -60,7 +60,14 @@ internal sealed record NetworkConditions
             Down = Bottleneck.Shallow(5_000),
             Blackout = new Blackouts(Length: TimeSpan.FromSeconds(1), Every: TimeSpan.FromMinutes(2), ForAll: false),
         },
-        ["awful"] = new() { LossPercent = 5, Delay = Milliseconds(50), Jitter = Milliseconds(20), ReorderPercent = 1, DuplicatePercent = 1 },
+        ["awful"] = new()
+        {
+            LossPercent = 5,
+            Delay = Milliseconds(50),
+            Jitter = Milliseconds(20),
+            ReorderPercent = 1,
+            DuplicatePercent = 1,
+        },
     };
 
     /// <summary>A profile by its name, in any case. Fails with <see cref="FormatException"/>, for people.</summary>

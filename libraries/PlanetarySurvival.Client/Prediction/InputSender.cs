@@ -12,13 +12,17 @@ namespace PlanetarySurvival.Client.Prediction;
 /// </summary>
 internal sealed class InputSender
 {
-    /// <summary>Four packets of protocol 5 cover a round trip of 1.4 s, and still bring a server more inputs in turn than it can apply.</summary>
+    /// <summary>
+    /// Four packets of protocol 5 cover a round trip of 1.4 s, and still bring a server more inputs in turn than it can apply.
+    /// </summary>
     private const int WindowPackets = 4;
 
     /// <summary>Each run repeats at least this many inputs. That covers most losses, and those that a transfer leaves behind.</summary>
     private const uint RepeatedInputsMin = 8;
 
-    /// <summary>Each run also repeats the inputs of so many runs before it. Every fourth begins with the oldest input that is not applied.</summary>
+    /// <summary>
+    /// Each run also repeats the inputs of so many runs before it. Every fourth begins with the oldest input that is not applied.
+    /// </summary>
     private const int RepeatedRuns = 3;
 
     private const int TailsMax = 2;
@@ -61,7 +65,8 @@ internal sealed class InputSender
 
         _turn = server != _server ? 0 : _turn + 1;
         _server = server;
-        var length = server.Extensions.HasFlag(ProtocolExtensions.InputRuns) ? WriteRun(server, oldest, pose) : WritePacket(server, oldest, pose);
+        var takesRuns = server.Extensions.HasFlag(ProtocolExtensions.InputRuns);
+        var length = takesRuns ? WriteRun(server, oldest, pose) : WritePacket(server, oldest, pose);
         server.Send(_packet.AsSpan(0, length), Delivery.Unreliable);
     }
 

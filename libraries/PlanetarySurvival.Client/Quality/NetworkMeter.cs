@@ -36,7 +36,8 @@ internal sealed class NetworkMeter(InputRing inputs, InputSender sender, Playbac
         _samples++;
         _unapplied += inputs.Unapplied;
         if (primary != _server)
-            (_server, _incoming) = (primary, primary?.Incoming ?? default);
+            _incoming = primary?.Incoming ?? default;
+        _server = primary;
 
         var seconds = (now - _lookedAt).TotalSeconds;
         if (seconds < Every.TotalSeconds)
@@ -60,7 +61,9 @@ internal sealed class NetworkMeter(InputRing inputs, InputSender sender, Playbac
         _lookedAt = now;
         _bytes = (traffic.BytesReceived, traffic.BytesSent);
         _packets = sender.Packets;
-        (_snapshots, _samples, _unapplied) = (0, 0, 0);
+        _snapshots = 0;
+        _samples = 0;
+        _unapplied = 0;
     }
 
     // By the gaps in the datagrams' sequence numbers, so a snapshot that was never sent is no loss.

@@ -3,7 +3,9 @@ namespace PlanetarySurvival.Client;
 /// <summary>The quality of the connection to the primary server, for an in-game display or diagnostics.</summary>
 /// <param name="RoundTrip">The round-trip time to the server.</param>
 /// <param name="Jitter">The 96th percentile of snapshot delay minus the median.</param>
-/// <param name="LossIn">The fraction of the server's datagrams that are lost, 0 to 1. Snapshots that a busy server leaves out do not count.</param>
+/// <param name="LossIn">
+/// The fraction of the server's datagrams that are lost, 0 to 1. Snapshots that a busy server leaves out do not count.
+/// </param>
 /// <param name="LossOut">The fraction of the client's datagrams that are lost, 0 to 1.</param>
 /// <param name="BytesInPerSecond">The UDP payload received on all connections.</param>
 /// <param name="BytesOutPerSecond">The UDP payload sent on all connections.</param>
@@ -14,7 +16,9 @@ public readonly record struct NetworkQuality(
     /// <summary>The mean time from an input to the snapshot that includes it: the round trip, queues, and the wait in the server.</summary>
     public TimeSpan InputLag { get; init; }
 
-    /// <summary>The snapshots that have come in the last second. That is 90 unless some are lost, the server is busy or the link is narrow.</summary>
+    /// <summary>
+    /// The snapshots that have come in the last second. That is 90 unless some are lost, the server is busy or the link is narrow.
+    /// </summary>
     public double SnapshotsPerSecond { get; init; }
 
     /// <summary>Whether the server skips ticks or snapshots because of its own load. Servers of release 1.2 do not say so.</summary>

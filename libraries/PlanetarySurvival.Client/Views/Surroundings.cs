@@ -147,8 +147,9 @@ internal sealed class Surroundings(KnownComponents components)
     private static float CosineTo(Vector3 place, in Placement from) =>
         Vector3.Dot(Vector3.Normalize(place - from.Position), Vector3.Transform(Vector3.UnitZ, from.Rotation));
 
-    private Trail? TrailOf(EntityId id) =>
-        id.IsPlayer ? _avatars.Trails.GetValueOrDefault(new PlayerId(id.Value)).Trail : _bodies.Trails.GetValueOrDefault(new BodyId(id.Value)).Trail;
+    private Trail? TrailOf(EntityId id) => id.IsPlayer
+        ? _avatars.Trails.GetValueOrDefault(new PlayerId(id.Value)).Trail
+        : _bodies.Trails.GetValueOrDefault(new BodyId(id.Value)).Trail;
 
     private bool Stand(in BodyState body) => components.Content.FindStructure(body.Item.Number) is { } kind && !components.IsPassable(body.Id) &&
         Structures.Stand(body.Id, kind, body.Place, body.Rotation);

@@ -45,7 +45,9 @@ internal sealed class CongestionControl(long now)
     /// <summary>What may be sent now. During a stall it is the minimum, because all that is sent only waits in a queue.</summary>
     public int BytesPerSecond => IsStalled ? RateControl.BytesPerSecondMin : _rate.BytesPerSecond;
 
-    /// <summary>What unreliable messages must leave of the rate: the recent fragments and bare acknowledgements, up to their share.</summary>
+    /// <summary>
+    /// What unreliable messages must leave of the rate: the recent fragments and bare acknowledgements, up to their share.
+    /// </summary>
     public int StreamBytesPerSecond => (int)Math.Min(_streamBytes / StreamRateSeconds, StreamShare * BytesPerSecond);
 
     public bool IsStalled => RoundTripMicros > 0 && _passedAt - _awaitedSince > RoundTripMicros + StallMicros;

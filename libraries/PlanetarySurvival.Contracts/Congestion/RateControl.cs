@@ -148,10 +148,11 @@ internal sealed class RateControl(long now)
         if (sentPerSecond < BytesPerSecondMin / 4)
             Accept(sample, _drain?.Before ?? _bytesPerSecond);
 
+        var isRateUsed = sentPerSecond > UsedShareMin * _bytesPerSecond;
         var isDraining = sample.Delay < _base - QueueMicrosMin / 10 && _base != NoDelay;
         _base = Math.Min(_base + elapsed / ClockDriftDivisor, sample.Delay);
         if (_drain is { } drain)
-            FollowDrain(drain with { HasBound = drain.HasBound || sentPerSecond > UsedShareMin * _bytesPerSecond }, sample, now);
+            FollowDrain(drain with { HasLimitedSender = drain.HasLimitedSender || isRateUsed }, sample, now);
         else if (sample.Delay - _base > QueueMicrosMax)
             FollowQueue(sample, now);
         else
@@ -168,7 +169,8 @@ internal sealed class RateControl(long now)
         // A distant link reports a queue later, so the rate must not run as far ahead in each round.
         Set(Math.Min(_bytesPerSecond * (1 + _growth * elapsed / Math.Max(roundTripMicros, RoundMicros)), most));
         var isNearCapacity = sentPerSecond < 1.1 * _capacity && _bytesPerSecond < 1.5 * _capacity;
-        _growth = Math.Min(_growth * Math.Pow(GrowthAcceleration, (double)elapsed / RoundMicros), isNearCapacity ? GrowthNearCapacity : GrowthMax);
+        var accelerated = _growth * Math.Pow(GrowthAcceleration, (double)elapsed / RoundMicros);
+        _growth = Math.Min(accelerated, isNearCapacity ? GrowthNearCapacity : GrowthMax);
     }
 
     private void FollowQueue(in Sample sample, long now)
@@ -195,8 +197,9 @@ internal sealed class RateControl(long now)
     private void FollowDrain(Drain drain, in Sample sample, long now)
     {
         // What the link delivered while it was briefly narrow says nothing about it now.
-        if (sample.ArrivedAt - drain.Last.ArrivedAt >= RoundMicros / 2 && sample.DeliveryRateSince(drain.Last) > WideningMin * drain.Capacity)
-            drain = drain with { Since = drain.Last, Capacity = sample.DeliveryRateSince(drain.Last) };
+        var recent = sample.DeliveryRateSince(drain.Last);
+        if (sample.ArrivedAt - drain.Last.ArrivedAt >= RoundMicros / 2 && recent > WideningMin * drain.Capacity)
+            drain = drain with { Since = drain.Last, Capacity = recent };
         if (sample.Delay - _base <= QueueMicrosMax / 2)
         {
             Resume(drain);
@@ -240,7 +243,7 @@ internal sealed class RateControl(long now)
         _loss.IgnoreUntil(_roundBegan);
 
         // The queue has gone by itself, so the link delivered only what little was sent.
-        if (!drain.HasBound)
+        if (!drain.HasLimitedSender)
         {
             Set(drain.Before);
             return;
@@ -266,7 +269,8 @@ internal sealed class RateControl(long now)
     {
         public long ArrivedAt => SentAt + Delay;
 
-        public double DeliveryRateSince(in Sample earlier) => (Delivered - earlier.Delivered) * 1e6 / Math.Max(ArrivedAt - earlier.ArrivedAt, 1);
+        public double DeliveryRateSince(in Sample earlier) =>
+            (Delivered - earlier.Delivered) * 1e6 / Math.Max(ArrivedAt - earlier.ArrivedAt, 1);
     }
 
     /// <summary>A decrease for a queue, until the queue is gone or accepted.</summary>
@@ -291,7 +295,6 @@ internal sealed class RateControl(long now)
 
         public bool HasHelped { get; init; }
 
-        /// <summary>Whether the lower rate has held the sender back.</summary>
-        public bool HasBound { get; init; }
+        public bool HasLimitedSender { get; init; }
     }
 }

@@ -66,7 +66,9 @@ internal sealed class ReceiptLog(long now)
             Control.StartAt(hint.BytesPerSecond);
     }
 
-    /// <summary>Reliable or bulk data leaves. It passes the same queue, so it counts as delivered with the next unreliable message.</summary>
+    /// <summary>
+    /// Reliable or bulk data leaves. It passes the same queue, so it counts as delivered with the next unreliable message.
+    /// </summary>
     public void SentStream(int bytes)
     {
         _streamBytes = _open.Count == 0 ? 0 : _streamBytes + bytes;

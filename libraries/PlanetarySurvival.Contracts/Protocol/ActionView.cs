@@ -28,7 +28,9 @@ public readonly record struct ActionView(double Tick)
 
     private int Count => (39 - System.Numerics.BitOperations.LeadingZeroCount(Delays)) / 8;
 
-    /// <summary>Returns a copy that also names an entity's delay in ticks, which is cut to 31. With four entities, it returns this view.</summary>
+    /// <summary>
+    /// Returns a copy that also names an entity's delay in ticks, which is cut to 31. With four entities, it returns this view.
+    /// </summary>
     public ActionView With(ulong entity, double delayTicks) => Count == EntitiesMax ? this : this with
     {
         Keys = Keys << 16 | (ushort)entity,

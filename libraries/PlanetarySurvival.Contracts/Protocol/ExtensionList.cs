@@ -1,6 +1,8 @@
 namespace PlanetarySurvival.Contracts.Protocol;
 
-/// <summary>Additions to protocol 5 that a client and a server agree on with <see cref="ExtensionList"/>. New values are only added.</summary>
+/// <summary>
+/// Additions to protocol 5 that a client and a server agree on with <see cref="ExtensionList"/>. New values are only added.
+/// </summary>
 [Flags]
 public enum ProtocolExtensions : uint
 {

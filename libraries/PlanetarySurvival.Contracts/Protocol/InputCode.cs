@@ -45,7 +45,8 @@ internal struct InputCode
         {
             EntityCode.Rest.Read(ref bits, change);
             var buttons = bits.Bit() ? (PlayerButtons)bits.Read(8) & ~PlayerButtons.Act : input.Buttons;
-            input = input with { Right = (sbyte)(input.Right + change[0]), Forward = (sbyte)(input.Forward + change[1]), Buttons = buttons };
+            input = input with { Right = (sbyte)(input.Right + change[0]), Forward = (sbyte)(input.Forward + change[1]) };
+            input = input with { Buttons = buttons };
         }
 
         if (bits.Bit())
@@ -61,7 +62,11 @@ internal struct InputCode
     private void Follow(in PlayerInput input)
     {
         if (_hasLast)
-            (_yawStep, _pitchStep) = ((short)(input.Yaw - _last.Yaw), (short)(input.Pitch - _last.Pitch));
+        {
+            _yawStep = (short)(input.Yaw - _last.Yaw);
+            _pitchStep = (short)(input.Pitch - _last.Pitch);
+        }
+
         _last = input;
         _hasLast = true;
     }

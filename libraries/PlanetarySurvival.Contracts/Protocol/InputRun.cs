@@ -44,7 +44,8 @@ public readonly ref struct InputRun
 
     private readonly ReadOnlySpan<byte> _actions;
 
-    private InputRun(SnapshotsSeen seen, uint firstSequence, QuantisedPose? pose, ReadOnlySpan<PlayerInput> inputs, ReadOnlySpan<byte> actions)
+    private InputRun(
+        SnapshotsSeen seen, uint firstSequence, QuantisedPose? pose, ReadOnlySpan<PlayerInput> inputs, ReadOnlySpan<byte> actions)
     {
         Seen = seen;
         FirstSequence = firstSequence;
@@ -79,16 +80,17 @@ public readonly ref struct InputRun
         ArgumentNullException.ThrowIfNull(contextOf);
         ArgumentOutOfRangeException.ThrowIfZero(inputs.Length, nameof(inputs));
         Span<byte> stream = stackalloc byte[SizeMax];
-        var (bits, code, count, actions) = (0, new InputCode(), 0, 0);
+        var code = new InputCode();
+        int count = 0, actions = 0;
         var streamWriter = new BitWriter(stream);
         for (; count < Math.Min(inputs.Length, InputsMax); count++)
         {
             var withNext = actions + (inputs[count].Action.Kind == PlayerActionKind.None ? 0 : 1);
-            if (withNext > ActionsMax || HeaderSizeMax + withNext * ActionSizeMax + bits / 8 + InputCode.BytesMax > SizeMax)
+            if (withNext > ActionsMax || HeaderSizeMax + withNext * ActionSizeMax + streamWriter.Bits / 8 + InputCode.BytesMax > SizeMax)
                 break;
 
             code.Write(ref streamWriter, inputs[count]);
-            (bits, actions) = (streamWriter.Bits, withNext);
+            actions = withNext;
         }
 
         var writer = new WireWriter(buffer);
@@ -110,7 +112,9 @@ public readonly ref struct InputRun
         return writer.Length;
     }
 
-    /// <summary>Reads a message, using a buffer of at least <see cref="InputsMax"/> inputs. Returns false if it is malformed or of another kind.</summary>
+    /// <summary>
+    /// Reads a message, using a buffer of at least <see cref="InputsMax"/> inputs. Returns false if it is malformed or of another kind.
+    /// </summary>
     public static bool TryRead(ReadOnlySpan<byte> bytes, Span<PlayerInput> inputs, out InputRun run)
     {
         run = default;
@@ -121,7 +125,8 @@ public readonly ref struct InputRun
         var countField = reader.Byte();
         QuantisedPose? pose = (countField & HasNewer) == 0 ? QuantisedPose.Read(ref reader) : null;
         var (count, actionCount) = ((countField & ~HasNewer) + 1, reader.Byte());
-        if (kind != MessageKind.InputRun || first == 0 || first > uint.MaxValue - (uint)count || actionCount > ActionsMax || bytes.Length > SizeMax)
+        if (kind != MessageKind.InputRun || first == 0 || first > uint.MaxValue - (uint)count ||
+            actionCount > ActionsMax || bytes.Length > SizeMax)
             return false;
 
         inputs = inputs[..count];

@@ -1,9 +1,13 @@
 namespace PlanetarySurvival.Contracts.Protocol;
 
-/// <summary>Why a client gets less than usual: the server's load, or its own link. Its primary sends it at most once a second, if it changes.</summary>
+/// <summary>
+/// Why a client gets less than usual: the server's load, or its own link. Its primary sends it at most once a second, if it changes.
+/// </summary>
 /// <param name="TicksPerSecond">The ticks that the server has run in the last second; 90 unless it is overloaded.</param>
 /// <param name="SnapshotsPerSecond">The snapshots that the server's load allows each client; 90 unless it is busy.</param>
-/// <param name="IsLinkLimited">Whether the server has held back snapshots or updates because the client's downlink does not bear them.</param>
+/// <param name="IsLinkLimited">
+/// Whether the server has held back snapshots or updates because the client's downlink does not bear them.
+/// </param>
 /// <remarks><code>
 /// offset  size  field
 ///      0     1  Kind                27

@@ -24,6 +24,8 @@ public enum FrameKind : byte
     /// <summary>One byte, a <see cref="Protocol.DenyReason"/>: the connection is closed.</summary>
     Closed = 7,
 
-    /// <summary>Two bytes: the sender's clock in ms. Only with <see cref="Protocol.ProtocolExtensions.Clocks"/>, and only as the first frame.</summary>
+    /// <summary>
+    /// Two bytes: the sender's clock in ms. Only with <see cref="Protocol.ProtocolExtensions.Clocks"/>, and only as the first frame.
+    /// </summary>
     Clock = 8,
 }

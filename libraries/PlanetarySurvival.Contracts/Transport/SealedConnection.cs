@@ -84,7 +84,8 @@ public sealed class SealedConnection : IDisposable
             TransportLimits.ReliableWindow, isServer ? TransportLimits.ClientMessageBytesMax : TransportLimits.ServerMessageBytesMax);
         _bulkIn = new PieceReceiver(isServer ? 0 : TransportLimits.BulkWindow, TransportLimits.ServerMessageBytesMax);
         _control = new CongestionControl(now);
-        (HeardAt, AcknowledgedAt, _sentAt, _newestAt, _challengedAt) = (now, now, now, now, now - ChallengeMicros);
+        HeardAt = AcknowledgedAt = _sentAt = _newestAt = now;
+        _challengedAt = now - ChallengeMicros;
     }
 
     /// <summary>Creates the server's end.</summary>
@@ -383,7 +384,9 @@ public sealed class SealedConnection : IDisposable
         var bytes = length + CongestionControl.HeaderBytes;
         _sent.Add(bytes, now);
         _control.Sent(bytes, streamBytes: messageBytes == 0 ? bytes : length - Overhead - messageBytes, awaitsAcknowledgement: hasFrames);
-        (_sentAt, _owed, _owesForFragment) = (now, 0, false);
+        _sentAt = now;
+        _owed = 0;
+        _owesForFragment = false;
         return length;
     }
 

@@ -31,6 +31,10 @@ export function takeProfile({ name, text }) {
 /** @param {{ lag: number, loss: number, isServerBusy: boolean, isDownloadLimited: boolean, isUploadLimited: boolean }} network */
 export function showNetwork({ lag, loss, isServerBusy, isDownloadLimited, isUploadLimited }) {
   write('quality', `lag ${Math.round(lag)} ms, ${Math.round(100 * loss)} % loss`);
-  const limits = [isServerBusy && 'the server is busy', isDownloadLimited && 'the downlink is full', isUploadLimited && 'the uplink is full'];
+  const limits = [
+    isServerBusy && 'the server is busy',
+    isDownloadLimited && 'the downlink is full',
+    isUploadLimited && 'the uplink is full',
+  ];
   write('limits', limits.filter(Boolean).join(', '));
 }

@@ -119,9 +119,12 @@ internal sealed class ActionStage(
         Reaches(player, action, MiddleOf(game.AsSeen(target, player))) == ActionRefusal.None;
 
     /// <summary>Like <see cref="Permits"/>, but the player may also reach the item drop where it saw it.</summary>
-    private ActionRefusal PermitsTaking(Player player, in PlayerAction action, WorldPosition place) =>
-        Reaches(player, action, place) is not ActionRefusal.None and var refusal &&
-        !ReachesAsSeen(player, action, new Entity { Id = new BodyId(action.Target), Place = place }) ? refusal : Asks(player, action, place);
+    private ActionRefusal PermitsTaking(Player player, in PlayerAction action, WorldPosition place)
+    {
+        var refusal = Reaches(player, action, place);
+        var drop = new Entity { Id = new BodyId(action.Target), Place = place };
+        return refusal == ActionRefusal.None || ReachesAsSeen(player, action, drop) ? Asks(player, action, place) : refusal;
+    }
 
     private ActionRefusal Edit(Player player, in PlayerAction action, WorldPosition place)
     {

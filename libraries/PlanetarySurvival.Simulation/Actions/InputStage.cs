@@ -46,7 +46,8 @@ internal sealed class InputStage(ServerWorld world, ActionStage actions, GameSta
         player.Inputs.Serve(world.Now);
         var due = player.Inputs.Due();
         world.TicksWithoutInput += player.Inputs.TicksWithout - without;
-        if (player.Client is { Welcomed: true } client && client.Backlog.Step(player.Inputs, client.Path.IsInTouch, world.Tick, world.Now) is { } backlog)
+        if (player.Client is { Welcomed: true } client &&
+            client.Backlog.Step(player.Inputs, client.Path.IsInTouch, world.Tick, world.Now) is { } backlog)
             player.Time.LimitTo(backlog);
         if (!player.Time.TrySpend(ref due))
             world.Refuse(player, Refusal.InputTooSoon);

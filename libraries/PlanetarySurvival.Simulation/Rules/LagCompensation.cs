@@ -26,19 +26,24 @@ internal sealed class LagCompensation(ServerWorld world, Scene scene)
     /// <summary>The SDK takes a longer gap between two updates for a standstill.</summary>
     private const double DelayTicksMax = 30;
 
-    /// <summary>The place of an entity as the player saw it at the input that is being applied. Without a past it is the present one.</summary>
+    /// <summary>
+    /// The place of an entity as the player saw it at the input that is being applied. Without a past it is the present one.
+    /// </summary>
     public WorldPosition PlaceOf(in Entity entity, Player player)
     {
-        if (player.Client is not { View: { } view } client || scene.RowOf(entity.Id) is not { } row || view.UpdateTicksOf(row) is not { } updates)
+        if (player.Client is not { View: { } view } client || scene.RowOf(entity.Id) is not { } row ||
+            view.UpdateTicksOf(row) is not { } updates)
             return entity.Place;
 
         var (path, claim) = (client.Path, player.Inputs.View);
-        var latency = Math.Min(path.RoundTripMilliseconds * TicksPerMillisecond + (world.Tick - player.Inputs.ArrivedTick), LatencyTicksMax);
+        var buffered = world.Tick - player.Inputs.ArrivedTick;
+        var latency = Math.Min(path.RoundTripMilliseconds * TicksPerMillisecond + buffered, LatencyTicksMax);
         var jitter = Math.Clamp((client.RoundTripPeakMilliseconds - path.RoundTripMilliseconds) * TicksPerMillisecond, 0, JitterTicksMax);
 
         // One lost update doubles the delay.
         var most = latency + FrameTicksMax + jitter + Math.Min(2 * updates + 1, DelayTicksMax);
-        var wanted = (claim.Tick > 0 ? world.Tick - claim.Tick : latency + FrameTicks + jitter / 2) + (claim.DelayOf(entity.Id.Value) ?? updates);
+        var viewAge = claim.Tick > 0 ? world.Tick - claim.Tick : latency + FrameTicks + jitter / 2;
+        var wanted = viewAge + (claim.DelayOf(entity.Id.Value) ?? updates);
         return scene.PlaceAt(row, world.Tick - Math.Min(wanted, most));
     }
 }

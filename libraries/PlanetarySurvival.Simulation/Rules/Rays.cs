@@ -12,8 +12,11 @@ internal static class Rays
 {
     private const double BodyRadiusMetres = 0.4;
 
-    /// <summary>With <paramref name="seenBy"/>, players and moving entities are where that player saw them. The hit has their present state.</summary>
-    public static GameRayHit? Cast(ServerWorld world, Surroundings surroundings, in Entity self, in GameRay ray, double metres, Player? seenBy)
+    /// <summary>
+    /// With <paramref name="seenBy"/>, players and moving entities are where that player saw them. The hit has their present state.
+    /// </summary>
+    public static GameRayHit? Cast(
+        ServerWorld world, Surroundings surroundings, in Entity self, in GameRay ray, double metres, Player? seenBy)
     {
         var from = DoubleVector.From(ray.From);
         var way = DoubleVector.From(ray.Direction).NormalizedOr(default);

@@ -119,7 +119,8 @@ internal sealed class ClientInputs(ServerWorld world)
             return;
 
         Span<byte> buffer = stackalloc byte[InputPacket.SizeMax];
-        var packet = new InputPacket(run.Seen, pose, run.FirstSequence, run.Inputs[..Math.Min(run.Inputs.Length, ProtocolLimits.InputsPerPacketMax)]);
+        var count = Math.Min(run.Inputs.Length, ProtocolLimits.InputsPerPacketMax);
+        var packet = new InputPacket(run.Seen, pose, run.FirstSequence, run.Inputs[..count]);
         Forward(client, to, PeerFrameKind.ForwardedInputs, buffer[..packet.Write(buffer)]);
     }
 

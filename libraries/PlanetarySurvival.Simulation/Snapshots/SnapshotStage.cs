@@ -4,7 +4,9 @@ using PlanetarySurvival.Simulation.State;
 
 namespace PlanetarySurvival.Simulation.Snapshots;
 
-/// <summary>Sends each client what it is to see of this tick: its own player exactly, and what is around it as far as its link bears.</summary>
+/// <summary>
+/// Sends each client what it is to see of this tick: its own player exactly, and what is around it as far as its link bears.
+/// </summary>
 internal sealed class SnapshotStage(ServerWorld world, SceneCollector collector)
 {
     private const uint TicksPerComponents = 3;
@@ -17,7 +19,9 @@ internal sealed class SnapshotStage(ServerWorld world, SceneCollector collector)
 
     private readonly Scene _scene = collector.Scene;
 
-    /// <summary>The ticks between two snapshots that the server's load allows. The clients take turns, so that all ticks cost the same.</summary>
+    /// <summary>
+    /// The ticks between two snapshots that the server's load allows. The clients take turns, so that all ticks cost the same.
+    /// </summary>
     public int Interval { get; set; } = 1;
 
     public void Step(bool hasClients)

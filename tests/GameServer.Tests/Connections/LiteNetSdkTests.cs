@@ -72,7 +72,8 @@ public class LiteNetSdkTests
         await Wait.UntilAsync(
             () =>
             {
-                now += TimeSpan.FromMilliseconds(10);
+                // The wait's own limit ends before any time-out on this clock.
+                now += TimeSpan.FromMilliseconds(1);
                 connections.Receive(now);
                 connection.Send([(byte)MessageKind.InputRun], Delivery.Unreliable);
                 connections.Update(now);

@@ -15,7 +15,8 @@ internal sealed class ActionTails
     private readonly byte[] _bytes = new byte[Slots * TailSize];
 
     /// <summary>A newer build's action may have more bytes, which are cut off.</summary>
-    public void Take(ReadOnlySpan<byte> message) => Add(BinaryPrimitives.ReadUInt32LittleEndian(message[1..]), message[GameAction.TailOffset..]);
+    public void Take(ReadOnlySpan<byte> message) =>
+        Add(BinaryPrimitives.ReadUInt32LittleEndian(message[1..]), message[GameAction.TailOffset..]);
 
     public void Add(uint sequence, ReadOnlySpan<byte> tail)
     {

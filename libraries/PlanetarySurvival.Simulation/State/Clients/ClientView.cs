@@ -328,7 +328,9 @@ internal sealed class ClientView
 
         public bool IsLeaving;
 
-        /// <summary>A decaying maximum of the ticks between two updates, in eighths. The client's interpolation delay follows the same.</summary>
+        /// <summary>
+        /// A decaying maximum of the ticks between two updates, in eighths. The client's interpolation delay follows the same.
+        /// </summary>
         public byte Gap;
 
         [MethodImpl(MethodImplOptions.AggressiveInlining)]

@@ -39,7 +39,9 @@ internal struct InputBacklog
             _newest = (at, packet.Last);
     }
 
-    /// <summary>The time that the backlog can take, in microseconds; null if it is not known. Call it in each tick that takes inputs.</summary>
+    /// <summary>
+    /// The time that the backlog can take, in microseconds; null if it is not known. Call it in each tick that takes inputs.
+    /// </summary>
     public long? Step(InputQueue inputs, bool isInTouch, uint tick, long now)
     {
         var isHeard = _heardTick != 0 && tick - _heardTick < HeardTicks;

@@ -77,7 +77,9 @@ internal sealed class Scene
         // A ghost keeps each sample for three ticks, while clients move it on towards the next.
         var ticks = Math.Clamp(Tick - tick - (_entities[row].SampleTick == 0 ? 0 : 1), 0, SnapshotLimits.TicksKept - 1);
         var (later, earlier) = (Before(row, (int)ticks).Place.ToWorld(), Before(row, (int)Math.Ceiling(ticks)).Place.ToWorld());
-        return later.DistanceMetres(earlier) > StepMetresMax ? later : WorldPosition.From(later, earlier.RelativeTo(later) * (float)(ticks % 1));
+        return later.DistanceMetres(earlier) > StepMetresMax
+            ? later
+            : WorldPosition.From(later, earlier.RelativeTo(later) * (float)(ticks % 1));
     }
 
     /// <summary>Begins a tick. The caller then shows every entity, or only those that are not kept if it skips the kept ones.</summary>

@@ -12,7 +12,9 @@ internal readonly record struct SnapshotShare(int Interval, int Bits, bool IsLin
 {
     private const int HeaderBytes = SealedConnection.Overhead + CongestionControl.HeaderBytes;
 
-    /// <summary>With less, headers and the player's own state would take over 60 % of each datagram. Fewer, larger ones then show more.</summary>
+    /// <summary>
+    /// With less, headers and the player's own state would take over 60 % of each datagram. Fewer, larger ones then show more.
+    /// </summary>
     private const int DatagramBytesMin = 164;
 
     private const int IntervalMax = 4;

@@ -158,7 +158,9 @@ internal sealed class Player(PlayerId id, string name, ulong session, ulong epoc
     /// <summary>Its place in the world.</summary>
     public WorldPosition Place => WorldPosition.From(Region.Origin, Body.Position);
 
-    /// <summary>A player from a transfer, a replica or a journal. It has no client yet, and may reuse the queue of its former copy.</summary>
+    /// <summary>
+    /// A player from a transfer, a replica or a journal. It has no client yet, and may reuse the queue of its former copy.
+    /// </summary>
     public static Player From(in PlayerRecord record, OwnedRegion region, ServerWorld world, InputQueue? inputs = null)
     {
         var player = new Player(record.Id, record.Name, record.Session, record.Epoch, region)

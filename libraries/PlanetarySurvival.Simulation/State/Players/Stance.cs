@@ -17,8 +17,11 @@ internal sealed class Stance(QuantisedPose pose)
     /// <summary>Another client, or the same anew, begins to count where it wants.</summary>
     public void Restart() => _takenInput = 0;
 
-    /// <summary>Takes over the pose of an input. If a person could not hold it, says why; then it is clamped, or all stays as it was.</summary>
-    public Refusal? Take(in QuantisedPose claim, uint input, in PlayerBody body, ushort yaw, VoxelField field, WorldPosition origin, uint tick)
+    /// <summary>
+    /// Takes over the pose of an input. If a person could not hold it, says why; then it is clamped, or all stays as it was.
+    /// </summary>
+    public Refusal? Take(
+        in QuantisedPose claim, uint input, in PlayerBody body, ushort yaw, VoxelField field, WorldPosition origin, uint tick)
     {
         if (claim == Pose)
             return null;
