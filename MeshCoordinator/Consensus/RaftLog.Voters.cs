@@ -151,6 +151,22 @@ internal sealed partial class RaftLog
         _folder.Write(_footing);
     }
 
+    /// <summary>
+    /// Logs the list now and at each change. A follower uses a new list only once it learns of the commit, which is later than the leader
+    /// does. Until then, the added member cannot help to replace a lost leader.
+    /// </summary>
+    private async Task LogVotersAsync(CancellationToken cancellation)
+    {
+        Write((await _voters!.ReadAsync(cancellation)).Select(seat => _options.Members[seat]));
+        _voters.ConfigurationChanged += (list, _) =>
+        {
+            Write(_options.Members.Where((_, seat) => list.Members.Contains(_members[seat])));
+            return ValueTask.CompletedTask;
+        };
+
+        void Write(IEnumerable<string> members) => Log.CountsVotes(_logger, string.Join(", ", members));
+    }
+
     private async Task ChangeAsync(VoterChange change, CancellationToken cancellation)
     {
         var member = _options.Members[change.Seat];

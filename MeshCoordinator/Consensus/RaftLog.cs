@@ -173,6 +173,7 @@ internal sealed partial class RaftLog : BackgroundService, IMeshLog, IAsyncDispo
         // A standby knows the voters as well, though it is none of them: it may be asked for its vote before it hears that it has one.
         if (entry.Beat == 0)
             await _voters.BeginAsync(entry.Footing.Voters, cancellation);
+        await LogVotersAsync(cancellation);
         if (entry.Founds)
             Invite(entry.Footing.Voters.Remove(_options.SelfIndex));
 
@@ -359,5 +360,8 @@ internal sealed partial class RaftLog : BackgroundService, IMeshLog, IAsyncDispo
         [LoggerMessage(3088, LogLevel.Critical,
             "The other coordinators continued without this one in generation {Generation}. It exits, and rejoins at its next start.")]
         public static partial void LeftBehind(ILogger logger, ulong generation);
+
+        [LoggerMessage(3089, LogLevel.Information, "This coordinator counts the votes of {Members}.")]
+        public static partial void CountsVotes(ILogger logger, string members);
     }
 }

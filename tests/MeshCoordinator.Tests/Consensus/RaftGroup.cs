@@ -56,8 +56,7 @@ internal sealed class RaftGroup(int size = 3, string host = "127.0.0.1") : IAsyn
     public async Task StartAllAsync()
     {
         await Task.WhenAll(Enumerable.Range(0, size).Select(StartAsync));
-        await Wait.UntilAsync(
-            async () => await CardAsync(await LeaderAsync()) is { Leads: true } card && card.Voters.Length == Math.Min(Voters, size), "all voters vote");
+        await Wait.UntilAsync(async () => (await AgreedVotersAsync()).Length == Math.Min(Voters, size), "all voters vote");
     }
 
     public async Task StartAsync(int index)
@@ -126,10 +125,19 @@ internal sealed class RaftGroup(int size = 3, string host = "127.0.0.1") : IAsyn
     /// <summary>What a coordinator says of itself.</summary>
     public async Task<Card?> CardAsync(int index) => Logs[index] is { } log ? await log.CardAsync(CancellationToken.None) : null;
 
-    /// <summary>Waits until exactly these vote, as the leader says.</summary>
-    public Task UntilVotersAsync(params int[] voters) => Wait.UntilAsync(
-        async () => await CardAsync(await LeaderAsync()) is { Leads: true } card && card.Voters.SequenceEqual(voters),
-        $"{string.Join(", ", voters)} vote");
+    /// <summary>Waits until exactly these vote.</summary>
+    public Task UntilVotersAsync(params int[] voters) =>
+        Wait.UntilAsync(async () => (await AgreedVotersAsync()).SequenceEqual(voters), $"{string.Join(", ", voters)} vote");
+
+    /// <summary>The leader's list, or none while a running voter has another: until it has that list, it may not elect the next leader.</summary>
+    private async Task<int[]> AgreedVotersAsync()
+    {
+        if (await CardAsync(await LeaderAsync()) is not { Leads: true } leader)
+            return [];
+
+        var cards = (await Task.WhenAll(leader.Voters.Select(CardAsync))).OfType<Card>();
+        return cards.All(card => card.Standing == Standing.Voting && card.Voters.SequenceEqual(leader.Voters)) ? [.. leader.Voters] : [];
+    }
 
     public async ValueTask DisposeAsync()
     {

@@ -52,6 +52,7 @@ internal sealed class CoordinatorCluster : IAsyncDisposable
 
         try
         {
+            await cluster.UntilAllVoteAsync();
             await cluster.LeaderAsync();
             return cluster;
         }
@@ -97,6 +98,19 @@ internal sealed class CoordinatorCluster : IAsyncDisposable
 
             return leader is not null;
         }
+    }
+
+    /// <summary>Waits until each coordinator counts all three votes. Only then do they survive the loss of any one.</summary>
+    public Task UntilAllVoteAsync()
+    {
+        var all = string.Join(", ", Enumerable.Range(0, Size).Select(RaftAddress));
+        return Wait.UntilAsync(
+            () => Enumerable.Range(0, Size).All(index => LastVoters(index).Contains(all, StringComparison.Ordinal)),
+            "each coordinator counts all votes");
+
+        string LastVoters(int index) =>
+            (_processes[index]?.Output.Split('\n') ?? Lines.Where(line => line.StartsWith($"{index}:", StringComparison.Ordinal)))
+            .LastOrDefault(line => line.Contains("counts the votes of", StringComparison.Ordinal), "");
     }
 
     /// <summary>Reports a crash until a leader has committed that, as the AppHost does. Returns the leader's index.</summary>
