@@ -11,7 +11,8 @@ internal static class LinkFigures
         var stalls = Each(seed => LinkTrials.Stall(seed));
         var narrow = Each(seed => LinkTrials.NarrowDownlink(seed, seconds: 60));
         var jitter = LinkTrials.RoundTrip(60) with { Jitter = TimeSpan.FromMilliseconds(20) };
-        var gaps = LinkTrials.RoundTrip(60) with { Stall = new Blackouts(TimeSpan.FromMilliseconds(120), TimeSpan.FromSeconds(1.5), false) };
+        var stall = new Blackouts(TimeSpan.FromMilliseconds(120), TimeSpan.FromSeconds(1.5), false);
+        var gaps = LinkTrials.RoundTrip(60) with { Stall = stall };
         (string Name, double Value, double Min, double Max)[] figures =
         [
             ("lag before a stall on a 192 kbit/s uplink, s", stalls.Max(lags => lags.Before), 0, double.MaxValue),

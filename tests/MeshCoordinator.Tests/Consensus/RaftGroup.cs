@@ -129,7 +129,7 @@ internal sealed class RaftGroup(int size = 3, string host = "127.0.0.1") : IAsyn
     public Task UntilVotersAsync(params int[] voters) =>
         Wait.UntilAsync(async () => (await AgreedVotersAsync()).SequenceEqual(voters), $"{string.Join(", ", voters)} vote");
 
-    /// <summary>The leader's list, or none while a running voter has another: until it has that list, it may not elect the next leader.</summary>
+    /// <summary>The leader's list of voters; empty while a running voter still has another list.</summary>
     private async Task<int[]> AgreedVotersAsync()
     {
         if (await CardAsync(await LeaderAsync()) is not { Leads: true } leader)

@@ -101,7 +101,8 @@ internal sealed class CoordinatorCluster : IAsyncDisposable
     }
 
     /// <summary>Waits until each coordinator counts all three votes. Only then do they survive the loss of any one.</summary>
-    public Task UntilAllVoteAsync()
+    /// <param name="oldLines">So many of <see cref="Lines"/> are from before a change, which a follower may not have applied yet.</param>
+    public Task UntilAllVoteAsync(int oldLines = 0)
     {
         var all = string.Join(", ", Enumerable.Range(0, Size).Select(RaftAddress));
         return Wait.UntilAsync(
@@ -109,8 +110,10 @@ internal sealed class CoordinatorCluster : IAsyncDisposable
             "each coordinator counts all votes");
 
         string LastVoters(int index) =>
-            (_processes[index]?.Output.Split('\n') ?? Lines.Where(line => line.StartsWith($"{index}:", StringComparison.Ordinal)))
-            .LastOrDefault(line => line.Contains("counts the votes of", StringComparison.Ordinal), "");
+            LinesOf(index).LastOrDefault(line => line.Contains("counts the votes of", StringComparison.Ordinal), "");
+
+        IEnumerable<string> LinesOf(int index) => _processes[index]?.Output.Split('\n')
+            ?? Lines.Skip(oldLines).Where(line => line.StartsWith($"{index}:", StringComparison.Ordinal));
     }
 
     /// <summary>Reports a crash until a leader has committed that, as the AppHost does. Returns the leader's index.</summary>

@@ -114,7 +114,7 @@ public sealed class CoordinatorProcessTests(ITestOutputHelper output)
         // It catches up before it gets its vote.
         var added = $"Added {cluster.RaftAddress(lost)} to the Raft voters";
         await Wait.UntilAsync(() => cluster.Lines.Skip(oldLines).Any(line => line.Contains(added, StringComparison.Ordinal)), "it votes");
-        await cluster.UntilAllVoteAsync();
+        await cluster.UntilAllVoteAsync(oldLines);
 
         // It votes again: with one of the others dead it takes two of two.
         await cluster.KillAsync((lost + 1) % 3);

@@ -4,7 +4,8 @@ namespace PlanetarySurvival.Simulation.State;
 
 /// <summary>
 /// The server's time that a player has not used yet. Time comes in by the server's clock and goes out by inputs, so that no client moves faster than
-/// time passes for long, however it makes or sends them. It is saved only for the inputs that a client can have made, see <see cref="InputBacklog"/>.
+/// time passes for long, however it makes or sends them. Time is saved only for the inputs that a client can have made;
+/// see <see cref="InputBacklog"/>.
 /// </summary>
 internal struct TimeBudget
 {
