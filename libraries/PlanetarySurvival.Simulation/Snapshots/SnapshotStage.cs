@@ -18,6 +18,7 @@ internal sealed class SnapshotStage(ServerWorld world, SceneCollector collector)
     private const int LimitedTicksMax = ProtocolLimits.TickRate / 3;
 
     private readonly Scene _scene = collector.Scene;
+    private readonly Ranking _ranking = new();
 
     /// <summary>
     /// The ticks between two snapshots that the server's load allows. The clients take turns, so that all ticks cost the same.
@@ -58,7 +59,7 @@ internal sealed class SnapshotStage(ServerWorld world, SceneCollector collector)
         var buffer = world.Output.Reserve(ProtocolLimits.DatagramBytesMax);
         var view = client.View ??= new ClientView();
         if (view.IsLookDue(world.Tick, player.Id))
-            view.Look(_scene, Viewer.Of(player.Id, player.Place, player.Yaw, player.Pose) with { KnowsGame = client.KnowsGame }, share);
+            view.Look(_scene, _ranking, Viewer.Of(player.Id, player.Place, player.Yaw, player.Pose) with { KnowsGame = client.KnowsGame }, share);
         var length = view.Write(buffer, _scene, own, client.Seen, share);
         world.Output.CommitSnapshot(client.Connection, length, region.Lease.Deadline);
         if (world.Game is not null && (world.Tick + client.Connection) / share.Interval % TicksPerComponents == 0)

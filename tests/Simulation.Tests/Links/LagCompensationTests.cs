@@ -27,7 +27,7 @@ public class LagCompensationTests
 
     [Fact]
     public void A_shot_hits_in_a_crowd_whose_updates_are_rare() => Assert.InRange(
-        Hits(seed: 1, RoundTrip(100) with { Down = new(160, 64_000) }, Shots, prepare: (rig, _) => rig.AddCrowd(30, 32, 17)), 0.9, 1);
+        Hits(seed: 1, RoundTrip(100) with { Down = new(160, 64_000) }, Shots, prepare: (rig, _) => rig.AddCrowd(30, 50, 17)), 0.9, 1);
 
     [Fact]
     public void The_plain_ray_still_meets_the_present() => Assert.InRange(Hits(seed: 1, RoundTrip(150), Shots, isPlain: true), 0, 0.2);

@@ -1,13 +1,10 @@
-using System.Collections.Concurrent;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
-using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Contracts.Tickets;
 using PlanetarySurvival.Contracts.Transport;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.Simulation.Tests.Rules;
-using PlanetarySurvival.World.Voxels;
 
 namespace PlanetarySurvival.Simulation.Tests.Links;
 
@@ -20,9 +17,8 @@ internal sealed class LinkServer
     private const int TicksPerReport = 9;
     private const long SilenceMicrosMax = 5_000_000;
 
-    private static readonly ConcurrentDictionary<ChunkId, ChunkVoxels> Chunks = new();
-
     private readonly LinkRig _rig;
+    private readonly InstantStorage _storage;
     private readonly ServerHandshake _handshake;
     private readonly Dictionary<int, (SealedConnection End, LinkPlayer Player)> _connections = [];
     private readonly Queue<Action> _answers = new();
@@ -32,6 +28,7 @@ internal sealed class LinkServer
     public LinkServer(LinkRig rig, int index)
     {
         _rig = rig;
+        _storage = new InstantStorage(rig.Stored, rig.Places);
         Name = $"game-server-{index}";
         Port = (ushort)(7000 + index);
         Incarnation = new Guid(index + 1, 0, 0, new byte[8]);
@@ -167,30 +164,6 @@ internal sealed class LinkServer
     {
         switch (request)
         {
-            case LoadRegion load:
-                EntitySave[] rows = [.. _rig.Stored.Where(entity => load.Region.Contains(entity.Body.Place)).Select(GameRig.Row)];
-                Simulation.RegionLoaded(new RegionLoad(load.Region, load.Epoch, SaveOutcome.Committed, IsNew: false, [], rows));
-                break;
-            case LoadPlayer load:
-                var place = _rig.Places[load.Player];
-                Simulation.PlayerLoaded(
-                    new PlayerLoad(load.Connection, load.Player, load.Session, LoadOutcome.Claimed, 1, RegionId.At(place, 0), place, default));
-                break;
-            case SaveRegion save:
-                Simulation.RegionSaved(new SaveResult(save.Region, save.Epoch, save.Number, SaveOutcome.Committed, []));
-                break;
-            case ProbeDatabase:
-                Simulation.DatabaseProbed(new DatabaseProbed([]));
-                break;
-            case LoadDirectives load:
-                Simulation.DirectivesLoaded(new DirectivesLoad(load, new Directives()));
-                break;
-            case GenerateChunk { Blank: var blank }:
-                var made = Chunks.GetOrAdd(blank.Id, id => ChunkVoxels.Generate(GameRig.Planet, id));
-                made.Density.CopyTo(blank.Density, 0);
-                made.Material.CopyTo(blank.Material, 0);
-                Simulation.ChunkGenerated(blank);
-                break;
             case OfferStandby offer:
                 var (ticket, secret) = _rig.Servers.Single(peer => peer.Name == offer.Server).TicketFor(offer.Player, offer.Session, standby: true);
                 var bytes = new byte[StandbyOffer.SizeMax];
@@ -202,6 +175,9 @@ internal sealed class LinkServer
                 break;
             case HandlerFailed failed:
                 throw new InvalidOperationException($"The handler {failed.Handler} failed.", failed.Cause);
+            default:
+                _storage.Answer(Simulation, request);
+                break;
         }
     }
 }

@@ -74,7 +74,7 @@ public class ClientViewTests
         var stage = new SeenStage(8, players: 400, bodies: 400) { DelayTicks = 5, Budget = 1_000_000, ComesAndGoes = false };
         stage.Run(400);
         Assert.InRange(stage.LargestMessage, 1_100, ProtocolLimits.DatagramBytesMax);
-        Assert.Equal(SnapshotLimits.SlotsMax, stage.World.Avatars.Length + stage.World.Bodies.Length);
+        Assert.Equal(SnapshotLimits.SlotsMax - ViewQuotas.SpareSlots, stage.World.Avatars.Length + stage.World.Bodies.Length);
         foreach (var avatar in stage.World.Avatars)
             Assert.InRange(stage.Tick - avatar.Tick, 0u, 60u);
     }
@@ -104,7 +104,7 @@ public class ClientViewTests
             var bodies = stage.World.Bodies.ToArray().Select(body => body.Id.Value).ToArray();
             var nearest = Enumerable.Range(2, 299).OrderBy(id => Math.Abs(id - metres)).Select(id => (ulong)id).ToArray();
             Assert.Empty(nearest.Take(140).Except(avatars));
-            Assert.Empty(nearest.Take(ViewRange.DropSlotsMin - 4).Except(bodies));
+            Assert.Empty(nearest.Take(12).Except(bodies));
             return avatars;
         }
     }
@@ -150,8 +150,8 @@ public class ClientViewTests
     }
 
     [Fact]
-    public void On_a_wide_link_the_operators_limit_holds_and_a_busy_server_keeps_the_size() =>
-        Assert.Equal(new SnapshotShare(3, 8 * 28_000 / 90, IsLinkLimited: false), SnapshotShare.Of(ClientPath.Unknown, 28_000, loadInterval: 3));
+    public void On_a_wide_link_the_operators_limit_holds_and_a_busy_server_keeps_the_bandwidth() =>
+        Assert.Equal(new SnapshotShare(3, 8 * 28_000 / 30, IsLinkLimited: false), SnapshotShare.Of(ClientPath.Unknown, 28_000, loadInterval: 3));
 
     [Fact]
     public void A_viewer_looks_where_the_head_is_turned()

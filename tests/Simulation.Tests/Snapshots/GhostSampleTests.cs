@@ -55,7 +55,7 @@ public sealed class GhostSampleTests
                 continue;
 
             if (view.IsLookDue(tick, viewer.Player))
-                view.Look(scene, viewer, share);
+                view.Look(scene, new Ranking(), viewer, share);
             var own = new Snapshot(tick, new RegionId(0, 0, 1, 0), 1, 1, tick, tick, default, default);
             Assert.True(client.TryRead(buffer.AsSpan(0, view.Write(buffer, scene, own, seen, share)), out _));
             seen = seen.With(tick);

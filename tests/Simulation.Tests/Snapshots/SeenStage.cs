@@ -15,6 +15,7 @@ internal sealed class SeenStage
 
     private readonly Random _random;
     private readonly Scene _scene = new();
+    private readonly Ranking _ranking = new();
     private readonly List<Thing> _things = [];
     private readonly Dictionary<(EntityTraits, uint), EntityFrame> _truth = [];
     private readonly PriorityQueue<byte[], double> _down = new();
@@ -151,7 +152,7 @@ internal sealed class SeenStage
         _view ??= new ClientView();
         var share = SnapshotShare.Of(ClientPath.Unknown with { BytesPerSecondMax = 2_000_000 }, Budget);
         if (_view.IsLookDue(own.Tick, viewer.Player))
-            _view.Look(_scene, viewer, share);
+            _view.Look(_scene, _ranking, viewer, share);
         var length = _view.Write(_buffer, _scene, own, _told, share);
         Bytes += length;
         LargestMessage = Math.Max(LargestMessage, length);

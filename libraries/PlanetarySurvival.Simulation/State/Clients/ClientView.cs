@@ -19,16 +19,11 @@ internal sealed class ClientView
     /// <summary>Ticks between looks at who is near and how urgent it is.</summary>
     private const uint LookTicks = 8;
 
-    private const uint ChoiceTicks = 4 * LookTicks;
-
     /// <summary>Ticks after which a new entity is sent again, unless the client has acknowledged it.</summary>
     private const int AppearTicks = 5;
 
-    /// <summary>The longest interval, so that a baseline is always at hand.</summary>
-    private const int TicksMax = 24;
-
-    /// <summary>About what the player's own state takes.</summary>
-    private const int OwnBits = 300;
+    /// <summary>The share of the bandwidth that is planned. The rest is for bursts.</summary>
+    private const float PlannedShare = 0.95f;
 
     /// <summary>About what an entity's full state takes.</summary>
     private const int AppearBits = 320;
@@ -39,16 +34,12 @@ internal sealed class ClientView
     /// <summary>On a narrow link, a larger snapshot would be a queue by itself.</summary>
     private const int BurstSnapshots = 3;
 
-    private const int GapSteps = 8;
-
-    /// <summary>The SDK forgets a long gap between two updates in about two seconds, which are so many looks.</summary>
-    private const int GapLooks = 22;
-
     private const int DatagramBits = 8 * ProtocolLimits.DatagramBytesMax;
 
-    private readonly Slot[] _slots = new Slot[SnapshotLimits.SlotsMax];
+    private readonly ViewSlot[] _slots = new ViewSlot[SnapshotLimits.SlotsMax];
     private readonly byte[] _slotOf = new byte[Scene.EntitiesMax];
     private readonly Snapshot[] _own = new Snapshot[SnapshotLimits.TicksKept];
+    private readonly ViewQuotas _quotas = new();
     private SlotSchedule _schedule;
     private ulong _received;
     private ulong _sent;
@@ -56,7 +47,15 @@ internal sealed class ClientView
     private float _stretch = 1;
     private uint _lastTick;
     private uint _lookedTick;
-    private uint _chosenTick;
+
+    /// <summary>What header and own state take of a snapshot, on average.</summary>
+    private float _ownBits = 200;
+
+    /// <summary>What one update of all entities in focus takes.</summary>
+    private float _focusBits;
+
+    /// <summary>Slots whose entities were not sent yet.</summary>
+    private int _unsent;
 
     /// <summary>Whether <see cref="Look"/> must precede this tick's snapshot. The players take turns.</summary>
     public bool IsLookDue(uint tick, PlayerId player) => _lastTick == 0 || (tick + player.Value) % LookTicks < tick - _lookedTick;
@@ -65,46 +64,52 @@ internal sealed class ClientView
     public int RowOf(int slot) => _slotOf[_slots[slot].Row] == slot + 1 ? _slots[slot].Row : -1;
 
     /// <summary>The longest recent gap between two updates of an entity, in ticks; null if the client is not sent that entity.</summary>
-    public double? UpdateTicksOf(int row) => _slotOf[row] is > 0 and var slot ? Math.Max((double)_slots[slot - 1].Gap / GapSteps, 1) : null;
+    public double? UpdateTicksOf(int row) => _slotOf[row] is > 0 and var slot ? Math.Max((double)_slots[slot - 1].Gap / ViewSlot.GapSteps, 1) : null;
 
-    /// <summary>Whether the budget has made updates less frequent than they should be.</summary>
-    public bool IsStretched => _stretch > 1;
+    /// <summary>Whether the budget has made updates less frequent than they should be, or keeps entities out of the view.</summary>
+    public bool IsStretched => _stretch > 1 || _quotas.IsShortOfBandwidth;
 
-    /// <summary>Lets go of what is far away, takes in what is near, and sets each entity's interval.</summary>
+    /// <summary>Gives the slots to the nearest entities that the budget carries, and sets each one's interval.</summary>
     /// <param name="scene">Everything there is.</param>
+    /// <param name="ranking">This thread's.</param>
     /// <param name="viewer">The client's eyes.</param>
     /// <param name="share">The size and interval of its snapshots.</param>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    public void Look(Scene scene, in Viewer viewer, in SnapshotShare share)
+    public void Look(Scene scene, Ranking ranking, in Viewer viewer, in SnapshotShare share)
     {
-        var interval = share.Interval;
         _lookedTick = scene.Tick;
+        LeaveGone(scene);
+        Span<int> counts = stackalloc int[ViewQuotas.Groups];
+        var around = ranking.Sort(scene, viewer, _slotOf, counts);
+
+        // Bits a tick. The entities in focus are served first.
+        var budget = Math.Max(PlannedShare * share.Bits - _ownBits, AppearBits / 4) / share.Interval;
+        var focusTicks = FocusTicks(_focusBits / budget);
+        _quotas.Divide(counts, Math.Max(budget - _focusBits / Math.Max(focusTicks, share.Interval), 0));
+
+        // Full states are large. Taking in more than the next snapshots carry would delay the nearest.
+        var newcomers = Math.Max((int)(budget * LookTicks / AppearBits), 2) - _unsent;
         var entities = scene.Entities;
         var wanted = 0f;
-        foreach (var slot in _schedule.Used(stackalloc byte[SlotSchedule.Capacity]))
+        _focusBits = _unsent = 0;
+        counts.Clear();
+        foreach (var (row, group) in around)
         {
-            ref var seen = ref _slots[slot];
-            if (seen.IsLeaving)
-                continue;
-
-            // Spare bandwidth goes to what moves. Repeating what rests would only cost CPU time on both sides.
-            ref readonly var entity = ref entities[seen.Row];
-            var ticks = Interval(Urgency.Ticks(viewer, entity) * (entity.IsAtRest ? Math.Max(_stretch, 1) : _stretch));
-            if (ticks != seen.Ticks)
-                _schedule.Set(slot, 0);
-            seen.Ticks = ticks;
-            seen.NoteGap(entity, scene.Tick, interval);
-            wanted += (float)seen.Bits * interval / Math.Max(ticks, interval);
-            if (!viewer.Sees(entity.Place, Urgency.ForgetSteps))
-                Leave(slot);
+            var rank = counts[(int)group]++;
+            if (rank >= _quotas[group])
+            {
+                if (_slotOf[row] > 0)
+                    Leave((byte)(_slotOf[row] - 1));
+            }
+            else if (_slotOf[row] > 0 || ((newcomers-- > 0 || Urgency.IsInFocus(viewer, entities[row], rank)) && TryTakeIn(scene, row)))
+            {
+                _slots[_slotOf[row] - 1].IsInFocus = Urgency.IsInFocus(viewer, entities[row], rank);
+                wanted += Plan((byte)(_slotOf[row] - 1), scene, viewer, focusTicks, share.Interval);
+            }
         }
 
-        // All intervals are stretched by as much as makes them fit the budget.
-        _stretch = Math.Clamp(_stretch * (0.5f + 0.5f * wanted / (0.95f * share.Bits - OwnBits)), 0.05f, 20);
-        // In a crowd something always lacks a slot. Unless the scene has changed, choosing the nearest again can wait.
-        var isChosen = scene.Tick - _chosenTick < ChoiceTicks && Math.Max(scene.CameTick, scene.GoneTick) <= _chosenTick;
-        if (!isChosen)
-            TakeIn(scene, viewer);
+        // The intervals are stretched by as much as makes them fit the budget.
+        _stretch = Math.Clamp(_stretch * (0.5f + 0.5f * wanted / budget), 0.05f, 20);
     }
 
     /// <summary>Writes this tick's snapshot and returns its length.</summary>
@@ -127,6 +132,7 @@ internal sealed class ClientView
         var writer = (_received & _sent) is > 0 and var known
             ? new SnapshotWriter(buffer, own, Own(own.Tick - (uint)BitOperations.TrailingZeroCount(known)))
             : new SnapshotWriter(buffer, own, default);
+        _ownBits += (writer.Bits - _ownBits) / 32;
         FollowScene(scene);
         foreach (var slot in Choose(_schedule.Advance(ticks, stackalloc byte[SlotSchedule.Capacity]), scene, ticks, writer.Bits))
             WriteUpdate(ref writer, scene, slot);
@@ -141,65 +147,52 @@ internal sealed class ClientView
     private static ulong Older(ulong mask, uint ticks) => ticks < 64 ? mask << (int)ticks : 0;
 
     /// <summary>The nearest power of two, or the longest interval.</summary>
-    private static byte Interval(float ticks) => (byte)(ticks >= 20 ? TicksMax : 1 << BitOperations.Log2((uint)(ticks * MathF.Sqrt(2))));
+    private static byte Interval(float ticks) => (byte)(ticks >= 20 ? ViewSlot.TicksMax : 1 << BitOperations.Log2((uint)(ticks * MathF.Sqrt(2))));
+
+    /// <summary>Entities in focus may take 35 % of the budget for 90 Hz, and 60 % for a lower rate.</summary>
+    /// <param name="share">What they would take of it at 90 Hz.</param>
+    private static byte FocusTicks(float share) => share switch { <= 0.35f => 1, <= 1.2f => 2, <= 2.4f => 4, _ => 8 };
 
     private ref Snapshot Own(uint tick) => ref _own[tick % SnapshotLimits.TicksKept];
 
     /// <summary>The ticks whose updates of an entity the client has.</summary>
-    private ulong Known(in Slot seen, uint tick) => _received & Older(seen.Sent, tick - seen.SentTick);
+    private ulong Known(in ViewSlot seen, uint tick) => _received & Older(seen.Sent, tick - seen.SentTick);
 
-    private void TakeIn(Scene scene, in Viewer viewer)
+    private bool TryTakeIn(Scene scene, ushort row)
     {
-        var around = scene.RowsAround(viewer);
-        if (FindNew(scene, around, viewer, Urgency.ViewSteps, Urgency.ViewSteps).IsEmpty)
-            return;
+        if (!_schedule.TryAdd(out var slot))
+            return false;
 
-        var (solids, drops) = ViewRange.Of(scene, around, viewer);
-        if (solids.NearSteps == 0 || TryTakeIn(scene, around, viewer, solids.NearSteps, drops.NearSteps))
-        {
-            TryTakeIn(scene, around, viewer, solids.FarSteps, drops.FarSteps);
-            _chosenTick = solids.NearSteps == 0 ? 0 : scene.Tick;
-            return;
-        }
-
-        // The slots are free once the client has acknowledged that, in time for one of the next looks.
-        foreach (var slot in _schedule.Used(stackalloc byte[SlotSchedule.Capacity]))
-        {
-            ref readonly var entity = ref scene.Entities[_slots[slot].Row];
-            if (!viewer.Sees(entity.Place, (entity.IsDrop ? drops : solids).FarSteps))
-                Leave(slot);
-        }
-    }
-
-    /// <summary>Gives a slot to everything within the distance of its kind. False if the slots run out.</summary>
-    private bool TryTakeIn(Scene scene, ReadOnlySpan<ushort> rows, in Viewer viewer, long solidSteps, long dropSteps)
-    {
-        for (; (rows = FindNew(scene, rows, viewer, solidSteps, dropSteps)) is [var row, ..]; rows = rows[1..])
-        {
-            if (!_schedule.TryAdd(out var slot))
-                return false;
-
-            var serial = scene.Entities[row].Serial;
-            _slots[slot] = new Slot { Row = row, Serial = serial, Ticks = 1, SentTick = scene.Tick - TicksMax, Bits = AppearBits };
-            _slotOf[row] = (byte)(slot + 1);
-        }
-
+        var serial = scene.Entities[row].Serial;
+        _slots[slot] = new ViewSlot { Row = row, Serial = serial, SentTick = scene.Tick - ViewSlot.TicksMax, Bits = AppearBits };
+        _slotOf[row] = (byte)(slot + 1);
         return true;
     }
 
-    /// <summary>Skips rows up to the first whose entity is within the distance of its kind and has no slot.</summary>
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    private ReadOnlySpan<ushort> FindNew(Scene scene, ReadOnlySpan<ushort> rows, scoped in Viewer viewer, long solidSteps, long dropSteps)
+    /// <summary>Sets the interval of a slot's entity, and returns the bits a tick that it needs at that.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private float Plan(byte slot, Scene scene, in Viewer viewer, byte focusTicks, int interval)
     {
-        for (var entities = scene.Entities; rows is [var row, ..]; rows = rows[1..])
-        {
-            ref readonly var entity = ref entities[row];
-            if (_slotOf[row] == 0 && viewer.Sees(entity.Place, entity.IsDrop ? dropSteps : solidSteps) &&
-                (entity.Kind != EntityKind.Avatar || scene.TraitsOf(row).Id != viewer.Player.Value))
-                break;
-        }
+        ref var seen = ref _slots[slot];
+        ref readonly var entity = ref scene.Entities[seen.Row];
 
-        return rows;
+        // Spare bandwidth goes to what moves. Repeating what rests would only cost CPU time on both sides.
+        var ticks = Interval(Urgency.Ticks(viewer, entity) * (entity.IsAtRest ? 1 : _stretch));
+        ticks = seen.IsInFocus ? Math.Min(ticks, focusTicks) : ticks;
+        if (ticks != seen.Ticks)
+            _schedule.Set(slot, 0);
+        seen.Ticks = ticks;
+        seen.NoteGap(entity, scene.Tick, interval);
+        _unsent += seen.Sent == 0 ? 1 : 0;
+
+        // A newcomer's last update was a full state, which says nothing about its later ones.
+        var isNew = seen.Sent >> 32 == 0;
+        var bits = isNew ? Math.Min(seen.Bits, AppearBits / 3u) : seen.Bits;
+        if (seen.IsInFocus)
+            _focusBits += bits;
+        else if (!isNew)
+            _quotas.Measure(entity, seen.Bits);
+        return (float)bits / Math.Max(ticks, interval);
     }
 
     /// <summary>What begins to move, or is gone, does not wait for the next look.</summary>
@@ -214,12 +207,15 @@ internal sealed class ClientView
             }
         }
 
-        if (scene.GoneTick > _lastTick)
-            LeaveGone(scene.Entities);
+        LeaveGone(scene);
     }
 
-    private void LeaveGone(ReadOnlySpan<SceneEntity> entities)
+    private void LeaveGone(Scene scene)
     {
+        if (scene.GoneTick <= _lastTick)
+            return;
+
+        var entities = scene.Entities;
         foreach (var slot in _schedule.Used(stackalloc byte[SlotSchedule.Capacity]))
         {
             ref readonly var entity = ref entities[_slots[slot].Row];
@@ -262,7 +258,7 @@ internal sealed class ClientView
         return needed <= room ? slots[..count] : MostOverdue(slots[..count], tick, room);
     }
 
-    /// <summary>Keeps the entities that leave, and as many as fit of those that have waited longest for their intervals.</summary>
+    /// <summary>Keeps the entities that leave, and as many others as fit: those in focus, then those that are most overdue.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private Span<byte> MostOverdue(Span<byte> slots, uint tick, int room)
     {
@@ -271,7 +267,8 @@ internal sealed class ClientView
         for (var i = 0; i < slots.Length; i++)
         {
             ref var seen = ref _slots[slots[i]];
-            keys[i] = (seen.IsLeaving ? 0 : ~BitConverter.SingleToUInt32Bits((float)(tick - seen.SentTick) / seen.Ticks) & ~0xFFu) | slots[i];
+            var overdue = (float)(tick - seen.SentTick) / seen.Ticks * (seen.IsInFocus ? 1024 : 1);
+            keys[i] = (seen.IsLeaving ? 0 : ~BitConverter.SingleToUInt32Bits(overdue) & ~0xFFu) | slots[i];
         }
 
         keys.Sort();
@@ -308,66 +305,5 @@ internal sealed class ClientView
         (seen.Sent, seen.SentTick) = (Older(seen.Sent, scene.Tick - seen.SentTick) | 1, scene.Tick);
         if (age > 0)
             _schedule.Set(slot, seen.Wait(scene.Entities[seen.Row], scene.Tick, passedTicks: 0));
-    }
-
-    /// <summary>An entity that the client knows, or is about to. It has 24 bytes, because reading the slots of all clients is bound by cache misses.</summary>
-    private struct Slot
-    {
-        /// <summary>The ticks of its updates, counted back from <see cref="SentTick"/>.</summary>
-        public ulong Sent;
-
-        public uint SentTick;
-        public uint Serial;
-        public ushort Row;
-
-        /// <summary>What the last update took.</summary>
-        public ushort Bits;
-
-        /// <summary>Ticks between two updates.</summary>
-        public byte Ticks;
-
-        public bool IsLeaving;
-
-        /// <summary>
-        /// A decaying maximum of the ticks between two updates, in eighths. The client's interpolation delay follows the same.
-        /// </summary>
-        public byte Gap;
-
-        [MethodImpl(MethodImplOptions.AggressiveInlining)]
-        public void NoteGap(in SceneEntity entity, uint tick, int interval)
-        {
-            var planned = entity.SampleTick == 0 ? Ticks : Math.Max(Ticks / 2, 1) * (int)Scene.TicksPerGhostSample;
-            var gap = GapSteps * Math.Min(Math.Max(Math.Max(planned, interval), Sent == 0 ? 0 : (int)(tick - SentTick)), TicksMax);
-            Gap = (byte)Math.Max(gap, Gap - (Gap - gap + GapLooks - 1) / GapLooks);
-        }
-
-        /// <summary>
-        /// Ticks until its next update; 0 if that is due. All clients begin an interval in the same tick, so that they have the same
-        /// baselines and share encodings. A ghost's intervals are whole numbers of its samples.
-        /// </summary>
-        /// <param name="entity">The entity.</param>
-        /// <param name="tick">The present tick.</param>
-        /// <param name="passedTicks">Since the client's last snapshot.</param>
-        [MethodImpl(MethodImplOptions.AggressiveInlining)]
-        public readonly uint Wait(in SceneEntity entity, uint tick, uint passedTicks)
-        {
-            var waited = tick - SentTick;
-            if (entity.SampleTick == 0)
-            {
-                var phase = Ticks == TicksMax ? (tick + Row) % TicksMax : (tick + Row) & (Ticks - 1u);
-                return waited > phase ? 0 : Ticks - phase;
-            }
-
-            const uint perSample = Scene.TicksPerGhostSample;
-            var samples = Math.Clamp(Ticks / 2u, 1, TicksMax / perSample);
-            var age = tick - entity.SampleTick;
-            var sinceInterval = (((uint)entity.Samples + Row) & (samples - 1)) * perSample + age;
-            var isDue = waited > sinceInterval;
-            if (isDue && age < passedTicks)
-                return 0;
-
-            // An update that has missed its sample waits for the next one. A late sample is looked for in every tick.
-            return (uint)Math.Max(1, (int)(isDue ? perSample - age : samples * perSample - sinceInterval));
-        }
     }
 }

@@ -39,7 +39,6 @@ internal sealed class Scene
     private readonly EntityFrame[][] _blocks = new EntityFrame[EntitiesMax / BlockRows][];
     private readonly List<int> _woken = new(EntitiesMax);
     private readonly byte[] _restCodes = new byte[EntitiesMax * RestBytesMax + EntityCode.BytesMax];
-    private readonly ushort[] _around = new ushort[EntitiesMax];
     private Code[] _codes = new Code[4096];
     private byte[] _bytes = new byte[64 * 1024];
     private int _codesUsed;
@@ -52,9 +51,6 @@ internal sealed class Scene
 
     /// <summary>The last tick in which something went.</summary>
     public uint GoneTick { get; private set; }
-
-    /// <summary>The last tick in which something came.</summary>
-    public uint CameTick { get; private set; }
 
     /// <summary>Rows of what began to move in this tick, after a rest.</summary>
     public List<int> Woken => _woken;
@@ -176,22 +172,6 @@ internal sealed class Scene
             _entities[shown.Row].IsKept = false;
     }
 
-    /// <summary>The rows that a client may have or get, and its own avatar's. They are valid until the next call.</summary>
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    public ReadOnlySpan<ushort> RowsAround(in Viewer viewer)
-    {
-        var count = 0;
-        var entities = Entities;
-        for (var row = 0; row < entities.Length; row++)
-        {
-            ref readonly var entity = ref entities[row];
-            _around[count] = (ushort)row;
-            count += viewer.Sees(entity.Place, Urgency.ForgetSteps) & entity.IsPresent & (viewer.KnowsGame | !entity.NeedsGame) ? 1 : 0;
-        }
-
-        return _around.AsSpan(0, count);
-    }
-
     /// <summary>Whether a body was shown in this tick, or is kept.</summary>
     public bool Shows(BodyId body) => _rows.TryGetValue((true, body.Value), out var row) && Stays(_entities[row]);
 
@@ -276,9 +256,14 @@ internal sealed class Scene
 
     private bool TryAdd(in EntityTraits traits, in EntityFrame frame, out int row)
     {
-        var isDrop = traits.Kind is not (EntityKind.Avatar or EntityKind.GameEntity) && !traits.Item.IsStructure;
+        var group = traits.Kind switch
+        {
+            EntityKind.Avatar => EntityGroup.Players,
+            EntityKind.GameEntity => EntityGroup.GameEntities,
+            _ => traits.Item.IsStructure ? EntityGroup.Structures : EntityGroup.Drops,
+        };
         row = _free.Count > 0 ? _free[^1] : _rowsEnd;
-        if (_rows.Count + (isDrop ? 2 * ReservedRows : traits.Kind == EntityKind.Avatar ? 0 : ReservedRows) >= EntitiesMax)
+        if (_rows.Count + (group == EntityGroup.Drops ? 2 * ReservedRows : group == EntityGroup.Players ? 0 : ReservedRows) >= EntitiesMax)
             return false;
 
         if (_free.Count > 0)
@@ -288,14 +273,13 @@ internal sealed class Scene
 
         _rows.Add(KeyOf(traits), row);
         _traits[row] = traits;
-        CameTick = Tick;
         _entities[row] = new SceneEntity
         {
             Serial = _entities[row].Serial + 1,
             Tick = Tick,
             ChangedTick = Tick,
             Kind = traits.Kind,
-            IsDrop = isDrop,
+            Group = group,
             IsPresent = true,
         };
         _frames[row] = frame;

@@ -32,8 +32,7 @@ internal struct SceneEntity
 
     public EntityKind Kind;
 
-    /// <summary>Whether it is an item drop, which gives way to players and structures.</summary>
-    public bool IsDrop;
+    public EntityGroup Group;
 
     /// <summary>Whether only clients that know the game can decode it.</summary>
     public readonly bool NeedsGame => Kind > EntityKind.Box;

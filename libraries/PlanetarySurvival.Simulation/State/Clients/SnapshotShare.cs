@@ -22,16 +22,16 @@ internal readonly record struct SnapshotShare(int Interval, int Bits, bool IsLin
 
     /// <param name="path">The link to the client.</param>
     /// <param name="bytesPerSecondMax">The operator's limit for snapshots, without headers.</param>
-    /// <param name="loadInterval">What the server's load allows. Snapshots keep their size when it rises.</param>
+    /// <param name="loadInterval">What the server's load allows. Rarer snapshots are larger, so the bandwidth stays.</param>
     public static SnapshotShare Of(in ClientPath path, int bytesPerSecondMax, int loadInterval = 1)
     {
         var perTick = (float)(path.BytesPerSecondMax - path.StreamBytesPerSecond) / ProtocolLimits.TickRate;
-        var interval = 1;
+        var interval = loadInterval;
         while (interval < IntervalMax && perTick * interval < DatagramBytesMin)
-            interval *= 2;
+            interval = Math.Min(2 * interval, IntervalMax);
 
-        var allowed = (float)bytesPerSecondMax * interval / ProtocolLimits.TickRate;
+        var allowed = Math.Min((float)bytesPerSecondMax * interval / ProtocolLimits.TickRate, ProtocolLimits.DatagramBytesMax);
         var borne = Math.Max(perTick * interval - HeaderBytes, BytesMin);
-        return new SnapshotShare(Math.Max(interval, loadInterval), (int)(8 * Math.Min(allowed, borne)), interval > 1 || borne < allowed);
+        return new SnapshotShare(interval, (int)(8 * Math.Min(allowed, borne)), interval > loadInterval || borne < allowed);
     }
 }

@@ -35,12 +35,12 @@ internal readonly record struct Viewer(PlayerId Player, GridPlace Eyes, Vector3 
             right * look.X + up * look.Y + forward * look.Z);
     }
 
-    /// <summary>Whether a place is within so many steps of the eyes. It has no branch, which would be unpredictable.</summary>
+    /// <summary>The square of the distance from the eyes to a place, in steps.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public bool Sees(in GridPlace place, long steps)
+    public float SquareStepsTo(in GridPlace place)
     {
-        double x = place.X - (long)Eyes.X, y = place.Y - (long)Eyes.Y, z = place.Z - (long)Eyes.Z;
-        return x * x + y * y + z * z < steps * steps;
+        float x = place.X - (long)Eyes.X, y = place.Y - (long)Eyes.Y, z = place.Z - (long)Eyes.Z;
+        return x * x + y * y + z * z;
     }
 
     /// <summary>Metres from the eyes to a place, along the world's axes.</summary>

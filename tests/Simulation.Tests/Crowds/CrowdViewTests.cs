@@ -1,0 +1,75 @@
+using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Tests.Links;
+using PlanetarySurvival.Simulation.Tests.Rules;
+using PlanetarySurvival.World.Bodies;
+using PlanetarySurvival.World.Content;
+using PlanetarySurvival.World.Structures;
+
+namespace PlanetarySurvival.Simulation.Tests.Crowds;
+
+/// <summary>What clients of plain protocol 5 see where more is in range than their slots or links carry.</summary>
+public class CrowdViewTests
+{
+    [Theory]
+    [InlineData(200, 512, 1, 80, 80)]
+    [InlineData(200, 512, 3, 28, 80)]
+    [InlineData(200, 128, 1, 40, 20)]
+    [InlineData(100, 60, 1, 20, 8)]
+    public void The_nearest_keep_their_rate_and_a_smaller_budget_shows_fewer(int players, int kilobits, int interval, int hertz, int shown)
+    {
+        var result = new CrowdTrial(players) { LinkKilobits = kilobits, SnapshotInterval = interval, Watchers = 4, Seconds = 2 }.Run();
+
+        Assert.InRange(result.NearHertz, hertz, ProtocolLimits.TickRate);
+        Assert.InRange(result.NearMetres, 0, 0.2);
+        Assert.InRange(result.Shown, shown, 150);
+        Assert.InRange(result.Metres, 0, 0.4);
+        Assert.InRange(result.Kilobits, 0, Math.Min(kilobits, 256));
+    }
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(100)]
+    public void Residents_among_300_storages_see_a_visitor_at_once_whether_it_is_near_or_far(double metres)
+    {
+        var rig = new CrowdRig(servers: 2, new SimulationOptions(), [.. Enumerable.Range(0, 300).Select(Storage)]);
+        var residents = Enumerable.Range(0, 8).Select(i => rig.Join(200 + 0.3 * i, 200)).ToList();
+        residents.ForEach(resident => resident.Watcher = new Watcher(rig, resident.Id));
+        rig.Run(3 * ProtocolLimits.TickRate);
+        Assert.All(residents, resident => Assert.InRange(resident.Watcher!.Bodies.Length, 230, 255));
+
+        var visitor = rig.Join(200, 200 + metres);
+        while (visitor.Own.Tick == 0)
+            rig.Run(1);
+        rig.Run(10);
+
+        Assert.All(residents, resident => Assert.Contains(visitor.Id, resident.Watcher!.Avatars.ToArray().Select(avatar => avatar.Id)));
+    }
+
+    [Fact]
+    public void On_a_real_link_of_64_kilobits_the_nearest_of_100_move_20_times_a_second()
+    {
+        using var rig = new LinkRig();
+        var player = rig.Join(GameRig.Beside(200, 200), LinkTrials.RoundTrip(40) with { Down = Client.Links.Bottleneck.Shallow(64) });
+        var crowd = Enumerable.Range(1, 99).Select(i => rig.AddExtra(GameRig.Beside(200 + 0.5 * i, 201))).ToArray();
+        rig.Run(10);
+
+        var before = player.Client.Statistics.Snapshots;
+        rig.Run(5);
+
+        var view = player.State.Client!.View!;
+        var scene = rig.Servers[0].Simulation.Shown.Scene;
+        Assert.InRange((player.Client.Statistics.Snapshots - before) / 5, 20, 45);
+        Assert.All(crowd.Take(5), near => Assert.InRange(view.UpdateTicksOf(scene.RowOf(near.Id)!.Value)!.Value, 1, 4.5));
+    }
+
+    private static EntityRecord Storage(int index)
+    {
+        var (sine, cosine) = Math.SinCos(2.4 * index);
+        var metres = 4 + 1.5 * Math.Sqrt(index);
+        var kind = GameContent.Standard.Structures.Single(kind => kind.Name.Equals("storage", StringComparison.OrdinalIgnoreCase));
+        var foot = GameRig.Beside(200 + metres * cosine, 200 + metres * sine);
+        return EntityRecord.Built(kind, BuildRules.Standing(kind, new BodyId((ulong)index + 1), foot, yaw: 0), new Structure(new PlayerId(1000)));
+    }
+}
