@@ -172,16 +172,7 @@ public sealed partial class GameClient
 
     private void Hear(uint tick, SeenWorld world)
     {
-        var time = _playback.Arrived(tick, Ticks(_clock.Now));
-        foreach (ref readonly var avatar in world.AvatarsMoved)
-            _surroundings.Hear(avatar, time);
-        var isBuilt = false;
-        foreach (ref readonly var body in world.BodiesMoved)
-            isBuilt |= _surroundings.Hear(body, time);
-        foreach (var player in world.AvatarsGone)
-            _surroundings.Forget(player);
-        foreach (var body in world.BodiesGone)
-            isBuilt |= _surroundings.Forget(body);
+        var isBuilt = _surroundings.Hear(world, _playback.Arrived(tick, Ticks(_clock.Now)));
 
         // A server that took over has shown all it sees by then.
         if (tick % KeepEveryTicks == 0 && _clock.Now - _followedAt > KeepAfter)

@@ -180,6 +180,17 @@ public sealed partial class GameClient : IDisposable
     public ReadOnlySpan<AvatarView> Others => _surroundings.Avatars;
 
     /// <summary>
+    /// The further players in view, where the link cannot carry all of them as <see cref="Others"/>. Draw them with a cheap model, such
+    /// as by instancing: there can be a thousand. A player moves between the two lists without a jump. Updated by <see cref="Frame"/>
+    /// and valid until its next call.
+    /// </summary>
+    /// <remarks>
+    /// Their positions are extrapolated, and may be a metre or two off after a turn. Heads and hands move only roughly, fingers are
+    /// straight, and their components are not known.
+    /// </remarks>
+    public ReadOnlySpan<AvatarView> Crowd => _surroundings.FarAvatars;
+
+    /// <summary>
     /// The nearby item drops, structures and entities of the game, interpolated like <see cref="Others"/>. Updated by <see cref="Frame"/> and valid until its
     /// next call.
     /// </summary>

@@ -97,6 +97,10 @@ internal static class Exports
     public static Status GetOthers(ulong client, Pointer<PlayerAvatar> array, uint capacity, Pointer<uint> count) =>
         Call(client, new Output<PlayerAvatar>(array, capacity, count), static (c, output) => c.GetOthers(output));
 
+    [UnmanagedCallersOnly(EntryPoint = "ps_get_crowd")]
+    public static Status GetCrowd(ulong client, Pointer<PlayerAvatar> array, uint capacity, Pointer<uint> count) =>
+        Call(client, new Output<PlayerAvatar>(array, capacity, count), static (c, output) => c.GetCrowd(output));
+
     [UnmanagedCallersOnly(EntryPoint = "ps_get_bodies")]
     public static Status GetBodies(ulong client, Pointer<Body> array, uint capacity, Pointer<uint> count) =>
         Call(client, new Output<Body>(array, capacity, count), static (c, output) => c.GetBodies(output));

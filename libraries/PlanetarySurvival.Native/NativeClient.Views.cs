@@ -45,14 +45,9 @@ internal sealed partial class NativeClient
         return Status.Ok;
     }
 
-    public Status GetOthers(Output<PlayerAvatar> output)
-    {
-        var others = _client is null ? [] : _client.Others;
-        var status = output.Reserve(others.Length, out var room);
-        for (var i = 0; i < room.Length; i++)
-            room[i] = _axes.Out(others[i]);
-        return status;
-    }
+    public Status GetOthers(Output<PlayerAvatar> output) => GetAvatars(_client is null ? [] : _client.Others, output);
+
+    public Status GetCrowd(Output<PlayerAvatar> output) => GetAvatars(_client is null ? [] : _client.Crowd, output);
 
     public Status GetBodies(Output<Body> output)
     {
@@ -186,6 +181,14 @@ internal sealed partial class NativeClient
         hit.Distance = at.DistanceMetres * _axes.Scale;
         hit.Material = (int)at.Material;
         return Status.Ok;
+    }
+
+    private Status GetAvatars(ReadOnlySpan<AvatarView> avatars, Output<PlayerAvatar> output)
+    {
+        var status = output.Reserve(avatars.Length, out var room);
+        for (var i = 0; i < room.Length; i++)
+            room[i] = _axes.Out(avatars[i]);
+        return status;
     }
 
     private Layout LayoutOf(string role, int number) => _layouts.GetValueOrDefault((role, number)) ??

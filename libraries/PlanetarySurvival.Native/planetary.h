@@ -210,6 +210,10 @@ ps_status ps_get_player(ps_client client, ps_player *player);
 /* The other players in view, interpolated for this frame. */
 ps_status ps_get_others(ps_client client, ps_avatar *avatars, uint32_t capacity, uint32_t *count);
 
+/* The further players in view, where the link cannot carry all of them in ps_get_others. There can be a thousand, so draw them with a cheap
+   model. They move only roughly and have no components. A player moves between the two lists without a jump. */
+ps_status ps_get_crowd(ps_client client, ps_avatar *avatars, uint32_t capacity, uint32_t *count);
+
 enum { PS_BODY_DROP = 0, PS_BODY_STRUCTURE = 1, PS_BODY_ENTITY = 2 };
 enum { PS_SHAPE_SPHERE = 1, PS_SHAPE_BOX = 2 };
 

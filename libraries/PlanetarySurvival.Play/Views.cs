@@ -65,6 +65,7 @@ internal static class Views
             Aim = aim is null ? null : new { aim.Place, aim.Normal, Body = $"{aim.Body?.Id.Value}" },
             Others = client.Others.ToArray()
                 .Select(other => new { Id = $"{other.Id}", Name = client.NameOf(other.Id), other.Body, other.Head, other.Left, other.Right }).ToArray(),
+            Crowd = CrowdMessage.ToBytes(client.Crowd),
             Bodies = client.Bodies.ToArray().Select(body => new
             {
                 Id = $"{body.Id.Value}",

@@ -172,11 +172,25 @@ public sealed class PlayingTests
     }
 
     [Fact]
+    public void A_crowd_has_its_own_list_so_that_a_released_program_s_array_still_holds_the_others()
+    {
+        using var scene = new Scene();
+        scene.Play();
+
+        scene.Server.FarPlayers = 300;
+        scene.RunUntil(() => scene.Client.GetCrowd().Length == 300);
+
+        Assert.Equal(1, scene.Client.GetOthers().Length);
+        Assert.All(scene.Client.GetCrowd().ToArray(), other => Assert.InRange(other.Body.Position.X - scene.Client.Player.Feet.X, 19.9, 20.1));
+    }
+
+    [Fact]
     public void A_frame_allocates_nothing_in_the_package_or_the_library()
     {
         using var scene = new Scene(Scene.Generated("Survival.manifest.json"));
         scene.Play();
         scene.SendComponents([1, 1, 30]);
+        scene.Server.FarPlayers = 20;
 
         // The client's first sweep of its view creates delegates. It comes two to three seconds after the welcome.
         scene.Run(3 * ProtocolLimits.TickRate);
@@ -198,6 +212,7 @@ public sealed class PlayingTests
                 client.Raycast(
                     new TerrainRay { From = client.Player.Avatar.Poses.Head.Position, Direction = new(0, -1, 0), Length = 5 }, out _);
                 _ = client.GetOthers().Length + client.GetBodies().Length + client.GetItems().Length + client.Statistics.Transfers;
+                _ = client.GetCrowd().Length;
                 bytes += GC.GetAllocatedBytesForCurrentThread() - before;
             }
 

@@ -46,7 +46,7 @@ internal sealed class SeenEntity
 
         _frames[tick % SnapshotLimits.TicksKept] = change.Frame;
         _ticks[tick % SnapshotLimits.TicksKept] = tick;
-        return true;
+        return IsInSight;
     }
 }
 

@@ -68,6 +68,8 @@ internal sealed class SeenWorld
     /// <summary>The same for bodies.</summary>
     public ReadOnlySpan<BodyId> BodiesGone => CollectionsMarshal.AsSpan(_bodiesGone);
 
+    public SeenFarTier Far { get; } = new();
+
     /// <summary>Reads a snapshot. False, with nothing changed, if it is malformed or differs from what did not come.</summary>
     public bool TryRead(ReadOnlySpan<byte> message, out Snapshot own)
     {
@@ -87,11 +89,13 @@ internal sealed class SeenWorld
             _changes[count++] = new SlotChange(slot, change, traits, frame);
         }
 
+        Far.Read(ref reader);
         if (!reader.Complete)
             return false;
 
         _own[own.Tick % SnapshotLimits.TicksKept] = own;
         Take(own.Tick, _changes.AsSpan(0, count));
+        Far.Take(own);
         return true;
     }
 

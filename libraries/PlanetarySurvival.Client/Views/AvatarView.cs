@@ -1,3 +1,4 @@
+using System.Numerics;
 using PlanetarySurvival.Contracts.Players;
 
 namespace PlanetarySurvival.Client;
@@ -17,6 +18,14 @@ public readonly record struct AvatarView(PlayerId Id, Placement Body, Placement 
     /// <summary>From parts that are relative to the body.</summary>
     internal static AvatarView Of(PlayerId id, in Placement body, in QuantisedPose pose) => new(
         id, body, body.Of(Placement.From(pose.Head)), body.Of(Placement.From(pose.Left)), body.Of(Placement.From(pose.Right)), FingerBends.Of(pose.Fingers));
+
+    internal AvatarView MovedBy(Vector3 offset) => this with
+    {
+        Body = Body with { Position = Body.Position + offset },
+        Head = Head with { Position = Head.Position + offset },
+        Left = Left with { Position = Left.Position + offset },
+        Right = Right with { Position = Right.Position + offset },
+    };
 
     /// <summary>The opposite: parts in the scene as they travel.</summary>
     internal static QuantisedPose PoseOf(in Placement body, in Placement head, in Placement left, in Placement right, in FingerBends fingers) =>

@@ -26,14 +26,19 @@ internal struct Glide
     /// <summary>What is to be shown for what is right.</summary>
     /// <param name="right">The placement.</param>
     /// <param name="passed">Ticks since the last call.</param>
-    public Placement Apply(in Placement right, double passed)
+    public Placement Apply(in Placement right, double passed) => _turn is null ? right : Fade(right, Left(passed));
+
+    /// <summary>The share of a difference that is left after so many ticks.</summary>
+    public static float Left(double ticks) => (float)Math.Exp(-ticks / FadeTicks);
+
+    /// <summary>The same as <see cref="Apply"/>, with the result of <see cref="Left"/>.</summary>
+    public Placement Fade(in Placement right, float left)
     {
         if (_turn is not { } turn)
             return right;
 
-        var left = (float)Math.Exp(-passed / FadeTicks);
         _metres *= left;
-        turn = Quaternion.Slerp(Quaternion.Identity, turn, left);
+        turn = Quaternion.Lerp(Quaternion.Identity, turn, left);
         _turn = turn;
 
         // Denormal numbers would follow, which are slow.

@@ -13,18 +13,17 @@ namespace PlanetarySurvival.Client.Views;
 /// <summary>Other players and bodies around: what was heard of each, and how they are drawn at one moment.</summary>
 internal sealed class Surroundings(KnownComponents components)
 {
-    private const int AvatarParts = 4;
-
-    private readonly Crowd<PlayerId, PlayerId> _avatars = new(AvatarParts);
+    private readonly OtherPlayers _players = new();
     private readonly Crowd<BodyId, BodyState> _bodies = new(parts: 1);
-    private AvatarView[] _avatarViews = new AvatarView[16];
     private BodyView[] _bodyViews = new BodyView[16];
-    private int _avatarCount;
     private int _bodyCount;
     private Func<BodyId, bool>? _isInSight;
 
     /// <summary>As they were placed last.</summary>
-    public ReadOnlySpan<AvatarView> Avatars => _avatarViews.AsSpan(0, _avatarCount);
+    public ReadOnlySpan<AvatarView> Avatars => _players.Exact;
+
+    /// <summary>As they were placed last.</summary>
+    public ReadOnlySpan<AvatarView> FarAvatars => _players.Far;
 
     /// <summary>As they were placed last.</summary>
     public ReadOnlySpan<BodyView> Bodies => _bodyViews.AsSpan(0, _bodyCount);
@@ -32,16 +31,28 @@ internal sealed class Surroundings(KnownComponents components)
     /// <summary>Those of the bodies that the player runs into.</summary>
     public SolidStructures Structures { get; } = new();
 
-    /// <summary>How a player was at a time.</summary>
-    public void Hear(in AvatarState avatar, double time)
+    /// <summary>Takes in what the last snapshot said. True if that changes what is in the player's way.</summary>
+    public bool Hear(SeenWorld world, double time)
     {
-        Span<Placement> parts =
-        [
-            new Placement(Vector3.Zero, Upright.Facing(avatar.Place, avatar.Yaw)), Placement.From(avatar.Pose.Head), Placement.From(avatar.Pose.Left),
-            Placement.From(avatar.Pose.Right),
-        ];
-        _avatars.TrailOf(avatar.Id, avatar.Id).Add(time, avatar.Place, parts, avatar.Pose.Fingers);
+        foreach (ref readonly var avatar in world.AvatarsMoved)
+            Hear(avatar, time);
+        foreach (ref readonly var avatar in world.Far.Moved)
+            _players.HearFar(avatar, time);
+        foreach (var player in world.AvatarsGone)
+            Forget(player);
+        foreach (var player in world.Far.Gone)
+            _players.Forget(player, isFar: true);
+
+        var isBuilt = false;
+        foreach (ref readonly var body in world.BodiesMoved)
+            isBuilt |= Hear(body, time);
+        foreach (var body in world.BodiesGone)
+            isBuilt |= Forget(body);
+        return isBuilt;
     }
+
+    /// <summary>How a player was at a time.</summary>
+    public void Hear(in AvatarState avatar, double time) => _players.Hear(avatar, time);
 
     /// <summary>How a body was at a time. True if that puts a structure in the player's way.</summary>
     public bool Hear(in BodyState body, double time)
@@ -55,7 +66,8 @@ internal sealed class Surroundings(KnownComponents components)
     public bool Toggle(BodyId structure) =>
         components.IsPassable(structure) ? Structures.Remove(structure) : _bodies.Trails.TryGetValue(structure, out var known) && Stand(known.Traits);
 
-    public bool IsInView(EntityId id) => id.IsPlayer ? _avatars.Trails.ContainsKey(new PlayerId(id.Value)) : _bodies.Trails.ContainsKey(new BodyId(id.Value));
+    /// <summary>False for a player of the far tier.</summary>
+    public bool IsInView(EntityId id) => TrailOf(id) is not null;
 
     /// <summary>The type of a body in view; null if the game gives it no components.</summary>
     public EntityType? TypeOf(BodyId id, GameDefinition game) => !_bodies.Trails.TryGetValue(id, out var known) ? null
@@ -63,7 +75,7 @@ internal sealed class Surroundings(KnownComponents components)
         : game.TypeOf(known.Traits.Type);
 
     /// <summary>A player is out of sight, or gone.</summary>
-    public void Forget(PlayerId player) => _avatars.Forget(player);
+    public void Forget(PlayerId player) => _players.Forget(player, isFar: false);
 
     /// <summary>A body is out of sight, or no more. True if that takes a structure out of the player's way.</summary>
     public bool Forget(BodyId body)
@@ -75,11 +87,9 @@ internal sealed class Surroundings(KnownComponents components)
     /// <summary>Forgets whom the acting server does not show: former servers may have. True if a structure was among that.</summary>
     public bool KeepOnly(ReadOnlySpan<AvatarState> avatars, ReadOnlySpan<BodyState> bodies)
     {
-        foreach (ref readonly var avatar in avatars)
-            _avatars.Keep(avatar.Id);
+        _players.KeepOnly(avatars);
         foreach (ref readonly var body in bodies)
             _bodies.Keep(body.Id);
-        _avatars.ForgetOthers();
         _bodies.ForgetOthers();
         return Structures.KeepOnly(_isInSight ??= _bodies.Trails.ContainsKey);
     }
@@ -87,23 +97,15 @@ internal sealed class Surroundings(KnownComponents components)
     /// <summary>Places everyone and everything.</summary>
     public void Place(double moment, double passed, WorldPosition origin)
     {
-        (_avatarCount, _bodyCount) = (0, 0);
-        if (_avatarViews.Length < _avatars.Trails.Count)
-            _avatarViews = new AvatarView[2 * _avatars.Trails.Count];
+        _players.Place(moment, passed, origin);
+        _bodyCount = 0;
         if (_bodyViews.Length < _bodies.Trails.Count)
             _bodyViews = new BodyView[2 * _bodies.Trails.Count];
 
-        Span<Placement> parts = stackalloc Placement[AvatarParts];
-        foreach (var (player, (_, trail)) in _avatars.Trails)
-        {
-            trail.Show(moment, passed, origin, parts, out var fingers);
-            var body = parts[0];
-            _avatarViews[_avatarCount++] = new AvatarView(player, body, body.Of(parts[1]), body.Of(parts[2]), body.Of(parts[3]), fingers);
-        }
-
+        Span<Placement> parts = stackalloc Placement[1];
         foreach (var (id, (body, trail)) in _bodies.Trails)
         {
-            trail.Show(moment, passed, origin, parts[..1], out _);
+            trail.Show(moment, passed, origin, parts, out _);
 
             // Snapshots encode every entity of the game as a box.
             var type = body.Type == 0 ? null : components.Game?.TypeOf(body.Type);
@@ -148,7 +150,7 @@ internal sealed class Surroundings(KnownComponents components)
         Vector3.Dot(Vector3.Normalize(place - from.Position), Vector3.Transform(Vector3.UnitZ, from.Rotation));
 
     private Trail? TrailOf(EntityId id) => id.IsPlayer
-        ? _avatars.Trails.GetValueOrDefault(new PlayerId(id.Value)).Trail
+        ? _players.TrailOf(new PlayerId(id.Value))
         : _bodies.Trails.GetValueOrDefault(new BodyId(id.Value)).Trail;
 
     private bool Stand(in BodyState body) => components.Content.FindStructure(body.Item.Number) is { } kind && !components.IsPassable(body.Id) &&

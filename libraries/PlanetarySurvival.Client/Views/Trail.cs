@@ -55,6 +55,10 @@ internal sealed class Trail(int parts)
     /// <summary>Whether it has changed so lately that the moment at which it is shown matters.</summary>
     public bool IsMoving => _shownAt - _changedAt < GapTicksMax;
 
+    /// <summary>The first part at the newest moment. The velocity is in metres a tick.</summary>
+    public (WorldPosition Place, double Time, Vector3 Velocity) Newest =>
+        (_last.Place, _times[_count - 1], _count > 1 ? Velocity(_count - 1, 0) : Vector3.Zero);
+
     /// <summary>Takes one moment, in whatever order they come.</summary>
     /// <param name="time">On the clock's line.</param>
     /// <param name="place">Of the first part.</param>

@@ -20,6 +20,9 @@ public enum ProtocolExtensions : uint
     /// in one direction from a queue in the other.
     /// </summary>
     Clocks = 4,
+
+    /// <summary>Snapshots end with coarse states of the players who are in range and have no slot.</summary>
+    FarTier = 8,
 }
 
 /// <summary>
@@ -31,7 +34,7 @@ public enum ProtocolExtensions : uint
 /// <remarks><code>
 /// offset  size  field
 ///      0     1  Kind        9, or 26 for the answer
-///      1     4  Extensions  bit 0: input runs; bit 1: server status; bit 2: clocks
+///      1     4  Extensions  bit 0: input runs; bit 1: server status; bit 2: clocks; bit 3: far tier
 /// </code></remarks>
 public readonly record struct ExtensionList(bool IsAnswer, ProtocolExtensions Extensions)
 {
@@ -39,7 +42,8 @@ public readonly record struct ExtensionList(bool IsAnswer, ProtocolExtensions Ex
     public const int Size = 5;
 
     /// <summary>All that this build knows.</summary>
-    internal const ProtocolExtensions Known = ProtocolExtensions.InputRuns | ProtocolExtensions.ServerStatus | ProtocolExtensions.Clocks;
+    internal const ProtocolExtensions Known =
+        ProtocolExtensions.InputRuns | ProtocolExtensions.ServerStatus | ProtocolExtensions.Clocks | ProtocolExtensions.FarTier;
 
     /// <summary>Writes the message and returns its length.</summary>
     public int Write(Span<byte> buffer)

@@ -11,6 +11,7 @@ public ref struct SnapshotReader
     private BitReader _bits;
     private int _nextSlot;
     private int _left;
+    private int _nextFar;
 
     /// <summary>Reads the header.</summary>
     public SnapshotReader(ReadOnlySpan<byte> message)
@@ -74,4 +75,12 @@ public ref struct SnapshotReader
 
     /// <summary>Reads an entity that is delta-compressed against baselines; see <see cref="EntityCode.WriteChange"/>.</summary>
     public EntityFrame Change(EntityKind kind, in EntityFrame then, in EntityFrame earlier) => EntityCode.ReadChange(ref _bits, kind, then, earlier);
+
+    /// <summary>After the slots, reads the next entry of the far tier. Returns false at the end and after a failure.</summary>
+    internal bool TryNextFar(out FarEntry entry)
+    {
+        var isRead = FarEntry.TryRead(ref _bits, _nextFar, out entry);
+        _nextFar = entry.Number + 1;
+        return isRead;
+    }
 }

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using PlanetarySurvival.Contracts.Protocol;
 
 namespace PlanetarySurvival.Contracts.Snapshots;
@@ -10,6 +11,7 @@ public ref struct SnapshotWriter
     private readonly int _ageMin;
     private int _nextSlot;
     private int _count;
+    private int _nextFar;
 
     /// <summary>Writes the header and the player's own state.</summary>
     /// <param name="buffer">The destination, at least <see cref="ProtocolLimits.DatagramBytesMax"/> bytes.</param>
@@ -52,6 +54,14 @@ public ref struct SnapshotWriter
 
     /// <summary>Writes that an entity has left the client's interest set or no longer exists.</summary>
     public void Vanish(int slot) => Begin(slot, EntityChange.Vanishes);
+
+    /// <summary>Adds an entry of the far tier. No slot may follow.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    internal void Far(in FarEntry entry)
+    {
+        entry.Write(ref _bits, _nextFar);
+        _nextFar = entry.Number + 1;
+    }
 
     /// <summary>Finishes the message and returns its length.</summary>
     public int Finish()

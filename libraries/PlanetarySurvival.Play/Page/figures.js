@@ -1,12 +1,12 @@
 // Other players, creatures, item drops and structures.
 import * as THREE from './three.module.js';
+import { showCrowd } from './crowd.js';
 import { look } from './hooks.js';
-import { BALL, BOX, LIMB, part, place, stretch } from './shapes.js';
+import { BALL, BOX, DARK, GREY, LIMB, WHITE, part, place, stretch, suitOf } from './shapes.js';
 import { horizon, scene } from './stage.js';
 import { MATERIALS } from './terrain.js';
 
 const NAME_METRES = 40;
-const [WHITE, GREY, DARK] = ['#c9cdd2', '#4a5262', '#171c26'];
 
 export const colourOfItem = item => MATERIALS[item]?.getStyle() ?? `hsl(${(item * 67 + 41) % 360}, 55%, 40%)`;
 const colourOfType = name => `hsl(${[...name].reduce((sum, letter) => (sum * 31 + letter.codePointAt(0)) % 360, 0)}, 55%, 55%)`;
@@ -20,7 +20,7 @@ export function createHand() {
 class Avatar extends THREE.Group {
   constructor({ id }) {
     super();
-    const suit = `hsl(${parseInt(id.slice(-4), 16) * 47 % 360}, 70%, 42%)`;
+    const suit = suitOf(parseInt(id.slice(-4), 16));
     Object.assign(this, { body: new THREE.Group(), head: new THREE.Group(), hands: [createHand(), createHand()], stride: 0, swing: 0 });
     this.add(this.body, this.head, ...this.hands);
     this.torso = part(this, LIMB, suit, [0.2, 1, 0.19]);
@@ -104,6 +104,7 @@ class Body extends THREE.Group {
 export const [avatars, bodies] = [new Map(), new Map()];
 
 export function showFigures(world, content) {
+  showCrowd(world.crowd);
   for (const [shown, seen, Figure] of [[avatars, world.others, Avatar], [bodies, world.bodies, Body]]) {
     const ids = new Set(seen.map(one => one.id));
     for (const [id, figure] of shown) {

@@ -2,6 +2,7 @@
 import * as THREE from './three.module.js';
 import { updateBorders } from './borders.js';
 import { colourOf } from './colours.js';
+import { crowd } from './crowd.js';
 import { $, element, write } from './hud.js';
 import { camera, horizon, shared } from './stage.js';
 
@@ -14,7 +15,7 @@ export function showOverlay({ server, roundTrip, world }) {
   $('server').style.color = colourOf(server);
   write('latency', server && `${Math.round(roundTrip)} ms`);
   write('region', `region ${world.region}`);
-  write('nearby', `${world.others.length} nearby`);
+  write('nearby', `${world.others.length + crowd.length} nearby`);
 
   const right = new THREE.Vector3(1, 0, 0).transformDirection(camera.matrixWorld).projectOnPlane(shared.up.value).normalize();
   const ahead = shared.up.value.clone().cross(right);
@@ -50,6 +51,8 @@ function drawMap(regions, vertical, others, onMap) {
   }
 
   pen.globalAlpha = 1;
+  pen.fillStyle = '#fff';
+  for (const player of crowd) pen.fillRect(...onMap(new THREE.Vector3().fromArray(player).sub(feet)), 2, 2);
   for (const [x, y] of others.map(({ body }) => onMap(new THREE.Vector3(...body).sub(feet))))
     fill('#fff', [[x - 4, y], [x, y - 4], [x + 4, y], [x, y + 4]]);
   fill('#fff', [[0, -14], [10, 10], [0, 4], [-10, 10]]);

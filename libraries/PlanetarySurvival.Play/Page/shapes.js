@@ -7,6 +7,9 @@ export const LIMB = (isLow ? new THREE.CapsuleGeometry(1, 4, 2, 6) : new THREE.C
 export const BOX = new THREE.BoxGeometry(2, 2, 2);
 const Y = new THREE.Vector3(0, 1, 0);
 
+export const [WHITE, GREY, DARK] = ['#c9cdd2', '#4a5262', '#171c26'];
+export const suitOf = number => `hsl(${number * 47 % 360}, 70%, 42%)`;
+
 const paints = new Map();
 const paint = colour => paints.get(colour) ?? paints.set(colour, new THREE.MeshPhongMaterial({ color: colour, shininess: 50 })).get(colour);
 

@@ -18,7 +18,7 @@ internal sealed class SnapshotStage(ServerWorld world, SceneCollector collector)
     private const int LimitedTicksMax = ProtocolLimits.TickRate / 3;
 
     private readonly Scene _scene = collector.Scene;
-    private readonly Ranking _ranking = new();
+    private readonly SceneEncoder _encoder = new(collector.Scene);
 
     /// <summary>
     /// The ticks between two snapshots that the server's load allows. The clients take turns, so that all ticks cost the same.
@@ -38,7 +38,7 @@ internal sealed class SnapshotStage(ServerWorld world, SceneCollector collector)
                 if (player is not { IsVisible: true, HasLeft: false, Client: { Welcomed: true } client })
                     continue;
 
-                var share = SnapshotShare.Of(client.Path, world.Options.SnapshotBytesPerSecondMax, Interval);
+                var share = SnapshotShare.Of(client.Path, world.Options.SnapshotBytesPerSecondMax, IntervalOf(client));
                 if ((world.Tick + client.Connection) % share.Interval == 0)
                     Send(player, share);
             }
@@ -59,16 +59,24 @@ internal sealed class SnapshotStage(ServerWorld world, SceneCollector collector)
         var buffer = world.Output.Reserve(ProtocolLimits.DatagramBytesMax);
         var view = client.View ??= new ClientView();
         if (view.IsLookDue(world.Tick, player.Id))
-            view.Look(_scene, _ranking, Viewer.Of(player.Id, player.Place, player.Yaw, player.Pose) with { KnowsGame = client.KnowsGame }, share);
-        var length = view.Write(buffer, _scene, own, client.Seen, share);
+            view.Look(_encoder, ViewerOf(player, client), share);
+        var length = view.Write(buffer, _encoder, own, client.Seen, share);
         world.Output.CommitSnapshot(client.Connection, length, region.Lease.Deadline);
         if (world.Game is not null && (world.Tick + client.Connection) / share.Interval % TicksPerComponents == 0)
             client.Components?.Step(world, player, _scene, collector.Components);
-        if (share.IsLinkLimited && (view.IsStretched || share.Interval > Interval))
+        if (share.IsLinkLimited && (view.IsStretched || share.Interval > IntervalOf(client)))
             client.LimitedTicks += (uint)share.Interval;
         if (world.Tick >= client.StatusTick && (client.Extensions & ProtocolExtensions.ServerStatus) > 0)
             SendStatus(client);
     }
+
+    private int IntervalOf(Client client) => client.View is { IsInThrong: true } ? Math.Max(Interval, 2) : Interval;
+
+    private static Viewer ViewerOf(Player player, Client client) => Viewer.Of(player.Id, player.Place, player.Yaw, player.Pose) with
+    {
+        KnowsGame = client.KnowsGame,
+        HasFarTier = (client.Extensions & ProtocolExtensions.FarTier) > 0,
+    };
 
     private void SendStatus(Client client)
     {

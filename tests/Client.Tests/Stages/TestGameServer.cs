@@ -101,6 +101,9 @@ internal sealed class TestGameServer : IDisposable
     /// <summary>Every nth input packet is lost; 0 loses none.</summary>
     public int LoseInputsEvery { get; set; }
 
+    /// <summary>Players in the far tier, from id 1000 on. They stand 20 m from the client's player.</summary>
+    public int FarPlayers { get; set; }
+
     /// <summary>Every nth snapshot is lost; 0 loses none.</summary>
     public int LoseSnapshotsEvery { get; set; }
 
@@ -303,6 +306,10 @@ internal sealed class TestGameServer : IDisposable
             player.Progress);
         var writer = new SnapshotWriter(_buffer, own, default);
         writer.Appear(0, EntityTraits.Avatar(new PlayerId(77)), new EntityFrame(new GridPlace(500, 1000, 1500), 0, true, QuantisedPose.Standing));
+        var far = GridPlace.Of(WorldPosition.From(own.Region.Origin, own.Body.Position + new System.Numerics.Vector3(20, 0, 0)));
+        var code = CoarseCode.Pack(new EntityFrame(far, 0, false, QuantisedPose.Standing));
+        for (var number = (int)(_tick % 10); number < FarPlayers; number += 10)
+            writer.Far(new FarEntry(number, FarChange.Appears, 1000 + (ulong)number, code));
         var length = writer.Finish();
         Sent[MessageKind.Snapshot] = _buffer[..length];
         _listener.Send(_buffer.AsSpan(0, length), Delivery.Unreliable);

@@ -74,7 +74,7 @@ internal sealed class CrowdRig
         var walker = new Walker(Walkers.Count + 1);
         var place = _places[walker.Id] = GameRig.Beside(x, z);
         Walkers.Add(walker);
-        Span<byte> offer = [(byte)MessageKind.ExtensionsOffered, hasFarTier ? (byte)8 : default, 0, 0, 0];
+        Span<byte> offer = [(byte)MessageKind.ExtensionsOffered, hasFarTier ? (byte)ProtocolExtensions.FarTier : default, 0, 0, 0];
         for (var i = 0; i < Servers.Length; i++)
         {
             var isStandby = _map.RegionAt(place)!.Owner != _names[i];
@@ -95,7 +95,7 @@ internal sealed class CrowdRig
             var (x, z) = square.Pick(random);
             var walker = Join(x, z, hasFarTier);
             walker.Square = square;
-            walker.Watcher = i < watchers ? new Watcher(this, walker.Id) : null;
+            walker.Watcher = i < watchers ? new Watcher(this, walker.Id, hasFarTier) : null;
             if (i % LoginsPerTick == 0)
                 Run(1);
         }

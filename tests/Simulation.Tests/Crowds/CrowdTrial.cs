@@ -30,6 +30,9 @@ internal sealed record CrowdTrial(int Players)
 
     public int Seconds { get; init; } = 4;
 
+    /// <summary>For how long the tick is measured afterwards.</summary>
+    public int TimedSeconds { get; init; }
+
     public CrowdResult Run()
     {
         var options = new SimulationOptions
@@ -51,17 +54,12 @@ internal sealed record CrowdTrial(int Players)
         rig.Walkers.ForEach(walker => walker.Watcher?.Picture = picture);
         var bytes = rig.Walkers.Sum(walker => walker.BytesReceived);
         var rows = rig.Storage.RowsSaved;
-        var milliseconds = new List<float>();
-        for (var tick = 0; tick < Seconds * ProtocolLimits.TickRate; tick += TicksPerSample)
-        {
-            Array.Clear(rig.BusyTicks);
-            rig.Run(TicksPerSample);
-            milliseconds.Add(1000f * rig.BusyTicks.Max() / Stopwatch.Frequency / TicksPerSample);
-        }
-
+        rig.Run(Seconds * ProtocolLimits.TickRate);
+        var kilobits = (rig.Walkers.Sum(walker => walker.BytesReceived) - bytes) * 8 / 1000.0 / Seconds / Players;
+        var rowsPerPlayer = (double)(rig.Storage.RowsSaved - rows) / Seconds / Players;
         return new CrowdResult(
-            Picture.Quantile(milliseconds, 0.5),
-            (rig.Walkers.Sum(walker => walker.BytesReceived) - bytes) * 8 / 1000.0 / Seconds / Players,
+            MeasureTick(rig),
+            kilobits,
             picture.ShownMean,
             picture.NearHertz,
             Picture.Quantile(picture.NearErrors, 0.5),
@@ -69,7 +67,22 @@ internal sealed record CrowdTrial(int Players)
             Picture.Quantile(picture.Errors, 0.99),
             (double)picture.Vanished / Watchers / Seconds,
             picture.StepMetresMax,
-            (double)(rig.Storage.RowsSaved - rows) / Seconds / Players);
+            rowsPerPlayer);
+    }
+
+    // Without watchers, whose work would push the servers' data out of the caches.
+    private double MeasureTick(CrowdRig rig)
+    {
+        rig.Walkers.ForEach(walker => walker.Watcher = null);
+        var milliseconds = new List<float>();
+        for (var tick = 0; tick < TimedSeconds * ProtocolLimits.TickRate; tick += TicksPerSample)
+        {
+            Array.Clear(rig.BusyTicks);
+            rig.Run(TicksPerSample);
+            milliseconds.Add(1000f * rig.BusyTicks.Max() / Stopwatch.Frequency / TicksPerSample);
+        }
+
+        return milliseconds is [] ? double.NaN : Picture.Quantile(milliseconds, 0.5);
     }
 }
 

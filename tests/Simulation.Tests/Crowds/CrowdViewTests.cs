@@ -28,6 +28,22 @@ public class CrowdViewTests
         Assert.InRange(result.Kilobits, 0, Math.Min(kilobits, 256));
     }
 
+    [Fact]
+    public void A_short_drop_of_the_bandwidth_takes_nobody_out_of_the_view()
+    {
+        var rig = new CrowdRig(servers: 2, new SimulationOptions());
+        rig.Gather(players: 50, Square.Inland, hasFarTier: false, watchers: 1);
+        rig.Run(2 * ProtocolLimits.TickRate);
+        var picture = rig.Walkers[0].Watcher!.Picture = new Picture();
+
+        rig.LinkBytesPerSecond = 4_000;
+        rig.Run(ProtocolLimits.TickRate / 2);
+        rig.LinkBytesPerSecond = 64_000;
+        rig.Run(ProtocolLimits.TickRate);
+
+        Assert.Equal((49, 0), (picture.ShownMean, picture.Vanished));
+    }
+
     [Theory]
     [InlineData(1)]
     [InlineData(100)]
@@ -44,7 +60,7 @@ public class CrowdViewTests
             rig.Run(1);
         rig.Run(10);
 
-        Assert.All(residents, resident => Assert.Contains(visitor.Id, resident.Watcher!.Avatars.ToArray().Select(avatar => avatar.Id)));
+        Assert.All(residents, resident => Assert.Contains(visitor.Id, resident.Watcher!.Avatars.Select(avatar => avatar.Id)));
     }
 
     [Fact]

@@ -1,4 +1,5 @@
 using System.Numerics;
+using System.Runtime.CompilerServices;
 using PlanetarySurvival.Client;
 using PlanetarySurvival.Client.Components;
 using PlanetarySurvival.Client.Snapshots;
@@ -10,7 +11,7 @@ using PlanetarySurvival.Contracts.Space;
 namespace PlanetarySurvival.Simulation.Tests.Crowds;
 
 /// <summary>Shows a <see cref="Walker"/>'s snapshots with the SDK's interpolation, and compares the picture with the servers' truth.</summary>
-internal sealed class Watcher(CrowdRig rig, PlayerId id)
+internal sealed class Watcher(CrowdRig rig, PlayerId id, bool hasFarTier = false)
 {
     private const int NearestCount = 5;
 
@@ -19,31 +20,35 @@ internal sealed class Watcher(CrowdRig rig, PlayerId id)
     private readonly HashSet<PlayerId> _heard = [];
     private Dictionary<PlayerId, Vector3> _feet = [];
     private WorldPosition? _origin;
+    private uint _followedTick;
 
     /// <summary>Null while it does not measure.</summary>
     public Picture? Picture { get; set; }
 
-    public ReadOnlySpan<AvatarView> Avatars => _surroundings.Avatars;
+    /// <summary>Of both tiers.</summary>
+    public AvatarView[] Avatars => [.. _surroundings.Avatars, .. hasFarTier ? FarAvatars() : []];
 
     public ReadOnlySpan<BodyView> Bodies => _surroundings.Bodies;
 
-    public void Follow() => _clock.Restart();
+    public void Follow()
+    {
+        _clock.Restart();
+        _followedTick = rig.Tick;
+    }
 
     public void Hear(SeenWorld world, uint snapshotTick, uint tick)
     {
         var time = _clock.Arrived(snapshotTick, tick);
         foreach (ref readonly var avatar in world.AvatarsMoved)
-        {
-            _surroundings.Hear(avatar, time);
             _heard.Add(avatar.Id);
-        }
+        if (hasFarTier)
+            HearAll(world, time);
+        else
+            HearSlots(world, time);
 
-        foreach (ref readonly var body in world.BodiesMoved)
-            _surroundings.Hear(body, time);
-        foreach (var player in world.AvatarsGone)
-            _surroundings.Forget(player);
-        foreach (var body in world.BodiesGone)
-            _surroundings.Forget(body);
+        // As GameClient does.
+        if (tick % 64 == 0 && tick - _followedTick > 2 * ProtocolLimits.TickRate)
+            _surroundings.KeepOnly(world.Avatars, world.Bodies);
     }
 
     public void Frame(uint tick, WorldPosition place)
@@ -55,9 +60,28 @@ internal sealed class Watcher(CrowdRig rig, PlayerId id)
         _heard.Clear();
     }
 
+    // Release 1.2 lacks what these two call, so they must not be compiled with their callers.
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    public ReadOnlySpan<AvatarView> FarAvatars() => _surroundings.FarAvatars;
+
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private void HearAll(SeenWorld world, double time) => _surroundings.Hear(world, time);
+
+    private void HearSlots(SeenWorld world, double time)
+    {
+        foreach (ref readonly var avatar in world.AvatarsMoved)
+            _surroundings.Hear(avatar, time);
+        foreach (ref readonly var body in world.BodiesMoved)
+            _surroundings.Hear(body, time);
+        foreach (var player in world.AvatarsGone)
+            _surroundings.Forget(player);
+        foreach (var body in world.BodiesGone)
+            _surroundings.Forget(body);
+    }
+
     private void Measure(Picture picture, WorldPosition place, WorldPosition origin, uint tick)
     {
-        var shown = Avatars.ToArray().ToDictionary(avatar => avatar.Id);
+        var shown = Avatars.ToDictionary(avatar => avatar.Id);
         var feet = shown.ToDictionary(avatar => avatar.Key, avatar => avatar.Value.Body.Position);
         picture.Frames++;
         picture.Shown += shown.Count;

@@ -23,11 +23,11 @@ internal sealed class LinkRig : TimeProvider, IDisposable
     private long _steps;
     private ulong _lastPlayer;
 
-    public LinkRig(GameDefinition? game = null, int servers = 1, EntityRecord[]? stored = null)
+    public LinkRig(GameDefinition? game = null, int servers = 1, EntityRecord[]? stored = null, SimulationOptions? options = null)
     {
         Game = game;
         Stored = stored ?? [];
-        Servers = [.. Enumerable.Range(0, servers).Select(index => new LinkServer(this, index))];
+        Servers = [.. Enumerable.Range(0, servers).Select(index => new LinkServer(this, index, options ?? new()))];
         var regions =
             from x in new[] { 1, -1 }
             from z in new[] { 1, -1 }

@@ -25,14 +25,14 @@ internal sealed class LinkServer
     private readonly byte[] _datagram = new byte[TransportLimits.DatagramBytesMax];
     private long _ticksDue;
 
-    public LinkServer(LinkRig rig, int index)
+    public LinkServer(LinkRig rig, int index, SimulationOptions options)
     {
         _rig = rig;
         _storage = new InstantStorage(rig.Stored, rig.Places);
         Name = $"game-server-{index}";
         Port = (ushort)(7000 + index);
         Incarnation = new Guid(index + 1, 0, 0, new byte[8]);
-        Simulation = new Simulation(Name, Incarnation, GameRig.Planet, new(), new TerrainOptions { RadiusMetres = 8 }, rig.Game);
+        Simulation = new Simulation(Name, Incarnation, GameRig.Planet, options, new TerrainOptions { RadiusMetres = 8 }, rig.Game);
         _handshake = new ServerHandshake(Name, Incarnation, Secret, new byte[32]);
     }
 

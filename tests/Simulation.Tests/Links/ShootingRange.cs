@@ -47,7 +47,7 @@ internal sealed class ShootingRange : IGame
         for (var i = 0; i < shots; i++)
         {
             rig.Run(0.25 + 0.2 * random.NextDouble());
-            var body = client.Others.ToArray().Single(other => other.Id == runner.Id).Body;
+            var body = client.Others.ToArray().Concat(client.Crowd.ToArray()).Single(other => other.Id == runner.Id).Body;
             var aim = body.Position + Vector3.Transform(0.9f * Vector3.UnitY, body.Rotation) - client.Me.Head.Position;
             _ = isPlain ? client.Perform(new PlainShot(aim)) : client.Perform(new Shot(aim));
         }

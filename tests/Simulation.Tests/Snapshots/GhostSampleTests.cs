@@ -38,6 +38,7 @@ public sealed class GhostSampleTests
         var (buffer, seen) = (new byte[ProtocolLimits.DatagramBytesMax], default(SnapshotsSeen));
         var (made, heard, nextArrival) = (0, 0u, 3);
         var updates = new List<(int Tick, int MadeTick)>();
+        var encoder = new SceneEncoder(scene);
         for (var tick = 1u; tick <= Ticks; tick++)
         {
             if (tick == nextArrival)
@@ -55,9 +56,9 @@ public sealed class GhostSampleTests
                 continue;
 
             if (view.IsLookDue(tick, viewer.Player))
-                view.Look(scene, new Ranking(), viewer, share);
+                view.Look(encoder, viewer, share);
             var own = new Snapshot(tick, new RegionId(0, 0, 1, 0), 1, 1, tick, tick, default, default);
-            Assert.True(client.TryRead(buffer.AsSpan(0, view.Write(buffer, scene, own, seen, share)), out _));
+            Assert.True(client.TryRead(buffer.AsSpan(0, view.Write(buffer, encoder, own, seen, share)), out _));
             seen = seen.With(tick);
             if (tick > SettledFrom && client.Avatars is [var ghost] && ghost.Tick == tick)
                 updates.Add(((int)tick, GridPlace.Of(ghost.Place).X / 2));

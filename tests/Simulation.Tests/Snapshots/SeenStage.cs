@@ -1,4 +1,6 @@
+using PlanetarySurvival.Client.Components;
 using PlanetarySurvival.Client.Snapshots;
+using PlanetarySurvival.Client.Views;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Snapshots;
@@ -13,14 +15,17 @@ internal sealed class SeenStage
 {
     private const int PlayerId = 1;
 
+    private static readonly RegionId Region = new(0, 0, 4, 0);
+
     private readonly Random _random;
     private readonly Scene _scene = new();
-    private readonly Ranking _ranking = new();
+    private readonly SceneEncoder _encoder;
     private readonly List<Thing> _things = [];
     private readonly Dictionary<(EntityTraits, uint), EntityFrame> _truth = [];
     private readonly PriorityQueue<byte[], double> _down = new();
     private readonly PriorityQueue<SnapshotsSeen, double> _up = new();
     private readonly byte[] _buffer = new byte[ProtocolLimits.DatagramBytesMax];
+    private readonly Surroundings _surroundings = new(new KnownComponents(null));
     private readonly int _seed;
     private ClientView? _view;
     private SnapshotsSeen _seen;
@@ -29,6 +34,7 @@ internal sealed class SeenStage
     public SeenStage(int seed, int players, int bodies)
     {
         (_seed, _random) = (seed, new Random(seed));
+        _encoder = new SceneEncoder(_scene);
         for (var id = 1; id <= players + bodies; id++)
         {
             var traits = id <= players ? EntityTraits.Avatar(new PlayerId((ulong)id)) : Box((ulong)(id - players));
@@ -47,6 +53,18 @@ internal sealed class SeenStage
     public bool ComesAndGoes { get; set; } = true;
 
     public bool Moves { get; init; } = true;
+
+    public bool HasFarTier { get; init; }
+
+    /// <summary>The players that the SDK would draw, in either tier.</summary>
+    public ulong[] Shown
+    {
+        get
+        {
+            _surroundings.Place(Tick, passed: 1, default);
+            return [.. _surroundings.Avatars.ToArray().Concat(_surroundings.FarAvatars.ToArray()).Select(avatar => avatar.Id.Value)];
+        }
+    }
 
     public ulong RegionEpoch { get; set; } = 1;
 
@@ -111,6 +129,9 @@ internal sealed class SeenStage
 
     private static EntityTraits Box(ulong id) => new(EntityKind.Box, id, Material.Coal, 10, 20, 30);
 
+    private System.Numerics.Vector3 OwnPosition(uint tick) =>
+        _truth.GetValueOrDefault((_things[0].Traits, tick)).Place.ToWorld().RelativeTo(Region.Origin);
+
     private double Arrival() => Tick + DelayTicks + JitterTicks * (2 * _random.NextDouble() - 1);
 
     private void Move()
@@ -147,13 +168,13 @@ internal sealed class SeenStage
 
     private ReadOnlySpan<byte> Write()
     {
-        var own = new Snapshot(Tick, new RegionId(0, 0, 1, 0), RegionEpoch, 1, Tick, Tick / 2, new PlayerBody(new(Tick, 0, 1), default, default, 0), default);
-        var viewer = new Viewer(new PlayerId(PlayerId), _things[0].Frame.Place, System.Numerics.Vector3.UnitX);
+        var own = new Snapshot(Tick, Region, RegionEpoch, 1, Tick, Tick / 2, new PlayerBody(OwnPosition(Tick), default, default, 0), default);
+        var viewer = new Viewer(new PlayerId(PlayerId), _things[0].Frame.Place, System.Numerics.Vector3.UnitX) { HasFarTier = HasFarTier };
         _view ??= new ClientView();
         var share = SnapshotShare.Of(ClientPath.Unknown with { BytesPerSecondMax = 2_000_000 }, Budget);
         if (_view.IsLookDue(own.Tick, viewer.Player))
-            _view.Look(_scene, _ranking, viewer, share);
-        var length = _view.Write(_buffer, _scene, own, _told, share);
+            _view.Look(_encoder, viewer, share);
+        var length = _view.Write(_buffer, _encoder, own, _told, share);
         Bytes += length;
         LargestMessage = Math.Max(LargestMessage, length);
         return _buffer.AsSpan(0, length);
@@ -171,7 +192,13 @@ internal sealed class SeenStage
         _seen = _seen.With(own.Tick);
         if (own.Tick > Own.Tick)
             Own = own;
-        Assert.Equal(new System.Numerics.Vector3(own.Tick, 0, 1), own.Body.Position);
+        Assert.Equal(OwnPosition(own.Tick), own.Body.Position);
+        Assert.True(HasFarTier || World.Far.Moved.IsEmpty);
+        foreach (ref readonly var avatar in World.Far.Moved)
+            Assert.InRange(GridPlace.Of(avatar.Place).MetresTo(_truth[(EntityTraits.Avatar(avatar.Id), own.Tick)].Place), 0, 0.05);
+        if (HasFarTier)
+            _surroundings.Hear(World, own.Tick);
+
         foreach (ref readonly var avatar in World.AvatarsMoved)
         {
             var truth = _truth[(EntityTraits.Avatar(avatar.Id), own.Tick)];

@@ -19,11 +19,8 @@ internal sealed class ClientView
     /// <summary>Ticks between looks at who is near and how urgent it is.</summary>
     private const uint LookTicks = 8;
 
-    /// <summary>Ticks after which a new entity is sent again, unless the client has acknowledged it.</summary>
+    /// <summary>Ticks after which a spawn or despawn is sent again, unless the client has acknowledged it.</summary>
     private const int AppearTicks = 5;
-
-    /// <summary>The share of the bandwidth that is planned. The rest is for bursts.</summary>
-    private const float PlannedShare = 0.95f;
 
     /// <summary>About what an entity's full state takes.</summary>
     private const int AppearBits = 320;
@@ -34,25 +31,27 @@ internal sealed class ClientView
     /// <summary>On a narrow link, a larger snapshot would be a queue by itself.</summary>
     private const int BurstSnapshots = 3;
 
+    /// <summary>Players within 3 m are always ranked. The viewer's own avatar is among them.</summary>
+    private const float HorizonSquareMin = 9 * GridPlace.StepsPerMetre * GridPlace.StepsPerMetre;
+
     private const int DatagramBits = 8 * ProtocolLimits.DatagramBytesMax;
 
     private readonly ViewSlot[] _slots = new ViewSlot[SnapshotLimits.SlotsMax];
     private readonly byte[] _slotOf = new byte[Scene.EntitiesMax];
     private readonly Snapshot[] _own = new Snapshot[SnapshotLimits.TicksKept];
     private readonly ViewQuotas _quotas = new();
+    private ViewBudget _budget = new();
     private SlotSchedule _schedule;
+
+    /// <summary>Null until a client that reads the far tier has more players in range than slots for them.</summary>
+    private FarFeed? _far;
+
     private ulong _received;
     private ulong _sent;
     private float _bits;
-    private float _stretch = 1;
+    private float _horizonSquare = float.PositiveInfinity;
     private uint _lastTick;
     private uint _lookedTick;
-
-    /// <summary>What header and own state take of a snapshot, on average.</summary>
-    private float _ownBits = 200;
-
-    /// <summary>What one update of all entities in focus takes.</summary>
-    private float _focusBits;
 
     /// <summary>Slots whose entities were not sent yet.</summary>
     private int _unsent;
@@ -63,64 +62,46 @@ internal sealed class ClientView
     /// <summary>The scene's row of the entity in a slot; -1 if the slot is free or its entity is leaving.</summary>
     public int RowOf(int slot) => _slotOf[_slots[slot].Row] == slot + 1 ? _slots[slot].Row : -1;
 
-    /// <summary>The longest recent gap between two updates of an entity, in ticks; null if the client is not sent that entity.</summary>
-    public double? UpdateTicksOf(int row) => _slotOf[row] is > 0 and var slot ? Math.Max((double)_slots[slot - 1].Gap / ViewSlot.GapSteps, 1) : null;
+    /// <summary>
+    /// The longest recent gap between two updates of an entity, in ticks; null if the client is not sent that entity. It is 0 in the far
+    /// tier, which the client extrapolates.
+    /// </summary>
+    public double? UpdateTicksOf(int row) =>
+        _slotOf[row] is > 0 and var slot ? Math.Max((double)_slots[slot - 1].Gap / ViewSlot.GapSteps, 1) : _far?.Shows(row) == true ? 0 : null;
+
+    /// <inheritdoc cref="ViewBudget.IsInThrong"/>
+    public bool IsInThrong => _budget.IsInThrong;
 
     /// <summary>Whether the budget has made updates less frequent than they should be, or keeps entities out of the view.</summary>
-    public bool IsStretched => _stretch > 1 || _quotas.IsShortOfBandwidth;
+    public bool IsStretched => _budget.Stretch > 1 || _quotas.IsShortOfBandwidth;
 
     /// <summary>Gives the slots to the nearest entities that the budget carries, and sets each one's interval.</summary>
-    /// <param name="scene">Everything there is.</param>
-    /// <param name="ranking">This thread's.</param>
+    /// <param name="encoder">This thread's.</param>
     /// <param name="viewer">The client's eyes.</param>
     /// <param name="share">The size and interval of its snapshots.</param>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    public void Look(Scene scene, Ranking ranking, in Viewer viewer, in SnapshotShare share)
+    public void Look(SceneEncoder encoder, in Viewer viewer, in SnapshotShare share)
     {
+        var scene = encoder.Scene;
         _lookedTick = scene.Tick;
         LeaveGone(scene);
-        Span<int> counts = stackalloc int[ViewQuotas.Groups];
-        var around = ranking.Sort(scene, viewer, _slotOf, counts);
-
-        // Bits a tick. The entities in focus are served first.
-        var budget = Math.Max(PlannedShare * share.Bits - _ownBits, AppearBits / 4) / share.Interval;
-        var focusTicks = FocusTicks(_focusBits / budget);
-        _quotas.Divide(counts, Math.Max(budget - _focusBits / Math.Max(focusTicks, share.Interval), 0));
-
-        // Full states are large. Taking in more than the next snapshots carry would delay the nearest.
-        var newcomers = Math.Max((int)(budget * LookTicks / AppearBits), 2) - _unsent;
-        var entities = scene.Entities;
-        var wanted = 0f;
-        _focusBits = _unsent = 0;
-        counts.Clear();
-        foreach (var (row, group) in around)
-        {
-            var rank = counts[(int)group]++;
-            if (rank >= _quotas[group])
-            {
-                if (_slotOf[row] > 0)
-                    Leave((byte)(_slotOf[row] - 1));
-            }
-            else if (_slotOf[row] > 0 || ((newcomers-- > 0 || Urgency.IsInFocus(viewer, entities[row], rank)) && TryTakeIn(scene, row)))
-            {
-                _slots[_slotOf[row] - 1].IsInFocus = Urgency.IsInFocus(viewer, entities[row], rank);
-                wanted += Plan((byte)(_slotOf[row] - 1), scene, viewer, focusTicks, share.Interval);
-            }
-        }
-
-        // The intervals are stretched by as much as makes them fit the budget.
-        _stretch = Math.Clamp(_stretch * (0.5f + 0.5f * wanted / budget), 0.05f, 20);
+        Span<int> inRange = stackalloc int[ViewQuotas.Groups];
+        var around = encoder.Ranking.Sort(scene, viewer, _slotOf, _horizonSquare, inRange);
+        _budget.Divide(share, inRange, viewer.HasFarTier, _quotas);
+        PlanFarTier(scene, viewer, around, inRange[(int)EntityGroup.Players]);
+        AssignSlots(scene, viewer, around, share.Interval);
     }
 
     /// <summary>Writes this tick's snapshot and returns its length.</summary>
     /// <param name="buffer">At least <see cref="ProtocolLimits.DatagramBytesMax"/>.</param>
-    /// <param name="scene">Everything there is.</param>
+    /// <param name="encoder">This thread's.</param>
     /// <param name="own">The client's player.</param>
     /// <param name="seen">The snapshots that the client says it has.</param>
     /// <param name="share">The size and interval of its snapshots.</param>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    public int Write(Span<byte> buffer, Scene scene, in Snapshot own, SnapshotsSeen seen, in SnapshotShare share)
+    public int Write(Span<byte> buffer, SceneEncoder encoder, in Snapshot own, SnapshotsSeen seen, in SnapshotShare share)
     {
+        var scene = encoder.Scene;
         var ticks = Math.Min(own.Tick - _lastTick, 64);
         _received = Older(_received, ticks);
         _sent = own.HasAuthorityOf(Own(_lastTick)) ? Older(_sent, ticks) : 0;
@@ -132,10 +113,11 @@ internal sealed class ClientView
         var writer = (_received & _sent) is > 0 and var known
             ? new SnapshotWriter(buffer, own, Own(own.Tick - (uint)BitOperations.TrailingZeroCount(known)))
             : new SnapshotWriter(buffer, own, default);
-        _ownBits += (writer.Bits - _ownBits) / 32;
+        _budget.NoteOwn(writer.Bits);
         FollowScene(scene);
-        foreach (var slot in Choose(_schedule.Advance(ticks, stackalloc byte[SlotSchedule.Capacity]), scene, ticks, writer.Bits))
-            WriteUpdate(ref writer, scene, slot);
+        var reserved = writer.Bits + (_far?.Begin(own, _received) ?? 0);
+        var chosen = Choose(_schedule.Advance(ticks, stackalloc byte[SlotSchedule.Capacity]), scene, ticks, reserved);
+        WriteEntities(ref writer, encoder, chosen);
 
         _bits -= writer.Bits;
         Own(own.Tick) = own;
@@ -149,14 +131,66 @@ internal sealed class ClientView
     /// <summary>The nearest power of two, or the longest interval.</summary>
     private static byte Interval(float ticks) => (byte)(ticks >= 20 ? ViewSlot.TicksMax : 1 << BitOperations.Log2((uint)(ticks * MathF.Sqrt(2))));
 
-    /// <summary>Entities in focus may take 35 % of the budget for 90 Hz, and 60 % for a lower rate.</summary>
-    /// <param name="share">What they would take of it at 90 Hz.</param>
-    private static byte FocusTicks(float share) => share switch { <= 0.35f => 1, <= 1.2f => 2, <= 2.4f => 4, _ => 8 };
-
     private ref Snapshot Own(uint tick) => ref _own[tick % SnapshotLimits.TicksKept];
 
     /// <summary>The ticks whose updates of an entity the client has.</summary>
     private ulong Known(in ViewSlot seen, uint tick) => _received & Older(seen.Sent, tick - seen.SentTick);
+
+    private void PlanFarTier(Scene scene, in Viewer viewer, ReadOnlySpan<RankedRow> around, int players)
+    {
+        // Distances matter only up to the last player who is treated differently from those behind it.
+        var exact = _quotas[EntityGroup.Players];
+        var showsAll = exact + _budget.FarPlayers == players;
+        var edgeSquare = exact == players ? null : SquareOfPlayer(scene, viewer, around, showsAll ? exact : exact + _budget.FarPlayers);
+        if (_budget.FarPlayers > 0)
+            _far ??= new FarFeed();
+        _far?.Plan(viewer, showsAll ? float.PositiveInfinity : edgeSquare ?? _horizonSquare, _budget.FarBits);
+        _horizonSquare = edgeSquare is { } edge ? 2 * edge + HorizonSquareMin : float.PositiveInfinity;
+    }
+
+    /// <summary>The square of the distance to the nth nearest player; null if fewer are ranked.</summary>
+    private static float? SquareOfPlayer(Scene scene, in Viewer viewer, ReadOnlySpan<RankedRow> around, int nth)
+    {
+        foreach (var (row, group) in around)
+        {
+            if (group == EntityGroup.Players && --nth == 0)
+                return viewer.SquareStepsTo(scene.Entities[row].Place);
+        }
+
+        return null;
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private void AssignSlots(Scene scene, in Viewer viewer, ReadOnlySpan<RankedRow> around, int interval)
+    {
+        // Full states are large. Taking in more than the next snapshots carry would delay the nearest.
+        var newcomers = Math.Max((int)(_budget.SlotBits * LookTicks / AppearBits), 2) - _unsent;
+        Span<int> ranks = stackalloc int[ViewQuotas.Groups];
+        var (focusBits, wanted) = (0f, 0f);
+        _unsent = 0;
+        foreach (var (row, group) in around)
+        {
+            var rank = ranks[(int)group]++;
+            if (rank >= _quotas[group] || (_slotOf[row] > 0 && !Ranking.IsKept(viewer.SquareStepsTo(scene.Entities[row].Place))))
+            {
+                if (_slotOf[row] > 0)
+                    Leave((byte)(_slotOf[row] - 1));
+                continue;
+            }
+
+            var isInFocus = Urgency.IsInFocus(viewer, scene.Entities[row], rank);
+            if (_slotOf[row] == 0 && !((newcomers-- > 0 || isInFocus) && TryTakeIn(scene, row)))
+                continue;
+
+            var slot = (byte)(_slotOf[row] - 1);
+            _slots[slot].IsInFocus = isInFocus;
+            var bits = Plan(slot, scene, viewer, interval);
+            focusBits += isInFocus ? bits : 0;
+            wanted += bits / Math.Max(_slots[slot].Ticks, interval);
+        }
+
+        _budget.NoteDemand(focusBits, wanted);
+    }
 
     private bool TryTakeIn(Scene scene, ushort row)
     {
@@ -169,16 +203,16 @@ internal sealed class ClientView
         return true;
     }
 
-    /// <summary>Sets the interval of a slot's entity, and returns the bits a tick that it needs at that.</summary>
+    /// <summary>Sets the interval of a slot's entity, and returns the size to expect of its updates.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private float Plan(byte slot, Scene scene, in Viewer viewer, byte focusTicks, int interval)
+    private float Plan(byte slot, Scene scene, in Viewer viewer, int interval)
     {
         ref var seen = ref _slots[slot];
         ref readonly var entity = ref scene.Entities[seen.Row];
 
         // Spare bandwidth goes to what moves. Repeating what rests would only cost CPU time on both sides.
-        var ticks = Interval(Urgency.Ticks(viewer, entity) * (entity.IsAtRest ? 1 : _stretch));
-        ticks = seen.IsInFocus ? Math.Min(ticks, focusTicks) : ticks;
+        var ticks = Interval(Urgency.Ticks(viewer, entity) * (entity.IsAtRest ? 1 : _budget.Stretch));
+        ticks = seen.IsInFocus ? Math.Min(ticks, _budget.FocusTicks) : ticks;
         if (ticks != seen.Ticks)
             _schedule.Set(slot, 0);
         seen.Ticks = ticks;
@@ -187,12 +221,9 @@ internal sealed class ClientView
 
         // A newcomer's last update was a full state, which says nothing about its later ones.
         var isNew = seen.Sent >> 32 == 0;
-        var bits = isNew ? Math.Min(seen.Bits, AppearBits / 3u) : seen.Bits;
-        if (seen.IsInFocus)
-            _focusBits += bits;
-        else if (!isNew)
+        if (!isNew && !seen.IsInFocus)
             _quotas.Measure(entity, seen.Bits);
-        return (float)bits / Math.Max(ticks, interval);
+        return isNew ? Math.Min(seen.Bits, AppearBits / 3u) : seen.Bits;
     }
 
     /// <summary>What begins to move, or is gone, does not wait for the next look.</summary>
@@ -224,14 +255,19 @@ internal sealed class ClientView
         }
     }
 
-    /// <summary>The client is told in each snapshot until it acknowledges one. Then the slot is free.</summary>
+    /// <summary>The client is told again and again until it acknowledges that. Then the slot is free.</summary>
     private void Leave(byte slot)
     {
         ref var seen = ref _slots[slot];
         if (seen.IsLeaving)
             return;
 
-        (seen.IsLeaving, seen.Sent, seen.Bits, _slotOf[seen.Row]) = (true, 0, PrefixBits, 0);
+        seen.IsLeaving = true;
+        seen.IsInFocus = false;
+        seen.Sent = 0;
+        seen.Ticks = 1;
+        seen.Bits = (ushort)(PrefixBits + (_far is null ? 0 : FarEntry.BitsUsually));
+        _slotOf[seen.Row] = 0;
         _schedule.Set(slot, 0);
     }
 
@@ -246,9 +282,9 @@ internal sealed class ClientView
             ref var seen = ref _slots[slot];
             var isKnown = Known(seen, tick) != 0;
             var wait = isKnown ? seen.Wait(entities[seen.Row], tick, passedTicks) : 0;
-            if (seen.IsLeaving ? !isKnown : isKnown ? wait == 0 : tick - seen.SentTick >= AppearTicks)
+            if (isKnown ? wait == 0 && !seen.IsLeaving : seen.Sent == 0 || tick - seen.SentTick >= AppearTicks)
                 (slots[count++], needed) = (slot, needed + seen.Bits);
-            else if (seen.IsLeaving)
+            else if (isKnown && seen.IsLeaving)
                 _schedule.Remove(slot);
             else if (isKnown)
                 _schedule.Set(slot, wait);
@@ -258,7 +294,7 @@ internal sealed class ClientView
         return needed <= room ? slots[..count] : MostOverdue(slots[..count], tick, room);
     }
 
-    /// <summary>Keeps the entities that leave, and as many others as fit: those in focus, then those that are most overdue.</summary>
+    /// <summary>Keeps as many as fit: those in focus, then those that are most overdue.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private Span<byte> MostOverdue(Span<byte> slots, uint tick, int room)
     {
@@ -268,7 +304,7 @@ internal sealed class ClientView
         {
             ref var seen = ref _slots[slots[i]];
             var overdue = (float)(tick - seen.SentTick) / seen.Ticks * (seen.IsInFocus ? 1024 : 1);
-            keys[i] = (seen.IsLeaving ? 0 : ~BitConverter.SingleToUInt32Bits(overdue) & ~0xFFu) | slots[i];
+            keys[i] = ~BitConverter.SingleToUInt32Bits(overdue) & ~0xFFu | slots[i];
         }
 
         keys.Sort();
@@ -276,7 +312,7 @@ internal sealed class ClientView
         foreach (var key in keys)
         {
             ref var seen = ref _slots[(byte)key];
-            if (seen.IsLeaving || seen.Bits <= room)
+            if (seen.Bits <= room)
                 (slots[count++], room) = ((byte)key, room - seen.Bits);
         }
 
@@ -284,19 +320,40 @@ internal sealed class ClientView
         return slots[..count];
     }
 
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private void WriteUpdate(ref SnapshotWriter writer, Scene scene, byte slot)
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private void WriteEntities(ref SnapshotWriter writer, SceneEncoder encoder, scoped Span<byte> slots)
     {
+        // A player who loses its slot enters the far tier in the same snapshot, so room is kept for that.
+        var demoted = 0;
+        foreach (var slot in slots)
+        {
+            var isDemoted = _slots[slot].IsLeaving && IsDemoted(_slots[slot], encoder.Scene);
+            if (TryWriteUpdate(ref writer, encoder, slot, DatagramBits - (demoted + (isDemoted ? 1 : 0)) * FarEntry.BitsMax) && isDemoted)
+                slots[demoted++] = slot;
+        }
+
+        foreach (var slot in slots[..demoted])
+            _far!.TakeOver(ref writer, encoder, _slots[slot].Row);
+        _far?.Continue(ref writer, encoder, _slotOf, Math.Min((int)_bits, DatagramBits - FarEntry.BitsMax));
+    }
+
+    private bool IsDemoted(in ViewSlot leaving, Scene scene) => _far is not null && _slotOf[leaving.Row] == 0 &&
+        scene.Entities[leaving.Row] is { Group: EntityGroup.Players, IsPresent: true } entity && entity.Serial == leaving.Serial;
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private bool TryWriteUpdate(ref SnapshotWriter writer, SceneEncoder encoder, byte slot, int bitsMax)
+    {
+        var scene = encoder.Scene;
         ref var seen = ref _slots[slot];
         var (known, bits) = (Known(seen, scene.Tick), 0);
         var age = known == 0 ? 0 : BitOperations.TrailingZeroCount(known);
         var goesOn = age is > 0 and < 32 && (known >> (2 * age) & 1) != 0;
-        var code = seen.IsLeaving ? default : scene.Encoded(seen.Row, age, goesOn, out bits);
-        seen.Bits = (ushort)(PrefixBits + bits);
+        var code = seen.IsLeaving ? default : encoder.Encoded(seen.Row, age, goesOn, out bits);
+        seen.Bits = seen.IsLeaving ? seen.Bits : (ushort)(PrefixBits + bits);
 
         // Sizes were estimates, so in a full datagram the last may have to wait.
-        if (writer.Bits + SnapshotLimits.PrefixBitsMax + bits > DatagramBits)
-            return;
+        if (writer.Bits + SnapshotLimits.PrefixBitsMax + bits > bitsMax)
+            return false;
 
         if (seen.IsLeaving)
             writer.Vanish(slot);
@@ -305,5 +362,6 @@ internal sealed class ClientView
         (seen.Sent, seen.SentTick) = (Older(seen.Sent, scene.Tick - seen.SentTick) | 1, scene.Tick);
         if (age > 0)
             _schedule.Set(slot, seen.Wait(scene.Entities[seen.Row], scene.Tick, passedTicks: 0));
+        return true;
     }
 }

@@ -16,45 +16,68 @@ internal sealed class Ranking
     /// <summary>The last ring is for what has a slot and is out of range.</summary>
     private const int Rings = 160;
 
+    private readonly ushort[] _near = new ushort[Scene.EntitiesMax];
     private readonly (ushort Row, byte Ring, EntityGroup Group)[] _found = new (ushort, byte, EntityGroup)[Scene.EntitiesMax];
-    private readonly (ushort Row, EntityGroup Group)[] _sorted = new (ushort, EntityGroup)[Scene.EntitiesMax];
+    private readonly RankedRow[] _sorted = new RankedRow[Scene.EntitiesMax];
 
     /// <summary>What is in range, nearest first, and then what has a slot and is out of range. It is valid until the next call.</summary>
     /// <param name="scene">Everything there is.</param>
     /// <param name="viewer">The client's eyes.</param>
     /// <param name="slotOf">By row; 0 for an entity without a slot.</param>
+    /// <param name="horizonSquare">Players beyond this square of a distance are only counted, unless they have a slot.</param>
     /// <param name="inRange">Receives the number of each group's entities that are in range.</param>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    public ReadOnlySpan<(ushort Row, EntityGroup Group)> Sort(Scene scene, in Viewer viewer, ReadOnlySpan<byte> slotOf, Span<int> inRange)
+    public ReadOnlySpan<RankedRow> Sort(Scene scene, in Viewer viewer, ReadOnlySpan<byte> slotOf, float horizonSquare, Span<int> inRange)
     {
         Span<int> starts = stackalloc int[Rings + 1];
         var entities = scene.Entities;
         var own = scene.RowOf(viewer.Player) ?? -1;
         var count = 0;
-        for (var row = 0; row < entities.Length; row++)
+        foreach (var row in FindNear(entities, viewer, slotOf, horizonSquare, out inRange[(int)EntityGroup.Players]))
         {
             ref readonly var entity = ref entities[row];
-            var square = viewer.SquareStepsTo(entity.Place);
-            var ring = Math.Max((BitConverter.SingleToInt32Bits(square) >> RingShift) - FirstRing, HysteresisRings);
-            var hasSlot = slotOf[row] != 0;
-            if (hasSlot && square >= Urgency.ForgetSteps * Urgency.ForgetSteps)
-                ring = Rings - 1 + HysteresisRings;
-            else if (hasSlot || (square < Urgency.ViewSteps * Urgency.ViewSteps && MayBeShown(entity, viewer) && row != own))
-                inRange[(int)entity.Group]++;
-            else
+            if (row == own || (entity.NeedsGame && !viewer.KnowsGame))
                 continue;
 
-            ring -= hasSlot ? HysteresisRings : 0;
+            var square = viewer.SquareStepsTo(entity.Place);
+            var ring = (BitConverter.SingleToInt32Bits(square) >> RingShift) - FirstRing - (slotOf[row] != 0 ? HysteresisRings : 0);
+            ring = IsKept(square) ? Math.Max(ring, 0) : Rings - 1;
+            inRange[(int)entity.Group] += IsKept(square) ? 1 : 0;
             starts[ring + 1]++;
-            _found[count++] = ((ushort)row, (byte)ring, entity.Group);
+            _found[count++] = (row, (byte)ring, entity.Group);
         }
 
         for (var ring = 1; ring < Rings; ring++)
             starts[ring] += starts[ring - 1];
         foreach (var (row, ring, group) in _found.AsSpan(0, count))
-            _sorted[starts[ring]++] = (row, group);
+            _sorted[starts[ring]++] = new RankedRow(row, group);
         return _sorted.AsSpan(0, count);
     }
 
-    private static bool MayBeShown(in SceneEntity entity, in Viewer viewer) => entity.IsPresent && (viewer.KnowsGame || !entity.NeedsGame);
+    /// <summary>Whether an entity that has a slot is still in range, given the square of its distance.</summary>
+    public static bool IsKept(float square) => square < Urgency.ForgetSteps * Urgency.ForgetSteps;
+
+    // It has no branch, because any would be unpredictable.
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private ReadOnlySpan<ushort> FindNear(
+        ReadOnlySpan<SceneEntity> entities, Viewer viewer, ReadOnlySpan<byte> slotOf, float horizonSquare, out int playersBeyond)
+    {
+        var near = _near.AsSpan();
+        var (count, beyond) = (0, 0);
+        for (var row = 0; row < entities.Length; row++)
+        {
+            ref readonly var entity = ref entities[row];
+            var square = viewer.SquareStepsTo(entity.Place);
+            var isInRange = square < Urgency.ViewSteps * Urgency.ViewSteps & entity.IsPresent;
+            var isNear = slotOf[row] != 0 | (isInRange & (square <= horizonSquare | entity.Group != EntityGroup.Players));
+            near[count] = (ushort)row;
+            count += isNear ? 1 : 0;
+            beyond += isInRange & !isNear ? 1 : 0;
+        }
+
+        playersBeyond = beyond;
+        return near[..count];
+    }
 }
+
+internal readonly record struct RankedRow(ushort Row, EntityGroup Group);

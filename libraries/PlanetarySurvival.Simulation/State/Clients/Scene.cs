@@ -8,13 +8,13 @@ using PlanetarySurvival.World.Bodies;
 namespace PlanetarySurvival.Simulation.State;
 
 /// <summary>
-/// Everything that clients may be shown: its state in this tick and in the last 64. An entity keeps its row for as long as it is shown. A delta between two
-/// ticks is encoded once a tick, and copied for every client that has the older state.
+/// Everything that clients may be shown: its state in this tick and in the last 64. An entity keeps its row for as long as it is shown. Between
+/// <see cref="End"/> and the next <see cref="Begin"/> nothing changes it, so several threads may read it.
 /// </summary>
 internal sealed class Scene
 {
     /// <summary>Entities at a time; further ones are not shown until others are gone.</summary>
-    public const int EntitiesMax = 8192;
+    public const int EntitiesMax = FarEntry.NumbersMax;
 
     /// <summary>Ticks between two states of a ghost.</summary>
     public const uint TicksPerGhostSample = 3;
@@ -29,7 +29,6 @@ internal sealed class Scene
     private const float StepMetresMax = 5;
 
     private const uint SpeedTicks = 8;
-    private const int RestBytesMax = 4;
 
     private readonly Dictionary<(bool IsBody, ulong Id), int> _rows = new(EntitiesMax);
     private readonly List<int> _free = [];
@@ -38,11 +37,6 @@ internal sealed class Scene
     private readonly EntityFrame[] _frames = new EntityFrame[EntitiesMax];
     private readonly EntityFrame[][] _blocks = new EntityFrame[EntitiesMax / BlockRows][];
     private readonly List<int> _woken = new(EntitiesMax);
-    private readonly byte[] _restCodes = new byte[EntitiesMax * RestBytesMax + EntityCode.BytesMax];
-    private Code[] _codes = new Code[4096];
-    private byte[] _bytes = new byte[64 * 1024];
-    private int _codesUsed;
-    private int _bytesUsed;
     private int _rowsEnd;
     private bool _skipsKept;
 
@@ -81,10 +75,7 @@ internal sealed class Scene
     /// <summary>Begins a tick. The caller then shows every entity, or only those that are not kept if it skips the kept ones.</summary>
     public void Begin(uint tick, bool skipsKept = false)
     {
-        foreach (ref readonly var code in _codes.AsSpan(1, _codesUsed))
-            _entities[code.Row].LastCode = 0;
-
-        (Tick, _codesUsed, _bytesUsed) = (tick, 0, 0);
+        Tick = tick;
         _skipsKept = skipsKept;
         _woken.Clear();
     }
@@ -192,26 +183,6 @@ internal sealed class Scene
         }
     }
 
-    /// <summary>An entity's encoding, which is made on the first call in a tick. It is valid until the next call, and is followed by other bytes.</summary>
-    /// <param name="row">Of a present entity.</param>
-    /// <param name="age">Ticks since the baseline; 0 for the full state.</param>
-    /// <param name="goesOn">Whether the motion from the state of twice that age is extrapolated.</param>
-    /// <param name="bits">The length.</param>
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public ReadOnlySpan<byte> Encoded(int row, int age, bool goesOn, out int bits)
-    {
-        if (age > 0 && (bits = _entities[row].RestBits) > 0)
-            return _restCodes.AsSpan(row * RestBytesMax);
-
-        var (variant, number) = (goesOn ? -age : age, _entities[row].LastCode);
-        while (number != 0 && _codes[number].Variant != variant)
-            number = _codes[number].Previous;
-        if (number == 0)
-            number = Encode(row, variant);
-        bits = _codes[number].Bits;
-        return _bytes.AsSpan(_codes[number].Offset);
-    }
-
     private static (bool IsBody, ulong Id) KeyOf(in EntityTraits traits) => (traits.Kind != EntityKind.Avatar, traits.Id);
 
     private bool Stays(in SceneEntity entity) => entity.Tick == Tick || (_skipsKept && entity.IsKept);
@@ -220,39 +191,12 @@ internal sealed class Scene
     {
         _blocks[row / BlockRows] ??= new EntityFrame[SnapshotLimits.TicksKept * BlockRows];
         _entities[row].HasHistory = true;
-        _entities[row].RestBits = 0;
         for (var tick = 0u; tick < SnapshotLimits.TicksKept; tick++)
             Frame(row, tick) = _frames[row];
     }
 
     private ref EntityFrame Frame(int row, uint tick) =>
         ref _blocks[(uint)row / BlockRows][tick % SnapshotLimits.TicksKept * BlockRows + (uint)row % BlockRows];
-
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    private int Encode(int row, int variant)
-    {
-        if (_bytesUsed + EntityCode.BytesMax > _bytes.Length)
-            Array.Resize(ref _bytes, 2 * _bytes.Length);
-        if (++_codesUsed == _codes.Length)
-            Array.Resize(ref _codes, 2 * _codes.Length);
-
-        ref var entity = ref _entities[row];
-        var bits = new BitWriter(_bytes.AsSpan(_bytesUsed));
-        var age = Math.Abs(variant);
-        if (age == 0)
-            EntityCode.WriteWhole(ref bits, _traits[row], Before(row, 0));
-        else
-            EntityCode.WriteChange(ref bits, entity.Kind, Before(row, age), Before(row, variant < 0 ? 2 * age : age), Before(row, 0));
-        _codes[_codesUsed] = new Code(row, _bytesUsed, entity.LastCode, (short)bits.Bits, (short)variant);
-        _bytesUsed += bits.Finish();
-        if (age > 0 && !entity.HasHistory && _codes[_codesUsed] is { Bits: <= 8 * RestBytesMax } code)
-        {
-            _bytes.AsSpan(code.Offset, RestBytesMax).CopyTo(_restCodes.AsSpan(row * RestBytesMax));
-            entity.RestBits = (byte)code.Bits;
-        }
-
-        return entity.LastCode = _codesUsed;
-    }
 
     private bool TryAdd(in EntityTraits traits, in EntityFrame frame, out int row)
     {
@@ -285,11 +229,4 @@ internal sealed class Scene
         _frames[row] = frame;
         return true;
     }
-
-    /// <param name="Row">Of the entity.</param>
-    /// <param name="Offset">Of its bytes.</param>
-    /// <param name="Previous">The entity's previous encoding in this tick; 0 if there is none.</param>
-    /// <param name="Bits">Its length.</param>
-    /// <param name="Variant">The age of the baseline, negative if motion is extrapolated.</param>
-    private readonly record struct Code(int Row, int Offset, int Previous, short Bits, short Variant);
 }

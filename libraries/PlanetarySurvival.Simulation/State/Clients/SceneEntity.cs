@@ -21,9 +21,6 @@ internal struct SceneEntity
     /// <summary>Metres a second, over the last ticks.</summary>
     public float Speed;
 
-    /// <summary>The newest of its encodings in this tick, counted from 1; 0 if it has none.</summary>
-    public int LastCode;
-
     /// <summary>For a ghost, the tick in which it took its present state; otherwise 0. See <see cref="Scene.ShowGhost"/>.</summary>
     public uint SampleTick;
 
@@ -47,7 +44,4 @@ internal struct SceneEntity
 
     /// <summary>Whether it stays without being shown again; see <see cref="Scene.TryKeep"/>.</summary>
     public bool IsKept;
-
-    /// <summary>The length of the encoding that says it is unchanged; 0 if it has a history, or none was made yet.</summary>
-    public byte RestBits;
 }

@@ -10,6 +10,8 @@ namespace PlanetarySurvival.Simulation.State;
 /// <param name="IsLinkLimited">Whether the link allows less than the server would.</param>
 internal readonly record struct SnapshotShare(int Interval, int Bits, bool IsLinkLimited)
 {
+    public const int IntervalMax = 4;
+
     private const int HeaderBytes = SealedConnection.Overhead + CongestionControl.HeaderBytes;
 
     /// <summary>
@@ -17,7 +19,6 @@ internal readonly record struct SnapshotShare(int Interval, int Bits, bool IsLin
     /// </summary>
     private const int DatagramBytesMin = 164;
 
-    private const int IntervalMax = 4;
     private const int BytesMin = 64;
 
     /// <param name="path">The link to the client.</param>

@@ -1,5 +1,6 @@
 using System.Numerics;
 using System.Runtime.CompilerServices;
+using System.Runtime.Intrinsics;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Snapshots;
 using PlanetarySurvival.Contracts.Space;
@@ -12,9 +13,12 @@ namespace PlanetarySurvival.Simulation.State;
 /// <param name="Gaze">One metre to where the face points, along the world's axes.</param>
 internal readonly record struct Viewer(PlayerId Player, GridPlace Eyes, Vector3 Gaze)
 {
-    /// <summary>Follows the head of a tracked player.</summary>
     public bool KnowsGame { get; init; }
 
+    /// <summary>Whether its client reads the far tier.</summary>
+    public bool HasFarTier { get; init; }
+
+    /// <summary>Follows the head of a tracked player.</summary>
     public static Viewer Of(PlayerId player, WorldPosition feet, ushort yaw, in QuantisedPose pose)
     {
         // Single precision is enough to say what is in front.
@@ -39,8 +43,8 @@ internal readonly record struct Viewer(PlayerId Player, GridPlace Eyes, Vector3 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public float SquareStepsTo(in GridPlace place)
     {
-        float x = place.X - (long)Eyes.X, y = place.Y - (long)Eyes.Y, z = place.Z - (long)Eyes.Z;
-        return x * x + y * y + z * z;
+        var offset = Vector128.ConvertToSingle(Vector128.Create(place.X, place.Y, place.Z, 0) - Vector128.Create(Eyes.X, Eyes.Y, Eyes.Z, 0));
+        return Vector128.Sum(offset * offset);
     }
 
     /// <summary>Metres from the eyes to a place, along the world's axes.</summary>

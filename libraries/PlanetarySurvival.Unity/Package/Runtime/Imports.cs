@@ -75,6 +75,9 @@ namespace PlanetarySurvival.Engine
         public static extern Status ps_get_others(ulong client, PlayerAvatar* avatars, uint capacity, out uint count);
 
         [DllImport(Library)]
+        public static extern Status ps_get_crowd(ulong client, PlayerAvatar* avatars, uint capacity, out uint count);
+
+        [DllImport(Library)]
         public static extern Status ps_get_bodies(ulong client, Body* bodies, uint capacity, out uint count);
 
         [DllImport(Library)]

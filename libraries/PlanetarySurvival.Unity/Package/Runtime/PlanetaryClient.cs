@@ -14,6 +14,7 @@ namespace PlanetarySurvival.Engine
     {
         private readonly ulong _handle;
         private PlayerAvatar[] _others = new PlayerAvatar[128];
+        private PlayerAvatar[] _crowd = new PlayerAvatar[128];
         private Body[] _bodies = new Body[512];
         private Item[] _items = new Item[128];
         private byte[] _text = new byte[256];
@@ -97,6 +98,22 @@ namespace PlanetarySurvival.Engine
                 {
                     if (Fits(ps_get_others(_handle, others, (uint)_others.Length, out var count), count, ref _others))
                         return _others.AsSpan(0, (int)count);
+                }
+            }
+        }
+
+        /// <summary>
+        /// The further players in view, where the link cannot carry all of them in <see cref="GetOthers"/>; valid until the next call.
+        /// There can be a thousand, so draw them by instancing. They move only roughly and have no components.
+        /// </summary>
+        public ReadOnlySpan<PlayerAvatar> GetCrowd()
+        {
+            while (true)
+            {
+                fixed (PlayerAvatar* crowd = _crowd)
+                {
+                    if (Fits(ps_get_crowd(_handle, crowd, (uint)_crowd.Length, out var count), count, ref _crowd))
+                        return _crowd.AsSpan(0, (int)count);
                 }
             }
         }

@@ -52,6 +52,10 @@ public sealed class PlanetaryPlayer : MonoBehaviour
         foreach (var other in _client.GetOthers())
             Graphics.DrawMesh(Figure, To(other.Body.Position), To(other.Body.Rotation), Ground, 0);
 
+        // Unity batches these if the material has GPU instancing enabled.
+        foreach (var other in _client.GetCrowd())
+            Graphics.DrawMesh(Figure, To(other.Body.Position), To(other.Body.Rotation), Ground, 0);
+
         var ray = new TerrainRay { From = From(transform.position), Direction = From(transform.forward - transform.up), Length = 5 };
         if (Input.GetMouseButtonDown(0) && _client.Raycast(ray, out var hit))
             _client.Act(new BuiltInAction { Kind = ActKind.Dig, Place = hit.Position, Radius = 1 });

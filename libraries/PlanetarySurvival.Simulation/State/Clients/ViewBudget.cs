@@ -1,0 +1,82 @@
+namespace PlanetarySurvival.Simulation.State;
+
+/// <summary>
+/// Divides a client's bandwidth: first the entities in focus, then the far tier, then the other slots. All rates are in bits a tick.
+/// </summary>
+internal struct ViewBudget()
+{
+    /// <summary>The rest of the bandwidth is for bursts.</summary>
+    private const float PlannedShare = 0.95f;
+
+    /// <summary>What is planned of a snapshot, however narrow the link.</summary>
+    private const float SnapshotBitsMin = 80;
+
+    /// <summary>The cost of the focus is smoothed over so many looks, because the edge of the view moves with it.</summary>
+    private const float FocusLooks = 8;
+
+    /// <summary>A sudden drop of the bandwidth, as in a stall of Wi-Fi, takes nothing out of the view for about a second.</summary>
+    private const int DropLooks = 12;
+
+    /// <summary>From so many players in the far tier on, it takes all of its share of the default budget.</summary>
+    private const int ThrongPlayers = 400;
+
+    private float _ownBits = 200;
+
+    /// <summary>What one update of all entities in focus takes. At first it is that of six players in VR.</summary>
+    private float _focusBits = 640;
+
+    /// <summary>What the focus leaves, without short drops.</summary>
+    private float _steady;
+
+    private int _droppedLooks;
+
+    /// <summary>The interval of the entities in focus.</summary>
+    public byte FocusTicks { get; private set; }
+
+    /// <summary>The factor by which the intervals of the others are stretched, so that they fit.</summary>
+    public float Stretch { get; private set; } = 1;
+
+    public float SlotBits { get; private set; }
+
+    public float FarBits { get; private set; }
+
+    public int FarPlayers { get; private set; }
+
+    /// <summary>Whether the crowd is so large that the client gets 45 snapshots a second, which saves headers and CPU time.</summary>
+    public bool IsInThrong { get; private set; }
+
+    /// <summary>Notes what header and own state took of a snapshot.</summary>
+    public void NoteOwn(int bits) => _ownBits += (bits - _ownBits) / 32;
+
+    /// <param name="share">The size and interval of the client's snapshots.</param>
+    /// <param name="inRange">The number of entities in each group.</param>
+    /// <param name="hasFarTier">Whether the client reads it.</param>
+    /// <param name="quotas">Is told what the slots may carry.</param>
+    public void Divide(in SnapshotShare share, ReadOnlySpan<int> inRange, bool hasFarTier, ViewQuotas quotas)
+    {
+        var all = Math.Max(PlannedShare * share.Bits - _ownBits, SnapshotBitsMin) / share.Interval;
+        FocusTicks = Math.Clamp(FocusTicks, FocusTicksAt(_focusBits / all), FocusTicksAt(1.2f * _focusBits / all));
+        var spare = Math.Max(all - _focusBits / Math.Max(FocusTicks, share.Interval), 0);
+        _droppedLooks = spare < 0.9f * _steady ? (_droppedLooks + 1) % DropLooks : 0;
+        _steady = _droppedLooks == 0 ? spare : _steady;
+
+        quotas.Divide(inRange, _steady - FarFeed.BitsFor(FarPlayers, _steady));
+        var withoutSlot = inRange[(int)EntityGroup.Players] - quotas[EntityGroup.Players];
+        FarPlayers = hasFarTier ? Math.Min(withoutSlot, FarFeed.PlayersMax(_steady)) : 0;
+        IsInThrong = FarPlayers >= (IsInThrong ? ThrongPlayers * 4 / 5 : ThrongPlayers);
+        FarBits = FarFeed.BitsFor(FarPlayers, spare);
+        SlotBits = all - FarBits;
+    }
+
+    /// <param name="focusBits">What one update of all entities in focus takes now.</param>
+    /// <param name="wanted">What all slots need at their present intervals.</param>
+    public void NoteDemand(float focusBits, float wanted)
+    {
+        _focusBits += (focusBits - _focusBits) / FocusLooks;
+        Stretch = Math.Clamp(Stretch * (0.5f + 0.5f * wanted / SlotBits), 0.05f, 20);
+    }
+
+    /// <summary>Entities in focus may take 35 % of the bandwidth for 90 Hz, and 60 % for a lower rate.</summary>
+    /// <param name="share">What they would take of it at 90 Hz.</param>
+    private static byte FocusTicksAt(float share) => share switch { <= 0.35f => 1, <= 1.2f => 2, <= 2.4f => 4, _ => 8 };
+}
