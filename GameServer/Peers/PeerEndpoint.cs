@@ -43,7 +43,7 @@ internal sealed class PeerEndpoint(
         }
         else if (request.WaitingSince > 0)
         {
-            var room = Math.Min(options.Value.PlayersPerServerMax - status.Entities, governor.RoomBeside(status.Entities));
+            var room = Math.Min(options.Value.Seats - status.Entities, governor.RoomBeside(status.Entities));
             reply.QueuePosition = (uint)logins.Ask(player, request.WaitingSince, room, status.Present.ContainsKey);
         }
         else if (request.ReadRecord && await store.ReadPlaceAsync(player, context.CancellationToken) is { } record)

@@ -33,7 +33,7 @@ internal sealed class QueryAnswers(
         SourceQuestion.Players => SourceQuery.Players(SecondsHere()),
         SourceQuestion.Rules => SourceQuery.Rules([.. Rules().Select(rule => KeyValuePair.Create(rule.Key, $"{rule.Value}"))]),
         _ => SourceQuery.Info(new ListedServer(
-            identity.Name, $"planet {planet.Value.Seed}", ProductVersion.Text, simulation.Status.Players, options.Value.PlayersPerServerMax,
+            identity.Name, $"planet {planet.Value.Seed}", ProductVersion.Text, simulation.Status.Players, options.Value.Seats,
             (ushort)endpoints.Value.Game)),
     };
 
@@ -68,7 +68,7 @@ internal sealed class QueryAnswers(
             ["protocol"] = ProtocolLimits.Version,
             ["port"] = endpoints.Value.Game,
             ["players"] = status.Players,
-            ["playersMax"] = options.Value.PlayersPerServerMax,
+            ["playersMax"] = options.Value.Seats,
             ["regions"] = status.Regions.Count(region => region.Acting),
         };
     }

@@ -3,8 +3,8 @@ using PlanetarySurvival.Contracts.Protocol;
 namespace PlanetarySurvival.GameServer.Runtime;
 
 /// <summary>
-/// Decides what a busy server gives up before it misses ticks: first new logins, then every second and third snapshot. Inputs are always applied at the full
-/// rate. It has no clock; the tick thread steps it, and any thread may read it.
+/// Decides what a busy server gives up before it misses ticks: first new logins, then every second and third snapshot, and last the players
+/// who walk in. Inputs are always applied at the full rate. It has no clock; the tick thread steps it, and any thread may read it.
 /// </summary>
 internal sealed class LoadGovernor
 {
@@ -35,6 +35,9 @@ internal sealed class LoadGovernor
 
     /// <summary>Ticks between two snapshots to a client.</summary>
     public int SnapshotInterval => _interval;
+
+    /// <summary>The load once nothing more can be shed; 0 until then. For the tick thread.</summary>
+    public double Overload => _interval == IntervalMax && _ticksSinceChange == SettlingTicks ? Load : 0;
 
     /// <summary>Once a tick, with a load that is smoothed already.</summary>
     public void Step(double load, int players)

@@ -37,6 +37,7 @@ internal sealed class ServerTick(
             simulation.FreeSeats(seats);
         governor.Step(Math.Max(meter.Busy, connections.SenderBusy), simulation.PlayerCount);
         simulation.SnapshotInterval = governor.SnapshotInterval;
+        simulation.Overload = governor.Overload;
         simulation.Step(nowMicroseconds, time.GetUtcNow());
         metrics.PhysicsTook(simulation.PhysicsMicroseconds);
         HandOut();

@@ -24,6 +24,9 @@ internal static class Balance
     /// </summary>
     public const double FirstRegion = 1e9;
 
+    /// <summary>What it is worth that a region leaves a crowd its server: more than any balance. Small regions go first.</summary>
+    public const double RoomForCrowd = 1e6;
+
     /// <summary>What any move costs.</summary>
     public const double Move = 0.4;
 
@@ -63,5 +66,10 @@ internal static class Balance
     /// <summary>Whether a server may be given a region of another one.</summary>
     public static bool MayTake(ServerShare target, ServerShare source, uint players) =>
         target is { IsReady: true, IsFull: false, Moves: 0 } && target.HasRoomFor(players) &&
-        target.StrainWith(Weight(players)) <= Math.Max(StrainOfTargetMax, source.Strain);
+        (target.Crowds == 0 || PlanRules.IsCrowd(players) || (source.Crowds > 0 && source.Strain > StrainMax)) &&
+        StrainAfter(target, source, Weight(players)) <= Math.Max(StrainOfTargetMax, source.Strain);
+
+    // What an almost empty server needs says nothing about a crowd's cost, but the server that carries it does.
+    private static double StrainAfter(ServerShare target, ServerShare source, double weight) =>
+        source.Crowds > 1 ? target.Strain + source.Strain * weight / source.Load : target.StrainWith(weight);
 }

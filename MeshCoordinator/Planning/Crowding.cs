@@ -13,9 +13,10 @@ internal static class Crowding
     /// </summary>
     public static bool IsFull(MeshState state, MeshReports reports, RegionRecord region)
     {
-        if (state.Find(region.Owner.Incarnation) is not { PlayersMax: > 0 } server || reports.Of(server.Incarnation) is not { } report)
+        if (state.Find(region.Owner.Incarnation) is not { } server || reports.Of(server.Incarnation) is not { } report)
             return false;
 
-        return report.Load.Players >= server.PlayersMax || (reports.StrainOf(server.Incarnation) >= 1 && report.Held is [{ Players: > 0 }]);
+        return (server.PlayersMax > 0 && report.Load.Players >= server.PlayersMax) ||
+            (reports.StrainOf(server.Incarnation) >= 1 && report.Held is [{ Players: > 0 }]);
     }
 }

@@ -283,6 +283,7 @@ internal sealed partial class MeshPlan(MeshState state, MeshReports reports, Pla
         if (ShareOf(region.Owner) is { } owner)
         {
             owner.Regions += sign;
+            owner.Crowds += PlanRules.IsCrowd(reports.PlayersIn(region.Id)) ? sign : 0;
             owner.Load += sign * weight;
         }
 

@@ -47,4 +47,7 @@ internal enum PlanReason
 
     /// <summary>The parts of a region have had few players for long.</summary>
     Calm,
+
+    /// <summary>Another region of the server holds a crowd.</summary>
+    RoomForCrowd,
 }

@@ -72,6 +72,9 @@ internal sealed record PlanRules(
     /// <summary>Servers whose regions are looked at in one round.</summary>
     public int ServersPerRound { get; init; } = 32;
 
+    /// <summary>Whether a region's players are more than a whole server is planned for. It then gets its server to itself.</summary>
+    public static bool IsCrowd(uint players) => players > PlayersPerServer;
+
     public static PlanRules From(PlanningOptions planning, PlanetOptions planet) => new(
         SpawnRegions.Around(planet.RadiusMetres), planning.SuspectAfter, planning.QuietAfter, planning.SettleFor, planning.ForgetDeadAfter,
         planning.RegionsMax)

@@ -31,6 +31,9 @@ internal sealed class ServerShare(ServerRecord server, string zone, double strai
     /// <summary>Those of its regions that could be moved now, if it is looked at in this round.</summary>
     public List<RegionRecord>? Movable { get; set; }
 
+    /// <summary>Those of its regions that hold a <see cref="PlanRules.IsCrowd">crowd</see>.</summary>
+    public int Crowds { get; set; }
+
     public double Players => Load - Regions * Balance.EmptyRegion;
 
     /// <summary>Whether it may be given regions.</summary>

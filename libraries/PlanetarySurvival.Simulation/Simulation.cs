@@ -136,7 +136,7 @@ public sealed class Simulation
         var relay = new TransferRelay(_world);
         _teleports = new Teleports(_world, openGround, _game, _chat);
         _transferLinks = new TransferLinks(_world, relay);
-        _transfers = new TransferProtocol(_world, _errands, links, messages, _teleports, relay, _saves.Join);
+        _transfers = new TransferProtocol(_world, _errands, links, messages, _teleports, relay, _chat, _saves.Join);
         _terrain = new TerrainStage(_world, terrain);
         _directives = new DirectivePoll(_world, _sessions, _access, _chat, _teleports, networks, structureActions, _game);
         _board = new StatusBoard(_world, _sessions, _backups, _handOver, _handOvers, _migrationTarget, relay, _transferLinks);
@@ -172,6 +172,13 @@ public sealed class Simulation
     {
         get => _snapshots.Interval;
         set => _snapshots.Interval = value;
+    }
+
+    /// <summary>The load that remains at the longest <see cref="SnapshotInterval"/>; 0 at a shorter one. For the thread that steps.</summary>
+    public double Overload
+    {
+        get => _world.Overload;
+        set => _world.Overload = value;
     }
 
     /// <summary>The players in this server's regions. For the thread that steps.</summary>

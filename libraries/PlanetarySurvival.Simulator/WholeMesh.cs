@@ -1,4 +1,5 @@
 using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.GameServer.Mesh;
 using PlanetarySurvival.MeshCoordinator.Leases;
@@ -16,9 +17,6 @@ namespace PlanetarySurvival.Simulator;
 internal sealed partial class WholeMesh
 {
     public const long DiskMicrosecondsUsually = 8 * Timeline.Millisecond;
-
-    /// <summary>Twice the default, so that every player of a large run is admitted at once.</summary>
-    public const int MeasuredPlayersPerServerMax = 100;
 
     private const int CoordinatorCount = 3;
     private const long TendEvery = 50 * Timeline.Millisecond;
@@ -209,9 +207,17 @@ internal sealed partial class WholeMesh
     }
 
     /// <summary>Snapshots get the least bandwidth allowed: encoding and decoding them is otherwise a third of a run.</summary>
-    public SimulationOptions OptionsOf(string server) => IsMeasured ? new() { PlayersPerServerMax = MeasuredPlayersPerServerMax }
+    public SimulationOptions OptionsOf(string server) => IsMeasured ? new()
         : Script is not null ? Script.Options
-        : new() { LingerSeconds = _lingerSeconds, PlayersPerServerMax = PlayerLimits.GetValueOrDefault(server, 50), SnapshotBytesPerSecondMax = 8_000 };
+        : new()
+        {
+            LingerSeconds = _lingerSeconds,
+            PlayersPerServerMax = PlayerLimits.GetValueOrDefault(server, 50),
+            SnapshotBytesPerSecondMax = 8_000,
+
+            // In every fifth seed, arrivals and logouts wait for their checkpoints as long as in a crowd.
+            PromptCheckpointPlayersMax = _seed % 5 == 2 && _without == Rule.None ? -ProtocolLimits.TickRate : int.MaxValue / 2,
+        };
 
     /// <summary>Most servers have the default lease. In every third seed, their leases differ.</summary>
     public MeshOptions MeshOptionsOf(string server)

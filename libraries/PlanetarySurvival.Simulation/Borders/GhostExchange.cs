@@ -141,7 +141,7 @@ internal sealed class GhostExchange(ServerWorld world)
         _old.Clear();
         foreach (var ghost in _ghosts.Values)
         {
-            if (world.Tick - ghost.Tick > GhostTicks || world.Hosts(ghost.Id))
+            if (world.Tick - ghost.Tick > GhostTicks || world.Shows(ghost.Id))
                 _old.Add(ghost.Id);
         }
 

@@ -7,6 +7,9 @@ namespace PlanetarySurvival.Simulation.Chat;
 internal sealed class ChatStage
 {
     private const string MutedNotice = "You are muted, so nobody received your message.";
+    private const string WayFullNotice = "The area ahead is full. You can enter as soon as there is room.";
+    private const string DestinationFullNotice = "Your destination is full. You will travel as soon as there is room.";
+    private const uint TicksPerFullNotice = 15 * ProtocolLimits.TickRate;
 
     /// <summary>The rate limit is two lines a second. Lines beyond the burst are dropped.</summary>
     private const uint TicksPerLine = ProtocolLimits.TickRate / 2;
@@ -101,6 +104,16 @@ internal sealed class ChatStage
     {
         if (player.Client is { Welcomed: true } client)
             _delivery.Send(client, new NumberedLine(0, 0, new ChatLine(default, "", text)));
+    }
+
+    /// <summary>Tells a player why another server has refused it, but not at each attempt.</summary>
+    public void TellFull(Player player, bool isTeleport)
+    {
+        if (player.Client is not { Chat: var chat } || _world.Tick < chat.FullNoticeTick)
+            return;
+
+        chat.FullNoticeTick = _world.Tick + TicksPerFullNotice;
+        Tell(player, isTeleport ? DestinationFullNotice : WayFullNotice);
     }
 
     private void Accept(Client client, in NumberedSay say)

@@ -214,7 +214,7 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
             return;
         }
 
-        if (world.Population >= world.Options.PlayersPerServerMax)
+        if (world.Population >= world.Options.Seats)
         {
             Drop(client, DenyReason.Full);
             return;

@@ -105,6 +105,8 @@ internal sealed class SceneCollector(ServerWorld world, GhostExchange ghosts, En
         {
             if (region.IsAuthoritative)
                 ShowMovable(region);
+            else if (region.Lifecycle.IsLogClosed)
+                ShowMigrating(region);
         }
 
         // An entity that changes its region is in both for a moment: it is shown where it moves.
@@ -117,7 +119,7 @@ internal sealed class SceneCollector(ServerWorld world, GhostExchange ghosts, En
 
         foreach (var ghost in ghosts.Ghosts)
         {
-            if (world.Hosts(ghost.Id))
+            if (world.Shows(ghost.Id))
                 continue;
 
             if (Scene.ShowGhost(EntityTraits.Avatar(ghost.Id), ghost.Frame, ghost.Tick) is { } row && world.Game is { } game)
@@ -139,7 +141,7 @@ internal sealed class SceneCollector(ServerWorld world, GhostExchange ghosts, En
 
         foreach (var (id, _, place, frame, _) in ghosts.Ghosts)
         {
-            if (!world.Hosts(id))
+            if (!world.Shows(id))
                 ShowHeld(ghosts.Components.Of(id), frame.Pose, place, (ushort)(frame.Turn * (65536 / EntityFrame.YawSteps)));
         }
     }
@@ -166,12 +168,8 @@ internal sealed class SceneCollector(ServerWorld world, GhostExchange ghosts, En
     {
         foreach (var player in region.Players)
         {
-            if (player is not { IsVisible: true, HasLeft: false })
-                continue;
-
-            var frame = new EntityFrame(GridPlace.Of(player.Place), EntityFrame.Yaw(player.Yaw), false, player.Pose);
-            if (Scene.Show(EntityTraits.Avatar(player.Id), frame) is { } row && world.Game is { } game)
-                ShowComponents(game, row, player.Game.Components, isPassable: false);
+            if (player is { IsVisible: true, HasLeft: false })
+                Show(player);
         }
 
         var own = region.Entities;
@@ -184,6 +182,23 @@ internal sealed class SceneCollector(ServerWorld world, GhostExchange ghosts, En
             if (!entity.IsFrozen)
                 Show(entity.Record, isCopy: false);
         }
+    }
+
+    // Players of the neighbouring regions see them standing until their next server sends ghosts.
+    private void ShowMigrating(OwnedRegion region)
+    {
+        foreach (var player in region.Players)
+        {
+            if (player is { IsVisible: true, HasLeft: false } && !ghosts.TryGet(player.Id, out _))
+                Show(player);
+        }
+    }
+
+    private void Show(Player player)
+    {
+        var frame = new EntityFrame(GridPlace.Of(player.Place), EntityFrame.Yaw(player.Yaw), false, player.Pose);
+        if (Scene.Show(EntityTraits.Avatar(player.Id), frame) is { } row && world.Game is { } game)
+            ShowComponents(game, row, player.Game.Components, isPassable: false);
     }
 
     private void ShowCopies()

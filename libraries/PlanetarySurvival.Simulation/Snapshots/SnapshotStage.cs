@@ -1,6 +1,7 @@
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Snapshots;
 using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Simulation.Terrain;
 
 namespace PlanetarySurvival.Simulation.Snapshots;
 
@@ -38,7 +39,8 @@ internal sealed class SnapshotStage(ServerWorld world, SceneCollector collector)
                 if (player is not { IsVisible: true, HasLeft: false, Client: { Welcomed: true } client })
                     continue;
 
-                var share = SnapshotShare.Of(client.Path, world.Options.SnapshotBytesPerSecondMax, IntervalOf(client));
+                var budget = GroundStage.BudgetLeft(client, world.Options.SnapshotBytesPerSecondMax);
+                var share = SnapshotShare.Of(client.Path, budget, IntervalOf(client));
                 if ((world.Tick + client.Connection) % share.Interval == 0)
                     Send(player, share);
             }

@@ -121,6 +121,9 @@ internal sealed class ServerWorld(string server, Guid incarnation, VoxelField fi
         }
     }
 
+    /// <summary>The share of a tick's period that the server needs although it has shed all that it can; 0 while it could shed more.</summary>
+    public double Overload { get; set; }
+
     /// <summary>When a player last came to one of the regions.</summary>
     public uint ArrivalTick { get; private set; }
 
@@ -188,6 +191,9 @@ internal sealed class ServerWorld(string server, Guid incarnation, VoxelField fi
 
     /// <summary>Whether this server has a player, other than a copy of one that plays on elsewhere.</summary>
     public bool Hosts(PlayerId id) => Players.TryGetValue(id, out var player) && !player.HasLeft;
+
+    /// <summary>Whether a player is shown as this server has it. Until then, one who arrives is still shown as a ghost.</summary>
+    public bool Shows(PlayerId id) => Players.GetValueOrDefault(id) is { IsVisible: true, HasLeft: false, Region.IsAuthoritative: true };
 
     public OwnedRegion? Region(RegionId id) => _regionsById.GetValueOrDefault(id);
 

@@ -12,9 +12,15 @@ public sealed class SimulationOptions : IValidatableObject
     /// <summary>The configuration section.</summary>
     public const string Section = "Simulation";
 
-    /// <summary>Players above which logins queue.</summary>
-    [Range(1, 10_000)]
-    public int PlayersPerServerMax { get; init; } = 50;
+    /// <summary>The most players that a server takes if <see cref="PlayersPerServerMax"/> is not set, however low its load.</summary>
+    public const int PlayersPerServerCeiling = 2000;
+
+    /// <summary>Players above which logins queue; 0 leaves that to the measured load.</summary>
+    [Range(0, 10_000)]
+    public int PlayersPerServerMax { get; init; }
+
+    /// <summary>The limit that is in force.</summary>
+    public int Seats => PlayersPerServerMax > 0 ? PlayersPerServerMax : PlayersPerServerCeiling;
 
     /// <summary>Further seats for players who are in the world already. Those who walk in get half of them, and teleports all.</summary>
     [Range(0, 500)]
@@ -26,7 +32,7 @@ public sealed class SimulationOptions : IValidatableObject
 
     /// <summary>Clients that stand by on one server beside its players; more are refused.</summary>
     [Range(1, 100_000)]
-    public int StandbyClientsMax { get; init; } = 512;
+    public int StandbyClientsMax { get; init; } = 4096;
 
     /// <summary>Metres beyond its region at which a player is handed over. Keeps one that walks along a face from going back and forth.</summary>
     [Range(0.1, 50)]
@@ -36,7 +42,7 @@ public sealed class SimulationOptions : IValidatableObject
     [Range(0, 3600)]
     public int LingerSeconds { get; init; } = 30;
 
-    /// <summary>Bytes a second of snapshots for one client: 224 kbit/s. Where many are in view, those who matter less are told of less often.</summary>
+    /// <summary>Bytes a second of snapshots for one client: 224 kbit/s. It includes the far tier, and edits of terrain that the client has.</summary>
     [Range(8_000, 1_000_000)]
     public int SnapshotBytesPerSecondMax { get; init; } = 28_000;
 
@@ -53,6 +59,12 @@ public sealed class SimulationOptions : IValidatableObject
 
     /// <summary>Whether a world that runs a game refuses clients that do not show it. Otherwise they play, and the game's rules leave them alone.</summary>
     public bool RefuseClientsWithoutGame { get; init; }
+
+    /// <summary>
+    /// A region with more players spaces its checkpoints out; see <see cref="Regions.SaveSchedule"/>. The simulator lowers it, so that a
+    /// few players meet a crowd's delays.
+    /// </summary>
+    internal int PromptCheckpointPlayersMax { get; init; } = 16;
 
     /// <summary>Where a player begins that has never been saved.</summary>
     public WorldPosition SpawnPlace(Planet planet, PlayerId player) => planet.SpawnPlace(player, SpawnPositions());

@@ -181,7 +181,7 @@ public sealed record ReleaseRegion(RegionId Region, ulong Epoch, bool Settled = 
 /// <param name="TargetServer">Whose it was at the commit; may be this server.</param>
 /// <param name="Arrived">False if it was refused or given up.</param>
 /// <param name="IntentTicks">From the intent to the commit; 0 if it was inherited from a former owner.</param>
-/// <param name="Ticks">From the commit to the answer; 0 if it was inherited.</param>
+/// <param name="Ticks">From the commit until the target reported the arrival or refusal as durable; 0 if it was inherited.</param>
 public sealed record TransferEnded(
     TransferId Id, PlayerId Player, RegionId TargetRegion, string TargetServer, bool Arrived, uint IntentTicks, uint Ticks) : Happening;
 

@@ -1,5 +1,7 @@
+using System.Numerics;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Contracts.Transport;
 using PlanetarySurvival.Simulation.Borders;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.World.Edits;
@@ -18,6 +20,12 @@ internal sealed class GroundStage(ServerWorld world, GroundCopies copies, Ground
     /// <summary>Between two looks at what a client lacks.</summary>
     private const uint TicksPerLook = 15;
 
+    /// <summary>The share of a client's budget that edits may take. Beyond it, chunks wait and are then sent whole, nearest first.</summary>
+    private const float EditShareMax = 0.4f;
+
+    /// <summary>Edits of a chunk this near to a player do not wait for the budget, because its prediction needs them.</summary>
+    private const float UrgentMetres = 4;
+
     // By distance from the one in the middle.
     private static readonly (int X, int Y, int Z)[] Around =
     [
@@ -31,6 +39,9 @@ internal sealed class GroundStage(ServerWorld world, GroundCopies copies, Ground
     ];
 
     private readonly byte[] _part = new byte[ProtocolLimits.GroundBytesMax];
+
+    /// <summary>The bytes a second that edits leave of a client's budget. Urgent ones may exceed their share.</summary>
+    public static int BudgetLeft(Client client, int budget) => Math.Max(budget - (int)client.EditBytes, budget / 3);
 
     /// <summary>A client said which edits it has.</summary>
     public static void Held(Client client, ReadOnlySpan<byte> message)
@@ -72,6 +83,7 @@ internal sealed class GroundStage(ServerWorld world, GroundCopies copies, Ground
                     continue;
 
                 var path = client.Path;
+                client.EditBytes = client.EditBytes < 1 ? 0 : client.EditBytes * (1 - 1f / ProtocolLimits.TickRate);
                 client.GroundCredit = Math.Min(client.GroundCredit + path.BytesPerSecondMax / (2 * ProtocolLimits.TickRate), path.BytesPerSecondMax / 4);
                 if ((world.Tick + (uint)client.Connection) % TicksPerLook == 0)
                     Look(player, client);
@@ -84,9 +96,9 @@ internal sealed class GroundStage(ServerWorld world, GroundCopies copies, Ground
         foreach (var player in world.Players.Values)
         {
             // Who has another state, or no room now, gets all of the chunk at a next look.
-            if (player.Client is { ToldGround: true } client && IsNear(player, chunk) && HasRoom(client) &&
+            if (player.Client is { ToldGround: true } client && IsNear(player, chunk) && HasRoom(client) && MayUpdate(player, chunk) &&
                 client.Ground.GetValueOrDefault(chunk) == before && (before != 0 || client.Ground.Count < ProtocolLimits.GroundChunksMax))
-                Send(client, new GroundDelta(chunk, world.Ground.StampOf(chunk), isChange: true, change));
+                client.EditBytes += Send(client, new GroundDelta(chunk, world.Ground.StampOf(chunk), isChange: true, change));
         }
     }
 
@@ -102,7 +114,7 @@ internal sealed class GroundStage(ServerWorld world, GroundCopies copies, Ground
             var chunk = centre.Neighbour(x, y, z);
             if (client.Ground.GetValueOrDefault(chunk) == world.Ground.StampOf(chunk))
                 continue;
-            if (!copies.IsKnown(chunk))
+            if (!copies.IsKnown(chunk) || (client.Ground.ContainsKey(chunk) && !MayUpdate(player, chunk)))
             {
                 isAll = false;
                 continue;
@@ -122,12 +134,15 @@ internal sealed class GroundStage(ServerWorld world, GroundCopies copies, Ground
 
     private void SendAll(Client client, ChunkId chunk)
     {
+        // Terrain that is new to a client comes only once, and as fast as its link allows.
+        var isUpdate = client.Ground.ContainsKey(chunk);
         var stamp = world.Ground.StampOf(chunk);
         for (var next = 0; next < ChunkDelta.BlocksMax;)
         {
             var isChange = next > 0;
             var length = world.Field.EncodeDelta(chunk, _part, ref next);
-            Send(client, new GroundDelta(chunk, stamp, isChange, _part.AsSpan(0, length)));
+            var bytes = Send(client, new GroundDelta(chunk, stamp, isChange, _part.AsSpan(0, length)));
+            client.EditBytes += isUpdate ? bytes : 0;
         }
     }
 
@@ -143,7 +158,8 @@ internal sealed class GroundStage(ServerWorld world, GroundCopies copies, Ground
         return true;
     }
 
-    private void Send(Client client, in GroundDelta delta)
+    /// <summary>Returns the bytes that it takes, with the transport's header.</summary>
+    private int Send(Client client, in GroundDelta delta)
     {
         if (delta.Stamp == 0)
             client.Ground.Remove(delta.Chunk);
@@ -153,7 +169,14 @@ internal sealed class GroundStage(ServerWorld world, GroundCopies copies, Ground
         var length = delta.Write(world.Output.Reserve(GroundDelta.HeaderSize + delta.Delta.Length));
         world.Output.CommitClient(client.Connection, length, Delivery.Bulk);
         client.GroundCredit -= length;
+        return length + SealedConnection.Overhead;
     }
+
+    private bool MayUpdate(Player player, ChunkId chunk) =>
+        player.Client!.EditBytes < EditShareMax * world.Options.SnapshotBytesPerSecondMax || IsUrgent(player.Place.RelativeTo(chunk.Origin));
+
+    private static bool IsUrgent(Vector3 inChunk) =>
+        Vector3.Distance(inChunk, Vector3.Clamp(inChunk, Vector3.Zero, new Vector3(ChunkId.EdgeMetres))) < UrgentMetres;
 
     /// <summary>Half of what the way bears goes to the ground, a quarter of a second's bytes at once.</summary>
     private static bool HasRoom(Client client) => client.GroundCredit > 0 && client.Path.BulkBytesWaiting < client.Path.BytesPerSecondMax / 4;

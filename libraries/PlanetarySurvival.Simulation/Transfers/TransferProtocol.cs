@@ -1,5 +1,6 @@
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Simulation.Actions;
+using PlanetarySurvival.Simulation.Chat;
 using PlanetarySurvival.Simulation.Rules;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Simulation.Structures;
@@ -34,12 +35,12 @@ internal sealed class TransferProtocol
 
     public TransferProtocol(
         ServerWorld world, Errands errands, BorderLinks links, Messages messages, Teleports teleports, TransferRelay relay,
-        Action<OwnedRegion, ulong> joinRound)
+        ChatStage chat, Action<OwnedRegion, ulong> joinRound)
     {
         _world = world;
         _channel = new TransferChannel(world, relay);
         _causes = new TransferCauses(_channel, joinRound);
-        _source = new TransferSource(world, errands, links, teleports, _channel, _causes);
+        _source = new TransferSource(world, errands, links, teleports, _channel, _causes, chat);
         _target = new TransferTarget(world, errands, links, messages, _channel, _causes, _source);
     }
 

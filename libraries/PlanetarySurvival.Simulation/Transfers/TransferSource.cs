@@ -3,6 +3,7 @@ using System.Numerics;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Simulation.Actions;
+using PlanetarySurvival.Simulation.Chat;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Simulation.Structures;
 
@@ -10,7 +11,8 @@ namespace PlanetarySurvival.Simulation.Transfers;
 
 /// <summary>The source's side of the <see cref="TransferProtocol"/>: it begins, commits, aborts and closes transfers.</summary>
 internal sealed class TransferSource(
-    ServerWorld world, Errands errands, BorderLinks links, Teleports teleports, TransferChannel channel, TransferCauses causes)
+    ServerWorld world, Errands errands, BorderLinks links, Teleports teleports, TransferChannel channel, TransferCauses causes,
+    ChatStage chat)
 {
     /// <summary>An unanswered commit or query is repeated every 100 ms at first.</summary>
     private const uint TicksPerRepeat = 9;
@@ -272,6 +274,7 @@ internal sealed class TransferSource(
     private void SendQuery(OwnedRegion region, OutgoingTransfer transfer, string owner)
     {
         (transfer.SentTick, transfer.SentTo) = (world.Tick, owner);
+        transfer.WasQueried = true;
         var writer = channel.Begin(PeerFrameKind.TransferQuestion, transfer.Id);
         transfer.Intent.Write(ref writer);
         writer.UInt64(region.Epoch);
@@ -280,8 +283,11 @@ internal sealed class TransferSource(
 
     public void OnArrived(string from, TransferId id)
     {
-        if (world.RegionAround(id.Source)?.Transfers.Outgoing.GetValueOrDefault(id) is not { State: not TransferState.Intended, HasArrived: false } transfer ||
-            world.Players.GetValueOrDefault(transfer.Traveller.Player) is not { } player || player.Transfer != transfer)
+        if (world.RegionAround(id.Source)?.Transfers.Outgoing.GetValueOrDefault(id) is not { State: not TransferState.Intended } transfer)
+            return;
+
+        transfer.ArrivedTick ??= world.Tick;
+        if (transfer.HasArrived || world.Players.GetValueOrDefault(transfer.Traveller.Player) is not { } player || player.Transfer != transfer)
             return;
 
         transfer.HasArrived = true;
@@ -375,6 +381,8 @@ internal sealed class TransferSource(
         {
             player.Transfer = null;
             player.TransferAfterTick = world.Tick + RetryTicks;
+            if (transfer is { State: TransferState.Committed, WasQueried: false })
+                chat.TellFull(player, isTeleport: transfer.Teleport is not null);
         }
         else if (transfer.Committed is { } record && !world.Players.ContainsKey(record.Id))
         {
@@ -386,7 +394,7 @@ internal sealed class TransferSource(
         var target = world.Map.RegionAround(transfer.Target)?.Region ?? transfer.Target;
         world.Output.Requests.Add(new TransferEnded(
             transfer.Id, transfer.Traveller.Player, target, from, arrived, wasInherited ? 0 : transfer.CommittedTick - transfer.BeganTick,
-            wasInherited ? 0 : world.Tick - transfer.CommittedTick));
+            wasInherited ? 0 : (transfer.ArrivedTick ?? world.Tick) - transfer.CommittedTick));
     }
 
     /// <summary>A close is durable before it is sent (rule T6).</summary>

@@ -14,6 +14,8 @@ internal sealed class TransferTarget(
     ServerWorld world, Errands errands, BorderLinks links, Messages messages, TransferChannel channel, TransferCauses causes, TransferSource outgoing)
 {
     private const uint ReplacedTicks = 60 * ProtocolLimits.TickRate;
+    private const double WalkingLoadMax = 0.85;
+    private const double TeleportLoadMax = 0.95;
 
     private readonly List<(TransferId Id, string To)> _answered = [];
     private readonly List<TransferId> _announced = [];
@@ -54,8 +56,7 @@ internal sealed class TransferTarget(
 
         causes.Accept(region, id, from);
         using var visit = world.Trail.Enter(id.Source, record.Id);
-        var reserve = teleport is null ? world.Options.ReservedSeats / 2 : world.Options.ReservedSeats;
-        var room = world.Population < world.Options.PlayersPerServerMax + reserve || from == world.Server;
+        var room = from == world.Server || HasRoom(isTeleport: teleport is not null);
         if (!room || world.Players.GetValueOrDefault(record.Id) is { } present && present.Epoch > record.Epoch)
             Decide(region, id, arrived: false, Traveller.Of(record.Id, record.Epoch));
         else
@@ -93,6 +94,11 @@ internal sealed class TransferTarget(
         };
         Decide(region, id, arrived, traveller);
     }
+
+    /// <summary>Players who are in the world already go before those who log in, and a teleport may be a player's only way out.</summary>
+    private bool HasRoom(bool isTeleport) =>
+        world.Overload <= (isTeleport ? TeleportLoadMax : WalkingLoadMax) &&
+        world.Population < world.Options.Seats + world.Options.ReservedSeats / (isTeleport ? 1 : 2);
 
     /// <summary>An item drop counts against its owner's share here too. A structure exists already, whatever its owner's share.</summary>
     private bool TryAdd(OwnedRegion region, in EntityRecord traveller) => traveller.Structure is null
@@ -183,7 +189,7 @@ internal sealed class TransferTarget(
     private bool AnnounceIfDurable(OwnedRegion region, TransferId id, in TransferOutcome outcome, string to)
     {
         if (outcome.Decision is not { Arrived: true, Traveller.IsEntity: false } || region.Durability.DurableNumber < outcome.Number ||
-            to == world.Server || !world.IsLinkedAndCurrent(to))
+            (to != world.Server && !world.IsLinkedAndCurrent(to)))
             return false;
 
         channel.Send(region, to, channel.Begin(PeerFrameKind.TransferArrived, id).Length);

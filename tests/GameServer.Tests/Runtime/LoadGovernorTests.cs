@@ -50,6 +50,18 @@ public sealed class LoadGovernorTests
     }
 
     [Fact]
+    public void A_server_is_overloaded_only_when_it_has_nothing_left_to_shed()
+    {
+        for (var tick = 0; tick < 5 * ProtocolLimits.TickRate; tick++)
+        {
+            _governor.Step(load: 0.9, players: 500);
+            Assert.True(_governor.Overload == 0 || _governor.SnapshotInterval == LoadGovernor.IntervalMax);
+        }
+
+        Assert.Equal(0.9, _governor.Overload);
+    }
+
+    [Fact]
     public void A_full_server_returns_to_the_full_rate_after_a_busy_spell()
     {
         Assert.Contains(3, Run(players: 2000, seconds: 5));

@@ -37,6 +37,26 @@ internal sealed class LargeRun(int players, int servers, Action<string> report)
         return _mesh.Finish();
     }
 
+    /// <summary>The same with all players in one square, whose middle is so far along both axes from the corner of four regions.</summary>
+    public string? RunCrowd(double metres)
+    {
+        _mesh.Network.HasSpikes = false;
+        report($"{players} players in one place, {metres} m from a corner\n{PhaseCost.Heading}");
+        _mesh.RunFor(2 * Second);
+        while (_mesh.Players.Count < players)
+        {
+            Join(Near(metres, metres, 50), _mesh.Players.Count % 10 == 0 ? Role.Gatherer : Role.Settler);
+            _mesh.RunFor(Second / 200);
+        }
+
+        Recover("the players do not all get in");
+        _mesh.RunFor(3 * Second);
+        Measure("crowd", () => _mesh.RunFor(5 * Second));
+        Measure("rolling update", Update);
+        Measure("death of a server", KillBusiest);
+        return _mesh.Finish();
+    }
+
     /// <summary>The middles of 2 km squares, outwards from the pole. Every second is moved to the edge of its square.</summary>
     private static IEnumerable<(double X, double Z)> Settlements() =>
         (from x in Enumerable.Range(-4, 8) from z in Enumerable.Range(-4, 8) select (X: 2000.0 * x + 1000, Z: 2000.0 * z + 1000))
@@ -57,17 +77,19 @@ internal sealed class LargeRun(int players, int servers, Action<string> report)
         foreach (var (x, z) in Settlements().Take(players / SettlementPlayers))
         {
             for (var i = 0; i < SettlementPlayers; i++)
-            {
-                var player = _mesh.Join((ulong)_mesh.Players.Count + 1, Role.Settler, Near(x, z, 30));
-                var motion = new TrackedMotion(player.Id.Value);
-                player.Motion = speed => motion.Next(speed);
-            }
-
+                Join(Near(x, z, 30), Role.Settler);
             _mesh.RunFor(Second / 2);
         }
 
         Recover("the players do not all get in");
         _mesh.RunFor(3 * Second);
+    }
+
+    private void Join(WorldPosition place, Role role)
+    {
+        var player = _mesh.Join((ulong)_mesh.Players.Count + 1, role, place);
+        var motion = new TrackedMotion(player.Id.Value);
+        player.Motion = speed => motion.Next(speed);
     }
 
     // A fifth of all players, within sight of each other, where four regions meet.
@@ -96,6 +118,13 @@ internal sealed class LargeRun(int players, int servers, Action<string> report)
 
         _mesh.RunFor(6 * Second);
         Recover("the rolling update does not end");
+    }
+
+    private void KillBusiest()
+    {
+        _mesh.Kill(_mesh.Servers.Values.MaxBy(server => server.Status.Players)!, isReported: true, inTick: true, restartAfter: 2 * Second);
+        _mesh.RunFor(5 * Second);
+        Recover("the death of a server is not repaired");
     }
 
     private void LoseZone()

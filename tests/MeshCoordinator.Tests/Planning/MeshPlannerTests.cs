@@ -556,6 +556,26 @@ public sealed class MeshPlannerTests
         Assert.All(mesh.State.Regions.Values.Where(r => r.Id != Given.Region), r => Assert.False(Crowding.IsFull(mesh.State, mesh.Reports, r)));
     }
 
+    [Theory]
+    [InlineData(0)]
+    [InlineData(60)]
+    public void A_crowd_gets_its_server_to_itself_although_its_neighbours_would_rather_be_with_it(int playersOfSecondCrowd)
+    {
+        var servers = MeshState.Empty.Apply(Enumerable.Range(0, 3).Select(i => Given.Registration(i) with { PlayersMax = 0 }));
+        var mesh = new PlannedMesh(servers) { Rules = Given.Rules with { DividesRegions = false } };
+        mesh.Settle();
+        var owner = mesh.State.Regions[Given.Region].Owner;
+        mesh.Players[Given.Region] = 300;
+        mesh.Players[mesh.State.Regions.Values.First(other => other.Owner == owner && other.Id != Given.Region).Id] = playersOfSecondCrowd;
+
+        mesh.Pass(TimeSpan.FromMinutes(3));
+
+        Assert.Equal(Given.Region, Assert.Single(mesh.State.Regions.Values, region => region.Owner == owner).Id);
+        Assert.False(Crowding.IsFull(mesh.State, mesh.Reports, mesh.State.Regions[Given.Region]));
+        mesh.Pass(TimeSpan.FromMinutes(3));
+        Assert.Equal(0, mesh.Pass(TimeSpan.FromMinutes(5)));
+    }
+
     [Fact]
     public void A_server_that_is_too_busy_gives_players_away_though_it_has_no_more_than_others_and_does_not_get_them_back()
     {

@@ -95,6 +95,9 @@ internal sealed class Client(int connection, PlayerId id, ulong session, string 
     /// <summary>Bytes of ground that may leave; grows with time, and may fall below 0 by one message.</summary>
     public int GroundCredit { get; set; }
 
+    /// <summary>Bytes of about the last second that kept its terrain up to date. They are taken from the budget of its snapshots.</summary>
+    public float EditBytes { get; set; }
+
     public required ClientChat Chat { get; init; }
 
     /// <summary>The tick in which it connected.</summary>

@@ -10,6 +10,9 @@ internal sealed class ClientChat(uint connectedTick)
 
     public StreamCredit Credit { get; } = new(share: 0.125f, burstSeconds: 2);
 
+    /// <summary>From when it may be told again that a server is full.</summary>
+    public uint FullNoticeTick { get; set; }
+
     /// <summary>Whether the client has sent a <see cref="ChatResume"/>.</summary>
     public bool IsNumbered { get; set; }
 

@@ -186,7 +186,7 @@ internal sealed class ClientView
             _slots[slot].IsInFocus = isInFocus;
             var bits = Plan(slot, scene, viewer, interval);
             focusBits += isInFocus ? bits : 0;
-            wanted += bits / Math.Max(_slots[slot].Ticks, interval);
+            wanted += bits / _slots[slot].PlannedTicks(scene.Entities[row], interval);
         }
 
         _budget.NoteDemand(focusBits, wanted);

@@ -38,11 +38,15 @@ internal struct ViewSlot
     /// </summary>
     public byte Gap;
 
+    /// <summary>The ticks between two updates that follow from <see cref="Ticks"/>, a ghost's samples and the snapshots' interval.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public readonly int PlannedTicks(in SceneEntity entity, int interval) =>
+        Math.Clamp(entity.SampleTick == 0 ? Ticks : Math.Max(Ticks / 2, 1) * (int)Scene.TicksPerGhostSample, interval, TicksMax);
+
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public void NoteGap(in SceneEntity entity, uint tick, int interval)
     {
-        var planned = entity.SampleTick == 0 ? Ticks : Math.Max(Ticks / 2, 1) * (int)Scene.TicksPerGhostSample;
-        var gap = GapSteps * Math.Min(Math.Max(Math.Max(planned, interval), Sent == 0 ? 0 : (int)(tick - SentTick)), TicksMax);
+        var gap = GapSteps * Math.Min(Math.Max(PlannedTicks(entity, interval), Sent == 0 ? 0 : (int)(tick - SentTick)), TicksMax);
         Gap = (byte)Math.Max(gap, Gap - (Gap - gap + GapLooks - 1) / GapLooks);
     }
 

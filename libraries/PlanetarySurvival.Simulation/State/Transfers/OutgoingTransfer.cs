@@ -63,6 +63,12 @@ internal sealed class OutgoingTransfer(TransferId id, TransferIntent intent, Tra
     /// <summary>The target has said that the arrival is durable. The answer follows when a checkpoint has it.</summary>
     public bool HasArrived { get; set; }
 
+    /// <summary>When the target first said that.</summary>
+    public uint? ArrivedTick { get; set; }
+
+    /// <summary>Whether the target was asked for its decision. A refusal then need not mean that it is full.</summary>
+    public bool WasQueried { get; set; }
+
     /// <summary>
     /// The player at the commit, or as it was inherited. An arrival on this same server takes it out of the source region before that arrival is durable.
     /// </summary>
