@@ -34,11 +34,14 @@ internal static class SimulationSetup
                 services.GetRequiredService<IOptions<SimulationOptions>>().Value, services.GetRequiredService<IOptions<TerrainOptions>>().Value, game)
             {
                 Stopwatch = () => MonotonicClock.NowMicroseconds,
+                SnapshotWorkers = services.GetRequiredService<SnapshotThreads>(),
             };
             if (simulation.HandlerTimes is { } times)
                 services.GetRequiredService<ServerMetrics>().Handlers = (game!.Handlers, times);
             return simulation;
         });
+        builder.Services.AddSingleton(services =>
+            new SnapshotThreads(services.GetRequiredService<IOptions<SimulationOptions>>().Value.SnapshotThreads));
         builder.Services.AddSingleton<TickMeter>();
         builder.Services.AddSingleton<TrailFile>();
         builder.Services.AddSingleton<TickTimer>();

@@ -174,6 +174,13 @@ public sealed class Simulation
         set => _snapshots.Interval = value;
     }
 
+    /// <summary>Threads that help to build the snapshots of a crowd; null for none.</summary>
+    public ISnapshotWorkers? SnapshotWorkers
+    {
+        get => _snapshots.Workers;
+        set => _snapshots.Workers = value;
+    }
+
     /// <summary>The load that remains at the longest <see cref="SnapshotInterval"/>; 0 at a shorter one. For the thread that steps.</summary>
     public double Overload
     {

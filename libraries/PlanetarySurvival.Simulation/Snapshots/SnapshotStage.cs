@@ -1,5 +1,4 @@
 using PlanetarySurvival.Contracts.Protocol;
-using PlanetarySurvival.Contracts.Snapshots;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Simulation.Terrain;
 
@@ -19,16 +18,28 @@ internal sealed class SnapshotStage(ServerWorld world, SceneCollector collector)
     private const int LimitedTicksMax = ProtocolLimits.TickRate / 3;
 
     private readonly Scene _scene = collector.Scene;
-    private readonly SceneEncoder _encoder = new(collector.Scene);
+    private readonly SnapshotBatch _batch = new(world, collector.Scene);
 
     /// <summary>
     /// The ticks between two snapshots that the server's load allows. The clients take turns, so that all ticks cost the same.
     /// </summary>
     public int Interval { get; set; } = 1;
 
+    public ISnapshotWorkers? Workers { get; set; }
+
     public void Step(bool hasClients)
     {
         collector.Step(hasClients);
+        SelectDue();
+        if (Workers is not null)
+            _batch.BuildOn(Workers);
+        for (var index = 0; index < _batch.Count; index++)
+            Send(index);
+        _batch.Clear();
+    }
+
+    private void SelectDue()
+    {
         foreach (var region in world.DueRegions)
         {
             if (!region.IsAuthoritative)
@@ -41,44 +52,29 @@ internal sealed class SnapshotStage(ServerWorld world, SceneCollector collector)
 
                 var budget = GroundStage.BudgetLeft(client, world.Options.SnapshotBytesPerSecondMax);
                 var share = SnapshotShare.Of(client.Path, budget, IntervalOf(client));
-                if ((world.Tick + client.Connection) % share.Interval == 0)
-                    Send(player, share);
+                if ((world.Tick + client.Connection) % share.Interval == 0 && !world.HeldPlayers.Contains(player.Id))
+                    _batch.Add(player, share);
             }
         }
     }
 
-    private void Send(Player player, in SnapshotShare share)
+    private void Send(int index)
     {
-        if (world.HeldPlayers.Contains(player.Id))
-            return;
-
+        var (player, share) = _batch[index];
         using var visit = world.Trail.Enter(player.Region.Id, player.Id);
         var client = player.Client!;
-        var region = player.Region;
-        var own = new Snapshot(
-            world.Tick, region.Id, region.Epoch, player.Epoch, player.Inputs.Applied, player.SafeInput, player.Body, player.Inventory,
-            player.Progress);
-        var buffer = world.Output.Reserve(ProtocolLimits.DatagramBytesMax);
-        var view = client.View ??= new ClientView();
-        if (view.IsLookDue(world.Tick, player.Id))
-            view.Look(_encoder, ViewerOf(player, client), share);
-        var length = view.Write(buffer, _encoder, own, client.Seen, share);
-        world.Output.CommitSnapshot(client.Connection, length, region.Lease.Deadline);
+        var length = _batch.Take(index, world.Output.Reserve(ProtocolLimits.DatagramBytesMax));
+        world.Output.CommitSnapshot(client.Connection, length, player.Region.Lease.Deadline);
+        client.IsInCrowd = client.View!.PlayersInRange >= world.Options.HalfRatePlayers * (client.IsInCrowd ? 0.9 : 1);
         if (world.Game is not null && (world.Tick + client.Connection) / share.Interval % TicksPerComponents == 0)
             client.Components?.Step(world, player, _scene, collector.Components);
-        if (share.IsLinkLimited && (view.IsStretched || share.Interval > IntervalOf(client)))
+        if (share.IsLinkLimited && (client.View.IsStretched || share.Interval > IntervalOf(client)))
             client.LimitedTicks += (uint)share.Interval;
         if (world.Tick >= client.StatusTick && (client.Extensions & ProtocolExtensions.ServerStatus) > 0)
             SendStatus(client);
     }
 
-    private int IntervalOf(Client client) => client.View is { IsInThrong: true } ? Math.Max(Interval, 2) : Interval;
-
-    private static Viewer ViewerOf(Player player, Client client) => Viewer.Of(player.Id, player.Place, player.Yaw, player.Pose) with
-    {
-        KnowsGame = client.KnowsGame,
-        HasFarTier = (client.Extensions & ProtocolExtensions.FarTier) > 0,
-    };
+    private int IntervalOf(Client client) => client.IsInCrowd ? Math.Max(Interval, 2) : Interval;
 
     private void SendStatus(Client client)
     {

@@ -46,6 +46,14 @@ public sealed class SimulationOptions : IValidatableObject
     [Range(8_000, 1_000_000)]
     public int SnapshotBytesPerSecondMax { get; init; } = 28_000;
 
+    /// <summary>A client with so many players in view gets 45 snapshots a second and fewer exact players, which saves its server CPU time.</summary>
+    [Range(1, 100_000)]
+    public int HalfRatePlayers { get; init; } = 200;
+
+    /// <summary>Threads that build a crowd's snapshots, including the tick's; 0 for two fewer than there are cores, up to 8.</summary>
+    [Range(0, 64)]
+    public int SnapshotThreads { get; init; }
+
     /// <summary>Item drops that one player may have lying in one region, which holds 1024.</summary>
     [Range(1, RegionEntities.CountMax)]
     public int DropsPerOwnerMax { get; init; } = 64;

@@ -13,9 +13,10 @@ namespace PlanetarySurvival.Simulation.Tests.Crowds;
 public class CrowdViewTests
 {
     [Theory]
-    [InlineData(200, 512, 1, 80, 80)]
-    [InlineData(200, 512, 3, 28, 80)]
-    [InlineData(200, 128, 1, 40, 20)]
+    [InlineData(180, 512, 1, 80, 80)]
+    [InlineData(300, 512, 1, 40, 80)]
+    [InlineData(150, 512, 3, 28, 80)]
+    [InlineData(150, 128, 1, 40, 20)]
     [InlineData(100, 60, 1, 20, 8)]
     public void The_nearest_keep_their_rate_and_a_smaller_budget_shows_fewer(int players, int kilobits, int interval, int hertz, int shown)
     {
@@ -49,7 +50,7 @@ public class CrowdViewTests
     [InlineData(100)]
     public void Residents_among_300_storages_see_a_visitor_at_once_whether_it_is_near_or_far(double metres)
     {
-        var rig = new CrowdRig(servers: 2, new SimulationOptions(), [.. Enumerable.Range(0, 300).Select(Storage)]);
+        var rig = new CrowdRig(servers: 2, new SimulationOptions(), Storages(300));
         var residents = Enumerable.Range(0, 8).Select(i => rig.Join(200 + 0.3 * i, 200)).ToList();
         residents.ForEach(resident => resident.Watcher = new Watcher(rig, resident.Id));
         rig.Run(3 * ProtocolLimits.TickRate);
@@ -79,6 +80,9 @@ public class CrowdViewTests
         Assert.InRange((player.Client.Statistics.Snapshots - before) / 5, 20, 45);
         Assert.All(crowd.Take(5), near => Assert.InRange(view.UpdateTicksOf(scene.RowOf(near.Id)!.Value)!.Value, 1, 4.5));
     }
+
+    /// <summary>A town in the middle of <see cref="Square.Inland"/>.</summary>
+    internal static EntityRecord[] Storages(int count) => [.. Enumerable.Range(0, count).Select(Storage)];
 
     private static EntityRecord Storage(int index)
     {

@@ -55,7 +55,7 @@ public sealed class GhostSampleTests
             if (tick % snapshotInterval != 0)
                 continue;
 
-            if (view.IsLookDue(tick, viewer.Player))
+            if (view.IsLookDue(scene, viewer.Player))
                 view.Look(encoder, viewer, share);
             var own = new Snapshot(tick, new RegionId(0, 0, 1, 0), 1, 1, tick, tick, default, default);
             Assert.True(client.TryRead(buffer.AsSpan(0, view.Write(buffer, encoder, own, seen, share)), out _));

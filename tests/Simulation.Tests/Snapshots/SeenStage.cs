@@ -172,7 +172,7 @@ internal sealed class SeenStage
         var viewer = new Viewer(new PlayerId(PlayerId), _things[0].Frame.Place, System.Numerics.Vector3.UnitX) { HasFarTier = HasFarTier };
         _view ??= new ClientView();
         var share = SnapshotShare.Of(ClientPath.Unknown with { BytesPerSecondMax = 2_000_000 }, Budget);
-        if (_view.IsLookDue(own.Tick, viewer.Player))
+        if (_view.IsLookDue(_scene, viewer.Player))
             _view.Look(_encoder, viewer, share);
         var length = _view.Write(_buffer, _encoder, own, _told, share);
         Bytes += length;

@@ -60,6 +60,9 @@ internal sealed class Client(int connection, PlayerId id, ulong session, string 
     /// <summary>What it sees of the world; null before its first snapshot.</summary>
     public ClientView? View { get; set; }
 
+    /// <summary>See <see cref="SimulationOptions.HalfRatePlayers"/>.</summary>
+    public bool IsInCrowd { get; set; }
+
     /// <summary>What the link to it bears.</summary>
     public ClientPath Path { get; private set; } = ClientPath.Unknown;
 

@@ -56,8 +56,15 @@ internal sealed class ClientView
     /// <summary>Slots whose entities were not sent yet.</summary>
     private int _unsent;
 
-    /// <summary>Whether <see cref="Look"/> must precede this tick's snapshot. The players take turns.</summary>
-    public bool IsLookDue(uint tick, PlayerId player) => _lastTick == 0 || (tick + player.Value) % LookTicks < tick - _lookedTick;
+    /// <summary>
+    /// Whether <see cref="Look"/> must precede this tick's snapshot. The players take turns. In a crowd, every other turn is left out unless
+    /// something has come into the scene.
+    /// </summary>
+    public bool IsLookDue(Scene scene, PlayerId player, bool isInCrowd = false)
+    {
+        var ticks = isInCrowd && scene.CameTick <= _lookedTick ? 2 * LookTicks : LookTicks;
+        return _lastTick == 0 || (scene.Tick + player.Value) % ticks < scene.Tick - _lookedTick;
+    }
 
     /// <summary>The scene's row of the entity in a slot; -1 if the slot is free or its entity is leaving.</summary>
     public int RowOf(int slot) => _slotOf[_slots[slot].Row] == slot + 1 ? _slots[slot].Row : -1;
@@ -69,8 +76,8 @@ internal sealed class ClientView
     public double? UpdateTicksOf(int row) =>
         _slotOf[row] is > 0 and var slot ? Math.Max((double)_slots[slot - 1].Gap / ViewSlot.GapSteps, 1) : _far?.Shows(row) == true ? 0 : null;
 
-    /// <inheritdoc cref="ViewBudget.IsInThrong"/>
-    public bool IsInThrong => _budget.IsInThrong;
+    /// <summary>The other players in range, at the last look.</summary>
+    public int PlayersInRange { get; private set; }
 
     /// <summary>Whether the budget has made updates less frequent than they should be, or keeps entities out of the view.</summary>
     public bool IsStretched => _budget.Stretch > 1 || _quotas.IsShortOfBandwidth;
@@ -87,8 +94,9 @@ internal sealed class ClientView
         LeaveGone(scene);
         Span<int> inRange = stackalloc int[ViewQuotas.Groups];
         var around = encoder.Ranking.Sort(scene, viewer, _slotOf, _horizonSquare, inRange);
-        _budget.Divide(share, inRange, viewer.HasFarTier, _quotas);
-        PlanFarTier(scene, viewer, around, inRange[(int)EntityGroup.Players]);
+        _budget.Divide(share, inRange, viewer, _quotas);
+        PlayersInRange = inRange[(int)EntityGroup.Players];
+        PlanFarTier(scene, viewer, around);
         AssignSlots(scene, viewer, around, share.Interval);
     }
 
@@ -136,12 +144,12 @@ internal sealed class ClientView
     /// <summary>The ticks whose updates of an entity the client has.</summary>
     private ulong Known(in ViewSlot seen, uint tick) => _received & Older(seen.Sent, tick - seen.SentTick);
 
-    private void PlanFarTier(Scene scene, in Viewer viewer, ReadOnlySpan<RankedRow> around, int players)
+    private void PlanFarTier(Scene scene, in Viewer viewer, ReadOnlySpan<RankedRow> around)
     {
         // Distances matter only up to the last player who is treated differently from those behind it.
         var exact = _quotas[EntityGroup.Players];
-        var showsAll = exact + _budget.FarPlayers == players;
-        var edgeSquare = exact == players ? null : SquareOfPlayer(scene, viewer, around, showsAll ? exact : exact + _budget.FarPlayers);
+        var showsAll = exact + _budget.FarPlayers == PlayersInRange;
+        var edgeSquare = exact == PlayersInRange ? null : SquareOfPlayer(scene, viewer, around, exact + (showsAll ? 0 : _budget.FarPlayers));
         if (_budget.FarPlayers > 0)
             _far ??= new FarFeed();
         _far?.Plan(viewer, showsAll ? float.PositiveInfinity : edgeSquare ?? _horizonSquare, _budget.FarBits);

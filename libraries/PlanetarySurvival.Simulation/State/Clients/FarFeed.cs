@@ -88,7 +88,7 @@ internal sealed class FarFeed
     /// <summary>Adds a player to the snapshot that takes its slot away, so that the client goes on showing it.</summary>
     public void TakeOver(ref SnapshotWriter writer, SceneEncoder encoder, int row)
     {
-        if (IsShown(encoder.Scene, row) && _known[row].Phase != Phase.Vanishing)
+        if (IsShown(encoder.Scene, row))
             Write(ref writer, encoder, row, isShown: true);
     }
 
@@ -122,7 +122,9 @@ internal sealed class FarFeed
     private bool IsShown(Scene scene, int row)
     {
         ref readonly var entity = ref scene.Entities[row];
-        if (entity.Group != EntityGroup.Players || !entity.IsPresent)
+
+        // A number is used again only after the client has acknowledged that its player is gone.
+        if (entity.Group != EntityGroup.Players || !entity.IsPresent || _known[row].Phase == Phase.Vanishing)
             return false;
 
         var square = _viewer.SquareStepsTo(entity.Place);
@@ -141,12 +143,11 @@ internal sealed class FarFeed
             return;
         }
 
-        // A number is used again only after the client has acknowledged that its player is gone.
         _knownCount += known.Phase == Phase.Unknown ? 1 : 0;
-        known.Phase = isShown && known.Phase != Phase.Vanishing ? Phase.Appearing : Phase.Vanishing;
+        known.Phase = isShown ? Phase.Appearing : Phase.Vanishing;
         known.Serial = (ushort)encoder.Scene.Entities[row].Serial;
         _unacknowledged.Enqueue(((ushort)row, known.Phase, _lastTick));
-        writer.Far(known.Phase == Phase.Appearing
+        writer.Far(isShown
             ? new FarEntry(row, FarChange.Appears, encoder.Scene.TraitsOf(row).Id, encoder.Coarse(row))
             : new FarEntry(row, FarChange.Vanishes, 0, 0));
     }

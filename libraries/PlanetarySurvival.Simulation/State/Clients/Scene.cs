@@ -46,6 +46,9 @@ internal sealed class Scene
     /// <summary>The last tick in which something went.</summary>
     public uint GoneTick { get; private set; }
 
+    /// <summary>The last tick in which something came.</summary>
+    public uint CameTick { get; private set; }
+
     /// <summary>Rows of what began to move in this tick, after a rest.</summary>
     public List<int> Woken => _woken;
 
@@ -217,6 +220,7 @@ internal sealed class Scene
 
         _rows.Add(KeyOf(traits), row);
         _traits[row] = traits;
+        CameTick = Tick;
         _entities[row] = new SceneEntity
         {
             Serial = _entities[row].Serial + 1,

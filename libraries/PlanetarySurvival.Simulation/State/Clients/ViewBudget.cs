@@ -17,9 +17,6 @@ internal struct ViewBudget()
     /// <summary>A sudden drop of the bandwidth, as in a stall of Wi-Fi, takes nothing out of the view for about a second.</summary>
     private const int DropLooks = 12;
 
-    /// <summary>From so many players in the far tier on, it takes all of its share of the default budget.</summary>
-    private const int ThrongPlayers = 400;
-
     private float _ownBits = 200;
 
     /// <summary>What one update of all entities in focus takes. At first it is that of six players in VR.</summary>
@@ -42,17 +39,14 @@ internal struct ViewBudget()
 
     public int FarPlayers { get; private set; }
 
-    /// <summary>Whether the crowd is so large that the client gets 45 snapshots a second, which saves headers and CPU time.</summary>
-    public bool IsInThrong { get; private set; }
-
     /// <summary>Notes what header and own state took of a snapshot.</summary>
     public void NoteOwn(int bits) => _ownBits += (bits - _ownBits) / 32;
 
     /// <param name="share">The size and interval of the client's snapshots.</param>
     /// <param name="inRange">The number of entities in each group.</param>
-    /// <param name="hasFarTier">Whether the client reads it.</param>
+    /// <param name="viewer">The client.</param>
     /// <param name="quotas">Is told what the slots may carry.</param>
-    public void Divide(in SnapshotShare share, ReadOnlySpan<int> inRange, bool hasFarTier, ViewQuotas quotas)
+    public void Divide(in SnapshotShare share, ReadOnlySpan<int> inRange, in Viewer viewer, ViewQuotas quotas)
     {
         var all = Math.Max(PlannedShare * share.Bits - _ownBits, SnapshotBitsMin) / share.Interval;
         FocusTicks = Math.Clamp(FocusTicks, FocusTicksAt(_focusBits / all), FocusTicksAt(1.2f * _focusBits / all));
@@ -60,12 +54,13 @@ internal struct ViewBudget()
         _droppedLooks = spare < 0.9f * _steady ? (_droppedLooks + 1) % DropLooks : 0;
         _steady = _droppedLooks == 0 ? spare : _steady;
 
-        quotas.Divide(inRange, _steady - FarFeed.BitsFor(FarPlayers, _steady));
+        // In a crowd, the slots leave the far tier its whole share, used or not. More exact players would cost more than they show.
+        var reservedFor = viewer is { HasFarTier: true, IsInCrowd: true } ? Scene.EntitiesMax : FarPlayers;
+        quotas.Divide(inRange, _steady - FarFeed.BitsFor(reservedFor, _steady));
         var withoutSlot = inRange[(int)EntityGroup.Players] - quotas[EntityGroup.Players];
-        FarPlayers = hasFarTier ? Math.Min(withoutSlot, FarFeed.PlayersMax(_steady)) : 0;
-        IsInThrong = FarPlayers >= (IsInThrong ? ThrongPlayers * 4 / 5 : ThrongPlayers);
+        FarPlayers = viewer.HasFarTier ? Math.Min(withoutSlot, FarFeed.PlayersMax(_steady)) : 0;
         FarBits = FarFeed.BitsFor(FarPlayers, spare);
-        SlotBits = all - FarBits;
+        SlotBits = all - FarFeed.BitsFor(Math.Max(reservedFor, FarPlayers), spare);
     }
 
     /// <param name="focusBits">What one update of all entities in focus takes now.</param>

@@ -18,6 +18,9 @@ internal readonly record struct Viewer(PlayerId Player, GridPlace Eyes, Vector3 
     /// <summary>Whether its client reads the far tier.</summary>
     public bool HasFarTier { get; init; }
 
+    /// <summary>See <see cref="SimulationOptions.HalfRatePlayers"/>.</summary>
+    public bool IsInCrowd { get; init; }
+
     /// <summary>Follows the head of a tracked player.</summary>
     public static Viewer Of(PlayerId player, WorldPosition feet, ushort yaw, in QuantisedPose pose)
     {
