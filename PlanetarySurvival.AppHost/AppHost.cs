@@ -16,7 +16,7 @@ mesh.WithMonitoring(); // Prometheus, Alertmanager and Grafana
 
 if (builder.ExecutionContext.IsRunMode)
 {
-    builder.AddBots<Projects.Bots>("bots", mesh.Resource.BotCount, gateway, gameServers);
+    builder.AddBots<Projects.Bots>("bots", mesh.Resource.BotCount, mesh.Resource.CrowdCount, gateway, gameServers);
     mesh.WithPlay<Projects.Play>();
     builder.AddPrecompilation(gateway.Resource, mesh.Resource.Launch);
 }

@@ -9,19 +9,24 @@ internal static class BotsSetup
     private const int SdkBotsMax = 8;
     private const string SdkBehaviours = "commute=1,crowd=2,dig=1,build=1,fight=2,automate=1";
 
-    /// <summary>Adds a crowd of bots in one process, which starts when players can join. Adds nothing if the count is 0.</summary>
+    /// <summary>
+    /// Adds bots in one process, which starts when players can join. A crowd at the spawn takes the place of the light ones. Adds nothing
+    /// if both counts are 0.
+    /// </summary>
     public static void AddBots<TProject>(
-        this IDistributedApplicationBuilder builder, string name, int count, IResourceBuilder<ProjectResource> gateway,
+        this IDistributedApplicationBuilder builder, string name, int count, int crowd, IResourceBuilder<ProjectResource> gateway,
         IEnumerable<IResourceBuilder<ProjectResource>> gameServers)
         where TProject : IProjectMetadata, new()
     {
-        if (count == 0)
+        if (count + crowd == 0)
             return;
 
         var bots = builder.AddProgram<TProject>(name)
-            .WithArgs("--count", $"{Math.Min(count, SdkBotsMax)}", "--gateway", gateway.GetEndpoint("http").NumericUrl())
+            .WithArgs("--count", $"{Math.Clamp(count, 1, SdkBotsMax)}", "--gateway", gateway.GetEndpoint("http").NumericUrl())
             .WithAnnotation(new MayFinish());
-        if (count > SdkBotsMax)
+        if (crowd > 0)
+            bots.WithArgs("--light", $"{crowd}", "--gather", "0", "--relay", "0", "--behaviours", SdkBehaviours);
+        else if (count > SdkBotsMax)
             bots.WithArgs("--light", $"{count - SdkBotsMax}", "--behaviours", SdkBehaviours);
         foreach (var needed in gameServers.Append(gateway))
             bots.WaitFor(needed);

@@ -26,6 +26,9 @@ public sealed class PlanetaryMeshResource : Resource, IResourceWithWaitSupport
     /// <summary>The value of <c>--bots</c>, for a game that has bots.</summary>
     public int BotCount => Launch.Bots;
 
+    /// <summary>The value of <c>--crowd</c>, for a game that has bots.</summary>
+    public int CrowdCount => Launch.Crowd;
+
     internal LocalLaunch Launch { get; }
 
     internal IResourceBuilder<ParameterResource> MeshSecret { get; init; } = null!;

@@ -3,6 +3,7 @@ using PlanetarySurvival.Benchmarks.Aged;
 using PlanetarySurvival.Benchmarks.Capacity;
 using PlanetarySurvival.Benchmarks.Clients;
 using PlanetarySurvival.Benchmarks.Creatures;
+using PlanetarySurvival.Benchmarks.Crowds;
 using PlanetarySurvival.Benchmarks.Edge;
 using PlanetarySurvival.Benchmarks.Links;
 using PlanetarySurvival.Benchmarks.Play;
@@ -41,6 +42,9 @@ return args switch
     ["rollback", var checkout] => await RollingUpgrade.RunAsync(checkout, rollsBack: true),
     ["links"] => LinkFigures.Run(seeds: 4),
     ["links", var seeds] when IsNumber(seeds, out var number) => LinkFigures.Run(number),
+    ["crowd", var checkout] => CrowdFigures.Run(checkout),
+    ["crowd", var checkout, "real"] => await RealCrowdFigures.RunAsync(checkout, playersFirst: 200),
+    ["crowd", var checkout, "real", var players] when IsNumber(players, out var number) => await RealCrowdFigures.RunAsync(checkout, number),
     ["creatures"] => CreatureFigures.Run(seconds: 60),
     ["creatures", var seconds] when IsNumber(seconds, out var number) => CreatureFigures.Run(number),
     ["transport-server", var way, .. var more] when Numbers(more) is [var clients, var input, var snapshot, var seconds] =>
@@ -96,6 +100,11 @@ static int Help()
                            compared with nginx, if installed (10 s each)
         links [seeds]      lag, bandwidth, hand motion and hits on narrow, distant and jittery links, in simulated time; fails if a
                            required figure is missed (4 seeds)
+        crowd <folder>     in one process: what 100 to 1000 players in a 100 m square see and cost, beside the checkout in <folder>, whose
+                           benchmarks are built in Release; fails if a required figure is missed (three minutes)
+        crowd <folder> real [players]
+                           real processes: the CPU time of a crowd and the largest that one server holds, beside that checkout's game
+                           server; the crowd grows from 200 in steps of 50 (20 minutes)
         creatures [seconds]
                            a server's tick with 1000 hunting creatures, and with 10000 sleeping ones (60 s)
         aged               login, tick, polls and failover in a world of one year, beside one of a tenth its size (17 minutes)

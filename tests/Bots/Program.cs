@@ -26,6 +26,7 @@ var gateway = new Option<Uri>("--gateway")
 var count = Number("--count", 24, 1, CrowdOptions.CountMax, "Number of bots.");
 var light = Number("--light", 0, 0, CrowdOptions.CountMax, "Number of additional light bots, which load the servers but neither see others nor predict.");
 var sprint = new Option<bool>("--sprint") { Description = "Light bots run tight laps around the pole, and cross a region boundary every second or two." };
+var gather = Number<float?>("--gather", null, 0, 2000, "Light bots walk about in a 100 m square, this far from the pole along x and z.");
 var game = new Option<string?>("--game") { Description = "The name of the world's game, such as Survival. Light bots then play it." };
 var duration = Number("--duration", 0.0, 0, 31_536_000, "Seconds to play after all bots have joined; 0 plays until Ctrl+C.");
 var report = new Option<FileInfo?>("--report") { Description = "Write the final report to this file as JSON." };
@@ -83,8 +84,8 @@ game.Validators.Add(result =>
 
 var command = new RootCommand("Runs many simulated players in one process. They walk, talk, dig, build and fight across region boundaries.")
 {
-    gateway, count, light, sprint, game, duration, report, prefix, seed, behaviours, relay, liteNetLib, relog, network, loss, delay,
-    jitter, reorder, duplicate, bandwidth, uplink, downlink, queue, pathChange, stall, blackout,
+    gateway, count, light, sprint, gather, game, duration, report, prefix, seed, behaviours, relay, liteNetLib, relog, network, loss,
+    delay, jitter, reorder, duplicate, bandwidth, uplink, downlink, queue, pathChange, stall, blackout,
 };
 command.SetAction((arguments, _) => Crowd.RunAsync(new CrowdOptions
 {
@@ -92,6 +93,7 @@ command.SetAction((arguments, _) => Crowd.RunAsync(new CrowdOptions
     Count = arguments.GetValue(count),
     Light = arguments.GetValue(light),
     Sprint = arguments.GetValue(sprint),
+    GatherMetres = arguments.GetValue(gather),
     Game = arguments.GetValue(game),
     Duration = TimeSpan.FromSeconds(arguments.GetValue(duration)),
     Report = arguments.GetValue(report),

@@ -9,6 +9,7 @@ internal static class LaunchArguments
         Usage: dotnet run --project APPHOST -- [options]
 
           --bots N             number of bots, if the game has any (default 24; 0 for none)
+          --crowd N            gather so many light bots at the spawn, if the game has any; try 300
           --servers N          number of game servers (default 3, at most 16)
           --data FOLDER        where the world, secrets and logs are kept (default .data)
           --fresh              discard the world and start a new one
@@ -26,7 +27,7 @@ internal static class LaunchArguments
 
     private static readonly string[] Switches = ["--fresh", "--monitoring", "--no-monitoring", "--no-reload"];
 
-    private static readonly string[] Known = ["--bots", "--data", "--ports", "--servers", .. Switches];
+    private static readonly string[] Known = ["--bots", "--crowd", "--data", "--ports", "--servers", .. Switches];
 
     // Aspire's own, which its CLI passes.
     private static readonly string[] Passed =

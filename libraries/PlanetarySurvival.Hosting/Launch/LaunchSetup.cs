@@ -27,6 +27,7 @@ internal static class LaunchSetup
             Settings = settings,
             GameServers = settings.Number("servers", 3, LocalLaunch.GameServersMax),
             Bots = settings.Number("bots", isTest ? 0 : 24, LocalLaunch.BotsMax),
+            Crowd = settings.Number("crowd", 0, LocalLaunch.BotsMax),
             Monitoring = settings.Switch("monitoring", standard: !isTest) && !settings.Switch("no-monitoring", standard: false),
             Reloads = builder.ExecutionContext.IsRunMode && settings.Switch("reload", standard: !isTest)
                 && !settings.Switch("no-reload", standard: false),

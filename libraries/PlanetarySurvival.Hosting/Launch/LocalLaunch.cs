@@ -36,6 +36,9 @@ internal sealed class LocalLaunch
     /// <summary>Bots that walk about; 0 starts none.</summary>
     public required int Bots { get; init; }
 
+    /// <summary>Light bots that gather at the spawn.</summary>
+    public int Crowd { get; init; }
+
     /// <summary>Whether Prometheus, Alertmanager and Grafana are part of the graph.</summary>
     public required bool Monitoring { get; init; }
 

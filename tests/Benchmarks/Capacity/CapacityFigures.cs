@@ -18,8 +18,6 @@ internal static class CapacityFigures
     /// <summary>Below this many inputs or snapshots per player and second, the servers were not under the stated load.</summary>
     private const double RateMin = 88;
 
-    private static readonly TimeSpan SampleEvery = TimeSpan.FromSeconds(2);
-
     public static async Task<int> RunAsync(int players, int servers, int seconds, string? game)
     {
         if (players <= SdkBots)
@@ -63,17 +61,10 @@ internal static class CapacityFigures
 
     private static async Task<(CrowdReport Report, ServerLoad Load)> PlayAsync(int players, int servers, int seconds, string? game)
     {
-        Environment.SetEnvironmentVariable("Simulation__PlayersPerServerMax", $"{players}");
         await using var mesh = await RunningMesh.StartAsync(servers);
         string[] options = ["--light", $"{players - SdkBots}", "--relay", "0", "--behaviours", "wander=1"];
         using var crowd = mesh.Begin(SdkBots, "good", seconds, game is null ? options : [.. options, "--game", game]);
-        var (samples, playing) = (new List<ServerSample>(), crowd.ReportAsync());
-        for (; !playing.IsCompleted; await Task.WhenAny(playing, Task.Delay(SampleEvery)))
-            samples.Add(await ServerSample.TakeAsync(mesh, servers));
-
-        var report = await playing;
-        var until = report.MeasuredFrom + TimeSpan.FromSeconds(report.SecondsMeasured);
-        return (report, ServerLoad.Of([.. samples.Where(sample => sample.At >= report.MeasuredFrom && sample.At <= until)]));
+        return await ServerLoad.MeasureAsync(mesh, servers, crowd);
     }
 
     private static long InputsLost(CrowdReport report) => report.Inputs.Lost + report.Inputs.SafeBroken + report.Light!.InputsLost;

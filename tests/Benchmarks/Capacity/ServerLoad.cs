@@ -1,4 +1,5 @@
 using System.Text.Json;
+using PlanetarySurvival.Bots.Reports;
 using PlanetarySurvival.Integration.Tests.Crashes;
 
 namespace PlanetarySurvival.Benchmarks.Capacity;
@@ -12,8 +13,22 @@ internal sealed record ServerLoad(double Cores, IReadOnlyList<(string Name, doub
 {
     private const double ThreadCoresMin = 0.002;
 
+    private static readonly TimeSpan SampleEvery = TimeSpan.FromSeconds(2);
+
     /// <summary>CPU time per second of all coordinators.</summary>
     public double CoordinatorCores { get; private init; }
+
+    /// <summary>Waits until a crowd has left, and returns its report and the load of the time that the report covers.</summary>
+    public static async Task<(CrowdReport Report, ServerLoad Load)> MeasureAsync(RunningMesh mesh, int servers, RunningMesh.Crowd crowd)
+    {
+        var (samples, playing) = (new List<ServerSample>(), crowd.ReportAsync());
+        for (; !playing.IsCompleted; await Task.WhenAny(playing, Task.Delay(SampleEvery)))
+            samples.Add(await ServerSample.TakeAsync(mesh, servers));
+
+        var report = await playing;
+        var until = report.MeasuredFrom + TimeSpan.FromSeconds(report.SecondsMeasured);
+        return (report, Of([.. samples.Where(sample => sample.At >= report.MeasuredFrom && sample.At <= until)]));
+    }
 
     public static ServerLoad Of(IReadOnlyList<ServerSample> samples)
     {

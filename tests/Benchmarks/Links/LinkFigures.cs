@@ -36,9 +36,7 @@ internal static class LinkFigures
                select ($"  on the profile {profile}", Hits(NetworkConditions.Named(profile)), 90.0, 100.0),
             ("loopback lag, s", Each(seed => LinkTrials.Loopback(seed)).Max(), 0, double.MaxValue),
         ];
-        foreach (var (name, value, min, max) in figures)
-            Console.WriteLine($"{name,-60}{value,9:0.###}{(value < min || value > max ? "  MISSED" : "")}");
-        return figures.All(figure => figure.Value >= figure.Min && figure.Value <= figure.Max) ? 0 : 1;
+        return Figure.Print([.. figures.Select(figure => new Figure(figure.Name, figure.Value, figure.Min, figure.Max))]);
 
         T[] Each<T>(Func<int, T> trial) => [.. Enumerable.Range(1, seeds).AsParallel().Select(trial)];
 

@@ -141,7 +141,7 @@ public sealed class Crowd
             if (_allEntered)
                 allEnteredAt ??= Elapsed;
             var waited = Elapsed - allEnteredAt;
-            if ((report.Players == _options.Count || waited > AllInMax) && (_light.AreInOrbit || waited > InOrbitMax))
+            if ((report.Players == _options.Count || waited > AllInMax) && (_light.AreOnRoutes || waited > InOrbitMax))
                 allInAt ??= BeginMeasuring();
             _crew.Meet(_bots);
             _screen.Show(report);

@@ -47,10 +47,12 @@ internal sealed class CrowdEntrance(CrowdOptions options, Crew crew, LightCrowd 
         if (number <= options.Count)
             Ready.Enqueue(new Bot(login, _behaviours[number - 1], seed, crew, client, options.RelogEvery));
         else
-            light.Ready.Enqueue(new LightBot(login, client, OrbitOf(number - options.Count - 1), seed) { Game = options.Game });
+            light.Ready.Enqueue(new LightBot(login, client, RouteOf(number - options.Count - 1, seed), seed) { Game = options.Game });
     }
 
-    private Orbit OrbitOf(int index) => options.Sprint ? Orbit.Sprint(index) : new Orbit(index, options.Light);
+    private IRoute RouteOf(int index, int seed) => options.GatherMetres is { } metres ? new Stroll(metres, seed)
+        : options.Sprint ? Orbit.Sprint(index)
+        : new Orbit(index, options.Light);
 
     // Spread evenly over the numbers, and so over those of one behaviour.
     private static bool IsAmong(int number, int percent) => number * percent / 100 > (number - 1) * percent / 100;

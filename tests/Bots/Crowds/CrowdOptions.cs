@@ -24,6 +24,9 @@ public sealed class CrowdOptions
     /// <summary>Whether light bots run tight laps around the pole, for as many transfers as possible.</summary>
     public bool Sprint { get; init; }
 
+    /// <summary>Where light bots gather in a square of 100 m: so far from the pole along both x and z. Null if they do not.</summary>
+    public float? GatherMetres { get; init; }
+
     /// <summary>The name of the game that light bots play; null for none.</summary>
     public string? Game { get; init; }
 

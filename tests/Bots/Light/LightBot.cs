@@ -28,16 +28,16 @@ public sealed class LightBot : IDisposable
     private readonly InputSender _sender;
     private readonly Session _session;
     private readonly TrackedMotion _tracked;
-    private readonly Orbit _orbit;
+    private readonly IRoute _route;
     private Planet? _planet;
     private QuantisedPose _pose = QuantisedPose.Standing;
     private float _speed;
     private TimeSpan _failedAt;
     private RegionId _region;
 
-    public LightBot(PlayerLogin login, GameClientOptions options, Orbit orbit, int seed)
+    public LightBot(PlayerLogin login, GameClientOptions options, IRoute route, int seed)
     {
-        (_name, _orbit, _tracked) = (login.Name, orbit, new TrackedMotion((ulong)(uint)seed));
+        (_name, _route, _tracked) = (login.Name, route, new TrackedMotion((ulong)(uint)seed));
         _sender = new InputSender(_inputs);
         _session = new Session(login, options, _statistics, OnMessage);
         _session.Connect();
@@ -58,7 +58,7 @@ public sealed class LightBot : IDisposable
 
     public bool IsGone => _session.State is ClientState.Left or ClientState.Failed;
 
-    public bool IsInOrbit => InGame && _orbit.IsReached;
+    public bool IsOnRoute => InGame && _route.IsReached;
 
     public long InputsApplied => _inputs.CountOffset + _inputs.Applied;
 
@@ -84,7 +84,7 @@ public sealed class LightBot : IDisposable
         if (before == ClientState.Failed && now - _failedAt > PauseAfterFailure)
             _session.Connect();
         _session.Advance();
-        if (_session.Acts && _inputs.TryAdd(_orbit.Next(new Surroundings(Feet)).Input))
+        if (_session.Acts && _inputs.TryAdd(_route.Next(new Surroundings(Feet)).Input))
             _pose = _tracked.Next(_speed);
         if (_session is { Primary: { Connected: true } primary, State: not ClientState.Leaving })
             _sender.Send(primary, _pose);

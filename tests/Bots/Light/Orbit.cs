@@ -7,7 +7,7 @@ namespace PlanetarySurvival.Bots.Light;
 /// Runs to a circle around the north pole and walks along it, across a region boundary in each quarter. The circles of a crowd fill a disc evenly, and its
 /// size gives each player the same number of others in view, however large the crowd is.
 /// </summary>
-public sealed class Orbit : IBehaviour
+public sealed class Orbit : IRoute
 {
     /// <summary>Servers show a client the players within this distance.</summary>
     public const float ViewMetres = 150;

@@ -26,7 +26,7 @@ public sealed class LightBotTests
         var player = first.Acting!.Copy();
         (first.Acting, player.PlayerEpoch) = (null, player.PlayerEpoch + 1);
         second.TakeOver(player);
-        RunUntil(() => bot is { IsInOrbit: true, Transfers: 1 });
+        RunUntil(() => bot is { IsOnRoute: true, Transfers: 1 });
 
         Assert.All([first, second], server => Assert.Equal(["Survival"], server.GamesNamed));
         Assert.Equal((0, 0), (bot.Disconnects, bot.InputsLost));
