@@ -54,7 +54,8 @@ internal sealed class ServerMetrics
             "authority_transfer_failures", () => Volatile.Read(ref _transferFailures),
             description: "Player transfers that were refused or aborted, and players stopped at the boundary of an unreachable region.");
         _transferDuration = meter.CreateHistogram(
-            "authority_transfer_duration_ms", description: "Time from the commit of a transfer until its outcome is durable, in milliseconds.",
+            "authority_transfer_duration_ms",
+            description: "Time from the commit of a transfer until its outcome is durable, in milliseconds.",
             advice: new InstrumentAdvice<double> { HistogramBucketBoundaries = TransferBoundsMilliseconds });
         _journalFlush = meter.CreateHistogram(
             "journal_flush_ms", description: "Time to write a batch of journal records and flush it to disk, in milliseconds.",

@@ -181,7 +181,9 @@ public sealed class Simulation
         set => _snapshots.Workers = value;
     }
 
-    /// <summary>The load that remains at the longest <see cref="SnapshotInterval"/>; 0 at a shorter one. For the thread that steps.</summary>
+    /// <summary>
+    /// The load that remains at the longest <see cref="SnapshotInterval"/>; 0 at a shorter one. For the thread that steps.
+    /// </summary>
     public double Overload
     {
         get => _world.Overload;

@@ -44,7 +44,8 @@ return args switch
     ["links", var seeds] when IsNumber(seeds, out var number) => LinkFigures.Run(number),
     ["crowd", var checkout] => CrowdFigures.Run(checkout),
     ["crowd", var checkout, "real"] => await RealCrowdFigures.RunAsync(checkout, playersFirst: 200),
-    ["crowd", var checkout, "real", var players] when IsNumber(players, out var number) => await RealCrowdFigures.RunAsync(checkout, number),
+    ["crowd", var checkout, "real", var players] when IsNumber(players, out var number) =>
+        await RealCrowdFigures.RunAsync(checkout, number),
     ["creatures"] => CreatureFigures.Run(seconds: 60),
     ["creatures", var seconds] when IsNumber(seconds, out var number) => CreatureFigures.Run(number),
     ["transport-server", var way, .. var more] when Numbers(more) is [var clients, var input, var snapshot, var seconds] =>

@@ -181,7 +181,8 @@ public sealed class PlayingTests
         scene.RunUntil(() => scene.Client.GetCrowd().Length == 300);
 
         Assert.Equal(1, scene.Client.GetOthers().Length);
-        Assert.All(scene.Client.GetCrowd().ToArray(), other => Assert.InRange(other.Body.Position.X - scene.Client.Player.Feet.X, 19.9, 20.1));
+        var feet = scene.Client.Player.Feet;
+        Assert.All(scene.Client.GetCrowd().ToArray(), other => Assert.InRange(other.Body.Position.X - feet.X, 19.9, 20.1));
     }
 
     [Fact]

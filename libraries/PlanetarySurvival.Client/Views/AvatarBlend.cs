@@ -5,7 +5,9 @@ namespace PlanetarySurvival.Client.Views;
 /// <summary>Hides the jump when an avatar changes tiers or gets a new coarse state: the difference fades within about a second.</summary>
 internal struct AvatarBlend
 {
-    /// <summary>A longer jump is a teleport, and is shown as one. A runner who turns back is this far from its extrapolated place.</summary>
+    /// <summary>
+    /// A longer jump is a teleport, and is shown as one. A runner who turns back is this far from its extrapolated place.
+    /// </summary>
     public const float MetresMax = 20;
 
     /// <summary>Times as slow as a <see cref="Glide"/>, which would carry a player over a few metres much faster than it can run.</summary>

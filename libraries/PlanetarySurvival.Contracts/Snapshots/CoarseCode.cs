@@ -2,7 +2,9 @@ using PlanetarySurvival.Contracts.Players;
 
 namespace PlanetarySurvival.Contracts.Snapshots;
 
-/// <summary>An avatar of the far tier in 64 bits. They are the same for every receiver, which completes the position from its own.</summary>
+/// <summary>
+/// An avatar of the far tier in 64 bits. They are the same for every receiver, which completes the position from its own.
+/// </summary>
 /// <remarks>
 /// From the lowest bit: the feet's x, y and z in steps of 5 cm and modulo 8192, the yaw, the height of the eyes, and each hand's offset
 /// outwards, up from the eyes and forward.

@@ -11,7 +11,9 @@ internal enum FarChange : byte
     Vanishes = 2,
 }
 
-/// <summary>An entry of the far tier. They follow a snapshot's slots, for a client that has <see cref="Protocol.ProtocolExtensions.FarTier"/>.</summary>
+/// <summary>
+/// An entry of the far tier. They follow a snapshot's slots, for a client that has <see cref="Protocol.ProtocolExtensions.FarTier"/>.
+/// </summary>
 /// <param name="Number">Stands for a player on one connection.</param>
 /// <param name="Change">What happened.</param>
 /// <param name="Player">Only in <see cref="FarChange.Appears"/>.</param>

@@ -50,7 +50,7 @@ internal sealed class SnapshotBatch(ServerWorld world, Scene scene)
     }
 
     /// <summary>
-    /// Writes a snapshot and returns its length. If a worker has failed on it, that is thrown here, where the tick's trail names the player.
+    /// Writes a snapshot and returns its length. If a worker has failed on it, that is thrown here, where the trail names the player.
     /// </summary>
     public int Take(int index, Span<byte> buffer)
     {

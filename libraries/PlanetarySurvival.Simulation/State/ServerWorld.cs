@@ -121,7 +121,9 @@ internal sealed class ServerWorld(string server, Guid incarnation, VoxelField fi
         }
     }
 
-    /// <summary>The share of a tick's period that the server needs although it has shed all that it can; 0 while it could shed more.</summary>
+    /// <summary>
+    /// The share of a tick's period that the server needs although it has shed all that it can; 0 while it could shed more.
+    /// </summary>
     public double Overload { get; set; }
 
     /// <summary>When a player last came to one of the regions.</summary>

@@ -42,11 +42,15 @@ public sealed class SimulationOptions : IValidatableObject
     [Range(0, 3600)]
     public int LingerSeconds { get; init; } = 30;
 
-    /// <summary>Bytes a second of snapshots for one client: 224 kbit/s. It includes the far tier, and edits of terrain that the client has.</summary>
+    /// <summary>
+    /// Bytes a second of snapshots for one client: 224 kbit/s. It includes the far tier, and edits of terrain that the client has.
+    /// </summary>
     [Range(8_000, 1_000_000)]
     public int SnapshotBytesPerSecondMax { get; init; } = 28_000;
 
-    /// <summary>A client with so many players in view gets 45 snapshots a second and fewer exact players, which saves its server CPU time.</summary>
+    /// <summary>
+    /// A client with so many players in view gets 45 snapshots a second and fewer exact players, which saves its server CPU time.
+    /// </summary>
     [Range(1, 100_000)]
     public int HalfRatePlayers { get; init; } = 200;
 

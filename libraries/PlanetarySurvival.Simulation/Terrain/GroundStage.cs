@@ -20,7 +20,9 @@ internal sealed class GroundStage(ServerWorld world, GroundCopies copies, Ground
     /// <summary>Between two looks at what a client lacks.</summary>
     private const uint TicksPerLook = 15;
 
-    /// <summary>The share of a client's budget that edits may take. Beyond it, chunks wait and are then sent whole, nearest first.</summary>
+    /// <summary>
+    /// The share of a client's budget that edits may take. Beyond it, chunks wait and are then sent whole, nearest first.
+    /// </summary>
     private const float EditShareMax = 0.4f;
 
     /// <summary>Edits of a chunk this near to a player do not wait for the budget, because its prediction needs them.</summary>
@@ -173,7 +175,8 @@ internal sealed class GroundStage(ServerWorld world, GroundCopies copies, Ground
     }
 
     private bool MayUpdate(Player player, ChunkId chunk) =>
-        player.Client!.EditBytes < EditShareMax * world.Options.SnapshotBytesPerSecondMax || IsUrgent(player.Place.RelativeTo(chunk.Origin));
+        player.Client!.EditBytes < EditShareMax * world.Options.SnapshotBytesPerSecondMax ||
+        IsUrgent(player.Place.RelativeTo(chunk.Origin));
 
     private static bool IsUrgent(Vector3 inChunk) =>
         Vector3.Distance(inChunk, Vector3.Clamp(inChunk, Vector3.Zero, new Vector3(ChunkId.EdgeMetres))) < UrgentMetres;

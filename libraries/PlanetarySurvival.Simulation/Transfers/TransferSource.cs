@@ -287,7 +287,8 @@ internal sealed class TransferSource(
             return;
 
         transfer.ArrivedTick ??= world.Tick;
-        if (transfer.HasArrived || world.Players.GetValueOrDefault(transfer.Traveller.Player) is not { } player || player.Transfer != transfer)
+        if (transfer.HasArrived || world.Players.GetValueOrDefault(transfer.Traveller.Player) is not { } player ||
+            player.Transfer != transfer)
             return;
 
         transfer.HasArrived = true;

@@ -6,7 +6,9 @@ using PlanetarySurvival.Simulation.Tests.Crowds;
 
 namespace PlanetarySurvival.Benchmarks.Crowds;
 
-/// <summary>Runs a <see cref="CrowdTrial"/> in this process with the libraries of another checkout, by loading this program again.</summary>
+/// <summary>
+/// Runs a <see cref="CrowdTrial"/> in this process with the libraries of another checkout, by loading this program again.
+/// </summary>
 internal sealed class OtherBuild(string folder) : AssemblyLoadContext
 {
     private static readonly JsonSerializerOptions Json = new() { NumberHandling = JsonNumberHandling.AllowNamedFloatingPointLiterals };

@@ -6,13 +6,13 @@ using PlanetarySurvival.Integration.Tests.Crashes;
 namespace PlanetarySurvival.Benchmarks.Crowds;
 
 /// <summary>
-/// A crowd of light bots in one region, on a real game server with a replica. It grows until the server no longer holds it: first on the
-/// game servers of another build, then on this one's.
+/// A crowd of light bots in one region, on a real game server with a replica. Two meshes run, one with the game servers of another build.
+/// The crowd visits them in turn, because the cores' speed drifts within minutes, and grows until neither holds it.
 /// </summary>
 internal static class RealCrowdFigures
 {
     private const int Servers = 2;
-    private const int Seconds = 20;
+    private const int Seconds = 15;
     private const int Rounds = 3;
     private const int PlayersStep = 50;
 
@@ -35,49 +35,47 @@ internal static class RealCrowdFigures
         Environment.SetEnvironmentVariable("Simulation__StandbyClientsMax", "4096");
         Environment.SetEnvironmentVariable("Simulation__SpawnPoints__0", $"{MiddleMetres},7930,{MiddleMetres}");
         Environment.SetEnvironmentVariable("Planning__DivideRegions", "false");
-        var old = await GrowAsync(program, playersFirst);
-        var held = (await GrowAsync(program: null, playersFirst)).FindAll(rung => rung.IsHeld);
-        if (old.FindLast(rung => rung.IsUnshed) is not { Players: var players } || held is [])
-        {
-            Console.Error.WriteLine($"The builds do not both hold {playersFirst} players without shedding load. Begin with fewer.");
-            return 1;
-        }
-
-        var pairs = await CompareAsync(program, players);
-        Console.WriteLine("\nbuild  players  inputs  snapshots  cores  tick threads  generator  tick p99, ms   MB");
-        foreach (var rung in old.Concat(held).Concat(pairs.SelectMany(pair => new[] { pair.Old, pair.New })))
-            Console.WriteLine(rung);
-        var ratios = pairs.Select(pair => pair.New.Load.Cores / pair.Old.Load.Cores).Order();
-        return Figure.Print(
-        [
-            new($"CPU for {players} players, over the old build's", ratios.ElementAt(Rounds / 2), Max: 0.75),
-            new("the largest crowd held, over the old build's", (double)held[^1].Players / old.Last(rung => rung.IsHeld).Players, Min: 1.3),
-            new("memory beyond 1 MB a player, MB", held.Max(rung => rung.Load.Megabytes - rung.Players), Max: 400),
-            new("acknowledged inputs lost", held.Sum(rung => rung.Light.InputsLost), Max: 0),
-        ]);
-    }
-
-    private static async Task<List<Rung>> GrowAsync(string? program, int players)
-    {
-        await using var mesh = await StartAsync(program);
+        await using var oldMesh = await StartAsync(program);
+        await using var newMesh = await StartAsync(program: null);
+        var (old, current) = (new Build("old", oldMesh), new Build("new", newMesh));
 
         // The first crowd only gives the compiler time.
-        await PlayAsync(mesh, program, players);
-        var rungs = new List<Rung>();
-        for (; rungs is [] or [.., { IsHeld: true }]; players += PlayersStep)
-            rungs.Add(await PlayAsync(mesh, program, players));
-        return rungs;
+        await old.PlayAsync(playersFirst);
+        await current.PlayAsync(playersFirst);
+        old.Rungs.Clear();
+        current.Rungs.Clear();
+        for (var players = playersFirst; old.HoldsAll || current.HoldsAll; players += PlayersStep)
+        {
+            foreach (var build in new[] { old, current }.Where(build => build.HoldsAll))
+                await build.PlayAsync(players);
+        }
+
+        if (old.Rungs.FindLast(rung => rung.IsUnshed) is { } unshed && current.Rungs[0].IsHeld)
+            return await CompareAsync(old, current, unshed.Players);
+
+        Console.Error.WriteLine($"The builds do not both hold {playersFirst} players without shedding load. Begin with fewer.");
+        return 1;
     }
 
-    // The cores' speed drifts within minutes, so the builds take turns. The first turn gives the compiler time.
-    private static async Task<List<(Rung Old, Rung New)>> CompareAsync(string program, int players)
+    private static async Task<int> CompareAsync(Build old, Build current, int players)
     {
-        await using var old = await StartAsync(program);
-        await using var current = await StartAsync(program: null);
-        var pairs = new List<(Rung, Rung)>();
-        for (var round = 0; round <= Rounds; round++)
-            pairs.Add((await PlayAsync(old, program, players), await PlayAsync(current, program: null, players)));
-        return pairs[1..];
+        var largest = (double)current.Rungs.Last(rung => rung.IsHeld).Players / old.Rungs.Last(rung => rung.IsHeld).Players;
+        var ratios = new List<double>();
+        for (var round = 0; round < Rounds; round++)
+        {
+            var cores = (await old.PlayAsync(players)).Load.Cores;
+            ratios.Add((await current.PlayAsync(players)).Load.Cores / cores);
+        }
+
+        Console.WriteLine("\nbuild  players  inputs  snapshots  cores  tick threads  generator  tick p99, ms   MB");
+        old.Rungs.Concat(current.Rungs).ToList().ForEach(Console.WriteLine);
+        return Figure.Print(
+        [
+            new($"CPU for {players} players, over the old build's", ratios.Order().ElementAt(Rounds / 2), Max: 0.75),
+            new("the largest crowd held, over the old build's", largest, Min: 1.3),
+            new("memory beyond 1 MB a player, MB", current.Rungs.Max(rung => rung.Load.Megabytes - rung.Players), Max: 400),
+            new("acknowledged inputs lost", current.Rungs.Sum(rung => rung.Light.InputsLost), Max: 0),
+        ]);
     }
 
     private static Task<RunningMesh> StartAsync(string? program) => RunningMesh.StartAsync(Servers, configure: resources =>
@@ -89,14 +87,22 @@ internal static class RealCrowdFigures
         }
     });
 
-    private static async Task<Rung> PlayAsync(RunningMesh mesh, string? program, int players)
+    private sealed class Build(string name, RunningMesh mesh)
     {
-        string[] options = ["--light", $"{players - 1}", "--gather", $"{MiddleMetres}", "--loss", "1", "--relay", "0", "--behaviours", "crowd=1"];
-        using var crowd = mesh.Begin(bots: 1, "good", Seconds, options);
-        var (report, load) = await ServerLoad.MeasureAsync(mesh, Servers, crowd);
-        var rung = new Rung(program is null ? "new" : "old", players, report.Light!, load, report.Cost.ProcessorPercent / 100);
-        Console.WriteLine(rung);
-        return rung;
+        public List<Rung> Rungs { get; } = [];
+
+        public bool HoldsAll => Rungs.TrueForAll(rung => rung.IsHeld);
+
+        public async Task<Rung> PlayAsync(int players)
+        {
+            string[] options =
+                ["--light", $"{players - 1}", "--gather", $"{MiddleMetres}", "--loss", "1", "--relay", "0", "--behaviours", "crowd=1"];
+            using var crowd = mesh.Begin(bots: 1, "good", Seconds, options);
+            var (report, load) = await ServerLoad.MeasureAsync(mesh, Servers, crowd);
+            Rungs.Add(new Rung(name, players, report.Light!, load, report.Cost.ProcessorPercent / 100));
+            Console.WriteLine(Rungs[^1]);
+            return Rungs[^1];
+        }
     }
 
     private sealed record Rung(string Build, int Players, LightReport Light, ServerLoad Load, double GeneratorCores)

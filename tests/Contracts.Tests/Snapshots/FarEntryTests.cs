@@ -7,7 +7,9 @@ namespace PlanetarySurvival.Contracts.Tests.Snapshots;
 
 public class FarEntryTests
 {
-    private static readonly Gen<GridPlace> Places = Gen.Int[-1_000_000_000, 1_000_000_000].Array[3].Select(n => new GridPlace(n[0], n[1], n[2]));
+    private static readonly Gen<GridPlace> Places =
+        Gen.Int[-1_000_000_000, 1_000_000_000].Array[3].Select(n => new GridPlace(n[0], n[1], n[2]));
+
     private static readonly Gen<int[]> Offsets = Gen.Int[-200 * GridPlace.StepsPerMetre, 200 * GridPlace.StepsPerMetre].Array[3];
 
     [Fact]
@@ -40,7 +42,8 @@ public class FarEntryTests
     [Fact]
     public void Entries_follow_the_slots_and_a_cut_snapshot_is_not_complete()
     {
-        FarEntry[] entries = [new(8191, FarChange.Appears, ulong.MaxValue, 1), new(0, FarChange.Moves, 0, 2), new(1, FarChange.Vanishes, 0, 0)];
+        FarEntry[] entries =
+            [new(8191, FarChange.Appears, ulong.MaxValue, 1), new(0, FarChange.Moves, 0, 2), new(1, FarChange.Vanishes, 0, 0)];
         var buffer = new byte[256];
         var writer = new SnapshotWriter(buffer, Samples.Snapshot, default);
         writer.Vanish(3);

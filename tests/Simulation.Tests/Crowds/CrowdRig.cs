@@ -14,7 +14,9 @@ namespace PlanetarySurvival.Simulation.Tests.Crowds;
 /// Game servers and a crowd in one thread, without sockets or encryption. Each of the four regions at the pole has an owner and a
 /// replica. A message takes one tick, and 1 % of the unreliable ones are lost.
 /// </summary>
-/// <remarks>The benchmark <c>crowd</c> also runs this folder with the libraries of release 1.2, so it may use only what those have.</remarks>
+/// <remarks>
+/// The benchmark <c>crowd</c> also runs this folder with the libraries of release 1.2, so it may use only what those have.
+/// </remarks>
 internal sealed class CrowdRig
 {
     public const double LossShare = 0.01;
@@ -39,9 +41,10 @@ internal sealed class CrowdRig
         Servers = [.. _names.Select((name, i) => new Simulation(name, _incarnations[i], GameRig.Planet, options, new TerrainOptions()))];
         BusyTicks = new long[servers];
         var regions = new (int X, int Z)[] { (1, 1), (-1, 1), (1, -1), (-1, -1) }.Select((corner, i) => new RegionView(
-            RegionId.At(GameRig.Beside(corner.X, corner.Z), 0), 1, _names[i % servers], _incarnations[i % servers], _names[(i + 1) % servers],
-            _incarnations[(i + 1) % servers], BackupSynced: true, Open: true, Moving: false));
-        _map = new MeshView(1, _names.Select((name, i) => new ServerView(name, _incarnations[i], true, true, "127.0.0.1", 7000, "")), regions);
+            RegionId.At(GameRig.Beside(corner.X, corner.Z), 0), 1, _names[i % servers], _incarnations[i % servers],
+            _names[(i + 1) % servers], _incarnations[(i + 1) % servers], BackupSynced: true, Open: true, Moving: false));
+        var views = _names.Select((name, i) => new ServerView(name, _incarnations[i], true, true, "127.0.0.1", 7000, ""));
+        _map = new MeshView(1, views, regions);
         foreach (var server in Servers)
         {
             server.Activate(runsGame: false);

@@ -1,5 +1,9 @@
+using System.Numerics;
+using PlanetarySurvival.Client.Snapshots;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Contracts.Snapshots;
+using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Simulation.Tests.Links;
 using PlanetarySurvival.Simulation.Tests.Rules;
@@ -64,6 +68,36 @@ public class CrowdViewTests
         Assert.All(residents, resident => Assert.Contains(visitor.Id, resident.Watcher!.Avatars.Select(avatar => avatar.Id)));
     }
 
+    [Theory]
+    [InlineData(0)]
+    [InlineData(1)]
+    [InlineData(2)]
+    public void What_begins_to_move_between_two_snapshots_is_in_the_next_one(uint tickOfInterval)
+    {
+        var scene = new Scene();
+        var (encoder, view, client) = (new SceneEncoder(scene), new ClientView(), new SeenWorld());
+        var share = SnapshotShare.Of(ClientPath.Unknown, 28_000, loadInterval: 3);
+        var buffer = new byte[ProtocolLimits.DatagramBytesMax];
+        var seen = default(SnapshotsSeen);
+        for (var tick = 1u; tick <= 102; tick++)
+        {
+            var place = new GridPlace(tick < 100 + tickOfInterval ? 0 : 100, 0, 0);
+            scene.Begin(tick);
+            scene.Show(EntityTraits.Avatar(new PlayerId(2)), new EntityFrame(place, 0, false, QuantisedPose.Standing));
+            scene.End();
+            if (tick % 3 != 0)
+                continue;
+
+            if (tick < 90)
+                view.Look(encoder, new Viewer(new PlayerId(1), default, Vector3.UnitX), share);
+            var own = new Snapshot(tick, new RegionId(0, 0, 1, 0), 1, 1, tick, tick, default, default);
+            Assert.True(client.TryRead(buffer.AsSpan(0, view.Write(buffer, encoder, own, seen, share)), out _));
+            seen = seen.With(tick);
+        }
+
+        Assert.Equal(102u, client.Avatars[0].Tick);
+    }
+
     [Fact]
     public void On_a_real_link_of_64_kilobits_the_nearest_of_100_move_20_times_a_second()
     {
@@ -90,6 +124,7 @@ public class CrowdViewTests
         var metres = 4 + 1.5 * Math.Sqrt(index);
         var kind = GameContent.Standard.Structures.Single(kind => kind.Name.Equals("storage", StringComparison.OrdinalIgnoreCase));
         var foot = GameRig.Beside(200 + metres * cosine, 200 + metres * sine);
-        return EntityRecord.Built(kind, BuildRules.Standing(kind, new BodyId((ulong)index + 1), foot, yaw: 0), new Structure(new PlayerId(1000)));
+        var body = BuildRules.Standing(kind, new BodyId((ulong)index + 1), foot, yaw: 0);
+        return EntityRecord.Built(kind, body, new Structure(new PlayerId(1000)));
     }
 }

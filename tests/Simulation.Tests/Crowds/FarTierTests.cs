@@ -25,15 +25,23 @@ public class FarTierTests
         Assert.InRange(result.Kilobits, 0, Math.Min(kilobits, 256));
     }
 
-    /// <summary>The players stand in a row, a metre apart. Their rows are used again by others, and snapshots overtake each other.</summary>
+    /// <summary>
+    /// The players stand in a row, a metre apart. Their rows are used again by others, and snapshots overtake each other.
+    /// </summary>
     [Theory]
     [InlineData(1, 4.5)]
     [InlineData(2, 4.5)]
     [InlineData(3, 25)]
     public void Over_a_bad_link_the_client_ends_up_with_exactly_those_who_are_in_range(int seed, double delayTicks)
     {
-        var stage = new SeenStage(seed, players: 300, bodies: 20) { HasFarTier = true, Budget = 12_000, DelayTicks = delayTicks, JitterTicks = 2 };
-        stage.Loss = 0.1;
+        var stage = new SeenStage(seed, players: 300, bodies: 20)
+        {
+            HasFarTier = true,
+            Budget = 12_000,
+            Loss = 0.1,
+            DelayTicks = delayTicks,
+            JitterTicks = 2,
+        };
         stage.Run(900);
         stage.Loss = 0;
         stage.ComesAndGoes = false;

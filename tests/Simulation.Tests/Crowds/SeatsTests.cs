@@ -31,7 +31,8 @@ public class SeatsTests
         var notices = WalkIn(rig, 10);
 
         Assert.Equal(12, rig.Servers[0].World.Population);
-        Assert.Equal(rig.Walkers.Where(walker => walker.Server == 1).Select(walker => walker.Id), notices.Select(line => line.To).OrderBy(id => id.Value));
+        var stopped = rig.Walkers.Where(walker => walker.Server == 1).Select(walker => walker.Id);
+        Assert.Equal(stopped, notices.Select(line => line.To).OrderBy(id => id.Value));
         Assert.All(notices, line => Assert.Contains("is full", line.Text, StringComparison.Ordinal));
     }
 

@@ -1,3 +1,4 @@
+using System.Reflection;
 using System.Security.Cryptography;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
@@ -24,16 +25,20 @@ public class SnapshotWorkersTests
         rig.Run(30);
         var world = rig.Servers[0].World;
         var victim = new PlayerId(70);
-        var slots = typeof(ClientView).GetField("_own", System.Reflection.BindingFlags.NonPublic | System.Reflection.BindingFlags.Instance)!;
-        slots.SetValue(world.Players[victim].Client!.View, null);
+        var history = typeof(ClientView).GetField("_own", BindingFlags.NonPublic | BindingFlags.Instance)!;
+        history.SetValue(world.Players[victim].Client!.View, null);
 
-        try
+        Assert.Throws<NullReferenceException>(() =>
         {
-            rig.Run(2);
-        }
-        catch (NullReferenceException) when (world.Trail.Freeze())
-        {
-        }
+            try
+            {
+                rig.Run(2);
+            }
+            catch when (world.Trail.Freeze())
+            {
+                throw;
+            }
+        });
 
         Assert.Equal(victim.Value, world.Trail.Place.Player);
     }

@@ -10,7 +10,9 @@ using PlanetarySurvival.Contracts.Space;
 
 namespace PlanetarySurvival.Simulation.Tests.Crowds;
 
-/// <summary>Shows a <see cref="Walker"/>'s snapshots with the SDK's interpolation, and compares the picture with the servers' truth.</summary>
+/// <summary>
+/// Shows a <see cref="Walker"/>'s snapshots with the SDK's interpolation, and compares the picture with the servers' truth.
+/// </summary>
 internal sealed class Watcher(CrowdRig rig, PlayerId id, bool hasFarTier = false)
 {
     private const int NearestCount = 5;

@@ -28,8 +28,8 @@ internal sealed class InstantStorage(EntityRecord[] stored, Dictionary<PlayerId,
                 break;
             case LoadPlayer load:
                 var place = places[load.Player];
-                simulation.PlayerLoaded(
-                    new PlayerLoad(load.Connection, load.Player, load.Session, LoadOutcome.Claimed, 1, RegionId.At(place, 0), place, default));
+                simulation.PlayerLoaded(new PlayerLoad(
+                    load.Connection, load.Player, load.Session, LoadOutcome.Claimed, 1, RegionId.At(place, 0), place, default));
                 break;
             case SaveRegion save:
                 RowsSaved += save.Players.Count;

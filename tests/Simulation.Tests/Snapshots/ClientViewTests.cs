@@ -151,7 +151,8 @@ public class ClientViewTests
 
     [Fact]
     public void On_a_wide_link_the_operators_limit_holds_and_a_busy_server_keeps_the_bandwidth() =>
-        Assert.Equal(new SnapshotShare(3, 8 * 28_000 / 30, IsLinkLimited: false), SnapshotShare.Of(ClientPath.Unknown, 28_000, loadInterval: 3));
+        Assert.Equal(
+            new SnapshotShare(3, 8 * 28_000 / 30, IsLinkLimited: false), SnapshotShare.Of(ClientPath.Unknown, 28_000, loadInterval: 3));
 
     [Fact]
     public void A_viewer_looks_where_the_head_is_turned()

@@ -168,7 +168,8 @@ internal sealed class SeenStage
 
     private ReadOnlySpan<byte> Write()
     {
-        var own = new Snapshot(Tick, Region, RegionEpoch, 1, Tick, Tick / 2, new PlayerBody(OwnPosition(Tick), default, default, 0), default);
+        var body = new PlayerBody(OwnPosition(Tick), default, default, 0);
+        var own = new Snapshot(Tick, Region, RegionEpoch, 1, Tick, Tick / 2, body, default);
         var viewer = new Viewer(new PlayerId(PlayerId), _things[0].Frame.Place, System.Numerics.Vector3.UnitX) { HasFarTier = HasFarTier };
         _view ??= new ClientView();
         var share = SnapshotShare.Of(ClientPath.Unknown with { BytesPerSecondMax = 2_000_000 }, Budget);

@@ -57,8 +57,8 @@ internal sealed class ClientView
     private int _unsent;
 
     /// <summary>
-    /// Whether <see cref="Look"/> must precede this tick's snapshot. The players take turns. In a crowd, every other turn is left out unless
-    /// something has come into the scene.
+    /// Whether <see cref="Look"/> must precede this tick's snapshot. The players take turns. In a crowd, every other turn is left out
+    /// unless something has come into the scene.
     /// </summary>
     public bool IsLookDue(Scene scene, PlayerId player, bool isInCrowd = false)
     {
@@ -74,7 +74,9 @@ internal sealed class ClientView
     /// tier, which the client extrapolates.
     /// </summary>
     public double? UpdateTicksOf(int row) =>
-        _slotOf[row] is > 0 and var slot ? Math.Max((double)_slots[slot - 1].Gap / ViewSlot.GapSteps, 1) : _far?.Shows(row) == true ? 0 : null;
+        _slotOf[row] is > 0 and var slot ? Math.Max((double)_slots[slot - 1].Gap / ViewSlot.GapSteps, 1)
+        : _far?.Shows(row) == true ? 0
+        : null;
 
     /// <summary>The other players in range, at the last look.</summary>
     public int PlayersInRange { get; private set; }
@@ -137,7 +139,8 @@ internal sealed class ClientView
     private static ulong Older(ulong mask, uint ticks) => ticks < 64 ? mask << (int)ticks : 0;
 
     /// <summary>The nearest power of two, or the longest interval.</summary>
-    private static byte Interval(float ticks) => (byte)(ticks >= 20 ? ViewSlot.TicksMax : 1 << BitOperations.Log2((uint)(ticks * MathF.Sqrt(2))));
+    private static byte Interval(float ticks) =>
+        (byte)(ticks >= 20 ? ViewSlot.TicksMax : 1 << BitOperations.Log2((uint)(ticks * MathF.Sqrt(2))));
 
     private ref Snapshot Own(uint tick) => ref _own[tick % SnapshotLimits.TicksKept];
 
@@ -149,7 +152,8 @@ internal sealed class ClientView
         // Distances matter only up to the last player who is treated differently from those behind it.
         var exact = _quotas[EntityGroup.Players];
         var showsAll = exact + _budget.FarPlayers == PlayersInRange;
-        var edgeSquare = exact == PlayersInRange ? null : SquareOfPlayer(scene, viewer, around, exact + (showsAll ? 0 : _budget.FarPlayers));
+        var last = showsAll ? exact : exact + _budget.FarPlayers;
+        var edgeSquare = exact == PlayersInRange ? null : SquareOfPlayer(scene, viewer, around, last);
         if (_budget.FarPlayers > 0)
             _far ??= new FarFeed();
         _far?.Plan(viewer, showsAll ? float.PositiveInfinity : edgeSquare ?? _horizonSquare, _budget.FarBits);
@@ -237,9 +241,9 @@ internal sealed class ClientView
     /// <summary>What begins to move, or is gone, does not wait for the next look.</summary>
     private void FollowScene(Scene scene)
     {
-        foreach (var row in scene.Woken)
+        foreach (var (row, tick) in scene.Woken)
         {
-            if (_slotOf[row] is > 0 and var woken)
+            if (tick > _lastTick && _slotOf[row] is > 0 and var woken)
             {
                 _slots[woken - 1].Ticks = 1;
                 _schedule.Set((byte)(woken - 1), 0);
@@ -319,8 +323,9 @@ internal sealed class ClientView
         var count = 0;
         foreach (var key in keys)
         {
+            // A large update would never fit beside the small ones, so it may borrow from the next snapshot once it has waited long.
             ref var seen = ref _slots[(byte)key];
-            if (seen.Bits <= room)
+            if (seen.Bits <= room || (room > 0 && tick - seen.SentTick > 2 * ViewSlot.TicksMax))
                 (slots[count++], room) = ((byte)key, room - seen.Bits);
         }
 

@@ -45,7 +45,8 @@ internal sealed class FarFeed
     public static int PlayersMax(float budget) => (int)(ShareMax * budget * RoundTicksMax / FarEntry.BitsUsually);
 
     /// <summary>The bits a tick that the far tier takes of a budget.</summary>
-    public static float BitsFor(int players, float budget) => Math.Min((float)players * FarEntry.BitsUsually / RoundTicksMin, ShareMax * budget);
+    public static float BitsFor(int players, float budget) =>
+        Math.Min((float)players * FarEntry.BitsUsually / RoundTicksMin, ShareMax * budget);
 
     /// <summary>Whether the client is sent the player in a row.</summary>
     public bool Shows(int row) => _known[row].Phase is Phase.Appearing or Phase.Shown;

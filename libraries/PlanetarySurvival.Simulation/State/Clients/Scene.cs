@@ -8,8 +8,8 @@ using PlanetarySurvival.World.Bodies;
 namespace PlanetarySurvival.Simulation.State;
 
 /// <summary>
-/// Everything that clients may be shown: its state in this tick and in the last 64. An entity keeps its row for as long as it is shown. Between
-/// <see cref="End"/> and the next <see cref="Begin"/> nothing changes it, so several threads may read it.
+/// Everything that clients may be shown: its state in this tick and in the last 64. An entity keeps its row for as long as it is shown.
+/// Between <see cref="End"/> and the next <see cref="Begin"/> nothing changes it, so several threads may read it.
 /// </summary>
 internal sealed class Scene
 {
@@ -36,7 +36,7 @@ internal sealed class Scene
     private readonly EntityTraits[] _traits = new EntityTraits[EntitiesMax];
     private readonly EntityFrame[] _frames = new EntityFrame[EntitiesMax];
     private readonly EntityFrame[][] _blocks = new EntityFrame[EntitiesMax / BlockRows][];
-    private readonly List<int> _woken = new(EntitiesMax);
+    private readonly List<(int Row, uint Tick)> _woken = new(EntitiesMax);
     private int _rowsEnd;
     private bool _skipsKept;
 
@@ -49,8 +49,8 @@ internal sealed class Scene
     /// <summary>The last tick in which something came.</summary>
     public uint CameTick { get; private set; }
 
-    /// <summary>Rows of what began to move in this tick, after a rest.</summary>
-    public List<int> Woken => _woken;
+    /// <summary>What began to move after a rest, in the longest interval between two snapshots.</summary>
+    public List<(int Row, uint Tick)> Woken => _woken;
 
     /// <summary>What is, or was, in each row.</summary>
     public ReadOnlySpan<SceneEntity> Entities => _entities.AsSpan(0, _rowsEnd);
@@ -80,7 +80,10 @@ internal sealed class Scene
     {
         Tick = tick;
         _skipsKept = skipsKept;
-        _woken.Clear();
+        var old = 0;
+        while (old < _woken.Count && tick - _woken[old].Tick >= SnapshotShare.IntervalMax)
+            old++;
+        _woken.RemoveRange(0, old);
     }
 
     /// <summary>An entity as it is in this tick. Returns its row; null if the scene is full.</summary>
@@ -121,7 +124,7 @@ internal sealed class Scene
         if (frame != _frames[row])
         {
             if (entity.IsAtRest)
-                _woken.Add(row);
+                _woken.Add((row, Tick));
             if (!entity.HasHistory)
                 BeginHistory(row);
 

@@ -38,7 +38,9 @@ internal struct ViewSlot
     /// </summary>
     public byte Gap;
 
-    /// <summary>The ticks between two updates that follow from <see cref="Ticks"/>, a ghost's samples and the snapshots' interval.</summary>
+    /// <summary>
+    /// The ticks between two updates that follow from <see cref="Ticks"/>, a ghost's samples and the snapshots' interval.
+    /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public readonly int PlannedTicks(in SceneEntity entity, int interval) =>
         Math.Clamp(entity.SampleTick == 0 ? Ticks : Math.Max(Ticks / 2, 1) * (int)Scene.TicksPerGhostSample, interval, TicksMax);

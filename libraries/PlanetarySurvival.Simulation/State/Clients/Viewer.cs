@@ -46,7 +46,8 @@ internal readonly record struct Viewer(PlayerId Player, GridPlace Eyes, Vector3 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public float SquareStepsTo(in GridPlace place)
     {
-        var offset = Vector128.ConvertToSingle(Vector128.Create(place.X, place.Y, place.Z, 0) - Vector128.Create(Eyes.X, Eyes.Y, Eyes.Z, 0));
+        var steps = Vector128.Create(place.X, place.Y, place.Z, 0) - Vector128.Create(Eyes.X, Eyes.Y, Eyes.Z, 0);
+        var offset = Vector128.ConvertToSingle(steps);
         return Vector128.Sum(offset * offset);
     }
 
