@@ -117,6 +117,9 @@ internal sealed class ClientView
         _sent = own.HasAuthorityOf(Own(_lastTick)) ? Older(_sent, ticks) : 0;
         if (seen.Tick != 0 && own.Tick - seen.Tick is > 0 and < SnapshotLimits.TicksKept and var age)
             _received |= 1UL << (int)age | Older(seen.Mask, age + 1);
+
+        // When a player returns from another server, the link is busy with that change, and what was saved up before must not add to it.
+        _bits = ticks < 64 ? _bits : 0;
         _bits = Math.Clamp(_bits + share.Bits, -DatagramBits, share.IsLinkLimited ? BurstSnapshots * share.Bits : DatagramBits);
 
         // The baseline is the newest snapshot that the client has of the same authority.
