@@ -43,9 +43,9 @@ return args switch
     ["links"] => LinkFigures.Run(seeds: 4),
     ["links", var seeds] when IsNumber(seeds, out var number) => LinkFigures.Run(number),
     ["crowd", var checkout] => CrowdFigures.Run(checkout),
-    ["crowd", var checkout, "real"] => await RealCrowdFigures.RunAsync(checkout, playersFirst: 200),
-    ["crowd", var checkout, "real", var players] when IsNumber(players, out var number) =>
-        await RealCrowdFigures.RunAsync(checkout, number),
+    ["crowd", var checkout, "real"] => await RealCrowdFigures.RunAsync(checkout, playersFirst: 200, grows: true),
+    ["crowd", var checkout, var mode and ("real" or "cpu"), var players] when IsNumber(players, out var number) =>
+        await RealCrowdFigures.RunAsync(checkout, number, grows: mode == "real"),
     ["creatures"] => CreatureFigures.Run(seconds: 60),
     ["creatures", var seconds] when IsNumber(seconds, out var number) => CreatureFigures.Run(number),
     ["transport-server", var way, .. var more] when Numbers(more) is [var clients, var input, var snapshot, var seconds] =>
@@ -102,10 +102,12 @@ static int Help()
         links [seeds]      lag, bandwidth, hand motion and hits on narrow, distant and jittery links, in simulated time; fails if a
                            required figure is missed (4 seeds)
         crowd <folder>     in one process: what 100 to 1000 players in a 100 m square see and cost, beside the checkout in <folder>, whose
-                           benchmarks are built in Release; fails if a required figure is missed (three minutes)
+                           benchmarks are built in Release; fails if a required figure is missed (two minutes)
         crowd <folder> real [players]
                            real processes: the CPU time of a crowd and the largest that one server holds, beside that checkout's game
-                           server; the crowd grows from 200 in steps of 50 (20 minutes)
+                           server; the crowd grows from 200 in steps of 50 (25 minutes)
+        crowd <folder> cpu <players>
+                           only the CPU time, for a crowd of this size (seven minutes)
         creatures [seconds]
                            a server's tick with 1000 hunting creatures, and with 10000 sleeping ones (60 s)
         aged               login, tick, polls and failover in a world of one year, beside one of a tenth its size (17 minutes)

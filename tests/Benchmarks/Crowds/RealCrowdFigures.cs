@@ -22,7 +22,10 @@ internal static class RealCrowdFigures
     /// <summary>Inputs a second, and snapshots before the 1 % loss, at which a server counts as keeping up.</summary>
     private const double RateMin = 88;
 
-    public static async Task<int> RunAsync(string checkout, int playersFirst)
+    /// <param name="checkout">Of the other build.</param>
+    /// <param name="playersFirst">The smallest crowd.</param>
+    /// <param name="grows">False compares only the CPU time of that crowd.</param>
+    public static async Task<int> RunAsync(string checkout, int playersFirst, bool grows)
     {
         var program = Path.GetFullPath(Path.Combine(checkout, "GameServer/bin/Release/net10.0/GameServer"));
         if (!File.Exists(program))
@@ -44,22 +47,30 @@ internal static class RealCrowdFigures
         await current.PlayAsync(playersFirst);
         old.Rungs.Clear();
         current.Rungs.Clear();
+        return grows ? await GrowAsync(old, current, playersFirst) : await CompareAsync(old, current, playersFirst);
+    }
+
+    private static async Task<int> GrowAsync(Build old, Build current, int playersFirst)
+    {
         for (var players = playersFirst; old.HoldsAll || current.HoldsAll; players += PlayersStep)
         {
             foreach (var build in new[] { old, current }.Where(build => build.HoldsAll))
                 await build.PlayAsync(players);
         }
 
-        if (old.Rungs.FindLast(rung => rung.IsUnshed) is { } unshed && current.Rungs[0].IsHeld)
-            return await CompareAsync(old, current, unshed.Players);
+        if (old.Rungs.FindLast(rung => rung.IsUnshed) is not { } unshed || !current.Rungs[0].IsHeld)
+        {
+            Console.Error.WriteLine($"The builds do not both hold {playersFirst} players without shedding load. Begin with fewer.");
+            return 1;
+        }
 
-        Console.Error.WriteLine($"The builds do not both hold {playersFirst} players without shedding load. Begin with fewer.");
-        return 1;
+        var largest = (double)current.Rungs.Last(rung => rung.IsHeld).Players / old.Rungs.Last(rung => rung.IsHeld).Players;
+        var figure = new Figure("the largest crowd held, over the old build's", largest, Min: 1.3);
+        return await CompareAsync(old, current, unshed.Players, figure);
     }
 
-    private static async Task<int> CompareAsync(Build old, Build current, int players)
+    private static async Task<int> CompareAsync(Build old, Build current, int players, params Figure[] more)
     {
-        var largest = (double)current.Rungs.Last(rung => rung.IsHeld).Players / old.Rungs.Last(rung => rung.IsHeld).Players;
         var ratios = new List<double>();
         for (var round = 0; round < Rounds; round++)
         {
@@ -72,7 +83,7 @@ internal static class RealCrowdFigures
         return Figure.Print(
         [
             new($"CPU for {players} players, over the old build's", ratios.Order().ElementAt(Rounds / 2), Max: 0.75),
-            new("the largest crowd held, over the old build's", largest, Min: 1.3),
+            .. more,
             new("memory beyond 1 MB a player, MB", current.Rungs.Max(rung => rung.Load.Megabytes - rung.Players), Max: 400),
             new("acknowledged inputs lost", current.Rungs.Sum(rung => rung.Light.InputsLost), Max: 0),
         ]);
