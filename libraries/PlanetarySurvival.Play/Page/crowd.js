@@ -81,10 +81,12 @@ function draw(player) {
     limb(limbs, 0.09);
   }
 
-  shape.quaternion.copy(turn);
-  for (const [part, forward, radius] of [[helmets, 0.04, 0.18], [visors, -0.05, 0.125]]) {
+  const ball = (part, forward, radius) => {
     at(shape.position, 0, eyes, forward);
+    shape.quaternion.copy(turn);
     shape.scale.setScalar(radius);
     part.add(shape);
-  }
+  };
+  ball(helmets, 0.04, 0.18);
+  ball(visors, -0.05, 0.125);
 }
