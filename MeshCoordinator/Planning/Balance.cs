@@ -24,7 +24,7 @@ internal static class Balance
     /// </summary>
     public const double FirstRegion = 1e9;
 
-    /// <summary>What it is worth that a region leaves a crowd its server: more than any balance. Small regions go first.</summary>
+    /// <summary>The gain of moving a region off a crowd's server. It is divided by the region's players, so small ones go first.</summary>
     public const double RoomForCrowd = 1e6;
 
     /// <summary>What any move costs.</summary>

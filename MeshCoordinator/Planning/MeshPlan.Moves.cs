@@ -115,11 +115,15 @@ internal sealed partial class MeshPlan
 
             var makesRoom = other.Crowds == 0 && source.Crowds > (PlanRules.IsCrowd(players) ? 1 : 0);
             var gain = Math.Max(spread, relieved) + Nearness(other) - Nearness(source) - Balance.CostOfMove(candidate, players, other) +
-                (makesRoom ? Balance.RoomForCrowd / (1 + players) + Nearness(source) : 0) +
+                (makesRoom ? Balance.RoomForCrowd / (1 + players) : 0) +
                 (other.Regions == 0 && source.Regions > 1 ? Balance.FirstRegion / (1 + players) : 0);
-            var why = makesRoom ? PlanReason.RoomForCrowd : relieved > spread ? PlanReason.Overload : PlanReason.Balance;
-            if (gain > most)
-                (region, target, most, reason) = (candidate, other, gain, why);
+            if (gain <= most)
+                return;
+
+            region = candidate;
+            target = other;
+            most = gain;
+            reason = makesRoom ? PlanReason.RoomForCrowd : relieved > spread ? PlanReason.Overload : PlanReason.Balance;
         }
     }
 

@@ -14,7 +14,7 @@ namespace PlanetarySurvival.Client.Views;
 internal sealed class Surroundings(KnownComponents components)
 {
     private readonly OtherPlayers _players = new();
-    private readonly Crowd<BodyId, BodyState> _bodies = new(parts: 1);
+    private readonly TrailSet<BodyId, BodyState> _bodies = new(parts: 1);
     private BodyView[] _bodyViews = new BodyView[16];
     private int _bodyCount;
     private Func<BodyId, bool>? _isInSight;

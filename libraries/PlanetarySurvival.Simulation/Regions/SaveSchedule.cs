@@ -225,7 +225,7 @@ internal sealed class SaveSchedule(ServerWorld world)
 
     private bool IsDue(OwnedRegion region) =>
         region.Unsaved.Chunks.Count >= UnsavedChunksMax || region.Durability.AreJournalsUnsaved ||
-        (MayServePlayers(region) && (region.Durability.IsSaveRequested || HasLeavingPlayer(region))) ||
+        (IsPlayerCheckpointAllowed(region) && (region.Durability.IsSaveRequested || HasLeavingPlayer(region))) ||
         ((HasUrgentChanges(region) || region.Dependencies.IsAwaited) && world.Tick - region.Durability.CheckpointTick >= TicksPerSaveOfGround) ||
         (region.Durability.IsDurableWithoutDatabase ? world.Tick - region.Durability.CheckpointTick >= TicksPerSave
             : region.Durability.DatabaseNumber < region.Log.Number && world.Tick - region.Durability.CheckpointTick >= TicksPerSaveAlone);
@@ -234,7 +234,7 @@ internal sealed class SaveSchedule(ServerWorld world)
     /// A checkpoint writes every player who has moved, so one for each arrival or logout would be quadratic in a crowd. Nobody's play waits
     /// for these checkpoints while replica and journal make the region durable. They are spaced two ticks for each player, up to a second.
     /// </summary>
-    private bool MayServePlayers(OwnedRegion region) =>
+    private bool IsPlayerCheckpointAllowed(OwnedRegion region) =>
         !region.Durability.IsDurableWithoutDatabase || region.Lifecycle.IsQuiescing ||
         world.Tick - region.Durability.CheckpointTick >=
             Math.Min(2 * (region.Players.Count - world.Options.PromptCheckpointPlayersMax), ProtocolLimits.TickRate);

@@ -37,7 +37,9 @@ public sealed class LightBot : IDisposable
 
     public LightBot(PlayerLogin login, GameClientOptions options, IRoute route, int seed)
     {
-        (_name, _route, _tracked) = (login.Name, route, new TrackedMotion((ulong)(uint)seed));
+        _name = login.Name;
+        _route = route;
+        _tracked = new TrackedMotion((ulong)(uint)seed);
         _sender = new InputSender(_inputs);
         _session = new Session(login, options, _statistics, OnMessage);
         _session.Connect();

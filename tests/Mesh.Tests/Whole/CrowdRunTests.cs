@@ -18,7 +18,7 @@ public sealed class CrowdRunTests(ITestOutputHelper output)
 
         Assert.Null(run.RunCrowd(metresFromCorner));
 
-        Assert.InRange(run.Costs["crowd"].RowsPerPlayer, 0.1, 2);
+        Assert.InRange(run.Costs["crowd"].RowsPerPlayer, 0.1, Soak.Or(2, 1.5));
         Assert.InRange(run.Costs["rolling update"].LongestPause.TotalMilliseconds, 0, 100);
         Assert.InRange(run.Costs["death of a server"].LongestPause.TotalMilliseconds, 1, 1000);
     }

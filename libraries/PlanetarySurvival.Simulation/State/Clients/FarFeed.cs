@@ -22,6 +22,9 @@ internal sealed class FarFeed
     /// <summary>A player who is shown may be a tenth farther away than one who is not yet.</summary>
     private const float Hysteresis = (float)Urgency.ForgetSteps / Urgency.ViewSteps;
 
+    /// <summary>The budget, in bits a tick, that despawns get when no player is left in the far tier.</summary>
+    private const float DespawnBudget = 64;
+
     private readonly Known[] _known = new Known[Scene.EntitiesMax];
     private readonly Queue<(ushort Row, Phase Phase, uint Tick)> _unacknowledged = new(256);
     private int _knownCount;
@@ -29,7 +32,10 @@ internal sealed class FarFeed
     private float _reachSquare;
     private float _bitsPerTick;
     private float _bits;
+
+    /// <summary>The row at which the round goes on; -1 between two rounds.</summary>
     private int _next;
+
     private uint _roundTick;
     private uint _lastTick;
 
@@ -58,9 +64,7 @@ internal sealed class FarFeed
     {
         _viewer = viewer;
         _reachSquare = Math.Min(reachSquare, Urgency.ViewSteps * Urgency.ViewSteps);
-
-        // Even without players, the client must be told of those who have gone.
-        _bitsPerTick = _knownCount > 0 ? Math.Max(bitsPerTick, BitsFor(_knownCount, budget: 64)) : bitsPerTick;
+        _bitsPerTick = _knownCount > 0 ? Math.Max(bitsPerTick, BitsFor(_knownCount, DespawnBudget)) : bitsPerTick;
     }
 
     /// <summary>Begins a snapshot, and returns the bits that the far tier will add to it.</summary>
@@ -82,7 +86,11 @@ internal sealed class FarFeed
         }
 
         if (_next < 0 && tick - _roundTick >= RoundTicksMin)
-            (_next, _roundTick) = (0, tick);
+        {
+            _next = 0;
+            _roundTick = tick;
+        }
+
         return _next < 0 ? 0 : (int)Math.Max(_bits, 0);
     }
 
@@ -159,7 +167,7 @@ internal sealed class FarFeed
         _knownCount -= known.Phase == Phase.Unknown ? 1 : 0;
     }
 
-    /// <summary>The client has followed another server meanwhile. It forgets by itself whom it does not hear of again.</summary>
+    /// <summary>The client has followed another server meanwhile. It removes players whose entries do not resume.</summary>
     private void Restart()
     {
         Array.Clear(_known);

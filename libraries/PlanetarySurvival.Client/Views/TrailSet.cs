@@ -1,7 +1,7 @@
 namespace PlanetarySurvival.Client.Views;
 
 /// <summary>Things of one kind that are around, each with its trail. Trails are used again, so that a warm client allocates none.</summary>
-internal sealed class Crowd<TId, TTraits>(int parts)
+internal sealed class TrailSet<TId, TTraits>(int parts)
     where TId : struct, IEquatable<TId>
 {
     private readonly Stack<Trail> _spares = new();
