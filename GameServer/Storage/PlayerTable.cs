@@ -71,23 +71,18 @@ internal sealed class PlayerTable(NpgsqlDataSource database, string server, Guid
             return new PlayerLoad(request.Connection, request.Player, request.Session, LoadOutcome.Banned, 0, default, null, default);
 
         var row = await ReadRowAsync(connection, request.Player, cancellation);
-        var cell = row?.Region ?? request.Home;
-        var region = request.RegionAround(cell);
-        if (row?.Session > request.Session)
-            return Answer(LoadOutcome.Replaced, row.Epoch);
-        if (region.IsNone || !await HoldsFenceAsync(connection, region, request.Regions[region], cancellation))
-            return Answer(LoadOutcome.Elsewhere, row?.Epoch ?? 0);
-
-        var bases = request.Bases.Where(position => position.Region.Overlaps(region)).ToArray();
-        if (bases.Length > 0 && await CheckpointCommit.FindLostAsync(bases, new CheckpointTables(connection, cancellation)) is [_, ..])
-            return Answer(LoadOutcome.Failed, row?.Epoch ?? 0);
+        var load = await PlayerClaim.DecideAsync(
+            request, row is null ? null : new PlayerClaim.Row(row.Epoch, row.Session, row.Region, row.Place),
+            (region, epoch) => HoldsFenceAsync(connection, region, epoch, cancellation), new CheckpointTables(connection, cancellation));
+        if (load.Outcome != LoadOutcome.Claimed)
+            return load;
 
         var (player, session) = ((long)request.Player.Value, (long)request.Session);
         if (row is null)
         {
             await using var insert = connection.Command(PlayersSql.Insert, player, session, new byte[InventoryBytes], incarnation);
             await insert.ExecuteNonQueryAsync(cancellation);
-            return Answer(LoadOutcome.Claimed, epoch: 1);
+            return load;
         }
 
         var inventory = ReadInventory(request.Player, row.Inventory);
@@ -96,16 +91,13 @@ internal sealed class PlayerTable(NpgsqlDataSource database, string server, Guid
 
         await using var update = connection.Command(PlayersSql.BeginSession, player, session, incarnation);
         await update.ExecuteNonQueryAsync(cancellation);
-        return Answer(LoadOutcome.Claimed, row.Epoch + 1) with
+        return load with
         {
             Inventory = inventory,
             Progress = row.Progress,
             Extension = row.Extension,
             Flight = ReadFlight(request.Player, row),
         };
-
-        PlayerLoad Answer(LoadOutcome outcome, ulong epoch) =>
-            new(request.Connection, request.Player, request.Session, outcome, epoch, region.IsNone ? cell : region, row?.Place, default);
     }
 
     private static async Task<bool> IsBannedAsync(NpgsqlConnection connection, PlayerId player, CancellationToken cancellation)
@@ -145,32 +137,12 @@ internal sealed class PlayerTable(NpgsqlDataSource database, string server, Guid
         new NpgsqlParameter { Value = player.Extension == default ? DBNull.Value : player.Extension.Bytes.ToArray(), NpgsqlDbType = NpgsqlDbType.Bytea },
         (long)player.Extension.MailNumber, FlightColumn(player));
 
-    /// <summary>
-    /// Whether the region's fence is exactly ours, after raising it if all that shares its space is lower (rules L3, L6). The others are closed by that: their
-    /// owners write nothing any more.
-    /// </summary>
+    /// <summary>Nearly every call finds its own row, and then reads no other: those reads would conflict with other writers.</summary>
     private async Task<bool> HoldsFenceAsync(NpgsqlConnection connection, RegionId region, ulong epoch, CancellationToken cancellation)
     {
-        if (await IsFenceOursAsync(connection, region, epoch, cancellation))
-            return true;
-
-        var space = SharedSpace.Of(region).Select(id => (long)id.Packed).ToArray();
-        // Row 0 stands for all space: whoever acted before the database was restored is below it (rule L7).
-        await using var highest = connection.Command(FencesSql.HighestEpoch, space);
-        if (await highest.ExecuteScalarAsync(cancellation) is long known && (ulong)known >= epoch)
-            return false;
-
-        await using var raise = new NpgsqlBatch(connection);
-        raise.BatchCommands.Add(Commands.ForBatch(FencesSql.Close, space, Guid.Empty));
-        raise.BatchCommands.Add(Commands.ForBatch(FencesSql.Raise, (long)region.Packed, (long)epoch, incarnation));
-        await raise.ExecuteNonQueryAsync(cancellation);
-        return true;
-    }
-
-    private async Task<bool> IsFenceOursAsync(NpgsqlConnection connection, RegionId region, ulong epoch, CancellationToken cancellation)
-    {
-        await using var command = connection.Command(FencesSql.IsHeld, (long)region.Packed, (long)epoch, incarnation);
-        return await command.ExecuteScalarAsync(cancellation) is not null;
+        await using var isHeld = connection.Command(FencesSql.IsHeld, (long)region.Packed, (long)epoch, incarnation);
+        return await isHeld.ExecuteScalarAsync(cancellation) is not null ||
+            (await FenceRows.ClaimAsync(connection, [(region, new Fence(epoch, incarnation))], cancellation))[0].IsHeld;
     }
 
     private static async Task<Row?> ReadRowAsync(NpgsqlConnection connection, PlayerId player, CancellationToken cancellation)

@@ -233,11 +233,12 @@ internal sealed partial class RaftLog : BackgroundService, IMeshLog, IAsyncDispo
 
     private async Task<bool> TryAppendAsync(IReadOnlyCollection<MeshCommand> commands, CancellationToken ended, CancellationToken cancellation)
     {
+        var entry = MeshLogEntry.WriteChecked(commands, Applied);
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellation, ended);
         limit.CancelAfter(ProposalTimeout);
         try
         {
-            await _cluster!.ReplicateAsync(MeshLogEntry.Write(commands), context: null, limit.Token);
+            await _cluster!.ReplicateAsync(entry, context: null, limit.Token);
             return true;
         }
         catch (Exception exception) when (IsLossOfQuorum(exception, cancellation))

@@ -67,6 +67,21 @@ internal static class MeshLogEntry
         return buffer[..writer.Length];
     }
 
+    /// <summary>
+    /// Writes an entry to propose, after reading it back and applying it to the state. Once committed, an entry that cannot be read or
+    /// applied would end every coordinator at each start.
+    /// </summary>
+    /// <exception cref="InvalidOperationException">It must not be proposed.</exception>
+    public static byte[] WriteChecked(IReadOnlyCollection<MeshCommand> commands, MeshState state)
+    {
+        var entry = Write(commands);
+        if (!TryRead(entry, out var read))
+            throw new InvalidOperationException($"Broken invariant: an entry of {commands.Count} commands cannot be read back.");
+
+        _ = state.Apply(read);
+        return entry;
+    }
+
     /// <summary>Reads an entry. False for bytes that are none.</summary>
     public static bool TryRead(ReadOnlySpan<byte> bytes, out ImmutableArray<MeshCommand> commands)
     {

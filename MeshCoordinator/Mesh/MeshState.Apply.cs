@@ -5,7 +5,8 @@ namespace PlanetarySurvival.MeshCoordinator.Mesh;
 
 internal sealed partial record MeshState
 {
-    /// <summary>The state after a command. Total: a command that no longer fits gives back the same state.</summary>
+    /// <summary>The state after a command. A command that no longer fits gives back the same state.</summary>
+    /// <exception cref="InvalidOperationException">A bug has broken an invariant of the map.</exception>
     public MeshState Apply(MeshCommand command)
     {
         var next = command switch
@@ -164,7 +165,7 @@ internal sealed partial record MeshState
             Cold = true,
             FormerOwners = Generation == 0 ? [] : [new FormerOwner(EpochFloor, IncarnationId.Earlier)],
         };
-        return this with { Regions = Regions.SetItem(c.Region, region) };
+        return Replace([], [region]);
     }
 
     private MeshState TakeOver(MeshCommand.TakeOver c)
@@ -237,7 +238,7 @@ internal sealed partial record MeshState
         return parts.Length == 0 || parts.Max(part => part.Epoch) != c.Epoch || parts.All(part => part.Uniting) || !parts.All(CanBeReshaped) ||
             !HaveOneOwnerAndBackup(parts)
                 ? this
-                : this with { Regions = Regions.SetItems(parts.Select(part => KeyValuePair.Create(part.Id, part with { Uniting = true }))) };
+                : Replace(parts, [.. parts.Select(part => part with { Uniting = true })]);
     }
 
     private MeshState ReplaceByParts(MeshCommand.ReplaceByParts c)
@@ -246,11 +247,7 @@ internal sealed partial record MeshState
             Regions.Count + 7 > MeshLimits.RegionsMax)
             return this;
 
-        return this with
-        {
-            Regions = Regions.Remove(c.Region)
-                .AddRange(Enumerable.Range(0, 8).Select(i => KeyValuePair.Create(c.Region.Child(i), Next(region, c.Region.Child(i), c.Epoch)))),
-        };
+        return Replace([region], [.. Enumerable.Range(0, 8).Select(i => Next(region, c.Region.Child(i), c.Epoch))]);
     }
 
     private MeshState ReplaceByWhole(MeshCommand.ReplaceByWhole c)
@@ -261,7 +258,7 @@ internal sealed partial record MeshState
             return this;
 
         var whole = Next(parts[0], c.Region, c.Epoch) with { BackupSynced = parts.All(part => part.BackupSynced) };
-        return this with { Regions = Regions.RemoveRange(parts.Select(part => part.Id)).Add(whole.Id, whole) };
+        return Replace(parts, [whole]);
     }
 
     /// <summary>What takes the place of a region: its owner and its backup hold everything, and nobody else has acted since it was open.</summary>
@@ -307,7 +304,7 @@ internal sealed partial record MeshState
 
     private MeshState Deactivate(MeshCommand.Deactivate c) =>
         Regions.GetValueOrDefault(c.Region) is { Retiring: true, OwnerGone: true } region && region.Epoch == c.Epoch
-            ? this with { Regions = Regions.Remove(c.Region), EpochFloor = Math.Max(EpochFloor, region.Epoch) }
+            ? (this with { EpochFloor = Math.Max(EpochFloor, region.Epoch) }).Replace([region], [])
             : this;
 
     private MeshState Drain(MeshCommand.Drain c)
@@ -362,20 +359,11 @@ internal sealed partial record MeshState
         ? region with { Reservation = reserved with { Incarnation = default } }
         : region);
 
-    private MeshState ChangeAll(Func<RegionRecord, RegionRecord> change)
-    {
-        var changed = new Dictionary<RegionId, RegionRecord>();
-        foreach (var (id, region) in Regions)
-        {
-            if (change(region) is var next && !next.Equals(region))
-                changed.Add(id, next);
-        }
-
-        return changed.Count == 0 ? this : this with { Regions = Regions.SetItems(changed) };
-    }
+    private MeshState ChangeAll(Func<RegionRecord, RegionRecord> change) =>
+        Regions.Values.Aggregate(this, (state, region) => change(region) is var next && next.Equals(region) ? state : state.Change(next));
 
     private MeshState Change(RegionId id, ulong epoch, Func<RegionRecord, RegionRecord> change) =>
         Regions.GetValueOrDefault(id) is { } region && region.Epoch == epoch ? Change(change(region)) : this;
 
-    private MeshState Change(RegionRecord region) => region.Equals(Regions[region.Id]) ? this : this with { Regions = Regions.SetItem(region.Id, region) };
+    private MeshState Change(RegionRecord region) => region.Equals(Regions[region.Id]) ? this : Replace([Regions[region.Id]], [region]);
 }

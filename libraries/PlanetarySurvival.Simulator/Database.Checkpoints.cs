@@ -1,8 +1,8 @@
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.GameServer.Storage;
-using PlanetarySurvival.MeshCoordinator.Mesh;
 using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.Simulator;
 
@@ -17,7 +17,7 @@ internal sealed partial class Database : ICheckpointTables
     /// <summary>As <c>PlayerTable.SaveAsync</c>.</summary>
     public SaveResult Save(SaveRegion save, string server, Guid asker)
     {
-        if (!TryHold(save.Region, save.Epoch, new IncarnationId(asker)))
+        if (!TryHold(save.Region, save.Epoch, asker))
             return new SaveResult(save.Region, save.Epoch, save.Number, SaveOutcome.Fenced, []);
 
         save = save with { Needs = without == Rule.ConsistentCut ? [] : save.Needs, Bases = without == Rule.BaseIsChecked ? [] : save.Bases };
@@ -65,7 +65,7 @@ internal sealed partial class Database : ICheckpointTables
     }
 
     private bool HoldsFence(Checkpoint checkpoint) =>
-        _fences.GetValueOrDefault(checkpoint.Save.Region) == new FormerOwner(checkpoint.Save.Epoch, new IncarnationId(checkpoint.Incarnation));
+        _fences.GetValueOrDefault(checkpoint.Save.Region) == new Fence(checkpoint.Save.Epoch, checkpoint.Incarnation);
 
     private void Write(SaveRegion save, string server)
     {

@@ -1,9 +1,11 @@
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.GameServer.Storage;
 using PlanetarySurvival.MeshCoordinator.Mesh;
 using PlanetarySurvival.MeshCoordinator.Storage;
 using PlanetarySurvival.Simulation.Recovery;
 using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.Simulator;
 
@@ -14,11 +16,12 @@ namespace PlanetarySurvival.Simulator;
 internal sealed partial class Database(Timeline time, Observer observer, Rule without)
 {
     private readonly Dictionary<PlayerId, PlayerRow> _players = [];
-    private readonly Dictionary<RegionId, FormerOwner> _fences = [];
+    private readonly Dictionary<RegionId, Fence> _fences = [];
     private readonly Dictionary<RegionId, JournalNote> _notes = [];
     private readonly HashSet<RegionId> _made = [];
     private readonly SortedDictionary<ChunkId, ChunkEdits> _chunks = [];
     private readonly SortedDictionary<(RegionId Cell, ulong Entity), EntitySave> _lumps = [];
+    private ulong _restoredEpoch;
 
     /// <summary>Whether it can be reached at all.</summary>
     public bool Answers { get; set; } = true;
@@ -104,17 +107,18 @@ internal sealed partial class Database(Timeline time, Observer observer, Rule wi
     /// <summary>As <c>Fences.Raise</c>.</summary>
     public void FenceAll(ulong generation)
     {
-        foreach (var region in ThinWorld.Regions.Union(_fences.Keys).ToArray())
-            _fences[region] = new FormerOwner(generation << MeshLimits.GenerationShift, default);
+        _restoredEpoch = generation << MeshLimits.GenerationShift;
+        if (without != Rule.RestoreFence)
+            _fences.TryAdd(FenceRule.EverySpace, default);
+        foreach (var region in _fences.Keys.ToArray())
+            _fences[region] = new Fence(_restoredEpoch, default);
         foreach (var (region, note) in _notes.ToArray())
             _notes[region] = note with { Use = JournalUse.None };
     }
 
     /// <summary>As <c>FenceTable.AskAsync</c>.</summary>
     public LeaseAnswer Prolong(RegionId region, ulong epoch, Guid asker) =>
-        _fences.GetValueOrDefault(region) is var row && row.Epoch < epoch ? LeaseAnswer.NotYet
-        : row == new FormerOwner(epoch, new IncarnationId(asker)) ? LeaseAnswer.Granted
-        : LeaseAnswer.Refused;
+        FenceTable.Judge(new Fence(epoch, asker), _fences.GetValueOrDefault(region));
 
     /// <summary>Runs a transaction at some moment, and answers later; null if the asker cannot know what became of it.</summary>
     public void Ask<T>(Process asker, Func<T> transaction, Action<T?> answer) where T : class
@@ -138,38 +142,25 @@ internal sealed partial class Database(Timeline time, Observer observer, Rule wi
     }
 
     /// <summary>As <c>FenceStore.RaiseAsync</c>.</summary>
-    public IReadOnlyDictionary<RegionId, FenceRow> Raise(IReadOnlyList<RegionRecord> regions)
-    {
-        var rows = new Dictionary<RegionId, FenceRow>();
-        foreach (var region in regions)
-        {
-            var before = HighestFence(region.Id);
-            TryHold(region.Id, region.Epoch, region.Owner.Incarnation);
-            rows.Add(region.Id, new FenceRow(HighestFence(region.Id)!.Value, before));
-        }
-
-        return rows;
-    }
+    public IReadOnlyDictionary<RegionId, FenceRow> Raise(IReadOnlyList<RegionRecord> regions) => regions.ToDictionary(
+        region => region.Id, region => FenceRow.Of(region, Claim(region.Id, new Fence(region.Epoch, region.Owner.Incarnation.Value))));
 
     /// <summary>As <c>PlayerTable.ClaimAsync</c>.</summary>
-    public PlayerLoad Claim(LoadPlayer load, Guid asker)
+    public PlayerLoad Claim(LoadPlayer request, Guid asker)
     {
-        var row = _players[load.Player];
-        var region = load.RegionAround(row.Cell);
-        if (row.Session > load.Session)
-            return Answer(LoadOutcome.Replaced);
-        if (region.IsNone || !TryHold(region, load.Regions[region], new IncarnationId(asker)))
-            return Answer(LoadOutcome.Elsewhere);
+        var row = _players[request.Player];
+        var load = PlayerClaim.DecideAsync(
+            without == Rule.BaseIsChecked ? request with { Bases = [] } : request, new(row.Epoch, row.Session, row.Cell, row.Place),
+            (region, epoch) => Task.FromResult(TryHold(region, epoch, asker)), this).Result;
+        if (load.Outcome != LoadOutcome.Claimed)
+            return load;
 
-        if (Probe(new ProbeDatabase([.. load.Bases.Where(position => position.Region.Overlaps(region))])).Missing is [_, ..])
-            return Answer(LoadOutcome.Failed);
-
-        _players[load.Player] = row with { Session = load.Session };
-        return Answer(LoadOutcome.Claimed) with { Epoch = row.Epoch + (without == Rule.JoinRaisesTheEpoch ? 0u : 1) };
-
-        PlayerLoad Answer(LoadOutcome outcome) => new(
-            load.Connection, load.Player, load.Session, outcome, row.Epoch, region, row.Place, row.Inventory, row.Progress)
+        _players[request.Player] = row with { Session = request.Session };
+        return load with
         {
+            Epoch = without == Rule.JoinRaisesTheEpoch ? row.Epoch : load.Epoch,
+            Inventory = row.Inventory,
+            Progress = row.Progress,
             Extension = row.Extension,
             Flight = row.Flight,
         };
@@ -178,7 +169,7 @@ internal sealed partial class Database(Timeline time, Observer observer, Rule wi
     /// <summary>As <c>PlayerTable.LoadAsync</c>.</summary>
     public RegionLoad Load(LoadRegion load, Guid asker)
     {
-        if (!TryHold(load.Region, load.Epoch, new IncarnationId(asker)))
+        if (!TryHold(load.Region, load.Epoch, asker))
             return new RegionLoad(load.Region, load.Epoch, SaveOutcome.Fenced, false, [], []);
 
         var (chunks, pagedOut) = (_chunks.Values.Where(row => row.Chunk.Region(load.Region.Level) == load.Region).ToList(), new ChunkSet());
@@ -211,29 +202,24 @@ internal sealed partial class Database(Timeline time, Observer observer, Rule wi
         return elsewhere;
     }
 
-    private bool TryHold(RegionId region, ulong epoch, IncarnationId holder)
+    private bool TryHold(RegionId region, ulong epoch, Guid holder) => Claim(region, new Fence(epoch, holder)).IsHeld;
+
+    /// <summary>As <c>FenceRows.ClaimAsync</c>.</summary>
+    private FenceDecision Claim(RegionId region, Fence claim)
     {
-        if ((HighestFence(region)?.Epoch ?? 0) < epoch)
-        {
-            foreach (var shared in Sharing(region))
-                _fences[shared] = _fences[shared] with { Incarnation = default };
-            _fences[region] = new FormerOwner(epoch, holder);
-        }
+        var rows = without == Rule.FenceBySpace ? _fences.Where(row => row.Key == region).ToDictionary() : _fences;
+        var decision = FenceRule.Decide(region, claim, rows);
+        foreach (var closed in decision.Closes)
+            _fences[closed] = _fences[closed] with { Incarnation = default };
+        if (decision.Raises)
+            _fences[region] = claim;
+        if (!decision.IsHeld && without != Rule.Fence)
+            return decision;
 
-        if (_fences.GetValueOrDefault(region) != new FormerOwner(epoch, holder) && without != Rule.Fence)
-            return false;
-
-        observer.Written(region, epoch, holder.Value);
-        return true;
-    }
-
-    private RegionId[] Sharing(RegionId region) =>
-        [.. (without == Rule.FenceBySpace ? [region] : SharedSpace.Of(region)).Where(_fences.ContainsKey)];
-
-    private FormerOwner? HighestFence(RegionId region)
-    {
-        var rows = Sharing(region).Select(id => _fences[id]).ToArray();
-        return rows.Length == 0 ? null : rows.MaxBy(row => row.Epoch);
+        if (claim.Epoch <= _restoredEpoch)
+            observer.Fail($"L7: the database takes epoch {claim.Epoch} of {region}, which is from before its restore");
+        observer.Written(region, claim.Epoch, claim.Incarnation);
+        return decision with { IsHeld = true };
     }
 
     internal sealed record PlayerRow(

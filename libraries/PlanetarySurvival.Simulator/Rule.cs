@@ -36,6 +36,9 @@ internal enum Rule
     /// <summary>L7: coordinators without a log begin above every epoch that was.</summary>
     NewGeneration,
 
+    /// <summary>L7: a restore also fences the regions that its backup has no row of.</summary>
+    RestoreFence,
+
     /// <summary>L8: a reserved lease is used only after the owner has handed the region over.</summary>
     HandOverIsAwaited,
 

@@ -31,15 +31,10 @@ internal sealed partial class Storm
     }
 
     /// <summary>The backup is made now and restored a little later, under whatever map there is by then. Once in a storm.</summary>
-    public void Restore()
-    {
-        if (_hasGoneBack || _end - _time.Now < Second)
-            return;
+    public void Restore() => Restore(_mesh.Database.Snapshot);
 
-        _hasGoneBack = true;
-        var backup = _mesh.Database.Snapshot();
-        _time.After(Math.Min(Lasting(100 * Millisecond, 3 * Second), _end - _time.Now - 500 * Millisecond), () => _mesh.Restore(backup));
-    }
+    /// <summary>The backup is from before any region had an owner, so it has no fences.</summary>
+    public void RestoreFirstBackup() => Restore(() => _mesh.FirstBackup!);
 
     public void LoseCloudRegion()
     {
@@ -144,6 +139,16 @@ internal sealed partial class Storm
             if (_mesh.Leader?.Name == name || _mesh.Map.Regions.Values.Any(region => region.Owner.Server == name))
                 _mesh.Observer.Fail($"D1: {name} has not given way");
         });
+    }
+
+    private void Restore(Func<Action> backUp)
+    {
+        if (_hasGoneBack || _end - _time.Now < Second)
+            return;
+
+        _hasGoneBack = true;
+        var backup = backUp();
+        _time.After(Math.Min(Lasting(100 * Millisecond, 3 * Second), _end - _time.Now - 500 * Millisecond), () => _mesh.Restore(backup));
     }
 
     /// <summary>As in a rolling upgrade, the fault strikes only while all servers are ready.</summary>

@@ -34,7 +34,7 @@ internal sealed partial class Storm(WholeMesh mesh, long end)
             Elect, ElectNobody, LoseLeader, RestartCoordinator, LoseLogs, LoseDatabase, SlowDatabase, Reshape, Reshape,
             CutPlayer, LosePlayer, Relog, Relog, Kick, Ban, ChangeDevice, CutFromDatabase, Teleport, Teleport, Grant, Grant,
             StallTick, PoisonState, SetClock, TeleportIntoOutage, ChangeLink, StallLink,
-            .. withDisasters ? new Action[] { LoseDisk, CorruptDisk, LoseMachine, Restore, LoseCloudRegion } : [],
+            .. withDisasters ? new Action[] { LoseDisk, CorruptDisk, LoseMachine, Restore, RestoreFirstBackup, LoseCloudRegion } : [],
         ];
         var shares = all.Distinct().ToDictionary(fault => fault, _ => Shares[_time.Pick(Shares.Length)]);
 

@@ -55,6 +55,7 @@ internal static class Swarm
             Rule.IntentIsSafe or Rule.OpenTransfersAreAskedAbout or Rule.ArrivalIsSafe or Rule.TargetAnswers => [s.CutThenKill],
             Rule.FenceBySpace => [s.DivideWithLateCommits],
             Rule.NewGeneration => [s.Reshape, s.Reshape, s.Reshape, s.LoseLogs, s.SlowDatabase],
+            Rule.RestoreFence => [s.RestoreFirstBackup],
             Rule.SafeOnDisk or Rule.JournalIsRead => [s.SlowDisks, s.KillSeveral],
             Rule.None => [],
             _ => [s.CutServers, s.CutServers, s.KillServer],

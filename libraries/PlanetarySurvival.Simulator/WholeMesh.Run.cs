@@ -37,6 +37,9 @@ internal sealed partial class WholeMesh
         }
     }
 
+    /// <summary>Puts the database back to what it was before the run.</summary>
+    public Action? FirstBackup { get; private set; }
+
     /// <summary>Players beside the usual six.</summary>
     public int MoreDiggers { get; init; }
 
@@ -49,6 +52,7 @@ internal sealed partial class WholeMesh
         for (var i = 1ul; i <= 6 + (ulong)MoreDiggers; i++)
             Join(i);
         BeginGame();
+        FirstBackup = Database.Snapshot();
         RunFor(Beginning);
         RunStorm(duration, faults);
         if (Observer is { IsForfeited: true, Violation: null })

@@ -146,6 +146,7 @@ public sealed class WholeMeshTests(ITestOutputHelper output)
     [InlineData(Rule.Fence, "I4:", 1)]
     [InlineData(Rule.FenceBySpace, "I4:", 2)]
     [InlineData(Rule.NewGeneration, "stalls at", 1)]
+    [InlineData(Rule.RestoreFence, "L7:", 1)]
     [InlineData(Rule.HandOverIsAwaited, "I1:", 1)]
     [InlineData(Rule.ReservedEpochIsSkipped, "I1:", 1)]
     [InlineData(Rule.HandOverIsConfirmed, "I3:", 2)]
