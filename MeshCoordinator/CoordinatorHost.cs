@@ -1,4 +1,3 @@
-using PlanetarySurvival.MeshCoordinator.Consensus;
 using PlanetarySurvival.ServiceDefaults;
 using PlanetarySurvival.Storage;
 
@@ -19,8 +18,9 @@ public static class CoordinatorHost
         if (service is null)
             return ServiceStart.Refused;
 
-        var (log, gate) = (service.Services.GetRequiredService<RaftLog>(), service.Services.GetRequiredService<MigrationGate>());
+        var gate = service.Services.GetRequiredService<MigrationGate>();
+        var loops = service.Services.GetServices<IHostedService>().OfType<BackgroundService>().ToArray();
         await service.WaitForShutdownAsync();
-        return log.ExecuteTask is { IsFaulted: true } || gate.Conflicts.Count > 0 ? ServiceStart.Refused : 0;
+        return loops.Any(loop => loop.ExecuteTask is { IsFaulted: true }) || gate.Conflicts.Count > 0 ? ServiceStart.Refused : 0;
     }
 }

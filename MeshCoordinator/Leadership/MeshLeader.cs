@@ -12,10 +12,11 @@ namespace PlanetarySurvival.MeshCoordinator.Leadership;
 [LogCategory("PlanetarySurvival.MeshCoordinator.Planning.MeshLeader")]
 internal sealed partial class MeshLeader(
     IMeshLog log, LeaderDesk desk, GossipView gossip, MeshMetrics metrics, OwnerTraces owners, IOptions<PlanningOptions> planning,
-    IOptions<PlanetOptions> planet, ILogger<MeshLeader> logger) : BackgroundService
+    IOptions<PlanetOptions> planet, PlannerWatch watch, ILogger<MeshLeader> logger) : BackgroundService
 {
     private static readonly TimeSpan BetweenRounds = TimeSpan.FromMilliseconds(50);
     private static readonly TimeSpan BetweenIdleRounds = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan BetweenFollowerRounds = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan LongRound = TimeSpan.FromMilliseconds(5);
     private static readonly TimeSpan BetweenCounts = TimeSpan.FromSeconds(2);
 
@@ -45,12 +46,14 @@ internal sealed partial class MeshLeader(
         {
             while (true)
             {
-                await _pulse.WaitAsync(log.Leading is null ? Timeout.InfiniteTimeSpan : NextRoundAfter, stoppingToken);
+                await _pulse.WaitAsync(log.Leading is null ? BetweenFollowerRounds : NextRoundAfter, stoppingToken);
+                watch.Progressed();
                 var began = desk.Now;
                 var commands = Round();
                 var took = desk.Now - began;
                 if (commands.Count > 0 && await log.ProposeAsync(commands, stoppingToken))
                     Committed(commands);
+                watch.Progressed();
                 if (ShouldResign())
                     await log.ResignAsync(stoppingToken);
 

@@ -16,6 +16,9 @@ internal static class LogsSetup
         var isContainer = builder.Configuration["DOTNET_RUNNING_IN_CONTAINER"] == "true";
         builder.Logging.AddConsoleFormatter<JsonLines, ConsoleFormatterOptions>();
         builder.Logging.AddConsole(console => console.FormatterName ??= isContainer ? JsonLines.FormatterName : ConsoleFormatterNames.Simple);
+        builder.Services.Remove(builder.Services.Single(service =>
+            !service.IsKeyedService && service.ImplementationType == typeof(ConsoleLoggerProvider)));
+        builder.Services.TryAddEnumerable(ServiceDescriptor.Singleton<ILoggerProvider, ConsoleLog>());
         builder.Services.Configure<SimpleConsoleFormatterOptions>(console =>
         {
             console.SingleLine = true;

@@ -47,7 +47,8 @@ internal sealed class Coordinator : Process
         _leader = new MeshLeader(
             log, _desk, new GossipView(), new MeshMetrics(UnseenMeters.Factory, log),
             new OwnerTraces(new SharedTraces(new ConfigurationBuilder().Build()), TimeProvider.System), Planning,
-            Options.Create(new PlanetOptions { RadiusMetres = mesh.Planet.RadiusMetres }), NullLogger<MeshLeader>.Instance);
+            Options.Create(new PlanetOptions { RadiusMetres = mesh.Planet.RadiusMetres }),
+            new PlannerWatch(log, UnseenMeters.Factory, NullLogger<PlannerWatch>.Instance), NullLogger<MeshLeader>.Instance);
 
         // It has no store: this class asks the simulated database.
         _fences = new FenceLoop(log, _desk, store: null!, NullLogger<FenceLoop>.Instance);

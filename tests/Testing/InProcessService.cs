@@ -23,6 +23,8 @@ internal sealed class InProcessService : IAsyncDisposable
         _running = app.WaitForShutdownAsync();
     }
 
+    public IServiceProvider Services => _app.Services;
+
     public bool HasExited => _running.IsCompleted;
 
     /// <summary>Starts a service with the settings of these environment variables, and passes its console lines to the log.</summary>

@@ -47,8 +47,8 @@ internal sealed partial class Transaction
         var room = Math.Min(_region.Entities.RoomForMessages + (_entity.IsMessage ? EffectsMax : 0), RoomForRecords);
         if (room <= Outbox.Count + _sent.Count + _created.Count)
             throw Exceeded($"sends {name} from a region in which {RegionEntities.CountMax} messages are pending");
-        if (!_entity.IsMessage && IsShareUsedUp())
-            throw Exceeded($"sends {name}, but its entity has used up its share of the region's pending messages");
+        if (!_entity.IsMessage && WhoseShareIsUsedUp(letter) is { } who)
+            throw Exceeded($"sends {name}, but {who} has used up its share of the region's pending messages");
 
         _sent.Add(letter.Seal(_region.NextBody(), payload, _self.Place));
     }
@@ -90,16 +90,25 @@ internal sealed partial class Transaction
         new Letter(kind, 0, new EntityAddress { Place = at }, _self, Now + Letter.NearMilliseconds),
         order.Write(stackalloc byte[PlaceOrder.Bytes]), kind == LetterKind.Move ? "a teleport" : "a terrain edit");
 
-    // The share shrinks as the region fills, so several busy senders leave room too. One without pending messages needs only room.
-    private bool IsShareUsedUp()
+    // Shares shrink as the region fills, so several busy senders leave room too. Each destination has its own, so that a closed region
+    // holds up nothing else (rule F8). A sender without pending messages needs only room.
+    private string? WhoseShareIsUsedUp(in Letter letter)
     {
-        var share = (_region.Entities.RoomForMessages - Outbox.Count) / 4;
-        var pending = _region.Entities.Game.MessagesFrom(_self.Id);
-        if (pending + Outbox.Count + _sent.Count < share)
-            return false;
+        var entities = _region.Entities.Game;
+        var room = _region.Entities.RoomForMessages - Outbox.Count;
+        var pending = entities.MessagesFrom(_self.Id);
+        if (pending + Outbox.Count + _sent.Count < room / 4 && entities.Messages.Length < room)
+            return null;
 
+        var leaves = letter.Travels && !_region.Id.Contains(letter.To.Place);
+        var target = leaves ? world.Map.RegionAt(letter.To.Place)?.Region ?? RegionId.At(letter.To.Place) : default;
+        var outgoing = entities.CountOutgoing(_region.Id, _self.Id, target);
+        if (leaves && outgoing.ToTarget > 0 && outgoing.ToTarget >= room)
+            return $"the destination, region {target},";
+
+        pending = leaves ? outgoing.FromSenderToTarget : pending - outgoing.FromSender;
         foreach (var (_, message) in Outbox)
             pending += Envelope.Of(message.Components).From == _self.Id ? 1 : 0;
-        return pending > 0 && pending + _sent.Count >= share;
+        return (pending > 0 && pending + _sent.Count >= room / 4) || (leaves && outgoing.FromSender >= room) ? "its entity" : null;
     }
 }

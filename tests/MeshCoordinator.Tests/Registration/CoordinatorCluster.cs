@@ -65,6 +65,8 @@ internal sealed class CoordinatorCluster : IAsyncDisposable
 
     public Wire.MeshCoordinator.MeshCoordinatorClient Client(int index) => new(_channels[index]);
 
+    public async Task<IServiceProvider> ServicesAsync(int index) => (await _services[index]!).Services;
+
     public string RaftAddress(int index) => $"127.0.0.1:{_raft[index]}";
 
     public string GrpcAddress(int index) => $"https://127.0.0.1:{_grpc[index]}";

@@ -21,6 +21,7 @@ internal sealed class GameEntities
     private readonly List<GameEntity> _messages = [];
     private readonly Dictionary<EntityId, int> _messagesBySender = [];
     private readonly Dictionary<EntityId, int> _waitingByRecipient = [];
+    private readonly Dictionary<(EntityId From, WorldPosition To), int> _travelling = [];
 
     // The first sleeper of each cell. The others are linked to it.
     private readonly Dictionary<(long X, long Y, long Z), GameEntity?> _cells = [];
@@ -52,6 +53,21 @@ internal sealed class GameEntities
     public GameEntity? Find(BodyId id) => _byId.Count == 0 ? null : _byId.GetValueOrDefault(id);
 
     public int MessagesFrom(EntityId sender) => _messagesBySender.GetValueOrDefault(sender);
+
+    /// <summary>Counts the messages that are on their way out of this region: a sender's, and all that go to one other region.</summary>
+    public (int FromSender, int ToTarget, int FromSenderToTarget) CountOutgoing(RegionId own, EntityId sender, RegionId target)
+    {
+        var counts = (FromSender: 0, ToTarget: 0, FromSenderToTarget: 0);
+        foreach (var ((from, to), count) in _travelling)
+        {
+            var isToTarget = target.Contains(to);
+            counts.ToTarget += isToTarget ? count : 0;
+            counts.FromSender += from == sender && !own.Contains(to) ? count : 0;
+            counts.FromSenderToTarget += from == sender && isToTarget ? count : 0;
+        }
+
+        return counts;
+    }
 
     public int WaitingFor(EntityId recipient) => _waitingByRecipient.GetValueOrDefault(recipient);
 
@@ -146,9 +162,15 @@ internal sealed class GameEntities
         OwedCount += message.IsOwed ? change : 0;
         var letter = Letter.Of(message);
         WaitingCount += letter.IsWaiting ? change : 0;
-        var (counts, key) = letter.IsWaiting ? (_waitingByRecipient, letter.To.Id) : (_messagesBySender, letter.From.Id);
-        if ((counts[key] = counts.GetValueOrDefault(key) + change) == 0)
-            counts.Remove(key);
+        Add(letter.IsWaiting ? _waitingByRecipient : _messagesBySender, letter.IsWaiting ? letter.To.Id : letter.From.Id);
+        if (letter is { Travels: true, IsWaiting: false })
+            Add(_travelling, (letter.From.Id, letter.To.Place));
+
+        void Add<TKey>(Dictionary<TKey, int> counts, TKey key) where TKey : notnull
+        {
+            if ((counts[key] = counts.GetValueOrDefault(key) + change) == 0)
+                counts.Remove(key);
+        }
     }
 
     private void Link(GameEntity entity)
