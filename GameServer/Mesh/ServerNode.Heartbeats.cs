@@ -91,6 +91,7 @@ internal partial class ServerNode
         Stalled = _stalledFor >= StalledAfter,
         MachineTime = clock.MachineTime,
         MeshTime = clock.AgreedTime,
+        WorldTime = ReportedWorldTime(),
         Handlers = { _areHandlersKnown ? [] : simulation.World.BuiltGame?.Handlers.Select(handler => handler.Name) ?? [] },
         LeaseMilliseconds = (uint)Math.Ceiling(NamedLease.TotalMilliseconds),
         Database = (Wire.DatabaseContact)status.Database,
@@ -135,8 +136,9 @@ internal partial class ServerNode
         _areHandlersKnown = request.Handlers.Count > 0 || (_areHandlersKnown && _term == reply.Leadership?.Term);
         _term = reply.Leadership?.Term ?? 0;
         clock.Follow(reply.MeshTime, TimeSpan.FromMicroseconds(_now - call.SentAt));
+        var knowsTime = FollowWorldTime(reply, call.SentAt);
         inbox.Add(
-            map, Grants(request, reply, LeaseStart(call.SentAt, _now)),
+            map, knowsTime ? Grants(request, reply, LeaseStart(call.SentAt, _now)) : [],
             [.. reply.Relay.Select(frame => new RelayedFrame(frame.Server, frame.Payload.ToByteArray()))],
             new TimedAdvice(MeshMapReading.Advice(reply), call.SentAt, _now));
     }

@@ -1,5 +1,3 @@
-using System.Diagnostics;
-using System.Runtime.InteropServices;
 using PlanetarySurvival.ServiceDefaults;
 
 namespace PlanetarySurvival.GameServer.Runtime;
@@ -8,36 +6,8 @@ namespace PlanetarySurvival.GameServer.Runtime;
 /// Microseconds that never go back and that count the time for which the machine was suspended. Leases are measured with it: a clock
 /// that stands still while a laptop sleeps would let a server act long after its permission ran out.
 /// </summary>
-public static partial class MonotonicClock
+public static class MonotonicClock
 {
-    /// <summary>CLOCK_BOOTTIME of Linux.</summary>
-    private const int Boottime = 7;
-
-    /// <summary>CLOCK_MONOTONIC_RAW of macOS, where <see cref="Stopwatch"/> stands still during sleep. On Windows it does not.</summary>
-    private const int ContinuousOnMac = 4;
-
     /// <summary>Now.</summary>
-    public static long NowMicroseconds => HostPlatform.IsLinux ? Read(Boottime)
-        : OperatingSystem.IsMacOS() ? Read(ContinuousOnMac)
-        : (long)((Int128)Stopwatch.GetTimestamp() * 1_000_000 / Stopwatch.Frequency);
-
-    private static long Read(int clock)
-    {
-        if (clock_gettime(clock, out var time) != 0)
-            throw new InvalidOperationException($"Clock {clock} cannot be read: error {Marshal.GetLastPInvokeError()}.");
-
-        return time.Seconds * 1_000_000 + time.Nanoseconds / 1000;
-    }
-
-    [LibraryImport("libc", SetLastError = true)]
-    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
-    private static partial int clock_gettime(int clock, out TimeSpecification time);
-
-    /// <summary>struct timespec on 64-bit Linux and macOS.</summary>
-    [StructLayout(LayoutKind.Sequential)]
-    internal struct TimeSpecification
-    {
-        public long Seconds;
-        public long Nanoseconds;
-    }
+    public static long NowMicroseconds => BootClock.Microseconds;
 }

@@ -80,7 +80,7 @@ internal sealed partial class TickTimer : IDisposable
     private static bool Poll(SafeFileHandle wake, long microseconds)
     {
         var left = Math.Max(0, microseconds - MonotonicClock.NowMicroseconds);
-        var timeout = new MonotonicClock.TimeSpecification { Seconds = left / 1_000_000, Nanoseconds = left % 1_000_000 * 1000 };
+        var timeout = new TimeSpecification(left / 1_000_000, left % 1_000_000 * 1000);
         var request = new PollRequest((int)wake.DangerousGetHandle(), Readable, 0);
         return ppoll(ref request, 1, in timeout, IntPtr.Zero) > 0 && eventfd_read(wake, out _) == 0;
     }
@@ -99,11 +99,13 @@ internal sealed partial class TickTimer : IDisposable
 
     [LibraryImport("libc")]
     [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
-    private static partial int ppoll(ref PollRequest requests, nuint count, in MonotonicClock.TimeSpecification timeout, IntPtr signals);
+    private static partial int ppoll(ref PollRequest requests, nuint count, in TimeSpecification timeout, IntPtr signals);
 
     [LibraryImport("libc")]
     [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
     private static partial int prctl(int option, nuint a, nuint b, nuint c, nuint d);
 
     private record struct PollRequest(int Descriptor, short Events, short Happened);
+
+    private record struct TimeSpecification(long Seconds, long Nanoseconds);
 }

@@ -96,8 +96,8 @@ internal sealed class RemovalOrders(NpgsqlDataSource database, MigrationGate mig
     // The deletion scans region_lumps, so it runs only if there is something to delete.
     private async Task CleanUpAsync(CancellationToken cancellation)
     {
-        var before = time.GetUtcNow() - StorageLimits.RemovalsKeptFor;
-        if (!await FindsAsync(RemovalsSql.AnyOlder, [before], cancellation))
+        if (await Retention.CutoffAsync(database, time.GetUtcNow(), StorageLimits.RemovalsKeptFor, cancellation) is not { } before ||
+            !await FindsAsync(RemovalsSql.AnyOlder, [before], cancellation))
             return;
 
         await using var command = database.Command(RemovalsSql.DeleteFinished, before);

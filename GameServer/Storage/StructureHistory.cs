@@ -95,8 +95,9 @@ internal sealed partial class StructureHistory(
 
     private async Task DeleteOldAsync(CancellationToken cancellation)
     {
-        var before = time.GetUtcNow() - options.Value.KeepFor;
-        var deleted = await database.ChangeRowsAsync(StructureEventsSql.DeleteOlder, [before, (long)StorageLimits.StructureEventsBatchMax], cancellation);
+        var deleted = await Retention.CutoffAsync(database, time.GetUtcNow(), options.Value.KeepFor, cancellation) is { } before
+            ? await database.ChangeRowsAsync(StructureEventsSql.DeleteOlder, [before, (long)StorageLimits.StructureEventsBatchMax], cancellation)
+            : 0;
         if (deleted < StorageLimits.StructureEventsBatchMax)
             _deleteAt = time.GetUtcNow() + StorageLimits.BetweenDeletions;
     }

@@ -92,9 +92,10 @@ internal sealed partial class TransferLog(ServerIdentity identity, NpgsqlDataSou
     /// <summary>A part at a time; the next writing goes on where it is not all.</summary>
     private async Task DeleteOldAsync(CancellationToken cancellation)
     {
-        await using var command = database.Command(
-            TransfersSql.DeleteOlder, time.GetUtcNow() - StorageLimits.TransfersKeptFor, (long)StorageLimits.TransfersBatchMax);
-        if (await command.ExecuteNonQueryAsync(cancellation) < StorageLimits.TransfersBatchMax)
+        var deleted = await Retention.CutoffAsync(database, time.GetUtcNow(), StorageLimits.TransfersKeptFor, cancellation) is { } before
+            ? await database.ChangeRowsAsync(TransfersSql.DeleteOlder, [before, (long)StorageLimits.TransfersBatchMax], cancellation)
+            : 0;
+        if (deleted < StorageLimits.TransfersBatchMax)
             _deleteAt = time.GetUtcNow() + StorageLimits.BetweenDeletions;
     }
 

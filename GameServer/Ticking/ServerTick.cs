@@ -19,7 +19,7 @@ internal sealed class ServerTick(
     Simulation.Simulation simulation, MeshInbox mesh, PeerLinks peers, PlayerStore storage, TransferLog transfers, ClientConnections connections,
     RegionReleases releases, Chronicle chronicle, ChunkWorker terrain, Journal journal, AnnouncementInbox announcements, KickInbox kicks,
     StructureHistory history, HostedGame game, StatusWatch watch, LoadGovernor governor, TickMeter meter, ServerMetrics metrics,
-    TimeProvider time, ServerNode node, TrailFile trail, LoginQueue logins)
+    ServerNode node, TrailFile trail, LoginQueue logins)
 {
     /// <summary>The whole tick, in order.</summary>
     public void Run(long nowMicroseconds)
@@ -38,7 +38,9 @@ internal sealed class ServerTick(
         governor.Step(Math.Max(meter.Busy, connections.SenderBusy), simulation.PlayerCount);
         simulation.SnapshotInterval = governor.SnapshotInterval;
         simulation.Overload = governor.Overload;
-        simulation.Step(nowMicroseconds, time.GetUtcNow());
+        var (date, unsettled) = node.WorldTime(nowMicroseconds);
+        simulation.World.UnsettledTime = unsettled;
+        simulation.Step(nowMicroseconds, date);
         metrics.PhysicsTook(simulation.PhysicsMicroseconds);
         HandOut();
         watch.Check();

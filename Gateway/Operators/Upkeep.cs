@@ -5,7 +5,7 @@ using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.Gateway.Operators;
 
-/// <summary>Warns of API keys that are about to expire, and deletes old entries of the audit log.</summary>
+/// <summary>Warns of API keys that are about to expire, and deletes expired logins and old entries of the audit log.</summary>
 internal sealed partial class Upkeep(
     NpgsqlDataSource database, MigrationGate migrations, IOptions<RetentionOptions> retention, IMeterFactory meters, ILogger<Upkeep> logger)
     : BackgroundService
@@ -31,8 +31,16 @@ internal sealed partial class Upkeep(
                 Log.KeyExpires(logger, key.Id, key.Name, key.ExpiresAt);
         }
 
-        for (var deleted = 1; deleted > 0 && retention.Value.AuditLogDays is { } days;)
-            deleted = await database.ChangeRowsAsync(AuditSql.DeleteOlder, [now.AddDays(-days)], cancellation);
+        await DeleteAsync(LoginsSql.DeleteExpired, TimeSpan.Zero);
+        if (retention.Value.AuditLogDays is { } days)
+            await DeleteAsync(AuditSql.DeleteOlder, TimeSpan.FromDays(days));
+
+        async Task DeleteAsync(string sql, TimeSpan keepFor)
+        {
+            var before = await Retention.CutoffAsync(database, now, keepFor, cancellation);
+            for (var deleted = 1; deleted > 0 && before is not null;)
+                deleted = await database.ChangeRowsAsync(sql, [before], cancellation);
+        }
     }
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
@@ -60,7 +68,7 @@ internal sealed partial class Upkeep(
         [LoggerMessage(4170, LogLevel.Warning, "The API key {Id} ({Name}) is in use, and is valid only until {Expiry:u}. Replace it.")]
         public static partial void KeyExpires(ILogger logger, string id, string name, DateTime expiry);
 
-        [LoggerMessage(4171, LogLevel.Warning, "Cannot check the API keys or shorten the audit log; retrying in ten minutes: {Problem}")]
+        [LoggerMessage(4171, LogLevel.Warning, "Cannot check the API keys or delete old rows; retrying in ten minutes: {Problem}")]
         public static partial void Failed(ILogger logger, string problem);
     }
 }

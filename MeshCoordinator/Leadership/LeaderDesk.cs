@@ -23,6 +23,9 @@ internal sealed class LeaderDesk(IMeshLog log, TimeProvider time, IOptions<Plann
     /// <summary>Monotonic time of this process.</summary>
     public TimeSpan Now => time.GetElapsedTime(0);
 
+    /// <summary>Reads a monotonic clock that counts while the machine is suspended; null if <see cref="Now"/> does.</summary>
+    public Func<TimeSpan>? Uptime { get; set; }
+
     /// <summary>Runs something under the lock with the committed state and the leader's memory. False, and not run, if this coordinator
     /// does not lead.</summary>
     public bool TryLead(Action<MeshState, LeaderMemory, TimeSpan> act)
@@ -58,6 +61,15 @@ internal sealed class LeaderDesk(IMeshLog log, TimeProvider time, IOptions<Plann
         var agreed = 0L;
         TryLead((state, memory, now) => agreed = memory.Clock.Read(state, memory.Reports, now, time.GetUtcNow()));
         return agreed;
+    }
+
+    /// <summary>Advances the world's clock and reads it; null while it is not known. Call it within <see cref="TryLead"/>.</summary>
+    public WorldTime? ReadWorldTime(MeshState state, LeaderMemory memory)
+    {
+        var now = Now;
+        var agreed = memory.Clock.Read(state, memory.Reports, now, time.GetUtcNow());
+        return memory.WorldClock.Advance(
+            state, memory.Reports, now, Uptime?.Invoke() ?? now, agreed == 0 ? null : DateTimeOffset.FromUnixTimeMilliseconds(agreed));
     }
 
     /// <summary>Makes the planner look now.</summary>
@@ -119,6 +131,7 @@ internal sealed class LeaderDesk(IMeshLog log, TimeProvider time, IOptions<Plann
             Isolations = [.. memory.Reports.Faults.Isolations(state)],
             Suspects = [.. memory.Reports.Faults.Suspects],
             MeshTime = memory.Clock.Read(state, memory.Reports, Now, time.GetUtcNow()),
+            WorldTime = ReadWorldTime(state, memory),
             OthersReachDatabase = memory.Reports.Database.HasLostAlone(server.Incarnation, Now),
         };
 
@@ -140,7 +153,7 @@ internal sealed class LeaderDesk(IMeshLog log, TimeProvider time, IOptions<Plann
 
         // The moment of first use is later than the election, so waits that are counted from it are long enough.
         if (_memory?.Term != leading)
-            _memory = new LeaderMemory(leading, Now, planning.Value.PlayersPerRegionMax, _namedLeases);
+            _memory = new LeaderMemory(leading, Now, planning.Value, _namedLeases);
 
         return _memory;
     }
@@ -167,6 +180,8 @@ internal sealed record HeartbeatAnswer(MeshState State, bool IsKnown, IReadOnlyL
 
     /// <inheritdoc cref="LeaderDesk.MeshTime"/>
     public long MeshTime { get; init; }
+
+    public WorldTime? WorldTime { get; init; }
 }
 
 /// <summary>Whether an incarnation may act for what it asked for.</summary>

@@ -5,13 +5,15 @@ using PlanetarySurvival.MeshCoordinator.Planning;
 namespace PlanetarySurvival.MeshCoordinator.Leadership;
 
 /// <summary>What a leader knows beside the log, for one time of leading. Guarded by the lock of <see cref="LeaderDesk"/>.</summary>
-internal sealed class LeaderMemory(LeadingTerm term, TimeSpan electedAt, int playersPerRegionMax, NamedLeases namedLeases)
+internal sealed class LeaderMemory(LeadingTerm term, TimeSpan electedAt, PlanningOptions planning, NamedLeases namedLeases)
 {
     public LeadingTerm Term { get; } = term;
 
-    public MeshReports Reports { get; } = new(electedAt, playersPerRegionMax) { NamedLeases = namedLeases };
+    public MeshReports Reports { get; } = new(electedAt, planning.PlayersPerRegionMax) { NamedLeases = namedLeases };
 
     public ClockVote Clock { get; } = new();
+
+    public WorldClock WorldClock { get; } = new(planning.DowntimeCountsAfter);
 
     public LeaseBook Leases { get; } = new(electedAt);
 

@@ -1,3 +1,5 @@
+using PlanetarySurvival.ServiceDefaults;
+
 namespace PlanetarySurvival.MeshCoordinator.Leadership;
 
 internal static class LeasesSetup
@@ -6,7 +8,13 @@ internal static class LeasesSetup
     public static void AddLeases(this IHostApplicationBuilder builder)
     {
         builder.Services.AddSingleton(TimeProvider.System);
-        builder.Services.AddSingleton<LeaderDesk>();
+        builder.Services.AddSingleton(services =>
+        {
+            var desk = ActivatorUtilities.CreateInstance<LeaderDesk>(services);
+            desk.Uptime = () => TimeSpan.FromMicroseconds(BootClock.Microseconds);
+            return desk;
+        });
         builder.Services.AddHostedService<FenceLoop>();
+        builder.Services.AddHostedService<WorldClockLoop>();
     }
 }

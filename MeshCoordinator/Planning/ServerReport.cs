@@ -49,6 +49,9 @@ internal sealed record ServerReport(
     /// <summary>Its machine's time of day, and the mesh's as it knows it, in Unix milliseconds; 0 if it does not say.</summary>
     public (long Machine, long Mesh) Time { get; init; }
 
+    /// <summary>Null if it does not know it.</summary>
+    public WorldTime? WorldTime { get; init; }
+
     /// <summary>Its game's handlers. Only the first heartbeats to a leader have them.</summary>
     public ImmutableArray<string> Handlers { get; init; } = [];
 

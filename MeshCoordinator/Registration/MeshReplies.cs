@@ -36,6 +36,9 @@ internal static class MeshReplies
         reply.Map = maps.IfNewer(answer.State, request.MapRevision, request.MapMark);
         reply.Advises = true;
         reply.MeshTime = answer.MeshTime;
+        reply.WorldTime = answer.WorldTime is var (now, unsettled)
+            ? new() { Now = now.ToUnixTimeMilliseconds(), Unsettled = (long)unsettled.TotalMilliseconds }
+            : new();
         reply.Isolations.AddRange(answer.Isolations.Select(isolation => Entry(isolation.Part, isolation.Detail, isSuspect: false)));
         reply.Isolations.AddRange(answer.Suspects.Select(part => Entry(part, "", isSuspect: true)));
         reply.OthersReachDatabase = answer.OthersReachDatabase;

@@ -84,6 +84,7 @@ internal static class MeshRequests
             FollowsAdvice = request.FollowsAdvice,
             IsStalled = request.Stalled,
             Time = (request.MachineTime, request.MeshTime),
+            WorldTime = WorldTimeOf(request.WorldTime),
             Handlers = [.. request.Handlers.Where(name => name == MeshFields.Shortened(name))],
             Contents = [.. request.Regions.Select(one => (Region(one.Region), one.Drops, one.Structures, one.GameEntities))],
             Database = Enum.IsDefined(request.Database) ? (DatabaseContact)request.Database : DatabaseContact.Unknown,
@@ -143,6 +144,12 @@ internal static class MeshRequests
         SentMegabits = Number(load.SentMegabits),
         ReceivedMegabits = Number(load.ReceivedMegabits),
     };
+
+    private static WorldTime? WorldTimeOf(Wire.WorldTime? time) =>
+        time is null ? null
+        : time.Unsettled >= 0 && time.Unsettled <= time.Now && time.Now < DateTimeOffset.MaxValue.AddYears(-100).ToUnixTimeMilliseconds()
+            ? new WorldTime(DateTimeOffset.FromUnixTimeMilliseconds(time.Now), TimeSpan.FromMilliseconds(time.Unsettled))
+            : Refuse<WorldTime>($"The world's time {time.Now}, with {time.Unsettled} ms unsettled, is out of range.");
 
     // Averages are made of these: what is no number would stay in them for good.
     private static double Number(double value) =>

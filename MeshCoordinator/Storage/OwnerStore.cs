@@ -2,6 +2,7 @@ using Npgsql;
 using NpgsqlTypes;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.MeshCoordinator.Mesh;
+using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.MeshCoordinator.Storage;
 
@@ -33,9 +34,8 @@ internal sealed class OwnerStore(NpgsqlDataSource database)
     /// <summary>Deletes what is a month old.</summary>
     public async Task ForgetAsync(CancellationToken cancellation)
     {
-        await using var command = database.CreateCommand("DELETE FROM region_owners WHERE since < now() - $1");
-        command.Parameters.Add(new NpgsqlParameter<TimeSpan> { TypedValue = KeptFor });
-        await command.ExecuteNonQueryAsync(cancellation);
+        if (await Retention.CutoffAsync(database, DateTimeOffset.UtcNow, KeptFor, cancellation) is { } before)
+            await database.ChangeRowsAsync("DELETE FROM region_owners WHERE since < $1", [before], cancellation);
     }
 
     /// <summary>The newest owners of a region, the newest first; null if the database does not answer.</summary>

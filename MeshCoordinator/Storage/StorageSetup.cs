@@ -13,6 +13,7 @@ internal static class StorageSetup
         builder.Services.AddSingleton<IWorldCheck, RadiusCheck>();
         builder.Services.AddSingleton<IGenerations, GenerationStore>();
         builder.Services.AddSingleton<FenceStore>();
+        builder.Services.AddSingleton<WorldClockStore>();
         builder.Services.AddSingleton<JournalStore>();
         builder.Services.AddHostedService<RevisionMirror>();
         builder.Services.AddSingleton<OwnerStore>();

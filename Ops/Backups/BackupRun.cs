@@ -1,3 +1,5 @@
+using PlanetarySurvival.Storage;
+
 namespace PlanetarySurvival.Ops.Backups;
 
 /// <summary>Makes backups.</summary>
@@ -11,15 +13,16 @@ internal sealed class BackupRun(Database world, string passphrase, TimeProvider 
     /// <summary>Puts a backup into each of these places, whatever becomes of the others, and deletes those from more than so many days ago.</summary>
     public async Task MakeAsync(string[] places, int? keepDays, bool incremental, CancellationToken cancellation)
     {
-        // One clock that is ahead must not expire the backups, or give this one a name that stays the newest.
+        // One clock that is ahead must not give this backup a name that stays the newest.
         var now = new[] { time.GetUtcNow(), new((DateTime)(await world.ReadAsync("SELECT now()", cancellation))!) }.Min();
+        var cutoff = keepDays is null ? null : await CutoffAsync(now, keepDays.Value, cancellation);
         if (await CockroachBackup.IsForAsync(world, cancellation))
         {
             await ForEachAsync(places, async place =>
             {
                 await new CockroachBackup(world, place, passphrase).MakeAsync(incremental, say, cancellation);
-                if (keepDays is { } days)
-                    await DeleteOldAsync(place, days, now, cancellation);
+                if (cutoff is { } before)
+                    await DeleteOldAsync(place, keepDays!.Value, before, cancellation);
             });
             return;
         }
@@ -31,13 +34,19 @@ internal sealed class BackupRun(Database world, string passphrase, TimeProvider 
         await ForEachAsync(parsed, async place =>
         {
             await place.WriteAsync(name, file, cancellation);
-            if (keepDays is { } days && await place.DeleteOldAsync(now - TimeSpan.FromDays(days), cancellation) is > 0 and var deleted)
-                await noteDeletion($"{deleted} older than {days} days, in {place}");
+            if (cutoff is { } before && await place.DeleteOldAsync(before, cancellation) is > 0 and var deleted)
+                await noteDeletion($"{deleted} older than {keepDays} days, in {place}");
         });
     }
 
+    private async Task<DateTimeOffset?> CutoffAsync(DateTimeOffset now, int days, CancellationToken cancellation)
+    {
+        await using var source = world.Source();
+        return await Retention.CutoffAsync(source, now, TimeSpan.FromDays(days), cancellation);
+    }
+
     // CockroachDB writes with its own identity. If this one may not delete, the backup has still succeeded, and a deployment that waits for it goes on.
-    private async Task DeleteOldAsync(string place, int days, DateTimeOffset now, CancellationToken cancellation)
+    private async Task DeleteOldAsync(string place, int days, DateTimeOffset before, CancellationToken cancellation)
     {
         var shown = BackupPlace.Shown(place);
         try
@@ -47,7 +56,7 @@ internal sealed class BackupRun(Database world, string passphrase, TimeProvider 
 
             var bucket = BackupPlace.Parse(place);
             var complete = await CockroachBackup.ListAsync(world, place, cancellation);
-            var expired = CockroachRetention.Expired(await bucket.ListFilesAsync(cancellation), complete, now - TimeSpan.FromDays(days)).ToArray();
+            var expired = CockroachRetention.Expired(await bucket.ListFilesAsync(cancellation), complete, before).ToArray();
             foreach (var file in expired.SelectMany(backup => backup))
                 await bucket.DeleteAsync(file, cancellation);
             if (expired.Length > 0)

@@ -24,14 +24,13 @@ internal sealed class Coordinator : Process
     private const long FenceEvery = Timeline.Second;
     private const long FenceRetry = 250 * Timeline.Millisecond;
 
-    private static readonly IOptions<PlanningOptions> Planning = Options.Create(new PlanningOptions { SettleFor = TimeSpan.FromMilliseconds(300) });
-
     private readonly WholeMesh _mesh;
     private readonly AgreedLog.Member _log;
     private readonly Database _database;
     private readonly LeaderDesk _desk;
     private readonly MeshLeader _leader;
     private readonly FenceLoop _fences;
+    private readonly WorldClockLoop _clock;
     private readonly MeshMapView _maps = new();
     private TimeSpan _plannedAt;
     private bool _planning;
@@ -43,20 +42,23 @@ internal sealed class Coordinator : Process
     {
         (_mesh, _log, _database) = (mesh, log, database);
         log.Open(this);
-        _desk = new LeaderDesk(log, Machine, Planning);
+        var planning = Options.Create(mesh.Planning);
+        _desk = new LeaderDesk(log, Machine, planning);
         _leader = new MeshLeader(
             log, _desk, new GossipView(), new MeshMetrics(UnseenMeters.Factory, log),
-            new OwnerTraces(new SharedTraces(new ConfigurationBuilder().Build()), TimeProvider.System), Planning,
+            new OwnerTraces(new SharedTraces(new ConfigurationBuilder().Build()), TimeProvider.System), planning,
             Options.Create(new PlanetOptions { RadiusMetres = mesh.Planet.RadiusMetres }),
             new PlannerWatch(log, UnseenMeters.Factory, NullLogger<PlannerWatch>.Instance), NullLogger<MeshLeader>.Instance);
 
-        // It has no store: this class asks the simulated database.
+        // They have no stores: this class asks the simulated database.
+        _clock = new WorldClockLoop(log, _desk, store: null!, UnseenMeters.Factory, NullLogger<WorldClockLoop>.Instance);
         _fences = new FenceLoop(log, _desk, store: null!, NullLogger<FenceLoop>.Instance);
         log.Changed += Wake;
         log.Changed += () => _maps.Note(log.Applied);
         _desk.Learned += Wake;
         PlanInTime();
         FenceInTime();
+        KeepWorldTime();
     }
 
     public AgreedLog.Member Log => _log;
@@ -167,6 +169,23 @@ internal sealed class Coordinator : Process
     }
 
     private MeshCommand.TakeOver AtNextEpoch(MeshCommand.TakeOver command) => command with { Epoch = Known.Regions[command.Region].Epoch + 1, Stranger = null };
+
+    private void KeepWorldTime()
+    {
+        var (reads, saves) = _clock.Next();
+        if (!reads && saves is null)
+        {
+            Later(PlanEvery, KeepWorldTime);
+            return;
+        }
+
+        _database.Ask(this, () => _database.KeepWorldTime(saves), rows =>
+        {
+            if (reads && rows is not null)
+                _clock.Learn(rows is [var row] ? row : null);
+            Later(PlanEvery, KeepWorldTime);
+        });
+    }
 
     private void FenceInTime()
     {

@@ -2,6 +2,7 @@ using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.GameServer.Storage;
 using PlanetarySurvival.MeshCoordinator.Mesh;
+using PlanetarySurvival.MeshCoordinator.Planning;
 using PlanetarySurvival.MeshCoordinator.Storage;
 using PlanetarySurvival.Simulation.Recovery;
 using PlanetarySurvival.Simulation.State;
@@ -15,12 +16,16 @@ namespace PlanetarySurvival.Simulator;
 /// </summary>
 internal sealed partial class Database(Timeline time, Observer observer, Rule without)
 {
+    /// <summary>The name of its machine, for <see cref="Timeline.DateErrors"/>.</summary>
+    public const string Name = "database";
+
     private readonly Dictionary<PlayerId, PlayerRow> _players = [];
     private readonly Dictionary<RegionId, Fence> _fences = [];
     private readonly Dictionary<RegionId, JournalNote> _notes = [];
     private readonly HashSet<RegionId> _made = [];
     private readonly SortedDictionary<ChunkId, ChunkEdits> _chunks = [];
     private readonly SortedDictionary<(RegionId Cell, ulong Entity), EntitySave> _lumps = [];
+    private readonly List<(WorldTime Time, DateTimeOffset SavedAt)> _worldClock = [];
     private ulong _restoredEpoch;
 
     /// <summary>Whether it can be reached at all.</summary>
@@ -91,7 +96,7 @@ internal sealed partial class Database(Timeline time, Observer observer, Rule wi
     /// <summary>Takes a snapshot of all tables. The result puts it back.</summary>
     public Action Snapshot()
     {
-        return Of(_players) + Of(_fences) + Of(_notes) + Of(_held) + Of(_made) + Of(_chunks) + Of(_lumps) + Of(Mail);
+        return Of(_players) + Of(_fences) + Of(_notes) + Of(_held) + Of(_made) + Of(_chunks) + Of(_lumps) + Of(_worldClock) + Of(Mail);
 
         static Action Of<T>(ICollection<T> table)
         {
@@ -114,6 +119,19 @@ internal sealed partial class Database(Timeline time, Observer observer, Rule wi
             _fences[region] = new Fence(_restoredEpoch, default);
         foreach (var (region, note) in _notes.ToArray())
             _notes[region] = note with { Use = JournalUse.None };
+    }
+
+    /// <summary>As <c>WorldClockStore</c>: saves a time if there is one, and returns the row if there is one.</summary>
+    public StoredTime[] KeepWorldTime(WorldTime? saved)
+    {
+        var now = time.Date + time.DateErrors.GetValueOrDefault(Name);
+        if (saved is not null)
+        {
+            _worldClock.Clear();
+            _worldClock.Add((saved.Value, now));
+        }
+
+        return [.. _worldClock.Select(row => new StoredTime(row.Time, now - row.SavedAt))];
     }
 
     /// <summary>As <c>FenceTable.AskAsync</c>.</summary>

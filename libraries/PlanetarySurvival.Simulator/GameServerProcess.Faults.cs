@@ -32,7 +32,9 @@ internal sealed partial class GameServerProcess
     {
         try
         {
-            _simulation.Step(now, _mesh.Script is null ? MeshTime.GetUtcNow() : Time.Date);
+            var (date, unsettled) = _mesh.Script is { UsesTrueTime: true } ? (Time.Date, TimeSpan.Zero) : _node.WorldTime(now);
+            World.UnsettledTime = unsettled;
+            _simulation.Step(now, date);
             return true;
         }
         catch (Poison.StrikeException strike) when (World.Trail.Freeze())

@@ -31,6 +31,7 @@ internal sealed class MutableNode(
 
         request.AppliedRevision = request.LeaseMilliseconds = 0;
         request.MachineTime = request.MeshTime = 0;
+        request.WorldTime = null;
         request.Urgent = true;
         request.Unreachable.Clear();
         request.Relay.Clear();
@@ -44,6 +45,9 @@ internal sealed class MutableNode(
         if (IsOlder)
             reply.Relay.Clear();
     }
+
+    protected override bool FollowWorldTime(Wire.HeartbeatReply reply, long sentAt) =>
+        mesh.Lacks(Rule.WorldClock) || base.FollowWorldTime(reply, sentAt);
 
     protected override long LeaseStart(long sentAt, long receivedAt) =>
         mesh.Lacks(Rule.CountFromSending) ? receivedAt : base.LeaseStart(sentAt, receivedAt);

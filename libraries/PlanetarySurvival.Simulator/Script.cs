@@ -1,5 +1,6 @@
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.MeshCoordinator.Planning;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.World;
@@ -21,8 +22,13 @@ internal class Script(bool hasDisks, TerrainOptions terrain)
 
     public SimulationOptions Options { get; init; } = new();
 
+    public PlanningOptions Planning { get; init; } = new() { SettleFor = TimeSpan.FromMilliseconds(300) };
+
     /// <summary>Whether the servers keep journals.</summary>
     public bool HasDisks => hasDisks;
+
+    /// <summary>Whether ticks get the true time instead of the world's, so that a test can let hours pass by setting it.</summary>
+    public bool UsesTrueTime { get; set; } = true;
 
     public bool DisksAnswer { get; set; } = true;
 

@@ -10,6 +10,7 @@ internal sealed partial class Storm
     private static readonly TimeSpan DateErrorMax = TimeSpan.FromSeconds(5);
 
     private bool _hasPoisoned;
+    private bool _hasSetSeveralClocks;
 
     public void StallTick() => AnyServer().StallTick(Lasting(100 * Millisecond, 6 * Second));
 
@@ -29,12 +30,12 @@ internal sealed partial class Storm
     /// <summary>On one machine at a time, by seconds or by years. The servers that knew the time must keep it.</summary>
     public void SetClock()
     {
-        if (_time.DateErrors.Count > 0)
+        if (_time.DateErrors.Count > 0 || _hasSetSeveralClocks)
             return;
 
         var name = _time.Chance(0.7) ? AnyServer().Name : AnyCoordinator().Name;
         var witnesses = _mesh.Servers.Values.Where(server => server.MeshTime.AgreedTime != 0 && ErrorOf(server).TotalSeconds < 1).ToArray();
-        _time.DateErrors[name] = TimeSpan.FromSeconds(Math.Pow(8, 1 + _time.Pick(9)) * (_time.Chance(0.5) ? 1 : -1));
+        _time.DateErrors[name] = AnyDateError(smallest: 1);
         _time.Tell($"the clock of {name} is set off by {_time.DateErrors[name]}");
         _mesh.Count("wrong clocks");
         _time.After(Lasting(Second, 8 * Second), () =>
@@ -45,6 +46,26 @@ internal sealed partial class Storm
                 _mesh.Observer.Fail($"F4: the time of {server.Name} is {ErrorOf(server)} off");
             _time.DateErrors.Clear();
         });
+    }
+
+    /// <summary>
+    /// Most or all machines, the database included, jump together. Once in a storm. The error is more than a short downtime, which a cold
+    /// start could not tell from it.
+    /// </summary>
+    public void SetSeveralClocks()
+    {
+        if (_time.DateErrors.Count > 0 || _hasSetSeveralClocks)
+            return;
+
+        _hasSetSeveralClocks = true;
+        var error = AnyDateError(smallest: 3);
+        var share = _time.Chance(0.5) ? 1 : 0.7;
+        string[] machines = [.. _mesh.Servers.Keys, .. _mesh.Coordinators.Select(coordinator => coordinator.Name), Database.Name];
+        foreach (var name in machines.Where(_ => _time.Chance(share)))
+            _time.DateErrors[name] = error;
+        _time.Tell($"the clocks of {string.Join(", ", _time.DateErrors.Keys)} are set off by {error}");
+        _mesh.Count("jumps of several clocks");
+        _time.After(Lasting(2 * Second, 8 * Second), _time.DateErrors.Clear);
     }
 
     /// <summary>The database is gone from the moment at which a server has read the order.</summary>
@@ -62,6 +83,9 @@ internal sealed partial class Storm
                 _time.After(50 * Millisecond, Await);
         }
     }
+
+    private TimeSpan AnyDateError(int smallest) =>
+        TimeSpan.FromSeconds(Math.Pow(8, smallest + _time.Pick(10 - smallest)) * (_time.Chance(0.5) ? 1 : -1));
 
     private TimeSpan ErrorOf(GameServerProcess server) => (server.MeshTime.GetUtcNow() - _time.Date).Duration();
 }

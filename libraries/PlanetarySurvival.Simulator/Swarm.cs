@@ -56,6 +56,7 @@ internal static class Swarm
             Rule.FenceBySpace => [s.DivideWithLateCommits],
             Rule.NewGeneration => [s.Reshape, s.Reshape, s.Reshape, s.LoseLogs, s.SlowDatabase],
             Rule.RestoreFence => [s.RestoreFirstBackup],
+            Rule.WorldClock => [s.SetSeveralClocks],
             Rule.SafeOnDisk or Rule.JournalIsRead => [s.SlowDisks, s.KillSeveral],
             Rule.None => [],
             _ => [s.CutServers, s.CutServers, s.KillServer],

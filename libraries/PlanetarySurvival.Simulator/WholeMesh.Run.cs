@@ -52,6 +52,7 @@ internal sealed partial class WholeMesh
         for (var i = 1ul; i <= 6 + (ulong)MoreDiggers; i++)
             Join(i);
         BeginGame();
+        Database.KeepWorldTime(new(Time.Date, Unsettled: TimeSpan.Zero));
         FirstBackup = Database.Snapshot();
         RunFor(Beginning);
         RunStorm(duration, faults);

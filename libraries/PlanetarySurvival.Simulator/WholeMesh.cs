@@ -90,6 +90,8 @@ internal sealed partial class WholeMesh
 
     public World.Planet Planet => Script?.Planet ?? ThinWorld.Planet;
 
+    public PlanningOptions Planning => Script?.Planning ?? new() { SettleFor = TimeSpan.FromMilliseconds(300) };
+
     public AgreedLog Log => _log;
 
     public int Seed => _seed;
@@ -454,9 +456,22 @@ internal sealed partial class WholeMesh
         {
             _liveness.Check();
             Answers.Check();
+            CheckWorldTime();
         }
 
         Time.After(TendEvery, TendInTime);
+    }
+
+    // Monotonic clocks are up to a tenth off, and a cold start may take two minutes of a clock's error for downtime.
+    private void CheckWorldTime()
+    {
+        var tolerance = TimeSpan.FromMinutes(2) + TimeSpan.FromMicroseconds(Time.Now / 10);
+        foreach (var server in Servers.Values.Where(one => one.IsRunning && one.World.Regions.Exists(region => region.IsAuthoritative)))
+        {
+            var settled = server.World.Date - server.World.UnsettledTime;
+            if ((settled - Time.Date).Duration() > tolerance)
+                Observer.Fail($"F5: {server.Name} lets things expire at {settled:u}, but it is {Time.Date:u}");
+        }
     }
 
     private void Tend(GameServerProcess one, GameServerProcess other)

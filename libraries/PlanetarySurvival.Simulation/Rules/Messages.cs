@@ -107,11 +107,8 @@ internal sealed class Messages(ServerWorld world, MessageRoutes routes, PlaceEff
             return;
         }
 
-        // A date far ahead is from before the clock was set back.
-        var left = letter.ExpiresAt - world.Date.ToUnixTimeMilliseconds();
-        var isInTime = left > 0 && left < 2 * (letter.Travels ? Letter.PostedMilliseconds : Letter.NearMilliseconds);
         var isRefused = refusal is not (null or ActionRefusal.TooSoon) && letter.Kind == LetterKind.Posted && IsKnown(letter);
-        if (isInTime && !ExpiresEarly(message, letter) && routes.TryForward(region, pending, letter, isRefused))
+        if (IsInTime(letter) && !ExpiresEarly(message, letter) && routes.TryForward(region, pending, letter, isRefused))
             return;
 
         // Only a build that knows the message knows whether it has to be refunded.
@@ -124,6 +121,16 @@ internal sealed class Messages(ServerWorld world, MessageRoutes routes, PlaceEff
             region.Entities.Remove(message.Body.Id);
         else
             pending.RetryTick = world.Tick + FailedRetryTicks;
+    }
+
+    // A date far ahead is from before the clock was set back. Unsettled time ends no journey that was due to go on for long (rule F5).
+    private bool IsInTime(in Letter letter)
+    {
+        var left = letter.ExpiresAt - world.Date.ToUnixTimeMilliseconds();
+        return left > 0
+            ? left < 2 * (letter.Travels ? Letter.PostedMilliseconds : Letter.NearMilliseconds)
+            : -left < world.UnsettledTime.TotalMilliseconds &&
+                (letter.Kind == LetterKind.Returned || (letter.Travels && -left > Letter.NearMilliseconds));
     }
 
     private bool IsKnown(in Letter letter) => letter.Kind is LetterKind.Near or LetterKind.Posted

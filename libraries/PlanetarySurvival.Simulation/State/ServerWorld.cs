@@ -86,8 +86,11 @@ internal sealed class ServerWorld(string server, Guid incarnation, VoxelField fi
     /// <summary>Clock microseconds at the beginning of the tick.</summary>
     public long Now { get; set; }
 
-    /// <summary>The time of day at the beginning of the tick.</summary>
+    /// <summary>The world's time at the beginning of the tick (rule F5).</summary>
     public DateTimeOffset Date { get; set; }
+
+    /// <summary>The part of <see cref="Date"/> that may still turn out to be the error of a clock. It must destroy nothing.</summary>
+    public TimeSpan UnsettledTime { get; set; }
 
     /// <summary>The time of day at the beginning of the tick, in ticks of a <see cref="Base"/> since 1970: machines work by it, on whichever server.</summary>
     public long Time { get; set; }

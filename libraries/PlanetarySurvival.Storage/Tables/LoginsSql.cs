@@ -8,11 +8,10 @@ public static class LoginsSql
     public const string Revoke = "DELETE FROM logins WHERE id = $1 AND expires_at > now() RETURNING player";
     public const string Delete = "DELETE FROM logins WHERE id = $1";
 
+    public const string DeleteExpired = "DELETE FROM logins WHERE id IN (SELECT id FROM logins WHERE expires_at < $1 LIMIT 1000)";
+
     public const string CleanUp =
-        """
-        DELETE FROM logins WHERE expires_at < now()
-            OR (player = $1 AND id NOT IN (SELECT id FROM logins WHERE player = $1 ORDER BY renewed_at DESC LIMIT $2))
-        """;
+        "DELETE FROM logins WHERE player = $1 AND id NOT IN (SELECT id FROM logins WHERE player = $1 ORDER BY renewed_at DESC LIMIT $2)";
 
     // The half minute is counted from the first time, however often it is asked again.
     public const string Renew =

@@ -160,6 +160,7 @@ public sealed class WholeMeshTests(ITestOutputHelper output)
     [InlineData(Rule.TargetRefuses, "I2:", 1)]
     [InlineData(Rule.TargetAnswers, "I3:", 1)]
     [InlineData(Rule.JoinRaisesTheEpoch, "there is trouble left: player", 1)]
+    [InlineData(Rule.WorldClock, "F5:", 1)]
     [InlineData(Rule.FollowTheHighestEpoch, "I2:", 2)]
     [Trait("Tier", "2")]
     internal void Without_one_of_the_rules_the_mesh_breaks(Rule without, string expected, int lastSeed)

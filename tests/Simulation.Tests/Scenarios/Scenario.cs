@@ -1,6 +1,7 @@
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.MeshCoordinator.Mesh;
+using PlanetarySurvival.MeshCoordinator.Planning;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Simulation.Terrain;
 using PlanetarySurvival.World;
@@ -16,10 +17,13 @@ internal sealed partial class Scenario : Script
     private readonly List<(uint Tick, Action Action)> _later = [];
     private readonly long _beganAt;
 
-    public Scenario(int servers, int seed, bool hasDisks = false, int? editedChunksKept = null, SimulationOptions? options = null)
+    public Scenario(
+        int servers, int seed, bool hasDisks = false, int? editedChunksKept = null, SimulationOptions? options = null,
+        PlanningOptions? planning = null)
         : base(hasDisks, editedChunksKept is { } kept ? new TerrainOptions { EditedChunksKept = kept } : new TerrainOptions())
     {
         Options = options ?? Options;
+        Planning = planning ?? Planning;
         _mesh = new WholeMesh(seed, servers: 0, lease: TimeSpan.FromSeconds(3), script: this);
         _mesh.RunFor(100 * Timeline.Millisecond);
         _beganAt = _mesh.Time.Now;
