@@ -47,6 +47,10 @@ public sealed class MeshOptions : IValidatableObject
     /// <summary>The Kubernetes node whose zone label fills <see cref="Zone"/> if that is empty.</summary>
     public string ZoneFromNode { get; set; } = "";
 
+    /// <summary>Names this server's build, which the coordinators blame for crashes. If empty, it is a hash of the program's assemblies.</summary>
+    [MaxLength(64)]
+    public string Build { get; set; } = "";
+
     /// <summary>Regions that this server takes.</summary>
     [Range(1, 1000)]
     public int RegionsPerServerMax { get; set; } = 64;

@@ -25,6 +25,8 @@ internal sealed class MeshReadiness(
             return $"This server is warming up and has not registered yet: {problem}.";
         if (!mesh.IsRegistered)
             return "This server has not registered with a coordinator yet.";
+        if (mesh.BuildProblem is { } evidence)
+            return $"The coordinators have excluded this server's build, {mesh.Build}. {evidence}";
 
         var isSpare = inbox.Map.Regions is { IsEmpty: false } regions && regions.All(region => region.Owner != identity.Name);
         var owned = simulation.Status.Regions;

@@ -3,13 +3,15 @@ using Wire = PlanetarySurvival.Contracts.Mesh;
 
 namespace PlanetarySurvival.GameServer.Mesh;
 
-// A tick that hangs or throws (rule F2).
+// A tick that hangs or throws (rule F2), and what the leader makes of this server (rules F6, F7).
 internal partial class ServerNode
 {
     private const long StalledAfter = 300_000;
     private const long HungAfter = 2_000_000;
     private const long ExitAfter = 10_000_000;
 
+    private readonly LostTime _lostTime = new();
+    private volatile Wire.Exclusion? _exclusion;
     private long _watchedTick;
     private long _stalledFor;
     private Wire.TickFault? _fault;
@@ -17,6 +19,11 @@ internal partial class ServerNode
 
     /// <summary>A tick at a breakpoint does not hang.</summary>
     public bool IsDebugged { get; set; }
+
+    public string Build { get; set; } = "";
+
+    /// <summary>Why the leader has excluded this server's build; null if it has not. Any thread may read it.</summary>
+    public string? BuildProblem => _exclusion is { Reason: Wire.ExclusionReason.BadBuild } exclusion ? exclusion.Evidence : null;
 
     /// <summary>The tick threw. The process ends when a leader knows where.</summary>
     public void TickFailed(long now)

@@ -92,6 +92,11 @@ internal partial class ServerNode
         MachineTime = clock.MachineTime,
         MeshTime = clock.AgreedTime,
         WorldTime = ReportedWorldTime(),
+        Build = Build,
+        TickingMilliseconds = _lostTime.TickingMilliseconds,
+        LostMilliseconds = _lostTime.LostMilliseconds,
+        Exclusion = _exclusion,
+        IsolatedLogins = { status.IsolatedLogins.Select(one => new Wire.IsolatedLogin { Player = one.Player.Value, Region = one.Cell.Packed }) },
         Handlers = { _areHandlersKnown ? [] : simulation.World.BuiltGame?.Handlers.Select(handler => handler.Name) ?? [] },
         LeaseMilliseconds = (uint)Math.Ceiling(NamedLease.TotalMilliseconds),
         Database = (Wire.DatabaseContact)status.Database,
@@ -133,6 +138,7 @@ internal partial class ServerNode
         }
 
         _leaderHeardAt = _now;
+        _exclusion = reply.Exclusion;
         _areHandlersKnown = request.Handlers.Count > 0 || (_areHandlersKnown && _term == reply.Leadership?.Term);
         _term = reply.Leadership?.Term ?? 0;
         clock.Follow(reply.MeshTime, TimeSpan.FromMicroseconds(_now - call.SentAt));
@@ -152,6 +158,7 @@ internal partial class ServerNode
         Region = region.Region.Packed,
         Epoch = region.Epoch,
         Players = (uint)region.Players,
+        Running = region.Acting,
         PreparedChange = region.PreparedChange,
         Drops = (uint)region.Contents.Drops,
         Structures = (uint)region.Contents.Structures,

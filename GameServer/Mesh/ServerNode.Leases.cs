@@ -28,6 +28,7 @@ internal partial class ServerNode
     public bool Ticked(long now)
     {
         Volatile.Write(ref _tickedAt, now);
+        _lostTime.Add(simulation.World.Now, now);
         return simulation.ExpectsRegion || !releases.IsEmpty;
     }
 

@@ -122,7 +122,7 @@ internal partial class ServerNode(
         if (reply is { Ok: true })
         {
             _membership = Membership.Registered;
-            LogRegistered(_logger, _self.Server, simulation.World.Incarnation, options.Coordinators[call.Coordinator]);
+            LogRegistered(_logger, _self.Server, simulation.World.Incarnation, Build, options.Coordinators[call.Coordinator]);
         }
         else if (reply is { Retired: true })
         {
@@ -189,8 +189,8 @@ internal partial class ServerNode(
 
     private Wire.Counters Counters() => new() { Transfers = simulation.Status.Transfers, Disconnects = simulation.Status.Disconnects };
 
-    [LoggerMessage(2140, LogLevel.Information, "Registered as {Server}, incarnation {Incarnation}, with the coordinator at {Address}.")]
-    private static partial void LogRegistered(ILogger logger, string server, Guid incarnation, string address);
+    [LoggerMessage(2140, LogLevel.Information, "Registered as {Server}, incarnation {Incarnation}, build {Build}, with the coordinator at {Address}.")]
+    private static partial void LogRegistered(ILogger logger, string server, Guid incarnation, string build, string address);
 
     [LoggerMessage(2141, LogLevel.Warning, "The coordinator at {Address} refused to register this server: {Problem}")]
     private static partial void LogRefused(ILogger logger, string address, string problem);

@@ -54,6 +54,7 @@ internal static class MeshSetup
             Http = $"http://{mesh.AdvertisedHost}:{endpoints.Http}",
         };
         var node = ActivatorUtilities.CreateInstance<ServerNode>(services, addresses, mesh);
+        node.Build = mesh.Build.Trim() is [_, ..] named ? named : BuildId.Current;
         node.Load = services.GetRequiredService<ProcessLoad>().Read;
         return node;
     }

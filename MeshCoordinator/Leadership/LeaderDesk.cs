@@ -51,7 +51,7 @@ internal sealed class LeaderDesk(IMeshLog log, TimeProvider time, IOptions<Plann
     /// <summary>Notes where a server's tick has ended, if that is known and this coordinator leads.</summary>
     public void Note(TickFault? fault)
     {
-        if (fault is not null && TryLead((_, memory, now) => memory.Reports.Faults.Note(fault, now)))
+        if (fault is not null && TryLead((state, memory, now) => memory.Healer.Note(fault, state, now)))
             Nudge();
     }
 
@@ -92,9 +92,10 @@ internal sealed class LeaderDesk(IMeshLog log, TimeProvider time, IOptions<Plann
 
         return TryLead((state, memory, _) =>
         {
-            if (state.Find(report.Incarnation) is not { State: not ServerState.Dead })
+            if (state.Find(report.Incarnation) is not { State: not ServerState.Dead } server)
                 return;
 
+            memory.Healer.Hear(server.Name, report);
             memory.HasNews |= !report.Repeats(memory.Reports.Of(report.Incarnation));
             memory.Reports.Observe(report);
             if (memory is { HasNews: true, IsPlannerIdle: true })
@@ -128,7 +129,10 @@ internal sealed class LeaderDesk(IMeshLog log, TimeProvider time, IOptions<Plann
         {
             Relayed = memory.Reports.RelayedTo(server.Name, state, Now),
             ReplicaChanges = memory.Reports.Changes.For(server.Incarnation),
-            Isolations = [.. memory.Reports.Faults.Isolations(state)],
+            Isolations = [.. memory.Healer.IsolationsFor(server.Incarnation, state)],
+            Exclusion = memory.Reports.Exclusions.GetValueOrDefault(server.Name) is { Reason: not ExclusionReason.Trial } exclusion
+                ? exclusion with { Until = exclusion.Until - Now }
+                : null,
             Suspects = [.. memory.Reports.Faults.Suspects],
             MeshTime = memory.Clock.Read(state, memory.Reports, Now, time.GetUtcNow()),
             WorldTime = ReadWorldTime(state, memory),
@@ -182,6 +186,9 @@ internal sealed record HeartbeatAnswer(MeshState State, bool IsKnown, IReadOnlyL
     public long MeshTime { get; init; }
 
     public WorldTime? WorldTime { get; init; }
+
+    /// <summary>The asker's, with its end counted from now.</summary>
+    public Exclusion? Exclusion { get; init; }
 }
 
 /// <summary>Whether an incarnation may act for what it asked for.</summary>

@@ -11,6 +11,8 @@ internal sealed class LeaderMemory(LeadingTerm term, TimeSpan electedAt, Plannin
 
     public MeshReports Reports { get; } = new(electedAt, planning.PlayersPerRegionMax) { NamedLeases = namedLeases };
 
+    public Healer Healer => field ??= new(Reports, planning);
+
     public ClockVote Clock { get; } = new();
 
     public WorldClock WorldClock { get; } = new(planning.DowntimeCountsAfter);

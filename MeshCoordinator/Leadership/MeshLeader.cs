@@ -12,7 +12,7 @@ namespace PlanetarySurvival.MeshCoordinator.Leadership;
 [LogCategory("PlanetarySurvival.MeshCoordinator.Planning.MeshLeader")]
 internal sealed partial class MeshLeader(
     IMeshLog log, LeaderDesk desk, GossipView gossip, MeshMetrics metrics, OwnerTraces owners, IOptions<PlanningOptions> planning,
-    IOptions<PlanetOptions> planet, PlannerWatch watch, ILogger<MeshLeader> logger) : BackgroundService
+    IOptions<PlanetOptions> planet, PlannerWatch watch, HealingLog healing, ILogger<MeshLeader> logger) : BackgroundService
 {
     private static readonly TimeSpan BetweenRounds = TimeSpan.FromMilliseconds(50);
     private static readonly TimeSpan BetweenIdleRounds = TimeSpan.FromMilliseconds(250);
@@ -91,6 +91,8 @@ internal sealed partial class MeshLeader(
                     commands.Add(new MeshCommand.Open(region.Id, region.Epoch));
             }
 
+            commands.AddRange(memory.Healer.Step(state, now).Take(1).Select(part => new MeshCommand.Reopen(part)));
+            healing.Report(memory);
             if (memory.Reports.Faults.Due(state, now) is [var verdict, ..] && !log.HasOlderMember)
                 commands.Add(new MeshCommand.Isolate(verdict));
 

@@ -10,6 +10,7 @@ internal static class PlanningSetup
         builder.Services.AddOptions<PlanningOptions>().BindConfiguration(PlanningOptions.Section).ValidateDataAnnotations().ValidateOnStart();
         builder.Services.AddOptions<PlanetOptions>().BindConfiguration(PlanetOptions.Section).ValidateDataAnnotations().ValidateOnStart();
         builder.Services.AddSingleton<OwnerTraces>();
+        builder.Services.AddSingleton<HealingLog>();
         builder.Services.AddSingleton<PlannerWatch>();
         builder.Services.AddHostedService(services => services.GetRequiredService<PlannerWatch>());
         builder.Services.AddHealthChecks().AddCheck<PlannerWatch>("planner", tags: ["live"]);

@@ -8,6 +8,12 @@ namespace PlanetarySurvival.MeshCoordinator.Mesh;
 /// <param name="Detail">Why, for operators.</param>
 internal sealed record Isolation(WorldPart Part, string Detail)
 {
+    /// <summary>The detail of a region or player that an operator has isolated. It is stored, so it must not change.</summary>
+    public const string Ordered = "An operator has isolated it.";
+
+    /// <summary>Whether the mesh has decided it, and so tries it again. What an operator has ordered stays.</summary>
+    public bool IsAutomatic => Part.Handler.Length == 0 && Detail != Ordered;
+
     public bool Covers(RegionId region) => !Part.Region.IsNone && Part.Region.Overlaps(region);
 }
 
@@ -17,4 +23,6 @@ internal sealed record WorldPart(RegionId Region = default, PlayerId Player = de
     public string Kind => !Region.IsNone ? "region" : !Player.IsNone ? "player" : "handler";
 
     public string Name => !Region.IsNone ? Region.ToString() : !Player.IsNone ? Player.ToString() : Handler;
+
+    public override string ToString() => $"{Kind} {Name}";
 }

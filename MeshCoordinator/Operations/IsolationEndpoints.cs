@@ -1,4 +1,6 @@
 using Microsoft.AspNetCore.Http.HttpResults;
+using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.MeshCoordinator.Consensus;
 using PlanetarySurvival.MeshCoordinator.Leadership;
 using PlanetarySurvival.MeshCoordinator.Mesh;
@@ -12,7 +14,10 @@ internal static class IsolationEndpoints
     {
         const string naming = "The name may be any part of a handler's name that no other has.";
         mesh.MapGet("/isolations", (LeaderDesk desk) => Answer(Read(desk)?.Isolations.Where(one => one.Part.Handler.Length == 0)))
-            .WithSummary("List the regions and players that are isolated because they ended servers");
+            .WithSummary("List the regions and players that are isolated");
+        mesh.MapDelete("/isolations", ReopenAllAsync).WithSummary("Reopen all regions and players, and end all exclusions of servers and builds");
+        mesh.MapPut("/isolations/{id}", IsolateAsync).WithSummary("Isolate a region or player until it is reopened")
+            .ProducesProblem(StatusCodes.Status400BadRequest);
         mesh.MapDelete("/isolations/{id}", ReopenAsync).WithSummary("Reopen an isolated region or player")
             .ProducesProblem(StatusCodes.Status404NotFound);
         mesh.MapGet("/handlers", (LeaderDesk desk) => Answer(Read(desk)?.Handlers)).WithSummary("List the game's handlers");
@@ -27,12 +32,36 @@ internal static class IsolationEndpoints
     {
         if (Read(desk) is not var (isolations, _))
             return Problems.NoLeader();
-        if (Array.Find(isolations, one => IsNamed(one, id)) is not { Part: var part } isolation)
-            return Problems.Unknown($"'{id}' is not isolated. 'ops isolated' lists what is.");
+        return Array.Find(isolations, one => IsNamed(one, id)) is { } isolation
+            ? await ReopenTheseAsync([isolation], desk, log, cancellation)
+            : Problems.Unknown($"'{id}' is not isolated. 'ops isolated' lists what is.");
+    }
 
-        desk.TryLead((_, memory, _) => memory.Reports.Faults.Forgive(part));
-        var isOnlyInMemory = log.HasOlderMember && !log.Applied.Isolations.Contains(isolation);
-        return Answer(isOnlyInMemory || await log.ProposeAsync([new MeshCommand.Reopen(part)], cancellation) ? [isolation] : null);
+    private static async Task<Results<Ok<PartAnswer[]>, ProblemHttpResult>> ReopenAllAsync(
+        LeaderDesk desk, IMeshLog log, CancellationToken cancellation) =>
+        desk.TryLead((_, memory, _) => memory.Healer.Readmit(server: null)) && Read(desk) is var (isolations, _)
+            ? await ReopenTheseAsync(Array.FindAll(isolations, one => one.Part.Handler.Length == 0), desk, log, cancellation)
+            : Problems.NoLeader();
+
+    private static async Task<Results<Ok<PartAnswer[]>, ProblemHttpResult>> ReopenTheseAsync(
+        Isolation[] isolations, LeaderDesk desk, IMeshLog log, CancellationToken cancellation)
+    {
+        desk.TryLead((_, memory, _) => Array.ForEach(isolations, one => memory.Healer.Forgive(one.Part)));
+
+        // A coordinator of an older release could not read the command, and so the isolation was never committed.
+        MeshCommand[] commands =
+            [.. isolations.Where(one => !log.HasOlderMember || log.Applied.Isolations.Contains(one)).Select(one => new MeshCommand.Reopen(one.Part))];
+        return Answer(commands.Length == 0 || await log.ProposeAsync(commands, cancellation) ? isolations : null);
+    }
+
+    private static async Task<Results<Ok<PartAnswer[]>, ProblemHttpResult>> IsolateAsync(string id, IMeshLog log, CancellationToken cancellation)
+    {
+        var part = RegionId.TryParse(Plain(id), out var region) ? new WorldPart(region)
+            : PlayerId.TryParse(Plain(id), out var player) && !player.IsNone ? new WorldPart(Player: player)
+            : null;
+        return part is null
+            ? Problems.Bad($"'{id}' is neither a region id, such as 0:12,-3,4, nor a player id of 16 hexadecimal digits.")
+            : await OrderAsync(new Isolation(part, Isolation.Ordered), isOff: true, log, cancellation);
     }
 
     private static async Task<Results<Ok<PartAnswer[]>, ProblemHttpResult>> SwitchAsync(
@@ -46,12 +75,20 @@ internal static class IsolationEndpoints
             : Array.FindAll(all, one => Plain(one.Part.Name).Contains(Plain(name), StringComparison.Ordinal));
         if (matches is not [{ Part: var part }])
             return Problems.Unknown($"{matches.Length} handlers match '{name}', but exactly one must. 'ops handler list' shows the names.");
+
+        var isOff = HttpMethods.IsPut(request.Method);
+        return await OrderAsync(new Isolation(part, isOff ? "off" : "on"), isOff, log, cancellation);
+    }
+
+    // The order replaces an automatic isolation, which would be tried again.
+    private static async Task<Results<Ok<PartAnswer[]>, ProblemHttpResult>> OrderAsync(
+        Isolation state, bool isOff, IMeshLog log, CancellationToken cancellation)
+    {
         if (log.HasOlderMember)
             return Problems.Bad("A coordinator of an older release could not read this change. Finish the upgrade first.");
 
-        var isOff = HttpMethods.IsPut(request.Method);
-        var state = new Isolation(part, isOff ? "off" : "on");
-        if (!await log.ProposeAsync([isOff ? new MeshCommand.Isolate(state) : new MeshCommand.Reopen(part)], cancellation))
+        var reopen = new MeshCommand.Reopen(state.Part);
+        if (!await log.ProposeAsync(isOff ? [reopen, new MeshCommand.Isolate(state)] : [reopen], cancellation))
             return Problems.NoLeader();
         return !isOff || log.Applied.Isolations.Contains(state)
             ? Answer([state])

@@ -1,3 +1,4 @@
+using System.Text.Json;
 using PlanetarySurvival.MeshCoordinator.Mesh;
 using PlanetarySurvival.MeshCoordinator.Planning;
 
@@ -22,13 +23,25 @@ internal sealed record ServerAnswer(
     string Name, string State, bool Drained, string Zone, int Regions, int Backups, uint Players, double Strain, double TickMillisecondsP99, double CpuCores,
     double MemoryMegabytes, double SentMegabits, double ReceivedMegabits, long? HeardMillisecondsAgo)
 {
+    /// <summary>The same on servers that run the same code; empty if it is not known.</summary>
+    public string Build { get; init; } = "";
+
+    /// <summary>Why the leader gives it no regions, or only few; null if it is trusted.</summary>
+    public ExclusionAnswer? Exclusion { get; init; }
+
     public static ServerAnswer[] Of(MeshState state, MeshReports reports, TimeSpan now)
     {
         var owned = state.Regions.Values.CountBy(region => region.Owner.Incarnation).ToDictionary();
         var backedUp = state.Regions.Values.CountBy(region => region.Backup?.Incarnation ?? default).ToDictionary();
         return [.. state.Servers.Values.Select(server => Of(
             server, reports.Of(server.Incarnation), state.Drained.Contains(server.Name), owned.GetValueOrDefault(server.Incarnation),
-            backedUp.GetValueOrDefault(server.Incarnation), reports.StrainOf(server.Incarnation), now))];
+            backedUp.GetValueOrDefault(server.Incarnation), reports.StrainOf(server.Incarnation), now) with
+        {
+            Build = reports.Of(server.Incarnation)?.Build ?? "",
+            Exclusion = reports.Exclusions.GetValueOrDefault(server.Name) is var (reason, evidence, _, until)
+                ? new(JsonNamingPolicy.SnakeCaseLower.ConvertName($"{reason}"), evidence, OnProbation: until <= now)
+                : null,
+        })];
     }
 
     private static ServerAnswer Of(ServerRecord server, ServerReport? report, bool drained, int regions, int backups, double strain, TimeSpan now)
@@ -40,3 +53,9 @@ internal sealed record ServerAnswer(
             report is null ? null : (long)(now - report.At).TotalMilliseconds);
     }
 }
+
+/// <summary>The exclusion of a server.</summary>
+/// <param name="Reason">crashes, bad_build, flapping, slow or trial.</param>
+/// <param name="Evidence">What the leader has seen.</param>
+/// <param name="OnProbation">Whether the pause is over, and it gets a few regions again.</param>
+internal sealed record ExclusionAnswer(string Reason, string Evidence, bool OnProbation);

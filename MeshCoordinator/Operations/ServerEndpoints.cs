@@ -15,14 +15,22 @@ internal static class ServerEndpoints
             .WithSummary("Drain a server: migrate its regions away and assign it no new ones")
             .WithDescription("The server stays drained, even after a restart, until it is undrained.")
             .ProducesProblem(StatusCodes.Status404NotFound);
-        mesh.MapDelete("/servers/{server}/drain", (string server, IMeshLog log, CancellationToken cancellation) => DrainAsync(server, false, log, cancellation))
-            .WithSummary("Undrain a server, so that it can own regions again").ProducesProblem(StatusCodes.Status404NotFound);
+        mesh.MapDelete("/servers/{server}/drain", UndrainAsync)
+            .WithSummary("Undrain a server and end its exclusion, so that it can own regions again").ProducesProblem(StatusCodes.Status404NotFound);
     }
 
     private static Results<Ok<ServerAnswer[]>, ProblemHttpResult> List(LeaderDesk desk)
     {
         ServerAnswer[] servers = [];
         return desk.TryLead((state, memory, now) => servers = ServerAnswer.Of(state, memory.Reports, now)) ? TypedResults.Ok(servers) : Problems.NoLeader();
+    }
+
+    private static Task<Results<NoContent, ProblemHttpResult>> UndrainAsync(
+        string server, LeaderDesk desk, IMeshLog log, CancellationToken cancellation)
+    {
+        if (log.Applied.Servers.ContainsKey(server))
+            desk.TryLead((_, memory, _) => memory.Healer.Readmit(server));
+        return DrainAsync(server, drained: false, log, cancellation);
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> DrainAsync(string server, bool drained, IMeshLog log, CancellationToken cancellation)

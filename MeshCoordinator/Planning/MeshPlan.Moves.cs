@@ -47,7 +47,7 @@ internal sealed partial class MeshPlan
             var change = reports.Changes.Of(region.Id);
             if (region is { Open: true, Moving: false, OwnerGone: false } && reports.IsHeard(region) && change is null)
             {
-                if (!region.Retiring && (owner is { IsDraining: true } || !IsReshaped(region)))
+                if (!region.Retiring && !reports.RegionsOnTrial.Contains(region.Id) && (owner is { IsDraining: true } || !IsReshaped(region)))
                     owner?.Movable?.Add(region);
                 continue;
             }
@@ -69,7 +69,7 @@ internal sealed partial class MeshPlan
         foreach (var region in regions.OrderBy(region => reports.PlayersIn(region.Id)))
         {
             if (server.Moves < PlanRules.DrainingMovesMax && region.BackupSynced && ShareOf(region.Backup) is { IsReady: true } backup)
-                Move(region, server, backup, PlanReason.Drain);
+                Move(region, server, backup, server.IsExcluded ? PlanReason.Excluded : PlanReason.Drain);
         }
     }
 

@@ -47,6 +47,11 @@ internal sealed partial class MeshPlan
         static double Load(ServerShare share) => share.Load + share.StandbyLoad;
     }
 
+    /// <summary>A replica on an excluded server is better than none.</summary>
+    private ServerShare? ExcludedBackup(RegionRecord region) => _shares.Values.FirstOrDefault(share =>
+        share is { IsExcluded: true, Server: { State: ServerState.Ready, Leaving: false } } && share.Server.Name != region.Owner.Server &&
+        reports.AreConnected(region.Owner, share.Server.Holder));
+
     /// <summary>By their size; of equals the first by name.</summary>
     private ServerShare? LeastLoaded(Func<ServerShare, bool> fits, Func<ServerShare, double> load)
     {

@@ -62,7 +62,14 @@ internal sealed partial class MeshPlan(MeshState state, MeshReports reports, Pla
     public void CountShares()
     {
         foreach (var (id, server) in _state.Servers.Values.Where(server => server.IsLive).Select(server => (server.Incarnation, server)))
-            _shares.Add(id, new ServerShare(server, reports.Of(id)?.Zone ?? "", reports.StrainOf(id)));
+        {
+            var until = reports.Exclusions.GetValueOrDefault(server.Name)?.Until;
+            _shares.Add(id, new ServerShare(server, reports.Of(id)?.Zone ?? "", reports.StrainOf(id))
+            {
+                IsExcluded = until > now,
+                IsOnProbation = until <= now,
+            });
+        }
 
         var load = 0.0;
         foreach (var (_, region) in _state.Regions)
@@ -174,7 +181,7 @@ internal sealed partial class MeshPlan(MeshState state, MeshReports reports, Pla
 
             if (current is null && reports.Changes.Of(region.Id) is { IsProposed: false } change)
                 reports.Changes.End(change);
-            if (BestBackup(region) is { } better)
+            if ((BestBackup(region) ?? (current is null ? ExcludedBackup(region) : null)) is { } better)
                 ChangeReplica(region, better, PlanReason.BackupMissing);
             else if (current is null ? region.Backup is not null : IsExiting(region.Backup) && !IsExiting(region.Owner) && CanPrepare(region))
                 ChangeReplica(region, null, PlanReason.BackupMissing);

@@ -50,6 +50,12 @@ internal sealed class MeshReports(TimeSpan electedAt, int playersPerRegionMax = 
 
     public FaultBook Faults { get; } = new();
 
+    /// <summary>By the names of their servers: those that are in force. <see cref="Healer"/> sets them before each round.</summary>
+    public Dictionary<string, Exclusion> Exclusions { get; } = [];
+
+    /// <summary>They stay where they are, although their servers are emptied.</summary>
+    public HashSet<RegionId> RegionsOnTrial { get; } = [];
+
     /// <summary>The names of the handlers in the games of the servers.</summary>
     public SortedSet<string> Handlers { get; } = new(StringComparer.Ordinal);
 

@@ -50,4 +50,7 @@ internal enum PlanReason
 
     /// <summary>Another region of the server holds a crowd.</summary>
     RoomForCrowd,
+
+    /// <summary>The server crashes, flaps or is slow, or is emptied for a trial.</summary>
+    Excluded,
 }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.MeshCoordinator.Leases;
 using PlanetarySurvival.MeshCoordinator.Mesh;
@@ -58,6 +59,21 @@ internal sealed record ServerReport(
     /// <summary>Whether its tick stands still.</summary>
     public bool IsStalled { get; init; }
 
+    /// <summary>The same on servers that run the same code; empty for an older release.</summary>
+    public string Build { get; init; } = "";
+
+    /// <summary>Since its first tick.</summary>
+    public TimeSpan Ticking { get; init; }
+
+    /// <summary>Of that, the time for which it left ticks out although it had little to do.</summary>
+    public TimeSpan Lost { get; init; }
+
+    /// <summary>What a leader last told it.</summary>
+    public Exclusion? Exclusion { get; init; }
+
+    /// <summary>Isolated players who want to log in, each with the smallest region around it.</summary>
+    public ImmutableArray<(PlayerId Player, RegionId Region)> IsolatedLogins { get; init; } = [];
+
     /// <summary>Whether it tells the planner nothing new, apart from the load.</summary>
     public bool Repeats(ServerReport? before) =>
         before is not null && (Draining, Zone, AppliedRevision, Database) == (before.Draining, before.Zone, before.AppliedRevision, before.Database) &&
@@ -73,7 +89,11 @@ internal readonly record struct RelayFrame(string Server, ReadOnlyMemory<byte> P
 /// <c>SyncedBackup</c>: The incarnation that holds everything, as the owner says; none if nobody does.<br/>
 /// <c>PreparedChange</c>: The id of the <see cref="ReplicaChange"/> that may now be committed; 0 if none.
 /// </remarks>
-internal readonly record struct HeldReport(RegionId Region, ulong Epoch, uint Players, IncarnationId SyncedBackup, ulong PreparedChange = 0);
+internal readonly record struct HeldReport(RegionId Region, ulong Epoch, uint Players, IncarnationId SyncedBackup, ulong PreparedChange = 0)
+{
+    /// <summary>Whether it is loaded and simulated.</summary>
+    public bool IsRunning { get; init; }
+}
 
 /// <summary>How busy a server is: players, 99th percentile of the tick in milliseconds, cores, megabytes.</summary>
 internal readonly record struct ReportedLoad(uint Players, double TickMillisecondsP99, double Cpu, double MemoryMegabytes)

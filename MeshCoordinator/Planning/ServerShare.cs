@@ -36,14 +36,20 @@ internal sealed class ServerShare(ServerRecord server, string zone, double strai
 
     public double Players => Load - Regions * Balance.EmptyRegion;
 
+    /// <summary>Whether it is emptied although the map shows it as ready (rule F6).</summary>
+    public bool IsExcluded { get; init; }
+
+    /// <summary>Whether it gets no more regions once it has players.</summary>
+    public bool IsOnProbation { get; init; }
+
     /// <summary>Whether it may be given regions.</summary>
-    public bool IsReady => Server is { State: ServerState.Ready, Leaving: false };
+    public bool IsReady => Server is { State: ServerState.Ready, Leaving: false } && !IsExcluded;
 
     /// <summary>Whether it is to be emptied.</summary>
-    public bool IsDraining => Server is { State: ServerState.Draining, Leaving: false };
+    public bool IsDraining => !Server.Leaving && (Server.State == ServerState.Draining || IsExcluded);
 
     /// <summary>Whether it has as many regions as it wants.</summary>
-    public bool IsFull => Server.RegionsMax > 0 && Regions >= Server.RegionsMax;
+    public bool IsFull => (Server.RegionsMax > 0 && Regions >= Server.RegionsMax) || (IsOnProbation && Players > 0);
 
     /// <summary>Whether so many more players are no more than it wants.</summary>
     public bool HasRoomFor(uint players) => players == 0 || Server.PlayersMax == 0 || Players + players <= Server.PlayersMax;

@@ -41,6 +41,13 @@ internal static class MeshReplies
             : new();
         reply.Isolations.AddRange(answer.Isolations.Select(isolation => Entry(isolation.Part, isolation.Detail, isSuspect: false)));
         reply.Isolations.AddRange(answer.Suspects.Select(part => Entry(part, "", isSuspect: true)));
+        reply.Exclusion = answer.Exclusion is not var (reason, evidence, strikes, left) ? null : new()
+        {
+            Reason = (Wire.ExclusionReason)reason,
+            Evidence = evidence,
+            Strikes = (uint)strikes,
+            MillisecondsLeft = (ulong)Math.Max(0, left.TotalMilliseconds),
+        };
         reply.OthersReachDatabase = answer.OthersReachDatabase;
         reply.ReplicaChanges.AddRange(answer.ReplicaChanges.Select(MeshMapView.Entry));
         foreach (var (sender, payload) in answer.Relayed)

@@ -85,6 +85,15 @@ internal static class MeshRequests
             IsStalled = request.Stalled,
             Time = (request.MachineTime, request.MeshTime),
             WorldTime = WorldTimeOf(request.WorldTime),
+            Build = MeshFields.Shortened(request.Build),
+            Ticking = Duration(request.TickingMilliseconds),
+            Lost = Duration(request.LostMilliseconds),
+            Exclusion = request.Exclusion is { } kept && Enum.IsDefined((ExclusionReason)kept.Reason)
+                ? new((ExclusionReason)kept.Reason, MeshFields.Shortened(kept.Evidence), (int)Math.Clamp(kept.Strikes, 1, 1000),
+                    now + Duration(kept.MillisecondsLeft))
+                : null,
+            IsolatedLogins =
+                [.. request.IsolatedLogins.Take(MeshLimits.IsolationsMax).Select(login => (new PlayerId(login.Player), Region(login.Region)))],
             Handlers = [.. request.Handlers.Where(name => name == MeshFields.Shortened(name))],
             Contents = [.. request.Regions.Select(one => (Region(one.Region), one.Drops, one.Structures, one.GameEntities))],
             Database = Enum.IsDefined(request.Database) ? (DatabaseContact)request.Database : DatabaseContact.Unknown,
@@ -145,6 +154,9 @@ internal static class MeshRequests
         ReceivedMegabits = Number(load.ReceivedMegabits),
     };
 
+    private static TimeSpan Duration(ulong milliseconds) =>
+        milliseconds < 1ul << 48 ? TimeSpan.FromMilliseconds(milliseconds) : Refuse<TimeSpan>($"{milliseconds} ms is no valid duration.");
+
     private static WorldTime? WorldTimeOf(Wire.WorldTime? time) =>
         time is null ? null
         : time.Unsettled >= 0 && time.Unsettled <= time.Now && time.Now < DateTimeOffset.MaxValue.AddYears(-100).ToUnixTimeMilliseconds()
@@ -160,7 +172,10 @@ internal static class MeshRequests
         : Refuse<RelayFrame>($"A relayed frame is longer than {RelayedBytesMax} bytes.");
 
     private static HeldReport Held(Wire.HeldRegion held) => new(
-        Region(held.Region), held.Epoch, held.Players, held.SyncedBackup.IsEmpty ? default : Incarnation(held.SyncedBackup), held.PreparedChange);
+        Region(held.Region), held.Epoch, held.Players, held.SyncedBackup.IsEmpty ? default : Incarnation(held.SyncedBackup), held.PreparedChange)
+    {
+        IsRunning = held.Running,
+    };
 
     private static string Name(string server)
     {

@@ -5,7 +5,10 @@ namespace PlanetarySurvival.Ops.Coordinators;
 /// <summary>A game server, as <c>/v1/mesh/servers</c> shows it.</summary>
 internal sealed record Server(
     string Name, string State, bool Drained, string Zone, int Regions, int Backups, uint Players, double Strain, double TickMillisecondsP99, double CpuCores,
-    double MemoryMegabytes, double SentMegabits, double ReceivedMegabits);
+    double MemoryMegabytes, double SentMegabits, double ReceivedMegabits, string? Build = null, Exclusion? Exclusion = null);
+
+/// <summary>Why the leader gives a server no regions, or only few.</summary>
+internal sealed record Exclusion(string Reason, string Evidence, bool OnProbation);
 
 /// <summary>A region, as <c>/v1/mesh/regions</c> shows it. <c>Closed</c> is added from the gateway's <c>/v1/mesh</c>.</summary>
 internal sealed record Region(

@@ -37,11 +37,7 @@ internal static class CoordinatorCommands
         {
             closed, all, by,
         };
-        forfeit.Validators.Add(result =>
-        {
-            if (result.GetValue(all) == result.GetResult(closed) is { Tokens.Count: > 0 })
-                result.AddError("Name either a region or --all.");
-        });
+        RequireOne(forfeit, closed, all, "Name either a region or --all.");
         yield return Changing(
             forfeit, HttpMethod.Put, parsed => $"{(parsed.GetValue(all) ? "" : $"regions/{Escaped(parsed, closed)}/")}forfeit?by={Escaped(parsed, by)}",
             async (coordinator, parsed, path, cancellation) =>
@@ -63,7 +59,7 @@ internal static class CoordinatorCommands
             new Command("drain", "Migrates all regions away from a server. It stays drained, even after a restart, until 'ops undrain'.") { server },
             HttpMethod.Put, Drain, parsed => $"{parsed.GetValue(server)} is draining. 'ops top' shows the progress.");
         yield return Doing(
-            new Command("undrain", "Lets a drained server own regions again.") { server },
+            new Command("undrain", "Lets a drained or excluded server own regions again.") { server },
             HttpMethod.Delete, Drain, parsed => $"{parsed.GetValue(server)} can own regions again.");
 
         yield return new Command("balancing", "Pauses or resumes load balancing.")
@@ -80,10 +76,22 @@ internal static class CoordinatorCommands
                 parsed, await coordinator.ReadAsync("plan", OpsJson.Default.Plan, cancellation), OpsJson.Default.Plan, CoordinatorTables.Of));
 
         yield return Listing(new Command("isolated", "Lists the isolated regions and players."), "isolations", "Nothing is isolated.");
-        var part = new Argument<string>("id") { Description = "The id of the region or player, as 'ops isolated' shows it." };
+        var id = new Argument<string>("id") { Description = "The id of a region, such as 0:12,-3,4, or of a player." };
         yield return Doing(
-            new Command("reopen", "Lets servers run an isolated region or player again. Remove the cause first.") { part },
-            HttpMethod.Delete, parsed => $"isolations/{Escaped(parsed, part)}", parsed => $"{parsed.GetValue(part)} is reopened.");
+            new Command("isolate", "Keeps all servers from running a region or player, until 'ops reopen'.") { id },
+            HttpMethod.Put, parsed => $"isolations/{Escaped(parsed, id)}", parsed => $"{parsed.GetValue(id)} is isolated.");
+
+        var part = new Argument<string>("id")
+        {
+            Description = "The id of the region or player, as 'ops isolated' shows it.",
+            Arity = ArgumentArity.ZeroOrOne,
+        };
+        var everything = new Option<bool>("--all") { Description = "Every region and player. It also ends the exclusions of servers and builds." };
+        var reopen = new Command("reopen", "Lets servers run an isolated region or player at once, without a trial.") { part, everything };
+        RequireOne(reopen, part, everything, "Name either an id or --all.");
+        yield return Doing(
+            reopen, HttpMethod.Delete, parsed => parsed.GetValue(everything) ? "isolations" : $"isolations/{Escaped(parsed, part)}",
+            parsed => parsed.GetValue(everything) ? "Nothing is isolated or excluded any more." : $"{parsed.GetValue(part)} is reopened.");
 
         var handler = new Argument<string>("name") { Description = "The handler's name, or a part of it that no other has." };
         yield return new Command("handler", "Switches the game's handlers off and on.")
@@ -144,6 +152,12 @@ internal static class CoordinatorCommands
         var closures = (await gateway.ReadAsync("mesh", OpsJson.Default.MeshReport, cancellation)).Regions.ToLookup(one => one.Id, one => one.Closed);
         return [.. regions.Select(region => closures[region.Id].FirstOrDefault() is { } closed ? region with { Open = false, Closed = closed } : region)];
     }
+
+    private static void RequireOne(Command command, Argument<string> one, Option<bool> all, string problem) => command.Validators.Add(result =>
+    {
+        if (result.GetValue(all) == result.GetResult(one) is { Tokens.Count: > 0 })
+            result.AddError(problem);
+    });
 
     private static string Escaped(ParseResult parsed, Argument<string> argument) => Uri.EscapeDataString(parsed.GetRequiredValue(argument).Trim());
 

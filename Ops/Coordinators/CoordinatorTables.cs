@@ -21,14 +21,23 @@ internal static class CoordinatorTables
             column.PadLeft(0).Alignment(index < 3 ? Justify.Left : Justify.Right);
         foreach (var server in servers)
         {
+            var state = server.Drained ? "drained" : server is { State: "ready", Exclusion.OnProbation: false } ? "excluded" : server.State;
             table.AddRow(
-                Cells.Word(server.Name), Cells.Word(server.Drained ? "drained" : server.State, color: server.State == "ready" ? Color.Green : Color.Yellow),
+                Cells.Word(server.Name), Cells.Word(state, color: state == "ready" ? Color.Green : Color.Yellow),
                 Cells.Word(server.Zone), Number(server.Regions, "0"), Number(server.Backups, "0"), Number(server.Players, "0"), Number(server.Strain, "0%"),
                 Number(server.TickMillisecondsP99, "0.0"), Number(server.CpuCores, "0.00"), Number(server.MemoryMegabytes, "0"),
                 Number(server.SentMegabits, "0.0"), Number(server.ReceivedMegabits, "0.0"));
         }
 
-        return new Rows(table, new Text("Owns, Repl: regions as owner, as replica. Tick: p99 in ms. Out, In: Mbit/s.", new Style(decoration: Decoration.Dim)));
+        return new Rows(
+        [
+            table,
+            new Text("Owns, Repl: regions as owner, as replica. Tick: p99 in ms. Out, In: Mbit/s.", new Style(decoration: Decoration.Dim)),
+            .. from server in servers
+               let exclusion = server.Exclusion
+               where exclusion is not null
+               select new Text($"{server.Name} is {(exclusion.OnProbation ? "on probation" : "excluded")} ({exclusion.Reason}). {exclusion.Evidence}"),
+        ]);
     }
 
     public static IRenderable Of(IReadOnlyList<Region> regions, bool knowsClosures)

@@ -48,7 +48,8 @@ internal sealed class Coordinator : Process
             log, _desk, new GossipView(), new MeshMetrics(UnseenMeters.Factory, log),
             new OwnerTraces(new SharedTraces(new ConfigurationBuilder().Build()), TimeProvider.System), planning,
             Options.Create(new PlanetOptions { RadiusMetres = mesh.Planet.RadiusMetres }),
-            new PlannerWatch(log, UnseenMeters.Factory, NullLogger<PlannerWatch>.Instance), NullLogger<MeshLeader>.Instance);
+            new PlannerWatch(log, UnseenMeters.Factory, NullLogger<PlannerWatch>.Instance),
+            new HealingLog(UnseenMeters.Factory, log, new StoryLog<HealingLog>(mesh)), NullLogger<MeshLeader>.Instance);
 
         // They have no stores: this class asks the simulated database.
         _clock = new WorldClockLoop(log, _desk, store: null!, UnseenMeters.Factory, NullLogger<WorldClockLoop>.Instance);

@@ -20,6 +20,12 @@ internal sealed partial class GameServerProcess
     /// <summary>What its parent finds in the trail file.</summary>
     public string Trail { get; private set; } = "";
 
+    /// <summary>What is wrong with its build, if anything.</summary>
+    public Poison? Bug { get; }
+
+    /// <summary>Whether it would fail its readiness probe for its build.</summary>
+    public bool IsBuildExcluded => _node.BuildProblem is not null;
+
     public bool IsDebugged { set => _node.IsDebugged = value; }
 
     public void StallTick(long microseconds)

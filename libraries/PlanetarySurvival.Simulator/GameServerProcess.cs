@@ -46,7 +46,9 @@ internal sealed partial class GameServerProcess : Process
         _simulation.World.ArrivalInferred = transfer => mesh.Matter.OnArrivalInferred(transfer);
         MeshTime = new MeshClock(Machine, UnseenMeters.Factory, NullLogger<MeshClock>.Instance);
         _node = new MutableNode(mesh, Options = mesh.MeshOptionsOf(name), _simulation, _inbox, _releases, MeshTime);
-        World.Trail.Moved = () => mesh.Poison?.Check(World);
+        Bug = mesh.BadBuilds.GetValueOrDefault(name);
+        _node.Build = Bug is null ? "good" : "bad";
+        World.Trail.Moved = () => (Bug ?? mesh.Poison)?.Check(World);
         World.OutcomeUnknown = mesh.Answers.OutcomeUnknown;
         _usage = mesh.Usage.GetValueOrDefault(name);
         _schedule = new TickSchedule(Clock, ProtocolLimits.TickRate);

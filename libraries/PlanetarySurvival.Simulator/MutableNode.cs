@@ -21,7 +21,10 @@ internal sealed class MutableNode(
 
     public override bool MayLeave(in OutputEntry entry, long now) => mesh.Lacks(Rule.DeadlineOfOutput) || base.MayLeave(entry, now);
 
-    /// <summary>Removes the fields that an older release, or a server without the rule, does not send.</summary>
+    /// <summary>
+    /// Removes the fields that an older release, or a server without the rule, does not send. The times stay: this code waits for the
+    /// world's time, which no leader could find without them.
+    /// </summary>
     public void Downgrade(Wire.HeartbeatRequest request)
     {
         request.FollowsAdvice &= !IsOlder && !mesh.Lacks(Rule.ReplicaIsKept);
@@ -30,8 +33,7 @@ internal sealed class MutableNode(
             return;
 
         request.AppliedRevision = request.LeaseMilliseconds = 0;
-        request.MachineTime = request.MeshTime = 0;
-        request.WorldTime = null;
+        request.Build = "";
         request.Urgent = true;
         request.Unreachable.Clear();
         request.Relay.Clear();

@@ -6,13 +6,17 @@ using PlanetarySurvival.Simulation.State;
 namespace PlanetarySurvival.Simulator;
 
 /// <summary>A bug that ends each server which runs a certain region or player, from a certain stage of the tick on.</summary>
-internal sealed record Poison(WorldPart Part, FaultKind Effect, int Stage = 5)
+/// <param name="Part">Null for any player.</param>
+/// <param name="Effect">How the server ends.</param>
+/// <param name="Stage">The first stage.</param>
+internal sealed record Poison(WorldPart? Part, FaultKind Effect, int Stage = 5)
 {
     public void Check(ServerWorld world)
     {
         var place = world.Trail.Place;
-        if (place.Stage >= Stage && place.Player == Part.Player.Value && RegionId.TryUnpack(place.Region, out var region) &&
-            world.Region(region) is { IsAuthoritative: true } && (Part.Region.IsNone || Part.Region.Overlaps(region)))
+        if (place.Stage >= Stage && (Part is null ? place.Player != 0 : place.Player == Part.Player.Value) &&
+            RegionId.TryUnpack(place.Region, out var region) && world.Region(region) is { IsAuthoritative: true } &&
+            (Part is not { Region.IsNone: false } || Part.Region.Overlaps(region)))
             throw new StrikeException(Effect);
     }
 

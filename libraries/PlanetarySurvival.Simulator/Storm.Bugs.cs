@@ -10,6 +10,7 @@ internal sealed partial class Storm
     private static readonly TimeSpan DateErrorMax = TimeSpan.FromSeconds(5);
 
     private bool _hasPoisoned;
+    private bool _hasSlowServer;
     private bool _hasSetSeveralClocks;
 
     public void StallTick() => AnyServer().StallTick(Lasting(100 * Millisecond, 6 * Second));
@@ -27,6 +28,34 @@ internal sealed partial class Storm
         _time.At(_end, () => _mesh.Poison = null);
     }
 
+    /// <summary>Some servers get a build whose tick ends at any player. Once in a storm, and it is rolled back when that ends.</summary>
+    public void DeployBadBuild()
+    {
+        if (_hasPoisoned)
+            return;
+
+        _hasPoisoned = true;
+        var bug = new Poison(Part: null, (FaultKind)_time.Pick(3), Stage: 5 + _time.Pick(24));
+        var share = _time.Chance(0.3) ? 1 : 0.4;
+        foreach (var server in _mesh.Servers.Values.Where(_ => _time.Chance(share)).ToArray())
+        {
+            _time.Tell($"{server.Name} gets a bad build");
+            _mesh.BadBuilds[server.Name] = bug;
+            Terminate(server);
+        }
+
+        _time.At(_end, () =>
+        {
+            _mesh.BadBuilds.Clear();
+            _mesh.Servers.Values.Where(server => server.Bug is not null).ToList().ForEach(Terminate);
+        });
+    }
+
+    /// <summary>Too briefly for a failover, but most of the time.</summary>
+    public void Starve() => StopAgainAndAgain(_time.Between(100 * Millisecond, 600 * Millisecond), _time.Between(50 * Millisecond, 300 * Millisecond));
+
+    public void Flap() => StopAgainAndAgain(_time.Between(1500 * Millisecond, 3 * Second), _time.Between(500 * Millisecond, 2 * Second));
+
     /// <summary>On one machine at a time, by seconds or by years. The servers that knew the time must keep it.</summary>
     public void SetClock()
     {
@@ -40,9 +69,7 @@ internal sealed partial class Storm
         _mesh.Count("wrong clocks");
         _time.After(Lasting(Second, 8 * Second), () =>
         {
-            // An older release has no vote, and would not follow the result either.
-            var voters = witnesses.Where(server => server.IsAlive && !_mesh.OlderRelease.Contains(server.Name));
-            foreach (var server in voters.Where(server => ErrorOf(server) > DateErrorMax))
+            foreach (var server in witnesses.Where(server => server.IsAlive && ErrorOf(server) > DateErrorMax))
                 _mesh.Observer.Fail($"F4: the time of {server.Name} is {ErrorOf(server)} off");
             _time.DateErrors.Clear();
         });
@@ -82,6 +109,17 @@ internal sealed partial class Storm
             else if (_time.Now < _end - Second && _mesh.Teleports.Open.Any(order => order.Player == player.Id))
                 _time.After(50 * Millisecond, Await);
         }
+    }
+
+    private void StopAgainAndAgain(long stopsFor, long runsFor)
+    {
+        if (_hasSlowServer)
+            return;
+
+        _hasSlowServer = true;
+        var name = AnyServer().Name;
+        for (var at = _time.Now; at + stopsFor < _end; at += stopsFor + runsFor)
+            _time.At(at, () => _mesh.Servers[name].Stop(stopsFor));
     }
 
     private TimeSpan AnyDateError(int smallest) =>

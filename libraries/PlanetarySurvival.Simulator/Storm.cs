@@ -33,7 +33,7 @@ internal sealed partial class Storm(WholeMesh mesh, long end)
             HoldUp, StopLong, Part, CutServers, CutServers, CutServersForGood, BreakLinks, RefuseLinks, CutFromCoordinator, CutFromCoordinators,
             Elect, ElectNobody, LoseLeader, RestartCoordinator, LoseLogs, LoseDatabase, SlowDatabase, Reshape, Reshape,
             CutPlayer, LosePlayer, Relog, Relog, Kick, Ban, ChangeDevice, CutFromDatabase, Teleport, Teleport, Grant, Grant,
-            StallTick, PoisonState, SetClock, SetSeveralClocks, TeleportIntoOutage, ChangeLink, StallLink,
+            StallTick, PoisonState, DeployBadBuild, Starve, Flap, SetClock, SetSeveralClocks, TeleportIntoOutage, ChangeLink, StallLink,
             .. withDisasters ? new Action[] { LoseDisk, CorruptDisk, LoseMachine, Restore, LoseCloudRegion } : [],
         ];
         var shares = all.Distinct().ToDictionary(fault => fault, _ => Shares[_time.Pick(Shares.Length)]);

@@ -15,6 +15,9 @@ internal sealed partial class WholeMesh
     /// <summary>The longest way back: 10 s for which a silent replica is awaited, 3.3 s for its owner's lease, and a player who looks for a server.</summary>
     private const long Recovery = 20 * Timeline.Second;
 
+    /// <summary>The same after a trial of isolated state that began at a bad moment and timed out, and the pause before the next.</summary>
+    private const long Healing = Recovery + 50 * Timeline.Second;
+
     /// <summary>Until the last input is safe: five seconds of them may have waited.</summary>
     private const long Settling = 8 * Timeline.Second;
 
@@ -91,8 +94,9 @@ internal sealed partial class WholeMesh
             partition.ForEach(cut => Network.Heal(cut.From, cut.To));
         }
 
+        // The operator only forfeits lost journals. Isolations and exclusions must end by themselves.
         _isOperatorPresent = true;
-        RunUntil(Recovery, Troubles, "there is trouble left");
+        RunUntil(Figures.ContainsKey("poisoned servers") ? Healing : Recovery, Troubles, "there is trouble left");
         if (Game?.Previous is not null && !_isUpgraded)
         {
             FinishUpgrade();
@@ -142,8 +146,8 @@ internal sealed partial class WholeMesh
             _forfeitsAllAt = null;
         }
 
-        if (_isOperatorPresent)
-            ReopenAll();
+        if (Isolations.FirstOrDefault(isolation => isolation.IsAutomatic) is var (part, _) && !Figures.ContainsKey("poisoned servers"))
+            Observer.Fail($"F3: the {part} is isolated, although it has ended no server");
 
         var closed = Owned.Where(region => region is not { IsAuthoritative: true }).ToArray();
         if (_isOperatorPresent && _forfeitsAllAt is null && closed.All(region => region?.Lifecycle.Closure is { } closure && IsHopeless(closure)))
@@ -157,19 +161,6 @@ internal sealed partial class WholeMesh
         }
 
         Time.After(ForfeitEvery, ForfeitInTime);
-    }
-
-    /// <summary>As <c>ops reopen</c>, for all that is isolated.</summary>
-    public void ReopenAll()
-    {
-        foreach (var (part, _) in Isolations)
-        {
-            Count("isolations");
-            if (!Figures.ContainsKey("poisoned servers"))
-                Observer.Fail($"F3: the {part.Kind} {part.Name} is isolated, although it has ended no server");
-            Leader!.Desk.TryLead((_, memory, _) => memory.Reports.Faults.Forgive(part));
-            Order(new MeshCommand.Reopen(part));
-        }
     }
 
     private bool IsHopeless(RegionClosure closure) =>

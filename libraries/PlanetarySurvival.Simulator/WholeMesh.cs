@@ -90,7 +90,12 @@ internal sealed partial class WholeMesh
 
     public World.Planet Planet => Script?.Planet ?? ThinWorld.Planet;
 
-    public PlanningOptions Planning => Script?.Planning ?? new() { SettleFor = TimeSpan.FromMilliseconds(300) };
+    /// <summary>A seed lasts seconds, so its pauses before a retry are much shorter than the product's.</summary>
+    public PlanningOptions Planning => Script?.Planning ?? new()
+    {
+        SettleFor = TimeSpan.FromMilliseconds(300),
+        RetryAfter = IsMeasured ? new PlanningOptions().RetryAfter : TimeSpan.FromSeconds(2),
+    };
 
     public AgreedLog Log => _log;
 
@@ -111,6 +116,9 @@ internal sealed partial class WholeMesh
     public AnswerLedger Answers { get; }
 
     public Poison? Poison { get; set; }
+
+    /// <summary>Servers that start with another build, which has this bug.</summary>
+    public Dictionary<string, Poison> BadBuilds { get; } = [];
 
     public TeleportOrders Teleports { get; }
 

@@ -11,6 +11,11 @@ internal sealed class FaultyGame : IGame
 {
     public const string Variable = "FAULTY_GAME_LIVES";
 
+    /// <summary>A copy of the program with this assembly beside it is another build, whose tick hangs for any player.</summary>
+    public const string BadBuildFile = "BadBuild.dll";
+
+    private static readonly bool IsBadBuild = File.Exists(Path.Combine(AppContext.BaseDirectory, BadBuildFile));
+
     public enum Bug : byte
     {
         None,
@@ -28,6 +33,9 @@ internal sealed class FaultyGame : IGame
         game.Static(1, "mine", BodyShape.Sphere(0.2f)).With<Fuse>();
         game.OnAction<Provoke>(Misbehave);
         game.Every<Fuse>(9, static (_, ref _) => Abort());
+        game.Players.With<Pulse>();
+        game.Every<Pulse>(9, static (_, ref _) => Thread.Sleep(IsBadBuild ? Timeout.Infinite : 0));
+        game.LitterExpiresAfter(TimeSpan.FromHours(6));
     }
 
     private static void Misbehave(GameContext c, Provoke action)
@@ -64,4 +72,7 @@ internal sealed class FaultyGame : IGame
 
     [Component(1, Seen.Never)]
     public record struct Fuse;
+
+    [Component(2, Seen.Never)]
+    public record struct Pulse;
 }

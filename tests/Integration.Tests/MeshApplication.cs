@@ -93,10 +93,12 @@ public sealed class MeshApplication : RunningMesh, IAsyncLifetime
     /// <summary>Stops everything in order and starts it again with the same world, but for what these programs had on their disks.</summary>
     /// <param name="lostDisks">The programs that start with an empty disk.</param>
     /// <param name="firstServer">A game server that must be ready before the others start.</param>
-    public async Task RestartAsync(IReadOnlyList<string>? lostDisks = null, string? firstServer = null)
+    /// <param name="meanwhile">Happens while nothing runs.</param>
+    public async Task RestartAsync(IReadOnlyList<string>? lostDisks = null, string? firstServer = null, Action? meanwhile = null)
     {
         _firstServer = firstServer;
         await StopAsync();
+        meanwhile?.Invoke();
         foreach (var program in lostDisks ?? [])
             Directory.Delete(Path.Combine(Folder, "world", program), recursive: true);
         await InitializeAsync();
@@ -110,6 +112,10 @@ public sealed class MeshApplication : RunningMesh, IAsyncLifetime
         Assert.True(ops.ExitCode == 0, ops.Output);
         return ops.Output;
     }
+
+    /// <summary>The log files of the programs whose names begin so.</summary>
+    public IEnumerable<string> LoggedLines(string program) =>
+        Directory.GetFiles(Path.Combine(Folder, "logs"), $"{program}*").SelectMany(File.ReadLines);
 
     /// <summary>A client of the first coordinator, with the mesh secret.</summary>
     public HttpClient CreateCoordinatorClient()

@@ -198,4 +198,7 @@ public enum DenyReason : byte
 
     /// <summary>An operator kicked the player. The gateway decides whether the player may rejoin.</summary>
     Kicked = 16,
+
+    /// <summary>The player or its region is isolated, usually because it crashed servers. A login asks the mesh to try it again.</summary>
+    Isolated = 17,
 }

@@ -1,3 +1,4 @@
+using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Simulation.Sessions;
 using PlanetarySurvival.Simulation.State;
 
@@ -39,7 +40,7 @@ internal sealed class IsolationStage(ServerWorld world, ClientSessions sessions,
 
             world.HeldPlayers.Add(player);
             if (!isSuspect)
-                sessions.Kick(player);
+                sessions.Kick(player, DenyReason.Isolated);
         }
     }
 

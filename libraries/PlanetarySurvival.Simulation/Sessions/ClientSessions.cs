@@ -50,6 +50,8 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
     public bool IsPlaying(Player player) =>
         player is { HasLeft: false, Client: { Seen.Tick: > 0 } client } && world.Tick - client.Seen.Tick < SeenTicksMax;
 
+    public IsolatedLogins IsolatedLogins { get; } = new(world);
+
     public void Connected(int connection, in Ticket ticket, ConnectReason reason)
     {
         var client = new Client(connection, ticket.Player, ticket.Session, ticket.Name, ticket.Standby, reason)
@@ -60,7 +62,9 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
         };
         if (world.Map.Advice.Isolations.Any(isolation => isolation.Player == client.Id && !isolation.IsSuspect))
         {
-            TurnAway(client, DenyReason.Kicked);
+            if (!ticket.Standby)
+                IsolatedLogins.Note(Load(client));
+            TurnAway(client, DenyReason.Isolated);
             return;
         }
 
@@ -173,17 +177,18 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
     public void OnForwardedInputs(ReadOnlySpan<byte> frame) => _inputs.OnForwarded(frame, _arrived ??= Arrived);
 
     /// <summary>As if the player had said goodbye, but for the reason that its client is told.</summary>
-    public void Kick(PlayerId id)
+    public void Kick(PlayerId id, DenyReason reason = DenyReason.Kicked)
     {
         if (world.Players.TryGetValue(id, out var player))
             (player.LingerUntilTick, player.IsKicked) = (world.Tick, true);
         if (_byPlayer.TryGetValue(id, out var client))
-            Leave(client, DenyReason.Kicked);
+            Leave(client, reason);
     }
 
     /// <summary>The player's record was read and claimed, or not.</summary>
     public void Loaded(PlayerLoad load)
     {
+        IsolatedLogins.Loaded(load);
         if (!_clients.TryGetValue(load.Connection, out var client) || client.Player is not null)
             return;
 
@@ -192,6 +197,8 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
             Drop(client, load.Outcome switch
             {
                 LoadOutcome.Replaced => DenyReason.Replaced,
+                LoadOutcome.Elsewhere when world.Map.Advice.Isolations.Any(one => !one.IsSuspect && one.Covers(load.Region)) =>
+                    DenyReason.Isolated,
                 LoadOutcome.Elsewhere => DenyReason.Elsewhere,
                 LoadOutcome.Banned => DenyReason.Kicked,
                 _ => DenyReason.Unavailable,

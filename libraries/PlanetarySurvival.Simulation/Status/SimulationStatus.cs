@@ -39,6 +39,9 @@ public sealed record SimulationStatus(
     /// <summary>Incarnations whose regions with players this server replicates, and which have stopped sending their logs.</summary>
     public IReadOnlyList<Guid> SilentOwners { get; init; } = [];
 
+    /// <summary>Isolated players who want to log in, each with the smallest region around it.</summary>
+    internal IReadOnlyList<(PlayerId Player, RegionId Cell)> IsolatedLogins { get; init; } = [];
+
     /// <summary>Servers that this one needs a link to because of a teleport.</summary>
     public IReadOnlyList<string> Links { get; init; } = [];
 

@@ -111,6 +111,7 @@ internal sealed class StatusBoard(
             : [];
         draft.Unreachable = _reachability.Unreachable();
         draft.SilentOwners = backups.SilentOwners();
+        draft.IsolatedLogins = sessions.IsolatedLogins.Current();
         links.Collect(draft.Links);
         draft.Relay = relay.Current();
         _boundaries.Step();

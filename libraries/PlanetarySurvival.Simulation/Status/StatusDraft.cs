@@ -38,6 +38,8 @@ internal sealed class StatusDraft
 
     public IReadOnlyList<Guid> SilentOwners { get; set; } = [];
 
+    public IReadOnlyList<(PlayerId Player, RegionId Cell)> IsolatedLogins { get; set; } = [];
+
     public IReadOnlyList<RelayedFrame> Relay { get; set; } = [];
 
     public void Clear()
@@ -63,6 +65,7 @@ internal sealed class StatusDraft
         Expected = Expected,
         Unreachable = Unreachable,
         SilentOwners = SilentOwners,
+        IsolatedLogins = IsolatedLogins,
         Relay = Relay,
         Links = Links.Count == 0 ? [] : [.. Links],
         Neighbours = Copy(Neighbours, last.Neighbours),

@@ -14,17 +14,23 @@ namespace PlanetarySurvival.Integration.Tests.Disasters;
 [Trait("Tier", "2")]
 public sealed class ContainmentTests : IAsyncDisposable
 {
-    private readonly DirectoryInfo _lives = Directory.CreateTempSubdirectory("planetary-lives-");
+    private readonly FaultyBuilds _builds = new();
     private readonly MeshApplication _mesh;
 
-    public ContainmentTests() => _mesh = new() { HasOneCoordinator = true, HasPlay = false, Customize = UseFaultyGame };
+    public ContainmentTests()
+    {
+        _mesh = new() { HasOneCoordinator = true, HasPlay = false, Customize = _builds.Use };
+
+        // The operator reopens here, before any trial.
+        _mesh.Settings.Add(("mesh-coordinator-0", "Planning__RetryAfter", "01:00:00"));
+    }
 
     [Fact]
     public async Task A_faulty_handler_a_hung_tick_and_deadly_state_each_cost_only_their_own_part()
     {
         await _mesh.InitializeAsync();
-        await using var bystander = await EnterAsync("bystander", Spawn.At(-200, -200));
-        await using var victim = await EnterAsync("victim", Spawn.At(200, 200));
+        await using var bystander = await FaultyBuilds.EnterAsync(_mesh, "bystander", Spawn.At(-200, -200));
+        await using var victim = await FaultyBuilds.EnterAsync(_mesh, "victim", Spawn.At(200, 200));
 
         foreach (var step in new[] { FailHandlersAsync, IsolatePlayerAsync, IsolateRegionAsync, HangAsync })
         {
@@ -38,7 +44,7 @@ public sealed class ContainmentTests : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         await _mesh.DisposeAsync();
-        _lives.Delete(recursive: true);
+        _builds.Dispose();
     }
 
     private async Task FailHandlersAsync(Walker victim, Func<Task> othersPlay)
@@ -61,11 +67,11 @@ public sealed class ContainmentTests : IAsyncDisposable
         var bricks = Bricks(victim);
         GiveLives(Bug.Abort, 3);
         victim.Read(client => client.Perform(new Provoke(Bug.Abort)));
-        await victim.UntilAsync(client => client.State == ClientState.Failed, "is logged out");
+        await victim.UntilAsync(client => client.Problem.Reason == ProblemReason.Isolated, "is told that it is isolated");
         await othersPlay();
 
         await ReopenAsync("player");
-        await victim.UntilAsync(PlaysOrConnects, "plays again");
+        await victim.UntilAsync(client => client.State == ClientState.Playing, "plays again");
         Assert.Equal(bricks, Bricks(victim));
     }
 
@@ -107,28 +113,13 @@ public sealed class ContainmentTests : IAsyncDisposable
         Assert.Equal(kind, (string?)isolated["kind"]);
 
         // Two of the three are used.
-        Assert.Single(_lives.GetFiles()).Delete();
+        Assert.Single(_builds.Lives.GetFiles()).Delete();
         await _mesh.OpsAsync("reopen", (string)isolated["id"]!);
-    }
-
-    private async Task<Walker> EnterAsync(string name, Spawn spawn)
-    {
-        var walker = await Walker.EnterAsync(_mesh, name, spawn: spawn, game: GameDefinition.Of<FaultyGame>());
-        walker.Behaviour = _ => default;
-        return walker;
-    }
-
-    private static bool PlaysOrConnects(GameClient client)
-    {
-        if (client.State == ClientState.Failed)
-            client.Connect();
-        return client.State == ClientState.Playing;
     }
 
     private static async Task PlaysOnAsync(Walker walker)
     {
-        var made = walker.Read(client => client.Statistics.InputsMade);
-        await walker.UntilAsync(client => client.State == ClientState.Playing && client.Statistics.InputsSafe > made, "is acknowledged");
+        await FaultyBuilds.PlaysOnAsync(walker);
         Assert.Equal(ActionRefusal.None, await ProvokeAsync(walker, Bug.None));
     }
 
@@ -140,22 +131,10 @@ public sealed class ContainmentTests : IAsyncDisposable
     private void GiveLives(Bug bug, int count)
     {
         for (var i = 0; i < count; i++)
-            File.WriteAllText(Path.Combine(_lives.FullName, $"{bug}{i}"), "");
+            File.WriteAllText(Path.Combine(_builds.Lives.FullName, $"{bug}{i}"), "");
     }
 
     private Task UntilLoggedAsync(string text) => Wait.UntilAsync(() => CountLogged(text) > 0, text);
 
-    private int CountLogged(string text) =>
-        Directory.GetFiles(Path.Combine(_mesh.Folder, "logs"), "game-server*").SelectMany(File.ReadLines)
-            .Count(line => line.Contains(text));
-
-    private void UseFaultyGame(IDistributedApplicationTestingBuilder builder)
-    {
-        foreach (var server in builder.Resources.OfType<ProjectResource>().Where(one => one.Name.StartsWith("game-server")))
-        {
-            server.Annotations.OfType<ExecutableAnnotation>().Last().Command =
-                Path.Combine(AppContext.BaseDirectory.Replace("Integration.Tests", "FaultyServer"), "FaultyServer");
-            builder.CreateResourceBuilder(server).WithEnvironment(FaultyGame.Variable, _lives.FullName);
-        }
-    }
+    private int CountLogged(string text) => _mesh.LoggedLines("game-server").Count(line => line.Contains(text));
 }

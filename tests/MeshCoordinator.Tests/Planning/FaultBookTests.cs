@@ -9,8 +9,16 @@ public sealed class FaultBookTests
 {
     private static readonly RegionId Region = new(0, 0, 4, 0);
 
-    private readonly FaultBook _book = new();
+    private readonly FaultBook _book;
+    private readonly Healer _healer;
     private TimeSpan _now;
+
+    public FaultBookTests()
+    {
+        var reports = new MeshReports(electedAt: TimeSpan.Zero);
+        _book = reports.Faults;
+        _healer = new Healer(reports, new PlanningOptions());
+    }
 
     private string[] Isolated => [.. _book.Isolations(MeshState.Empty).Select(isolation => isolation.Part.Kind)];
 
@@ -62,7 +70,8 @@ public sealed class FaultBookTests
         var trail = $"{Guid.NewGuid()} {Convert.ToHexString([.. BitConverter.GetBytes(Region.Packed), .. new byte[16], 8, 1])}";
 
         Assert.Equal(kind, TickFault.OfTrail(default, trail, exitCode)?.Kind);
-        Assert.All([trail[..36], trail[..60], trail + "00", ""], broken => Assert.Null(TickFault.OfTrail(default, broken, exitCode)));
+        Assert.All([trail[..36], trail[..60], trail + "00", ""], broken => Assert.Equal(
+            exitCode == 134 ? default(RegionId) : null, TickFault.OfTrail(default, broken, exitCode)?.Region));
     }
 
     [Fact]
@@ -90,7 +99,7 @@ public sealed class FaultBookTests
     private IncarnationId Die(FaultKind kind, ulong player = 0, string place = "a stage")
     {
         var server = new Holder("game-server-0", new IncarnationId(Guid.NewGuid()));
-        _book.Note(new TickFault(server, kind, Region, new PlayerId(player), place) { IsExact = player != 0 }, _now);
+        _healer.Note(new TickFault(server, kind, Region, new PlayerId(player), place) { IsExact = player != 0 }, MeshState.Empty, _now);
         _now += TimeSpan.FromSeconds(1);
         return server.Incarnation;
     }

@@ -89,7 +89,6 @@ public sealed class ContainmentTests
         _mesh.Mesh.Poison = new Poison(part, effect);
 
         _mesh.RunUntil(() => !_mesh.Mesh.Map.Isolations.IsEmpty);
-        _mesh.Mesh.Elect(1);
         _mesh.Run(6 * Second);
 
         Assert.Equal(part, Assert.Single(_mesh.Mesh.Isolations).Part);
@@ -97,8 +96,9 @@ public sealed class ContainmentTests
         Assert.Equal((false, true), (_victim.Client.IsPlaying, _bystander.Client.IsPlaying));
         Assert.InRange(_bystander.Client.LongestGap, 0u, effect == FaultKind.Hung ? 5u * Second : Second);
 
+        // A new leader tries it at once.
         _mesh.Mesh.Poison = null;
-        _mesh.Mesh.ReopenAll();
+        _mesh.Mesh.Elect(1);
         _mesh.Clients.Remove(_victim.Client);
         var returned = _mesh.Join(1);
         _mesh.RunUntil(() => returned.SafeMax > 0);

@@ -33,6 +33,9 @@ internal sealed class ScriptedPlayer : SimulatedPlayer
     /// <summary>Why the server ended the connection, if it did.</summary>
     public DenyReason Denied { get; private set; }
 
+    /// <summary>The same for its last connection of any kind.</summary>
+    public DenyReason LastDenied { get; private set; }
+
     public BodyState[] BodiesSeen => Bodies.ToArray();
 
     public AvatarState[] AvatarsSeen => Primary?.World.Avatars.ToArray() ?? [];
@@ -85,6 +88,7 @@ internal sealed class ScriptedPlayer : SimulatedPlayer
     public override void Ended(PlayerPath path, DenyReason reason)
     {
         Denied = path == Primary ? reason : Denied;
+        LastDenied = reason;
         IsDone |= Denied is DenyReason.Left or DenyReason.Misconduct;
         base.Ended(path, reason);
     }
@@ -155,6 +159,13 @@ internal sealed class ScriptedPlayer : SimulatedPlayer
 
     private void NoteSnapshot()
     {
+        // An isolated player was logged out, and its inputs are numbered anew.
+        if (LastDenied == DenyReason.Isolated && Last.AppliedInput < SafeMax)
+        {
+            SafeMax = 0;
+            _safeInventory = null;
+        }
+
         // More can come without an input: what was asked for beyond a border.
         Assert.True(Last.AppliedInput >= SafeMax, $"{_scenario.At}: {Name} has lost the acknowledged input {SafeMax}");
         for (var i = 0; i < Inventory.ItemCount && Last.AppliedInput == SafeMax && !Trades && _safeInventory is { } safe; i++)

@@ -109,6 +109,7 @@ namespace PlanetarySurvival.Engine
         Queued,
         Idle,
         OtherGame,
+        Isolated,
     }
 
     /// <summary>What is true of the player in this frame.</summary>

@@ -3,8 +3,8 @@ using PlanetarySurvival.MeshCoordinator.Mesh;
 namespace PlanetarySurvival.MeshCoordinator.Planning;
 
 /// <summary>
-/// Where the ticks of servers have lately ended, and what is to blame (rule F3). It is in the leader's memory, so that a verdict is in
-/// force before the next owner gets its lease. The planner then commits the verdict.
+/// Where the ticks of servers have lately ended, and which regions and players were isolated for it (rule F3). It is in the leader's
+/// memory, so that a verdict is in force before the next owner gets its lease. The planner then commits the verdict.
 /// </summary>
 internal sealed class FaultBook
 {
@@ -21,9 +21,12 @@ internal sealed class FaultBook
 
     private readonly List<Entry> _entries = [];
 
+    /// <summary>Oldest first.</summary>
+    public IEnumerable<TickFault> All => _entries.Select(entry => entry.Fault);
+
     /// <summary>What has ended one server. A process that vanished at no player or entity was most likely killed.</summary>
-    public IEnumerable<WorldPart> Suspects => _entries.Select(entry => entry.Fault)
-        .Where(fault => !fault.Player.IsNone || (!fault.Region.IsNone && (fault.IsExact || fault.Kind != FaultKind.Vanished)))
+    public IEnumerable<WorldPart> Suspects => All
+        .Where(fault => !fault.Player.IsNone || (!fault.Region.IsNone && (fault.IsExact || fault.IsCertain)))
         .Select(fault => fault.Player.IsNone ? new WorldPart(fault.Region) : new WorldPart(Player: fault.Player)).Distinct();
 
     /// <summary>The committed ones, and the verdicts that are not committed yet.</summary>
@@ -33,14 +36,11 @@ internal sealed class FaultBook
 
     public bool IsDown(IncarnationId server) => _entries.Count > 0 && _entries.Exists(entry => entry.Fault.Server.Incarnation == server);
 
-    /// <summary>Only the first report about a process counts.</summary>
-    public void Note(TickFault fault, TimeSpan now)
+    /// <summary>Records a fault, and the part that is isolated for it, if any.</summary>
+    public void Add(TickFault fault, WorldPart? isolated, TimeSpan now)
     {
-        if (IsDown(fault.Server.Incarnation))
-            return;
-
         var detail = $"It ended servers in turn, the last one {fault.Server.Server} in {fault.Place}.";
-        _entries.Add(new Entry(fault, now, Blame(fault) is { } part ? new Isolation(part, MeshFields.Shortened(detail)) : null));
+        _entries.Add(new Entry(fault, now) { Verdict = isolated is null ? null : new Isolation(isolated, MeshFields.Shortened(detail)) });
         if (_entries.Count > FaultsMax)
             _entries.RemoveAt(0);
     }
@@ -50,15 +50,19 @@ internal sealed class FaultBook
         _entries.RemoveAll(entry =>
             entry.Fault.Kind == FaultKind.Hung && entry.Fault.Server.Incarnation == server && now - entry.At > OvertakenFor);
 
-    /// <summary>An operator reopens a part: its count of deaths starts again.</summary>
-    public void Forgive(WorldPart part) => _entries.RemoveAll(entry => entry.Verdict is { } verdict
-        ? verdict.Part == part
-        : part == new WorldPart(entry.Fault.Region) || part == new WorldPart(Player: entry.Fault.Player));
+    /// <summary>A part is reopened. Its faults are forgotten, except those that still count against their builds.</summary>
+    public void Forgive(WorldPart part, Func<TickFault, bool>? stillCounts = null)
+    {
+        _entries.RemoveAll(entry => entry.Fault.IsAt(part) && stillCounts?.Invoke(entry.Fault) != true &&
+            (entry.Verdict is null || entry.Verdict.Part == part));
+        foreach (var entry in _entries.Where(entry => entry.Verdict?.Part == part))
+            entry.Verdict = null;
+    }
 
     /// <summary>Forgets old faults, and returns the verdicts to commit.</summary>
     public Isolation[] Due(MeshState state, TimeSpan now)
     {
-        _entries.RemoveAll(one => !IsOpen(one) && now - one.At > (one.Fault.Kind == FaultKind.Vanished ? VanishedKeptFor : KeptFor));
+        _entries.RemoveAll(one => !IsOpen(one) && now - one.At > (one.Fault.IsCertain ? KeptFor : VanishedKeptFor));
         return
         [
             .. _entries.Where(entry => IsOpen(entry) && (entry.Fault.Kind != FaultKind.Hung || now - entry.At > HangProvenAfter))
@@ -68,22 +72,8 @@ internal sealed class FaultBook
         bool IsOpen(Entry entry) => entry.Verdict is { } verdict && !state.Isolations.Any(known => known.Part == verdict.Part);
     }
 
-    private WorldPart? Blame(TickFault fault)
+    private sealed record Entry(TickFault Fault, TimeSpan At)
     {
-        // A kill finds the tick at some place by chance, but hardly twice at the same player or entity in the same stage.
-        var isCertain = fault.Kind != FaultKind.Vanished;
-        var earlier = _entries.Select(entry => entry.Fault)
-            .Where(other => isCertain ? other.Kind != FaultKind.Vanished : other with { Server = fault.Server } == fault).ToList();
-        var needed = isCertain && fault.FollowsFailover ? 0 : isCertain || fault.IsExact ? 1 : 2;
-        var player = new WorldPart(Player: fault.Player);
-        if (!fault.Player.IsNone && earlier.Count(other => other.Player == fault.Player) >= needed &&
-            !_entries.Exists(entry => entry.Verdict?.Part == player))
-            return player;
-
-        return !fault.Region.IsNone && earlier.Count(other => !other.Region.IsNone && other.Region.Overlaps(fault.Region)) >= needed
-            ? new WorldPart(fault.Region)
-            : null;
+        public Isolation? Verdict { get; set; }
     }
-
-    private sealed record Entry(TickFault Fault, TimeSpan At, Isolation? Verdict);
 }

@@ -19,13 +19,20 @@ internal sealed record TickFault(Holder Server, FaultKind Kind, RegionId Region,
     /// <summary>The server kept its trail only because another had just failed, so this is the second death.</summary>
     public bool FollowsFailover { get; init; }
 
-    /// <summary>Reads what a process left in its trail file. Null if it was killed, or its tick was at no region or player.</summary>
+    /// <summary>That of the server's last heartbeat.</summary>
+    public string Build { get; init; } = "";
+
+    /// <summary>Whether the process cannot have been killed.</summary>
+    public bool IsCertain => Kind != FaultKind.Vanished;
+
+    /// <summary>Reads what a process left in its trail file. Null if it was killed, or may have been and was at no region or player.</summary>
     public static TickFault? OfTrail(Holder server, string trail, int exitCode)
     {
+        var unplaced = exitCode is Aborted or SegmentationFault ? new TickFault(server, FaultKind.Crashed, default, default, "an abort") : null;
         Span<byte> bytes = stackalloc byte[26];
         if (exitCode is not (UnknownExitCode or Aborted or SegmentationFault) || trail.Split(' ') is not [_, var hex] ||
             Convert.FromHexString(hex, bytes, out _, out var length) != OperationStatus.Done || length < bytes.Length)
-            return null;
+            return unplaced;
 
         var reader = new WireReader(bytes);
         var hasRegion = RegionId.TryUnpack(reader.UInt64(), out var region);
@@ -34,8 +41,10 @@ internal sealed record TickFault(Holder Server, FaultKind Kind, RegionId Region,
         var kind = exitCode == UnknownExitCode ? FaultKind.Vanished : FaultKind.Crashed;
         return hasRegion || !player.IsNone
             ? new(server, kind, region, player, place) { IsExact = (player.Value | entity) != 0, FollowsFailover = bytes[^1] != 0 }
-            : null;
+            : unplaced;
     }
+
+    public bool IsAt(WorldPart part) => part.Player.IsNone ? !Region.IsNone && !part.Region.IsNone && part.Region.Overlaps(Region) : part.Player == Player;
 }
 
 internal enum FaultKind

@@ -1,0 +1,188 @@
+using PlanetarySurvival.MeshCoordinator.Mesh;
+
+namespace PlanetarySurvival.MeshCoordinator.Planning;
+
+/// <summary>
+/// Acts on servers, builds and state that are half broken, and takes each measure back by itself (rules F3, F6 and F7). It only tells the
+/// planner which servers to avoid, through <see cref="MeshReports.Exclusions"/>. None of that is in the Raft log.
+/// </summary>
+internal sealed class Healer
+{
+    private static readonly Exclusion ForTrial =
+        new(ExclusionReason.Trial, "It is emptied to try an isolated region or player.", Strikes: 0, TimeSpan.MaxValue);
+
+    private readonly MeshReports _reports;
+    private readonly bool _excludesServers;
+    private readonly ExclusionBook _exclusions;
+    private readonly IsolationTrials _trials;
+    private readonly DelayBook _delays;
+
+    // By name, so that a server which has just restarted keeps its exclusion until its first heartbeat.
+    private readonly Dictionary<string, string> _builds = [];
+    private TimeSpan? _steppedAt;
+
+    public Healer(MeshReports reports, PlanningOptions options)
+    {
+        _reports = reports;
+        _excludesServers = options.ExcludeServers;
+        _exclusions = new ExclusionBook(options.RetryAfter, Decisions);
+        _trials = new IsolationTrials(reports, options.RetryAfter, Decisions);
+        _delays = new DelayBook(warmAfter: options.RetryAfter / 2);
+    }
+
+    /// <summary>The reader takes them out.</summary>
+    public Queue<HealingDecision> Decisions { get; } = new();
+
+    /// <summary>What a server must not run.</summary>
+    public IEnumerable<Isolation> IsolationsFor(IncarnationId server, MeshState state) =>
+        _reports.Faults.Isolations(state).Where(isolation => !isolation.IsAutomatic || !_trials.IsLifted(isolation.Part, server));
+
+    /// <summary>Takes in a heartbeat, before <see cref="MeshReports.Observe"/> does.</summary>
+    public void Hear(string name, ServerReport report)
+    {
+        if (_builds.TryGetValue(name, out var former) && former != report.Build)
+        {
+            _exclusions.Lift((subject, _) => subject == Subject.Server(name), "It runs another build now.");
+            _delays.Forget(other => other == name);
+        }
+
+        _builds[name] = report.Build;
+        _delays.Hear(name, report);
+        if (_excludesServers && report.Exclusion is { Reason: not ExclusionReason.Trial } kept && _reports.Of(report.Incarnation) is null)
+            _exclusions.Adopt(kept.Reason == ExclusionReason.BadBuild ? Subject.Build(report.Build) : Subject.Server(name), kept);
+    }
+
+    /// <summary>Only the first report about a process counts.</summary>
+    public void Note(TickFault fault, MeshState state, TimeSpan now)
+    {
+        if (_reports.Faults.IsDown(fault.Server.Incarnation))
+            return;
+
+        fault = fault with { Build = BuildOf(fault.Server.Server) };
+        var (part, subject) = _trials.TryBlame(fault, now) ? default : Blame(state, now).For(fault);
+        _reports.Faults.Add(fault, part, now);
+        if (subject is { } guilty)
+            ExcludeForFaults(guilty, now);
+        if (part is null)
+            return;
+
+        _trials.Isolated(part, _reports.Faults.All.Where(other => other.IsAt(part)).Select(other => other.Build), now);
+        var blame = Blame(state, now);
+        _exclusions.Lift(
+            (other, exclusion) => exclusion is { Reason: ExclusionReason.Crashes or ExclusionReason.BadBuild, Strikes: 1 } &&
+                _reports.Faults.All.Any(one => one.IsAt(part) && other.Includes(one.Server.Server, one.Build)) && blame.Against(other).Count() < 2,
+            $"The {part} explains its faults.");
+    }
+
+    /// <summary>An operator reopens a part: its count of faults starts again.</summary>
+    public void Forgive(WorldPart part)
+    {
+        _reports.Faults.Forgive(part);
+        _trials.Forget(part);
+    }
+
+    /// <summary>An operator trusts a server and its build again, or all of them if the name is null.</summary>
+    public void Readmit(string? server)
+    {
+        _exclusions.Lift((subject, _) => server is null || subject.Includes(server, BuildOf(server)), "An operator has ended the exclusion.");
+        _delays.Forget(name => server is null || name == server);
+    }
+
+    /// <summary>Before each round of the planner. Returns the parts that have passed their trials and are still isolated in the log.</summary>
+    public IEnumerable<WorldPart> Step(MeshState state, TimeSpan now)
+    {
+        foreach (var finding in _delays.Step(state, IsExplained, name => HasRoom(name, state), now))
+        {
+            if (CanSpare(Subject.Server(finding.Server), state, now))
+                _exclusions.Exclude(Subject.Server(finding.Server), finding.Reason, finding.Evidence, now, atLeast: 2 * finding.Interval);
+        }
+
+        _exclusions.Step(now, now - _steppedAt ?? TimeSpan.Zero, build => HasPlayers(build, state));
+        _steppedAt = now;
+        var passed = _trials.Step(state, [.. _reports.Faults.Isolations(state)], trial => MayEmpty(trial, state, now), now);
+        foreach (var (part, build) in passed)
+            Acquit(part, build, state, now);
+        if (_builds.Count > 2 * state.Servers.Count)
+            _builds.Keys.Where(name => !state.Servers.ContainsKey(name)).ToList().ForEach(name => _builds.Remove(name));
+
+        Publish(state, now);
+        return passed.Select(one => one.Part).Where(part => state.Isolations.Any(isolation => isolation.Part == part));
+    }
+
+    // If another build runs a part well, the faults there count against the builds that had them.
+    private void Acquit(WorldPart part, string build, MeshState state, TimeSpan now)
+    {
+        _reports.Faults.Forgive(part, stillCounts: fault => fault.Build != build);
+        foreach (var faults in _reports.Faults.All.Where(fault => fault.IsCertain && fault.IsAt(part)).CountBy(fault => fault.Build).ToArray())
+        {
+            if (faults.Value >= 2 && faults.Key != build && CanSpare(Subject.Build(faults.Key), state, now))
+                ExcludeForFaults(Subject.Build(faults.Key), now);
+        }
+    }
+
+    private void ExcludeForFaults(Subject subject, TimeSpan now)
+    {
+        var faults = _reports.Faults.All.Where(fault => subject.Includes(fault.Server.Server, fault.Build)).ToArray();
+        var evidence = $"It has had {faults.Length} faults lately, and other {(subject.IsBuild ? "builds" : "servers")} run the same state. " +
+            $"The last one ended {faults[^1].Server.Server} in {faults[^1].Place}.";
+        _exclusions.Exclude(subject, subject.IsBuild ? ExclusionReason.BadBuild : ExclusionReason.Crashes, MeshFields.Shortened(evidence), now);
+    }
+
+    // While no other server is ready, an excluded one is better than none.
+    private void Publish(MeshState state, TimeSpan now)
+    {
+        _reports.Exclusions.Clear();
+        _reports.RegionsOnTrial.Clear();
+        foreach (var trial in _trials.All.Where(trial => trial.CanEmpty))
+        {
+            _reports.Exclusions[trial.Server.Server] = ForTrial;
+            _reports.RegionsOnTrial.Add(trial.Region);
+        }
+
+        if (_exclusions.IsEmpty || !state.Servers.Values.Any(server => IsTrusted(server, now)))
+            return;
+
+        foreach (var name in state.Servers.Keys)
+        {
+            if (_exclusions.Of(name, BuildOf(name), now) is { } exclusion)
+                _reports.Exclusions.TryAdd(name, exclusion);
+        }
+    }
+
+    private Blame Blame(MeshState state, TimeSpan now) =>
+        new([.. _reports.Faults.All], [.. _reports.Faults.Isolations(state).Select(isolation => isolation.Part)])
+        {
+            WasIsolated = _trials.Remembers,
+            WasExcluded = _exclusions.Remembers,
+            CanSpare = subject => CanSpare(subject, state, now),
+        };
+
+    private bool CanSpare(Subject subject, MeshState state, TimeSpan now) => _excludesServers && IsEnough(
+        state, server => IsTrusted(server, now) && !subject.Includes(server.Name, BuildOf(server.Name)));
+
+    // Emptying costs migrations, so few servers are emptied at a time, unless a new build is likely to end the outage.
+    private bool MayEmpty(Trial trial, MeshState state, TimeSpan now)
+    {
+        var emptied = _trials.All.Select(other => other.Server).ToHashSet();
+        return !emptied.Add(trial.Server) || ((trial.IsOnNewBuild || emptied.Count <= 1 + state.Servers.Count / 10) &&
+            IsEnough(state, server => !emptied.Contains(server.Holder) && IsTrusted(server, now)));
+    }
+
+    /// <summary>A third of the servers must remain, or a rule would pile the whole world on a few.</summary>
+    private static bool IsEnough(MeshState state, Func<ServerRecord, bool> remains) =>
+        3 * state.Servers.Values.Count(remains) >= Math.Max(1, state.Servers.Count);
+
+    private bool IsTrusted(ServerRecord server, TimeSpan now) => server is { State: ServerState.Ready, Leaving: false } &&
+        !_reports.Faults.IsDown(server.Incarnation) && !(_exclusions.Of(server.Name, BuildOf(server.Name), now)?.Until > now);
+
+    private bool IsExplained(IncarnationId server) =>
+        _reports.Faults.All.Any(fault => fault.IsCertain && fault.Server.Incarnation == server) ||
+        _trials.All.Any(trial => trial.IsLifted && trial.Server.Incarnation == server);
+
+    private bool HasRoom(string name, MeshState state) => _reports.StrainOf(state.Servers[name].Incarnation) < Balance.StrainMax;
+
+    private bool HasPlayers(string build, MeshState state) =>
+        state.Servers.Values.Any(server => server.IsLive && _reports.Of(server.Incarnation) is { Load.Players: > 0 } one && one.Build == build);
+
+    private string BuildOf(string server) => _builds.GetValueOrDefault(server, "");
+}
