@@ -60,6 +60,13 @@ internal partial class ServerNode
         }
     }
 
+    private void NoteExclusion(Wire.Exclusion? exclusion)
+    {
+        if (exclusion is not null && exclusion.Reason != _exclusion?.Reason)
+            LogExcluded(_logger, exclusion.Reason, exclusion.Evidence);
+        _exclusion = exclusion;
+    }
+
     private void NoteFault(bool hangs)
     {
         var place = simulation.World.Trail.Place;
@@ -71,6 +78,9 @@ internal partial class ServerNode
 
     [LoggerMessage(2146, LogLevel.Critical, "The tick {Fault} in {Place}; region {Region}, player {Player}. Its regions fail over.")]
     private static partial void LogFault(ILogger logger, string fault, string place, string region, string player);
+
+    [LoggerMessage(2139, LogLevel.Warning, "The leader has excluded this server ({Reason}). {Evidence}")]
+    private static partial void LogExcluded(ILogger logger, Wire.ExclusionReason reason, string evidence);
 
     [LoggerMessage(2147, LogLevel.Warning, "The tick has resumed, and this server sends heartbeats again.")]
     private static partial void LogResumed(ILogger logger);

@@ -138,7 +138,7 @@ internal partial class ServerNode
         }
 
         _leaderHeardAt = _now;
-        _exclusion = reply.Exclusion;
+        NoteExclusion(reply.Exclusion);
         _areHandlersKnown = request.Handlers.Count > 0 || (_areHandlersKnown && _term == reply.Leadership?.Term);
         _term = reply.Leadership?.Term ?? 0;
         clock.Follow(reply.MeshTime, TimeSpan.FromMicroseconds(_now - call.SentAt));

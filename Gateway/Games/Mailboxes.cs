@@ -38,9 +38,13 @@ internal sealed class Mailboxes(NpgsqlDataSource database, AccountStore accounts
     /// <param name="key">Unique among the player's mail.</param>
     /// <param name="items">The units by item name. Case matters only between items whose names differ in nothing else.</param>
     /// <param name="cancellation">Ends the wait.</param>
-    public Task<MailResult> PutAsync(
-        Recipient to, string key, IReadOnlyList<(string Name, uint Units)> items, CancellationToken cancellation) =>
-        database.RunSerializableAsync(async (connection, token) =>
+    public async Task<MailResult> PutAsync(
+        Recipient to, string key, IReadOnlyList<(string Name, uint Units)> items, CancellationToken cancellation)
+    {
+        var prunedBefore = retention.Value.MailDays is { } days
+            ? await Retention.CutoffAsync(database, TimeSpan.FromDays(days), cancellation)
+            : null;
+        return await database.RunSerializableAsync(async (connection, token) =>
         {
             if (!(await GameActivation.ReadActivationAsync(connection, token)).HasMailbox)
                 return new MailResult(MailOutcome.NotActivated);
@@ -54,8 +58,9 @@ internal sealed class Mailboxes(NpgsqlDataSource database, AccountStore accounts
             if (to.NameKey is { } name && await RetiredMail.ContainsAsync(connection, name, key, token))
                 return new MailResult(MailOutcome.Retired);
 
-            return new MailResult(await AddAsync(connection, to.Player, key, stock, token));
+            return new MailResult(await AddAsync(connection, to.Player, key, stock, prunedBefore, token));
         }, cancellation);
+    }
 
     /// <summary>A player's mail, oldest first; only that with a key, unless that is null.</summary>
     public Task<List<MailReply>> ReadAsync(PlayerId player, string? key, CancellationToken cancellation) =>
@@ -75,7 +80,7 @@ internal sealed class Mailboxes(NpgsqlDataSource database, AccountStore accounts
 
     // The number is the database's time where that is higher, so that it is not used again after the database has lost its newest rows.
     private async Task<MailOutcome> AddAsync(
-        NpgsqlConnection connection, PlayerId player, string key, Stock items, CancellationToken cancellation)
+        NpgsqlConnection connection, PlayerId player, string key, Stock items, DateTimeOffset? prunedBefore, CancellationToken cancellation)
     {
         var states = await connection.ReadRowsAsync(
             MailSql.State, [(long)player.Value], row => (row.GetDateTime(0), row.GetInt64(1), row.GetInt64(2)),
@@ -88,9 +93,9 @@ internal sealed class Mailboxes(NpgsqlDataSource database, AccountStore accounts
         var number = Math.Max(last + 1, MailSql.NumberAt(now));
         await using var add = connection.Command(MailSql.Add, (long)player.Value, number, key, Encode(items));
         await add.ExecuteNonQueryAsync(cancellation);
-        if (retention.Value.MailDays is { } days)
+        if (prunedBefore is { UtcDateTime: var before })
         {
-            await using var prune = connection.Command(MailSql.DeleteDelivered, (long)player.Value, MailSql.NumberAt(now.AddDays(-days)));
+            await using var prune = connection.Command(MailSql.DeleteDelivered, (long)player.Value, MailSql.NumberAt(before));
             await prune.ExecuteNonQueryAsync(cancellation);
         }
 

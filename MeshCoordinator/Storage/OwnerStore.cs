@@ -34,7 +34,7 @@ internal sealed class OwnerStore(NpgsqlDataSource database)
     /// <summary>Deletes what is a month old.</summary>
     public async Task ForgetAsync(CancellationToken cancellation)
     {
-        if (await Retention.CutoffAsync(database, DateTimeOffset.UtcNow, KeptFor, cancellation) is { } before)
+        if (await Retention.CutoffAsync(database, KeptFor, cancellation) is { } before)
             await database.ChangeRowsAsync("DELETE FROM region_owners WHERE since < $1", [before], cancellation);
     }
 

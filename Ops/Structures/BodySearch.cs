@@ -35,7 +35,7 @@ internal sealed record BodySearch
 
     public async Task<List<StoredBody>> RunAsync(NpgsqlDataSource database, CancellationToken cancellation)
     {
-        var now = (await database.ReadRowsAsync("SELECT now()", [], row => row.GetDateTime(0), cancellation))[0];
+        var changedBefore = Unchanged is { } age ? await CutoffAsync(age) : default;
         var bodies = new List<StoredBody>();
         var scan = CheckpointsSql.Bodies with { Columns = $"state, coalesce(dropped_by, 0){(Unchanged is null ? "" : ", saved_at")}" };
         await scan.ReadAsync(database, Add, cancellation);
@@ -43,15 +43,18 @@ internal sealed record BodySearch
             return bodies;
 
         HashSet<long> spared = [0];
-        var since = absence < now - DateTime.UnixEpoch ? now - absence : DateTime.UnixEpoch;
+        var since = await CutoffAsync(absence);
         foreach (var owners in bodies.Select(body => body.Owner).Distinct().Chunk(1000))
             spared.UnionWith(await database.ReadRowsAsync(PlayersSql.ActiveAmong, [owners, since], row => row.GetInt64(0), cancellation));
         return bodies.FindAll(body => !spared.Contains(body.Owner));
 
+        async Task<DateTime> CutoffAsync(TimeSpan time) => (await Retention.CutoffAsync(database, time, cancellation))?.UtcDateTime ??
+            throw new CommandException(ExitCode.Refused, "The database's clock has jumped back within that time, so ages cannot be trusted.");
+
         void Add(NpgsqlDataReader row)
         {
             if (StoredBody.Read(row.GetInt64(1), (byte[])row[2], row.GetInt64(3)) is { } body && Matches(body) &&
-                (Unchanged is null || now - row.GetDateTime(4) > Unchanged))
+                (Unchanged is null || row.GetDateTime(4) < changedBefore))
                 bodies.Add(KeepsState ? body with { State = (byte[])row[2] } : body);
         }
     }

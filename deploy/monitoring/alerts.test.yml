@@ -279,7 +279,7 @@ tests:
         eval_time: 2m
         exp_alerts:
           - exp_labels: { severity: critical, kind: region }
-            exp_annotations: { summary: 'A region has ended game servers and is isolated (1 in all).' }
+            exp_annotations: { summary: 'A region is isolated (1 in all).' }
       - { alertname: RegionClosed, eval_time: 2m }
       - { alertname: StateIsolated, eval_time: 4m }
       - { alertname: GameHandlerOff, eval_time: 0s }
@@ -288,6 +288,47 @@ tests:
         exp_alerts:
           - exp_labels: { severity: info }
             exp_annotations: { summary: "An operator has switched off 2 of the game's handlers." }
+
+  - name: What the mesh heals by itself
+    interval: 15s
+    input_series:
+      - { series: 'coordinator_excluded_servers{instance="mesh-coordinator-0", reason="bad_build"}', values: '0 2+0x8 0+0x60' }
+      - { series: 'coordinator_excluded_servers{instance="mesh-coordinator-0", reason="slow"}', values: '0 1+0x8 0+0x60' }
+      - { series: 'coordinator_excluded_servers{instance="mesh-coordinator-0", reason="trial"}', values: '1+0x70' }
+      - { series: 'coordinator_planner_stalls_total{instance="mesh-coordinator-1"}', values: '0 1+0x69' }
+      - { series: 'log_lines_dropped_total{instance="gateway-0"}', values: '0 90+0x69' }
+      - { series: 'world_clock_offset_seconds{instance="mesh-coordinator-0"}', values: '0 -3600+0x8 0+0x60' }
+    alert_rule_test:
+      - alertname: BuildExcluded
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: { severity: critical }
+            exp_annotations: { summary: 'A build keeps crashing. Its game servers (2) are not ready, which stops a rolling update.' }
+      - alertname: ServerExcluded
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: { severity: warning, reason: slow }
+            exp_annotations: { summary: 'Game servers (1) are excluded or on probation: slow.' }
+      - alertname: PlannerStuck
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: { severity: warning, instance: mesh-coordinator-1 }
+            exp_annotations: { summary: 'The planner of mesh-coordinator-1 stopped, so it gave up the lead.' }
+      - alertname: LogLinesDropped
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: { severity: warning, instance: gateway-0 }
+            exp_annotations: { summary: 'gateway-0 drops log lines, because its output is not read.' }
+      - alertname: WorldClockOff
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: { severity: warning }
+            exp_annotations: { summary: "The world's time differs from that of most machines by 1h 0m 0s." }
+      - { alertname: BuildExcluded, eval_time: 15m }
+      - { alertname: ServerExcluded, eval_time: 15m }
+      - { alertname: PlannerStuck, eval_time: 15m }
+      - { alertname: LogLinesDropped, eval_time: 15m }
+      - { alertname: WorldClockOff, eval_time: 15m }
 
   - name: Clocks that are wrong, and one that is nearly right
     interval: 15s

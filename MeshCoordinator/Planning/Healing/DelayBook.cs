@@ -34,7 +34,7 @@ internal sealed class DelayBook(TimeSpan warmAfter)
         history.Lost = report.Lost;
         history.IsStopping = report.Draining;
         history.IsWarm = report.Build.Length > 0 && report.Ticking >= warmAfter;
-        history.IsComparable |= history.IsWarm;
+        history.WasWarm |= history.IsWarm;
         if (history.IsWarm && !(report.At - history.SilentAt < TimeSpan.FromSeconds(1)))
             history.Current = history.Current with { Milliseconds = (int)Math.Clamp(history.Current.Milliseconds + lost.TotalMilliseconds, 0, 1000) };
     }
@@ -96,8 +96,9 @@ internal sealed class DelayBook(TimeSpan warmAfter)
             if (history.Delays is not [.., var newest] || newest.Second != _second || Describe(reason, history) is not { } what)
                 continue;
 
-            ranking ??= [.. _servers.Where(pair => pair.Value.IsComparable).Select(pair => (pair.Key, Sum(pair.Value))).OrderBy(one => one.Item2)];
-            var others = ranking.Length - (history.IsComparable ? 1 : 0);
+            ranking ??= [.. _servers.Where(pair => IsCompared(pair.Value)).Select(pair => (pair.Key, Sum(pair.Value)))
+                .OrderBy(server => server.Item2)];
+            var others = ranking.Length - (IsCompared(history) ? 1 : 0);
             if (others > 0 && ranking[(others - 1) / 2] is var usual && Sum(history) > WorseBy * usual.Milliseconds && hasRoom(usual.Name))
             {
                 var stops = history.Delays.FindAll(delay => delay.Weight > 0);
@@ -106,6 +107,9 @@ internal sealed class DelayBook(TimeSpan warmAfter)
                     TimeSpan.FromSeconds(reason == ExclusionReason.Flapping ? stops[^1].Second - stops[^2].Second : 0));
             }
         }
+
+        // A server that is down or has just started loses no ticks that count, so it would look better than it is.
+        bool IsCompared(History history) => reason == ExclusionReason.Slow ? history is { IsWarm: true, IsDown: false } : history.WasWarm;
 
         int Sum(History history) => history.Delays.Where(delay => _second - delay.Second < seconds).Sum(delay => delay.Milliseconds);
     }
@@ -147,7 +151,7 @@ internal sealed class DelayBook(TimeSpan warmAfter)
         public bool IsWarm { get; set; }
 
         /// <summary>Whether any of its incarnations was warm.</summary>
-        public bool IsComparable { get; set; }
+        public bool WasWarm { get; set; }
 
         public void Close(long second)
         {

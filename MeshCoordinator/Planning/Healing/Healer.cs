@@ -123,7 +123,7 @@ internal sealed class Healer
     private void ExcludeForFaults(Subject subject, TimeSpan now)
     {
         var faults = _reports.Faults.All.Where(fault => subject.Includes(fault.Server.Server, fault.Build)).ToArray();
-        var evidence = $"It has had {faults.Length} faults lately, and other {(subject.IsBuild ? "builds" : "servers")} run the same state. " +
+        var evidence = $"It has had {faults.Length} faults lately, at state that has ended no other {(subject.IsBuild ? "build" : "server")}. " +
             $"The last one ended {faults[^1].Server.Server} in {faults[^1].Place}.";
         _exclusions.Exclude(subject, subject.IsBuild ? ExclusionReason.BadBuild : ExclusionReason.Crashes, MeshFields.Shortened(evidence), now);
     }

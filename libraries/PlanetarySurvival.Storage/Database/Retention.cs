@@ -13,10 +13,19 @@ public static class Retention
         NpgsqlDataSource database, DateTimeOffset now, TimeSpan keepFor, CancellationToken cancellation)
     {
         if (await ReadAsync(database, cancellation) is not [var (settled, setBack, byDatabase)])
-            return now - keepFor;
+            return Before(now);
 
         // What was written while the database's clock was behind looks older than it is.
-        return settled - setBack < keepFor ? null : new[] { now, byDatabase, settled }.Min() - keepFor;
+        return settled - setBack < keepFor ? null : Before(new[] { now, byDatabase, settled }.Min());
+
+        DateTimeOffset Before(DateTimeOffset time) => keepFor < time - DateTimeOffset.UnixEpoch ? time - keepFor : DateTimeOffset.UnixEpoch;
+    }
+
+    /// <summary>The same without a clock of the caller's.</summary>
+    public static async Task<DateTimeOffset?> CutoffAsync(NpgsqlDataSource database, TimeSpan keepFor, CancellationToken cancellation)
+    {
+        var now = await database.ReadRowsAsync("SELECT now()", [], row => Time(row, 0), cancellation);
+        return await CutoffAsync(database, now[0], keepFor, cancellation);
     }
 
     // The table is missing until a coordinator of this release has started, as in the backup before an upgrade.
@@ -32,7 +41,7 @@ public static class Retention
         {
             return [];
         }
-
-        static DateTimeOffset Time(NpgsqlDataReader row, int column) => row.GetFieldValue<DateTimeOffset>(column);
     }
+
+    private static DateTimeOffset Time(NpgsqlDataReader row, int column) => row.GetFieldValue<DateTimeOffset>(column);
 }

@@ -24,18 +24,18 @@ public sealed class HealingTests : IAsyncDisposable
     [Fact]
     public async Task After_the_rollback_of_a_build_that_ran_everywhere_everybody_plays_again()
     {
-        _mesh.Lease = TimeSpan.FromSeconds(3);
-        await StartAsync(players: 2);
+        _mesh.Lease = Soak.IsOn ? null : TimeSpan.FromSeconds(3);
+        await StartAsync(players: Soak.Or(2, 8));
         await DeployAsync(isBad: true, Servers);
         foreach (var player in _players)
             await player.UntilAsync(client => Connected(client).Problem.Reason == ProblemReason.Isolated, "is told that it is isolated");
 
+        var since = Stopwatch.StartNew();
         await DeployAsync(isBad: false, Servers);
 
-        var since = Stopwatch.StartNew();
-        foreach (var player in _players)
-            await player.UntilAsync(client => Connected(client).State == ClientState.Playing, "plays again");
-        Print($"Everybody played {since.Elapsed.TotalSeconds:0.0} s after the last server's new process had started.");
+        var deployed = since.Elapsed;
+        await Task.WhenAll(_players.Select(player => player.UntilAsync(client => Connected(client).State == ClientState.Playing, "plays again")));
+        Print($"The rollback took {deployed.TotalSeconds:0.0} s, and everybody played {(since.Elapsed - deployed).TotalSeconds:0.0} s later.");
         await Wait.UntilAsync(async () => (await _mesh.OpsAsync("isolated")).Contains("Nothing is isolated."), "all trials pass");
     }
 
@@ -48,7 +48,7 @@ public sealed class HealingTests : IAsyncDisposable
         await DeployAsync(isBad: true, Servers[0]);
 
         await UntilLoggedAsync("Excluded the build");
-        await Wait.UntilAsync(() => _mesh.LoggedLines(Servers[0]).Any(line => line.Contains("excluded this server's build")), "it is not ready");
+        await Wait.UntilAsync(() => _mesh.LoggedLines(Servers[0]).Any(line => line.Contains("excluded this server")), "it has been told");
         await Task.WhenAll(_players.Select(FaultyBuilds.PlaysOnAsync));
         Assert.Contains("game-server-0 is excluded (bad_build)", await _mesh.OpsAsync("map"));
         Assert.False((await probe.GetAsync("/ready")).IsSuccessStatusCode);

@@ -53,8 +53,9 @@ public sealed class WrongClockTests : IAsyncDisposable
 
     private async Task DropAsync()
     {
-        var spawn = Spawn.At(200, 200) with { Carried = new Inventory { [(int)Material.Iron] = 64 } };
-        await using var walker = await FaultyBuilds.EnterAsync(_mesh, "owner", spawn);
+        var carried = new Inventory();
+        carried[(int)Material.Iron] = 64;
+        await using var walker = await FaultyBuilds.EnterAsync(_mesh, "owner", Spawn.At(200, 200) with { Carried = carried });
         var dropped = await walker.DoAsync(client => client.Drop(client.Feet + new Vector3(0, 0.5f, 1), Material.Iron, 64));
         Assert.Equal(ActionRefusal.None, dropped.Refusal);
         await Wait.UntilAsync(async () => await CountDropsAsync() == 1, "the drop is saved");

@@ -86,7 +86,10 @@ public sealed class MonitoringTests
 
         // These need a faulty game, a wrong clock or an old world. alerts.test.yml tests their rules.
         string[] unprovoked =
-            ["GameHandlerFails", "GameHandlerOff", "StateIsolated", "ClockWrong", "DatabaseClockWrong", "ApiKeyExpires", "RegionFull"];
+        [
+            "GameHandlerFails", "GameHandlerOff", "StateIsolated", "ClockWrong", "DatabaseClockWrong", "ApiKeyExpires", "RegionFull",
+            "BuildExcluded", "ServerExcluded", "PlannerStuck", "LogLinesDropped", "WorldClockOff",
+        ];
         Assert.Equal(alerts.Except([.. StrainTests.Alerts, .. unprovoked]).Order(), (await watch.AlertsAsync(began)).Order());
         Assert.Empty(await watch.StillAsync(began));
     }
