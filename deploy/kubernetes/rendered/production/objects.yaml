@@ -1881,7 +1881,38 @@ data:
             expr: max by (kind) (coordinator_isolations{kind!="handler"}) > 0
             labels: { severity: critical }
             annotations:
-              summary: "A {{ $labels.kind }} has ended game servers and is isolated ({{ $value }} in all)."
+              summary: "A {{ $labels.kind }} is isolated ({{ $value }} in all)."
+  
+          - alert: BuildExcluded
+            expr: max(coordinator_excluded_servers{reason="bad_build"}) > 0
+            labels: { severity: critical }
+            annotations:
+              summary: "A build keeps crashing. Its game servers ({{ $value }}) are not ready, which stops a rolling update."
+  
+          - alert: ServerExcluded
+            expr: max by (reason) (coordinator_excluded_servers{reason!~"bad_build|trial"}) > 0
+            labels: { severity: warning }
+            annotations:
+              summary: "Game servers ({{ $value }}) are excluded or on probation: {{ $labels.reason }}."
+  
+          - alert: PlannerStuck
+            expr: increase(coordinator_planner_stalls_total[10m]) > 0
+            labels: { severity: warning }
+            annotations:
+              summary: "The planner of {{ $labels.instance }} stopped, so it gave up the lead."
+  
+          - alert: LogLinesDropped
+            expr: increase(log_lines_dropped_total[10m]) > 0
+            labels: { severity: warning }
+            annotations:
+              summary: "{{ $labels.instance }} drops log lines, because its output is not read."
+  
+          - alert: WorldClockOff
+            expr: max(abs(world_clock_offset_seconds)) > 60
+            for: 1m
+            labels: { severity: warning }
+            annotations:
+              summary: "The world's time differs from that of most machines by {{ $value | humanizeDuration }}."
   
           - alert: ClockWrong
             expr: abs(clock_offset_seconds) > 2
@@ -3162,7 +3193,7 @@ spec:
   template:
     metadata:
       labels: { planetary-survival/role: prometheus }
-      annotations: { planetary-survival/settings: "d99629c3f4165082ab69f606dbda4063cdd1828455308c4a57c301d4c3ecd29d" }
+      annotations: { planetary-survival/settings: "daa2d4e9445d512c400994ffb4ba70a73e11c3c77f82d3ebf3200559ce086c9b" }
     spec:
       serviceAccountName: prometheus
       enableServiceLinks: false
