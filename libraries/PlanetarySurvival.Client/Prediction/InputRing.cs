@@ -14,6 +14,9 @@ internal sealed class InputRing
 
     private const int Capacity = ProtocolLimits.InputsOutstandingMax;
 
+    /// <summary>A server that has just loaded a player takes a longer backlog for a speed hack.</summary>
+    private const int BacklogAtLoginMax = 2 * ProtocolLimits.TickRate;
+
     private readonly PlayerInput[] _inputs = new PlayerInput[Capacity];
 
     // Made with the first action, which load generators never have.
@@ -94,7 +97,7 @@ internal sealed class InputRing
         if (applied < Safe && applied > 0)
             SafeBroken += Safe - applied;
 
-        if (applied < Safe && (applied == 0 || applied + 1 < Oldest))
+        if (applied == 0 ? Safe > 0 || Made > BacklogAtLoginMax : applied < Safe && applied + 1 < Oldest)
         {
             Lost += Made - Safe;
             BeginAfter(applied);

@@ -64,6 +64,20 @@ public sealed class InputRingTests
         Assert.Equal(100, ring.Made + ring.CountOffset);
     }
 
+    [Theory]
+    [InlineData(100, 0)]
+    [InlineData(500, 500)]
+    public void After_a_server_that_acknowledged_nothing_only_a_short_backlog_is_sent_again(int made, int lost)
+    {
+        var ring = new InputRing();
+        for (var i = 1; i <= made; i++)
+            ring.TryAdd(Input(i));
+
+        ring.Resume(0);
+
+        Assert.Equal((lost, made - lost), (ring.Lost, ring.Unapplied));
+    }
+
     [Fact]
     public void Whatever_servers_say_the_ring_keeps_its_order_and_its_bound() =>
         Gen.Select(Gen.Int[0, 3], Gen.UInt[0, 1500], Gen.UInt[0, 1500]).Array[0, 300].Sample(events =>
