@@ -5,7 +5,9 @@ using System.Security.Cryptography;
 
 namespace PlanetarySurvival.GameServer.Mesh;
 
-/// <summary>Tells builds apart by the module ids of all assemblies in the program's folder. A compiler derives those from the code.</summary>
+/// <summary>
+/// Tells builds apart by the module ids of all assemblies in the program's folder. A compiler derives those from the code.
+/// </summary>
 internal static class BuildId
 {
     public static string Current => field ??= Of(AppContext.BaseDirectory);
@@ -24,7 +26,9 @@ internal static class BuildId
         try
         {
             using var image = new PEReader(File.OpenRead(file));
-            return image.HasMetadata && image.GetMetadataReader() is var metadata ? metadata.GetGuid(metadata.GetModuleDefinition().Mvid) : default;
+            return image.HasMetadata && image.GetMetadataReader() is var metadata
+                ? metadata.GetGuid(metadata.GetModuleDefinition().Mvid)
+                : default;
         }
         catch (BadImageFormatException)
         {

@@ -47,7 +47,9 @@ public sealed class MeshOptions : IValidatableObject
     /// <summary>The Kubernetes node whose zone label fills <see cref="Zone"/> if that is empty.</summary>
     public string ZoneFromNode { get; set; } = "";
 
-    /// <summary>Names this server's build, which the coordinators blame for crashes. If empty, it is a hash of the program's assemblies.</summary>
+    /// <summary>
+    /// Names this server's build, which the coordinators blame for crashes. If empty, it is a hash of the program's assemblies.
+    /// </summary>
     [MaxLength(64)]
     public string Build { get; set; } = "";
 

@@ -96,7 +96,10 @@ internal partial class ServerNode
         TickingMilliseconds = _lostTime.TickingMilliseconds,
         LostMilliseconds = _lostTime.LostMilliseconds,
         Exclusion = _exclusion,
-        IsolatedLogins = { status.IsolatedLogins.Select(one => new Wire.IsolatedLogin { Player = one.Player.Value, Region = one.Cell.Packed }) },
+        IsolatedLogins =
+        {
+            status.IsolatedLogins.Select(one => new Wire.IsolatedLogin { Player = one.Player.Value, Region = one.Cell.Packed }),
+        },
         Handlers = { _areHandlersKnown ? [] : simulation.World.BuiltGame?.Handlers.Select(handler => handler.Name) ?? [] },
         LeaseMilliseconds = (uint)Math.Ceiling(NamedLease.TotalMilliseconds),
         Database = (Wire.DatabaseContact)status.Database,

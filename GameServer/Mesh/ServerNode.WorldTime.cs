@@ -10,7 +10,9 @@ internal partial class ServerNode
 
     private volatile KeptTime? _worldTime;
 
-    /// <summary>For the tick thread. Until a leader has told it, this server gets no lease, unless the leader is of an older release.</summary>
+    /// <summary>
+    /// For the tick thread. Until a leader has told it, this server gets no lease, unless the leader is of an older release.
+    /// </summary>
     public (DateTimeOffset Now, TimeSpan Unsettled) WorldTime(long now)
     {
         var own = clock.GetUtcNow();
@@ -21,7 +23,8 @@ internal partial class ServerNode
         return (isOwnRight ? own : DateTimeOffset.FromUnixTimeMilliseconds(kept.At(now)), TimeSpan.FromMilliseconds(kept.Unsettled));
     }
 
-    private Wire.WorldTime? ReportedWorldTime() => _worldTime is { } kept ? new() { Now = kept.At(_now), Unsettled = kept.Unsettled } : null;
+    private Wire.WorldTime? ReportedWorldTime() =>
+        _worldTime is { } kept ? new() { Now = kept.At(_now), Unsettled = kept.Unsettled } : null;
 
     /// <summary>False if this server must wait for the time before it runs a region.</summary>
     protected virtual bool FollowWorldTime(Wire.HeartbeatReply reply, long sentAt)

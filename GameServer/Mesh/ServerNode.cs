@@ -189,7 +189,8 @@ internal partial class ServerNode(
 
     private Wire.Counters Counters() => new() { Transfers = simulation.Status.Transfers, Disconnects = simulation.Status.Disconnects };
 
-    [LoggerMessage(2140, LogLevel.Information, "Registered as {Server}, incarnation {Incarnation}, build {Build}, with the coordinator at {Address}.")]
+    [LoggerMessage(2140, LogLevel.Information,
+        "Registered as {Server}, incarnation {Incarnation}, build {Build}, with the coordinator at {Address}.")]
     private static partial void LogRegistered(ILogger logger, string server, Guid incarnation, string build, string address);
 
     [LoggerMessage(2141, LogLevel.Warning, "The coordinator at {Address} refused to register this server: {Problem}")]

@@ -96,7 +96,8 @@ internal sealed partial class StructureHistory(
     private async Task DeleteOldAsync(CancellationToken cancellation)
     {
         var deleted = await Retention.CutoffAsync(database, time.GetUtcNow(), options.Value.KeepFor, cancellation) is { } before
-            ? await database.ChangeRowsAsync(StructureEventsSql.DeleteOlder, [before, (long)StorageLimits.StructureEventsBatchMax], cancellation)
+            ? await database.ChangeRowsAsync(
+                StructureEventsSql.DeleteOlder, [before, (long)StorageLimits.StructureEventsBatchMax], cancellation)
             : 0;
         if (deleted < StorageLimits.StructureEventsBatchMax)
             _deleteAt = time.GetUtcNow() + StorageLimits.BetweenDeletions;

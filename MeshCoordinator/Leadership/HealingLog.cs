@@ -22,7 +22,8 @@ internal sealed partial class HealingLog
             () => ByName<ExclusionReason>("reason", reason => log.Leading is null ? 0 : _excluded.Count(one => one == reason)),
             description: "Game servers that the leader excludes or has on probation, by reason.");
         meter.CreateObservableCounter(
-            "coordinator_healing_decisions_total", () => ByName<HealingAction>("action", action => Volatile.Read(ref _decisions[(int)action])),
+            "coordinator_healing_decisions_total",
+            () => ByName<HealingAction>("action", action => Volatile.Read(ref _decisions[(int)action])),
             description: "Exclusions, readmissions and trials of isolated state that this coordinator has decided.");
     }
 

@@ -97,8 +97,8 @@ internal sealed partial class WorldClockLoop(
     private static partial class Log
     {
         [LoggerMessage(3160, LogLevel.Warning,
-            "The machines' time of day has jumped by {Jump:+0;-0} s, and the world's time has not. The machines are now {Offset:+0;-0;0} s " +
-            "ahead of it. See WorldClockOff in the runbook.")]
+            "The machines' time of day has jumped by {Jump:+0;-0} s, and the world's time has not. The machines are now " +
+            "{Offset:+0;-0;0} s ahead of it. See WorldClockOff in the runbook.")]
         public static partial void Jumped(ILogger logger, double jump, double offset);
 
         [LoggerMessage(3161, LogLevel.Information,

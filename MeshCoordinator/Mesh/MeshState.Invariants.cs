@@ -37,7 +37,8 @@ internal sealed partial record MeshState
         if (!isTrue)
         {
             throw new InvalidOperationException(
-                $"Broken invariant: {rule}, but region {region.Id} has epoch {region.Epoch}, owner {region.Owner} and replica {region.Backup}.");
+                $"Broken invariant: {rule}, but region {region.Id} has epoch {region.Epoch}, " +
+                $"owner {region.Owner} and replica {region.Backup}.");
         }
     }
 }

@@ -15,7 +15,8 @@ internal static class IsolationEndpoints
         const string naming = "The name may be any part of a handler's name that no other has.";
         mesh.MapGet("/isolations", (LeaderDesk desk) => Answer(Read(desk)?.Isolations.Where(one => one.Part.Handler.Length == 0)))
             .WithSummary("List the regions and players that are isolated");
-        mesh.MapDelete("/isolations", ReopenAllAsync).WithSummary("Reopen all regions and players, and end all exclusions of servers and builds");
+        mesh.MapDelete("/isolations", ReopenAllAsync)
+            .WithSummary("Reopen all regions and players, and end all exclusions of servers and builds");
         mesh.MapPut("/isolations/{id}", IsolateAsync).WithSummary("Isolate a region or player until it is reopened")
             .ProducesProblem(StatusCodes.Status400BadRequest);
         mesh.MapDelete("/isolations/{id}", ReopenAsync).WithSummary("Reopen an isolated region or player")
@@ -50,11 +51,13 @@ internal static class IsolationEndpoints
 
         // A coordinator of an older release could not read the command, and so the isolation was never committed.
         MeshCommand[] commands =
-            [.. isolations.Where(one => !log.HasOlderMember || log.Applied.Isolations.Contains(one)).Select(one => new MeshCommand.Reopen(one.Part))];
+            [.. isolations.Where(one => !log.HasOlderMember || log.Applied.Isolations.Contains(one))
+                .Select(one => new MeshCommand.Reopen(one.Part))];
         return Answer(commands.Length == 0 || await log.ProposeAsync(commands, cancellation) ? isolations : null);
     }
 
-    private static async Task<Results<Ok<PartAnswer[]>, ProblemHttpResult>> IsolateAsync(string id, IMeshLog log, CancellationToken cancellation)
+    private static async Task<Results<Ok<PartAnswer[]>, ProblemHttpResult>> IsolateAsync(
+        string id, IMeshLog log, CancellationToken cancellation)
     {
         var part = RegionId.TryParse(Plain(id), out var region) ? new WorldPart(region)
             : PlayerId.TryParse(Plain(id), out var player) && !player.IsNone ? new WorldPart(Player: player)

@@ -16,7 +16,8 @@ internal static class ServerEndpoints
             .WithDescription("The server stays drained, even after a restart, until it is undrained.")
             .ProducesProblem(StatusCodes.Status404NotFound);
         mesh.MapDelete("/servers/{server}/drain", UndrainAsync)
-            .WithSummary("Undrain a server and end its exclusion, so that it can own regions again").ProducesProblem(StatusCodes.Status404NotFound);
+            .WithSummary("Undrain a server and end its exclusion, so that it can own regions again")
+            .ProducesProblem(StatusCodes.Status404NotFound);
     }
 
     private static Results<Ok<ServerAnswer[]>, ProblemHttpResult> List(LeaderDesk desk)

@@ -47,7 +47,8 @@ internal sealed partial class MeshPlan
             var change = reports.Changes.Of(region.Id);
             if (region is { Open: true, Moving: false, OwnerGone: false } && reports.IsHeard(region) && change is null)
             {
-                if (!region.Retiring && !reports.RegionsOnTrial.Contains(region.Id) && (owner is { IsDraining: true } || !IsReshaped(region)))
+                if (!region.Retiring && !reports.RegionsOnTrial.Contains(region.Id) &&
+                    (owner is { IsDraining: true } || !IsReshaped(region)))
                     owner?.Movable?.Add(region);
                 continue;
             }

@@ -24,14 +24,18 @@ internal sealed class PlanningOptions
     [Range(typeof(TimeSpan), "00:00:20", "00:01:00")]
     public TimeSpan RestFor { get; set; } = TimeSpan.FromSeconds(60);
 
-    /// <summary>The first pause before an isolated region or player, or an excluded server or build, is tried again. It doubles each time.</summary>
+    /// <summary>
+    /// The first pause before an isolated region or player, or an excluded server or build, is tried again. It doubles each time.
+    /// </summary>
     [Range(typeof(TimeSpan), "00:00:01", "01:00:00")]
     public TimeSpan RetryAfter { get; set; } = TimeSpan.FromMinutes(1);
 
     /// <summary>Whether servers and builds that crash, flap or are slow lose their regions.</summary>
     public bool ExcludeServers { get; set; } = true;
 
-    /// <summary>After a start, the time for which the world was off expires nothing for this long, so that wrong clocks can be corrected.</summary>
+    /// <summary>
+    /// After a start, the time for which the world was off expires nothing for this long, so that wrong clocks can be corrected.
+    /// </summary>
     [Range(typeof(TimeSpan), "00:00:00", "1.00:00:00")]
     public TimeSpan DowntimeCountsAfter { get; set; } = TimeSpan.FromMinutes(5);
 

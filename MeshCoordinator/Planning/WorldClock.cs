@@ -6,7 +6,7 @@ namespace PlanetarySurvival.MeshCoordinator.Planning;
 /// The world's time, by which things expire (rule F5). While any process runs, it advances with a monotonic clock, so no time of day that
 /// jumps can move it. Only the time for which the whole world was off has to be taken from clocks that can be wrong.
 /// </summary>
-/// <param name="downtimeCountsAfter">How long wrong clocks have to be corrected after a start, before the downtime destroys anything.</param>
+/// <param name="downtimeCountsAfter">After a start, wrong clocks can be corrected for this long before anything expires.</param>
 internal sealed class WorldClock(TimeSpan downtimeCountsAfter)
 {
     /// <summary>A smaller difference from the mesh's time is drift, and is followed at once.</summary>
@@ -18,7 +18,9 @@ internal sealed class WorldClock(TimeSpan downtimeCountsAfter)
     /// <summary>A new leader waits so long for a server that has kept the time.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(1.5);
 
-    /// <summary>A larger difference shrinks by this share of the time that passes, so a correction of all clocks is followed in the end.</summary>
+    /// <summary>
+    /// A larger difference shrinks by this share of the time that passes, so a correction of all clocks is followed in the end.
+    /// </summary>
     private const double SlewRate = 0.01;
 
     private (StoredTime? Row, TimeSpan At)? _stored;

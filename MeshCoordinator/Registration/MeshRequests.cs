@@ -93,7 +93,8 @@ internal static class MeshRequests
                     now + Duration(kept.MillisecondsLeft))
                 : null,
             IsolatedLogins =
-                [.. request.IsolatedLogins.Take(MeshLimits.IsolationsMax).Select(login => (new PlayerId(login.Player), Region(login.Region)))],
+                [.. request.IsolatedLogins.Take(MeshLimits.IsolationsMax)
+                    .Select(login => (new PlayerId(login.Player), Region(login.Region)))],
             Handlers = [.. request.Handlers.Where(name => name == MeshFields.Shortened(name))],
             Contents = [.. request.Regions.Select(one => (Region(one.Region), one.Drops, one.Structures, one.GameEntities))],
             Database = Enum.IsDefined(request.Database) ? (DatabaseContact)request.Database : DatabaseContact.Unknown,
@@ -172,7 +173,8 @@ internal static class MeshRequests
         : Refuse<RelayFrame>($"A relayed frame is longer than {RelayedBytesMax} bytes.");
 
     private static HeldReport Held(Wire.HeldRegion held) => new(
-        Region(held.Region), held.Epoch, held.Players, held.SyncedBackup.IsEmpty ? default : Incarnation(held.SyncedBackup), held.PreparedChange)
+        Region(held.Region), held.Epoch, held.Players, held.SyncedBackup.IsEmpty ? default : Incarnation(held.SyncedBackup),
+        held.PreparedChange)
     {
         IsRunning = held.Running,
     };

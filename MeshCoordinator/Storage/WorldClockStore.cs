@@ -14,5 +14,6 @@ internal sealed class WorldClockStore(NpgsqlDataSource database)
         database.ChangeRowsAsync(WorldClockSql.Save, [time.Now, time.Settled], cancellation);
 
     private static StoredTime Read(NpgsqlDataReader row) => new(
-        new WorldTime(row.GetFieldValue<DateTimeOffset>(0), row.GetDateTime(0) - row.GetDateTime(1)), row.GetDateTime(4) - row.GetDateTime(2));
+        new WorldTime(row.GetFieldValue<DateTimeOffset>(0), row.GetDateTime(0) - row.GetDateTime(1)),
+        row.GetDateTime(4) - row.GetDateTime(2));
 }

@@ -86,7 +86,7 @@ internal static class CoordinatorCommands
             Description = "The id of the region or player, as 'ops isolated' shows it.",
             Arity = ArgumentArity.ZeroOrOne,
         };
-        var everything = new Option<bool>("--all") { Description = "Every region and player. It also ends the exclusions of servers and builds." };
+        var everything = new Option<bool>("--all") { Description = "Every region and player, and every excluded server and build." };
         var reopen = new Command("reopen", "Lets servers run an isolated region or player at once, without a trial.") { part, everything };
         RequireOne(reopen, part, everything, "Name either an id or --all.");
         yield return Doing(
@@ -153,11 +153,12 @@ internal static class CoordinatorCommands
         return [.. regions.Select(region => closures[region.Id].FirstOrDefault() is { } closed ? region with { Open = false, Closed = closed } : region)];
     }
 
-    private static void RequireOne(Command command, Argument<string> one, Option<bool> all, string problem) => command.Validators.Add(result =>
-    {
-        if (result.GetValue(all) == result.GetResult(one) is { Tokens.Count: > 0 })
-            result.AddError(problem);
-    });
+    private static void RequireOne(Command command, Argument<string> one, Option<bool> all, string problem) =>
+        command.Validators.Add(result =>
+        {
+            if (result.GetValue(all) == result.GetResult(one) is { Tokens.Count: > 0 })
+                result.AddError(problem);
+        });
 
     private static string Escaped(ParseResult parsed, Argument<string> argument) => Uri.EscapeDataString(parsed.GetRequiredValue(argument).Trim());
 

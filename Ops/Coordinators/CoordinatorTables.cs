@@ -36,7 +36,8 @@ internal static class CoordinatorTables
             .. from server in servers
                let exclusion = server.Exclusion
                where exclusion is not null
-               select new Text($"{server.Name} is {(exclusion.OnProbation ? "on probation" : "excluded")} ({exclusion.Reason}). {exclusion.Evidence}"),
+               let standing = exclusion.OnProbation ? "on probation" : "excluded"
+               select new Text($"{server.Name} is {standing} ({exclusion.Reason}). {exclusion.Evidence}"),
         ]);
     }
 

@@ -49,7 +49,7 @@ internal sealed record BodySearch
         return bodies.FindAll(body => !spared.Contains(body.Owner));
 
         async Task<DateTime> CutoffAsync(TimeSpan time) => (await Retention.CutoffAsync(database, time, cancellation))?.UtcDateTime ??
-            throw new CommandException(ExitCode.Refused, "The database's clock has jumped back within that time, so ages cannot be trusted.");
+            throw new CommandException(ExitCode.Refused, "The database's clock has jumped back within that time, so ages are unknown.");
 
         void Add(NpgsqlDataReader row)
         {

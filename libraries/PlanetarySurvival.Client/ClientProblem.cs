@@ -80,6 +80,8 @@ public enum ProblemReason
     /// <summary>The world runs another game than this client. A warning, unless <c>RequireMatchingGame</c> is set.</summary>
     OtherGame,
 
-    /// <summary>The player or its region is closed because of a server fault. Its data is kept, and the mesh tries it again by itself.</summary>
+    /// <summary>
+    /// The player or its region is closed because of a server fault. Its data is kept, and the mesh tries it again by itself.
+    /// </summary>
     Isolated,
 }

@@ -32,7 +32,9 @@ public abstract partial class GameContext
     /// <summary>In an action: what the player acts on. Its id is none if the action has no target.</summary>
     public abstract Entity Target { get; }
 
-    /// <summary>Milliseconds since 1970 by the world's clock, which ignores jumps of the machines' clocks. It can go back slightly.</summary>
+    /// <summary>
+    /// Milliseconds since 1970 by the world's clock, which ignores jumps of the machines' clocks. It can go back slightly.
+    /// </summary>
     public abstract long Now { get; }
 
     /// <summary>The game's items, recipes, technologies and structures.</summary>

@@ -52,7 +52,8 @@ internal sealed partial class Storm
     }
 
     /// <summary>Too briefly for a failover, but most of the time.</summary>
-    public void Starve() => StopAgainAndAgain(_time.Between(100 * Millisecond, 600 * Millisecond), _time.Between(50 * Millisecond, 300 * Millisecond));
+    public void Starve() =>
+        StopAgainAndAgain(_time.Between(100 * Millisecond, 600 * Millisecond), _time.Between(50 * Millisecond, 300 * Millisecond));
 
     public void Flap() => StopAgainAndAgain(_time.Between(1500 * Millisecond, 3 * Second), _time.Between(500 * Millisecond, 2 * Second));
 

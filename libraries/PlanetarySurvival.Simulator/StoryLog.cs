@@ -9,7 +9,8 @@ internal sealed class StoryLog<T>(WholeMesh mesh) : ILogger<T>
 
     public bool IsEnabled(LogLevel logLevel) => true;
 
-    public void Log<TState>(LogLevel logLevel, EventId eventId, TState state, Exception? exception, Func<TState, Exception?, string> formatter)
+    public void Log<TState>(
+        LogLevel logLevel, EventId eventId, TState state, Exception? exception, Func<TState, Exception?, string> formatter)
     {
         mesh.Count($"times {eventId.Name}");
         mesh.Time.Tell(formatter(state, exception));

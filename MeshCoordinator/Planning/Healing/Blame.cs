@@ -33,7 +33,7 @@ internal sealed class Blame(IReadOnlyList<TickFault> earlier, IReadOnlyList<Worl
 
         bool Fits(Subject subject)
         {
-            var count = Against(subject).Union(atPart.Where(other => subject.Includes(other.Server.Server, other.Build))).Union([fault]).Count();
+            var count = Against(subject).Union(atPart.Where(subject.Includes)).Union([fault]).Count();
             var isEvidence = fault.IsCertain || part is not null;
             return (WasExcluded(subject) ? isEvidence || fault.IsExact : isEvidence && count >= 2) && CanSpare(subject);
         }
@@ -41,13 +41,14 @@ internal sealed class Blame(IReadOnlyList<TickFault> earlier, IReadOnlyList<Worl
 
     /// <summary>The earlier faults of a server or build that no isolation explains.</summary>
     public IEnumerable<TickFault> Against(Subject subject) =>
-        earlier.Where(fault => fault.IsCertain && subject.Includes(fault.Server.Server, fault.Build) && !isolated.Any(fault.IsAt));
+        earlier.Where(fault => fault.IsCertain && subject.Includes(fault) && !isolated.Any(fault.IsAt));
 
     /// <summary>The player at which ticks have ended before, or else the region.</summary>
     private WorldPart? RepeatedPart(TickFault fault)
     {
         // A kill finds the tick at some place by chance, but hardly twice at the same player or entity in the same stage.
-        var alike = earlier.Where(other => fault.IsCertain ? other.IsCertain : other with { Server = fault.Server, Build = fault.Build } == fault);
+        var alike =
+            earlier.Where(other => fault.IsCertain ? other.IsCertain : other with { Server = fault.Server, Build = fault.Build } == fault);
         var needed = fault.IsCertain || fault.IsExact ? 1 : 2;
         WorldPart[] parts = [new(Player: fault.Player), new(fault.Region)];
         return Array.Find(parts, part => fault.IsAt(part) && !isolated.Contains(part) &&

@@ -36,7 +36,8 @@ internal sealed class DelayBook(TimeSpan warmAfter)
         history.IsWarm = report.Build.Length > 0 && report.Ticking >= warmAfter;
         history.WasWarm |= history.IsWarm;
         if (history.IsWarm && !(report.At - history.SilentAt < TimeSpan.FromSeconds(1)))
-            history.Current = history.Current with { Milliseconds = (int)Math.Clamp(history.Current.Milliseconds + lost.TotalMilliseconds, 0, 1000) };
+            history.Current =
+                history.Current with { Milliseconds = (int)Math.Clamp(history.Current.Milliseconds + lost.TotalMilliseconds, 0, 1000) };
     }
 
     public void Forget(Func<string, bool> isForgotten)
@@ -156,7 +157,9 @@ internal sealed class DelayBook(TimeSpan warmAfter)
         public void Close(long second)
         {
             var continuesStall = Delays is [.., { Milliseconds: >= StallMilliseconds } last] && second - last.Second <= 2;
-            var weight = Current is { Weight: 0, Milliseconds: >= StallMilliseconds } && !continuesStall ? KillOrStallWeight : Current.Weight;
+            var weight = Current is { Weight: 0, Milliseconds: >= StallMilliseconds } && !continuesStall
+                ? KillOrStallWeight
+                : Current.Weight;
             if (Current.Milliseconds > 0)
                 Delays.Add(new Delay(second, Current.Milliseconds, weight));
             Delays.RemoveAll(delay => second - delay.Second >= RememberedSeconds);

@@ -63,7 +63,8 @@ internal sealed class ExclusionBook(TimeSpan firstPause, Queue<HealingDecision> 
         }
     }
 
-    private Exclusion? Current(Subject subject) => _entries.GetValueOrDefault(subject) is { HasPassed: false } entry ? entry.Exclusion : null;
+    private Exclusion? Current(Subject subject) =>
+        _entries.GetValueOrDefault(subject) is { HasPassed: false } entry ? entry.Exclusion : null;
 
     private sealed class Entry(Exclusion exclusion)
     {
@@ -83,6 +84,8 @@ internal readonly record struct Subject(string Name, bool IsBuild)
     public static Subject Build(string id) => new(id, IsBuild: true);
 
     public bool Includes(string server, string build) => Name == (IsBuild ? build : server);
+
+    public bool Includes(TickFault fault) => Includes(fault.Server.Server, fault.Build);
 
     public override string ToString() => !IsBuild ? $"server {Name}" : Name.Length > 0 ? $"build {Name}" : "build of an older release";
 }

@@ -70,7 +70,7 @@ internal sealed class Healer
         var blame = Blame(state, now);
         _exclusions.Lift(
             (other, exclusion) => exclusion is { Reason: ExclusionReason.Crashes or ExclusionReason.BadBuild, Strikes: 1 } &&
-                _reports.Faults.All.Any(one => one.IsAt(part) && other.Includes(one.Server.Server, one.Build)) && blame.Against(other).Count() < 2,
+                _reports.Faults.All.Any(one => one.IsAt(part) && other.Includes(one)) && blame.Against(other).Count() < 2,
             $"The {part} explains its faults.");
     }
 
@@ -84,11 +84,14 @@ internal sealed class Healer
     /// <summary>An operator trusts a server and its build again, or all of them if the name is null.</summary>
     public void Readmit(string? server)
     {
-        _exclusions.Lift((subject, _) => server is null || subject.Includes(server, BuildOf(server)), "An operator has ended the exclusion.");
+        _exclusions.Lift(
+            (subject, _) => server is null || subject.Includes(server, BuildOf(server)), "An operator has ended the exclusion.");
         _delays.Forget(name => server is null || name == server);
     }
 
-    /// <summary>Before each round of the planner. Returns the parts that have passed their trials and are still isolated in the log.</summary>
+    /// <summary>
+    /// Before each round of the planner. Returns the parts that have passed their trials and are still isolated in the log.
+    /// </summary>
     public IEnumerable<WorldPart> Step(MeshState state, TimeSpan now)
     {
         foreach (var finding in _delays.Step(state, IsExplained, name => HasRoom(name, state), now))
@@ -113,19 +116,22 @@ internal sealed class Healer
     private void Acquit(WorldPart part, string build, MeshState state, TimeSpan now)
     {
         _reports.Faults.Forgive(part, stillCounts: fault => fault.Build != build);
-        foreach (var faults in _reports.Faults.All.Where(fault => fault.IsCertain && fault.IsAt(part)).CountBy(fault => fault.Build).ToArray())
+        var counts = _reports.Faults.All.Where(fault => fault.IsCertain && fault.IsAt(part)).CountBy(fault => fault.Build);
+        foreach (var (other, count) in counts)
         {
-            if (faults.Value >= 2 && faults.Key != build && CanSpare(Subject.Build(faults.Key), state, now))
-                ExcludeForFaults(Subject.Build(faults.Key), now);
+            if (count >= 2 && other != build && CanSpare(Subject.Build(other), state, now))
+                ExcludeForFaults(Subject.Build(other), now);
         }
     }
 
     private void ExcludeForFaults(Subject subject, TimeSpan now)
     {
-        var faults = _reports.Faults.All.Where(fault => subject.Includes(fault.Server.Server, fault.Build)).ToArray();
-        var evidence = $"It has had {faults.Length} faults lately, at state that has ended no other {(subject.IsBuild ? "build" : "server")}. " +
+        var faults = _reports.Faults.All.Where(subject.Includes).ToArray();
+        var kind = subject.IsBuild ? "build" : "server";
+        var evidence = $"It has had {faults.Length} faults lately, at state that has ended no other {kind}. " +
             $"The last one ended {faults[^1].Server.Server} in {faults[^1].Place}.";
-        _exclusions.Exclude(subject, subject.IsBuild ? ExclusionReason.BadBuild : ExclusionReason.Crashes, MeshFields.Shortened(evidence), now);
+        _exclusions.Exclude(
+            subject, subject.IsBuild ? ExclusionReason.BadBuild : ExclusionReason.Crashes, MeshFields.Shortened(evidence), now);
     }
 
     // While no other server is ready, an excluded one is better than none.
@@ -182,7 +188,8 @@ internal sealed class Healer
     private bool HasRoom(string name, MeshState state) => _reports.StrainOf(state.Servers[name].Incarnation) < Balance.StrainMax;
 
     private bool HasPlayers(string build, MeshState state) =>
-        state.Servers.Values.Any(server => server.IsLive && _reports.Of(server.Incarnation) is { Load.Players: > 0 } one && one.Build == build);
+        state.Servers.Values.Any(
+            server => server.IsLive && _reports.Of(server.Incarnation) is { Load.Players: > 0 } one && one.Build == build);
 
     private string BuildOf(string server) => _builds.GetValueOrDefault(server, "");
 }

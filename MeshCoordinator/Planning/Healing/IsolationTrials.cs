@@ -18,7 +18,9 @@ internal sealed class IsolationTrials(MeshReports reports, TimeSpan firstPause, 
     /// <summary>Regions without players get this long to leave the server.</summary>
     private static readonly TimeSpan EmptyingMin = TimeSpan.FromSeconds(2);
 
-    /// <summary>A trial ends without a result if the server cannot be emptied, the region does not load or the player does not come.</summary>
+    /// <summary>
+    /// A trial ends without a result if the server cannot be emptied, the region does not load or the player does not come.
+    /// </summary>
     private static readonly TimeSpan TrialMax = TimeSpan.FromSeconds(30);
 
     private readonly Dictionary<WorldPart, Case> _cases = [];
@@ -91,9 +93,9 @@ internal sealed class IsolationTrials(MeshReports reports, TimeSpan firstPause, 
     private void TryBegin(WorldPart part, Case one, Round round, Func<Trial, bool> mayEmpty)
     {
         if (round.RegionOf(part) is not { Open: true, OwnerGone: false, IsAsked: false } region ||
-            round.State.Find(region.Owner.Incarnation) is not { State: ServerState.Ready } server ||
-            reports.Of(server.Incarnation) is not { Build: [_, ..] build } || reports.Faults.IsDown(server.Incarnation) ||
-            (reports.Exclusions.GetValueOrDefault(server.Name) is { Reason: not ExclusionReason.Trial } exclusion && exclusion.Until > round.Now))
+            round.State.Find(region.Owner.Incarnation) is not { IsLive: true } server ||
+            reports.Of(server.Incarnation) is not { Build: [_, ..] build, Draining: false } || reports.Faults.IsDown(server.Incarnation) ||
+            (reports.Exclusions.GetValueOrDefault(server.Name) is { Reason: not ExclusionReason.Trial } own && own.Until > round.Now))
             return;
 
         // Nobody can be moved out of a player's own region, so that trial waits as long again for the region to be empty.
@@ -125,13 +127,15 @@ internal sealed class IsolationTrials(MeshReports reports, TimeSpan firstPause, 
 
         if (trial.IsLifted && server is not { IsLive: true } && report is { Draining: false })
             Fail(part, one, $"{trial.Server.Server} has stopped while it ran it.", round.Now);
-        else if (server is not { State: ServerState.Ready } || region?.Owner != trial.Server || (round.RegionOf(part) ?? region) != region)
+        else if (server is not { IsLive: true } || report is not { Draining: false } || region?.Owner != trial.Server ||
+            (round.RegionOf(part) ?? region) != region)
             one.Trial = null;
         else if (round.Now - trial.BegunAt > TrialMax)
             Fail(part, one, $"It did not run on {server.Name} within {TrialMax.TotalSeconds:0} s.", round.Now, counts: false);
         else if (!trial.IsLifted)
-            trial.IsLifted = !trial.CanEmpty || !Others(trial, round).Any(other => HasPlayers(other) || round.Now - trial.BegunAt < EmptyingMin);
-        else if (report is not null && report.At != trial.SeenAt)
+            trial.IsLifted = !trial.CanEmpty ||
+                !Others(trial, round).Any(other => HasPlayers(other) || round.Now - trial.BegunAt < EmptyingMin);
+        else if (report.At != trial.SeenAt)
             Prove(part, one, trial, report);
         return false;
     }
@@ -143,7 +147,8 @@ internal sealed class IsolationTrials(MeshReports reports, TimeSpan firstPause, 
         one.Proven += runs ? report.At - trial.SeenAt ?? TimeSpan.Zero : TimeSpan.Zero;
         trial.SeenAt = runs ? report.At : null;
         if (one.Proven >= _passesAfter)
-            decisions.Enqueue(new(HealingAction.TrialPassed, part.ToString(), $"{trial.Server.Server} has run it for {one.Proven.TotalSeconds:0} s."));
+            decisions.Enqueue(
+                new(HealingAction.TrialPassed, part.ToString(), $"{trial.Server.Server} has run it for {one.Proven.TotalSeconds:0} s."));
     }
 
     private void Fail(WorldPart part, Case one, string evidence, TimeSpan now, bool counts = true)
@@ -157,7 +162,8 @@ internal sealed class IsolationTrials(MeshReports reports, TimeSpan firstPause, 
     private TimeSpan PauseOf(Case one) => firstPause * (1 << Math.Clamp(one.Failures - 1, 0, DoublingsMax));
 
     // A new leader does not know which builds have failed, so it tries each part once.
-    private Case CaseOf(WorldPart part, TimeSpan now) => _cases.TryGetValue(part, out var one) ? one : _cases[part] = new() { PausedAt = now };
+    private Case CaseOf(WorldPart part, TimeSpan now) =>
+        _cases.TryGetValue(part, out var one) ? one : _cases[part] = new() { PausedAt = now };
 
     /// <summary>The regions that would fail with the trial's server.</summary>
     private IEnumerable<RegionRecord> Others(Trial trial, Round round) => round.State.Regions.Values.Where(region =>
@@ -173,9 +179,10 @@ internal sealed class IsolationTrials(MeshReports reports, TimeSpan firstPause, 
     private sealed record Round(MeshState State, Isolation[] Isolations, Dictionary<PlayerId, RegionId> Logins, TimeSpan Now)
     {
         /// <summary>A player is tried only when it wants to play.</summary>
-        public RegionRecord? RegionOf(WorldPart part) => (part.Player.IsNone ? part.Region : Logins.GetValueOrDefault(part.Player)) is { IsNone: false } space
-            ? SharedSpace.Of(space).Select(State.Regions.GetValueOrDefault).FirstOrDefault(region => region is not null)
-            : null;
+        public RegionRecord? RegionOf(WorldPart part) =>
+            (part.Player.IsNone ? part.Region : Logins.GetValueOrDefault(part.Player)) is { IsNone: false } space
+                ? SharedSpace.Of(space).Select(State.Regions.GetValueOrDefault).FirstOrDefault(region => region is not null)
+                : null;
     }
 
     private sealed class Case

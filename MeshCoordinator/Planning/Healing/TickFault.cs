@@ -25,10 +25,14 @@ internal sealed record TickFault(Holder Server, FaultKind Kind, RegionId Region,
     /// <summary>Whether the process cannot have been killed.</summary>
     public bool IsCertain => Kind != FaultKind.Vanished;
 
-    /// <summary>Reads what a process left in its trail file. Null if it was killed, or may have been and was at no region or player.</summary>
+    /// <summary>
+    /// Reads what a process left in its trail file. Null if it was killed, or may have been and was at no region or player.
+    /// </summary>
     public static TickFault? OfTrail(Holder server, string trail, int exitCode)
     {
-        var unplaced = exitCode is Aborted or SegmentationFault ? new TickFault(server, FaultKind.Crashed, default, default, "an abort") : null;
+        var unplaced = exitCode is Aborted or SegmentationFault
+            ? new TickFault(server, FaultKind.Crashed, default, default, "an abort")
+            : null;
         Span<byte> bytes = stackalloc byte[26];
         if (exitCode is not (UnknownExitCode or Aborted or SegmentationFault) || trail.Split(' ') is not [_, var hex] ||
             Convert.FromHexString(hex, bytes, out _, out var length) != OperationStatus.Done || length < bytes.Length)
@@ -44,7 +48,8 @@ internal sealed record TickFault(Holder Server, FaultKind Kind, RegionId Region,
             : unplaced;
     }
 
-    public bool IsAt(WorldPart part) => part.Player.IsNone ? !Region.IsNone && !part.Region.IsNone && part.Region.Overlaps(Region) : part.Player == Player;
+    public bool IsAt(WorldPart part) =>
+        part.Player.IsNone ? !Region.IsNone && !part.Region.IsNone && part.Region.Overlaps(Region) : part.Player == Player;
 }
 
 internal enum FaultKind

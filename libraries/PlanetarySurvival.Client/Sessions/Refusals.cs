@@ -33,7 +33,8 @@ internal static class Refusals
         DenyReason.TooSlow => new(ProblemReason.ServerGone, $"{beginning}: the connection could not keep up with the data sent."),
         DenyReason.Kicked => new(ProblemReason.Kicked, $"{beginning}: an operator kicked the player."),
         DenyReason.Isolated => new(
-            ProblemReason.Isolated, $"{beginning}: the player or its area is closed because of a server fault. Nothing is lost; try again later."),
+            ProblemReason.Isolated,
+            $"{beginning}: the player or its area is closed because of a server fault. Nothing is lost; try again later."),
         _ => new(ProblemReason.ServerGone, $"{beginning}: reason code {(byte)deny}."),
     };
 }

@@ -33,8 +33,12 @@ internal sealed class IsolatedLogins(ServerWorld world)
         if (_refused.Count == 0)
             return [];
 
-        foreach (var (player, _) in _refused.Where(login => world.Tick - login.Value.Tick > KeptTicks || world.Players.ContainsKey(login.Key)))
-            _refused.Remove(player);
+        foreach (var (player, (tick, _)) in _refused)
+        {
+            if (world.Tick - tick > KeptTicks || world.Players.ContainsKey(player))
+                _refused.Remove(player);
+        }
+
         return [.. _refused.Where(login => !login.Value.Cell.IsNone).Select(login => (login.Key, login.Value.Cell))];
     }
 }

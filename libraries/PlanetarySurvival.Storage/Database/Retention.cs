@@ -35,7 +35,8 @@ public static class Retention
         try
         {
             return await database.ReadRowsAsync(
-                WorldClockSql.Read, [], row => (Time(row, 1), row.IsDBNull(3) ? (DateTimeOffset?)null : Time(row, 3), Time(row, 4)), cancellation);
+                WorldClockSql.Read, [],
+                row => (Time(row, 1), row.IsDBNull(3) ? (DateTimeOffset?)null : Time(row, 3), Time(row, 4)), cancellation);
         }
         catch (PostgresException problem) when (problem.SqlState == PostgresErrorCodes.UndefinedTable)
         {

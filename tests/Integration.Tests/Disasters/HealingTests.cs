@@ -34,8 +34,10 @@ public sealed class HealingTests : IAsyncDisposable
         await DeployAsync(isBad: false, Servers);
 
         var deployed = since.Elapsed;
-        await Task.WhenAll(_players.Select(player => player.UntilAsync(client => Connected(client).State == ClientState.Playing, "plays again")));
-        Print($"The rollback took {deployed.TotalSeconds:0.0} s, and everybody played {(since.Elapsed - deployed).TotalSeconds:0.0} s later.");
+        await Task.WhenAll(
+            _players.Select(player => player.UntilAsync(client => Connected(client).State == ClientState.Playing, "plays again")));
+        var waited = since.Elapsed - deployed;
+        Print($"The rollback took {deployed.TotalSeconds:0.0} s, and everybody played {waited.TotalSeconds:0.0} s later.");
         await Wait.UntilAsync(async () => (await _mesh.OpsAsync("isolated")).Contains("Nothing is isolated."), "all trials pass");
     }
 
@@ -129,7 +131,8 @@ public sealed class HealingTests : IAsyncDisposable
     {
         await _mesh.InitializeAsync();
         for (var i = 0; i < players; i++)
-            _players.Add(await FaultyBuilds.EnterAsync(_mesh, $"player{i}", Spawn.At(i % 2 == 0 ? 200 + i : -200, i % 4 < 2 ? 200 + i : -200 - i)));
+            _players.Add(
+                await FaultyBuilds.EnterAsync(_mesh, $"player{i}", Spawn.At(i % 2 == 0 ? 200 + i : -200, i % 4 < 2 ? 200 + i : -200 - i)));
     }
 
     private async Task DeployAsync(bool isBad, params string[] servers)

@@ -81,7 +81,8 @@ public sealed class DatabaseModelTests
             switch (time.Pick(8))
             {
                 case 0:
-                    RegionRecord[] raised = [new() { Id = region, Epoch = epoch, Owner = new Holder("a server", new IncarnationId(server)) }];
+                    RegionRecord[] raised =
+                        [new() { Id = region, Epoch = epoch, Owner = new Holder("a server", new IncarnationId(server)) }];
                     return Both(await new FenceStore(source).RaiseAsync(raised, default), _model.Raise(raised), rows => $"{rows[region]}");
                 case 1:
                     var answers = await new FenceTable(source, server).AskAsync([(region, epoch)], default);
@@ -147,11 +148,14 @@ public sealed class DatabaseModelTests
         {
             var (cell, place) = Somewhere(region);
             var progress = new Progress((uint)++_number, 0);
-            var player = new PlayerSave(AnyPlayer(), _number / 20 + (ulong)time.Pick(3), AnySession(), cell, place, default, progress, true);
+            var player =
+                new PlayerSave(AnyPlayer(), _number / 20 + (ulong)time.Pick(3), AnySession(), cell, place, default, progress, true);
             var save = new SaveRegion(region, epoch, _number, [player])
             {
                 Journal = time.Chance(0.5) ? JournalUse.Needed : JournalUse.None,
-                Entities = time.Chance(0.5) ? [new EntitySave((ulong)time.Between(1, 4), time.Chance(0.8) ? [(byte)_number] : null, cell)] : [],
+                Entities = time.Chance(0.5)
+                    ? [new EntitySave((ulong)time.Between(1, 4), time.Chance(0.8) ? [(byte)_number] : null, cell)]
+                    : [],
                 Needs = SomePositions(),
                 Bases = time.Chance(0.4) ? SomePositions() : [],
             };

@@ -6,7 +6,9 @@ using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.MeshCoordinator.Tests.Storage;
 
-/// <summary>The world's time in PostgreSQL, and the retentions that depend on it. The database's clock is "set" by moving the row.</summary>
+/// <summary>
+/// The world's time in PostgreSQL, and the retentions that depend on it. The database's clock is "set" by moving the row.
+/// </summary>
 public sealed class WorldClockStoreTests : IAsyncLifetime
 {
     private static readonly TimeSpan Month = TimeSpan.FromDays(30);

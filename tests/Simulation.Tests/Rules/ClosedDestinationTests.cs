@@ -29,7 +29,8 @@ public sealed class ClosedDestinationTests
         for (var pending = -1; pending != entities.Game.Messages.Length;)
         {
             pending = entities.Game.Messages.Length;
-            foreach (var (player, region) in players.SelectMany(_ => Enumerable.Range(0, closedRegions), (player, region) => (player, region)))
+            foreach (var (player, region) in players.SelectMany(
+                _ => Enumerable.Range(0, closedRegions), (player, region) => (player, region)))
                 player.Perform(new Mail(Closed, Copies: 4, MetresFurther: 2000 * region));
         }
 
