@@ -13,8 +13,8 @@ internal sealed class FenceTable(NpgsqlDataSource database, Guid incarnation)
         IReadOnlyList<(RegionId Region, ulong Epoch)> pairs, CancellationToken cancellation)
     {
         var rows = await database.RunSerializableAsync(
-            (connection, token) => FenceRows.ReadAsync(connection, pairs.Select(pair => pair.Region), token), cancellation);
-        return [.. pairs.Select(pair => Judge(new Fence(pair.Epoch, incarnation), rows.GetValueOrDefault(pair.Region)))];
+            (connection, token) => FenceRows.ReadAsync(connection, pairs.Select(pair => pair.Region.Packed), token), cancellation);
+        return [.. pairs.Select(pair => Judge(new Fence(pair.Epoch, incarnation), rows.GetValueOrDefault(pair.Region.Packed)))];
     }
 
     /// <summary>Epochs begin at 1, so a missing row is a lower one.</summary>

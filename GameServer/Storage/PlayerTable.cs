@@ -141,8 +141,11 @@ internal sealed class PlayerTable(NpgsqlDataSource database, string server, Guid
     private async Task<bool> HoldsFenceAsync(NpgsqlConnection connection, RegionId region, ulong epoch, CancellationToken cancellation)
     {
         await using var isHeld = connection.Command(FencesSql.IsHeld, (long)region.Packed, (long)epoch, incarnation);
-        return await isHeld.ExecuteScalarAsync(cancellation) is not null ||
-            (await FenceRows.ClaimAsync(connection, [(region, new Fence(epoch, incarnation))], cancellation))[0].IsHeld;
+        if (await isHeld.ExecuteScalarAsync(cancellation) is not null)
+            return true;
+
+        var claim = new FenceClaim(region.Packed, SharedSpace.Of(region).Select(id => id.Packed), new Fence(epoch, incarnation));
+        return (await FenceRows.ClaimAsync(connection, [claim], cancellation))[0].IsHeld;
     }
 
     private static async Task<Row?> ReadRowAsync(NpgsqlConnection connection, PlayerId player, CancellationToken cancellation)

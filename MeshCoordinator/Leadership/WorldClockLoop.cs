@@ -96,16 +96,16 @@ internal sealed partial class WorldClockLoop(
 
     private static partial class Log
     {
-        [LoggerMessage(3160, LogLevel.Warning,
+        [LoggerMessage(3155, LogLevel.Warning,
             "The machines' time of day has jumped by {Jump:+0;-0} s, and the world's time has not. The machines are now " +
             "{Offset:+0;-0;0} s ahead of it. See WorldClockOff in the runbook.")]
         public static partial void Jumped(ILogger logger, double jump, double offset);
 
-        [LoggerMessage(3161, LogLevel.Information,
+        [LoggerMessage(3156, LogLevel.Information,
             "{Seconds:0} s of downtime expire nothing until Planning:DowntimeCountsAfter has passed; before, it was {Before:0} s.")]
         public static partial void Downtime(ILogger logger, double seconds, double before);
 
-        [LoggerMessage(3162, LogLevel.Debug, "Cannot read or save the world's time: {Problem}")]
+        [LoggerMessage(3157, LogLevel.Debug, "Cannot read or save the world's time: {Problem}")]
         public static partial void Unreachable(ILogger logger, string problem);
     }
 }

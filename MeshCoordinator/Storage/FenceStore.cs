@@ -30,7 +30,8 @@ internal sealed class FenceStore(NpgsqlDataSource database)
             return new Dictionary<RegionId, FenceRow>();
         }
 
-        var claims = regions.Select(region => (region.Id, new Fence(region.Epoch, region.Owner.Incarnation.Value)));
+        var claims = regions.Select(region => new FenceClaim(
+            region.Id.Packed, SharedSpace.Of(region.Id).Select(id => id.Packed), new Fence(region.Epoch, region.Owner.Incarnation.Value)));
         var decisions = await FenceRows.ClaimAsync(connection, [.. claims], cancellation);
         return regions.Zip(decisions).ToDictionary(pair => pair.First.Id, pair => FenceRow.Of(pair.First, pair.Second));
     }

@@ -65,7 +65,7 @@ internal sealed partial class Database : ICheckpointTables
     }
 
     private bool HoldsFence(Checkpoint checkpoint) =>
-        _fences.GetValueOrDefault(checkpoint.Save.Region) == new Fence(checkpoint.Save.Epoch, checkpoint.Incarnation);
+        _fences.GetValueOrDefault(checkpoint.Save.Region.Packed) == new Fence(checkpoint.Save.Epoch, checkpoint.Incarnation);
 
     private void Write(SaveRegion save, string server)
     {

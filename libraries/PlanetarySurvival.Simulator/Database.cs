@@ -20,7 +20,7 @@ internal sealed partial class Database(Timeline time, Observer observer, Rule wi
     public const string Name = "database";
 
     private readonly Dictionary<PlayerId, PlayerRow> _players = [];
-    private readonly Dictionary<RegionId, Fence> _fences = [];
+    private readonly Dictionary<ulong, Fence> _fences = [];
     private readonly Dictionary<RegionId, JournalNote> _notes = [];
     private readonly HashSet<RegionId> _made = [];
     private readonly SortedDictionary<ChunkId, ChunkEdits> _chunks = [];
@@ -136,7 +136,7 @@ internal sealed partial class Database(Timeline time, Observer observer, Rule wi
 
     /// <summary>As <c>FenceTable.AskAsync</c>.</summary>
     public LeaseAnswer Prolong(RegionId region, ulong epoch, Guid asker) =>
-        FenceTable.Judge(new Fence(epoch, asker), _fences.GetValueOrDefault(region));
+        FenceTable.Judge(new Fence(epoch, asker), _fences.GetValueOrDefault(region.Packed));
 
     /// <summary>Runs a transaction at some moment, and answers later; null if the asker cannot know what became of it.</summary>
     public void Ask<T>(Process asker, Func<T> transaction, Action<T?> answer) where T : class
@@ -225,12 +225,12 @@ internal sealed partial class Database(Timeline time, Observer observer, Rule wi
     /// <summary>As <c>FenceRows.ClaimAsync</c>.</summary>
     private FenceDecision Claim(RegionId region, Fence claim)
     {
-        var rows = without == Rule.FenceBySpace ? _fences.Where(row => row.Key == region).ToDictionary() : _fences;
-        var decision = FenceRule.Decide(region, claim, rows);
+        var space = without == Rule.FenceBySpace ? [region] : SharedSpace.Of(region);
+        var decision = FenceRule.Decide(new FenceClaim(region.Packed, space.Select(id => id.Packed), claim), _fences);
         foreach (var closed in decision.Closes)
             _fences[closed] = _fences[closed] with { Incarnation = default };
         if (decision.Raises)
-            _fences[region] = claim;
+            _fences[region.Packed] = claim;
         if (!decision.IsHeld && without != Rule.Fence)
             return decision;
 

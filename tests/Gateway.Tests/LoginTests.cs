@@ -119,9 +119,10 @@ public sealed class LoginTests(GatewayFixture fixture) : IClassFixture<GatewayFi
         await ExecuteAsync("expires_at = expires_at - INTERVAL '30 days'", old);
 
         Assert.Equal(Over, await RefreshAsync(old));
-        using var session = await fixture.Gateway.PostAsync("/v1/sessions", new { name, password = GatewayUnderTest.Password });
-        Assert.Null(await SelectAsync("id", old));
+        await using (await GatewayUnderTest.StartAsync(fixture.Mesh, fixture.Database))
+            await Wait.UntilAsync(async () => await SelectAsync("id", old) is null, "a starting gateway deletes expired logins");
 
+        using var session = await fixture.Gateway.PostAsync("/v1/sessions", new { name, password = GatewayUnderTest.Password });
         var token = (await session.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("token").GetString();
         using var deletion = await fixture.Gateway.SendAsync(HttpMethod.Delete, "/v1/account", new { password = GatewayUnderTest.Password }, token);
         Assert.Equal(HttpStatusCode.NoContent, deletion.StatusCode);

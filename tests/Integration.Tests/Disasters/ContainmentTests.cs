@@ -1,8 +1,6 @@
 using System.Diagnostics;
 using PlanetarySurvival.Client;
 using PlanetarySurvival.Contracts.Protocol;
-using PlanetarySurvival.FaultyServer;
-using PlanetarySurvival.Game;
 using PlanetarySurvival.Integration.Tests.Crashes;
 using PlanetarySurvival.Testing;
 using static PlanetarySurvival.FaultyServer.FaultyGame;
