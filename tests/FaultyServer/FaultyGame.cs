@@ -28,13 +28,19 @@ internal sealed class FaultyGame : IGame
         Mine,
     }
 
+    private static void HangIfBadBuild()
+    {
+        if (IsBadBuild)
+            Thread.Sleep(Timeout.Infinite);
+    }
+
     public void Define(GameBuilder game)
     {
         game.Static(1, "mine", BodyShape.Sphere(0.2f)).With<Fuse>();
         game.OnAction<Provoke>(Misbehave);
         game.Every<Fuse>(9, static (_, ref _) => Abort());
         game.Players.With<Pulse>();
-        game.Every<Pulse>(9, static (_, ref _) => Thread.Sleep(IsBadBuild ? Timeout.Infinite : 0));
+        game.Every<Pulse>(9, static (_, ref _) => HangIfBadBuild());
         game.LitterExpiresAfter(TimeSpan.FromHours(6));
     }
 

@@ -128,8 +128,8 @@ internal sealed class Healer
     {
         var faults = _reports.Faults.All.Where(subject.Includes).ToArray();
         var kind = subject.IsBuild ? "build" : "server";
-        var evidence = $"It has had {faults.Length} faults lately, at state that has ended no other {kind}. " +
-            $"The last one ended {faults[^1].Server.Server} in {faults[^1].Place}.";
+        var evidence = $"It has crashed or hung {faults.Length} times lately, on state where no other {kind} has. " +
+            $"The last time was on {faults[^1].Server.Server} in {faults[^1].Place}.";
         _exclusions.Exclude(
             subject, subject.IsBuild ? ExclusionReason.BadBuild : ExclusionReason.Crashes, MeshFields.Shortened(evidence), now);
     }
