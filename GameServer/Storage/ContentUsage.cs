@@ -93,7 +93,7 @@ internal sealed class ContentUsage(NpgsqlDataSource database, GameContent conten
             return;
 
         Add(entity.Structure?.State.Items ?? entity.Items(content));
-        if (entity.IsMessage)
+        if (!entity.HasBody)
             AddMessage(Letter.Of(entity));
         else if (!entity.IsDrop)
             _used.Add(entity.Structure is null ? ContentId.EntityType(entity.Type) : ContentId.Structure(entity.Item.Number));

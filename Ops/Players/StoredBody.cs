@@ -47,7 +47,7 @@ internal sealed record StoredBody(long Id, BodyKind Kind, int Type, PlayerPlace 
         var owner = isStructure ? BinaryPrimitives.ReadInt64LittleEndian(state.AsSpan(EntityFormat.StructureOffset)) : droppedBy;
         return entity switch
         {
-            { IsMessage: true } => null,
+            { HasBody: false } => null,
             { Motion: not EntityMotion.None, Type: var type } => new StoredBody(id, BodyKind.Entities, type, place, Owner: 0),
             _ => new(id, isStructure ? BodyKind.Structures : BodyKind.Drops, entity?.Item.Number ?? state[TypeOffset], place, owner),
         };

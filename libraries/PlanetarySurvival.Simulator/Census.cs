@@ -17,7 +17,7 @@ public sealed class Census
     public IEnumerable<PlayerId> Players => Carriers.Select(player => player.Id);
 
     /// <summary>The messages that have been sent, and have neither arrived nor expired.</summary>
-    public int PendingMessages => Entities.Count(entity => entity is { IsMessage: true, IsOwed: false });
+    public int PendingMessages => Entities.Count(entity => entity.IsMessage);
 
     internal List<(PlayerId Id, Inventory Inventory, PlayerGameState Game)> Carriers { get; } = [];
 

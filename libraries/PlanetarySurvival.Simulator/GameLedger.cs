@@ -22,7 +22,7 @@ internal sealed class GameLedger(WholeMesh mesh, MeshSimulator game)
 
     public static string FigureOf(string goal) => $"seeds in which {goal}";
 
-    public static bool IsGameEntity(EntityRecord entity) => entity is { Motion: not EntityMotion.None, IsMessage: false, Type: not TallyType };
+    public static bool IsGameEntity(EntityRecord entity) => entity is { IsOfGame: true, Type: not TallyType };
 
     public static void Note(OwnedRegion region, in GameEffects effects, GameDefinition game)
     {
@@ -85,7 +85,7 @@ internal sealed class GameLedger(WholeMesh mesh, MeshSimulator game)
     }
 
     private static IEnumerable<Sums> Tallies(Census census) =>
-        census.Entities.Where(entity => entity is { Type: TallyType, IsMessage: false }).Select(entity => Read(entity.Components));
+        census.Entities.Where(entity => entity is { Type: TallyType, HasBody: true }).Select(entity => Read(entity.Components));
 
     private static Sums Read(EntityComponents tally) => tally.Bytes.IsEmpty ? default : MemoryMarshal.Read<Sums>(tally.Bytes[ComponentBlock.HeaderSize..]);
 

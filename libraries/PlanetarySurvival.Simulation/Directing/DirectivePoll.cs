@@ -105,7 +105,7 @@ internal sealed class DirectivePoll(
             where region.IsAuthoritative
             from id in ids.Distinct().Select(id => new BodyId(id))
             let part = networks.Of(region, id)
-            where part is not null || (region.Entities.TryGet(id, out var entity) && !entity.IsMessage && !region.Entities.IsFrozen(id))
+            where part is not null || (region.Entities.TryGet(id, out var entity) && entity.HasBody && !region.Entities.IsFrozen(id))
             select (region, id, part)).Take(RemovalsMax).ToArray();
         foreach (var (region, id, part) in removed)
         {

@@ -29,7 +29,7 @@ internal static class Lifetimes
             // One that is being transferred expires where it ends up.
             var entity = entities[row];
             if (entity.ExpiresAt <= now && (entity.ExpiresAt <= settled || LifetimeOf(entity, world.Game!) <= ShortLifetime) &&
-                expired?.Count != RemovalsMax && (entity.IsOwed || region.TryGetResident(entity.Body.Id, out _)))
+                expired?.Count != RemovalsMax && (!entity.HasBody || region.TryGetResident(entity.Body.Id, out _)))
                 (expired ??= []).Add(entity);
             else
                 entities.NextExpiry = Math.Min(entities.NextExpiry, entity.ExpiresAt);
@@ -37,7 +37,7 @@ internal static class Lifetimes
 
         for (var i = 0; i < expired?.Count; i++)
         {
-            var (id, isGoods) = (expired[i].Body.Id, expired[i].IsDrop || expired[i].IsOwed);
+            var (id, isGoods) = (expired[i].Body.Id, !expired[i].IsOfGame);
             entities.TryGet(id, out var entity);
             var effects = isGoods ? new GameEffects { Taken = entity.Items(world.Content) } : new GameEffects { Despawned = 1 };
             if (isGoods || (entity.TypeIn(world.Game!) is null && entity.Items(world.Content).IsEmpty))
@@ -60,7 +60,7 @@ internal static class Lifetimes
 
     // An item drop does not say whether it is loot or litter. Null if the game no longer declares a lifetime.
     private static TimeSpan? LifetimeOf(in EntityRecord entity, GameDefinition game) =>
-        !entity.IsDrop && !entity.IsOwed ? entity.TypeIn(game)?.Lifetime
+        entity.IsOfGame ? entity.TypeIn(game)?.Lifetime
         : game.LootLifetime > game.LitterLifetime ? game.LootLifetime
         : game.LitterLifetime ?? game.LootLifetime;
 }

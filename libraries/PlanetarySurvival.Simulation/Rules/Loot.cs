@@ -44,7 +44,7 @@ internal sealed class Loot(ServerWorld world)
         const int period = ProtocolLimits.TickRate;
         for (var row = (int)(world.Tick % period); pending.OwedCount > 0 && row < pending.Messages.Length; row += period)
         {
-            if (pending.Messages[row] is not { Record.IsOwed: true } entity)
+            if (pending.Messages[row] is not { Record.Kind: RecordKind.OwedItems } entity)
                 continue;
 
             var (items, place) = (OwedItems.Of(entity.Record.Components), entity.Record.Body.Place);
@@ -81,8 +81,9 @@ internal sealed class Loot(ServerWorld world)
         var metres = region.Entities.Game.OwedCount < OwedPlacesMax ? 0.5 : double.MaxValue;
         foreach (var entity in region.Entities.Game.Messages)
         {
-            if (entity.Record.IsOwed && OwedItems.Of(entity.Record.Components) is var owed && owed.Item == items.Item &&
-                owed.Units <= uint.MaxValue - items.Units && entity.Record.Body.Place.DistanceMetres(place) is var to && to < metres)
+            if (entity.Record.Kind == RecordKind.OwedItems && OwedItems.Of(entity.Record.Components) is var owed &&
+                owed.Item == items.Item && owed.Units <= uint.MaxValue - items.Units &&
+                entity.Record.Body.Place.DistanceMetres(place) is var to && to < metres)
             {
                 nearest = entity;
                 metres = to;

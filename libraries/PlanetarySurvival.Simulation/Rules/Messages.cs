@@ -45,7 +45,7 @@ internal sealed class Messages(ServerWorld world, MessageRoutes routes, PlaceEff
         for (var i = 0; i < pending.Length && _due.Count < AttemptsMax; i++)
         {
             var message = pending[pending.Length > AttemptsMax ? (int)((world.Tick * 61L + i) % pending.Length) : i];
-            if (world.Tick < message.RetryTick || message.IsFrozen || message.Record.IsOwed)
+            if (world.Tick < message.RetryTick || message.IsFrozen || !message.Record.IsMessage)
                 continue;
 
             var sender = Envelope.Of(message.Record.Components).From;

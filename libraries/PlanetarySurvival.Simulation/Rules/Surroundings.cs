@@ -106,7 +106,7 @@ internal sealed class Surroundings(ServerWorld world, GhostExchange ghosts, Enti
         var (newest, holder) = copies.TryGet(id, out var copy) ? (copy.Entity, copy.Region) : default;
         foreach (var region in world.Regions)
         {
-            if (region.Entities.TryGet(id, out var own) && !own.IsMessage && (holder.IsNone || own.Revision >= newest.Revision))
+            if (region.Entities.TryGet(id, out var own) && own.HasBody && (holder.IsNone || own.Revision >= newest.Revision))
                 (newest, holder) = (own, region.Id);
         }
 

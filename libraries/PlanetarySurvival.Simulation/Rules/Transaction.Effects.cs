@@ -25,13 +25,13 @@ internal sealed partial class Transaction
 
     private WorldPosition Middle => _self.IsUpright ? Vertical.Above(_self.Place, 1) : _self.Place;
 
-    private bool IsFree => _entity.Motion is not (EntityMotion.None or EntityMotion.Message) && _self.NamedType == 0;
+    private bool IsFree => _entity.IsOfGame && _self.NamedType == 0;
 
     private int RoomForRecords => RegionEntities.RestoredMax - _region.Entities.Game.Count - _putDown.Count;
 
     public override void Despawn()
     {
-        Require(_entity.Motion is not (EntityMotion.None or EntityMotion.Message), nameof(Despawn), "a static, rigid or walking entity");
+        Require(_entity.IsOfGame, nameof(Despawn), "a static, rigid or walking entity");
         if (_trigger.Event != PlayerEvent.Removed)
             _effects.Despawned = 1;
     }

@@ -85,10 +85,10 @@ internal sealed partial class Transaction(
         _type = entity.TypeIn(Game);
         _self = Surroundings.Of(entity) with
         {
-            Id = entity.IsMessage ? default : entity.Body.Id,
+            Id = entity.HasBody ? entity.Body.Id : default,
             NamedType = _type is { IsNamed: true } ? _type.Number : default,
         };
-        _components.Begin(entity.IsMessage ? default : _entity.Components.Bytes);
+        _components.Begin(entity.HasBody ? _entity.Components.Bytes : default);
         return Run(handlers, trigger, payload);
     }
 
@@ -259,7 +259,7 @@ internal sealed partial class Transaction(
             Commit(_player, hasEffects || _grabbed is not null || _created.Count > 0);
         else if (_effects.Despawned > 0)
             _region.Entities.Remove(_entity.Body.Id);
-        else if (!_entity.IsMessage)
+        else if (_entity.HasBody)
             CommitEntity();
         if (hasEffects)
             Committed?.Invoke(_region, _effects);

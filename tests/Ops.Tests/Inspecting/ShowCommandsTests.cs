@@ -122,7 +122,7 @@ public sealed class ShowCommandsTests(BackedUpWorld worlds) : IClassFixture<Back
     private static EntitySave Walker(ulong id, ushort type, double x, byte[]? components = null) => LitteredWorld.Row(
         EntityRecord.AtRest(new BodyId(id), default, 1, x, 7990, 5) with
         {
-            Motion = EntityMotion.Walking,
+            Kind = RecordKind.Walker,
             Type = type,
             Components = new EntityComponents(components),
         });

@@ -87,7 +87,7 @@ public sealed class RemoveCommandTests(BackedUpWorld worlds) : IClassFixture<Bac
     public async Task It_selects_by_age_and_area(string ids, string change, params string[] selection)
     {
         await using var world = await LitteredWorld.FillAsync(await worlds.CreateAsync());
-        var creature = EntityRecord.AtRest(new BodyId(7), default, 1, -20, 7990, 5) with { Motion = EntityMotion.Walking, Type = 1 };
+        var creature = EntityRecord.AtRest(new BodyId(7), default, 1, -20, 7990, 5) with { Kind = RecordKind.Walker, Type = 1 };
         await world.SaveAsync([LitteredWorld.Row(creature)]);
         await world.ScalarAsync($"""
             INSERT INTO players (player, epoch, session, inventory, updated_at) VALUES (1, 1, 1, '', '2020-01-01'), (2, 1, 1, '', now());

@@ -54,7 +54,7 @@ internal sealed class LockedHabitat
 
     public RigPlayer Stranger { get; set; }
 
-    public IEnumerable<ulong> BodiesInside => Rig.Entities.Where(entity => !entity.IsMessage && IsInside(entity.Centre))
+    public IEnumerable<ulong> BodiesInside => Rig.Entities.Where(entity => entity.HasBody && IsInside(entity.Centre))
         .Select(entity => entity.Body.Id.Value).Where(id => id != Door).Order();
 
     public static EntityRecord Built(ulong id, string name, WorldPosition foot, ulong owner = 1)

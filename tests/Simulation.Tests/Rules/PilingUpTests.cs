@@ -117,7 +117,7 @@ public sealed class PilingUpTests
         player.Do(PlayerActionKind.Drop, place: Vertical.Above(Wilds, 1), size: 1);
         before.RunUntil(() => player.Own<Deaths>().Count > 0, seconds: 60);
 
-        var rig = new GameRig(Game, before.Entities.Where(entity => !entity.IsMessage));
+        var rig = new GameRig(Game, before.Entities.Where(entity => entity.HasBody));
 
         Assert.Equal("", ExpiredAfter(hours: 0.1));
         Assert.Equal("1 crawler, 1 crawler", ExpiredAfter(hours: 5.9));

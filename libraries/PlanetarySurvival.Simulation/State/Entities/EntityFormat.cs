@@ -187,7 +187,10 @@ internal static class EntityFormat
         return new EntityRecord(body, item, units, structure)
         {
             HasOwnShape = (flags & OwnShapeFlag) != 0,
-            Motion = motion,
+            Kind = motion == EntityMotion.Message ? Letter.KindOf(type, components)
+                : motion != EntityMotion.None ? EntityRecord.KindOf(motion)
+                : isStructure ? RecordKind.Structure
+                : RecordKind.Drop,
             Type = type,
             Revision = revision,
             Gait = gait,

@@ -35,8 +35,17 @@ internal readonly record struct EntityRecord(BodyRecord Body, ItemId Item, uint 
     /// <summary>Whether the standard content does not determine its shape, which is therefore stored.</summary>
     public bool HasOwnShape { get; init; }
 
-    /// <summary>How an entity of the game moves; none for item drops and structures.</summary>
-    public EntityMotion Motion { get; init; }
+    public RecordKind Kind { get; init; } = Structure is null ? RecordKind.Drop : RecordKind.Structure;
+
+    /// <summary>The stored form of its kind.</summary>
+    public EntityMotion Motion => Kind switch
+    {
+        RecordKind.Drop or RecordKind.Structure => EntityMotion.None,
+        RecordKind.Static => EntityMotion.Static,
+        RecordKind.Rigid => EntityMotion.Rigid,
+        RecordKind.Walker => EntityMotion.Walking,
+        _ => EntityMotion.Message,
+    };
 
     /// <summary>The number of the game's entity type, or of the message.</summary>
     public ushort Type { get; init; }
@@ -53,20 +62,21 @@ internal readonly record struct EntityRecord(BodyRecord Body, ItemId Item, uint 
     /// <summary>Its <see cref="ComponentBlock"/>; for a message, see <see cref="Envelope"/>.</summary>
     public EntityComponents Components { get; init; }
 
-    public bool IsDrop => Structure is null && Motion == EntityMotion.None;
+    public bool IsDrop => Kind == RecordKind.Drop;
 
-    public bool IsMessage => Motion == EntityMotion.Message;
+    public bool IsMessage => Kind == RecordKind.Message;
 
-    /// <summary>Whether it is stored as a message, but holds <see cref="OwedItems"/>.</summary>
-    public bool IsOwed => IsMessage && Type == 0;
+    public bool HasBody => Kind < RecordKind.Message;
+
+    public bool IsOfGame => Kind is RecordKind.Static or RecordKind.Rigid or RecordKind.Walker;
 
     /// <summary>See <see cref="Expiry"/>.</summary>
-    public uint ExpiresAt => Components is var components && IsOwed ? OwedItems.Of(components).ExpiresAt
-        : IsMessage ? Expiry.Never
-        : Expiry.In(components.Bytes);
+    public uint ExpiresAt => Components is var components && Kind == RecordKind.OwedItems ? OwedItems.Of(components).ExpiresAt
+        : HasBody ? Expiry.In(components.Bytes)
+        : Expiry.Never;
 
-    /// <summary>Whether it is an entity of the game or a message, and no rigid body.</summary>
-    public bool IsOutsidePhysics => Motion is not (EntityMotion.None or EntityMotion.Rigid);
+    /// <summary>Whether it is neither a rigid body nor a structure.</summary>
+    public bool IsOutsidePhysics => Kind is not (RecordKind.Drop or RecordKind.Structure or RecordKind.Rigid);
 
     /// <summary>Who built or dropped it.</summary>
     public PlayerId Owner => Structure?.Owner ?? DroppedBy;
@@ -75,7 +85,7 @@ internal readonly record struct EntityRecord(BodyRecord Body, ItemId Item, uint 
     public uint Blows => Structure is null ? 0 : Units - 1;
 
     /// <summary>Its centre. A walker's body has the position of its feet.</summary>
-    public WorldPosition Centre => Motion == EntityMotion.Walking ? Vertical.Above(Body.Place, Body.Shape.HalfY) : Body.Place;
+    public WorldPosition Centre => Kind == RecordKind.Walker ? Vertical.Above(Body.Place, Body.Shape.HalfY) : Body.Place;
 
     /// <summary>A new item drop. It is a cube, since a ball would roll to the lowest valley, and its size and weight follow from what it holds.</summary>
     /// <param name="id">Its id.</param>
@@ -117,10 +127,14 @@ internal readonly record struct EntityRecord(BodyRecord Body, ItemId Item, uint 
         var body = FreeBody(id, type.Shape, type.Kilograms, place.X * metresPerUnit, place.Y * metresPerUnit, place.Z * metresPerUnit);
         return new EntityRecord(body with { Rotation = Walking.Upright(place, 0), IsAsleep = type.Motion == EntityMotion.Static }, default, 1)
         {
-            Motion = type.Motion,
+            Kind = KindOf(type.Motion),
             Type = type.Number,
         };
     }
+
+    /// <summary>The kind of a static, rigid or walking entity.</summary>
+    public static RecordKind KindOf(EntityMotion motion) =>
+        motion == EntityMotion.Static ? RecordKind.Static : motion == EntityMotion.Rigid ? RecordKind.Rigid : RecordKind.Walker;
 
     /// <summary>An entity that a player holds, as it would be in the world.</summary>
     public static EntityRecord Of(in HeldEntity held, EntityType type, WorldPosition place) =>
@@ -136,7 +150,7 @@ internal readonly record struct EntityRecord(BodyRecord Body, ItemId Item, uint 
 
     /// <summary>Its type in a game; null if the game gives it no components, or does not know it.</summary>
     public EntityType? TypeIn(GameDefinition game) =>
-        Structure is not null ? game.StructureOf(Item.Number) : Motion is EntityMotion.None or EntityMotion.Message ? null : game.TypeOf(Type);
+        Kind == RecordKind.Structure ? game.StructureOf(Item.Number) : IsOfGame ? game.TypeOf(Type) : null;
 
     /// <summary>Its position and rotation as snapshots send them.</summary>
     public EntityFrame Frame() => FrameOf(Centre, Body.Rotation);
@@ -148,12 +162,12 @@ internal readonly record struct EntityRecord(BodyRecord Body, ItemId Item, uint 
     public Stock Items(GameContent content)
     {
         var components = Components;
-        var items = Structure?.State.Items ?? (IsMessage ? Letter.Of(this).Items : HeldItems.In(components.Bytes));
+        var items = Structure?.State.Items ?? (HasBody ? HeldItems.In(components.Bytes) : Letter.Of(this).Items);
         if (Structure is not null)
             items.Add(content.FindStructure(Item.Number)?.Cost ?? default);
         if (IsDrop)
             items[Item] = Units;
-        if (IsOwed && OwedItems.Of(Components) is var owed)
+        if (Kind == RecordKind.OwedItems && OwedItems.Of(Components) is var owed)
             items[owed.Item] = owed.Units;
         return items;
     }
@@ -177,5 +191,5 @@ internal readonly record struct EntityRecord(BodyRecord Body, ItemId Item, uint 
     }
 
     /// <summary>The same entity, awake, so that it finds its contacts again.</summary>
-    public EntityRecord Awake() => this with { Body = Body with { IsAsleep = Motion == EntityMotion.Static, RestTicks = 0, Island = Body.Id } };
+    public EntityRecord Awake() => this with { Body = Body with { IsAsleep = Kind == RecordKind.Static, RestTicks = 0, Island = Body.Id } };
 }

@@ -33,7 +33,7 @@ internal readonly record struct Envelope(EntityId To, EntityId From, long Expire
         var body = EntityRecord.FreeBody(id, default, 0, place.X * metresPerUnit, place.Y * metresPerUnit, place.Z * metresPerUnit);
         return new EntityRecord(body with { IsAsleep = true }, default, 1)
         {
-            Motion = EntityMotion.Message,
+            Kind = RecordKind.Message,
             Type = message,
             Components = new EntityComponents(bytes),
         };

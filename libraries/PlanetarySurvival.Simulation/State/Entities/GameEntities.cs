@@ -73,7 +73,7 @@ internal sealed class GameEntities
 
     public void Replace(GameEntity entity, in EntityRecord record)
     {
-        if (record.IsMessage)
+        if (!record.HasBody)
         {
             CountMessage(entity.Record, -1);
             CountMessage(record, 1);
@@ -84,11 +84,11 @@ internal sealed class GameEntities
 
     public void Add(in EntityRecord record, bool isAwake)
     {
-        var list = record.IsMessage ? _messages : _entities;
+        var list = record.HasBody ? _entities : _messages;
         var entity = new GameEntity(record) { Row = list.Count };
         _byId.Add(record.Body.Id, entity);
         list.Add(entity);
-        if (record.IsMessage)
+        if (!record.HasBody)
             CountMessage(record, 1);
         else if (isAwake)
             Swap(_entities, entity.Row, AwakeCount++);
@@ -101,7 +101,7 @@ internal sealed class GameEntities
         if (!_byId.Remove(id, out var entity))
             return false;
 
-        var list = entity.Record.IsMessage ? _messages : _entities;
+        var list = entity.Record.HasBody ? _entities : _messages;
         if (list == _entities && entity.Row < AwakeCount)
             Swap(list, entity.Row, --AwakeCount);
         else if (list == _entities)
@@ -159,7 +159,7 @@ internal sealed class GameEntities
 
     private void CountMessage(in EntityRecord message, int change)
     {
-        OwedCount += message.IsOwed ? change : 0;
+        OwedCount += message.Kind == RecordKind.OwedItems ? change : 0;
         var letter = Letter.Of(message);
         WaitingCount += letter.IsWaiting ? change : 0;
         Add(letter.IsWaiting ? _waitingByRecipient : _messagesBySender, letter.IsWaiting ? letter.To.Id : letter.From.Id);

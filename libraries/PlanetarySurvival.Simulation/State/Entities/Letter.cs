@@ -63,6 +63,9 @@ internal readonly record struct Letter(LetterKind Kind, byte Number, EntityAddre
             : letter;
     }
 
+    /// <summary>The kind of a record that is stored as a message.</summary>
+    public static RecordKind KindOf(ushort type, ReadOnlySpan<byte> components) => type == 0 ? RecordKind.OwedItems : RecordKind.Message;
+
     public static ReadOnlySpan<byte> PayloadOf(ushort type, in EntityComponents message) =>
         message.Bytes[Math.Min(message.Bytes.Length, Envelope.HeaderSize + (type < Type ? 0 : FieldsSize))..];
 

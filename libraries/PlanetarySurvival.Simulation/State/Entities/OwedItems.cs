@@ -26,6 +26,6 @@ internal readonly record struct OwedItems(ItemId Item, uint Units, uint ExpiresA
         writer.UInt16(Item.Number);
         writer.UInt32(Units);
         writer.UInt32(ExpiresAt);
-        return default(Envelope).Seal(id, message: 0, payload, place);
+        return default(Envelope).Seal(id, message: 0, payload, place) with { Kind = RecordKind.OwedItems };
     }
 }

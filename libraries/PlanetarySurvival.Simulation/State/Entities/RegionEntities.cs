@@ -189,7 +189,7 @@ internal sealed class RegionEntities(RegionId region, RegionLog log, UnsavedPart
     /// <summary>Adds a body and logs it as given, or returns why not and changes nothing.</summary>
     public BodyRefusal Add(in EntityRecord entity, bool wakes = false)
     {
-        var isFull = entity.IsMessage ? RoomForMessages <= 0
+        var isFull = !entity.HasBody ? RoomForMessages <= 0
             : entity.IsOutsidePhysics ? RoomForEntities <= 0
             : entity.Structure is null ? RoomForDrops <= 0
             : StructureCount >= CountMax;

@@ -78,8 +78,8 @@ internal sealed class OwnedRegion
     /// <summary>All players that the next owner must know: those in transit to another region of this server, then those that are here.</summary>
     public IEnumerable<PlayerRecord> Records() => Transfers.PlayersInTransit().Concat(Players.Select(player => player.Record()));
 
-    /// <summary>Finds an entity that a handler may change: it is no message, and is not on its way to another region.</summary>
-    public bool TryGetResident(BodyId id, out EntityRecord entity) => Entities.TryGet(id, out entity) && !entity.IsMessage &&
+    /// <summary>Finds an entity that a handler may change: it has a body, and is not on its way to another region.</summary>
+    public bool TryGetResident(BodyId id, out EntityRecord entity) => Entities.TryGet(id, out entity) && entity.HasBody &&
         !(entity.Structure is null ? Entities.IsFrozen(id) || Transfers.IsLeaving(id) : Entities.IsLeaving(id));
 
     /// <summary>
