@@ -30,6 +30,13 @@ internal partial class ServerNode
 
     // By request: the map that the reply's delta builds on.
     private readonly Dictionary<ulong, MeshView> _knownMaps = [];
+    private readonly Wire.GameSupport _gameSupport = new()
+    {
+        Level = MeshBuilds.OwnLevel,
+        Components = ByteString.CopyFrom(MeshBuilds.Of(simulation.World.BuiltGame).Components),
+    };
+
+    private volatile MeshBuilds _builds = MeshBuilds.Unknown;
     private ulong _lastRequest;
     private long _heartbeatSentAt;
     private long _followersDueAt;
@@ -40,6 +47,9 @@ internal partial class ServerNode
 
     /// <summary>Measures the process's load, given its players.</summary>
     public Func<int, Wire.Load> Load { get; set; } = players => new Wire.Load { Players = (uint)players };
+
+    /// <summary>For the tick thread. It is another object after each change.</summary>
+    public MeshBuilds Builds => _builds;
 
     /// <summary>Has a region activated in which a player is about to log in. At the limit, it waits for the gateway's next call.</summary>
     public void Want(RegionId region, long now)
@@ -93,6 +103,7 @@ internal partial class ServerNode
         MeshTime = clock.AgreedTime,
         WorldTime = ReportedWorldTime(),
         Build = Build,
+        GameSupport = _gameSupport,
         TickingMilliseconds = _lostTime.TickingMilliseconds,
         LostMilliseconds = _lostTime.LostMilliseconds,
         Exclusion = _exclusion,
@@ -142,6 +153,8 @@ internal partial class ServerNode
 
         _leaderHeardAt = _now;
         NoteExclusion(reply.Exclusion);
+        if (reply.GameSupport is { } all && (all.Level != _builds.Level || !all.Components.Span.SequenceEqual(_builds.Components)))
+            _builds = new MeshBuilds(all.Level, all.Components.ToByteArray());
         _areHandlersKnown = request.Handlers.Count > 0 || (_areHandlersKnown && _term == reply.Leadership?.Term);
         _term = reply.Leadership?.Term ?? 0;
         clock.Follow(reply.MeshTime, TimeSpan.FromMicroseconds(_now - call.SentAt));

@@ -8,7 +8,7 @@ using PlanetarySurvival.Storage;
 namespace PlanetarySurvival.GameServer.Storage;
 
 /// <summary>
-/// Reads friend lists, block lists, mutes, teleports, mail and the places of players. Its methods throw what the database throws.
+/// Reads friend lists, block lists, mutes, teleports, mail, deadlines, named entities and the places of players. Its methods throw what the database throws.
 /// </summary>
 /// <remarks>
 /// The poll is one batch without an explicit transaction, which is one round trip. Its results do not depend on each other.
@@ -40,6 +40,16 @@ internal sealed class DirectiveTables(NpgsqlDataSource database, Func<bool>? has
         if (request.Sought.Count > 0)
             batch.BatchCommands.Add(Commands.ForBatch(PlayersSql.PlacesAmong, Ids(request.Sought)));
 
+        if (request.Deadlines is { } page)
+            batch.BatchCommands.Add(Commands.ForBatch(CheckpointsSql.DueCells, page.DueBy, page.AfterKey, DeadlinePage.CellsMax));
+
+        if (request.Subscribed is [_, ..] copies)
+        {
+            batch.BatchCommands.Add(Commands.ForBatch(
+                CheckpointsSql.ReadSomeBodies, copies.Select(copy => (long)copy.Cell.Packed).Distinct().ToArray(),
+                copies.Select(copy => (long)copy.Id).ToArray()));
+        }
+
         var readsMail = hasMailbox?.Invoke() == true;
         if (readsMail)
             batch.BatchCommands.Add(Commands.ForBatch(MailSql.PendingAmong, Ids(request.Players)));
@@ -50,9 +60,15 @@ internal sealed class DirectiveTables(NpgsqlDataSource database, Func<bool>? has
             directives = directives with { Blocked = await NextListsAsync(), Muted = await NextAsync(() => Player(0)), Teleports = await NextAsync(Teleport) };
         if (request.Sought.Count > 0)
             directives = directives with { Places = (await NextAsync(() => (Player(0), SavedPlace()))).ToDictionary() };
+        if (request.Deadlines is not null)
+            directives = directives with { DueCells = (await NextAsync(Cell)).FindAll(cell => !cell.IsNone) };
+        if (request.Subscribed.Count > 0)
+            directives = directives with { Copies = await NextAsync(() => new EntitySave((ulong)row.GetInt64(1), (byte[])row[2], Cell())) };
         return readsMail ? directives with { Mail = await NextAsync(() => ReadMail(row)) } : directives;
 
         PlayerId Player(int column) => new((ulong)row.GetInt64(column));
+
+        RegionId Cell() => RegionId.TryUnpack((ulong)row.GetInt64(0), out var cell) ? cell : default;
 
         WorldPosition SavedPlace() => new(row.GetInt64(1), row.GetInt64(2), row.GetInt64(3));
 

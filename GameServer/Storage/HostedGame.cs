@@ -11,6 +11,9 @@ internal sealed class HostedGame(GameDefinition? definition)
 
     public GameDefinition? Definition => definition;
 
+    /// <summary>The components that release 1.2 or an earlier one has recorded. Set before <see cref="Activation"/>.</summary>
+    public IReadOnlySet<byte> ComponentsOfEarlierReleases { get; set; } = new HashSet<byte>();
+
     /// <summary>Set once the world's record has been checked against this server.</summary>
     public Activation Activation
     {
@@ -26,7 +29,7 @@ internal sealed class HostedGame(GameDefinition? definition)
             return;
 
         _applied = activation;
-        simulation.Activate(runsGame: activation == Activation.Game);
+        simulation.Activate(runsGame: activation == Activation.Game, ComponentsOfEarlierReleases);
     }
 }
 

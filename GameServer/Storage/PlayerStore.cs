@@ -196,7 +196,7 @@ internal sealed partial class PlayerStore(
     private async Task LoadAsync(LoadDirectives request, CancellationToken cancellation)
     {
         var removed = removals.Follow(request.Regions);
-        var directives = request is { Players: [], Owners: [], Sought: [] } ? new Directives()
+        var directives = request is { Players: [], Owners: [], Sought: [], Deadlines: null } ? new Directives()
             : migrations.IsOpen ? await TryAsync(token => _directives.ReadAsync(request, token), cancellation)
             : null;
         foreach (var mail in (directives?.Mail ?? []).Where(mail => mail.Items is null && _unreadableMail.Add((mail.Player, mail.Number))))

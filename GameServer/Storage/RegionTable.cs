@@ -46,7 +46,8 @@ internal static class RegionTable
             batch.BatchCommands.Add(Commands.ForBatch(
                 CheckpointsSql.InsertBodies, there.Select(entity => (long)entity.Cell.Packed).ToArray(), there.Select(entity => (long)entity.Id).ToArray(),
                 there.Select(entity => entity.State!).ToArray(),
-                there.Select(entity => entity.DroppedBy.IsNone ? null : (long?)entity.DroppedBy.Value).ToArray()));
+                there.Select(entity => entity.DroppedBy.IsNone ? null : (long?)entity.DroppedBy.Value).ToArray(),
+                there.Select(StoredRows.DueAt).ToArray()));
         }
     }
 
@@ -95,6 +96,7 @@ internal static class RegionTable
         new((ulong)row.GetInt64(0), row.GetFieldValue<byte[]>(1), RegionId.TryUnpack((ulong)row.GetInt64(2), out var cell) ? cell : default)
         {
             DroppedBy = new PlayerId((ulong)row.GetInt64(3)),
+            DueAt = row.IsDBNull(4) ? null : row.GetInt64(4),
         };
 
     private static ChunkEdits Chunk(NpgsqlDataReader row)

@@ -53,6 +53,8 @@ internal sealed class WorldCheck(NpgsqlDataSource database, Planet planet, GameC
         if (conflicts.Count > 0)
             return conflicts;
 
+        var earlier = await database.ReadRowsAsync(WorldSettingsSql.EarlierComponents, [], row => (byte)row.GetInt32(0), cancellation);
+        Game.ComponentsOfEarlierReleases = earlier.ToHashSet();
         Game.Activation = activation;
         foreach (var warning in world.Content.Warnings.Where(_warned.Add))
             Warn?.Invoke(warning);

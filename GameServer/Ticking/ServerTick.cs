@@ -40,6 +40,7 @@ internal sealed class ServerTick(
         simulation.Overload = governor.Overload;
         var (date, unsettled) = node.WorldTime(nowMicroseconds);
         simulation.World.UnsettledTime = unsettled;
+        simulation.World.Builds = node.Builds;
         simulation.Step(nowMicroseconds, date);
         metrics.PhysicsTook(simulation.PhysicsMicroseconds);
         HandOut();

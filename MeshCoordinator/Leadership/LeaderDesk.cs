@@ -136,6 +136,7 @@ internal sealed class LeaderDesk(IMeshLog log, TimeProvider time, IOptions<Plann
             Suspects = [.. memory.Reports.Faults.Suspects],
             MeshTime = memory.Clock.Read(state, memory.Reports, Now, time.GetUtcNow()),
             WorldTime = ReadWorldTime(state, memory),
+            GameSupport = Planning.GameSupport.OfAll(state, memory.Reports, Now),
             OthersReachDatabase = memory.Reports.Database.HasLostAlone(server.Incarnation, Now),
         };
 
@@ -186,6 +187,8 @@ internal sealed record HeartbeatAnswer(MeshState State, bool IsKnown, IReadOnlyL
     public long MeshTime { get; init; }
 
     public WorldTime? WorldTime { get; init; }
+
+    public GameSupport? GameSupport { get; init; }
 
     /// <summary>The asker's, with its end counted from now.</summary>
     public Exclusion? Exclusion { get; init; }

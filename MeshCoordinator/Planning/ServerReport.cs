@@ -62,6 +62,8 @@ internal sealed record ServerReport(
     /// <summary>The same on servers that run the same code; empty for an older release.</summary>
     public string Build { get; init; } = "";
 
+    public GameSupport GameSupport { get; init; }
+
     /// <summary>Since its first tick.</summary>
     public TimeSpan Ticking { get; init; }
 

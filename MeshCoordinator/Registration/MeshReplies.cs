@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using Google.Protobuf;
 using PlanetarySurvival.MeshCoordinator.Leadership;
 using PlanetarySurvival.MeshCoordinator.Leases;
@@ -48,6 +49,9 @@ internal static class MeshReplies
             Strikes = (uint)strikes,
             MillisecondsLeft = (ulong)Math.Max(0, left.TotalMilliseconds),
         };
+        reply.GameSupport = answer.GameSupport is var (level, components)
+            ? new() { Level = level, Components = ByteString.CopyFrom(MemoryMarshal.AsBytes([components])) }
+            : null;
         reply.OthersReachDatabase = answer.OthersReachDatabase;
         reply.ReplicaChanges.AddRange(answer.ReplicaChanges.Select(MeshMapView.Entry));
         foreach (var (sender, payload) in answer.Relayed)

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Diagnostics.CodeAnalysis;
+using System.Runtime.Intrinsics;
 using System.Text;
 using Grpc.Core;
 using PlanetarySurvival.Contracts.Players;
@@ -86,6 +87,9 @@ internal static class MeshRequests
             Time = (request.MachineTime, request.MeshTime),
             WorldTime = WorldTimeOf(request.WorldTime),
             Build = MeshFields.Shortened(request.Build),
+            GameSupport = request.GameSupport is { Components.Length: 32 } support
+                ? new(support.Level, Vector256.Create(support.Components.Span))
+                : default,
             Ticking = Duration(request.TickingMilliseconds),
             Lost = Duration(request.LostMilliseconds),
             Exclusion = request.Exclusion is { } kept && Enum.IsDefined((ExclusionReason)kept.Reason)

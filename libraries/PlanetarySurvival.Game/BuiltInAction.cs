@@ -9,10 +9,10 @@ public readonly record struct BuiltInAction
     /// <summary>What is done.</summary>
     public PlayerActionKind Kind { get; internal init; }
 
-    /// <summary>Who does it. For <see cref="GameContext.Dig"/> and <see cref="GameContext.Fill"/>, the player that they name.</summary>
+    /// <summary>Who does it. If <see cref="IsByRule"/>, the player that the handler names.</summary>
     public PlayerId By { get; internal init; }
 
-    /// <summary>Whether a handler digs or fills. The question is then asked at that place, on no entity and without components.</summary>
+    /// <summary>Whether a handler has ordered it. The question is then asked at that place, on no entity and without components.</summary>
     public bool IsByRule { get; internal init; }
 
     /// <summary>The hand that does it.</summary>

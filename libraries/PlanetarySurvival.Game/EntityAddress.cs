@@ -2,6 +2,7 @@ using System.Buffers.Binary;
 using System.Security.Cryptography;
 using System.Text;
 using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 
 namespace PlanetarySurvival.Game;
@@ -12,6 +13,8 @@ namespace PlanetarySurvival.Game;
 /// </summary>
 public readonly record struct EntityAddress
 {
+    internal const int Size = 35;
+
     /// <summary>Named entities are in the eight regions around the planet's centre, so they keep few regions active.</summary>
     private const long HomeUnits = 900 * WorldPosition.UnitsPerMetre;
 
@@ -24,12 +27,29 @@ public readonly record struct EntityAddress
     /// <summary>The type of a named entity; otherwise 0.</summary>
     internal ushort NamedType { get; init; }
 
+    /// <summary>The address of an entity that a handler has just spawned at a place.</summary>
+    public static EntityAddress Of(EntityId entity, WorldPosition place) => new() { Id = entity, Place = place };
+
     /// <summary>The address of a player, online or not.</summary>
     public static implicit operator EntityAddress(PlayerId player) => new() { Id = player };
 
     /// <summary>The address of a player, or of an entity at its present place.</summary>
     public static implicit operator EntityAddress(Entity entity) =>
         new() { Id = entity.Id, Place = entity.Place, NamedType = entity.NamedType };
+
+    /// <summary>Reads one of the <see cref="Layout.Addresses"/> of a component, whose bytes may lack their trailing zeros.</summary>
+    internal static EntityAddress In(ReadOnlySpan<byte> component, int offset)
+    {
+        Span<byte> bytes = stackalloc byte[Size];
+        component[Math.Min(offset, component.Length)..Math.Min(offset + Size, component.Length)].CopyTo(bytes);
+        var reader = new WireReader(bytes);
+        return new EntityAddress
+        {
+            Id = new EntityId(reader.UInt64(), reader.Byte() != 0),
+            Place = new WorldPosition(reader.Int64(), reader.Int64(), reader.Int64()),
+            NamedType = reader.UInt16(),
+        };
+    }
 
     /// <summary>Id and place are stored, so neither may ever be derived differently.</summary>
     internal static EntityAddress Named(ushort type, string name)

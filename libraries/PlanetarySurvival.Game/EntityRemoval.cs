@@ -10,7 +10,7 @@ public readonly record struct EntityRemoval(RemovalCause Cause, PlayerId By);
 /// <summary>What removes an entity.</summary>
 public enum RemovalCause
 {
-    /// <summary>A handler called <see cref="GameContext.Despawn"/>.</summary>
+    /// <summary>A handler called <see cref="GameContext.Despawn"/> or <see cref="GameContext.Remove"/>.</summary>
     Despawned,
 
     /// <summary>Its lifetime has ended.</summary>
@@ -19,7 +19,7 @@ public enum RemovalCause
     /// <summary>Its builder takes it apart, and gets what it still holds afterwards.</summary>
     Dismantled,
 
-    /// <summary>A player has struck it down. What it still holds afterwards falls to the ground.</summary>
+    /// <summary>A player or a handler has struck it down. What it still holds afterwards falls to the ground.</summary>
     Destroyed,
 
     /// <summary>An operator removes it, together with what it still holds afterwards.</summary>

@@ -43,6 +43,9 @@ public sealed class EntityType
     /// <summary>The systems of its components, in the order of their declaration.</summary>
     internal Handler[] Systems { get; set; } = [];
 
+    /// <summary>Those that lead to one of its components, in the order in which they run.</summary>
+    internal Replacement[] Replacements { get; set; } = [];
+
     /// <summary>Gives every entity of this type a component, also those that exist already.</summary>
     public EntityType With<TComponent>()
         where TComponent : unmanaged => With(Layout.Of<TComponent>(Layout.Roles.Component));

@@ -23,7 +23,8 @@ public sealed partial class GameBuilder
     }
 
     /// <summary>
-    /// Gives up a component. Its bytes are deleted when a handler next runs on an entity. Its number cannot be used again.
+    /// Gives up a component. Once no server's build has it, its bytes are deleted when a handler next runs on an entity. Its number cannot
+    /// be used again.
     /// </summary>
     public GameBuilder Retire(byte component)
     {
@@ -33,9 +34,11 @@ public sealed partial class GameBuilder
 
     /// <summary>
     /// Converts a component that no type has any more into another, before any handler sees the entity, and deletes the old bytes. Keep
-    /// the old struct as it was. An entity whose old component was all zeros is not converted.
+    /// the old struct as it was. An entity whose old component was all zeros is not converted. Several conversions may read or write the
+    /// same component, and may form a chain. While any server's build still has the old component, nothing is converted, and handlers
+    /// that use the new one wait.
     /// </summary>
-    /// <param name="convert">Changes the new component. It runs again if an earlier build writes the old one in a rolling update.</param>
+    /// <param name="convert">Changes the new component. It runs again if a rollback lets an earlier build write the old one.</param>
     public GameBuilder Replaces<TOld, TNew>(Conversion<TOld, TNew> convert)
         where TOld : unmanaged
         where TNew : unmanaged

@@ -3,6 +3,8 @@ namespace PlanetarySurvival.Game;
 // How a game takes part in the standard rules.
 public sealed partial class GameBuilder
 {
+    internal const int FirstVisitsMax = 8;
+
     /// <summary>
     /// Declares a check of built-in actions, which may call <see cref="GameContext.Refuse"/>. It runs on the player, whatever its client,
     /// and its changes are discarded. If it fails, the action is refused.
@@ -16,6 +18,25 @@ public sealed partial class GameBuilder
     /// </summary>
     public GameBuilder AfterAction(Action<GameContext, BuiltInAction> handler) =>
         Add(new Handler(Name(nameof(AfterAction), handler), c => handler(c, c.BuiltIn)) { PlayerEvent = PlayerEvent.AfterAction });
+
+    /// <summary>
+    /// Declares what each cell of the surface gets when a player first comes near it, also in a world that exists already. The handler runs
+    /// exactly once for a cell, on no entity. Its random numbers depend only on the planet, the cell and the number. It can spawn and build
+    /// nothing within 20 m of a player's structure. If it fails or refuses, it is tried again a minute later.
+    /// </summary>
+    /// <param name="number">1 to 8. It is stored: a rule with a new number runs for all cells anew.</param>
+    /// <param name="handler">The rule.</param>
+    public GameBuilder OnFirstVisit(int number, Action<GameContext, Cell> handler)
+    {
+        if (number is < 1 or > FirstVisitsMax || Handlers.Exists(other => other.Number == number))
+            throw new InvalidOperationException($"OnFirstVisit has the number {number}: expected 1 to {FirstVisitsMax}, and each only once.");
+
+        return Add(new Handler(Name($"OnFirstVisit {number}", handler), c => handler(c, c.Cell))
+        {
+            Number = (byte)number,
+            PlayerEvent = PlayerEvent.FirstVisit,
+        });
+    }
 
     /// <summary>
     /// Declares what a structure or entity with the component does last. It becomes durable together with the removal. After

@@ -108,7 +108,7 @@ public sealed partial class GameBuilder
 
     /// <summary>
     /// Declares a type of entity that has a name instead of a place, such as a clan. The first message to <see cref="GameContext.Named"/>
-    /// creates it, and it is removed when its components are all zeros and it holds nothing. It runs no systems, and no client sees it.
+    /// creates it, and it is removed when its components are all zeros and it holds nothing. It runs no systems, and only subscribers read it.
     /// </summary>
     /// <param name="number">1 to 65535, unique among the game's entity types. It is stored.</param>
     /// <param name="name">What <see cref="GameContext.Named"/> calls the type.</param>
@@ -157,8 +157,9 @@ public sealed partial class GameBuilder
     }
 
     /// <summary>
-    /// Declares what happens instead if no recipient has taken a message after ten seconds; by default nothing does. The handler runs where the message was
-    /// sent, and has no components. It can put items down there, or send something back to <see cref="GameContext.Sender"/>.
+    /// Declares what happens instead if no recipient has taken a message in time; by default nothing does. The handler runs where the
+    /// message was sent, and has no components. The items that it gives are put down there, or go to a sender that is a named entity. What
+    /// it sends to <see cref="GameContext.Sender"/> is posted, so it arrives wherever that is by now.
     /// </summary>
     public GameBuilder OnUndelivered<TMessage>(Action<GameContext, TMessage> handler)
         where TMessage : unmanaged

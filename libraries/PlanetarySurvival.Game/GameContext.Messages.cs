@@ -39,6 +39,20 @@ public abstract partial class GameContext
     public bool Post<TMessage>(EntityAddress to, TMessage message, string item, uint units)
         where TMessage : unmanaged => Send(to, message, item, units, isPosted: true);
 
+    /// <summary>
+    /// Sets a timer: posts a message at a later time. It takes effect once, also where nobody plays, and late if the world was off. It
+    /// cannot be cancelled, so let its handler check whether it still applies.
+    /// </summary>
+    /// <param name="to">The recipient, which may be <see cref="Self"/>.</param>
+    /// <param name="message">The message.</param>
+    /// <param name="at">A time like <see cref="Now"/>, at most a year ahead. One in the past means at once.</param>
+    public void Post<TMessage>(EntityAddress to, TMessage message, long at)
+        where TMessage : unmanaged => Send(to, message, null, 0, isPosted: true, at);
+
+    /// <summary>Sets a timer that holds some of <see cref="Items"/> until it is due. Returns false, and sets none, if there are fewer.</summary>
+    public bool Post<TMessage>(EntityAddress to, TMessage message, string item, uint units, long at)
+        where TMessage : unmanaged => Send(to, message, item, units, isPosted: true, at);
+
     /// <summary>Returns the address of a named entity. Case and the amount of white space in the name make no difference.</summary>
     /// <param name="type">Declared with <see cref="GameBuilder.Named"/>.</param>
     /// <param name="name">Any text.</param>
@@ -47,13 +61,13 @@ public abstract partial class GameContext
         : throw new ArgumentException($"{Game.Name} has no named entity type '{type}'.", nameof(type));
 
     private protected abstract bool Send(
-        in EntityAddress to, Layout message, ReadOnlySpan<byte> payload, (ItemId Item, uint Units) items, bool isPosted);
+        in EntityAddress to, Layout message, ReadOnlySpan<byte> payload, (ItemId Item, uint Units) items, bool isPosted, long? at);
 
-    private bool Send<TMessage>(in EntityAddress to, TMessage message, string? item, uint units, bool isPosted)
+    private bool Send<TMessage>(in EntityAddress to, TMessage message, string? item, uint units, bool isPosted, long? at = null)
         where TMessage : unmanaged
     {
         var layout = Game.LayoutOf<TMessage>(Layout.Roles.Message);
         var items = (item is null ? default : Content.ItemNamed(item).Id, units);
-        return Send(to, layout, layout.Encode(message, stackalloc byte[Layout.MessageBytesMax]), items, isPosted);
+        return Send(to, layout, layout.Encode(message, stackalloc byte[Layout.MessageBytesMax]), items, isPosted, at);
     }
 }

@@ -69,6 +69,8 @@ public abstract partial class GameContext
 
     internal abstract EntityRemoval Removal { get; }
 
+    internal abstract Cell Cell { get; }
+
     private protected GameDefinition Game { get; }
 
     /// <summary>Returns a component of <see cref="Self"/>, to read or change. Throws if its type does not have it.</summary>
@@ -77,6 +79,7 @@ public abstract partial class GameContext
 
     /// <summary>
     /// Returns a <see cref="Seen.Nearby"/> component of an entity, as it was before this handler. Null if the entity does not have it, or is not near.
+    /// A player also reads the named entities that it may <see cref="GameBuilder.Subscribe"/> to; its handler waits for the first copy.
     /// </summary>
     public TComponent? Read<TComponent>(EntityId entity)
         where TComponent : unmanaged
@@ -89,7 +92,6 @@ public abstract partial class GameContext
     }
 
     /// <summary>Returns the other players and awake entities within a distance that have a component: the nearest 32, nearest first.</summary>
-    /// <remarks>The span is valid until the next call.</remarks>
     public ReadOnlySpan<Entity> Near<TComponent>(double metres)
         where TComponent : unmanaged => Near(Game.LayoutOf<TComponent>(Layout.Roles.Component), metres);
 
@@ -139,6 +141,12 @@ public abstract partial class GameContext
 
     /// <summary>Returns a place on dry ground outside all structures, about so far away in a random direction; or null.</summary>
     public abstract WorldPosition? GroundAround(double metres);
+
+    /// <summary>
+    /// Returns the ground at the surface above or below a place, with its edits; null if that is beyond <see cref="RangeMetresMax"/>. It
+    /// counts as 20 calls.
+    /// </summary>
+    public abstract Ground? GroundAt(WorldPosition place);
 
     /// <summary>Returns a random number from 0 to <paramref name="count"/> - 1. A simulator seed replays it.</summary>
     public abstract int Random(int count);
@@ -190,7 +198,10 @@ public abstract partial class GameContext
     /// <inheritdoc cref="Take(ItemId, uint)"/>
     public bool Take(string item, uint units) => Take(Content.ItemNamed(item).Id, units);
 
-    /// <summary>Puts down all that a player carries when the handler returns. It keeps what exceeds its share of the region.</summary>
+    /// <summary>
+    /// Puts down all items that a player carries when the handler returns. It keeps what exceeds its share of the region, and the entities
+    /// in its hands: <see cref="Release"/> those.
+    /// </summary>
     public abstract void DropInventory();
 
     /// <summary>

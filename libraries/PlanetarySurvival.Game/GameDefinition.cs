@@ -36,8 +36,9 @@ public sealed class GameDefinition
         LootLifetime = declared.LootLifetime;
         LitterLifetime = declared.LitterLifetime;
         IsStrict = declared.IsStrict;
-        Replacements = [.. declared.Replacements];
+        Replacements = Replacement.InOrder(declared.Replacements);
         Retired = [.. declared.Retired];
+        Subscriptions = [.. declared.Subscribed.SelectMany(one => one.Addresses.Select(offset => (one.Number, offset)))];
         Code = [game, .. declared.Code];
         _playerEvents = [.. Enum.GetValues<PlayerEvent>().Select(kind => Handlers.Where(one => one.PlayerEvent == kind).ToArray())];
         _types = declared.Types.ToDictionary(type => type.Number);
@@ -85,10 +86,18 @@ public sealed class GameDefinition
     /// <summary>See <see cref="GameBuilder.Strict"/>.</summary>
     internal bool IsStrict { get; }
 
+    /// <summary>In the order in which they run.</summary>
     internal Replacement[] Replacements { get; }
+
+    /// <summary>The components that its types have.</summary>
+    internal IEnumerable<byte> ComponentNumbers =>
+        _layouts.Where(layout => layout.Role == Layout.Roles.Component).Select(layout => layout.Number);
 
     /// <summary>The numbers of the components that it has given up.</summary>
     internal byte[] Retired { get; }
+
+    /// <summary>Where a player has the addresses that it subscribes to.</summary>
+    internal (byte Component, int Offset)[] Subscriptions { get; }
 
     /// <summary>The game's object and its delegates, in which the simulator looks for state.</summary>
     internal IReadOnlyList<object> Code { get; }
@@ -177,7 +186,7 @@ public sealed class GameDefinition
     {
         foreach (var (name, old, component, _) in Replacements)
         {
-            if (_layouts.Contains(old) || !_layouts.Contains(component))
+            if (_layouts.Contains(old) || !(_layouts.Contains(component) || Replacements.Any(next => next.Old == component)))
                 throw new InvalidOperationException($"{name} needs a type With<{component.Name}>(), and none With<{old.Name}>().");
         }
 
@@ -213,14 +222,19 @@ public sealed class GameDefinition
             throw new InvalidOperationException($"'{type.Name}' has the component {hidden.Name}, but Seen.BySelf is only for players.");
 
         type.Systems = [.. Handlers.Where(handler => handler.Ticks > 0 && !type.IsNamed && type.Has(handler.Component!))];
+        type.Replacements = [.. Replacements.Where(Applies)];
         foreach (var component in type.Components)
             _seen[component.Number] = component.Seen;
+
+        bool Applies(Replacement one) => type.Has(one.New) || Replacements.Any(next => next.Old == one.New && Applies(next));
     }
 
     private void Prepare(Handler handler)
     {
         if (handler.Component is { } component && !_layouts.Contains(component))
             throw new InvalidOperationException($"{handler.Name} would never run: no entity type is declared With<{component.Name}>().");
+        if (handler.Copied is { } copied && !_types.Values.Any(type => type.IsNamed && type.Has(copied)))
+            throw new InvalidOperationException($"{handler.Name} would never run: no named type is declared With<{copied.Name}>().");
         if (handler is not { Component: null, Event: { } handled })
             return;
 

@@ -26,6 +26,12 @@ internal sealed record Handler(string Name, Action<GameContext> Run)
     /// <summary>The period of a system.</summary>
     public uint Ticks { get; init; }
 
+    /// <summary>The number of a rule of population.</summary>
+    public byte Number { get; init; }
+
+    /// <summary>The component of a named entity by which it decides who may read that.</summary>
+    public Layout? Copied { get; init; }
+
     /// <summary>Whether the player may also reach the action's target where it saw it.</summary>
     public bool IsAsSeen { get; init; }
 
@@ -33,7 +39,7 @@ internal sealed record Handler(string Name, Action<GameContext> Run)
     public bool IsForUndelivered { get; init; }
 }
 
-/// <summary>What the mesh tells or asks a game about a player, or about an entity that is removed.</summary>
+/// <summary>What the mesh tells or asks a game about a player, an entity that is removed, or a cell.</summary>
 internal enum PlayerEvent
 {
     Landed,
@@ -48,4 +54,10 @@ internal enum PlayerEvent
     AfterAction,
     LoggedIn,
     Removed,
+
+    /// <summary>It runs on a cell.</summary>
+    FirstVisit,
+
+    /// <summary>A question.</summary>
+    ReadsCopy,
 }

@@ -97,6 +97,17 @@ internal sealed class Layout
             .Select(member => (Field: index + 1, Value: LowBits(member.GetRawConstantValue()!), member.Name)))
         .DistinctBy(member => (member.Field, member.Value));
 
+    /// <summary>Where the encoding has an <see cref="EntityAddress"/>. They are found by name, which a layout without a type has too.</summary>
+    public int[] Addresses => field ??=
+    [
+        .. from i in Enumerable.Range(0, _fields.Length)
+           where _fields[i].Name.EndsWith($".{nameof(EntityAddress.NamedType)}", StringComparison.Ordinal) && i >= 5 &&
+               _fields[i - 4].Name.EndsWith($".{nameof(EntityId.IsPlayer)}", StringComparison.Ordinal)
+           let offset = _fields.Take(i + 1).Sum(one => one.Size) - EntityAddress.Size
+           where offset >= 0
+           select offset,
+    ];
+
     /// <inheritdoc cref="MessageAttribute.MayExpire"/>
     public bool MayExpire { get; }
 

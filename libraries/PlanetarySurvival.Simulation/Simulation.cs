@@ -122,12 +122,15 @@ public sealed class Simulation
         _piles = new DropPiles(_world);
         var surroundings = new Surroundings(_world, _ghosts, _entities, new LagCompensation(_world, _scene.Scene));
         var openGround = new OpenGround(_world);
-        var messages = new Messages(_world, new MessageRoutes(_world, surroundings), new PlaceEffects(_world, edits, openGround));
-        var contents = new StructureContents(networks, links);
-        _game = new GameStage(_world, surroundings, messages, _access, contents, _chat.Filters);
+        var contents = new StructureContents(_world, networks, links);
+        var construction = new Construction(_world, _structures, networks, _access);
+        var messages = new Messages(
+            _world, new MessageRoutes(_world, surroundings), new PlaceEffects(_world, edits, openGround),
+            new StructureEffects(_world, contents, construction));
+        var subscriptions = new Subscriptions(_world);
+        _game = new GameStage(_world, surroundings, messages, _access, contents, _structures, subscriptions, _chat.Filters);
         _errands = new Errands(_world, edits, _game);
         var structureActions = new StructureActions(_world, contents, _access, _game);
-        var construction = new Construction(_world, _structures, networks, _access);
         var trades = new Trades(_world, _ghosts, _errands, _chat.Filters);
         var actions = new ActionStage(_world, edits, _errands, _entities, trades, structureActions, construction, _piles, _game);
         _inputs = new InputStage(_world, actions, _game);
@@ -138,8 +141,9 @@ public sealed class Simulation
         _transferLinks = new TransferLinks(_world, relay);
         _transfers = new TransferProtocol(_world, _errands, links, messages, _teleports, relay, _chat, _saves.Join);
         _terrain = new TerrainStage(_world, terrain);
-        _directives = new DirectivePoll(_world, _sessions, _access, _chat, _teleports, networks, structureActions, _game);
-        _board = new StatusBoard(_world, _sessions, _backups, _handOver, _handOvers, _migrationTarget, relay, _transferLinks);
+        var deadlines = new DeadlineWatch(_world);
+        _directives = new DirectivePoll(_world, _sessions, _access, _chat, _teleports, networks, contents, _game, deadlines, subscriptions);
+        _board = new StatusBoard(_world, _sessions, _backups, _handOver, _handOvers, _migrationTarget, relay, _transferLinks, deadlines);
         _stages =
         [
             _idleRegions.SelectDue, _isolation.Step, _loading.Step, _structures.Step, BeginRegions, _paging.Step, _access.Step,
@@ -408,13 +412,18 @@ public sealed class Simulation
     public void DatabaseProbed(DatabaseProbed answer) => _database.Probed(answer);
 
     /// <summary>The world has been activated: it may hold extended records from now on, and runs this server's game if <paramref name="runsGame"/>.</summary>
-    public void Activate(bool runsGame)
+    public void Activate(bool runsGame) => Activate(runsGame, new HashSet<byte>());
+
+    internal void Activate(bool runsGame, IReadOnlySet<byte> componentsOfEarlierReleases)
     {
         _world.IsExtended = true;
         foreach (var (peer, _) in _world.Peers.Where(peer => peer.Value.Version < LinkVersion.Extended).ToArray())
             _world.SetPeer(peer, null);
-        if (runsGame)
-            _game.Activate(_world.BuiltGame ?? throw new InvalidOperationException("This server was built without a game."), HandlerTimes);
+        if (!runsGame)
+            return;
+
+        var game = _world.BuiltGame ?? throw new InvalidOperationException("This server was built without a game.");
+        _game.Activate(game, HandlerTimes, componentsOfEarlierReleases);
     }
 
     /// <summary>An operator says something to all players of the mesh; the others are told by their own servers.</summary>

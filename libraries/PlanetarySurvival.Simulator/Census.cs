@@ -16,8 +16,8 @@ public sealed class Census
     /// <summary>All players, also those who are offline.</summary>
     public IEnumerable<PlayerId> Players => Carriers.Select(player => player.Id);
 
-    /// <summary>The messages that have been sent, and have neither arrived nor expired.</summary>
-    public int PendingMessages => Entities.Count(entity => entity.IsMessage);
+    /// <summary>The messages that have been sent, and have neither arrived nor expired. Timers count too.</summary>
+    public int PendingMessages => Entities.Count(IsPending);
 
     internal List<(PlayerId Id, Inventory Inventory, PlayerGameState Game)> Carriers { get; } = [];
 
@@ -47,7 +47,7 @@ public sealed class Census
         where TMessage : unmanaged
     {
         var layout = _game!.LayoutOf<TMessage>(Layout.Roles.Message);
-        return Entities.Where(entity => entity.IsMessage && Letter.Of(entity).Number == layout.Number)
+        return Entities.Where(entity => IsPending(entity) && Letter.Of(entity).Number == layout.Number)
             .Select(entity => Of(entity.Type, entity.Components));
 
         TMessage Of(ushort type, EntityComponents message) => layout.Decode<TMessage>(Letter.PayloadOf(type, message));
@@ -68,6 +68,8 @@ public sealed class Census
     public WorldPosition? PlaceOf(EntityId id) => id.IsPlayer
         ? _places.TryGetValue(new PlayerId(id.Value), out var place) ? place : null
         : Entities.Find(entity => entity.Body.Id.Value == id.Value).Body.Place is var found && found != default ? found : null;
+
+    internal static bool IsPending(EntityRecord entity) => entity.Kind is RecordKind.Message or RecordKind.Timer;
 
     internal void Add(PlayerId player, WorldPosition place, in Inventory inventory, PlayerExtension extension)
     {

@@ -202,6 +202,16 @@ internal sealed partial class Database(Timeline time, Observer observer, Rule wi
         };
     }
 
+    /// <summary>As <c>CheckpointsSql.ReadSomeBodies</c>.</summary>
+    public List<EntitySave> Read(IEnumerable<(RegionId Cell, ulong Id)> rows) => [.. rows.Where(_lumps.ContainsKey).Select(row => _lumps[row])];
+
+    /// <summary>As <c>CheckpointsSql.DueCells</c>.</summary>
+    public List<RegionId> DueCells(DeadlinePage page) =>
+    [
+        .. _lumps.Values.Where(row => row.DueAt <= page.DueBy && (long)row.Cell.Packed > page.AfterKey).Select(row => row.Cell).Distinct()
+            .OrderBy(cell => (long)cell.Packed).Take(DeadlinePage.CellsMax),
+    ];
+
     /// <summary>As <c>RegionTable.ReadChunksAsync</c>.</summary>
     public List<ChunkEdits> Read(IEnumerable<ChunkId> chunks) => [.. chunks.Where(_chunks.ContainsKey).Select(chunk => _chunks[chunk])];
 

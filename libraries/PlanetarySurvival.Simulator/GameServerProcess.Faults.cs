@@ -40,6 +40,7 @@ internal sealed partial class GameServerProcess
         {
             var (date, unsettled) = _mesh.Script is { UsesTrueTime: true } ? (Time.Date, TimeSpan.Zero) : _node.WorldTime(now);
             World.UnsettledTime = unsettled;
+            World.Builds = _node.Builds;
             _simulation.Step(now, date);
             return true;
         }

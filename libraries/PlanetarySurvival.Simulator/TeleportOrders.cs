@@ -44,6 +44,8 @@ internal sealed class TeleportOrders(WholeMesh mesh)
     {
         Teleports = [.. _open.Values.Where(order => load.Players.Contains(order.Player))],
         Mail = mesh.Mailbox.Read(load),
+        Copies = mesh.Database.Read(load.Subscribed),
+        DueCells = load.Deadlines is { } page ? mesh.Database.DueCells(page) : [],
         Places = load.Sought.Where(player => mesh.Database.Find(player) is not null)
             .ToDictionary(player => player, player => mesh.Database.Find(player)!.Place),
     };

@@ -47,21 +47,8 @@ internal sealed class StructureActions(ServerWorld world, StructureContents cont
     }
 
     /// <summary>Records something that a player did to a structure, for operators.</summary>
-    public void Record(StructureEventKind kind, Player player, in EntityRecord structure, in Stock items) => world.Output.Requests.Add(new StructureEvent(
-        kind, player.Id, player.Epoch, player.Inputs.Applied, structure.Owner, structure.Body.Id.Value, new Item((byte)structure.Item.Number),
-        structure.Body.Place, items,
-        world.Date)
-    {
-        TypeName = structure.KindIn(world.Content)?.Name,
-    });
-
-    /// <summary>Removes a structure of a part, with all that is in it.</summary>
-    public void Remove(RunningBase part, in BodyRecord structure)
-    {
-        part.Sleep();
-        part.Region.Entities.Remove(structure.Id);
-        world.WakeNear(structure.Place, Structure.MetresMax);
-    }
+    public void Record(StructureEventKind kind, Player player, in EntityRecord structure, in Stock items) =>
+        contents.Record(kind, player.Id, player.Epoch, player.Inputs.Applied, structure, items);
 
     private static EntityRecord Logged(RunningBase its, in PlayerAction action) =>
         its.Region.Entities.TryGet(new BodyId(action.Target), out var entity) ? entity : throw new InvalidOperationException($"No structure {action.Target}.");
@@ -147,9 +134,9 @@ internal sealed class StructureActions(ServerWorld world, StructureContents cont
         if (!game.TryRunOnRemoved(player.Region, id, new EntityRemoval(RemovalCause.Destroyed, player.Id)))
             return ActionRefusal.TooSoon;
 
-        var (entity, items) = TakeStock(id, its);
+        var (entity, items) = contents.TakeStock(its, id);
         Record(StructureEventKind.Destroyed, player, entity, entity.Structure!.State.Items);
-        Remove(its, entity.Body);
+        contents.Remove(its, entity.Body);
         var bodies = player.Region.Entities;
         foreach (var remains in Ruins.Of(entity.Body, items, player.Region.NextBody, world))
         {
@@ -164,7 +151,7 @@ internal sealed class StructureActions(ServerWorld world, StructureContents cont
     private ActionRefusal Dismantle(Player player, in PlayerAction action, RunningBase its)
     {
         var id = new BodyId(action.Target);
-        var (entity, items) = TakeStock(id, its);
+        var (entity, items) = contents.TakeStock(its, id);
         var carried = player.Items;
         carried.Add(items);
         if (world.Content.IsOverloaded(carried) && (!items.Bag.IsEmpty || player.IsOverloadedBy(carried, world.Content)))
@@ -173,20 +160,12 @@ internal sealed class StructureActions(ServerWorld world, StructureContents cont
         if (!game.TryRunOnRemoved(player.Region, id, new EntityRemoval(RemovalCause.Dismantled, player.Id)))
             return ActionRefusal.TooSoon;
 
-        (entity, items) = TakeStock(id, its);
+        (entity, items) = contents.TakeStock(its, id);
         carried = player.Items;
         carried.Add(items);
         player.Items = carried;
         Record(StructureEventKind.Dismantled, player, entity, entity.Structure!.State.Items);
-        Remove(its, entity.Body);
+        contents.Remove(its, entity.Body);
         return ActionRefusal.None;
-    }
-
-    /// <summary>A structure at the present time, and all that it was made of and that is in it.</summary>
-    private (EntityRecord Entity, Stock Items) TakeStock(BodyId id, RunningBase its)
-    {
-        its.Keep();
-        its.Region.Entities.TryGet(id, out var entity);
-        return (entity, entity.Items(world.Content));
     }
 }

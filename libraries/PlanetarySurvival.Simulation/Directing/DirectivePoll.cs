@@ -2,7 +2,6 @@ using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
-using PlanetarySurvival.Simulation.Actions;
 using PlanetarySurvival.Simulation.Chat;
 using PlanetarySurvival.Simulation.Rules;
 using PlanetarySurvival.Simulation.Sessions;
@@ -16,7 +15,7 @@ namespace PlanetarySurvival.Simulation.Directing;
 /// <summary>Polls the database for <see cref="Directives"/>, and hands each kind to the stage that acts on it.</summary>
 internal sealed class DirectivePoll(
     ServerWorld world, ClientSessions sessions, Access access, ChatStage chat, Teleports teleports, MachineNetworks networks,
-    StructureActions structures, GameStage game)
+    StructureContents structures, GameStage game, DeadlineWatch deadlines, Subscriptions subscriptions)
 {
     private const uint TicksPerPoll = ProtocolLimits.TickRate / 2;
 
@@ -25,6 +24,7 @@ internal sealed class DirectivePoll(
 
     private readonly HashSet<PlayerId> _players = [];
     private readonly HashSet<RegionId> _regions = [];
+    private readonly HashSet<(RegionId Cell, ulong Id)> _rows = [];
     private LoadDirectives _request = new([], [], []);
     private bool _isInFlight;
     private uint _askedTick;
@@ -39,9 +39,10 @@ internal sealed class DirectivePoll(
         _askedAt = world.Now;
         access.HasNewOwner = false;
         UpdateRequest();
-        _isInFlight = _request.Players.Count + _request.Owners.Count + _request.Regions.Count + _request.Sought.Count > 0;
+        var page = deadlines.NextPage();
+        _isInFlight = page is not null || _request is not { Players: [], Owners: [], Regions: [], Sought: [] };
         if (_isInFlight)
-            world.Output.Requests.Add(_request);
+            world.Output.Requests.Add(page is null ? _request : _request with { Deadlines = page });
     }
 
     public void Loaded(DirectivesLoad load)
@@ -55,6 +56,9 @@ internal sealed class DirectivePoll(
         access.Loaded(load.Request.Owners, directives.Friends, _askedAt);
         MailDelivery.Deliver(world, directives.Mail);
         world.Destinations.Located(load.Request.Sought, directives.Places);
+        subscriptions.Loaded(load.Request.Subscribed, directives.Copies, _askedAt);
+        if (load.Request.Deadlines is not null)
+            deadlines.Loaded(directives.DueCells);
         if (directives.Removals.Count > 0)
             Remove(directives.Removals);
     }
@@ -79,14 +83,19 @@ internal sealed class DirectivePoll(
         _regions.Clear();
         foreach (var region in world.Regions)
         {
-            if (region.Entities.Count > 0)
+            if (region.Entities.ActiveCount > 0)
                 _regions.Add(region.Id);
         }
 
         var regions = Shared(_regions, _request.Regions);
         var sought = Shared(world.Destinations.Sought, _request.Sought);
-        if (players != _request.Players || owners != _request.Owners || regions != _request.Regions || sought != _request.Sought)
-            _request = new LoadDirectives(players, owners, regions) { Sought = sought };
+
+        _rows.Clear();
+        subscriptions.AddWanted(_rows);
+        var rows = Shared(_rows, _request.Subscribed);
+        if (players != _request.Players || owners != _request.Owners || regions != _request.Regions || sought != _request.Sought ||
+            rows != _request.Subscribed)
+            _request = new LoadDirectives(players, owners, regions) { Sought = sought, Subscribed = rows };
     }
 
     private static IReadOnlyList<T> Shared<T>(HashSet<T> now, IReadOnlyList<T> last)

@@ -122,6 +122,9 @@ internal sealed class RegionLoading(ServerWorld world, TerrainPaging paging)
                 if (!OpenTransfers.TryRestore(note.Transfers, region, world.Tick))
                     throw StoredRows.UnreadableTransfers(source);
             }
+
+            foreach (var (entity, _) in entities.Zip(load.Entities).Where(both => both.First.DueAt != both.Second.DueAt))
+                region.Unsaved.Entities[entity.Body.Id] = 0;
         }
         catch (InvalidDataException exception)
         {

@@ -33,36 +33,29 @@ internal sealed class ComponentScratch
         return memory;
     }
 
-    /// <summary>Whether it has bytes that the game has retired or replaced.</summary>
-    public static bool IsOutdated(ReadOnlySpan<byte> block, GameDefinition game, EntityType? type)
+    /// <summary>Calls the game's code for the replaced components. Their bytes are deleted afterwards, since several may read one.</summary>
+    public void Upgrade(ComponentChanges changes, EntityType? type)
     {
-        foreach (var number in game.Retired)
-        {
-            if (!ComponentBlock.Find(block, number).IsEmpty)
-                return true;
-        }
-
-        foreach (var replacement in game.Replacements)
-        {
-            if (type?.Has(replacement.New) == true && !ComponentBlock.Find(block, replacement.Old.Number).IsEmpty)
-                return true;
-        }
-
-        return false;
-    }
-
-    /// <summary>Deletes those bytes, and calls the game's code for the replaced ones.</summary>
-    public void Upgrade(GameDefinition game, EntityType? type)
-    {
-        foreach (var number in game.Retired)
+        foreach (var number in changes.Retired)
             ComponentBlock.Remove(_block, ref _length, number);
-        foreach (var (_, old, component, convert) in game.Replacements)
+
+        Span<byte> encoded = stackalloc byte[Layout.ComponentBytesMax];
+        foreach (var replacement in type?.Replacements ?? [])
         {
-            if (type?.Has(component) != true || ComponentBlock.Find(Block, old.Number) is not { IsEmpty: false } bytes)
+            // An earlier link of a chain may have written it.
+            var old = replacement.Old;
+            old.EncodeMemory(Open(old), encoded);
+            if (changes.MayRun(replacement) && encoded[..old.Size].ContainsAnyExcept((byte)0))
+                replacement.Convert(encoded[..old.Size], Open(replacement.New));
+        }
+
+        foreach (var replacement in type?.Replacements ?? [])
+        {
+            if (!changes.MayRun(replacement))
                 continue;
 
-            convert(bytes, Open(component));
-            ComponentBlock.Remove(_block, ref _length, old.Number);
+            _opened.Remove(replacement.Old);
+            ComponentBlock.Remove(_block, ref _length, replacement.Old.Number);
         }
     }
 

@@ -12,23 +12,29 @@ namespace PlanetarySurvival.Simulation.Rules;
 
 /// <summary>Runs the game in each tick: it wakes entities, runs the systems that are due, moves walkers and delivers messages. It also runs actions.</summary>
 internal sealed class GameStage(
-    ServerWorld world, Surroundings surroundings, Messages messages, Access access, StructureContents contents, ChatFilters filters)
+    ServerWorld world, Surroundings surroundings, Messages messages, Access access, StructureContents contents, KnownStructures structures,
+    Subscriptions subscriptions, ChatFilters filters)
 {
     /// <summary>The entities of a region that each tick checks for replaced components.</summary>
     private const int SweptRows = 32;
     private const uint TicksPerPlayerSweep = 15;
 
     private readonly Wakefulness _wakefulness = new(world, surroundings);
+    private readonly Population _population = new(world, surroundings);
     private readonly List<(OwnedRegion Region, BodyId Id, Handler System)> _due = [];
 
     /// <summary>Runs the handlers; null until the world runs a game.</summary>
     public Transaction? Transaction => messages.Transaction;
 
     /// <summary>The world runs the game from now on.</summary>
-    public void Activate(GameDefinition game, HandlerTimes? times)
+    public void Activate(GameDefinition game, HandlerTimes? times, IReadOnlySet<byte> componentsOfEarlierReleases)
     {
         world.Game = game;
-        messages.Transaction ??= new Transaction(world, game, surroundings, access, contents) { Times = times };
+        messages.Transaction ??= new Transaction(world, game, surroundings, access, contents, structures)
+        {
+            Times = times,
+            ComponentsOfEarlierReleases = componentsOfEarlierReleases,
+        };
     }
 
     public void Step()
@@ -37,7 +43,9 @@ internal sealed class GameStage(
             return;
 
         Transaction!.Overruns.BeginTick();
+        _population.Step(game, messages);
         _wakefulness.Step(game);
+        subscriptions.Step(game, Transaction);
         RunPlayerSystems(game);
         RunEntitySystems(game);
         foreach (var region in world.DueRegions)
@@ -154,17 +162,17 @@ internal sealed class GameStage(
         {
             foreach (var player in region.Players)
             {
-                if (player.Transfer is null && ComponentScratch.IsOutdated(player.Game.Components, game, game.Players))
+                if (player.Transfer is null && Transaction!.Changes.AreDue(player.Game.Components, game.Players))
                     Transaction!.Run(player, [Transaction.Nothing]);
             }
         }
 
         var entities = region.Entities;
-        for (var i = 0; i < Math.Min(SweptRows, entities.Count); i++)
+        for (var i = 0; i < Math.Min(SweptRows, entities.ActiveCount); i++)
         {
-            var entity = entities[entities.SweptRow = (entities.SweptRow + 1) % entities.Count];
+            var entity = entities[entities.SweptRow = (entities.SweptRow + 1) % entities.ActiveCount];
             var components = entity.Components;
-            if (entity.TypeIn(game) is { } type && ComponentScratch.IsOutdated(components.Bytes, game, type) &&
+            if (entity.TypeIn(game) is { } type && Transaction!.Changes.AreDue(components.Bytes, type) &&
                 region.TryGetResident(entity.Body.Id, out _))
                 Transaction!.Run(region, entity, [Transaction.Nothing]);
         }

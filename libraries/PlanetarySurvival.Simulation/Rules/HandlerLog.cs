@@ -14,6 +14,7 @@ internal sealed class HandlerLog(ServerWorld world)
     private const uint TicksPerFailure = 10 * ProtocolLimits.TickRate;
 
     private readonly Dictionary<string, uint> _failedTicks = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, uint> _waitedTicks = new(StringComparer.Ordinal);
     private readonly Dictionary<string, (uint Second, int Lines)> _lines = new(StringComparer.Ordinal);
 
     public void Failed(string handler, EntityId self, Exception cause)
@@ -22,6 +23,15 @@ internal sealed class HandlerLog(ServerWorld world)
         if (!isRepeat)
             _failedTicks[handler] = world.Tick;
         world.Output.Requests.Add(new HandlerFailed(handler, self, cause) { IsRepeat = isRepeat });
+    }
+
+    public void Waits(string handler, EntityId self, string feature)
+    {
+        if (_waitedTicks.TryGetValue(handler, out var tick) && world.Tick - tick < TicksPerFailure)
+            return;
+
+        _waitedTicks[handler] = world.Tick;
+        world.Output.Requests.Add(new HandlerLogged(handler, self, $"The handler waits until every server's build knows {feature}."));
     }
 
     public void Write(string handler, EntityId self, string text)

@@ -13,7 +13,7 @@ internal static class Lifetimes
     private const int RemovalsMax = 256;
 
     /// <summary>What lives no longer than this does not wait for unsettled time: it would not have outlasted the wait.</summary>
-    private static readonly TimeSpan ShortLifetime = TimeSpan.FromMinutes(5);
+    public static readonly TimeSpan ShortLifetime = TimeSpan.FromMinutes(5);
 
     public static void Step(OwnedRegion region, ServerWorld world, Transaction transaction)
     {
@@ -24,7 +24,7 @@ internal static class Lifetimes
         var settled = (world.Date - world.UnsettledTime).ToUnixTimeSeconds();
         var expired = default(List<EntityRecord>);
         entities.NextExpiry = Expiry.Never;
-        for (var row = 0; row < entities.Count; row++)
+        for (var row = 0; row < entities.ActiveCount; row++)
         {
             // One that is being transferred expires where it ends up.
             var entity = entities[row];

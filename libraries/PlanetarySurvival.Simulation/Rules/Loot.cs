@@ -2,7 +2,6 @@ using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Simulation.Structures;
-using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Simulation.Rules;
 
@@ -32,9 +31,7 @@ internal sealed class Loot(ServerWorld world)
             return;
         }
 
-        var record = items.At(place, region.NextBody());
-        Invariant.Holds(region.Entities.Restore(record) == BodyRefusal.None, "a region takes the items that it owes");
-        region.Entities.LogUpdate(region.Entities.Game.Find(record.Body.Id)!);
+        region.Entities.Insert(items.At(place, region.NextBody()));
     }
 
     /// <summary>Tries one item drop for each place once a second.</summary>

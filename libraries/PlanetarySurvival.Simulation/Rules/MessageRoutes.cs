@@ -82,6 +82,15 @@ internal sealed class MessageRoutes(ServerWorld world, Surroundings surroundings
         return true;
     }
 
+    /// <summary>Sends an undelivered message back to the place where it was sent, where its handler is to run.</summary>
+    public void Bounce(OwnedRegion region, GameEntity pending, in Letter letter)
+    {
+        var expiresAt = world.Date.ToUnixTimeMilliseconds() + Letter.PostedMilliseconds;
+        Change(region, pending, letter with { To = new() { Place = letter.From.Place }, ExpiresAt = expiresAt, IsWaiting = false });
+        pending.SinceTick = null;
+        pending.RetryTick = 0;
+    }
+
     private static void Change(OwnedRegion region, GameEntity pending, in Letter letter) =>
         region.Entities.Change(letter.Reseal(pending.Record, pending.Record.Body.Place));
 

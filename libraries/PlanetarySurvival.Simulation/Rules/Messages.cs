@@ -10,7 +10,7 @@ namespace PlanetarySurvival.Simulation.Rules;
 /// Delivers messages exactly once (rule G2). Within a region, a message's removal and its effects share a log frame. To another region it
 /// goes as a transfer, whose target runs the handlers or, on the way to a far recipient, takes the message over. A refused one stays.
 /// </summary>
-internal sealed class Messages(ServerWorld world, MessageRoutes routes, PlaceEffects places)
+internal sealed class Messages(ServerWorld world, MessageRoutes routes, PlaceEffects places, StructureEffects structures)
 {
     /// <summary>Messages that are delivered at once after one handler. Further ones wait a tick, so that answers cannot hang it.</summary>
     private const int ChainMax = 64;
@@ -20,6 +20,9 @@ internal sealed class Messages(ServerWorld world, MessageRoutes routes, PlaceEff
 
     /// <summary>One sender's share of them.</summary>
     private const int AttemptsPerSenderMax = 16;
+
+    /// <summary>For each region and tick, so that a world which was off for a week has no long one.</summary>
+    private const int TimersMax = 8;
 
     private const uint RetryTicks = 6;
 
@@ -34,9 +37,10 @@ internal sealed class Messages(ServerWorld world, MessageRoutes routes, PlaceEff
 
     public PlaceEffects Places => places;
 
-    /// <summary>Tries the pending messages of a region again.</summary>
+    /// <summary>Posts the timers of a region that are due, and tries its pending messages again.</summary>
     public void Step(OwnedRegion region)
     {
+        PostTimers(region);
         _due.Clear();
         _attempts.Clear();
 
@@ -69,13 +73,8 @@ internal sealed class Messages(ServerWorld world, MessageRoutes routes, PlaceEff
             var (region, message) = next;
             var isDelivered = chain < chainMax && Deliver(region, message, Letter.Of(message)) == ActionRefusal.None;
             Transaction.Outbox.Dequeue();
-            if (isDelivered)
-                continue;
-
-            if (region.Entities.Restore(message) is not BodyRefusal.None and var refusal)
-                throw new InvalidOperationException($"Broken invariant: {region.Id} refuses a message: {refusal}.");
-
-            region.Entities.LogUpdate(region.Entities.Game.Find(message.Body.Id)!);
+            if (!isDelivered)
+                region.Entities.Insert(message);
         }
     }
 
@@ -93,6 +92,30 @@ internal sealed class Messages(ServerWorld world, MessageRoutes routes, PlaceEff
         return true;
     }
 
+    // They leave a quarter of the room for messages to the handlers.
+    private void PostTimers(OwnedRegion region)
+    {
+        var (entities, now) = (region.Entities, world.Date.ToUnixTimeMilliseconds());
+        for (var i = 0; i < TimersMax && entities.Game.Dormant.NextDueAt <= now; i++)
+        {
+            if (entities.RoomForMessages <= RegionEntities.CountMax / 4 ||
+                entities.Game.Dormant.FirstDue(now, now - (long)world.UnsettledTime.TotalMilliseconds) is not { } id)
+                return;
+
+            var timer = entities.Game.Find(id)!.Record;
+            var letter = Letter.Of(timer) with
+            {
+                Kind = LetterKind.Posted,
+                ExpiresAt = now + Letter.PostedMilliseconds,
+                WasTimer = true,
+                IsShort = false,
+            };
+            Invariant.Holds(entities.TryReplace(id, letter.Reseal(timer, timer.Body.Place)), "a timer that is due becomes a message");
+            Attempt(region, entities.Game.Find(id)!);
+            Flush(ChainMax / TimersMax);
+        }
+    }
+
     private void Attempt(OwnedRegion region, GameEntity pending)
     {
         var message = pending.Record;
@@ -107,12 +130,23 @@ internal sealed class Messages(ServerWorld world, MessageRoutes routes, PlaceEff
             return;
         }
 
+        // A recipient that is only not ready, such as a handler that waits for a rolling update, has all the time that is left.
+        if (refusal == ActionRefusal.TooSoon && letter.Travels && IsInTime(letter))
+            return;
+
         var isRefused = refusal is not (null or ActionRefusal.TooSoon) && letter.Kind == LetterKind.Posted && IsKnown(letter);
-        if (IsInTime(letter) && !ExpiresEarly(message, letter) && routes.TryForward(region, pending, letter, isRefused))
+        var isOver = letter.IsBounced ? message.Body.Place == letter.To.Place : letter.IsForStructure && refusal is not null;
+        if (!isOver && IsInTime(letter) && !ExpiresEarly(message, letter) && routes.TryForward(region, pending, letter, isRefused))
             return;
 
         // Only a build that knows the message knows whether it has to be refunded.
         var handler = world.Game!.UndeliveredOf(letter.Number);
+        if (handler is not null && letter is { Kind: LetterKind.Posted, IsBounced: false } && message.Body.Place != letter.From.Place)
+        {
+            routes.Bounce(region, pending, letter);
+            return;
+        }
+
         var components = message.Components;
         var payload = Letter.PayloadOf(message.Type, components);
         if (IsKnown(letter) &&
@@ -138,17 +172,19 @@ internal sealed class Messages(ServerWorld world, MessageRoutes routes, PlaceEff
         : letter.Kind != LetterKind.Unknown;
 
     private bool ExpiresEarly(in EntityRecord message, in Letter letter) =>
-        letter.Number > 0 && world.ExpiresEarly?.Invoke(message.Body.Id) == true;
+        letter is { Number: > 0, WasTimer: false, IsBounced: false } && world.ExpiresEarly?.Invoke(message.Body.Id) == true;
 
     // Null if the recipient is not here. One with an open transfer takes nothing: its commit would have to wait for each new entry.
     private ActionRefusal? Deliver(OwnedRegion region, in EntityRecord message, in Letter letter)
     {
         var components = message.Components;
         var payload = Letter.PayloadOf(message.Type, components);
-        if (letter.Kind == LetterKind.Unknown || ExpiresEarly(message, letter))
+        if (!message.IsMessage || letter.Kind == LetterKind.Unknown || letter.IsBounced || ExpiresEarly(message, letter))
             return null;
         if (letter.Kind is LetterKind.Dig or LetterKind.Fill or LetterKind.Move)
             return places.TryApply(region, message, letter, PlaceOrder.Read(payload), Transaction!) ? ActionRefusal.None : null;
+        if (letter.IsForStructure)
+            return structures.Apply(region, message, letter, StructureOrder.Read(payload), Transaction!);
 
         var handlers = letter.Kind == LetterKind.Returned ? [Transaction.Nothing] : world.Game!.ReceiversOf(letter.Number);
         var (to, trigger) = (letter.To.Id, new Trigger { Letter = letter });

@@ -27,6 +27,8 @@ internal sealed partial class Transaction
 
     private bool IsFree => _entity.IsOfGame && _self.NamedType == 0;
 
+    private string SelfName => _type?.Name ?? (IsFirstVisit ? "a cell" : "an undelivered message");
+
     private int RoomForRecords => RegionEntities.RestoredMax - _region.Entities.Game.Count - _putDown.Count;
 
     public override void Despawn()
@@ -132,8 +134,13 @@ internal sealed partial class Transaction
             : throw new ArgumentException($"{Game.Name} has no static, rigid or walking entity type '{type}'.", nameof(type));
         if (component is not null && !kind.Has(component))
             throw new ArgumentException($"'{type}' is not declared With<{component.Name}>().", nameof(component));
+        if (component is not null)
+            AwaitReplacement(component);
 
         var room = kind.Motion == EntityMotion.Rigid ? _region.Entities.RoomForDrops : _region.Entities.RoomForEntities - Outbox.Count - _sent.Count;
+        if (IsFirstVisit && !MayPopulate(place, room - _created.Count))
+            return default;
+
         var centre = DoubleVector.From(kind.Motion == EntityMotion.Walking ? Vertical.Above(place, 1) : place);
         if (!HasRoom(Math.Min(room, RoomForRecords - Outbox.Count - _sent.Count), place) ||
             world.Structures.ClosedRoomAround(centre, DoubleVector.From(Middle)) is not null)
@@ -177,7 +184,7 @@ internal sealed partial class Transaction
     {
         Count();
         if (!isMet)
-            throw new InvalidOperationException($"{member} needs {subject}, but the handler runs on '{_type?.Name ?? "an undelivered message"}'.");
+            throw new InvalidOperationException($"{member} needs {subject}, but the handler runs on '{SelfName}'.");
         return ref _entity;
     }
 }

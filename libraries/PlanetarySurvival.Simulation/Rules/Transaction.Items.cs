@@ -35,7 +35,8 @@ internal sealed partial class Transaction
         if (Content.FindItem(item) is null)
             throw new ArgumentException($"The content has no item {item}.", nameof(item));
 
-        if (units > 0 && ((_player is null && _type is not { ItemKinds: > 0 }) || !GrantLimit.TryAdd(ref OwnItems, item, units)))
+        if (units > 0 && ((_player is null && _type is not { ItemKinds: > 0 }) || !GrantLimit.TryAdd(ref OwnItems, item, units)) &&
+            (NamedSender is null || !TrySendBack(item, units)))
             PutDown(item, units);
         _effects.Given[item] += units;
     }
@@ -82,9 +83,11 @@ internal sealed partial class Transaction
         if (_player is not null || !(_hasItems || isLeaving))
             return;
 
+        // A named entity has no ground to put them on.
+        var mustKeep = _self.NamedType > 0 && _trigger.Letter is { Kind: LetterKind.Returned };
         foreach (var (item, units) in OwnItems)
         {
-            var kept = isLeaving ? 0 : _type is { ItemKinds: > 0 } ? units : Math.Min(units, _itemsBefore[item]);
+            var kept = isLeaving ? 0 : mustKeep || _type is { ItemKinds: > 0 } ? units : Math.Min(units, _itemsBefore[item]);
             if (kept < units && !TrySendBack(item, units - kept))
                 PutDown(item, units - kept);
             _items[item] = kept;
@@ -93,7 +96,7 @@ internal sealed partial class Transaction
         if (isLeaving || _items == _itemsBefore)
             return;
 
-        if (!HasRoomForItems())
+        if (!mustKeep && !HasRoomForItems())
             _refusal = ActionRefusal.Full;
         else if (_entity.Structure is null)
             _components.SetItems(_items);

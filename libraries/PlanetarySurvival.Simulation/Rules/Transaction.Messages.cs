@@ -6,9 +6,13 @@ using PlanetarySurvival.Simulation.State;
 
 namespace PlanetarySurvival.Simulation.Rules;
 
-// What a handler sends: messages, terrain edits and the teleports of entities.
+// What a handler sends: messages, timers, terrain edits and the teleports of entities.
 internal sealed partial class Transaction
 {
+    private const long TimerMillisecondsMax = 366 * 24 * 3_600_000L;
+
+    private readonly List<EntityRecord> _timers = [];
+
     public override EntityId Sender => _trigger.Sender;
 
     public override EntityAddress SenderAddress => _trigger.Letter?.From ?? default;
@@ -19,8 +23,11 @@ internal sealed partial class Transaction
     public override void Fill(WorldPosition place, double radiusMetres, Material material, PlayerId by) =>
         Edit(LetterKind.Fill, new PlaceOrder(place, Material: material, By: by), radiusMetres);
 
+    /// <summary>In the handler of an undelivered message: its sender, if that is a named entity and so has no ground to put items on.</summary>
+    private EntityAddress? NamedSender => _entity.IsMessage && _trigger.Letter is { From: { NamedType: > 0 } sender } ? sender : null;
+
     private protected override bool Send(
-        in EntityAddress to, Layout message, ReadOnlySpan<byte> payload, (ItemId Item, uint Units) items, bool isPosted)
+        in EntityAddress to, Layout message, ReadOnlySpan<byte> payload, (ItemId Item, uint Units) items, bool isPosted, long? at)
     {
         Count();
         if (to.Id.IsNone)
@@ -30,12 +37,47 @@ internal sealed partial class Transaction
         if (!TryRemove(items.Item, items.Units))
             return false;
 
-        var address = to.Place == default ? to with { Place = _self.Place } : to;
-        var letter = isPosted
-            ? new Letter(LetterKind.Posted, message.Number, address, _self, Now + Letter.PostedMilliseconds)
-            : new Letter(LetterKind.Near, message.Number, address, _self, Now + Letter.NearMilliseconds);
-        Send(letter with { Item = items.Item, Units = items.Units }, payload, message.Name);
+        var isRefund = _entity.IsMessage && to.Id == Sender;
+        var address = to.Place != default ? to : isRefund ? SenderAddress : to with { Place = _self.Place };
+        var from = items.Units > 0 ? NamedSender ?? _self : _self;
+        var letter = isPosted || isRefund
+            ? new Letter(LetterKind.Posted, message.Number, address, from, Now + Letter.PostedMilliseconds)
+            : new Letter(LetterKind.Near, message.Number, address, from, Now + Letter.NearMilliseconds);
+        letter = letter with { Item = items.Item, Units = items.Units };
+        if (at is { } dueAt)
+            SetTimer(letter, payload, message.Name, dueAt);
+        else
+            Send(letter, payload, message.Name);
         return true;
+    }
+
+    private void SetTimer(in Letter letter, ReadOnlySpan<byte> payload, string name, long dueAt)
+    {
+        AwaitRelease("timers");
+        if (dueAt > Now + TimerMillisecondsMax)
+            throw Exceeded($"sets the timer {name} for more than a year ahead");
+        if (_timers.Count >= EffectsMax)
+            throw Exceeded($"sets more than {EffectsMax} timers");
+
+        // A timer that has fired has freed a place. Without this reserve, a full region would end all timers that repeat.
+        var dormant = _region.Entities.Game.Dormant;
+        var isRepeat = _timers.Count == 0 && _trigger.Letter is { WasTimer: true };
+        var room = Math.Min(
+            DormantRecords.TimersMax + (isRepeat ? RegionEntities.CountMax : 0) - dormant.TimerCount,
+            DormantRecords.RestoredMax - 1 - dormant.All.Count) - _timers.Count;
+        var own = dormant.TimersFrom(letter.From.Id) + _timers.Count;
+        if (room <= 0)
+            throw Exceeded($"sets the timer {name} in a region in which {DormantRecords.TimersMax} timers are waiting");
+        if (!isRepeat && own > 0 && own >= room / 4 && !letter.From.Id.IsNone)
+            throw Exceeded($"sets the timer {name}, but its entity has used up its share of the region's timers");
+
+        var timer = letter with
+        {
+            Kind = LetterKind.Timer,
+            ExpiresAt = Math.Max(dueAt, Now),
+            IsShort = dueAt <= Now + Lifetimes.ShortLifetime.TotalMilliseconds,
+        };
+        _timers.Add(timer.Seal(_region.NextBody(), payload, _self.Place));
     }
 
     private void Send(in Letter letter, ReadOnlySpan<byte> payload, string name)

@@ -19,6 +19,7 @@ internal sealed partial class Transaction
 
     // The entity that leaves the region for a hand.
     private BodyId? _grabbed;
+    private bool _isReleased;
 
     public override GameRay Head => Poses.InWorld(Player(nameof(Head)).Pose.ToPose().Head, _self.Place, _player!.Yaw);
 
@@ -79,9 +80,9 @@ internal sealed partial class Transaction
             place = Middle;
         if (held.IsEmpty || Game.TypeOf(held.Type) is not { } type)
             Refuse(ActionRefusal.NotCarried);
-        else if (_region.Entities.Contains(held.Id))
+        else if (held.Id != _grabbed && _region.Entities.Contains(held.Id))
             Refuse(ActionRefusal.TooSoon);
-        else if (!HasRoom(_region.Entities.RoomForDrops, place))
+        else if (!HasRoom(held.Id == _grabbed ? int.MaxValue : _region.Entities.RoomForDrops, place))
             Refuse(ActionRefusal.Full);
         else
             Release(held, type, place, Propulsion.Bounded(DoubleVector.From(metresPerSecond)).ToSingle());
@@ -109,14 +110,18 @@ internal sealed partial class Transaction
         _effects.Despawned++;
     }
 
-    private protected override Span<byte> OpenHeld(Hand hand, Layout component) =>
-        Read(hand, nameof(GetHeld)) is { IsEmpty: false } held && Game.TypeOf(held.Type)?.Has(component) == true
+    private protected override Span<byte> OpenHeld(Hand hand, Layout component)
+    {
+        AwaitReplacement(component);
+        return Read(hand, nameof(GetHeld)) is { IsEmpty: false } held && Game.TypeOf(held.Type)?.Has(component) == true
             ? held.Components.Open(component)
             : throw new InvalidOperationException($"The {hand} hand holds nothing that is declared With<{component.Name}>().");
+    }
 
     private void BeginHands()
     {
         _grabbed = null;
+        _isReleased = false;
         _hands[0].IsRead = _hands[1].IsRead = false;
     }
 
@@ -136,7 +141,7 @@ internal sealed partial class Transaction
         held.Type = entity.Type;
         held.Revision = entity.Revision;
         held.Components.Begin(entity.Components);
-        held.Components.Upgrade(Game, Game.TypeOf(entity.Type));
+        held.Components.Upgrade(Changes, Game.TypeOf(entity.Type));
     }
 
     // Its lifetime begins again, because it does not expire in a hand.
@@ -146,6 +151,7 @@ internal sealed partial class Transaction
         held.Components.Close(ComponentBlock.EntityBytesMax);
         var entity = EntityRecord.Of(new HeldEntity(held.Id, held.Type, held.Revision + 1, held.Components.Block), type, place);
         _created.Add(entity with { Body = entity.Body with { Velocity = velocity } });
+        _isReleased |= held.Id == _grabbed;
         Hold(held, default);
     }
 

@@ -16,8 +16,11 @@ internal sealed partial class Transaction
     private const int NearMax = 32;
     private const double GroundSearchMetres = 20;
 
-    private readonly Entity[] _near = new Entity[NearMax];
     private readonly DoubleVector[] _spawnPoints = [.. world.Options.SpawnPositions().DefaultIfEmpty().Select(DirectionOf)];
+
+    // The results of all of a handler's calls of Near. When it is full, they stay in it and a larger one takes its place.
+    private Entity[] _found = new Entity[4 * NearMax];
+    private int _foundCount;
 
     // Keeps the random numbers of two handlers apart, when they run on one entity in one tick.
     private ulong _randomCount;
@@ -94,16 +97,6 @@ internal sealed partial class Transaction
         static WorldPosition EyesOf(Entity entity) => entity.IsUpright ? Vertical.Above(entity.Place, 1.2) : entity.Place;
     }
 
-    public override bool HasAccess(Entity structure)
-    {
-        Count();
-        var player = _trigger.BuiltIn.IsByRule ? _trigger.BuiltIn.By : Player(nameof(HasAccess)).Id;
-        var isAllowed = structure.Owner.IsNone || player.IsNone ? false : access.Allows(structure.Owner, player);
-        if (isAllowed is null)
-            Refuse(ActionRefusal.TooSoon);
-        return isAllowed == true;
-    }
-
     public override double MetresFromSpawn(WorldPosition place)
     {
         Count();
@@ -127,20 +120,26 @@ internal sealed partial class Transaction
     {
         Count();
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(count);
-        return (int)(BodyIds.Mix(_self.Id.Value, _region.Log.Number ^ (ulong)Now << 20, ++_randomCount).Value % (ulong)count);
+        var bits = IsFirstVisit ? RandomOfCell() : BodyIds.Mix(_self.Id.Value, _region.Log.Number ^ (ulong)Now << 20, ++_randomCount).Value;
+        return (int)(bits % (ulong)count);
     }
 
     private protected override Span<byte> Open(Layout component)
     {
         Count();
+        AwaitReplacement(component);
         return _type?.Has(component) == true
             ? _components.Open(component)
-            : throw new InvalidOperationException($"'{_type?.Name ?? "An undelivered message"}' is not declared With<{component.Name}>().");
+            : throw new InvalidOperationException($"'{SelfName}' is not declared With<{component.Name}>().");
     }
 
     private protected override bool TryRead(EntityId entity, Layout component, out ReadOnlySpan<byte> bytes)
     {
         Count();
+        AwaitReplacement(component);
+        if (IsSubscribed(entity))
+            return TryReadCopy(entity, component, out bytes);
+
         var isFound = surroundings.TryFind(entity, out var found);
         bytes = ComponentBlock.Find(found.Components, component.Number);
         return isFound && found.Type?.Has(component) == true && (!found.IsAsleep || entity == _self.Id) &&
@@ -155,20 +154,60 @@ internal sealed partial class Transaction
         if (_trigger.Event == PlayerEvent.BeforeAction && !surroundings.AreKnown(_self.Place, metres, _region))
             Refuse(ActionRefusal.TooSoon);
 
+        var near = BeginResults();
         var count = 0;
         if (Game.Players.Has(component))
         {
             foreach (var player in surroundings.Players)
-                Insert(player, metres, ref count);
+                Insert(near, player, metres, ref count);
         }
 
         foreach (var (entity, type) in surroundings.EntitiesAround(_self.Place))
         {
             if (type.Has(component))
-                Insert(entity, metres, ref count);
+                Insert(near, entity, metres, ref count);
         }
 
-        return _near.AsSpan(0, count);
+        _foundCount += count;
+        return near[..count];
+    }
+
+    // As it was before this handler.
+    private bool IsSubscribed(EntityId entity)
+    {
+        if (_player is null || entity.IsNone || _trigger.Event == PlayerEvent.ReadsCopy)
+            return false;
+
+        foreach (var field in Game.Subscriptions)
+        {
+            if (Subscriptions.AddressOf(_player, field).Id == entity)
+                return true;
+        }
+
+        return false;
+    }
+
+    private bool TryReadCopy(EntityId entity, Layout component, out ReadOnlySpan<byte> bytes)
+    {
+        bytes = default;
+        foreach (var subscription in _player!.Subscriptions)
+        {
+            if (subscription.Id != entity)
+                continue;
+
+            bytes = ComponentBlock.Find(subscription.Visible.Bytes, component.Number);
+            return !subscription.Visible.Bytes.IsEmpty && subscription.Type!.Has(component);
+        }
+
+        Refuse(ActionRefusal.TooSoon);
+        return false;
+    }
+
+    private Span<Entity> BeginResults()
+    {
+        if (_foundCount + NearMax > _found.Length)
+            _found = new Entity[2 * _found.Length];
+        return _found.AsSpan(_foundCount, NearMax);
     }
 
     private GameRayHit? Raycast(GameRay ray, double metres, Player? seenBy)
@@ -188,13 +227,13 @@ internal sealed partial class Transaction
         entity.Place.DistanceMetres(_self.Place) is <= RangeMetresMax and var metres ? entity with { Metres = metres } : null;
 
     // An entity that changes its region is listed twice.
-    private void Insert(in Entity entity, double metresMax, ref int count)
+    private void Insert(Span<Entity> near, in Entity entity, double metresMax, ref int count)
     {
         var metres = entity.Place.DistanceMetres(_self.Place);
-        if (metres > metresMax || entity.Id == _self.Id || (count == NearMax && metres >= _near[^1].Metres))
+        if (metres > metresMax || entity.Id == _self.Id || (count == NearMax && metres >= near[^1].Metres))
             return;
 
-        foreach (ref readonly var known in _near.AsSpan(0, count))
+        foreach (ref readonly var known in near[..count])
         {
             if (known.Id == entity.Id)
                 return;
@@ -202,9 +241,9 @@ internal sealed partial class Transaction
 
         count = Math.Min(count + 1, NearMax);
         var row = count - 1;
-        for (; row > 0 && _near[row - 1].Metres > metres; row--)
-            _near[row] = _near[row - 1];
-        _near[row] = entity with { Metres = metres };
+        for (; row > 0 && near[row - 1].Metres > metres; row--)
+            near[row] = near[row - 1];
+        near[row] = entity with { Metres = metres };
     }
 
     private void CountRange(double metres)

@@ -11,7 +11,8 @@ namespace PlanetarySurvival.Simulation.Rules;
 /// they become durable together. One object serves all handlers in turn.
 /// </summary>
 internal sealed partial class Transaction(
-    ServerWorld world, GameDefinition game, Surroundings surroundings, Access access, StructureContents contents)
+    ServerWorld world, GameDefinition game, Surroundings surroundings, Access access, StructureContents contents,
+    KnownStructures structures)
     : GameContext(game)
 {
     /// <summary>For a transaction that only moves items or upgrades components.</summary>
@@ -22,7 +23,7 @@ internal sealed partial class Transaction(
 
     private readonly HandlerLog _log = new(world);
     private readonly ComponentScratch _components = new();
-    private readonly byte[] _payload = new byte[Layout.MessageBytesMax];
+    private readonly byte[] _payload = new byte[Layout.ComponentBytesMax];
     private readonly List<EntityRecord> _created = [];
     private readonly List<EntityRecord> _sent = [];
     private readonly List<OwedItems> _putDown = [];
@@ -49,6 +50,12 @@ internal sealed partial class Transaction(
 
     public Loot Loot => field ??= new(world);
 
+    /// <summary>See <see cref="ComponentChanges"/>.</summary>
+    public IReadOnlySet<byte> ComponentsOfEarlierReleases { get; init; } = new HashSet<byte>();
+
+    public ComponentChanges Changes => field =
+        ReferenceEquals(field?.Builds, world.Builds) ? field : new ComponentChanges(Game, world.Builds, ComponentsOfEarlierReleases);
+
     /// <summary>Null if nothing is timed.</summary>
     public HandlerTimes? Times { get; init; }
 
@@ -74,7 +81,7 @@ internal sealed partial class Transaction(
         return Run(handlers, trigger, payload);
     }
 
-    /// <summary>The same for an entity that is not leaving its region, or for a message that has expired.</summary>
+    /// <summary>The same for an entity that is not leaving its region, for a message that has expired, or for a cell.</summary>
     public ActionRefusal Run(
         OwnedRegion region, in EntityRecord entity, ReadOnlySpan<Handler> handlers, in Trigger trigger = default, ReadOnlySpan<byte> payload = default)
     {
@@ -92,7 +99,10 @@ internal sealed partial class Transaction(
         return Run(handlers, trigger, payload);
     }
 
-    /// <summary>Asks the game whether a message may dig or fill.</summary>
+    /// <summary>Writes a line of the mesh's own to the handlers' log.</summary>
+    public void Report(string subject, EntityId entity, string text) => _log.Write(subject, entity, text);
+
+    /// <summary>Asks the game whether an order may be carried out.</summary>
     public ActionRefusal Ask(OwnedRegion region, in EntityRecord message, in BuiltInAction action)
     {
         if (Game.HandlersOf(PlayerEvent.BeforeAction) is not { IsEmpty: false } checks)
@@ -130,7 +140,7 @@ internal sealed partial class Transaction(
         HandlerGuard.Begin();
         try
         {
-            if (ComponentScratch.IsOutdated(_components.Block, Game, _type) && handlers[0] != DespawnOnly)
+            if (Changes.AreDue(_components.Block, _type) && handlers[0] != DespawnOnly)
                 Call(Upgrade);
             ReceiveItems();
             Call(handlers);
@@ -138,7 +148,8 @@ internal sealed partial class Transaction(
                 _refusal = ActionRefusal.OutOfReach;
             if (_effects.Despawned > 0 && _player is null && trigger.Event != PlayerEvent.Removed)
                 Call(Game.HandlersOf(PlayerEvent.Removed));
-            if (trigger.Event is PlayerEvent.ReturnsToSpawn or PlayerEvent.BeforeAction || _refusal != ActionRefusal.None)
+            if (trigger.Event is PlayerEvent.ReturnsToSpawn or PlayerEvent.BeforeAction or PlayerEvent.ReadsCopy ||
+                _refusal != ActionRefusal.None)
                 return _refusal;
 
             Close();
@@ -176,7 +187,7 @@ internal sealed partial class Transaction(
         return false;
     }
 
-    private void UpgradeComponents() => _components.Upgrade(Game, _type);
+    private void UpgradeComponents() => _components.Upgrade(Changes, _type);
 
     private void Close()
     {
@@ -204,11 +215,14 @@ internal sealed partial class Transaction(
         BeginHands();
         _created.Clear();
         _sent.Clear();
+        _timers.Clear();
         _putDown.Clear();
         _lingerTicks = 0;
         _destination = null;
         _dropsInventory = false;
         _calls = 0;
+        _foundCount = 0;
+        _cellRandomCount = 0;
         _refusal = ActionRefusal.None;
         _exceeded = null;
     }
@@ -246,12 +260,14 @@ internal sealed partial class Transaction(
     {
         foreach (var message in _sent)
             Outbox.Enqueue((_region, message));
-        _effects.Sent = _sent.Count;
+        foreach (var timer in _timers)
+            _region.Entities.Insert(timer);
+        _effects.Sent = _sent.Count + _timers.Count;
 
         for (var i = 0; i < _putDown.Count; i++)
             Loot.PutDown(_region, _putDown[i], LootPlace(), dropsMax: EffectsMax - i);
         CommitContents();
-        if (_grabbed is { } grabbed)
+        if (_grabbed is { } grabbed && !_isReleased)
             _region.Entities.Remove(grabbed);
 
         var hasEffects = _effects != default;
@@ -268,9 +284,17 @@ internal sealed partial class Transaction(
     // The first change of the state, and the last step that can fail.
     private void Create()
     {
+        // An entity that was grabbed and released again is still in the region. Replacing it cannot be undone, so it goes last.
+        for (var i = 0; i < _created.Count - 1 && _isReleased; i++)
+        {
+            if (_created[i].Body.Id == _grabbed)
+                (_created[i], _created[^1]) = (_created[^1], _created[i]);
+        }
+
         for (var i = 0; i < _created.Count; i++)
         {
-            if (_region.Entities.Add(_created[i]) == BodyRefusal.None)
+            var id = _created[i].Body.Id;
+            if (id == _grabbed ? _region.Entities.TryReplace(id, _created[i]) : _region.Entities.Add(_created[i]) == BodyRefusal.None)
                 continue;
 
             foreach (var added in _created[..i])
@@ -333,6 +357,25 @@ internal sealed partial class Transaction(
 
         if (_entity.IsPassable != before.IsPassable)
             world.WakeNear(_entity.Body.Place, Structure.MetresMax);
+    }
+
+    /// <summary>Makes the handler wait while a server of an earlier release runs, which could not follow a feature (rule G7).</summary>
+    private void AwaitRelease(string feature)
+    {
+        if (!world.Builds.AreOfOwnLevel)
+            Await(feature);
+    }
+
+    private void AwaitReplacement(Layout component)
+    {
+        if (Changes.IsWaiting(component))
+            Await(component.Name);
+    }
+
+    private void Await(string feature)
+    {
+        _log.Waits(Running!, _self.Id, feature);
+        Refuse(ActionRefusal.TooSoon);
     }
 
     private void Count()

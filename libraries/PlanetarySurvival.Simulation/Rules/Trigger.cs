@@ -35,6 +35,8 @@ internal readonly record struct Trigger
 
     public EntityRemoval Removal { get; init; }
 
+    public Cell Cell { get; init; }
+
     public bool IsMessage => Letter is not null;
 
     public EntityId Sender => Letter?.From.Id ?? default;

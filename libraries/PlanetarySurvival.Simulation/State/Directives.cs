@@ -16,6 +16,22 @@ public sealed record LoadDirectives(
 {
     /// <summary>The players that messages are looking for.</summary>
     public IReadOnlyList<PlayerId> Sought { get; init; } = [];
+
+    /// <summary>The rows of the named entities that players subscribe to.</summary>
+    internal IReadOnlyList<(RegionId Cell, ulong Id)> Subscribed { get; init; } = [];
+
+    /// <summary>Null if no deadlines are read.</summary>
+    internal DeadlinePage? Deadlines { get; init; }
+}
+
+/// <summary>Asks for the cells of the rows that are due by a time, in the order of their ids as signed numbers.</summary>
+/// <param name="DueBy">Milliseconds since 1970.</param>
+/// <param name="After">The last cell of the previous page; none for the first.</param>
+internal readonly record struct DeadlinePage(long DueBy, RegionId After)
+{
+    public const int CellsMax = 64;
+
+    public long AfterKey => After.IsNone ? long.MinValue : (long)After.Packed;
 }
 
 /// <summary>How a <see cref="LoadDirectives"/> ended.</summary>
@@ -46,6 +62,12 @@ public sealed record Directives
 
     /// <summary>Where each of <see cref="LoadDirectives.Sought"/> was last saved. One that never was has no entry.</summary>
     public IReadOnlyDictionary<PlayerId, WorldPosition> Places { get; init; } = ReadOnlyDictionary<PlayerId, WorldPosition>.Empty;
+
+    /// <summary>Those of <see cref="LoadDirectives.Subscribed"/> that exist.</summary>
+    internal IReadOnlyList<EntitySave> Copies { get; init; } = [];
+
+    /// <summary>See <see cref="DeadlinePage"/>.</summary>
+    internal IReadOnlyList<RegionId> DueCells { get; init; } = [];
 }
 
 /// <summary>A player is to be moved. The order stays in the database until a <see cref="FinishTeleport"/> names it.</summary>

@@ -22,6 +22,7 @@ internal sealed class ServerWorld(string server, Guid incarnation, VoxelField fi
     private OwnedRegions? _regions;
     private OwnedRegions? _dueRegions;
     private Destinations? _destinations;
+    private MeshBuilds? _builds;
 
     public string Server { get; } = server;
 
@@ -53,6 +54,12 @@ internal sealed class ServerWorld(string server, Guid incarnation, VoxelField fi
 
     /// <summary>The same, once the world runs it.</summary>
     public GameDefinition? Game { get; set; }
+
+    public MeshBuilds Builds
+    {
+        get => _builds ??= MeshBuilds.Of(BuiltGame);
+        set => _builds = value;
+    }
 
     public GameContent Content => Game?.Content ?? GameContent.Standard;
 

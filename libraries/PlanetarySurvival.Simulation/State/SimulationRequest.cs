@@ -252,6 +252,9 @@ public readonly record struct EntitySave(ulong Id, byte[]? State, RegionId Cell)
 {
     /// <summary>Who dropped an item drop; none if that is not known. A structure's owner is in its state.</summary>
     public PlayerId DroppedBy { get; init; }
+
+    /// <summary>The deadline in a row that was read. Earlier releases write none.</summary>
+    internal long? DueAt { get; init; }
 }
 
 /// <summary>How a <see cref="LoadRegion"/> ended.</summary>

@@ -1,4 +1,5 @@
 using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Simulation.Directing;
 using PlanetarySurvival.Simulation.Regions;
 using PlanetarySurvival.Simulation.Replication;
 using PlanetarySurvival.Simulation.Sessions;
@@ -10,12 +11,15 @@ namespace PlanetarySurvival.Simulation.Status;
 /// <summary>Makes the <see cref="SimulationStatus"/> that the rest of the process reads.</summary>
 internal sealed class StatusBoard(
     ServerWorld world, ClientSessions sessions, BackupProtocol backups, RegionHandOver handOver, HandOvers handOvers, MigrationTarget migrations,
-    TransferRelay relay, TransferLinks links)
+    TransferRelay relay, TransferLinks links, DeadlineWatch deadlines)
 {
     /// <summary>A region is wanted while something is within so many metres of it: a little more than the border zone.</summary>
     private const int WantedMetres = RegionId.BorderZoneMetres + 50;
 
     private const uint TicksPerStatus = 9;
+
+    /// <summary>A region stays active for a timer that is due within this time.</summary>
+    private static readonly TimeSpan TimerWantsFor = TimeSpan.FromSeconds(30);
 
     private readonly Reachability _reachability = new(world);
     private readonly BoundarySurvey _boundaries = new(world);
@@ -41,6 +45,7 @@ internal sealed class StatusBoard(
     {
         var draft = _exchange.Begin();
         var (pagedOut, awaiting) = (0, 0);
+        var soon = (world.Date - world.UnsettledTime + TimerWantsFor).ToUnixTimeMilliseconds();
         RosterFingerprint = 0;
         foreach (var region in world.Regions)
         {
@@ -80,12 +85,16 @@ internal sealed class StatusBoard(
                     Closure = region.Lifecycle.Closure,
                     PreparedChange = PreparedChange(region),
                     IsProvisional = region.View.IsProvisional,
-                    Contents = (region.Entities.DropCount, region.Entities.StructureCount, region.Entities.Game.Count),
+                    Contents = (region.Entities.DropCount, region.Entities.StructureCount, region.Entities.Game.Weight),
                 });
                 WantCounterparts(region, draft.Wanted);
+                if (region.Entities.Game.Dormant.NextDueAt < soon)
+                    draft.Wanted.Add(region.Id.Around(0));
             }
         }
 
+        foreach (var region in deadlines.Wanted)
+            draft.Wanted.Add(region);
         world.Destinations.ForgetOld();
         foreach (var (cell, (from, _)) in world.Destinations.Cells)
         {

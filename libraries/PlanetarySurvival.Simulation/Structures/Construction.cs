@@ -26,12 +26,28 @@ internal sealed class Construction(ServerWorld world, KnownStructures structures
 
         if (!player.Items.Covers(kind.Cost))
             return ActionRefusal.NotCarried;
+
+        var refusal = TryPlace(player.Region, kind, player.Id, place, player.Yaw, out built);
+        if (refusal != ActionRefusal.None)
+            return refusal;
+
+        var left = player.Items;
+        left.Remove(kind.Cost);
+        player.Items = left;
+        return ActionRefusal.None;
+    }
+
+    /// <summary>The same without a cost. Structures that nobody owns leave half of the region's room to players.</summary>
+    public ActionRefusal TryPlace(OwnedRegion region, StructureKind kind, PlayerId owner, WorldPosition place, ushort yaw, out EntityRecord built)
+    {
+        built = default;
         if (!GroundQueries.TryFloor(world.Field, place, BuildRules.FloorMetresMax, out var floor))
             return ActionRefusal.Unsupported;
+        if (owner.IsNone && region.Entities.StructureCount >= RegionEntities.CountMax / 2)
+            return ActionRefusal.Full;
 
-        var region = player.Region;
-        var body = BuildRules.Standing(kind, region.NextBody(), floor, player.Yaw);
-        built = EntityRecord.Built(kind, body, New(kind, player.Id, body));
+        var body = BuildRules.Standing(kind, region.NextBody(), floor, yaw);
+        built = EntityRecord.Built(kind, body, New(kind, owner, body));
         var refusal = BuildRules.Check(world.Field, body);
         if (refusal == ActionRefusal.None)
             refusal = CheckSite(built);
@@ -43,14 +59,9 @@ internal sealed class Construction(ServerWorld world, KnownStructures structures
             refusal = Join(region, ref built);
         if (refusal == ActionRefusal.None && region.Entities.Add(built) != BodyRefusal.None)
             refusal = ActionRefusal.Full;
-        if (refusal != ActionRefusal.None)
-            return refusal;
-
-        world.WakeNear(body.Place, Structure.MetresMax);
-        var left = player.Items;
-        left.Remove(kind.Cost);
-        player.Items = left;
-        return ActionRefusal.None;
+        if (refusal == ActionRefusal.None)
+            world.WakeNear(body.Place, Structure.MetresMax);
+        return refusal;
     }
 
     /// <summary>A machine begins with its first recipe, a miner with the ground that it stands on.</summary>

@@ -1,12 +1,38 @@
+using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Simulation.Structures;
 
-/// <summary>Brings a structure's machine network up to the present, before anything reads or changes what is in it.</summary>
-internal sealed class StructureContents(MachineNetworks networks, BorderLinks links)
+/// <summary>Reads and removes a structure together with what is in it, for players, operators and the game.</summary>
+internal sealed class StructureContents(ServerWorld world, MachineNetworks networks, BorderLinks links)
 {
-    /// <summary>The part that holds the structure; null if it cannot be used yet.</summary>
+    /// <summary>Brings a structure's machine network up to the present. Returns the part that holds it; null if that cannot be used yet.</summary>
     public RunningBase? Prepare(OwnedRegion region, BodyId structure) =>
         networks.Of(region, structure) is { } part && networks.TryPrepare(part) && (!part.IsLinked || links.TryCatchUp(part)) ? part : null;
+
+    /// <summary>A structure at the present time, and all that it was made of and that is in it.</summary>
+    public (EntityRecord Entity, Stock Items) TakeStock(RunningBase part, BodyId id)
+    {
+        part.Keep();
+        part.Region.Entities.TryGet(id, out var entity);
+        return (entity, entity.Items(world.Content));
+    }
+
+    /// <summary>Removes a structure of a part, with all that is in it.</summary>
+    public void Remove(RunningBase part, in BodyRecord structure)
+    {
+        part.Sleep();
+        part.Region.Entities.Remove(structure.Id);
+        world.WakeNear(structure.Place, Structure.MetresMax);
+    }
+
+    /// <summary>Records a <see cref="StructureEvent"/> for operators.</summary>
+    public void Record(StructureEventKind kind, PlayerId player, ulong epoch, uint input, in EntityRecord structure, in Stock items) =>
+        world.Output.Requests.Add(new StructureEvent(
+            kind, player, epoch, input, structure.Owner, structure.Body.Id.Value, new Item((byte)structure.Item.Number), structure.Body.Place,
+            items, world.Date)
+        {
+            TypeName = structure.KindIn(world.Content)?.Name,
+        });
 }

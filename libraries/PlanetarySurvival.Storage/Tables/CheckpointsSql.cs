@@ -6,12 +6,17 @@ public static class CheckpointsSql
     public const string DeleteBodies = "DELETE FROM region_lumps WHERE region = ANY($1) AND lump = ANY($2)";
     public const string DeleteAllBodies = "DELETE FROM region_lumps WHERE region = ANY($1)";
 
-    public const string ReadBodies = "SELECT lump, state, region, coalesce(dropped_by, 0) FROM region_lumps WHERE region = ANY($1) ORDER BY lump";
+    public const string ReadBodies =
+        "SELECT lump, state, region, coalesce(dropped_by, 0), due_at FROM region_lumps WHERE region = ANY($1) ORDER BY lump";
+
+    public const string ReadSomeBodies = "SELECT region, lump, state FROM region_lumps WHERE region = ANY($1) AND lump = ANY($2)";
+
+    public const string DueCells = "SELECT DISTINCT region FROM region_lumps WHERE due_at <= $1 AND region > $2 ORDER BY region LIMIT $3";
 
     public const string InsertBodies =
         """
-        INSERT INTO region_lumps (region, lump, state, dropped_by)
-        SELECT * FROM ROWS FROM (unnest($1), unnest($2), unnest($3), unnest($4))
+        INSERT INTO region_lumps (region, lump, state, dropped_by, due_at)
+        SELECT * FROM ROWS FROM (unnest($1), unnest($2), unnest($3), unnest($4), unnest($5))
         """;
 
     // Who owns the region by now has written nothing yet: it waits, perhaps for several that had its space. Of an open region the owner itself is asked, not an

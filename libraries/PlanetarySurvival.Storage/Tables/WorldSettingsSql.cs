@@ -37,7 +37,12 @@ public static class WorldSettingsSql
     public const string ItemsNumbered = "SELECT number, name FROM world_content WHERE kind = 'item' AND number = ANY($1)";
 
     public const string AddContent =
-        "INSERT INTO world_content (kind, number, name) SELECT * FROM ROWS FROM (unnest($1::TEXT[]), unnest($2::INT4[]), unnest($3::TEXT[]))";
+        """
+        INSERT INTO world_content (kind, number, name, api_level)
+        SELECT *, 1 FROM ROWS FROM (unnest($1::TEXT[]), unnest($2::INT4[]), unnest($3::TEXT[]))
+        """;
+
+    public const string EarlierComponents = "SELECT number FROM world_content WHERE kind = 'component' AND api_level IS NULL";
 
     public const string Save =
         """

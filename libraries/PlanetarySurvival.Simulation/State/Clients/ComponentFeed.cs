@@ -5,7 +5,10 @@ using PlanetarySurvival.Game;
 
 namespace PlanetarySurvival.Simulation.State;
 
-/// <summary>Sends one client the components that changed: its own with its bag, and those of the entities in its view. Each hello begins a new feed.</summary>
+/// <summary>
+/// Sends one client the components that changed: its own with its bag, those that it subscribes to, and those of the entities in its view.
+/// Each hello begins a new feed.
+/// </summary>
 /// <param name="sinceTick">When the hello came.</param>
 internal sealed class ComponentFeed(uint sinceTick)
 {
@@ -18,6 +21,7 @@ internal sealed class ComponentFeed(uint sinceTick)
     private readonly StreamCredit _credit = new(share: 0.25f, burstSeconds: 0.25f);
     private readonly uint[] _sent = new uint[SnapshotLimits.SlotsMax];
     private readonly byte[] _own = new byte[ComponentBlock.PlayerBytesMax];
+    private readonly uint[] _sentCopies = new uint[GameBuilder.SubscriptionsMax];
     private int _ownLength = -1;
     private Bag _bag;
     private int _nextSlot;
@@ -54,6 +58,7 @@ internal sealed class ComponentFeed(uint sinceTick)
             return;
 
         SendOwn(world, player);
+        SendCopies(world, player);
         var writer = Begin(world, BytesPerMessage + ComponentUpdate.SizeMin + ComponentBlock.PlayerBytesMax);
         for (var left = _sent.Length; left > 0 && writer.Length < BytesPerMessage; left--)
         {
@@ -67,6 +72,22 @@ internal sealed class ComponentFeed(uint sinceTick)
 
         if (writer.Length > 1)
             Send(world, client, writer.Length);
+    }
+
+    // An empty copy takes back an earlier one.
+    private void SendCopies(ServerWorld world, Player player)
+    {
+        for (var i = 0; i < player.Subscriptions.Length; i++)
+        {
+            if (player.Subscriptions[i] is not { Id.IsNone: false } copy || copy.Version == _sentCopies[i])
+                continue;
+
+            _sentCopies[i] = copy.Version;
+            var update = new ComponentUpdate { Id = copy.Id.Value, Components = copy.Visible.Bytes };
+            var writer = Begin(world, update.Size);
+            update.Write(ref writer);
+            Send(world, player.Client!, writer.Length);
+        }
     }
 
     // The components of held entities come with their bodies, as far as they are visible.

@@ -68,12 +68,23 @@ internal readonly record struct EntityRecord(BodyRecord Body, ItemId Item, uint 
 
     public bool HasBody => Kind < RecordKind.Message;
 
+    /// <summary>Whether it is one of the <see cref="DormantRecords"/>.</summary>
+    public bool IsDormant => Kind >= RecordKind.Timer;
+
     public bool IsOfGame => Kind is RecordKind.Static or RecordKind.Rigid or RecordKind.Walker;
 
     /// <summary>See <see cref="Expiry"/>.</summary>
     public uint ExpiresAt => Components is var components && Kind == RecordKind.OwedItems ? OwedItems.Of(components).ExpiresAt
         : HasBody ? Expiry.In(components.Bytes)
         : Expiry.Never;
+
+    /// <summary>When it needs its region to be active, in milliseconds since 1970; null if never. Nobody can tell when litter expires.</summary>
+    public long? DueAt => Kind switch
+    {
+        RecordKind.Timer => Envelope.Of(Components).ExpiresAt,
+        RecordKind.Message => Letter.Of(this) is { Kind: not LetterKind.Unknown } letter ? letter.IsWaiting ? letter.ExpiresAt : 0 : null,
+        _ => IsOfGame && ExpiresAt is not Expiry.Never and var seconds ? 1000L * seconds : null,
+    };
 
     /// <summary>Whether it is neither a rigid body nor a structure.</summary>
     public bool IsOutsidePhysics => Kind is not (RecordKind.Drop or RecordKind.Structure or RecordKind.Rigid);

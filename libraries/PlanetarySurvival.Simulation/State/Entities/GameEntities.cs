@@ -26,8 +26,13 @@ internal sealed class GameEntities
     // The first sleeper of each cell. The others are linked to it.
     private readonly Dictionary<(long X, long Y, long Z), GameEntity?> _cells = [];
 
-    /// <summary>Entities and messages together.</summary>
-    public int Count => _byId.Count;
+    public DormantRecords Dormant { get; } = new();
+
+    /// <summary>Entities and messages together, without the <see cref="Dormant"/> records.</summary>
+    public int Count => _entities.Count + _messages.Count;
+
+    /// <summary>What counts against <see cref="RegionEntities.CountMax"/> when regions merge. Dormant records have a higher limit.</summary>
+    public int Weight => Math.Max(Count, Dormant.All.Count * RegionEntities.CountMax / DormantRecords.TimersMax);
 
     public int EntityCount => _entities.Count;
 
@@ -47,8 +52,9 @@ internal sealed class GameEntities
     /// <summary>Valid until a message comes or goes.</summary>
     public ReadOnlySpan<GameEntity> Messages => CollectionsMarshal.AsSpan(_messages);
 
-    /// <summary>The awake entities, then the sleeping ones, then the messages.</summary>
-    public GameEntity this[int row] => row < _entities.Count ? _entities[row] : _messages[row - _entities.Count];
+    /// <summary>The awake entities, then the sleeping ones, then the messages, then the dormant records.</summary>
+    public GameEntity this[int row] =>
+        row < _entities.Count ? _entities[row] : row < Count ? _messages[row - _entities.Count] : Dormant.All[row - Count];
 
     public GameEntity? Find(BodyId id) => _byId.Count == 0 ? null : _byId.GetValueOrDefault(id);
 
@@ -84,7 +90,7 @@ internal sealed class GameEntities
 
     public void Add(in EntityRecord record, bool isAwake)
     {
-        var list = record.HasBody ? _entities : _messages;
+        var list = ListOf(record);
         var entity = new GameEntity(record) { Row = list.Count };
         _byId.Add(record.Body.Id, entity);
         list.Add(entity);
@@ -101,7 +107,7 @@ internal sealed class GameEntities
         if (!_byId.Remove(id, out var entity))
             return false;
 
-        var list = entity.Record.HasBody ? _entities : _messages;
+        var list = ListOf(entity.Record);
         if (list == _entities && entity.Row < AwakeCount)
             Swap(list, entity.Row, --AwakeCount);
         else if (list == _entities)
@@ -144,6 +150,8 @@ internal sealed class GameEntities
         list[other].Row = other;
     }
 
+    private List<GameEntity> ListOf(in EntityRecord record) => record.HasBody ? _entities : record.IsDormant ? Dormant.All : _messages;
+
     private void WakeNear(GameEntity? sleeper, WorldPosition place, int metres)
     {
         while (sleeper is { } entity)
@@ -159,6 +167,12 @@ internal sealed class GameEntities
 
     private void CountMessage(in EntityRecord message, int change)
     {
+        if (message.IsDormant)
+        {
+            Dormant.Count(message, change);
+            return;
+        }
+
         OwedCount += message.Kind == RecordKind.OwedItems ? change : 0;
         var letter = Letter.Of(message);
         WaitingCount += letter.IsWaiting ? change : 0;

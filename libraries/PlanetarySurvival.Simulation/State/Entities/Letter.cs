@@ -11,11 +11,11 @@ namespace PlanetarySurvival.Simulation.State;
 /// <param name="Number">The game's message; 0 for the other kinds.</param>
 /// <param name="To">The recipient, and the place around which it is looked for.</param>
 /// <param name="From">The sender.</param>
-/// <param name="ExpiresAt">When it becomes undelivered, in milliseconds since 1970.</param>
+/// <param name="ExpiresAt">When it becomes undelivered, or when a timer is due, in milliseconds since 1970.</param>
 /// <remarks>
 /// A near message without items is an <see cref="Envelope"/> and its payload, and its entity type is its number. Anything else has the type
-/// 256, which release 1.1 keeps as an unknown message, and these fields before the payload: Kind (1), Number (1), IsWaiting (1), Item (2),
-/// Units (4), and the place (24) and named type (2) of To and then of From.
+/// 256, which release 1.1 keeps as an unknown message, and these fields before the payload: Kind (1), Number (1), Flags (1), Item (2),
+/// Units (4), and the place (24) and named type (2) of To and then of From. The flags are 1: IsWaiting, 2: WasTimer and 4: IsShort.
 /// </remarks>
 internal readonly record struct Letter(LetterKind Kind, byte Number, EntityAddress To, EntityAddress From, long ExpiresAt)
 {
@@ -32,10 +32,25 @@ internal readonly record struct Letter(LetterKind Kind, byte Number, EntityAddre
     /// <summary>Whether it has one of its region's places for messages that wait for long.</summary>
     public bool IsWaiting { get; init; }
 
+    /// <summary>Whether it is a timer that has become due.</summary>
+    public bool WasTimer { get; init; }
+
+    /// <summary>Whether it is a timer that was set for no longer than unsettled time lasts (rule F5).</summary>
+    public bool IsShort { get; init; }
+
+    /// <summary>
+    /// Whether it was undelivered, and is on its way to the place where it was sent. It has no recipient, so it expires there, also on a
+    /// server of an earlier release.
+    /// </summary>
+    public bool IsBounced => Kind == LetterKind.Posted && To.Id.IsNone;
+
+    /// <summary>Whether its payload is a <see cref="StructureOrder"/>.</summary>
+    public bool IsForStructure => Kind is >= LetterKind.Damage and <= LetterKind.Build;
+
     public Stock Items => Units == 0 ? default : new Stock { [Item] = Units };
 
     /// <summary>Whether it goes to the region at <see cref="To"/>, and may stay there.</summary>
-    public bool Travels => Kind is LetterKind.Posted or LetterKind.Returned or LetterKind.Dig or LetterKind.Fill;
+    public bool Travels => Kind is LetterKind.Posted or LetterKind.Returned or LetterKind.Dig or LetterKind.Fill || IsForStructure;
 
     public static Letter Of(in EntityRecord message)
     {
@@ -49,22 +64,26 @@ internal readonly record struct Letter(LetterKind Kind, byte Number, EntityAddre
         }
 
         var reader = new WireReader(components.Bytes[Envelope.HeaderSize..]);
-        var (kind, number, isWaiting) = ((LetterKind)reader.Byte(), reader.Byte(), reader.Byte() != 0);
+        var (kind, number, flags) = ((LetterKind)reader.Byte(), reader.Byte(), reader.Byte());
         var (item, units) = (new ItemId(reader.UInt16()), reader.UInt32());
         var letter = new Letter(kind, number, Read(ref reader, to), Read(ref reader, from), expiresAt)
         {
             Item = item,
             Units = units,
-            IsWaiting = isWaiting,
+            IsWaiting = (flags & 1) != 0,
+            WasTimer = (flags & 2) != 0,
+            IsShort = (flags & 4) != 0,
         };
-        return reader.Failed || message.Type > Type || kind > LetterKind.Unknown ||
+        return reader.Failed || message.Type > Type || kind > LetterKind.Build ||
             item.Number is >= Inventory.ItemCount and < ItemId.BagMin
             ? new Letter(LetterKind.Unknown, 0, default, default, expiresAt)
             : letter;
     }
 
     /// <summary>The kind of a record that is stored as a message.</summary>
-    public static RecordKind KindOf(ushort type, ReadOnlySpan<byte> components) => type == 0 ? RecordKind.OwedItems : RecordKind.Message;
+    public static RecordKind KindOf(ushort type, ReadOnlySpan<byte> components) => type == 0 ? RecordKind.OwedItems
+        : type == Type && components.Length >= Envelope.HeaderSize + FieldsSize ? KindOf((LetterKind)components[Envelope.HeaderSize])
+        : RecordKind.Message;
 
     public static ReadOnlySpan<byte> PayloadOf(ushort type, in EntityComponents message) =>
         message.Bytes[Math.Min(message.Bytes.Length, Envelope.HeaderSize + (type < Type ? 0 : FieldsSize))..];
@@ -80,13 +99,13 @@ internal readonly record struct Letter(LetterKind Kind, byte Number, EntityAddre
         var writer = new WireWriter(bytes);
         writer.Byte((byte)Kind);
         writer.Byte(Number);
-        writer.Byte(IsWaiting ? (byte)1 : (byte)0);
+        writer.Byte((byte)((IsWaiting ? 1 : 0) | (WasTimer ? 2 : 0) | (IsShort ? 4 : 0)));
         writer.UInt16(Item.Number);
         writer.UInt32(Units);
         Write(ref writer, To);
         Write(ref writer, From);
         writer.Bytes(payload);
-        return envelope.Seal(id, 0, bytes, place) with { Type = Type };
+        return envelope.Seal(id, 0, bytes, place) with { Type = Type, Kind = KindOf(Kind) };
     }
 
     /// <summary>A pending message with these fields instead of its own.</summary>
@@ -95,6 +114,9 @@ internal readonly record struct Letter(LetterKind Kind, byte Number, EntityAddre
         var components = message.Components;
         return Seal(message.Body.Id, PayloadOf(message.Type, components), place);
     }
+
+    private static RecordKind KindOf(LetterKind kind) =>
+        kind == LetterKind.Timer ? RecordKind.Timer : kind == LetterKind.Visits ? RecordKind.Visits : RecordKind.Message;
 
     private static EntityAddress Read(ref WireReader reader, EntityId id) =>
         new() { Id = id, Place = new WorldPosition(reader.Int64(), reader.Int64(), reader.Int64()), NamedType = reader.UInt16() };
@@ -129,4 +151,16 @@ internal enum LetterKind : byte
 
     /// <summary>Of a later release, and kept as it is. This value is never stored.</summary>
     Unknown = 6,
+
+    /// <summary>A message of the game that becomes <see cref="Posted"/> when it is due.</summary>
+    Timer = 7,
+
+    /// <summary>No message: see <see cref="VisitedCells"/>.</summary>
+    Visits = 8,
+
+    /// <summary>The kinds of a <see cref="StructureOrder"/>.</summary>
+    Damage = 9,
+    Mend = 10,
+    Remove = 11,
+    Build = 12,
 }

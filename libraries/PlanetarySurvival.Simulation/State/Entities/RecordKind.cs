@@ -16,4 +16,10 @@ internal enum RecordKind : byte
 
     /// <summary>See <see cref="State.OwedItems"/>.</summary>
     OwedItems,
+
+    /// <summary>A <see cref="Letter"/> that is not due yet. No tick touches it, nor the following kind.</summary>
+    Timer,
+
+    /// <summary>See <see cref="VisitedCells"/>.</summary>
+    Visits,
 }

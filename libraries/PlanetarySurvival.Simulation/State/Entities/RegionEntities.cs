@@ -44,10 +44,13 @@ internal sealed class RegionEntities(RegionId region, RegionLog log, UnsavedPart
     /// <summary>The static and walking entities, and the messages.</summary>
     public GameEntities Game { get; } = new();
 
-    public int Count => BodyCount + Game.Count;
+    public int Count => ActiveCount + Game.Dormant.All.Count;
 
     /// <summary>The item drops, rigid entities and structures. They have the first rows.</summary>
     public int BodyCount => FreeCount + _frozen.Count;
+
+    /// <summary>The rows before the <see cref="DormantRecords"/>.</summary>
+    public int ActiveCount => BodyCount + Game.Count;
 
     /// <summary>The rows that clients and neighbours see: the bodies, and the game's entities that are awake.</summary>
     public int VisibleCount => BodyCount + Game.AwakeCount;
@@ -116,7 +119,8 @@ internal sealed class RegionEntities(RegionId region, RegionLog log, UnsavedPart
 
     /// <summary>Whether a region cannot load all of these.</summary>
     public static bool AreTooMany(IReadOnlyCollection<EntityRecord> entities) => entities.Count > RestoredMax &&
-        entities.Count(entity => entity.IsOutsidePhysics) is var count && Math.Max(count, entities.Count - count) > RestoredMax;
+        entities.CountBy(entity => (entity.IsOutsidePhysics, entity.IsDormant))
+            .Any(group => group.Value > (group.Key.IsDormant ? DormantRecords.RestoredMax : RestoredMax));
 
     /// <summary>The body at a row below <see cref="FreeCount"/>. It is cheaper to get than the whole record.</summary>
     public BodyRecord FreeBody(int row) => _world![row];
@@ -199,6 +203,13 @@ internal sealed class RegionEntities(RegionId region, RegionLog log, UnsavedPart
         return refusal;
     }
 
+    /// <summary>Adds and logs a record without a body, for which the caller has ensured room.</summary>
+    public void Insert(in EntityRecord record)
+    {
+        Invariant.Holds(Restore(record) == BodyRefusal.None, "a region takes a record for which it has room");
+        Log(record);
+    }
+
     /// <summary>How many item drops a player has lying here.</summary>
     public int DropsOf(PlayerId owner) => _owned.GetValueOrDefault((owner, false));
 
@@ -228,7 +239,9 @@ internal sealed class RegionEntities(RegionId region, RegionLog log, UnsavedPart
     {
         if (Contains(entity.Body.Id))
             return BodyRefusal.IdTaken;
-        if ((entity.IsOutsidePhysics ? Game.Count : BodyCount) >= RestoredMax)
+        if (entity.IsDormant
+            ? Game.Dormant.All.Count >= DormantRecords.RestoredMax
+            : (entity.IsOutsidePhysics ? Game.Count : BodyCount) >= RestoredMax)
             return BodyRefusal.RegionFull;
 
         NextExpiry = Math.Min(NextExpiry, entity.ExpiresAt);

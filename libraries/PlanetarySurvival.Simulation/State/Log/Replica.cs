@@ -313,7 +313,8 @@ internal sealed class Replica(RegionId region, ulong epoch, Planet planet)
                 return false;
         }
 
-        return !reader.Failed && Players.Count <= PlayersMax && Entities.Count <= 2 * RegionEntities.RestoredMax;
+        return !reader.Failed && Players.Count <= PlayersMax &&
+            Entities.Count <= 2 * RegionEntities.RestoredMax + DormantRecords.RestoredMax;
     }
 
     private bool TryApplyGround(ulong number, ref WireReader reader)

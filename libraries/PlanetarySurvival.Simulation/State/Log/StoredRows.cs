@@ -15,6 +15,9 @@ internal static class StoredRows
             $"Row {(long)row.Id} of region_lumps is malformed, or holds an item or structure that the content does not define.");
     }
 
+    /// <summary>The <see cref="EntityRecord.DueAt"/> of a row that is written.</summary>
+    public static long? DueAt(EntitySave row) => EntityFormat.IsExtended(row.State) ? ReadEntity(row).DueAt : null;
+
     public static InvalidDataException Unreadable(ChunkId chunk) =>
         new(chunk.IsNone ? "A row of region_chunks has an invalid chunk id." : $"Row {(long)chunk.Packed} of region_chunks is malformed.");
 

@@ -61,6 +61,9 @@ internal sealed class Player(PlayerId id, string name, ulong session, ulong epoc
 
     public Attendance Attendance { get; } = new();
 
+    /// <summary>One for each of the game's addresses, from the player's first subscription on.</summary>
+    public Subscription[] Subscriptions { get; set; } = [];
+
     /// <summary>The bag as far as it counts towards the carry limit: a client that does not show it could not lighten it.</summary>
     public Bag CountedBag => SeesGame ? Game.Bag : default;
 

@@ -1,0 +1,60 @@
+using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.Game;
+using PlanetarySurvival.Simulation.State;
+using PlanetarySurvival.World.Queries;
+
+namespace PlanetarySurvival.Simulation.Rules;
+
+// The ground, and the handlers that populate it.
+internal sealed partial class Transaction
+{
+    /// <summary>Population keeps this far from the centre of each player's structure, which leaves the yards between them free too.</summary>
+    private const double SettledMetres = 20;
+
+    private const int CallsPerGround = 20;
+    private const double PitMetresMax = 2 * RangeMetresMax;
+
+    private ulong _cellRandomCount;
+
+    internal override Cell Cell => _trigger.Cell;
+
+    private bool IsFirstVisit => _trigger.Event == PlayerEvent.FirstVisit;
+
+    public override Ground? GroundAt(WorldPosition place)
+    {
+        _calls += CallsPerGround - 1;
+        Count();
+        var natural = world.Planet.Surface(place);
+        if (natural.DistanceMetres(_self.Place) > RangeMetresMax + PitMetresMax)
+            return null;
+
+        // The edits are loaded when the player comes closer.
+        if (IsFirstVisit && _region.Paging.PagedOut.IsNear(natural))
+            Refuse(ActionRefusal.TooSoon);
+        if (!GroundQueries.TryFloor(world.Field, Vertical.Above(natural, 0.5), PitMetresMax, out var floor) ||
+            floor.DistanceMetres(_self.Place) > RangeMetresMax)
+            return null;
+
+        var material = GroundQueries.MaterialAt(world.Field, Vertical.Above(floor, -ChunkId.VoxelMetres / 2));
+        return new Ground(floor, floor.MetresFromCentre - world.Planet.WaterMetres, material);
+    }
+
+    private ulong RandomOfCell()
+    {
+        var cell = (ulong)_last!.Number << 56 | (ulong)Cell.Id.Face << 48 | (ulong)Cell.Id.Column << 24 | (uint)Cell.Id.Row;
+        return BodyIds.Mix(world.Planet.Seed, cell, ++_cellRandomCount).Value;
+    }
+
+    // Population leaves half of a region's room to what happens later.
+    private bool MayPopulate(WorldPosition place, int room)
+    {
+        if (room <= RegionEntities.CountMax / 2)
+            throw Exceeded($"populates a region that has only {RegionEntities.CountMax / 2} places of that kind left, which it must leave free");
+        if (!surroundings.AreKnown(place, SettledMetres, _region))
+            Refuse(ActionRefusal.TooSoon);
+
+        structures.Update();
+        return structures.Near(place, SettledMetres).TrueForAll(structure => structure.Owner.IsNone);
+    }
+}
