@@ -1,4 +1,5 @@
 using System.Globalization;
+using PlanetarySurvival.Contracts.Protocol;
 using Spectre.Console;
 
 namespace PlanetarySurvival.Ops;
@@ -21,8 +22,10 @@ internal static class Cells
     public static Text Word(string? word, string absent = "", Color? absentColor = null, Color? color = null) =>
         string.IsNullOrEmpty(word)
             ? new Text(absent, new Style(absentColor ?? Color.Default))
-            : new Text(string.Concat(word.Where(c => !char.IsControl(c)).Take(160)), new Style(color ?? Color.Default));
+            : new Text(string.Concat(Printable(word).Take(160)), new Style(color ?? Color.Default));
 
     /// <summary>Like <see cref="Word"/>, but never cut off.</summary>
-    public static Text Sentence(string text, Color color) => new(string.Concat(text.Where(c => !char.IsControl(c))), new Style(color));
+    public static Text Sentence(string text, Color color) => new(Printable(text), new Style(color));
+
+    public static string Printable(string text) => string.Concat(text.Where(c => !PlayerText.IsForbidden(c)));
 }

@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using PlanetarySurvival.Contracts.Protocol;
 
 namespace PlanetarySurvival.Gateway.Operators;
 
@@ -15,7 +16,7 @@ internal sealed record OperatorOrder(string? Reason, DateTimeOffset? Until)
     public static async Task<(OperatorOrder? Order, IResult? Problem)> ReadAsync(HttpContext context)
     {
         var (order, problem) = await JsonBody.ReadAsync<OperatorOrder>(context);
-        return order is null || (order.Reason is { Length: > 0 and <= ReasonLengthMax } && !order.Reason.Any(char.IsControl))
+        return order is null || (order.Reason is { Length: > 0 and <= ReasonLengthMax } && PlayerText.IsAllowed(order.Reason))
             ? (order, problem)
             : (null, Problems.Bad($"'reason' must have 1 to {ReasonLengthMax} characters, without control characters. A banned player sees it."));
     }

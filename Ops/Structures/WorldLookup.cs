@@ -52,7 +52,7 @@ internal sealed class WorldLookup(
 
         return await database.ReadRowsAsync(AccountsSql.IdByName, [name.ToLowerInvariant()], row => row.GetInt64(0), cancellation) is [var found] ? found
             : PlayerId.TryParse(name, out var id) ? (long)id.Value
-            : throw new CommandException(ExitCode.Refused, $"Player {string.Concat(name.Where(one => !char.IsControl(one)))} does not exist.");
+            : throw new CommandException(ExitCode.Refused, $"Player {Cells.Printable(name)} does not exist.");
     }
 
     /// <summary>The names of those players that exist.</summary>

@@ -503,7 +503,10 @@ public sealed partial class GameClient : IDisposable
     }
 
     /// <summary>Sends a chat message to the players within 150 m.</summary>
-    /// <param name="text">1 to 200 bytes of UTF-8 without control characters; any other text throws.</param>
+    /// <param name="text">
+    /// 1 to 200 bytes of UTF-8 without control characters; any other text throws. Other characters that <see cref="PlayerText"/> forbids
+    /// become spaces.
+    /// </param>
     /// <returns>False if nothing is sent: the player is not in the game now, or exceeds two messages a second after a burst of five.</returns>
     public bool Say(string text)
     {

@@ -1,13 +1,13 @@
 using System.Buffers;
-using System.Globalization;
 using System.Runtime.CompilerServices;
 using System.Text;
+using PlanetarySurvival.Contracts.Protocol;
 
 namespace PlanetarySurvival.Game;
 
 /// <summary>
-/// One line of text in a component, action or message: up to 60 bytes of UTF-8, without control characters. The server refuses an action
-/// with any other text, and one with text from a muted player. It may contain markup, so show it as plain text.
+/// One line of text in a component, action or message: up to 60 bytes of UTF-8 that <see cref="PlayerText"/> allows. The server refuses
+/// an action with any other text, and one with text from a muted player. It may contain markup, so show it as plain text.
 /// </summary>
 public readonly struct ShortText : IEquatable<ShortText>
 {
@@ -23,7 +23,7 @@ public readonly struct ShortText : IEquatable<ShortText>
         ArgumentNullException.ThrowIfNull(text);
         if (!Encoding.UTF8.TryGetBytes(text, _bytes, out _))
             throw new ArgumentException($"The text has {Encoding.UTF8.GetByteCount(text)} bytes of UTF-8: the limit is {BytesMax}.");
-        if (text.Contains('\0') || !IsValid(_bytes))
+        if (!PlayerText.IsAllowed(text))
             throw new ArgumentException("The text must be one line without control characters.");
     }
 
@@ -66,10 +66,7 @@ public readonly struct ShortText : IEquatable<ShortText>
         return true;
     }
 
-    /// <summary>Whether a character could begin another line, or reverse the text around it.</summary>
-    internal static bool IsControl(Rune character) => character.Value is (>= 0x202A and <= 0x202E) or (>= 0x2066 and <= 0x2069)
-        || Rune.GetUnicodeCategory(character)
-            is UnicodeCategory.Control or UnicodeCategory.LineSeparator or UnicodeCategory.ParagraphSeparator;
+    internal static bool IsControl(Rune character) => PlayerText.IsForbidden(character.Value);
 
     [InlineArray(BytesMax)]
     private struct Buffer

@@ -46,7 +46,7 @@ internal sealed class ChatChannel(SendToPrimary send)
         _saidUntil = saidUntil;
         if (_said.Count == SaidMax)
             _said.RemoveAt(0);
-        _said.Add((new NumberedSay(_stream, ++_lastSaid, text), now));
+        _said.Add((new NumberedSay(_stream, ++_lastSaid, PlayerText.Clean(text)), now));
         if (!_mustResume)
             Send(_said[^1].Say);
         return true;
@@ -129,8 +129,9 @@ internal sealed class ChatChannel(SendToPrimary send)
 
     private void Keep(in ChatLine line)
     {
+        // Servers up to release 1.2 deliver text as they got it.
         if (_heard.Count < HeardMax)
-            _heard.Enqueue(line);
+            _heard.Enqueue(line with { Text = PlayerText.Clean(line.Text) });
     }
 
     private void Prune(TimeSpan now)

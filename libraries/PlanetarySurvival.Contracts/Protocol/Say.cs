@@ -33,7 +33,10 @@ public readonly record struct Say(string Text)
         return reader.Complete && kind == MessageKind.Say && IsSayable(say.Text);
     }
 
-    /// <summary>Whether a text is a valid chat message: 1 to <see cref="ProtocolLimits.ChatBytesMax"/> bytes of UTF-8 without control characters.</summary>
+    /// <summary>
+    /// Whether a text is a valid chat message: 1 to <see cref="ProtocolLimits.ChatBytesMax"/> bytes of UTF-8 without control characters.
+    /// Other characters that <see cref="PlayerText"/> forbids may be sent, and reach listeners as spaces.
+    /// </summary>
     public static bool IsSayable(string text)
     {
         foreach (var character in text)

@@ -27,7 +27,10 @@ internal sealed class ChatForwarding(ServerWorld world)
         var message = reader.Bytes(reader.Remaining);
         var isNumbered = NumberedLine.TryRead(message, out var numbered);
         var isPlain = ChatLine.TryRead(message, out var plain);
-        line = new SpokenLine(isNumbered ? numbered : new NumberedLine(0, 0, plain), place, tick);
+        var said = isNumbered ? numbered : new NumberedLine(0, 0, plain);
+
+        // Servers up to release 1.2 forward text as they got it.
+        line = new SpokenLine(said with { Line = said.Line with { Text = PlayerText.Clean(said.Line.Text) } }, place, tick);
         return isNumbered || isPlain;
     }
 

@@ -103,7 +103,7 @@ internal sealed class ChatStage
     public void Tell(Player player, string text)
     {
         if (player.Client is { Welcomed: true } client)
-            _delivery.Send(client, new NumberedLine(0, 0, new ChatLine(default, "", text)));
+            _delivery.Send(client, new NumberedLine(0, 0, new ChatLine(default, "", PlayerText.Clean(text))));
     }
 
     /// <summary>Tells a player why another server has refused it, but not at each attempt.</summary>
@@ -146,7 +146,8 @@ internal sealed class ChatStage
         }
         else
         {
-            var line = new SpokenLine(new NumberedLine(say.Stream, say.Number, new ChatLine(speaker.Id, speaker.Name, say.Text)), speaker.Place, _world.Tick);
+            var said = new ChatLine(speaker.Id, speaker.Name, PlayerText.Clean(say.Text));
+            var line = new SpokenLine(new NumberedLine(say.Stream, say.Number, said), speaker.Place, _world.Tick);
             _history.Add(line);
             _forwarding.Send(line, speaker.Region.Id, isRepeat: false);
         }

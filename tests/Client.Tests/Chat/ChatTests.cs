@@ -54,6 +54,19 @@ public sealed class ChatTests : IDisposable
         Assert.True(_stage.Client.Say("more"));
     }
 
+    [Fact]
+    public async Task Separators_and_overrides_pass_an_older_server_in_neither_direction()
+    {
+        var (server, _) = await PlayAsync();
+        var line = new byte[ChatLine.SizeMax];
+        server.SendRaw(line[..new ChatLine(new PlayerId(77), "bob", "a\u2028b").Write(line)]);
+        Assert.True(_stage.Client.Say("c\u202Ed"));
+        _stage.RunUntil(() => _heard.Count == 1 && server.Chat.Count == 3);
+
+        Assert.Equal(["a b"], _heard);
+        Assert.True(Say.TryRead(server.Chat[^1], out var say) && say.Text == "c d");
+    }
+
     private static byte[] Line(uint number)
     {
         var bytes = new byte[NumberedLine.SizeMax];
