@@ -209,6 +209,7 @@ public sealed class OperatorTests(GatewayFixture fixture) : IClassFixture<Gatewa
         foreach (var order in new object[]
         {
             new { }, new { reason = "" }, new { reason = new string('x', 201) }, new { reason = "a\u001bb" },
+            new { reason = "a\u2028b" },
             new { reason = "late", until = DateTimeOffset.UtcNow.AddDays(-1) }, new { reason = "x", until = "soon" },
         })
         {

@@ -26,7 +26,7 @@ public class ChatTextTests
         mesh.Run(30);
 
         Assert.All(clients, client => Assert.Equal([Cleaned, " ", Ordinary, Cleaned], client.Heard.Select(line => line.Text)));
-        Assert.Equal(DenyReason.None, clients[0].LastDenied);
+        Assert.True(clients[0].IsPlaying);
     }
 
     [Fact]
