@@ -43,8 +43,12 @@ public static class Clans
 
     private static void Ask(GameContext c, UseClan use)
     {
+        // Without the canonical form, an invisible character would found a second clan that looks like the first.
+        var name = CanonicalName.Of(use.Name);
         var request = new ClanRequest(use.Wish, use.Coins, c.Target);
-        if (!c.Post(c.Named("clan", use.Name.ToString()), request, "coin", use.Wish == ClanWish.Deposit ? use.Coins : 0u))
+        if (name.Length == 0)
+            c.Refuse(ActionRefusal.Nothing);
+        else if (!c.Post(c.Named("clan", name), request, "coin", use.Wish == ClanWish.Deposit ? use.Coins : 0u))
             c.Refuse(ActionRefusal.NotCarried);
     }
 

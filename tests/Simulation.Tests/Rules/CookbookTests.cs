@@ -163,7 +163,7 @@ public sealed class CookbookTests
         Use(guest, "red foxes", ClanWish.Withdraw, 30);
         Assert.Equal(5u, guest["coin"]);
         Use(founder, "RED FOXES", ClanWish.Invite, 0, guest.Id);
-        Use(guest, " red\u00A0 foxes ", ClanWish.Withdraw, 30);
+        Use(guest, " red\u00A0 fo\u200B\uFF58es ", ClanWish.Withdraw, 30);
         Use(guest, "red foxes", ClanWish.Withdraw, 30);
 
         Assert.Equal((35u, 10L, home), (guest["coin"], rig.Units("coin"), rig.Entities.Single().Body.Place));
