@@ -89,6 +89,9 @@ public enum MessageKind : byte
     /// <summary><see cref="Protocol.DownlinkHint"/>, reliable.</summary>
     DownlinkHint = 11,
 
+    /// <summary><see cref="Protocol.PlayerReport"/>, reliable.</summary>
+    PlayerReport = 12,
+
     /// <summary><see cref="Snapshots.Snapshot"/>, unreliable.</summary>
     Snapshot = 16,
 
@@ -127,6 +130,9 @@ public enum MessageKind : byte
 
     /// <summary><see cref="Protocol.DatagramReceipt"/>, unreliable. Sent only on LiteNetLib, after an <see cref="InputRun"/>.</summary>
     DatagramReceipt = 28,
+
+    /// <summary><see cref="Protocol.ReportAnswer"/>, reliable. Sent only in answer to a <see cref="PlayerReport"/>.</summary>
+    ReportAnswer = 29,
 }
 
 /// <summary>Why a client connects.</summary>
