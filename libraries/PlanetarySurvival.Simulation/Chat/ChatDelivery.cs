@@ -8,7 +8,7 @@ namespace PlanetarySurvival.Simulation.Chat;
 /// Sends each client the lines of the history that it can hear. When a player arrives, delivery starts in the past: a client with numbered chat says how
 /// far back and drops duplicates itself; for any other, the previous server lists the lines to leave out.
 /// </summary>
-internal sealed class ChatDelivery(ServerWorld world, ChatHistory history, ChatFilters filters)
+internal sealed class ChatDelivery(ServerWorld world, ChatHistory history, ChatFilters filters, HeardLines heard)
 {
     /// <summary>Without a <see cref="ChatResume"/> or a <see cref="ChatHandOver"/> by then, delivery starts at the arrival.</summary>
     private const uint StartTicksMax = ProtocolLimits.TickRate;
@@ -56,8 +56,11 @@ internal sealed class ChatDelivery(ServerWorld world, ChatHistory history, ChatF
 
         for (next = Math.Max(next, history.Start); next < history.End && chat.Credit.HasRoom(world.Tick, client.Path); next++)
         {
-            if (Hears(client, player, next))
-                Send(client, history[next].Message);
+            if (!Hears(client, player, next))
+                continue;
+
+            Send(client, history[next].Message);
+            heard.Add(client.Id, history[next].Message);
         }
 
         chat.Next = next;
@@ -124,6 +127,7 @@ internal sealed class ChatDelivery(ServerWorld world, ChatHistory history, ChatF
     private void HandOver(Client client, string server)
     {
         var chat = client.Chat;
+        heard.Follow(client.Id, server);
         var hasList = _handedOver.Remove(client.Id, out var list) && world.Tick - list.Tick <= HandOverTicks;
         if (chat is { IsNumbered: false, Next: { } next })
             Send(server, new ChatHandOver(client.Id, LinesBefore(next, chat)));

@@ -29,16 +29,24 @@ internal sealed class ChatStage
     private readonly ChatFilters _filters;
     private readonly ChatForwarding _forwarding;
     private readonly ChatDelivery _delivery;
+    private readonly HeardLines _heard;
+    private readonly PlayerReports _reports;
 
     public ChatStage(ServerWorld world)
     {
         _world = world;
         _filters = new ChatFilters(world);
         _forwarding = new ChatForwarding(world);
-        _delivery = new ChatDelivery(world, _history, _filters);
+        _heard = new HeardLines(world);
+        _reports = new PlayerReports(world, _heard);
+        _delivery = new ChatDelivery(world, _history, _filters, _heard);
     }
 
     public ChatFilters Filters => _filters;
+
+    public HeardLines Heard => _heard;
+
+    public PlayerReports Reports => _reports;
 
     /// <summary>Publishes what the client has said, and sends it what it can hear. Called for every connection in every tick.</summary>
     public void Step(Client client)
@@ -49,6 +57,7 @@ internal sealed class ChatStage
         while (chat.Unsent?.Count > 0 && _filters.IsReady(client))
             Publish(client, chat.Speaker!, chat.Unsent.Dequeue());
         _delivery.Step(client);
+        _reports.Step(client);
     }
 
     /// <summary>Takes over mutes and block lists.</summary>
@@ -68,6 +77,9 @@ internal sealed class ChatStage
         {
             case MessageKind.ChatResume when ChatResume.TryRead(message, out var resume):
                 _delivery.Resume(chat, resume);
+                break;
+            case MessageKind.PlayerReport when PlayerReport.TryRead(message, out var report):
+                chat.Report = report;
                 break;
             case MessageKind.NumberedSay when chat.IsNumbered && NumberedSay.TryRead(message, out var say):
                 Accept(client, say);

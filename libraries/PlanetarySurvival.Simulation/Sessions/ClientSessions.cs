@@ -152,7 +152,7 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
                 GroundStage.Held(client, message);
                 break;
 
-            case MessageKind.Say or MessageKind.NumberedSay or MessageKind.ChatResume:
+            case MessageKind.Say or MessageKind.NumberedSay or MessageKind.ChatResume or MessageKind.PlayerReport:
                 chat.OnMessage(client, message);
                 client.Player?.Attendance.ActiveTick = world.Tick;
                 break;
@@ -183,6 +183,12 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
             (player.LingerUntilTick, player.IsKicked) = (world.Tick, true);
         if (_byPlayer.TryGetValue(id, out var client))
             Leave(client, reason);
+    }
+
+    public void ReportEnded(StoreReport request, ReportOutcome outcome)
+    {
+        if (_byPlayer.TryGetValue(request.Reporter, out var client))
+            chat.Reports.Answer(client, new ReportAnswer(request.Report.Request, outcome));
     }
 
     /// <summary>The player's record was read and claimed, or not.</summary>
@@ -301,6 +307,7 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
 
         foreach (var client in _clients.Values)
             chat.Step(client);
+        chat.Heard.Step();
     }
 
     /// <summary>Welcomes those who have arrived, so that their inputs can be applied before the next <see cref="Step"/>.</summary>

@@ -101,4 +101,7 @@ internal enum PeerFrameKind : byte
 
     /// <summary>An input run that a client sent to its former server. Older releases ignore it.</summary>
     ForwardedRun = 33,
+
+    /// <summary>The recent chat of a player who was handed over, as evidence for its reports. Older releases ignore it.</summary>
+    HeardLines = 40,
 }

@@ -52,6 +52,12 @@ internal sealed class ClientChat(uint connectedTick)
     /// <summary>For a client without numbered chat, the lines that its previous server has dealt with.</summary>
     public HashSet<ChatId>? HeardElsewhere { get; set; }
 
+    /// <summary>The report that waits for its turn.</summary>
+    public PlayerReport? Report { get; set; }
+
+    /// <summary>The tick from which the next report is passed on.</summary>
+    public uint NextReportTick { get; set; }
+
     /// <summary>The server that the player was handed over to (empty if unknown), until the chat stage has followed.</summary>
     public string? MovedTo { get; set; }
 }
