@@ -359,6 +359,9 @@ public sealed class Simulation
             case PeerFrameKind.Chat or PeerFrameKind.NumberedChat or PeerFrameKind.ChatHandOver:
                 _chat.OnFrame(frame);
                 break;
+            case PeerFrameKind.HeardLines:
+                _chat.Heard.OnFrame(frame);
+                break;
             default:
                 _transfers.OnFrame(peer, frame);
                 break;
@@ -404,6 +407,9 @@ public sealed class Simulation
 
     /// <summary>A <see cref="LoadDirectives"/> ended.</summary>
     public void DirectivesLoaded(DirectivesLoad load) => _directives.Loaded(load);
+
+    /// <summary>A <see cref="StoreReport"/> ended.</summary>
+    public void ReportEnded(StoreReport request, ReportOutcome outcome) => _sessions.ReportEnded(request, outcome);
 
     /// <summary>A <see cref="SaveRegion"/> ended.</summary>
     public void RegionSaved(SaveResult result) => _saves.Saved(result, _sessions);

@@ -354,6 +354,10 @@ internal sealed partial class GameServerProcess : Process
                 _mesh.Database.Ask(
                     this, () => _mesh.Teleports.Read(load), answer => _arrived.Enqueue(() => _simulation.DirectivesLoaded(new DirectivesLoad(load, answer))));
                 break;
+            case StoreReport report:
+                _mesh.Database.Ask(this, () => _mesh.Database.Store(report), stored => _arrived.Enqueue(
+                    () => _simulation.ReportEnded(report, stored is null ? ReportOutcome.Unavailable : ReportOutcome.Stored)));
+                break;
             case FinishTeleport finish:
                 _mesh.Database.Ask(this, () => _mesh.Teleports.Finish(finish), _ => { });
                 break;
