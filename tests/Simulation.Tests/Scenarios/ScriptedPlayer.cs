@@ -49,6 +49,8 @@ internal sealed class ScriptedPlayer : SimulatedPlayer
 
     public List<ChatLine> Heard { get; } = [];
 
+    public List<ReportAnswer> ReportAnswers { get; } = [];
+
     public GroundLedger Ground { get; }
 
     /// <summary>The most ticks between two snapshots with more applied inputs. A test may reset it.</summary>
@@ -112,6 +114,12 @@ internal sealed class ScriptedPlayer : SimulatedPlayer
         return true;
     }
 
+    public void Report(PlayerReport report)
+    {
+        var buffer = new byte[PlayerReport.SizeMax];
+        Primary!.SendReliably(buffer[..report.Write(buffer)]);
+    }
+
     protected override void Join()
     {
         if (!IsDone)
@@ -145,6 +153,8 @@ internal sealed class ScriptedPlayer : SimulatedPlayer
             _chat.Hear(plain, Id, isFromPrimary: path == Primary, Now);
         else if (ActionAnswer.TryRead(message, out var answer))
             Answers[answer.Sequence] = answer;
+        else if (ReportAnswer.TryRead(message, out var reported))
+            ReportAnswers.Add(reported);
         else if (path != Primary)
             return;
         else if (kind == MessageKind.Snapshot && Last.Tick != tick)
