@@ -38,6 +38,9 @@ internal static partial class StorageSetup
         builder.Services.AddOptions<HistoryOptions>().BindConfiguration(HistoryOptions.Section).ValidateDataAnnotations().ValidateOnStart();
         builder.Services.AddSingleton<StructureHistory>();
         builder.Services.AddHostedService(services => services.GetRequiredService<StructureHistory>());
+        builder.Services.AddOptions<ReportOptions>().BindConfiguration(ReportOptions.Section).ValidateDataAnnotations().ValidateOnStart();
+        builder.Services.AddSingleton<ReportStore>();
+        builder.Services.AddHostedService(services => services.GetRequiredService<ReportStore>());
         builder.Services.AddHostedService<PresenceCache>();
         builder.Services.AddHostedService<DatabaseClock>();
         builder.Services.AddHostedService<BoundaryCache>();

@@ -19,7 +19,7 @@ internal sealed class ServerTick(
     Simulation.Simulation simulation, MeshInbox mesh, PeerLinks peers, PlayerStore storage, TransferLog transfers, ClientConnections connections,
     RegionReleases releases, Chronicle chronicle, ChunkWorker terrain, Journal journal, AnnouncementInbox announcements, KickInbox kicks,
     StructureHistory history, HostedGame game, StatusWatch watch, LoadGovernor governor, TickMeter meter, ServerMetrics metrics,
-    ServerNode node, TrailFile trail, LoginQueue logins)
+    ServerNode node, TrailFile trail, LoginQueue logins, ReportStore reports)
 {
     /// <summary>The whole tick, in order.</summary>
     public void Run(long nowMicroseconds)
@@ -33,6 +33,7 @@ internal sealed class ServerTick(
         connections.DrainInto(simulation);
         announcements.DrainInto(simulation);
         kicks.DrainInto(simulation);
+        reports.DrainInto(simulation);
         if (logins.TakeSeatsShort() is > 0 and var seats)
             simulation.FreeSeats(seats);
         governor.Step(Math.Max(meter.Busy, connections.SenderBusy), simulation.PlayerCount);
@@ -123,6 +124,9 @@ internal sealed class ServerTick(
                 break;
             case FinishTeleport finish:
                 storage.Request(finish);
+                break;
+            case StoreReport report:
+                reports.Request(report);
                 break;
             case ProbeDatabase probe:
                 storage.Request(probe);

@@ -16,6 +16,8 @@ public sealed record SchemaStep(string Program, int Number)
     /// <summary><c>retired_mail</c> and <c>region_lumps.saved_at</c>.</summary>
     public static readonly SchemaStep Aging = new("GameServer", 16);
 
+    public static readonly SchemaStep Reports = new("GameServer", 17);
+
     /// <summary>Throws what the database throws.</summary>
     public async Task<bool> IsAppliedAsync(NpgsqlConnection connection, CancellationToken cancellation)
     {

@@ -41,6 +41,9 @@ public sealed record PlayerFile(string Player, string Name, DateTime CreatedAt, 
     /// <summary>What the player built, emptied, dismantled or destroyed while the history was kept, newest first.</summary>
     public IReadOnlyList<PlayerStructureEvent> History { get; init; } = [];
 
+    /// <summary>The reports that the player has made, newest first. Those about it are left out, to protect the reporters.</summary>
+    public IReadOnlyList<FiledReport> Reports { get; init; } = [];
+
     /// <summary>The player's structures; null if they were not searched for.</summary>
     public IReadOnlyList<PlayerStructure>? Structures { get; init; }
 
@@ -108,6 +111,9 @@ public sealed record PlayerIdentity(string Provider, string Issuer, string Subje
 
 /// <summary>A ban or mute imposed by an operator.</summary>
 public sealed record PlayerBan(DateTime Until, string Reason);
+
+/// <summary>A report of another player, who is given by its id.</summary>
+public sealed record FiledReport(DateTime At, string Player, string Reason);
 
 /// <summary>A structure: the number of its kind, and its position.</summary>
 public sealed record PlayerStructure(int Kind, PlayerPlace Place);

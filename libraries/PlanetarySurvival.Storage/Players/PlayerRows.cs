@@ -90,6 +90,12 @@ public static class PlayerRows
                 batch.BatchCommands.Add(Commands.ForBatch(MailSql.DeleteOfPlayer, player));
             if (await SchemaStep.Aging.IsAppliedAsync(connection, token))
                 batch.BatchCommands.Add(RetiredMail.Add(await RetiredMail.HashesOfAsync(connection, player, token)));
+            if (await SchemaStep.Reports.IsAppliedAsync(connection, token))
+            {
+                batch.BatchCommands.Add(Commands.ForBatch(ReportsSql.DeleteOfPlayer, player));
+                batch.BatchCommands.Add(Commands.ForBatch(ReportsSql.DeleteLinesOfPlayer, player));
+            }
+
             await batch.ExecuteNonQueryAsync(token);
             return true;
         }, cancellation);
@@ -114,6 +120,12 @@ public static class PlayerRows
         {
             var events = await new StructureEventSearch(EventsMax) { Player = player }.RunAsync(connection, cancellation);
             file = file with { History = events.ConvertAll(Event) };
+        }
+
+        if (await SchemaStep.Reports.IsAppliedAsync(connection, cancellation))
+        {
+            var reports = await ReadAsync(connection, ReportsSql.ByReporter, player, StoredReport.Read, cancellation);
+            file = file with { Reports = reports.ConvertAll(one => new FiledReport(one.At, $"{one.Reported:x16}", one.Reason)) };
         }
 
         if (!await SchemaStep.Game.IsAppliedAsync(connection, cancellation))
