@@ -36,6 +36,7 @@ internal static partial class OpsCommand
             TeleportCommand.Create(output, errors),
             GiveCommand.Create(output, errors),
             HistoryCommand.Create(output, errors),
+            ReportsCommand.Create(output, errors),
             ShowCommands.Create(output, errors),
             RemoveCommand.Create(output, errors),
             .. PlayerCommands.Create(output, errors),
@@ -52,7 +53,7 @@ internal static partial class OpsCommand
         // @everyone in free text, or @Ben as a name, is not the name of a response file.
         var parsing = new ParserConfiguration();
         if (args is not ["key", ..] &&
-            (args is ["show", ..] ||
+            (args is ["show" or "reports", ..] ||
                 args.Any(word => word is "say" or "ban" or "kick" or "mute" or "unmute" or "teleport" or "give" or "history" or "remove")))
             parsing.ResponseFileTokenReplacer = null;
 

@@ -37,6 +37,8 @@ namespace PlanetarySurvival.Ops;
 [JsonSerializable(typeof(TeleportRequest))]
 [JsonSerializable(typeof(TeleportReply))]
 [JsonSerializable(typeof(IReadOnlyList<HistoryEntry>))]
+[JsonSerializable(typeof(IReadOnlyList<ReportEntry>))]
+[JsonSerializable(typeof(ReportWithChat))]
 [JsonSerializable(typeof(StoredState))]
 [JsonSerializable(typeof(IReadOnlyList<StoredState>))]
 [JsonSerializable(typeof(PasswordReply))]

@@ -41,6 +41,7 @@ internal sealed record AccessRules(List<object[]> Keys, List<object[]> Bans, Lis
         [
             $"Kept the present API keys ({now.Keys.Count}), bans ({now.Bans.Count}) and audit log.",
             .. await LaterGrants.KeepAsync(present!, restored, backedUp, cancellation),
+            .. await LaterReports.KeepAsync(present!, restored, backedUp, cancellation),
             .. old.Keys.ExceptBy(now.Keys.Select(key => key[KeyId]), key => key[KeyId]).Select(key => $"Stays removed: API key {key[KeyId]} ({key[KeyName]})."),
             .. old.Bans.ExceptBy(now.Bans.Select(ban => ban[BanPlayer]), ban => ban[BanPlayer])
                 .Select(ban => $"Banned again, as in the backup: {ban[BanName]}. 'ops unban' lifts that."),

@@ -14,7 +14,7 @@ using static PlanetarySurvival.Ops.Tests.Structures.LitteredWorld;
 
 namespace PlanetarySurvival.Ops.Tests.Structures;
 
-/// <summary>The statements for blocks, mutes, teleports, removals and the history, on the database that deployments have.</summary>
+/// <summary>The statements for blocks, mutes, teleports, removals, reports and the history, on the database of deployments.</summary>
 [Trait("Tier", "2")]
 public sealed class CockroachModerationTests
 {
@@ -30,6 +30,7 @@ public sealed class CockroachModerationTests
         await DirectAsync(database);
         await MailAsync(world);
         await RemoveAsync(world);
+        await ReportAsync(world);
         await AssertPollsUseIndexesAsync(database);
 
         await world.RecordAsync(1, Ben, StructureAction.Fetched, Ada, -30, 5);
@@ -41,6 +42,18 @@ public sealed class CockroachModerationTests
         Assert.Equal("", (await world.OpsAsync("player", "delete", "Ben", "--yes")).Errors);
         Assert.Equal(0L, await world.ScalarAsync("SELECT (SELECT count(*) FROM blocks) + (SELECT count(*) FROM mutes)"));
         Assert.Equal(1, await database.ChangeRowsAsync(StructureEventsSql.DeleteOlder, [DateTime.UtcNow.AddYears(99), 10L], default));
+    }
+
+    private static async Task ReportAsync(LitteredWorld world)
+    {
+        var (database, now) = (world.Source, DateTime.UtcNow);
+        await using var connection = await database.OpenConnectionAsync();
+        await new StoredReport(1, now, 1, 1, 2, "rude").InsertAsync(connection, [new StoredChatLine(now, 2, "fool")], default);
+
+        Assert.Equal([1L], await database.ReadRowsAsync(ReportsSql.CountOfDay, [1L], row => row.GetInt64(0), default));
+        Assert.Contains("rude", (await world.OpsAsync("reports", "--about", "ben")).Output, StringComparison.Ordinal);
+        Assert.Contains("fool", (await world.OpsAsync("reports", "0000000000000001")).Output, StringComparison.Ordinal);
+        Assert.Equal(1, await database.ChangeRowsAsync(ReportsSql.DeleteOlder, [now.AddYears(1)], default));
     }
 
     private static async Task DirectAsync(NpgsqlDataSource database)
