@@ -74,6 +74,9 @@ public sealed partial class GameClient
             case MessageKind.NumberedLine when NumberedLine.TryRead(message, out var line):
                 _chat.Hear(line, _clock.Now);
                 break;
+            case MessageKind.ReportAnswer when ReportAnswer.TryRead(message, out var answer):
+                _report.Answer(answer);
+                break;
             case MessageKind.ComponentUpdates:
                 if (connection == _session.Primary)
                     OnComponents(message);
@@ -263,6 +266,7 @@ public sealed partial class GameClient
     private void Send(in QuantisedPose pose)
     {
         SayHello();
+        _report.Send(_clock.Now);
         if (_session.Primary is { Connected: true } primary && State != ClientState.Leaving)
             _sender.Send(primary, pose);
 
@@ -306,5 +310,7 @@ public sealed partial class GameClient
             Heard?.Invoke(line);
         while (_offers.TryDequeue(out var offer))
             TradeOffered?.Invoke(offer);
+        if (_report.TryTakeResult(_clock.Now, hasLeft: State is ClientState.Left or ClientState.Failed, out var reported))
+            ReportAnswered?.Invoke(reported);
     }
 }

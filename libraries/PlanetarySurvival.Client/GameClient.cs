@@ -43,6 +43,7 @@ public sealed partial class GameClient : IDisposable
     private readonly FramePoses _poses = new();
     private readonly KnownGround _ground = new();
     private readonly ChatChannel _chat;
+    private readonly OpenReport _report;
     private readonly Queue<TradeOffer> _offers = [];
     private readonly PlaybackClock _playback = new();
     private readonly KnownComponents _components;
@@ -74,7 +75,9 @@ public sealed partial class GameClient : IDisposable
         options ??= new GameClientOptions();
         _clock = new AwakeClock(time ?? TimeProvider.System);
         _session = new Session(login, options, Statistics, OnMessage);
-        _chat = new ChatChannel(message => _session.Primary?.Send(message, Delivery.Reliable));
+        SendToPrimary send = message => _session.Primary?.Send(message, Delivery.Reliable);
+        _chat = new ChatChannel(send);
+        _report = new OpenReport(send);
         _components = new KnownComponents(options.Game);
         _surroundings = new Surroundings(_components);
         _predicted = new PredictedPlayer(_inputs, _surroundings.Structures, _components);
@@ -103,6 +106,9 @@ public sealed partial class GameClient : IDisposable
     /// and for the notice that this player is muted.
     /// </summary>
     public event Action<ChatLine>? Heard;
+
+    /// <summary>Raised exactly once for each <see cref="Report"/> that returned true, after at most 20 s.</summary>
+    public event Action<ReportResult>? ReportAnswered;
 
     /// <summary>
     /// Raised when another player offers a trade; to accept, call <see cref="Trade"/> with the given and asked goods swapped. Also raised when a trade
@@ -521,6 +527,27 @@ public sealed partial class GameClient : IDisposable
         }
 
         return _session is { Acts: true, Primary.Connected: true } && _chat.Say(text, _clock.Now);
+    }
+
+    /// <summary>
+    /// Reports another player to the operators, online or not. The server adds the chat that this player has recently received.
+    /// <see cref="ReportAnswered"/> says whether the report was stored; wait for it before <see cref="Leave"/>.
+    /// </summary>
+    /// <param name="player">The player to report.</param>
+    /// <param name="reason">Up to 200 bytes of UTF-8; more throws. Characters that <see cref="PlayerText"/> forbids become spaces.</param>
+    /// <returns>False if nothing is sent: the player is not in the game, or its previous report has not been answered yet.</returns>
+    public bool Report(PlayerId player, string reason = "")
+    {
+        ObjectDisposedException.ThrowIf(_isDisposed, this);
+        ArgumentNullException.ThrowIfNull(reason);
+        if (Encoding.UTF8.GetByteCount(reason) is > ProtocolLimits.ChatBytesMax and var length)
+        {
+            throw new ArgumentException(
+                $"The reason has {length} bytes of UTF-8: the limit is {ProtocolLimits.ChatBytesMax}.", nameof(reason));
+        }
+
+        var plays = State is ClientState.Playing or ClientState.Waiting or ClientState.Reconnecting;
+        return plays && _report.TryBegin(player, reason, _clock.Now);
     }
 
     /// <summary>

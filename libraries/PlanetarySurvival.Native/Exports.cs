@@ -142,6 +142,10 @@ internal static class Exports
     [UnmanagedCallersOnly(EntryPoint = "ps_say")]
     public static Status Say(ulong client, Pointer<byte> text) => Call(client, text, static (c, text) => c.Say(text.Text("text")));
 
+    [UnmanagedCallersOnly(EntryPoint = "ps_report")]
+    public static Status Report(ulong client, ulong player, Pointer<byte> reason) =>
+        Call(client, (player, reason), static (c, a) => c.Report(a.player, a.reason.Text("reason")));
+
     [UnmanagedCallersOnly(EntryPoint = "ps_get_mesh")]
     public static Status GetMesh(
         ulong client, uint number, Pointer<Vertex> vertices, uint vertexCapacity, Pointer<int> indices, uint indexCapacity) =>

@@ -67,6 +67,8 @@ internal sealed partial class NativeClient
 
     public Status Say(string text) => Connected.Say(text) ? Status.Ok : Status.None;
 
+    public Status Report(ulong player, string reason) => Connected.Report(new PlayerId(player), reason) ? Status.Ok : Status.None;
+
     private void TellResult(ActionResult result)
     {
         var told = new Engine.ActionResult

@@ -213,6 +213,8 @@ internal sealed partial class NativeClient : IDisposable
             new(new() { Kind = EventKind.State, State = (State)state, Reason = (Reason)client.Problem.Reason }, client.Problem.Text));
         client.Warned += warning => _events.Add(new(new() { Kind = EventKind.Warning, Reason = (Reason)warning.Reason }, warning.Text));
         client.Heard += line => _events.Add(new(new() { Kind = EventKind.Chat, Player = line.Player.Value }, line.Text, line.Name));
+        client.ReportAnswered += result =>
+            _events.Add(new(new() { Kind = EventKind.Report, Player = result.Player.Value, Value = (long)result.Outcome }));
         client.Teleported += () => _events.Add(new(new() { Kind = EventKind.Teleported }));
         client.ActionAnswered += TellResult;
         client.TradeOffered += offer => _events.Add(new(new()

@@ -325,6 +325,10 @@ ps_status ps_perform(
 /* Sends 1 to 200 bytes of chat. Returns PS_NONE if the player is not in the game, or exceeds two lines a second after five. */
 ps_status ps_say(ps_client client, const char *text);
 
+/* Reports another player to the operators, with a reason of 0 to 200 bytes. The server adds the chat that this player has received.
+   One PS_EVENT_REPORT follows within 20 s. Returns PS_NONE if the player is not in the game, or the previous report is still open. */
+ps_status ps_report(ps_client client, uint64_t player, const char *reason);
+
 /* ---- Terrain ---- */
 
 typedef struct ps_vertex { ps_vec3 position, normal; int32_t material; } ps_vertex;
@@ -360,7 +364,14 @@ enum {
     PS_EVENT_REQUEST_DONE = 10,  /* number, failure, text, value */
     PS_EVENT_REFRESH_TOKEN = 11, /* name, text. Store both at once: the previous token is spent. Empty text: the login has ended. */
     PS_EVENT_PROOF_NEEDED = 12,  /* number. Get a new proof for ps_answer_proof; also when a login must be renewed. */
-    PS_EVENT_HTTP = 13           /* number, http. Perform the request, and call ps_answer_http. */
+    PS_EVENT_HTTP = 13,          /* number, http. Perform the request, and call ps_answer_http. */
+    PS_EVENT_REPORT = 14         /* player, value: the outcome of ps_report */
+};
+
+/* After the first and the last, the report may or may not be stored. */
+enum {
+    PS_REPORT_OUTCOME_NO_ANSWER, PS_REPORT_OUTCOME_STORED, PS_REPORT_OUTCOME_OWN_PLAYER, PS_REPORT_OUTCOME_UNKNOWN_PLAYER,
+    PS_REPORT_OUTCOME_TOO_MANY, PS_REPORT_OUTCOME_UNAVAILABLE
 };
 
 enum { PS_OUTCOME_DONE, PS_OUTCOME_REFUSED, PS_OUTCOME_NOT_PLAYING, PS_OUTCOME_TOO_MANY, PS_OUTCOME_UNKNOWN };

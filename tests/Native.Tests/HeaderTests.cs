@@ -78,6 +78,7 @@ public sealed partial class HeaderTests
     [InlineData(typeof(ProblemReason), typeof(Reason), 0)]
     [InlineData(typeof(ActionOutcome), typeof(Outcome), 0)]
     [InlineData(typeof(ActionRefusal), typeof(Refusal), 0)]
+    [InlineData(typeof(Contracts.Protocol.ReportOutcome), typeof(Engine.ReportOutcome), 0)]
     [InlineData(typeof(PlayerActionKind), typeof(ActKind), 0)]
     [InlineData(typeof(BodyFlags), typeof(Flag), 0)]
     [InlineData(typeof(BodyShapeKind), typeof(Shape), 0)]

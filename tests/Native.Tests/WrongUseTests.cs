@@ -40,7 +40,7 @@ public sealed unsafe class WrongUseTests
         string[] functions =
         [
             "ps_update", "ps_track", "ps_track_in_play_area", "ps_act", "ps_perform", "ps_raycast", "ps_say", "ps_recentre", "ps_get_text",
-            "ps_get_items", "ps_get_component", "ps_get_mesh", "ps_get_bodies", "ps_answer_http",
+            "ps_get_items", "ps_get_component", "ps_get_mesh", "ps_get_bodies", "ps_answer_http", "ps_report",
         ];
         float[] reals = [0, 1, -1, 2, 1e-30f, 1e6f, 1e19f, 3e38f, -3e38f, float.NaN, float.PositiveInfinity];
         var random = new Random(72);

@@ -232,7 +232,7 @@ internal sealed class TestGameServer : IDisposable
             return;
         }
 
-        if ((MessageKind)message[0] is MessageKind.Say or MessageKind.NumberedSay or MessageKind.ChatResume)
+        if ((MessageKind)message[0] is MessageKind.Say or MessageKind.NumberedSay or MessageKind.ChatResume or MessageKind.PlayerReport)
         {
             Chat.Add(message);
             return;

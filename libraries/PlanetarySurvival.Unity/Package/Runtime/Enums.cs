@@ -207,6 +207,18 @@ namespace PlanetarySurvival.Engine
         RefreshToken,
         ProofNeeded,
         Http,
+        Report,
+    }
+
+    /// <summary>The value of a report event. After the first and the last, the report may or may not be stored.</summary>
+    public enum ReportOutcome
+    {
+        NoAnswer,
+        Stored,
+        OwnPlayer,
+        UnknownPlayer,
+        TooMany,
+        Unavailable,
     }
 
     /// <summary>How an action ended.</summary>

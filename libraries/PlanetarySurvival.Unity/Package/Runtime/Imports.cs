@@ -106,6 +106,9 @@ namespace PlanetarySurvival.Engine
         public static extern Status ps_say(ulong client, byte[]? text);
 
         [DllImport(Library)]
+        public static extern Status ps_report(ulong client, ulong player, byte[]? reason);
+
+        [DllImport(Library)]
         public static extern Status ps_get_mesh(
             ulong client, uint number, Vertex* vertices, uint vertexCapacity, int* indices, uint indexCapacity);
 

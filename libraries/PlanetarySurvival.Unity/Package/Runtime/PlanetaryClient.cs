@@ -177,6 +177,12 @@ namespace PlanetarySurvival.Engine
         /// <summary>Sends chat. False if the player is not in the game, or writes too fast.</summary>
         public bool Say(string text) => Check(ps_say(_handle, Utf8(text)));
 
+        /// <summary>
+        /// Reports another player to the operators; an <see cref="EventKind.Report"/> follows. False if the player is not in the game, or
+        /// its previous report is still open.
+        /// </summary>
+        public bool Report(ulong player, string reason = "") => Check(ps_report(_handle, player, Utf8(reason)));
+
         /// <summary>Copies the mesh of a <see cref="EventKind.MeshAdded"/>.</summary>
         public void GetMesh(uint number, Span<Vertex> vertices, Span<int> indices)
         {
