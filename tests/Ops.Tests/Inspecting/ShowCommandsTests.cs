@@ -1,5 +1,4 @@
 using System.Text.Json;
-using PlanetarySurvival.Game;
 using PlanetarySurvival.Ops.Tests.Backups;
 using PlanetarySurvival.Ops.Tests.Structures;
 using PlanetarySurvival.Simulation.State;

@@ -1,4 +1,3 @@
-using PlanetarySurvival.Game;
 using PlanetarySurvival.Ops.Tests.Backups;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Testing;
