@@ -36,7 +36,10 @@ public sealed partial class GameClient
         return layout.Decode<TComponent>(ComponentBlock.Find(_components.Of(Player), layout.Number));
     }
 
-    /// <summary>Returns a component of one of <see cref="Others"/> or <see cref="Bodies"/>; null if that has none, or it has not arrived yet.</summary>
+    /// <summary>
+    /// Returns a component of one of <see cref="Others"/> or <see cref="Bodies"/>, or of a named entity that the player subscribes to and
+    /// may read; null if that has none, or it has not arrived yet.
+    /// </summary>
     /// <exception cref="InvalidOperationException">The client has no game, or is never sent that component.</exception>
     public TComponent? Read<TComponent>(EntityId entity)
         where TComponent : unmanaged
@@ -113,7 +116,8 @@ public sealed partial class GameClient
         }
     }
 
-    private void ForgetComponentsOutOfView() => _components.Sweep(_isInView ??= id => id == Player || _surroundings.IsInView(id));
+    private void ForgetComponentsOutOfView() =>
+        _components.Sweep(_isInView ??= id => id == Player || _surroundings.IsInView(id) || _components.HasAddressOf(id, Player));
 
     private void RefuseActionsWithoutGame()
     {

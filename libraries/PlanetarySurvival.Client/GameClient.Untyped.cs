@@ -23,6 +23,9 @@ public sealed partial class GameClient
     internal bool TryRead(Layout component, EntityId entity, out ReadOnlySpan<byte> bytes)
     {
         bytes = ComponentBlock.Find(_components.Of(entity), component.Number);
+        if (_components.HasAddressOf(entity, Player))
+            return !_components.Of(entity).IsEmpty && component.Seen == Seen.Nearby;
+
         return TypeOf(entity)?.Has(component) == true && _components.Has(entity) && (component.Seen == Seen.Nearby || entity == Player);
     }
 

@@ -23,7 +23,7 @@ public sealed partial class GameBuilder
 
     /// <summary>
     /// Declares what happens when a player logs out or loses its connection. The rules leave such a player alone, unless the handler calls
-    /// <see cref="GameContext.Linger"/>. It does not run if the mesh or an operator may be the cause.
+    /// <see cref="GameContext.Linger"/>. It does not run if the mesh or an operator may be the cause of a lost connection.
     /// </summary>
     public GameBuilder OnDisconnected(Action<GameContext> handler) =>
         Add(new Handler(Name(nameof(OnDisconnected), handler), handler) { PlayerEvent = PlayerEvent.Disconnected });

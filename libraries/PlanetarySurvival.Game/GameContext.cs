@@ -178,7 +178,7 @@ public abstract partial class GameContext
 
     /// <summary>
     /// In <see cref="GameBuilder.OnDisconnected"/>: keeps the player in the world and under the rules, so that it can fall, be found and be
-    /// hurt. That ends early if the player changes its server, or its server has a fault.
+    /// hurt. That ends early if the player is teleported to another region, or its region changes servers.
     /// </summary>
     /// <param name="time">At most five minutes.</param>
     public abstract void Linger(TimeSpan time);

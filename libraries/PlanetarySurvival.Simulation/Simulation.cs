@@ -326,6 +326,9 @@ public sealed class Simulation
             case PeerFrameKind.ForwardedInputs or PeerFrameKind.ForwardedRun:
                 _sessions.OnForwardedInputs(frame);
                 break;
+            case PeerFrameKind.LoggedOut:
+                _sessions.Goodbyes.OnFrame(frame);
+                break;
             case PeerFrameKind.TeleportFinished:
                 _teleports.OnFinished(frame);
                 break;

@@ -12,6 +12,9 @@ public sealed class CookbookGame : IGame
 {
     public string Name => "Cookbook";
 
+    /// <summary>Tests let time pass faster.</summary>
+    public TimeSpan Hour { get; init; } = TimeSpan.FromHours(1);
+
     public void Define(GameBuilder game)
     {
         game.Strict();
@@ -27,5 +30,11 @@ public sealed class CookbookGame : IGame
         Boots.Define(game);
         Throwing.Define(game);
         Pickaxes.Define(game);
+        Auctions.Define(game, length: 12 * Hour);
+        SupplyDrops.Define(game, period: Hour);
+        Prospects.Define(game);
+        Upkeep.Define(game, day: 24 * Hour);
+        Charges.Define(game);
+        Parties.Define(game);
     }
 }

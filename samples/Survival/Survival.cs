@@ -24,5 +24,6 @@ public sealed class Survival : IGame
         Fighting.Define(game);
         Doors.Define(game);
         Fleeing.Define(game);
+        Outcrops.Define(game);
     }
 }

@@ -31,6 +31,22 @@ internal sealed class KnownComponents(GameDefinition? game)
 
     public bool Has(EntityId id) => _entries.ContainsKey(id);
 
+    /// <summary>Whether one of the player's components has the address of a named entity. Only those are sent to it.</summary>
+    public bool HasAddressOf(EntityId named, PlayerId own)
+    {
+        foreach (var component in Game?.PlayersAddresses ?? [])
+        {
+            var bytes = ComponentBlock.Find(Of(own), component.Number);
+            foreach (var offset in component.Addresses)
+            {
+                if (EntityAddress.In(bytes, offset) is { NamedType: > 0 } address && address.Id == named)
+                    return true;
+            }
+        }
+
+        return false;
+    }
+
     public bool IsPassable(BodyId structure) => _entries.Count > 0 && _entries.GetValueOrDefault(structure) is { IsPassable: true };
 
     /// <summary>Takes a <see cref="MessageKind.ComponentUpdates"/> message. False if it is malformed, or no hello was sent.</summary>

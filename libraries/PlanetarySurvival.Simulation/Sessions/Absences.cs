@@ -7,7 +7,7 @@ namespace PlanetarySurvival.Simulation.Sessions;
 
 /// <summary>
 /// Decides whether the rules apply to a player who does not play. A pause that the mesh has caused suspends them until the client plays
-/// again. Silence does not, and after a disconnect the game decides.
+/// again. Silence does not, and after a disconnect the game decides. It hears of a logout during a pause when that has ended.
 /// </summary>
 internal sealed class Absences(ServerWorld world, GameStage game)
 {
@@ -33,14 +33,14 @@ internal sealed class Absences(ServerWorld world, GameStage game)
             player.PlaysGame |= world.Game is not null && player.SeesGame;
             if (hasStalled || IsKeptWaiting(player))
                 attendance.PausedTick = world.Tick;
-            else if (HasResumed(player))
+            else if (HasResumed(player) || (attendance is { HasLoggedOut: true, IsDisconnectPending: true } && player.IsVisible))
                 attendance.PausedTick = null;
 
             if (world.Tick >= attendance.ExposedUntilTick || attendance.PausedTick is not null || player.IsKicked)
                 attendance.ExposedUntilTick = null;
             if (attendance is { IsDisconnectPending: true, PausedTick: null } && player is { Client: null, IsKicked: false })
                 game.Raise(player, new Trigger { Event = PlayerEvent.Disconnected });
-            attendance.IsDisconnectPending = false;
+            attendance.IsDisconnectPending &= attendance is { HasLoggedOut: true, PausedTick: not null };
             if (attendance.IsLoginPending && player is { IsInGame: true, SeesGame: true, Transfer: null, Entrance: Entrance.Checked })
                 attendance.IsLoginPending = game.Raise(player, new Trigger { Event = PlayerEvent.LoggedIn }) == ActionRefusal.TooSoon;
         }

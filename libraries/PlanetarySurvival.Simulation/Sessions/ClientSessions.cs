@@ -21,11 +21,6 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
     /// <summary>A client that showed no newer snapshot for a second does not count as playing.</summary>
     private const uint SeenTicksMax = ProtocolLimits.TickRate;
 
-    /// <summary>Goodbyes to players who are still on their way here are remembered for so long, and so many of them.</summary>
-    private const uint GoodbyeTicks = 10 * ProtocolLimits.TickRate;
-
-    private const int GoodbyesMax = 1024;
-
     /// <summary>Packets of inputs that a client may send in a tick: as many as it needs to repeat everything.</summary>
     private const int PacketsPerTick = 4;
 
@@ -34,10 +29,11 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
 
     private readonly Dictionary<int, Client> _clients = [];
     private readonly Dictionary<PlayerId, Client> _byPlayer = [];
-    private readonly Dictionary<PlayerId, (ulong Session, uint UntilTick)> _goodbyes = [];
     private readonly ClientInputs _inputs = new(world);
     private Action<Player>? _arrived;
     private long _ticksByClock;
+
+    public Goodbyes Goodbyes { get; } = new(world);
 
     public bool HasClients => _clients.Count > 0;
 
@@ -168,8 +164,7 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
                 break;
 
             case MessageKind.Leave when message.Length == 1:
-                client.Player?.Attendance.IsDisconnectPending = true;
-                Leave(client, DenyReason.Left);
+                Leave(client, DenyReason.Left, isLogout: true);
                 break;
         }
     }
@@ -255,11 +250,17 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
         if (_byPlayer.TryGetValue(player.Id, out var client))
             client.Claim = null;
 
-        var hasLeft = _goodbyes.TryGetValue(player.Id, out var goodbye) && goodbye.Session >= player.Session && world.Tick < goodbye.UntilTick;
-        if (player is { Client: null, IsKicked: false } && client?.Session >= player.Session && !(hasLeft && goodbye.Session >= client.Session))
+        var goodbye = Goodbyes.Of(player);
+        if (player is { Client: null, IsKicked: false } && client?.Session >= player.Session && !(goodbye?.Session >= client.Session))
+        {
             Attach(player, client);
-        else if (hasLeft)
+        }
+        else if (goodbye is { IsLogout: var isLogout })
+        {
             player.LingerUntilTick = world.Tick;
+            if (isLogout)
+                player.Attendance.LogOut();
+        }
     }
 
     /// <summary>Welcomes, snapshots' prerequisites, offers and chat; once a tick.</summary>
@@ -346,7 +347,7 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
     public void Drop(Player player, DenyReason reason)
     {
         var client = player.Client;
-        _goodbyes.Remove(player.Id);
+        Goodbyes.Forget(player.Id);
         world.Depart(player);
         if (client is not null)
             Drop(client, reason);
@@ -376,6 +377,7 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
         client.Tails = null;
         player.Stance.Restart();
         player.Attendance.IsLoginPending |= client.Session > player.Session;
+        player.Attendance.HasLoggedOut = false;
         player.Attendance.ActiveTick = world.Tick;
 
         // Where clients without the game may play, a new login has to show it again.
@@ -418,27 +420,22 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
     /// A client says goodbye to every server that it has a connection to, since its player may be between two of them: whichever has it lets
     /// it go as soon as it may.
     /// </summary>
-    public void Leave(Client client, DenyReason reason)
+    public void Leave(Client client, DenyReason reason, bool isLogout = false)
     {
         // Its last words may have arrived in this same tick.
         chat.Step(client);
         if (client.Player is { } player)
             player.LingerUntilTick = world.Tick;
+        if (isLogout)
+            client.Player?.Attendance.LogOut();
         if (client.Player is null or { IsFrozen: true })
-            Remember(client);
-        Drop(client, reason);
-    }
-
-    private void Remember(Client client)
-    {
-        if (_goodbyes.Count == GoodbyesMax)
         {
-            foreach (var old in _goodbyes.Where(goodbye => world.Tick >= goodbye.Value.UntilTick).Select(goodbye => goodbye.Key).ToArray())
-                _goodbyes.Remove(old);
+            Goodbyes.Add(client.Id, client.Session, isLogout);
+            if (isLogout)
+                Goodbyes.Forward(client);
         }
 
-        if (_goodbyes.Count < GoodbyesMax)
-            _goodbyes[client.Id] = (client.Session, world.Tick + GoodbyeTicks);
+        Drop(client, reason);
     }
 
     // A frozen player may have gone on elsewhere. A new login knows no higher epoch, even on a standby connection, and would take it for the newest state.

@@ -102,6 +102,9 @@ internal enum PeerFrameKind : byte
     /// <summary>An input run that a client sent to its former server. Older releases ignore it.</summary>
     ForwardedRun = 33,
 
+    /// <summary>A player who was handed over has logged out: player (8), session (8). Older releases ignore it.</summary>
+    LoggedOut = 34,
+
     /// <summary>The recent chat of a player who was handed over, as evidence for its reports. Older releases ignore it.</summary>
     HeardLines = 40,
 }

@@ -53,7 +53,7 @@ internal sealed class TransferSource(
             var isVisiting = player.Inputs.Applied < player.LeewayUntilInput && !IsBeyond(region, player.Body.Position, player.LeewayMetres);
             if (!isBeyond)
                 player.LeewayMetres = 0;
-            if (player.Transfer is null && player.IsVisible && !player.IsLeaving(world.Tick) && world.Tick >= player.TransferAfterTick &&
+            if (player.Transfer is null && player.IsVisible && !Stays(player) && world.Tick >= player.TransferAfterTick &&
                 (player.Teleport is not null || !player.DrawnTo.IsNone || (isBeyond && !isVisiting)))
                 _crossing.Add(player);
         }
@@ -67,6 +67,10 @@ internal sealed class TransferSource(
                 Begin(region, Traveller.Of(drop), target, rolling.Body.Place);
         }
     }
+
+    // The next server would not know that the game keeps a player without a client under the rules.
+    private bool Stays(Player player) => player.IsLeaving(world.Tick) ||
+        player is { Client: null, Teleport: null, Attendance: { ExposedUntilTick: not null } or { IsDisconnectPending: true } };
 
     private void BeginCrossing(OwnedRegion region, Player player)
     {
@@ -164,7 +168,7 @@ internal sealed class TransferSource(
         {
             Abort(region, transfer, null);
         }
-        else if (player.IsLeaving(world.Tick))
+        else if (Stays(player))
         {
             Abort(region, transfer, player);
         }

@@ -15,8 +15,8 @@ using PlanetarySurvival.World.Voxels;
 namespace PlanetarySurvival.Simulation.Tests.Rules;
 
 /// <summary>
-/// One server with a game, its replica, and a journal and database that answer in the next tick. It owns the regions around the pole and those of the places
-/// that it is given. The benchmark of the game's entities uses it too.
+/// One server with a game, its replica, and a journal and database that answer in the next tick. It owns the regions around the pole and
+/// those of the places that it is given. Population is switched off unless a test asks for it. The benchmarks of games use it too.
 /// </summary>
 internal sealed class GameRig
 {
@@ -30,7 +30,9 @@ internal sealed class GameRig
     private readonly Queue<Action> _answers = new();
     private uint _tick;
 
-    public GameRig(GameDefinition? game, IEnumerable<EntityRecord>? stored = null, WorldPosition[]? places = null, SimulationOptions? options = null)
+    public GameRig(
+        GameDefinition? game, IEnumerable<EntityRecord>? stored = null, WorldPosition[]? places = null, SimulationOptions? options = null,
+        bool populates = false)
     {
         Game = game;
         _stored = [.. stored ?? []];
@@ -45,7 +47,9 @@ internal sealed class GameRig
         var map = new MeshView(
             1, [Server(OwnerName, 0), Server(ReplicaName, 1)],
             _regions.Select(region => new RegionView(region, 1, OwnerName, _incarnations[0], ReplicaName, _incarnations[1], true, true, false)));
-        Owner.MapChanged(map);
+        var off = game?.Handlers.Where(handler => handler.PlayerEvent == PlayerEvent.FirstVisit && !populates) ?? [];
+        var advice = LeaderAdvice.None with { Isolations = [.. off.Select(one => new Isolation(default, default, one.Name, "", false))] };
+        Owner.MapChanged(map.With(advice));
         Replica.MapChanged(map);
         Run(30);
 

@@ -20,6 +20,9 @@ internal sealed class Attendance
     /// <summary>Its client has left or was lost, and the game has not heard of that yet.</summary>
     public bool IsDisconnectPending { get; set; }
 
+    /// <summary>Whether its client has left on purpose, so that no pause of the mesh excuses it.</summary>
+    public bool HasLoggedOut { get; set; }
+
     /// <summary>The game has not heard of its login yet.</summary>
     public bool IsLoginPending { get; set; }
 
@@ -28,6 +31,13 @@ internal sealed class Attendance
 
     /// <summary>When it last moved, acted or spoke.</summary>
     public uint ActiveTick { get; set; }
+
+    /// <summary>A logout can reach a server on several ways, and counts once.</summary>
+    public void LogOut()
+    {
+        IsDisconnectPending |= !HasLoggedOut;
+        HasLoggedOut = true;
+    }
 
     public void NoteInput(in PlayerInput input, BodyFlags after, uint tick)
     {

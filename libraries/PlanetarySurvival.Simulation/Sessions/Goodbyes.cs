@@ -1,0 +1,60 @@
+using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Simulation.State;
+
+namespace PlanetarySurvival.Simulation.Sessions;
+
+/// <summary>Remembers the sessions that have ended while their players were on their way to this server, or to another of its regions.</summary>
+internal sealed class Goodbyes(ServerWorld world)
+{
+    private const uint KeptTicks = 10 * ProtocolLimits.TickRate;
+    private const int CountMax = 1024;
+
+    private readonly Dictionary<PlayerId, Goodbye> _all = [];
+
+    /// <summary>The goodbye of a player's session, or of a later one.</summary>
+    public Goodbye? Of(Player player) =>
+        _all.TryGetValue(player.Id, out var goodbye) && goodbye.Session >= player.Session && world.Tick < goodbye.UntilTick ? goodbye : null;
+
+    public void Forget(PlayerId player) => _all.Remove(player);
+
+    public void Add(PlayerId player, ulong session, bool isLogout)
+    {
+        if (_all.Count == CountMax)
+        {
+            foreach (var old in _all.Where(goodbye => world.Tick >= goodbye.Value.UntilTick).Select(goodbye => goodbye.Key).ToArray())
+                _all.Remove(old);
+        }
+
+        if (_all.Count < CountMax && _all.GetValueOrDefault(player).Session <= session)
+            _all[player] = new Goodbye(session, world.Tick + KeptTicks, isLogout);
+    }
+
+    /// <summary>Tells the server that a player is going to of its logout. The client may have no connection to it yet.</summary>
+    public void Forward(Client client)
+    {
+        if (client.Forwarding is not { } to || to.Session != client.Session || world.Tick - to.SinceTick > KeptTicks ||
+            to.Server == world.Server || !world.IsLinkedAndCurrent(to.Server))
+            return;
+
+        var writer = new WireWriter(world.Output.Reserve(17));
+        writer.Byte((byte)PeerFrameKind.LoggedOut);
+        writer.UInt64(client.Id.Value);
+        writer.UInt64(client.Session);
+        world.Output.CommitPeer(to.Server, writer.Length, Deadline.None);
+    }
+
+    public void OnFrame(ReadOnlySpan<byte> frame)
+    {
+        var reader = new WireReader(frame[1..]);
+        var player = new PlayerId(reader.UInt64());
+        var session = reader.UInt64();
+        if (reader.Complete)
+            Add(player, session, isLogout: true);
+    }
+
+    /// <param name="Session">The one that has ended.</param>
+    /// <param name="UntilTick">When it is forgotten.</param>
+    /// <param name="IsLogout">Whether the player itself has ended it.</param>
+    internal readonly record struct Goodbye(ulong Session, uint UntilTick, bool IsLogout);
+}
