@@ -1,4 +1,5 @@
 using System.IO.Enumeration;
+using System.Security.Cryptography;
 using System.Text.RegularExpressions;
 
 namespace PlanetarySurvival.Hosting.Reloading;
@@ -9,10 +10,19 @@ namespace PlanetarySurvival.Hosting.Reloading;
 /// </summary>
 internal sealed partial class SourceFiles
 {
+    private const long HashedBytesMax = 1 << 20;
+
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(150);
+
+    // Some file systems keep times in steps of two seconds, so a file can change again without a new time.
+    private static readonly TimeSpan TimeResolution = TimeSpan.FromSeconds(3);
 
     private readonly string _project;
     private readonly string _dataFolder;
+    private readonly Dictionary<string, Stamp> _settled = [];
+
+    // A file stays here if its time cannot be set, so that no later reload succeeds without it.
+    private readonly HashSet<Stamp> _backdated = [];
     private HashSet<Stamp> _known;
 
     /// <param name="project">The project file.</param>
@@ -32,17 +42,23 @@ internal sealed partial class SourceFiles
 
     public static bool IsProjectFile(string file) => Path.GetExtension(file) is ".csproj" or ".props" or ".targets";
 
-    /// <summary>Returns the files that were changed, added or deleted, once the writing has paused.</summary>
+    /// <summary>
+    /// Returns the files that were changed, added or deleted, once the writing has paused. Each is then newer than any earlier build.
+    /// </summary>
     public async Task<string[]> WaitForChangesAsync(CancellationToken cancellation)
     {
         var now = _known;
+        var lastUnchanged = DateTimeOffset.UtcNow;
         for (var before = now; now.SetEquals(_known) || !now.SetEquals(before); now = Scan())
         {
+            if (now.SetEquals(_known))
+                lastUnchanged = DateTimeOffset.UtcNow;
             before = now;
             await Task.Delay(Interval, cancellation);
         }
 
         string[] changed = [.. now.Except(_known).Concat(_known.Except(now)).Select(stamp => stamp.File).Distinct().Order()];
+        _backdated.UnionWith(now.Except(_known).Where(stamp => stamp.Written <= lastUnchanged));
         _known = now;
         if (changed.Any(IsProjectFile))
         {
@@ -50,7 +66,18 @@ internal sealed partial class SourceFiles
             _known = Scan();
         }
 
+        _backdated.IntersectWith(_known);
+        _backdated.ToList().ForEach(Touch);
         return changed;
+    }
+
+    // MSBuild skips a source that is older than its output: a backup that was moved into place, or a save while the compiler ran.
+    private void Touch(Stamp stamp)
+    {
+        File.SetLastWriteTimeUtc(stamp.File, DateTime.UtcNow);
+        _backdated.Remove(stamp);
+        _known.Remove(stamp);
+        _known.Add(stamp with { Written = File.GetLastWriteTimeUtc(stamp.File) });
     }
 
     // A project file that is being edited may not be valid XML.
@@ -73,13 +100,38 @@ internal sealed partial class SourceFiles
     {
         try
         {
-            return [.. Folders.Where(Directory.Exists).SelectMany(StampsIn)];
+            return [.. Folders.Where(Directory.Exists).SelectMany(StampsIn).Select(WithHash)];
         }
         catch (IOException)
         {
             // A folder was deleted during the scan. The next one sees the result.
             return _known ?? [];
         }
+    }
+
+    private Stamp WithHash(Stamp stamp)
+    {
+        if (_settled.TryGetValue(stamp.File, out var settled) && settled with { Hash = 0 } == stamp)
+            return settled;
+
+        var hasSettled = DateTimeOffset.UtcNow - stamp.Written > TimeResolution;
+        try
+        {
+            // Opening a pipe, whose length is 0, would block.
+            if (stamp.Length is > 0 and <= HashedBytesMax)
+            {
+                using var file = new FileStream(stamp.File, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete);
+                stamp = stamp with { Hash = BitConverter.ToInt64(SHA256.HashData(file)) };
+            }
+        }
+        catch (Exception problem) when (problem is IOException or UnauthorizedAccessException)
+        {
+            // The length and time have to do for a file that is locked.
+        }
+
+        if (hasSettled)
+            _settled[stamp.File] = stamp;
+        return stamp;
     }
 
     private FileSystemEnumerable<Stamp> StampsIn(string folder) => new(
@@ -96,5 +148,5 @@ internal sealed partial class SourceFiles
     [GeneratedRegex(@"^(bin|obj|[.#].*|.*(~|\.tmp|\.log|___))$", RegexOptions.IgnoreCase)]
     private static partial Regex Ignored();
 
-    private readonly record struct Stamp(string File, long Length, DateTimeOffset Written);
+    private readonly record struct Stamp(string File, long Length, DateTimeOffset Written, long Hash = 0);
 }

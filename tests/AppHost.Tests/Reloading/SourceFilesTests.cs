@@ -29,6 +29,39 @@ public sealed class SourceFilesTests : IDisposable
         Assert.Equal(["Sheep.cs"], await ChangesAsync());
     }
 
+    /// <summary>MSBuild compiles only if a source is newer than the output.</summary>
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_save_during_a_build_or_an_old_backup_becomes_newer_than_that_build(bool isBackup)
+    {
+        var source = Path.Combine(_folder, "Rules", "Sheep.cs");
+        Write("Rules/Sheep.cs", "changed");
+        if (isBackup)
+            File.SetLastWriteTimeUtc(source, DateTime.UtcNow.AddDays(-1));
+        var buildEnded = DateTime.UtcNow;
+
+        Assert.Equal(["Sheep.cs"], await ChangesAsync());
+
+        Assert.True(File.GetLastWriteTimeUtc(source) > buildEnded);
+        Assert.False(_sources.HaveChanged);
+    }
+
+    [Fact]
+    public void A_second_save_with_the_same_length_and_time_is_a_change()
+    {
+        var source = Path.Combine(_folder, "Rules", "Sheep.cs");
+        var time = DateTime.UtcNow.AddHours(1);
+        Write("Rules/Sheep.cs", "5");
+        File.SetLastWriteTimeUtc(source, time);
+        var sources = new SourceFiles(Path.Combine(_folder, "Rules", "Rules.csproj"), Path.Combine(_folder, "data"));
+
+        Write("Rules/Sheep.cs", "6");
+        File.SetLastWriteTimeUtc(source, time);
+
+        Assert.True(sources.HaveChanged);
+    }
+
     [Theory]
     [InlineData("Rules/obj/Debug/Rules.dll")]
     [InlineData("Server/bin/Server.dll")]
