@@ -20,7 +20,7 @@ internal static class AspireSetup
         configuration["ASPIRE_DASHBOARD_TELEMETRY_OPTOUT"] ??= "true";
         configuration["ASPIRE_VERSION_CHECK_DISABLED"] ??= "true";
         configuration[$"Logging:LogLevel:{HostCategory}"] ??= nameof(LogLevel.None);
-        builder.Services.AddSingleton(typeof(ILogger<>), typeof(CategoryLogger<>));
+        builder.Services.AddSingleton(typeof(ILogger<>), typeof(AppHostLogger<>));
         if (launch.Publishes)
         {
             configuration["Pipeline:OutputPath"] ??= launch.IsForKubernetes ? "aspire-output" : "aspire-manifest.json";
