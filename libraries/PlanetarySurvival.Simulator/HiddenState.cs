@@ -1,6 +1,10 @@
 using System.Collections;
 using System.Globalization;
 using System.Reflection;
+using System.Text;
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using System.Text.RegularExpressions;
 using PlanetarySurvival.Game;
 using PlanetarySurvival.World.Content;
 
@@ -67,13 +71,19 @@ internal sealed class HiddenState
         ? $"The captured variable {field.Name} in {Outermost(field.DeclaringType)!.Name}"
         : $"{field.DeclaringType.Name}.{field.Name.Split('>')[0].TrimStart('<')}";
 
-    // The mesh's own objects may fill caches, so they are not looked into.
+    // These fill caches when they are only read. Others, such as a StringBuilder or a Random, do hold state.
+    private static bool HasOnlyCaches(object value) =>
+        value is Regex or Encoding or CompositeFormat or CompareInfo or TextInfo or IFormatProvider or StringComparer or Uri
+            or TimeZoneInfo or JsonSerializerOptions or JsonSerializerContext or JsonDocument ||
+        value.GetType() is { Namespace: "System", Name: "Lazy`1" };
+
+    // The mesh's own objects may fill caches too.
     private static string Describe(object? value, int depth) => value switch
     {
         null => "null",
         IConvertible or ShortText => Convert.ToString(value, CultureInfo.InvariantCulture)!,
         Delegate or MemberInfo or Pointer or GameContent or GameBuilder or EntityType or GameDefinition => "",
-        _ when depth == 0 => "",
+        _ when depth == 0 || HasOnlyCaches(value) => "",
         IEnumerable all => $"[{string.Join(',', all.Cast<object?>().Take(ElementsMax).Select(one => Describe(one, depth - 1)))}]",
         _ => $"({string.Join(',', FieldsOf(value.GetType()).Select(field => Describe(field.GetValue(value), depth - 1)))})",
     };
