@@ -4,14 +4,23 @@ using System.Runtime.CompilerServices;
 namespace PlanetarySurvival.Game;
 
 /// <summary>
-/// Ends a handler that loops or recurses without end. The build adds calls of this class to a game's assembly; games do not call it. It
-/// counts steps and not time, so the result is the same on every server and under a debugger.
+/// Ends a handler that loops, recurses or allocates without end. The build adds calls of this class to a game's assembly; games do not call
+/// it. It counts steps and not time, so the result is the same on every server and under a debugger.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class HandlerGuard
 {
     internal const int StepsMax = 1_000_000;
     internal const int DepthMax = 1000;
+    internal const int BytesPerStep = 32;
+
+    private const int InitializerStepsMax = 20 * StepsMax;
+    private const int StepsPerCatch = 250;
+    private const int StepsPerUnwoundCall = 50;
+    private const int StackBytesPerCall = 512;
+
+    // Half of what TryEnsureSufficientExecutionStack guarantees on any platform.
+    private const int ProbeBytes = 32 * 1024;
 
     // Not positive outside a handler, where counting down never reaches 0.
     [ThreadStatic]
@@ -21,7 +30,18 @@ public static class HandlerGuard
     private static int s_depth;
 
     /// <summary>False while an overrun unwinds the handler. Its <c>catch</c> and <c>finally</c> blocks are skipped then.</summary>
-    public static bool IsWithinLimits => Overrun is null;
+    public static bool IsWithinLimits
+    {
+        get
+        {
+            // These blocks run on top of the stack of the throw, so nested ones that throw again use it up without any call.
+            if (IsCounting && !RuntimeHelpers.TryEnsureSufficientExecutionStack())
+                Note(Limit.Depth);
+            return Overrun is null;
+        }
+    }
+
+    internal static bool IsCounting => s_stepsLeft > 0;
 
     /// <summary>What the running handler has exceeded; null if nothing.</summary>
     [field: ThreadStatic]
@@ -31,7 +51,7 @@ public static class HandlerGuard
     public static void Step()
     {
         if (--s_stepsLeft == 0)
-            Exceed(isTooDeep: false);
+            Exceed(Limit.Steps);
     }
 
     /// <summary>At the start of a method that calls others. Returns the depth of its caller.</summary>
@@ -40,23 +60,62 @@ public static class HandlerGuard
         Step();
         var depth = s_depth++;
         if (s_stepsLeft > 0 && depth > 8 && (depth >= DepthMax || !RuntimeHelpers.TryEnsureSufficientExecutionStack()))
-            Exceed(isTooDeep: true);
+            Exceed(Limit.Depth);
         return depth;
     }
 
     /// <summary>Before a method returns, and where it catches an exception.</summary>
     public static void SetDepth(int depth) => s_depth = depth;
 
-    /// <summary>At the start of a static constructor. It runs once in each process, so it must not count.</summary>
-    public static long Suspend()
+    /// <summary>Before memory is allocated, or a library works on it.</summary>
+    public static void Spend(double bytes)
     {
-        var left = s_stepsLeft;
-        s_stepsLeft = 0;
-        return left;
+        if (bytes >= BytesPerStep)
+            Take(bytes / BytesPerStep, Limit.Bytes);
     }
 
-    /// <summary>At its end.</summary>
-    public static void Resume(long stepsLeft) => s_stepsLeft = stepsLeft;
+    /// <summary>Before <c>stackalloc</c>. The memory counts as nested calls until the method returns.</summary>
+    public static void AllocateOnStack(nuint bytes)
+    {
+        if (!IsCounting)
+            return;
+
+        var calls = Math.Ceiling((double)bytes / StackBytesPerCall);
+        if (s_depth + calls > DepthMax || !HasStack((int)bytes))
+            Exceed(Limit.Stack);
+        s_depth += (int)calls;
+        Spend(bytes);
+    }
+
+    /// <summary>At the start of a <c>catch</c> block, with the depth of its method's caller.</summary>
+    public static void Catch(int depth)
+    {
+        var unwound = Math.Max(0, s_depth - depth - 1);
+        s_depth = depth + 1;
+        Take(StepsPerCatch + (double)unwound * StepsPerUnwoundCall, Limit.Exceptions);
+    }
+
+    /// <summary>
+    /// At the start of a static constructor. It runs once in each process, so it must not count for the handler that happens to start it.
+    /// It gets a larger budget of its own. Returns the handler's state.
+    /// </summary>
+    public static long Suspend()
+    {
+        if (!IsCounting)
+            return 0;
+
+        var state = s_stepsLeft << 16 | (ushort)s_depth;
+        s_stepsLeft = InitializerStepsMax;
+        s_depth = 0;
+        return state;
+    }
+
+    /// <summary>At its end, with the result of <see cref="Suspend"/>.</summary>
+    public static void Resume(long stepsLeft)
+    {
+        s_stepsLeft = stepsLeft >> 16;
+        s_depth = (ushort)stepsLeft;
+    }
 
     internal static void Begin()
     {
@@ -70,15 +129,52 @@ public static class HandlerGuard
         Overrun = null;
     }
 
+    private static void Take(double steps, Limit limit)
+    {
+        if (!IsCounting)
+            return;
+
+        if (steps >= s_stepsLeft)
+            Exceed(limit);
+        s_stepsLeft -= (long)steps;
+    }
+
+    private static bool HasStack(int bytes) => RuntimeHelpers.TryEnsureSufficientExecutionStack() && (bytes <= ProbeBytes || Probe(bytes));
+
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private static bool Probe(int bytes)
+    {
+        Span<byte> used = stackalloc byte[ProbeBytes];
+        return HasStack(bytes - ProbeBytes) && !used.Contains((byte)1);
+    }
+
     // The one that is reported is never thrown, which keeps a thousand equal frames out of the log.
     [MethodImpl(MethodImplOptions.NoInlining)]
-    private static void Exceed(bool isTooDeep)
+    private static void Exceed(Limit limit) => throw new HandlerOverrunException(Note(limit).Message);
+
+    private static HandlerOverrunException Note(Limit limit)
     {
         s_stepsLeft = 1;
-        Overrun ??= new HandlerOverrunException(isTooDeep
-            ? $"The handler nests more than {DepthMax} calls, or uses up the stack. Does it recurse without end?"
-            : $"The handler takes more than {StepsMax} loop iterations and calls. Does it loop without end?");
-        throw new HandlerOverrunException(Overrun.Message);
+        return Overrun ??= new HandlerOverrunException(limit switch
+        {
+            Limit.Depth => $"The handler nests more than {DepthMax} calls, or uses up the stack. Does it recurse without end?",
+            Limit.Stack => $"The handler uses more than {DepthMax * StackBytesPerCall} bytes of stack. " +
+                "Is a stackalloc too large, or repeated without end?",
+            Limit.Bytes => $"The handler takes more than {StepsMax} steps, counting one for each {BytesPerStep} bytes that it allocates " +
+                "or passes to a library. Is a text or collection too large, or does it loop without end?",
+            Limit.Exceptions => $"The handler takes more than {StepsMax} steps, counting {StepsPerCatch} or more for each exception " +
+                "that it catches. Does it retry without end?",
+            _ => $"The handler takes more than {StepsMax} loop iterations and calls. Does it loop without end?",
+        });
+    }
+
+    private enum Limit
+    {
+        Steps,
+        Bytes,
+        Exceptions,
+        Depth,
+        Stack,
     }
 }
 

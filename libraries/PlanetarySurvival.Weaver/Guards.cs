@@ -6,29 +6,40 @@ using static Mono.Cecil.Cil.Instruction;
 namespace PlanetarySurvival.Weaver;
 
 /// <summary>Adds the calls of <c>HandlerGuard</c> to the methods of a game.</summary>
-internal sealed class Guards(ModuleDefinition module)
+internal sealed class Guards(ModuleDefinition module, LibraryCalls libraries)
 {
     public const string Library = "PlanetarySurvival.Game";
 
-    private readonly TypeDefinition _guard =
-        module.AssemblyResolver.Resolve(new AssemblyNameReference(Library, null)).MainModule.GetType(Library, "HandlerGuard");
+    private readonly GuardMethods _guard = new(module);
 
     public void AddTo(MethodDefinition method)
     {
+        if (IsStraight(method))
+        {
+            // A library may call a lambda from a loop of its own.
+            if (method.Name.Contains(">b__", StringComparison.Ordinal))
+            {
+                method.Body.SimplifyMacros();
+                Prefix(method.Body, method.Body.Instructions[0], Call("Step"));
+                method.Body.OptimizeMacros();
+            }
+
+            return;
+        }
+
         var body = method.Body;
         var loops = body.Instructions.Where(JumpsBack).ToList();
-        var calls = body.Instructions.Any(instruction => instruction.OpCode.FlowControl == FlowControl.Call);
-        if (loops.Count == 0 && !calls)
-            return;
-
         body.SimplifyMacros();
+        new Charges(body, libraries, _guard).Add();
+        loops.ForEach(jump => Prefix(body, jump, Call("Step")));
         if (method is { IsConstructor: true, IsStatic: true })
         {
             Surround(body, "Suspend", "Resume", module.TypeSystem.Int64);
+            foreach (var block in body.ExceptionHandlers)
+                SkipDuringOverrun(body, block, depth: null);
         }
         else
         {
-            loops.ForEach(jump => Prefix(body, jump, Call("Step")));
             var depth = Surround(body, "Enter", "SetDepth", module.TypeSystem.Int32);
             foreach (var block in body.ExceptionHandlers)
                 SkipDuringOverrun(body, block, depth);
@@ -37,11 +48,16 @@ internal sealed class Guards(ModuleDefinition module)
         body.OptimizeMacros();
     }
 
+    /// <summary>Whether a method needs no guards, because it has no loop, call, allocation or exception handler.</summary>
+    public static bool IsStraight(MethodDefinition method) => method is { HasBody: true, Body.HasExceptionHandlers: false } &&
+        !method.Body.Instructions.Any(instruction => instruction.OpCode.FlowControl == FlowControl.Call ||
+            instruction.OpCode.Code is Code.Newarr or Code.Localloc || JumpsBack(instruction));
+
     private static bool JumpsBack(Instruction jump) =>
         (jump.Operand is Instruction one ? [one] : jump.Operand as Instruction[] ?? []).Any(target => target.Offset <= jump.Offset);
 
     /// <summary>Puts code before an instruction, so that jumps, block boundaries and breakpoints there reach it first.</summary>
-    private static void Prefix(MethodBody body, Instruction at, params Instruction[] code)
+    public static void Prefix(MethodBody body, Instruction at, params Instruction[] code)
     {
         var moved = Create(OpCodes.Nop);
         moved.OpCode = at.OpCode;
@@ -68,7 +84,7 @@ internal sealed class Guards(ModuleDefinition module)
     }
 
     /// <summary>A block that throws again does so on top of the stack, which a thousand nested ones would overflow.</summary>
-    private void SkipDuringOverrun(MethodBody body, ExceptionHandler block, VariableDefinition depth)
+    private void SkipDuringOverrun(MethodBody body, ExceptionHandler block, VariableDefinition? depth)
     {
         var isWithinLimits = Call("get_IsWithinLimits");
         if (block.HandlerType is ExceptionHandlerType.Finally or ExceptionHandlerType.Fault)
@@ -91,8 +107,8 @@ internal sealed class Guards(ModuleDefinition module)
         }
 
         Prefix(body, block.HandlerStart.Previous, isWithinLimits, Create(OpCodes.And));
-        Prefix(body, block.HandlerStart, Create(OpCodes.Ldloc, depth), Create(OpCodes.Ldc_I4_1), Create(OpCodes.Add), Call("SetDepth"));
+        Prefix(body, block.HandlerStart, depth is null ? Create(OpCodes.Ldc_I4_0) : Create(OpCodes.Ldloc, depth), Call("Catch"));
     }
 
-    private Instruction Call(string name) => Create(OpCodes.Call, module.ImportReference(_guard.Methods.Single(one => one.Name == name)));
+    private Instruction Call(string name) => _guard.Call(name);
 }

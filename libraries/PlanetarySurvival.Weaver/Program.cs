@@ -2,9 +2,9 @@ using Mono.Cecil;
 using Mono.Cecil.Cil;
 using PlanetarySurvival.Weaver;
 
-if (args is not [var path, var referenceList, var mode])
+if (args is not [var path, var referenceList, var mode, var severity and ("error" or "warning" or "none")])
 {
-    Console.Error.WriteLine("Usage: PlanetarySurvival.Weaver ASSEMBLY REFERENCE_LIST true|auto");
+    Console.Error.WriteLine("Usage: PlanetarySurvival.Weaver ASSEMBLY REFERENCE_LIST true|auto error|warning|none");
     return 2;
 }
 
@@ -22,7 +22,17 @@ if (entries.Contains(ImageDebugType.EmbeddedPortablePdb))
 else if (entries.Contains(ImageDebugType.CodeView))
     module.ReadSymbols(new DefaultSymbolReaderProvider().GetSymbolReader(module, new MemoryStream(File.ReadAllBytes(symbols))));
 
-var guards = new Guards(module);
+var libraries = new LibraryCalls(module);
+if (severity != "none")
+{
+    var findings = new UnboundedCode(libraries).In(new HandlerReach(module).Methods(isLibrary: mode == "true")).Distinct().ToList();
+    foreach (var finding in findings)
+        Console.WriteLine($"{finding.Place}: {severity} {finding.Code}: {finding.Text}");
+    if (severity == "error" && findings.Count > 0)
+        return 1;
+}
+
+var guards = new Guards(module, libraries);
 foreach (var method in module.GetTypes().SelectMany(type => type.Methods).Where(method => method.HasBody))
     guards.AddTo(method);
 module.Write(path, new WriterParameters { WriteSymbols = module.HasSymbols });

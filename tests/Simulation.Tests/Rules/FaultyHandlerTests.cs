@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Text.RegularExpressions;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.State;
@@ -9,7 +10,7 @@ namespace PlanetarySurvival.Simulation.Tests.Rules;
 /// <summary>This assembly is woven like a game's, so its handlers have the guards (rule F1).</summary>
 public sealed class FaultyHandlerTests
 {
-    private static readonly Dictionary<string, Action> Faults = new()
+    private static readonly Dictionary<string, Action> Faults = new(ExpensiveWork.Faults)
     {
         ["loop"] = Loop,
         ["recursion"] = () => Recurse(int.MaxValue),
@@ -52,6 +53,29 @@ public sealed class FaultyHandlerTests
         Assert.Equal(ActionRefusal.None, player.Perform(new Poke(990)));
         Assert.Equal(ActionRefusal.Impossible, player.Perform(new Poke(1000)));
         Assert.Equal((2000, 1_346_269), (Recurse(2000), Fibonacci(31)));
+    }
+
+    [Fact]
+    public void Library_calls_give_the_same_results_inside_a_handler()
+    {
+        var inside = "";
+        var player = Rig(_ => inside = ExpensiveWork.Ordinary("north")).Join(GameRig.Beside(10, 10));
+
+        Assert.Equal(ActionRefusal.None, player.Perform(new Poke(0)));
+
+        Assert.Equal("north,north|  7|007|3|True|True|1,2,1,2|0|2|4|6|n-rth|True|100000|9|2", inside);
+        Assert.Equal(inside, ExpensiveWork.Ordinary("north"));
+    }
+
+    [Fact]
+    public void A_pattern_that_needs_backtracking_fails_by_its_timeout()
+    {
+        var pattern = new Regex(@"^(?=a)(a+)+\1$");
+        var rig = Rig(_ => pattern.Match(new string('a', 60) + "!"));
+
+        Assert.Equal(ActionRefusal.Impossible, rig.Join(GameRig.Beside(10, 10)).Perform(new Poke(0)));
+
+        Assert.IsType<RegexMatchTimeoutException>(Assert.Single(rig.Happenings.OfType<HandlerFailed>()).Cause);
     }
 
     /// <summary>Debuggers set breakpoints by the same table.</summary>
