@@ -8,7 +8,8 @@ using PlanetarySurvival.Storage;
 namespace PlanetarySurvival.GameServer.Storage;
 
 /// <summary>
-/// Reads friend lists, block lists, mutes, teleports, mail, deadlines, named entities and the places of players. Its methods throw what the database throws.
+/// Reads friend lists, block lists, mutes, teleports, mail, deadlines, named entities and the places of players. Its methods throw what the
+/// database throws.
 /// </summary>
 /// <remarks>
 /// The poll is one batch without an explicit transaction, which is one round trip. Its results do not depend on each other.

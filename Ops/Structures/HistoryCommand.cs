@@ -64,7 +64,7 @@ internal static class HistoryCommand
             one.At, one.Player is { } player ? Name(player) : null, one.Action.ToString().ToLowerInvariant(), world.ContentName(one.StructureType),
             $"{one.Structure:x16}", Name(one.Owner), one.Place, [.. one.Items.Select(item => new HistoryItem(world.ContentName(item.Item), item.Units))]));
 
-        string Name(long player) => names.GetValueOrDefault(player) ?? $"{player:x16}";
+        string Name(long player) => player == 0 ? "(the game)" : names.GetValueOrDefault(player) ?? $"{player:x16}";
     }
 
     private static Table Table(IReadOnlyList<HistoryEntry> entries)

@@ -4,7 +4,7 @@ using PlanetarySurvival.World.Space;
 
 namespace PlanetarySurvival.Game;
 
-/// <summary>A patch of the planet's surface with edges of 45 to 75 m. The cells cover the planet once, whatever its regions are.</summary>
+/// <summary>A patch of the planet's surface with edges of 40 to 80 m. The cells cover the planet once, whatever its regions are.</summary>
 public readonly record struct Cell
 {
     /// <summary>The natural ground in its middle. It may be under water.</summary>
@@ -15,7 +15,9 @@ public readonly record struct Cell
 
     internal CellId Id { get; init; }
 
-    /// <summary>Returns a place in the cell, at the height of its centre. <see cref="GameContext.GroundAt"/> finds the ground there.</summary>
+    /// <summary>
+    /// Returns a place in the cell, at the height of its centre. <see cref="GameContext.GroundAt"/> finds the ground there.
+    /// </summary>
     /// <param name="across">0 to 1.</param>
     /// <param name="along">0 to 1.</param>
     public WorldPosition At(double across, double along)
@@ -53,7 +55,8 @@ internal readonly record struct CellId(int Size, int Face, int Column, int Row)
         var axis = Math.Abs(place.X) > Math.Abs(place.Y) ? 0 : 1;
         axis = Math.Abs(place.Z) > Math.Abs(axes[axis]) ? 2 : axis;
         var length = Math.Max(Math.Abs(axes[axis]), 1);
-        return new CellId(size, axes[axis] < 0 ? axis + 3 : axis, Index(axes[(axis + 1) % 3] / length), Index(axes[(axis + 2) % 3] / length));
+        return new CellId(
+            size, axes[axis] < 0 ? axis + 3 : axis, Index(axes[(axis + 1) % 3] / length), Index(axes[(axis + 2) % 3] / length));
 
         int Index(double u) => Math.Min((int)((1 + Math.Sign(u) * (Math.Sqrt(1 + 3 * Math.Abs(u)) - 1)) / 2 * size), size - 1);
     }

@@ -14,13 +14,16 @@ public sealed partial class GameBuilder
     /// Subscribes each player to the named entities whose addresses it has in a component. Its handlers and its client then <c>Read</c>
     /// their <see cref="Seen.Nearby"/> components from copies that are a second or two old. Only messages change them.
     /// </summary>
-    /// <typeparam name="TComponent">One that the player's client sees. All such components have at most four addresses together.</typeparam>
+    /// <typeparam name="TComponent">
+    /// One that the player's client sees. All such components have at most four addresses together.
+    /// </typeparam>
     public GameBuilder Subscribe<TComponent>()
         where TComponent : unmanaged
     {
         var component = Layout.Of<TComponent>(Layout.Roles.Component);
         if (component.Addresses.Length == 0 || component.Seen == Seen.Never)
-            throw new InvalidOperationException($"Subscribe<{component.Name}> needs an EntityAddress, in a component that is not Seen.Never.");
+            throw new InvalidOperationException(
+                $"Subscribe<{component.Name}> needs an EntityAddress, in a component that is not Seen.Never.");
 
         Subscribed.Add(component);
         if (Subscribed.Sum(one => one.Addresses.Length) > SubscriptionsMax)

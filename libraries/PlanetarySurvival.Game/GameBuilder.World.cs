@@ -29,7 +29,8 @@ public sealed partial class GameBuilder
     public GameBuilder OnFirstVisit(int number, Action<GameContext, Cell> handler)
     {
         if (number is < 1 or > FirstVisitsMax || Handlers.Exists(other => other.Number == number))
-            throw new InvalidOperationException($"OnFirstVisit has the number {number}: expected 1 to {FirstVisitsMax}, and each only once.");
+            throw new InvalidOperationException(
+                $"OnFirstVisit has the number {number}: expected 1 to {FirstVisitsMax}, and each only once.");
 
         return Add(new Handler(Name($"OnFirstVisit {number}", handler), c => handler(c, c.Cell))
         {

@@ -108,7 +108,8 @@ public sealed partial class GameBuilder
 
     /// <summary>
     /// Declares a type of entity that has a name instead of a place, such as a clan. The first message to <see cref="GameContext.Named"/>
-    /// creates it, and it is removed when its components are all zeros and it holds nothing. It runs no systems, and only subscribers read it.
+    /// creates it, and it is removed when its components are all zeros and it holds nothing. It runs no systems, and only subscribers read
+    /// it.
     /// </summary>
     /// <param name="number">1 to 65535, unique among the game's entity types. It is stored.</param>
     /// <param name="name">What <see cref="GameContext.Named"/> calls the type.</param>

@@ -41,7 +41,8 @@ public abstract partial class GameContext
 
     /// <summary>
     /// Sets a timer: posts a message at a later time. It takes effect once, also where nobody plays, and late if the world was off. It
-    /// cannot be cancelled, so let its handler check whether it still applies.
+    /// cannot be cancelled, so let its handler check whether it still applies. One that an entity has set for itself goes with the entity,
+    /// unless it holds items or has a handler of <see cref="GameBuilder.OnUndelivered"/>.
     /// </summary>
     /// <param name="to">The recipient, which may be <see cref="Self"/>.</param>
     /// <param name="message">The message.</param>
@@ -49,7 +50,9 @@ public abstract partial class GameContext
     public void Post<TMessage>(EntityAddress to, TMessage message, long at)
         where TMessage : unmanaged => Send(to, message, null, 0, isPosted: true, at);
 
-    /// <summary>Sets a timer that holds some of <see cref="Items"/> until it is due. Returns false, and sets none, if there are fewer.</summary>
+    /// <summary>
+    /// Sets a timer that holds some of <see cref="Items"/> until it is due. Returns false, and sets none, if there are fewer.
+    /// </summary>
     public bool Post<TMessage>(EntityAddress to, TMessage message, string item, uint units, long at)
         where TMessage : unmanaged => Send(to, message, item, units, isPosted: true, at);
 

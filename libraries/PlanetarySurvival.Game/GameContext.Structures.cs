@@ -6,13 +6,17 @@ namespace PlanetarySurvival.Game;
 // Structures. A handler changes them by orders, which count as messages: each takes effect once, shortly after the handler.
 public abstract partial class GameContext
 {
-    /// <summary>Returns the structures of any type whose centres are within a distance, other than itself: the nearest 32, nearest first.</summary>
+    /// <summary>
+    /// Returns the other structures of any type whose centres are within a distance: the nearest 32, nearest first. It counts as 20 calls.
+    /// </summary>
     public abstract ReadOnlySpan<Entity> StructuresNear(double metres);
 
     /// <summary>Returns the type and damage of a structure within <see cref="RangeMetresMax"/>, or null.</summary>
     public abstract StructureCondition? ConditionOf(EntityId structure);
 
-    /// <summary>Like <see cref="HasAccess(Entity)"/> for any player, online or not, and in any handler. The handler waits for the list.</summary>
+    /// <summary>
+    /// Like <see cref="HasAccess(Entity)"/> for any player, online or not, and in any handler. The handler waits for the list.
+    /// </summary>
     public abstract bool HasAccess(Entity structure, PlayerId player);
 
     /// <summary>
@@ -50,7 +54,8 @@ public abstract partial class GameContext
     public bool Build(string type, WorldPosition place, double degrees, PlayerId owner, string item, uint units) =>
         Build(type, place, degrees, owner, (Content.ItemNamed(item).Id, units));
 
-    private protected abstract bool Build(string type, WorldPosition place, double degrees, PlayerId owner, (ItemId Item, uint Units) price);
+    private protected abstract bool Build(
+        string type, WorldPosition place, double degrees, PlayerId owner, (ItemId Item, uint Units) price);
 }
 
 /// <summary>What a structure is, and how much it has suffered.</summary>

@@ -96,7 +96,9 @@ public sealed class GameDefinition
     /// <summary>The numbers of the components that it has given up.</summary>
     internal byte[] Retired { get; }
 
-    /// <summary>The players' components that have an address. A client that is made from a manifest knows no more of subscriptions.</summary>
+    /// <summary>
+    /// The players' components that have an address. A client that is made from a manifest knows no more of subscriptions.
+    /// </summary>
     internal Layout[] PlayersAddresses => field ??= [.. Players.Components.Where(component => component.Addresses.Length > 0)];
 
     /// <summary>Where a player has the addresses that it subscribes to.</summary>

@@ -97,7 +97,9 @@ internal sealed class Layout
             .Select(member => (Field: index + 1, Value: LowBits(member.GetRawConstantValue()!), member.Name)))
         .DistinctBy(member => (member.Field, member.Value));
 
-    /// <summary>Where the encoding has an <see cref="EntityAddress"/>. They are found by name, which a layout without a type has too.</summary>
+    /// <summary>
+    /// Where the encoding has an <see cref="EntityAddress"/>. They are found by name, which a layout without a type has too.
+    /// </summary>
     public int[] Addresses => field ??=
     [
         .. from i in Enumerable.Range(0, _fields.Length)

@@ -48,7 +48,9 @@ public sealed class Bot
     public TComponent Own<TComponent>()
         where TComponent : unmanaged => Read<TComponent>(Id);
 
-    /// <summary>Returns a component of a player or entity in view, or of one that it subscribes to; zeros if it has not been sent.</summary>
+    /// <summary>
+    /// Returns a component of a player or entity in view, or of one that it subscribes to; zeros if it has not been sent.
+    /// </summary>
     public TComponent Read<TComponent>(EntityId entity)
         where TComponent : unmanaged
     {

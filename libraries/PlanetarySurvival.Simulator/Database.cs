@@ -69,7 +69,7 @@ internal sealed partial class Database(Timeline time, Observer observer, Rule wi
     {
         _lumps.Remove((cell, lump));
         if (state is not null)
-            _lumps.Add((cell, lump), new EntitySave(lump, state, cell));
+            _lumps.Add((cell, lump), new EntitySave(lump, state, cell) { DueAt = StoredRows.DueAt(new(lump, state, cell)) });
     }
 
     /// <summary>As <c>JournalStore.ForfeitAsync</c>.</summary>
@@ -203,7 +203,8 @@ internal sealed partial class Database(Timeline time, Observer observer, Rule wi
     }
 
     /// <summary>As <c>CheckpointsSql.ReadSomeBodies</c>.</summary>
-    public List<EntitySave> Read(IEnumerable<(RegionId Cell, ulong Id)> rows) => [.. rows.Where(_lumps.ContainsKey).Select(row => _lumps[row])];
+    public List<EntitySave> Read(IEnumerable<(RegionId Cell, ulong Id)> rows) =>
+        [.. rows.Where(_lumps.ContainsKey).Select(row => _lumps[row])];
 
     /// <summary>As <c>CheckpointsSql.DueCells</c>.</summary>
     public List<RegionId> DueCells(DeadlinePage page) =>

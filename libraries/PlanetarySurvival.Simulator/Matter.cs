@@ -171,7 +171,8 @@ internal sealed class Matter(WholeMesh mesh)
     }
 
     private long[] ShareOfSums(in EntityRecord entity) =>
-        [.. mesh.Content.MaterialsOf(entity.Items(mesh.Content)), Census.IsPending(entity) ? 1 : 0, GameLedger.IsGameEntity(entity) ? 1 : 0];
+        [.. mesh.Content.MaterialsOf(entity.Items(mesh.Content)), Census.IsPending(entity) ? 1 : 0,
+            GameLedger.IsGameEntity(entity) ? 1 : 0];
 
     private void Add(ref MaterialAmounts sum, in Stock items)
     {

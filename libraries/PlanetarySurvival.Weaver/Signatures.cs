@@ -47,7 +47,9 @@ internal static class Signatures
         return sequence is null ? null : Substitute(sequence.InterfaceType.TypeArguments()[0], type.TypeArguments(), [], module);
     }
 
-    /// <summary>The bytes of a variable, without padding. Reference assemblies hide the fields of .NET's structs, which are small.</summary>
+    /// <summary>
+    /// The bytes of a variable, without padding. Reference assemblies hide the fields of .NET's structs, which are small.
+    /// </summary>
     public static double EstimateSize(this TypeReference type, int nesting = 0) => type.MetadataType switch
     {
         MetadataType.Boolean or MetadataType.Byte or MetadataType.SByte => 1,

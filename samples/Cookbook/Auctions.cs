@@ -18,6 +18,9 @@ public record struct Offer(ushort Grain, ushort Coins);
 [Message(10, MayExpire = true)]
 public record struct Hammer;
 
+[Message(16)]
+public record struct Payout(PlayerId To, uint Grain, uint Coins);
+
 /// <summary>An auction closes by itself, even if nobody plays. The seller and the winner get their goods when they next do.</summary>
 public static class Auctions
 {
@@ -27,6 +30,10 @@ public static class Auctions
         game.OnAction<UseAuction>(Ask);
         game.OnMessage<Offer, Lot>((c, offer, ref lot) => Consider(c, offer, ref lot, c.Now + (long)length.TotalMilliseconds));
         game.OnMessage<Hammer, Lot>(Close);
+        game.OnMessage<Payout, Recipient>((_, _, ref recipient) => recipient.Parcels++);
+
+        // Otherwise the goods would go back to an auction that has closed.
+        game.OnUndelivered<Payout>(Pay);
     }
 
     private static void Ask(GameContext c, UseAuction use)
@@ -48,25 +55,25 @@ public static class Auctions
         }
         else if (!lot.Seller.IsNone && offer.Coins > lot.Coins)
         {
-            Hand(c, lot.Bidder, "coin", lot.Coins);
+            Pay(c, new Payout(lot.Bidder, 0, lot.Coins));
             lot = lot with { Bidder = sender, Coins = offer.Coins };
         }
         else
         {
-            Hand(c, sender, offer.Grain > 0 ? "grain" : "coin", (uint)offer.Grain + offer.Coins);
+            Pay(c, new Payout(sender, offer.Grain, offer.Coins));
         }
     }
 
     private static void Close(GameContext c, Hammer _, ref Lot lot)
     {
-        Hand(c, lot.Bidder.IsNone ? lot.Seller : lot.Bidder, "grain", lot.Grain);
-        Hand(c, lot.Seller, "coin", lot.Coins);
+        Pay(c, new Payout(lot.Bidder.IsNone ? lot.Seller : lot.Bidder, lot.Grain, 0));
+        Pay(c, new Payout(lot.Seller, 0, lot.Coins));
         lot = default;
     }
 
-    private static void Hand(GameContext c, PlayerId player, string item, uint units)
+    private static void Pay(GameContext c, Payout payout)
     {
-        if (units > 0)
-            c.Post(player, new Parcel(), item, units);
+        if (payout.Grain + payout.Coins > 0)
+            c.Post(payout.To, payout, payout.Grain > 0 ? "grain" : "coin", payout.Grain + payout.Coins);
     }
 }

@@ -15,6 +15,8 @@ public sealed class CookbookGame : IGame
     /// <summary>Tests let time pass faster.</summary>
     public TimeSpan Hour { get; init; } = TimeSpan.FromHours(1);
 
+    public TimeSpan Day { get; init; } = TimeSpan.FromDays(1);
+
     public void Define(GameBuilder game)
     {
         game.Strict();
@@ -30,10 +32,10 @@ public sealed class CookbookGame : IGame
         Boots.Define(game);
         Throwing.Define(game);
         Pickaxes.Define(game);
-        Auctions.Define(game, length: 12 * Hour);
+        Auctions.Define(game, length: 2 * Hour);
         SupplyDrops.Define(game, period: Hour);
         Prospects.Define(game);
-        Upkeep.Define(game, day: 24 * Hour);
+        Upkeep.Define(game, Day);
         Charges.Define(game);
         Parties.Define(game);
     }

@@ -44,10 +44,8 @@ public static class Parties
 
     public static int RowOf(Party party, EntityId member)
     {
-        var (markers, row) = (party.Markers, 5);
-        while (row >= 0 && markers[row].Member != member)
-            row--;
-        return row;
+        var markers = party.Markers;
+        return Array.FindIndex([.. markers], marker => marker.Member == member);
     }
 
     private static void Join(GameContext c, JoinParty join)

@@ -10,7 +10,9 @@ public record struct Tended(long At);
 [Message(13, MayExpire = true)]
 public record struct Inspection;
 
-/// <summary>A structure is inspected once a day. It is mended while it is in use, and falls apart in five days once it is abandoned.</summary>
+/// <summary>
+/// A structure is inspected once a day. It is mended while it is in use, and falls apart in five days once it is abandoned.
+/// </summary>
 public static class Upkeep
 {
     public const string Wall = "wall";

@@ -48,6 +48,7 @@ return args switch
         await RealCrowdFigures.RunAsync(checkout, number, grows: mode == "real"),
     ["creatures"] => CreatureFigures.Run(seconds: 60),
     ["creatures", var seconds] when IsNumber(seconds, out var number) => CreatureFigures.Run(number),
+    ["timers"] => TimerFigures.Run(),
     ["transport-server", var way, .. var more] when Numbers(more) is [var clients, var input, var snapshot, var seconds] =>
         Baseline.Serve(way, new Traffic(clients, input, snapshot), seconds),
     ["edge"] => EdgeFigures.Run(seconds: 10),
@@ -110,6 +111,7 @@ static int Help()
                            only the CPU time, for a crowd of this size (seven minutes)
         creatures [seconds]
                            a server's tick with 1000 hunting creatures, and with 10000 sleeping ones (60 s)
+        timers             a server's tick with 100000 waiting timers, and when all of them are overdue (20 s)
         aged               login, tick, polls and failover in a world of one year, beside one of a tenth its size (17 minutes)
         """);
     return 1;

@@ -3,7 +3,9 @@ using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.Game.Tests;
 
-/// <summary>Builds a game with the package's targets. A comment names the diagnostic that its line must get; other lines get none.</summary>
+/// <summary>
+/// Builds a game with the package's targets. A comment names the diagnostic that its line must get; other lines get none.
+/// </summary>
 [Trait("Tier", "2")]
 public sealed class UnboundedCodeTests : IDisposable
 {

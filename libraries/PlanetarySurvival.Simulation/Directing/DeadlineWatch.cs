@@ -10,7 +10,9 @@ namespace PlanetarySurvival.Simulation.Directing;
 /// </summary>
 internal sealed class DeadlineWatch(ServerWorld world)
 {
-    /// <summary>The regions that are active for their deadlines alone. Others wait their turn, so that players find room in the map.</summary>
+    /// <summary>
+    /// The regions that are active for their deadlines alone. Others wait their turn, so that players find room in the map.
+    /// </summary>
     public const int AwakeMax = 128;
 
     /// <summary>For each page. Loading them is the work of a tick.</summary>

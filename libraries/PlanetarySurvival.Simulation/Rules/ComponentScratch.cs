@@ -33,7 +33,9 @@ internal sealed class ComponentScratch
         return memory;
     }
 
-    /// <summary>Calls the game's code for the replaced components. Their bytes are deleted afterwards, since several may read one.</summary>
+    /// <summary>
+    /// Calls the game's code for the replaced components. Their bytes are deleted afterwards, since several may read one.
+    /// </summary>
     public void Upgrade(ComponentChanges changes, EntityType? type)
     {
         foreach (var number in changes.Retired)

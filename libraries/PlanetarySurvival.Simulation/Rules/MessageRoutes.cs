@@ -67,7 +67,10 @@ internal sealed class MessageRoutes(ServerWorld world, Surroundings surroundings
         }
         else if (surroundings.TryFind(to.Id, out var found) && Reaches(letter, found.Entity.Place) && (hasArrived || age < Second))
         {
-            if (found.Region != region.Id)
+            // A transfer does not say why it was refused. The player's own region has to take the message over, to end it if need be.
+            if (found.Region != region.Id && mayWait && age >= Second && !found.Region.Contains(to.Place))
+                Readdress(region, pending, letter, Inside(found.Region, found.Entity.Place));
+            else if (found.Region != region.Id)
                 Transfer(region, pending, world.Map.RegionAround(found.Region) ?? world.Map.RegionAt(found.Entity.Place), null);
         }
         else if (!hasArrived)
@@ -86,9 +89,22 @@ internal sealed class MessageRoutes(ServerWorld world, Surroundings surroundings
     public void Bounce(OwnedRegion region, GameEntity pending, in Letter letter)
     {
         var expiresAt = world.Date.ToUnixTimeMilliseconds() + Letter.PostedMilliseconds;
-        Change(region, pending, letter with { To = new() { Place = letter.From.Place }, ExpiresAt = expiresAt, IsWaiting = false });
+        Readdress(region, pending, letter with { To = default, ExpiresAt = expiresAt }, letter.From.Place);
+    }
+
+    private static void Readdress(OwnedRegion region, GameEntity pending, in Letter letter, WorldPosition place)
+    {
+        Change(region, pending, letter with { To = letter.To with { Place = place }, IsWaiting = false });
         pending.SinceTick = null;
         pending.RetryTick = 0;
+    }
+
+    // A player can stand a few metres outside its region.
+    private static WorldPosition Inside(RegionId region, WorldPosition place)
+    {
+        var (low, last) = (region.Origin, (long)region.EdgeMetres * WorldPosition.UnitsPerMetre - 1);
+        return new(Math.Clamp(place.X, low.X, low.X + last), Math.Clamp(place.Y, low.Y, low.Y + last),
+            Math.Clamp(place.Z, low.Z, low.Z + last));
     }
 
     private static void Change(OwnedRegion region, GameEntity pending, in Letter letter) =>
@@ -112,12 +128,8 @@ internal sealed class MessageRoutes(ServerWorld world, Surroundings surroundings
         else if (letter.Travels && world.Destinations.TryLocate(new PlayerId(letter.To.Id.Value), out var saved))
         {
             pending.SearchTick = world.Tick + Math.Clamp(age, Second, SearchTicksMax);
-            if (saved is not { } place || place.DistanceMetres(letter.To.Place) < SamePlaceMetres)
-                return;
-
-            Change(region, pending, letter with { To = letter.To with { Place = place }, IsWaiting = false });
-            pending.SinceTick = null;
-            pending.RetryTick = 0;
+            if (saved is { } place && place.DistanceMetres(letter.To.Place) >= SamePlaceMetres)
+                Readdress(region, pending, letter, place);
         }
     }
 

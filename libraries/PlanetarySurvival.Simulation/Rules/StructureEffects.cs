@@ -7,7 +7,9 @@ using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.Simulation.Rules;
 
-/// <summary>Carries out the game's orders for structures, in the region that holds the structure and by the rules that bind players.</summary>
+/// <summary>
+/// Carries out the game's orders for structures, in the region that holds the structure and by the rules that bind players.
+/// </summary>
 internal sealed class StructureEffects(ServerWorld world, StructureContents contents, Construction construction)
 {
     /// <summary>Further ones wait, so that a town that decays makes no long tick.</summary>
@@ -19,7 +21,8 @@ internal sealed class StructureEffects(ServerWorld world, StructureContents cont
     private (uint Tick, int Count) _orders;
 
     /// <summary>Null if the order belongs to another region. With any refusal but too soon it is undelivered.</summary>
-    public ActionRefusal? Apply(OwnedRegion region, in EntityRecord message, in Letter letter, in StructureOrder order, Transaction transaction)
+    public ActionRefusal? Apply(
+        OwnedRegion region, in EntityRecord message, in Letter letter, in StructureOrder order, Transaction transaction)
     {
         var id = new BodyId(letter.To.Id.Value);
         if (!region.Id.Contains(letter.To.Place) && !region.Entities.Contains(id))
@@ -46,7 +49,14 @@ internal sealed class StructureEffects(ServerWorld world, StructureContents cont
         if (world.Content.FindStructure(order.Value) is not { } kind || region.Paging.PagedOut.IsNear(order.Foot))
             return ActionRefusal.TooSoon;
 
-        var action = new BuiltInAction { Kind = PlayerActionKind.Build, By = order.By, IsByRule = true, Place = order.Foot, Structure = kind.Name };
+        var action = new BuiltInAction
+        {
+            Kind = PlayerActionKind.Build,
+            By = order.By,
+            IsByRule = true,
+            Place = order.Foot,
+            Structure = kind.Name,
+        };
         var built = default(EntityRecord);
         var refusal = transaction.Ask(region, message, action);
         if (refusal == ActionRefusal.None)
@@ -56,17 +66,19 @@ internal sealed class StructureEffects(ServerWorld world, StructureContents cont
             effects.Given = kind.Cost;
             Record(StructureEventKind.Built, order.By, built);
         }
-        else if (refusal != ActionRefusal.TooSoon)
+        else if (refusal != ActionRefusal.TooSoon && region.Entities.Contains(message.Body.Id))
         {
-            transaction.Report(nameof(GameContext.Build), Letter.Of(message).From.Id, $"No {kind.Name} is built at {order.Foot}: {refusal}.");
+            // An order that is refused on arrival is tried once more, by the region that then holds it.
+            transaction.Report(
+                nameof(GameContext.Build), Letter.Of(message).From.Id, $"No {kind.Name} is built at {order.Foot}: {refusal}.");
         }
 
         return refusal;
     }
 
     private ActionRefusal Change(
-        OwnedRegion region, in EntityRecord message, in Letter letter, in StructureOrder order, in EntityRecord entity, Transaction transaction,
-        ref GameEffects effects)
+        OwnedRegion region, in EntityRecord message, in Letter letter, in StructureOrder order, in EntityRecord entity,
+        Transaction transaction, ref GameEffects effects)
     {
         var id = entity.Body.Id;
         if (entity.KindIn(world.Content) is not { } kind)
@@ -120,7 +132,8 @@ internal sealed class StructureEffects(ServerWorld world, StructureContents cont
         foreach (var remains in Ruins.Of(entity.Body, items, region.NextBody, world))
         {
             if (!region.Entities.TryAddLoot(remains.ExpiringAt(world.LitterExpiry), world.Options))
-                transaction.Loot.PutDown(region, new OwedItems(remains.Item, remains.Units, world.LitterExpiry), entity.Body.Place, dropsMax: 0);
+                transaction.Loot.PutDown(
+                    region, new OwedItems(remains.Item, remains.Units, world.LitterExpiry), entity.Body.Place, dropsMax: 0);
         }
 
         return ActionRefusal.None;

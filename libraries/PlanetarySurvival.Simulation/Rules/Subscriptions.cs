@@ -96,7 +96,9 @@ internal sealed class Subscriptions(ServerWorld world)
         foreach (var check in game.HandlersOf(PlayerEvent.ReadsCopy))
         {
             var bytes = ComponentBlock.Find(components.Bytes, check.Copied!.Number);
-            var refusal = type?.Has(check.Copied) == true ? transaction.Run(player, [check], new() { Event = check.PlayerEvent }, bytes) : default;
+            var refusal = type?.Has(check.Copied) == true
+                ? transaction.Run(player, [check], new() { Event = check.PlayerEvent }, bytes)
+                : ActionRefusal.None;
             if (refusal == ActionRefusal.TooSoon)
                 return;
             if (refusal != ActionRefusal.None)

@@ -9,10 +9,11 @@ namespace PlanetarySurvival.Simulation.Rules;
 // The ground, and the handlers that populate it.
 internal sealed partial class Transaction
 {
-    /// <summary>Population keeps this far from the centre of each player's structure, which leaves the yards between them free too.</summary>
+    /// <summary>
+    /// Population keeps this far from the centre of each player's structure, which leaves the yards between them free too.
+    /// </summary>
     private const double SettledMetres = 20;
 
-    private const int CallsPerGround = 20;
     private const double PitMetresMax = 2 * RangeMetresMax;
 
     private ulong _cellRandomCount;
@@ -23,8 +24,7 @@ internal sealed partial class Transaction
 
     public override Ground? GroundAt(WorldPosition place)
     {
-        _calls += CallsPerGround - 1;
-        Count();
+        Count(CallsPerSearch);
         var natural = world.Planet.Surface(place);
         if (natural.DistanceMetres(_self.Place) > RangeMetresMax + PitMetresMax)
             return null;
@@ -50,7 +50,8 @@ internal sealed partial class Transaction
     private bool MayPopulate(WorldPosition place, int room)
     {
         if (room <= RegionEntities.CountMax / 2)
-            throw Exceeded($"populates a region that has only {RegionEntities.CountMax / 2} places of that kind left, which it must leave free");
+            throw Exceeded(
+                $"populates a region that has only {RegionEntities.CountMax / 2} places of that kind left, which it must leave free");
         if (!surroundings.AreKnown(place, SettledMetres, _region))
             Refuse(ActionRefusal.TooSoon);
 

@@ -23,7 +23,9 @@ internal sealed partial class Transaction
     public override void Fill(WorldPosition place, double radiusMetres, Material material, PlayerId by) =>
         Edit(LetterKind.Fill, new PlaceOrder(place, Material: material, By: by), radiusMetres);
 
-    /// <summary>In the handler of an undelivered message: its sender, if that is a named entity and so has no ground to put items on.</summary>
+    /// <summary>
+    /// In the handler of an undelivered message: its sender, if that is a named entity and so has no ground to put items on.
+    /// </summary>
     private EntityAddress? NamedSender => _entity.IsMessage && _trigger.Letter is { From: { NamedType: > 0 } sender } ? sender : null;
 
     private protected override bool Send(
@@ -68,8 +70,11 @@ internal sealed partial class Transaction
         var own = dormant.TimersFrom(letter.From.Id) + _timers.Count;
         if (room <= 0)
             throw Exceeded($"sets the timer {name} in a region in which {DormantRecords.TimersMax} timers are waiting");
-        if (!isRepeat && own > 0 && own >= room / 4 && !letter.From.Id.IsNone)
-            throw Exceeded($"sets the timer {name}, but its entity has used up its share of the region's timers");
+        if (!isRepeat && own > 0 && own >= (IsFirstVisit ? room : room / 4))
+        {
+            var who = IsFirstVisit ? "population" : "its entity";
+            throw Exceeded($"sets the timer {name}, but {who} has used up its share of the region's timers");
+        }
 
         var timer = letter with
         {
@@ -78,6 +83,22 @@ internal sealed partial class Transaction
             IsShort = dueAt <= Now + Lifetimes.ShortLifetime.TotalMilliseconds,
         };
         _timers.Add(timer.Seal(_region.NextBody(), payload, _self.Place));
+    }
+
+    // Otherwise building and dismantling again and again would fill the region with timers that nobody will get.
+    private void DropTimersOf(OwnedRegion region, EntityId removed)
+    {
+        var dormant = region.Entities.Game.Dormant;
+        for (var row = dormant.All.Count - 1; row >= 0 && dormant.TimersFrom(removed) > 0; row--)
+        {
+            ref readonly var timer = ref dormant.All[row].Record;
+            if (Envelope.Of(timer.Components).To != removed || Letter.Of(timer) is not { Units: 0, To.NamedType: 0 } letter ||
+                Game.UndeliveredOf(letter.Number) is not null)
+                continue;
+
+            region.Entities.Remove(timer.Body.Id);
+            Committed?.Invoke(region, new GameEffects { Undelivered = 1 });
+        }
     }
 
     private void Send(in Letter letter, ReadOnlySpan<byte> payload, string name)

@@ -14,6 +14,7 @@ namespace PlanetarySurvival.Simulation.Rules;
 internal sealed partial class Transaction
 {
     private const int NearMax = 32;
+    private const int CallsPerSearch = 20;
     private const double GroundSearchMetres = 20;
 
     private readonly DoubleVector[] _spawnPoints = [.. world.Options.SpawnPositions().DefaultIfEmpty().Select(DirectionOf)];

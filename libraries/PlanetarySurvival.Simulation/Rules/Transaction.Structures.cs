@@ -15,6 +15,7 @@ internal sealed partial class Transaction
     public override ReadOnlySpan<Entity> StructuresNear(double metres)
     {
         CountRange(metres);
+        Count(CallsPerSearch - 1);
 
         // A timer may have woken this region alone.
         if (!surroundings.AreKnown(_self.Place, metres, _region))

@@ -113,10 +113,16 @@ internal sealed partial class Transaction(
     }
 
     /// <summary>The caller removes the entity afterwards, and then flushes. False if it has to try again later.</summary>
-    public bool TryRunOnRemoved(OwnedRegion region, BodyId id, in EntityRemoval removal) =>
-        Game.HandlersOf(PlayerEvent.Removed) is not { IsEmpty: false } handlers || !region.Entities.TryGet(id, out var entity) ||
-        entity.TypeIn(Game) is null ||
-        Run(region, entity, handlers, new Trigger { Event = PlayerEvent.Removed, Removal = removal }) != ActionRefusal.TooSoon;
+    public bool TryRunOnRemoved(OwnedRegion region, BodyId id, in EntityRemoval removal)
+    {
+        if (Game.HandlersOf(PlayerEvent.Removed) is { IsEmpty: false } handlers && region.Entities.TryGet(id, out var entity) &&
+            entity.TypeIn(Game) is not null &&
+            Run(region, entity, handlers, new Trigger { Event = PlayerEvent.Removed, Removal = removal }) == ActionRefusal.TooSoon)
+            return false;
+
+        DropTimersOf(region, id);
+        return true;
+    }
 
     /// <summary>Runs an entity's OnRemoved handlers, removes it and puts down its items, all or nothing. False if it has to wait.</summary>
     public bool TryExpire(OwnedRegion region, in EntityRecord entity)
@@ -277,6 +283,8 @@ internal sealed partial class Transaction(
             _region.Entities.Remove(_entity.Body.Id);
         else if (_entity.HasBody)
             CommitEntity();
+        if (_player is null && _effects.Despawned > 0)
+            DropTimersOf(_region, _self.Id);
         if (hasEffects)
             Committed?.Invoke(_region, _effects);
     }
@@ -378,9 +386,9 @@ internal sealed partial class Transaction(
         Refuse(ActionRefusal.TooSoon);
     }
 
-    private void Count()
+    private void Count(int calls = 1)
     {
-        if (++_calls > CallsMax)
+        if ((_calls += calls) > CallsMax)
             throw Exceeded($"called its context more than {CallsMax} times");
     }
 

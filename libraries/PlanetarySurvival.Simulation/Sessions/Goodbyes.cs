@@ -4,7 +4,9 @@ using PlanetarySurvival.Simulation.State;
 
 namespace PlanetarySurvival.Simulation.Sessions;
 
-/// <summary>Remembers the sessions that have ended while their players were on their way to this server, or to another of its regions.</summary>
+/// <summary>
+/// Remembers the sessions that have ended while their players were on their way to this server, or to another of its regions.
+/// </summary>
 internal sealed class Goodbyes(ServerWorld world)
 {
     private const uint KeptTicks = 10 * ProtocolLimits.TickRate;
@@ -14,7 +16,9 @@ internal sealed class Goodbyes(ServerWorld world)
 
     /// <summary>The goodbye of a player's session, or of a later one.</summary>
     public Goodbye? Of(Player player) =>
-        _all.TryGetValue(player.Id, out var goodbye) && goodbye.Session >= player.Session && world.Tick < goodbye.UntilTick ? goodbye : null;
+        _all.TryGetValue(player.Id, out var goodbye) && goodbye.Session >= player.Session && world.Tick < goodbye.UntilTick
+            ? goodbye
+            : null;
 
     public void Forget(PlayerId player) => _all.Remove(player);
 

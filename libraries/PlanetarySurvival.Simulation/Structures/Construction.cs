@@ -38,7 +38,8 @@ internal sealed class Construction(ServerWorld world, KnownStructures structures
     }
 
     /// <summary>The same without a cost. Structures that nobody owns leave half of the region's room to players.</summary>
-    public ActionRefusal TryPlace(OwnedRegion region, StructureKind kind, PlayerId owner, WorldPosition place, ushort yaw, out EntityRecord built)
+    public ActionRefusal TryPlace(
+        OwnedRegion region, StructureKind kind, PlayerId owner, WorldPosition place, ushort yaw, out EntityRecord built)
     {
         built = default;
         if (!GroundQueries.TryFloor(world.Field, place, BuildRules.FloorMetresMax, out var floor))

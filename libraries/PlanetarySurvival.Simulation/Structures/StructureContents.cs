@@ -7,7 +7,9 @@ namespace PlanetarySurvival.Simulation.Structures;
 /// <summary>Reads and removes a structure together with what is in it, for players, operators and the game.</summary>
 internal sealed class StructureContents(ServerWorld world, MachineNetworks networks, BorderLinks links)
 {
-    /// <summary>Brings a structure's machine network up to the present. Returns the part that holds it; null if that cannot be used yet.</summary>
+    /// <summary>
+    /// Brings a structure's machine network up to the present. Returns the part that holds it; null if that cannot be used yet.
+    /// </summary>
     public RunningBase? Prepare(OwnedRegion region, BodyId structure) =>
         networks.Of(region, structure) is { } part && networks.TryPrepare(part) && (!part.IsLinked || links.TryCatchUp(part)) ? part : null;
 
@@ -30,8 +32,8 @@ internal sealed class StructureContents(ServerWorld world, MachineNetworks netwo
     /// <summary>Records a <see cref="StructureEvent"/> for operators.</summary>
     public void Record(StructureEventKind kind, PlayerId player, ulong epoch, uint input, in EntityRecord structure, in Stock items) =>
         world.Output.Requests.Add(new StructureEvent(
-            kind, player, epoch, input, structure.Owner, structure.Body.Id.Value, new Item((byte)structure.Item.Number), structure.Body.Place,
-            items, world.Date)
+            kind, player, epoch, input, structure.Owner, structure.Body.Id.Value, new Item((byte)structure.Item.Number),
+            structure.Body.Place, items, world.Date)
         {
             TypeName = structure.KindIn(world.Content)?.Name,
         });

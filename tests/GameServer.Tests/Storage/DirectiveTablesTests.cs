@@ -1,10 +1,12 @@
 using Npgsql;
 using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.GameServer.Storage;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Storage;
 using PlanetarySurvival.Testing;
+using PlanetarySurvival.World.Bodies;
 
 namespace PlanetarySurvival.GameServer.Tests.Storage;
 
@@ -33,6 +35,49 @@ public sealed class DirectiveTablesTests
         Assert.Equal([Ada, Di], directives.Blocked[Ben].Order());
         Assert.Equal((1, 1), (directives.Friends.Count, directives.Blocked.Count));
         Assert.Equal([Ben], directives.Muted);
+    }
+
+    [Fact]
+    public async Task A_poll_has_the_cells_that_are_due_and_the_rows_that_players_subscribe_to()
+    {
+        await using var database = await CreateAsync();
+        var migrations = Migration.ReadAll(typeof(PlayerTable).Assembly);
+        await new MigrationRun(database, "GameServer", [.. migrations.Where(one => one.Number < 18)]).ApplyAsync(default);
+        var old = Row(Letter(LetterKind.Posted, 1, dueAt: 9999));
+        var drop = Row(EntityRecord.AtRest(new BodyId(2), Material.Stone, 4, Place(2)));
+        foreach (var row in new[] { old, drop })
+            await database.ChangeRowsAsync(
+                "INSERT INTO region_lumps VALUES ($1, $2, $3)", [(long)row.Cell.Packed, (long)row.Id, row.State!], default);
+        await new MigrationRun(database, "GameServer", migrations).ApplyAsync(default);
+        EntitySave[] timers = [.. Enumerable.Range(3, 3).Select(id => Row(Letter(LetterKind.Timer, id, dueAt: 1000 * id)))];
+        await using var batch = database.CreateBatch();
+        RegionTable.AddTo(batch, new SaveRegion(RegionId.At(Place(3)), 1, 1, []) { Entities = timers });
+        await batch.ExecuteNonQueryAsync();
+        var request = new LoadDirectives([], [], [])
+        {
+            Deadlines = new(4000, default),
+            Subscribed = [(drop.Cell, drop.Id), (old.Cell, 77)],
+        };
+
+        var first = await new DirectiveTables(database).ReadAsync(request, default);
+        var next = await new DirectiveTables(database).ReadAsync(request with { Deadlines = new(4000, timers[0].Cell) }, default);
+
+        Assert.Equal([old.Cell, timers[0].Cell, timers[1].Cell], first.DueCells);
+        Assert.Equal([timers[1].Cell], next.DueCells);
+        Assert.Equal(drop.State, Assert.Single(first.Copies).State);
+
+        static WorldPosition Place(int id) => WorldPosition.FromMetres(600 * id, 8000, 10);
+
+        static EntityRecord Letter(LetterKind kind, int id, long dueAt) =>
+            new Letter(kind, 1, Ada, Ben, dueAt).Seal(new BodyId((ulong)id), [], Place(id));
+
+        static EntitySave Row(EntityRecord entity)
+        {
+            var bytes = new byte[entity.SizeBound()];
+            var writer = new WireWriter(bytes);
+            entity.Write(ref writer);
+            return new EntitySave(entity.Body.Id.Value, bytes[..writer.Length], RegionId.At(entity.Body.Place, RegionId.LevelMax));
+        }
     }
 
     [Fact]

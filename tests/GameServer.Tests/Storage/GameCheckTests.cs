@@ -103,6 +103,20 @@ public sealed class GameCheckTests(WorldDatabase world) : IClassFixture<WorldDat
         Assert.Matches(@"component 1 'Crop'.*game.Replaces<Crop, TNew>.*game.Retire\(1\)", conflict);
     }
 
+    [Fact]
+    public async Task A_server_knows_which_components_an_earlier_release_has_recorded()
+    {
+        await StartAsync(new Farm<Crop>());
+        var check = Check(new Farm<Crop>());
+        await check.FindConflictsAsync(default);
+        Assert.Empty(check.Game.ComponentsOfEarlierReleases);
+
+        await world.ExecuteAsync("UPDATE world_content SET api_level = NULL");
+        await check.FindConflictsAsync(default);
+
+        Assert.Equal([1], check.Game.ComponentsOfEarlierReleases.Select(number => (int)number));
+    }
+
     private async Task<Activation> StartAsync(IGame game)
     {
         var check = Check(game);

@@ -22,17 +22,22 @@ internal static class CookbookScenes
         ["bows and boots"] = Archery,
         ["pets and clans"] = Journey,
         ["throwing and pickaxes"] = Quarry,
+        ["auctions and supply drops"] = WorldScenes.Fair,
+        ["upkeep and charges"] = WorldScenes.Siege,
+        ["parties"] = WorldScenes.Expedition,
     };
 
     public static IEnumerable<string> Names => Scenes.Keys;
 
     public static MeshSimulator Simulator(params IEnumerable<string> names)
     {
-        var simulator = names.Aggregate(MeshSimulator.For<CookbookGame>(), (scenes, name) => Scenes[name](scenes));
+        var game = new GameDefinition(new CookbookGame { Hour = TimeSpan.FromSeconds(1.5), Day = TimeSpan.FromSeconds(0.6) });
+        var simulator = names.Aggregate(WorldScenes.Populated(new MeshSimulator(game)), (scenes, name) => Scenes[name](scenes));
         AddsUp("coin", world => Clans.FirstDepositMin * world.All<Clan>().Count());
         AddsUp("grain", _ => 0);
         AddsUp("boots", _ => 0);
-        AddsUp("arrow", world => world.All<Archer>().Sum(one => one.Value.Misses));
+        AddsUp("arrow", world => world.All<Archer>().Sum(one => one.Value.Misses) - world.All<Crate>().Sum(one => one.Value.Arrows));
+        AddsUp("charge", world => world.All<Sapper>().Sum(one => one.Value.Planted));
         AddsUp("grenade", world => world.All<Grenadier>().Sum(one => one.Value.Thrown));
         AddsUp("gem", world => -world.All<Wear>().Sum(one => one.Value.Digs)
             - Pickaxes.DigsMax * world.All<Miner>().Sum(one => one.Value.PickaxesWornOut));
@@ -160,9 +165,9 @@ internal static class CookbookScenes
             _ => default,
         });
 
-    private static PlayerInput Act(Bot bot, Func<uint, PlayerAction> action) => Act(bot, default, action);
+    public static PlayerInput Act(Bot bot, Func<uint, PlayerAction> action) => Act(bot, default, action);
 
-    private static PlayerInput Act(Bot bot, PlayerInput input, Func<uint, PlayerAction> action) =>
+    public static PlayerInput Act(Bot bot, PlayerInput input, Func<uint, PlayerAction> action) =>
         bot.Tick % TicksPerAction == 0 ? input with { Action = action(bot.Tick / TicksPerAction) } : input;
 
     private static bool IsSouth(Census world, EntityId id) => world.PlaceOf(id)?.Y < 0;

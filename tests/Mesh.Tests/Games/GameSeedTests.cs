@@ -22,6 +22,10 @@ public sealed class GameSeedTests(ITestOutputHelper output)
     [Trait("Tier", "2")]
     public void A_rolling_update_keeps_what_the_older_build_does_not_know() => Run(Market.Simulator().UpgradingFrom(GameDefinition.Of<Market.First>()));
 
+    [Fact]
+    [Trait("Tier", "2")]
+    public void A_rolling_update_that_replaces_a_component_doubles_nothing() => Run(Gifts.Simulator());
+
     public static TheoryData<string> Scenes => [.. CookbookScenes.Names];
 
     // Only four seeds in ten meet all goals of the stall's scene, so it needs more of them.

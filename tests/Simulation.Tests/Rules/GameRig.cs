@@ -27,6 +27,7 @@ internal sealed class GameRig
     private readonly RegionId[] _regions;
     private readonly EntityRecord[] _stored;
     private readonly Dictionary<PlayerId, PlayerLoad> _rows = [];
+    private readonly Dictionary<ulong, EntitySave> _savedEntities = [];
     private readonly Queue<Action> _answers = new();
     private uint _tick;
 
@@ -58,6 +59,8 @@ internal sealed class GameRig
 
     public static Planet Planet { get; } = new(7, 9000);
 
+    public static DateTimeOffset Start { get; } = DateTimeOffset.UnixEpoch.AddYears(56);
+
     public GameDefinition? Game { get; }
 
     public Simulation Owner { get; }
@@ -74,6 +77,17 @@ internal sealed class GameRig
 
     public HashSet<PlayerId> Muted { get; } = [];
 
+    public List<(PlayerId Owner, PlayerId Friend)> Friends { get; } = [];
+
+    /// <summary>What handlers have written to the log.</summary>
+    public IEnumerable<string> Lines => Happenings.OfType<HandlerLogged>().Select(line => line.Text);
+
+    /// <summary>The messages of what handlers have thrown.</summary>
+    public IEnumerable<string> Failures => Happenings.OfType<HandlerFailed>().Select(failure => failure.Cause.Message);
+
+    /// <summary>Whether the database answers polls.</summary>
+    public bool Polls { get; set; } = true;
+
     /// <summary>Added to the time of day.</summary>
     public TimeSpan Later { get; set; }
 
@@ -88,6 +102,10 @@ internal sealed class GameRig
     public IEnumerable<EntityRecord> Entities =>
         Owner.World.Regions.SelectMany(region => Enumerable.Range(0, region.Entities.Count).Select(row => region.Entities[row]));
 
+    /// <summary>A place in each of the regions that named entities are in.</summary>
+    public static WorldPosition[] Core =>
+        [.. from x in new[] { -9, 9 } from y in new[] { -9, 9 } from z in new[] { -9, 9 } select WorldPosition.FromMetres(x, y, z)];
+
     /// <summary>The ground some metres beside the pole.</summary>
     public static WorldPosition Beside(double x, double z) => Planet.Surface(WorldPosition.FromMetres(x, Planet.RadiusMetres, z));
 
@@ -99,6 +117,17 @@ internal sealed class GameRig
         var kind = game.Content.Structures.Single(kind => kind.Name == type);
         var structure = new Structure(new PlayerId(owner), new MachineState(0, 0, default) { Items = items });
         return EntityRecord.Built(kind, BuildRules.Standing(kind, new BodyId(id), foot, yaw: 0), structure);
+    }
+
+    /// <summary>A component of each entity that has it.</summary>
+    public IEnumerable<(WorldPosition Place, TComponent Value)> All<TComponent>()
+        where TComponent : unmanaged
+    {
+        var layout = Layout.Of<TComponent>(Layout.Roles.Component);
+        return Entities.Where(entity => entity.TypeIn(Game!)?.Has(layout) == true)
+            .Select(entity => (entity.Body.Place, Of(entity.Components)));
+
+        TComponent Of(EntityComponents components) => layout.Decode<TComponent>(ComponentBlock.Find(components.Bytes, layout.Number));
     }
 
     /// <summary>The units of an item in all entities and messages.</summary>
@@ -171,7 +200,7 @@ internal sealed class GameRig
     private void Step()
     {
         var now = 1_000_000 + ++_tick * 1_000_000L / ProtocolLimits.TickRate;
-        var date = DateTimeOffset.UnixEpoch.AddYears(56).AddMicroseconds(now) + Later;
+        var date = Start.AddMicroseconds(now) + Later;
         foreach (var region in RenewsLeases ? _regions : [])
             Owner.LeaseAnswered(new LeaseGrant(region, 1, LeaseAnswer.Granted, now, 1_000_000));
         for (var left = _answers.Count; left > 0; left--)
@@ -208,8 +237,16 @@ internal sealed class GameRig
         Owner.Output.Clear();
     }
 
-    private Dictionary<PlayerId, WorldPosition> Places() =>
-        _rows.Values.Where(row => row.Place is not null).ToDictionary(row => row.Player, row => row.Place!.Value);
+    private Directives Read(LoadDirectives load) => new()
+    {
+        Mail = Mail,
+        Teleports = Teleports,
+        Muted = Muted,
+        Friends = Friends.ToLookup(pair => pair.Owner, pair => pair.Friend),
+        Places = _rows.Values.Where(row => row.Place is not null && load.Sought.Contains(row.Player))
+            .ToDictionary(row => row.Player, row => row.Place!.Value),
+        Copies = [.. load.Subscribed.Select(row => _savedEntities.GetValueOrDefault(row.Id)).Where(row => row.State is not null)],
+    };
 
     private void Answer(SimulationRequest request)
     {
@@ -231,15 +268,15 @@ internal sealed class GameRig
             case SaveRegion save:
                 foreach (var row in save.Players)
                     _rows[row.Player] = Loaded(row);
+                foreach (var row in save.Entities)
+                    _savedEntities[row.Id] = row;
                 Owner.RegionSaved(new SaveResult(save.Region, save.Epoch, save.Number, SaveOutcome.Committed, []));
                 break;
             case ProbeDatabase:
                 Owner.DatabaseProbed(new DatabaseProbed([]));
                 break;
             case LoadDirectives load:
-                var directives = new Directives { Mail = Mail, Teleports = Teleports, Muted = Muted };
-                Owner.DirectivesLoaded(
-                    new DirectivesLoad(load, load.Sought.Count == 0 ? directives : directives with { Places = Places() }));
+                Owner.DirectivesLoaded(new DirectivesLoad(load, Polls ? Read(load) : null));
                 break;
             case GenerateChunk { Blank.Id: var chunk }:
                 Owner.ChunkGenerated(ChunkVoxels.Generate(Planet, chunk));

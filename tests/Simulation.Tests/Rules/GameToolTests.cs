@@ -171,6 +171,49 @@ public sealed class GameToolTests
         Assert.Equal(100, rig.Entities.Count(sign => sign.Components.Equals(new EntityComponents(expected))));
     }
 
+    [Fact]
+    public void Each_result_of_Near_stays_valid_while_the_handler_searches_again()
+    {
+        var game = new GameDefinition(new InlineGame(game =>
+        {
+            game.Static(1, "sheep", BodyShape.Sphere(1)).With<Before>();
+            game.Static(2, "wolf", BodyShape.Sphere(1)).With<After>();
+            game.OnAction<Act>((c, _) =>
+            {
+                foreach (var sheep in c.Near<Before>(30))
+                    c.Log($"{sheep.Id.Value}: {Enumerable.Range(0, 100).Sum(_ => c.Near<After>(30).Length)}");
+            });
+        }));
+        var rig = new GameRig(game, Enumerable.Range(1, 6).Select(
+            id => GameRig.Entity(game, id <= 3 ? "sheep" : "wolf", (ulong)id, GameRig.Beside(10 + id, 10))));
+
+        rig.Join(GameRig.Beside(10, 10)).Perform(new Act());
+
+        Assert.Equal(["1: 300", "2: 300", "3: 300"], rig.Lines);
+    }
+
+    [Fact]
+    public void One_action_can_grab_a_ball_and_release_it()
+    {
+        var game = new GameDefinition(new InlineGame(game =>
+        {
+            game.Rigid(1, "ball", BodyShape.Sphere(0.2f), kilograms: 1).CanBeHeld();
+            game.OnAction<Act>((c, _) =>
+            {
+                c.Grab(Hand.Right);
+                c.Release(Hand.Right, 15 * c.Up);
+                c.Spawn("ball", GameRig.Beside(20, 20));
+            });
+        }));
+        var rig = new GameRig(game, [GameRig.Entity(game, "ball", 7, Vertical.Above(GameRig.Beside(11, 10), 0.2))]);
+        var player = rig.Join(GameRig.Beside(10, 10));
+
+        Assert.Equal(ActionRefusal.None, player.Perform(new Act(), new BodyId(7)));
+
+        Assert.InRange(rig.Entities.Single(ball => ball.Body.Id.Value == 7).Body.Velocity.Y, 5, 15);
+        Assert.Equal((2, false), (rig.Entities.Count(), HeldEntity.IsAnyIn(player.State.Game.Components)));
+    }
+
     private static GameRig Rig(Action<GameBuilder> define) => new(new GameDefinition(new InlineGame(game =>
     {
         game.Players.With<Mark>();

@@ -100,6 +100,45 @@ public sealed class LeavingTests
     }
 
     [Fact]
+    public void The_game_hears_once_of_a_logout_at_any_moment_of_a_crossing_and_its_player_stays()
+    {
+        var game = new GameDefinition(new InlineGame(game => game.OnDisconnected(c =>
+        {
+            c.Log("left");
+            c.Linger(TimeSpan.FromSeconds(5));
+        })));
+        for (var ticks = 0; ticks < 12; ticks++)
+        {
+            var rig = new GameRig(game);
+            var player = rig.Join(GameRig.Beside(1, 30));
+            player.Input = new PlayerInput(0, sbyte.MaxValue, 49152, 0, PlayerButtons.Run);
+            rig.RunUntil(() => player.State.Transfer is not null);
+            rig.Run(ticks);
+
+            player.Leave();
+            rig.Run(3 * Second);
+
+            var isInGame = rig.Owner.World.Players.GetValueOrDefault(player.Id)?.IsInGame;
+            Assert.Equal((ticks, 1, true), (ticks, rig.Lines.Count(), isInGame));
+            rig.RunUntil(() => rig.Owner.World.Players.Count == 0, seconds: 5);
+        }
+    }
+
+    [Fact]
+    public void A_logout_during_a_pause_counts_when_the_pause_is_over()
+    {
+        var (rig, player) = Fight();
+        rig.RenewsLeases = false;
+        rig.Run(2 * Second);
+
+        player.Leave();
+        rig.Run(Second);
+        rig.RenewsLeases = true;
+
+        Assert.Equal(1, rig.Rejoin(player).Own<Deaths>().Count);
+    }
+
+    [Fact]
     public void The_rules_apply_again_as_soon_as_a_player_plays_after_a_pause()
     {
         var (rig, player) = Fight();

@@ -19,12 +19,12 @@ internal sealed partial class Scenario : Script
 
     public Scenario(
         int servers, int seed, bool hasDisks = false, int? editedChunksKept = null, SimulationOptions? options = null,
-        PlanningOptions? planning = null)
+        PlanningOptions? planning = null, MeshSimulator? game = null)
         : base(hasDisks, editedChunksKept is { } kept ? new TerrainOptions { EditedChunksKept = kept } : new TerrainOptions())
     {
         Options = options ?? Options;
         Planning = planning ?? Planning;
-        _mesh = new WholeMesh(seed, servers: 0, lease: TimeSpan.FromSeconds(3), script: this);
+        _mesh = new WholeMesh(seed, servers: 0, lease: TimeSpan.FromSeconds(3), script: this, game: game);
         _mesh.RunFor(100 * Timeline.Millisecond);
         _beganAt = _mesh.Time.Now;
         At = $"seed {seed}";

@@ -288,6 +288,27 @@ public class WalkersTests
     }
 
     [Fact]
+    public void A_logout_that_reaches_only_the_previous_server_follows_the_player()
+    {
+        var mesh = new Scenario(servers: 3, seed: 7);
+        var client = Walker(mesh, 9);
+        mesh.Run(90);
+        var across = (ushort)(Place(client).X > 0 ? 49152 : 16384);
+        client.Behaviour = _ => new PlayerInput(0, 127, across, 0, PlayerButtons.Run);
+        mesh.RunUntil(() => Copies().Any(
+            player => player.Transfer is { State: TransferState.Committed, SentTo: var to } && to != player.Region.View.Owner));
+        var epoch = Copies().Min(player => player.Epoch);
+
+        client.Leave();
+
+        mesh.RunUntil(() => Copies().Any(player => player.Epoch > epoch && player.Attendance.HasLoggedOut));
+        mesh.Run(90);
+        Assert.Empty(Copies());
+
+        IEnumerable<Player> Copies() => mesh.Servers.Values.SelectMany(server => server.World.Players.Values);
+    }
+
+    [Fact]
     public void Who_asked_a_server_that_does_not_act_for_its_region_is_let_in_by_the_one_that_does()
     {
         var mesh = new Scenario(servers: 2, seed: 12);

@@ -78,7 +78,9 @@ internal readonly record struct EntityRecord(BodyRecord Body, ItemId Item, uint 
         : HasBody ? Expiry.In(components.Bytes)
         : Expiry.Never;
 
-    /// <summary>When it needs its region to be active, in milliseconds since 1970; null if never. Nobody can tell when litter expires.</summary>
+    /// <summary>
+    /// When it needs its region to be active, in milliseconds since 1970; null if never. Item drops can wait for a visitor.
+    /// </summary>
     public long? DueAt => Kind switch
     {
         RecordKind.Timer => Envelope.Of(Components).ExpiresAt,

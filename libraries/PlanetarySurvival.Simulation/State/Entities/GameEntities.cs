@@ -31,7 +31,9 @@ internal sealed class GameEntities
     /// <summary>Entities and messages together, without the <see cref="Dormant"/> records.</summary>
     public int Count => _entities.Count + _messages.Count;
 
-    /// <summary>What counts against <see cref="RegionEntities.CountMax"/> when regions merge. Dormant records have a higher limit.</summary>
+    /// <summary>
+    /// What counts against <see cref="RegionEntities.CountMax"/> when regions merge. Dormant records have a higher limit.
+    /// </summary>
     public int Weight => Math.Max(Count, Dormant.All.Count * RegionEntities.CountMax / DormantRecords.TimersMax);
 
     public int EntityCount => _entities.Count;

@@ -19,7 +19,8 @@ internal readonly record struct StructureOrder(uint Value, PlayerId By, ushort Y
     {
         var reader = new WireReader(payload);
         return new StructureOrder(
-            reader.UInt32(), new PlayerId(reader.UInt64()), reader.UInt16(), new WorldPosition(reader.Int64(), reader.Int64(), reader.Int64()));
+            reader.UInt32(), new PlayerId(reader.UInt64()), reader.UInt16(),
+            new WorldPosition(reader.Int64(), reader.Int64(), reader.Int64()));
     }
 
     public Span<byte> Write(Span<byte> bytes)

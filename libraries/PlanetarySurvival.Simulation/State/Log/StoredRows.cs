@@ -15,8 +15,12 @@ internal static class StoredRows
             $"Row {(long)row.Id} of region_lumps is malformed, or holds an item or structure that the content does not define.");
     }
 
-    /// <summary>The <see cref="EntityRecord.DueAt"/> of a row that is written.</summary>
-    public static long? DueAt(EntitySave row) => EntityFormat.IsExtended(row.State) ? ReadEntity(row).DueAt : null;
+    /// <summary>The <see cref="EntityRecord.DueAt"/> of a row that is written. One that cannot be read has none.</summary>
+    public static long? DueAt(EntitySave row)
+    {
+        var reader = new WireReader(row.State);
+        return EntityFormat.IsExtended(row.State) && EntityFormat.Read(ref reader) is var entity && reader.Complete ? entity.DueAt : null;
+    }
 
     public static InvalidDataException Unreadable(ChunkId chunk) =>
         new(chunk.IsNone ? "A row of region_chunks has an invalid chunk id." : $"Row {(long)chunk.Packed} of region_chunks is malformed.");
