@@ -327,7 +327,7 @@ public sealed class Simulation
                 _sessions.OnForwardedInputs(frame);
                 break;
             case PeerFrameKind.LoggedOut:
-                _sessions.Goodbyes.OnFrame(frame);
+                _sessions.OnLoggedOut(frame);
                 break;
             case PeerFrameKind.TeleportFinished:
                 _teleports.OnFinished(frame);

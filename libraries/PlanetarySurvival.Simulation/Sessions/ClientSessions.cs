@@ -29,11 +29,10 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
 
     private readonly Dictionary<int, Client> _clients = [];
     private readonly Dictionary<PlayerId, Client> _byPlayer = [];
+    private readonly Goodbyes _goodbyes = new(world);
     private readonly ClientInputs _inputs = new(world);
     private Action<Player>? _arrived;
     private long _ticksByClock;
-
-    public Goodbyes Goodbyes { get; } = new(world);
 
     public bool HasClients => _clients.Count > 0;
 
@@ -169,6 +168,17 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
         }
     }
 
+    public void OnLoggedOut(ReadOnlySpan<byte> frame)
+    {
+        if (Goodbyes.Read(frame) is not var (player, session))
+            return;
+
+        if (_byPlayer.TryGetValue(player, out var client) && client.Session == session)
+            Leave(client, DenyReason.Left, isLogout: true);
+        else
+            _goodbyes.Add(player, session, isLogout: true);
+    }
+
     public void OnForwardedInputs(ReadOnlySpan<byte> frame) => _inputs.OnForwarded(frame, _arrived ??= Arrived);
 
     /// <summary>As if the player had said goodbye, but for the reason that its client is told.</summary>
@@ -250,7 +260,7 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
         if (_byPlayer.TryGetValue(player.Id, out var client))
             client.Claim = null;
 
-        var goodbye = Goodbyes.Of(player);
+        var goodbye = _goodbyes.Of(player);
         if (player is { Client: null, IsKicked: false } && client?.Session >= player.Session && !(goodbye?.Session >= client.Session))
         {
             Attach(player, client);
@@ -347,7 +357,7 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
     public void Drop(Player player, DenyReason reason)
     {
         var client = player.Client;
-        Goodbyes.Forget(player.Id);
+        _goodbyes.Forget(player.Id);
         world.Depart(player);
         if (client is not null)
             Drop(client, reason);
@@ -430,9 +440,9 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
             client.Player?.Attendance.LogOut();
         if (client.Player is null or { IsFrozen: true })
         {
-            Goodbyes.Add(client.Id, client.Session, isLogout);
+            _goodbyes.Add(client.Id, client.Session, isLogout);
             if (isLogout)
-                Goodbyes.Forward(client);
+                _goodbyes.Forward(client);
         }
 
         Drop(client, reason);

@@ -48,13 +48,12 @@ internal sealed class Goodbyes(ServerWorld world)
         world.Output.CommitPeer(to.Server, writer.Length, Deadline.None);
     }
 
-    public void OnFrame(ReadOnlySpan<byte> frame)
+    /// <summary>Reads what <see cref="Forward"/> has written; null if it is malformed.</summary>
+    public static (PlayerId Player, ulong Session)? Read(ReadOnlySpan<byte> frame)
     {
         var reader = new WireReader(frame[1..]);
-        var player = new PlayerId(reader.UInt64());
-        var session = reader.UInt64();
-        if (reader.Complete)
-            Add(player, session, isLogout: true);
+        var logout = (new PlayerId(reader.UInt64()), reader.UInt64());
+        return reader.Complete ? logout : null;
     }
 
     /// <param name="Session">The one that has ended.</param>
