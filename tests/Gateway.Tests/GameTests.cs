@@ -66,6 +66,9 @@ public sealed class GameTests(GatewayFixture fixture) : IClassFixture<GatewayFix
         var released = File.ReadLines(SourceRoot.Find("tests", "Fixtures", "e97e50fd", "world.sql"))
             .Where(line => line.StartsWith("INSERT INTO public.world_content", StringComparison.Ordinal));
         await fixture.ExecuteAsync($"DELETE FROM world_content; UPDATE world_settings SET game = 'Survival'; {string.Concat(released)}");
+        Assert.Contains("'Outcrop' in the client, but missing in the world", await CompareAsync(), StringComparison.Ordinal);
+        var added = game.ClientSchema.Select(entry => $"('{entry.Kind}', {entry.Number}, '{entry.Name}')");
+        await fixture.ExecuteAsync($"INSERT INTO world_content VALUES {string.Join(", ", added)} ON CONFLICT DO NOTHING");
         Assert.Null(await CompareAsync());
         Assert.DoesNotContain((await login.GetGameAsync(default)).Content!, entry => entry.Name is "Hurt" or "Cause: Byte");
 

@@ -19,6 +19,7 @@ public sealed class ManifestTests
         Assert.Equal(game.ClientLayouts.Select(one => (one.Name, one.Seen, one.Size)).Order(),
             read.ClientLayouts.Select(one => (one.Name, one.Seen, one.Size)).Order());
         Assert.Equal(TypesOf(game), TypesOf(read));
+        Assert.Equal(game.PlayersAddresses.Select(one => one.Addresses), read.PlayersAddresses.Select(one => one.Addresses));
         Assert.Equal(game.Content.Recipes, read.Content.Recipes);
         Assert.Equal(game.Content.Structures.Select(kind => (kind.Shape, kind.Cost)),
             read.Content.Structures.Select(kind => (kind.Shape, kind.Cost)));

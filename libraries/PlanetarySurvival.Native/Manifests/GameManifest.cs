@@ -72,6 +72,12 @@ internal sealed record GameManifest(
             Give(game.Add(new EntityType(type.Number, type.Name, type.Motion, shape)), type.Components);
         }
 
+        // The other components are those of named entities, which a client reads without knowing their types.
+        var placed = Players.Concat(Structures.Values.Concat(EntityTypes.Select(type => type.Components)).SelectMany(numbers => numbers));
+        var unused = Enumerable.Range(1, ushort.MaxValue).Except(EntityTypes.Select(type => (int)type.Number));
+        foreach (var (component, type) in components.Select(same => same.Key).Except(placed).Zip(unused))
+            Give(game.Named((ushort)type, $"#{type}"), [component]);
+
         // A client runs no handlers.
         foreach (var action in Actions)
             game.Add(new Handler(action.Name, static _ => { }) { Event = action.ToLayout(Layout.Roles.Action) });

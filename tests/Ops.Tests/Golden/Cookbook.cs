@@ -28,6 +28,7 @@ namespace CookbookGame
         public const int Boots = 259;
         public const int Grenade = 260;
         public const int Gem = 261;
+        public const int Charge = 262;
     }
 
     public static class RecipeNumber
@@ -67,6 +68,7 @@ namespace CookbookGame
         public const int ClaimPost = 128;
         public const int Stall = 129;
         public const int Sign = 130;
+        public const int Wall = 131;
     }
 
     public static class EntityNumber
@@ -76,6 +78,10 @@ namespace CookbookGame
         public const int Pet = 3;
         public const int Ball = 5;
         public const int Pickaxe = 6;
+        public const int Crate = 8;
+        public const int OreNode = 9;
+        public const int Trader = 10;
+        public const int PlantedCharge = 11;
     }
 
     [StructLayout(LayoutKind.Sequential, Pack = 1)]
@@ -193,6 +199,100 @@ namespace CookbookGame
     }
 
     [StructLayout(LayoutKind.Sequential, Pack = 1)]
+    public struct Crate : global::PlanetarySurvival.Engine.IGameComponent
+    {
+        public uint Drops;
+        public uint Arrows;
+
+        int global::PlanetarySurvival.Engine.IGameComponent.ComponentNumber => 18;
+    }
+
+    [StructLayout(LayoutKind.Sequential, Pack = 1)]
+    public struct Vein : global::PlanetarySurvival.Engine.IGameComponent
+    {
+        public OreKind Ore;
+        public int Units;
+
+        int global::PlanetarySurvival.Engine.IGameComponent.ComponentNumber => 19;
+
+        public enum OreKind : byte { Stone = 0, Sand = 1, Soil = 2, Iron = 3, Coal = 4, Copper = 5, Ice = 6, Titanium = 7 }
+    }
+
+    [StructLayout(LayoutKind.Sequential, Pack = 1)]
+    public struct Merchant : global::PlanetarySurvival.Engine.IGameComponent
+    {
+        public uint Price;
+
+        int global::PlanetarySurvival.Engine.IGameComponent.ComponentNumber => 20;
+    }
+
+    [StructLayout(LayoutKind.Sequential, Pack = 1)]
+    public struct Charge : global::PlanetarySurvival.Engine.IGameComponent
+    {
+        public ulong RaiderValue;
+
+        int global::PlanetarySurvival.Engine.IGameComponent.ComponentNumber => 22;
+    }
+
+    [StructLayout(LayoutKind.Sequential, Pack = 1)]
+    public struct Sapper : global::PlanetarySurvival.Engine.IGameComponent
+    {
+        public uint Planted;
+
+        int global::PlanetarySurvival.Engine.IGameComponent.ComponentNumber => 23;
+    }
+
+    [StructLayout(LayoutKind.Sequential, Pack = 1)]
+    public struct Party : global::PlanetarySurvival.Engine.IGameComponent
+    {
+        public ulong Markers0MemberValue;
+        public bool Markers0MemberIsPlayer;
+        public long Markers0PlaceX;
+        public long Markers0PlaceY;
+        public long Markers0PlaceZ;
+        public ulong Markers1MemberValue;
+        public bool Markers1MemberIsPlayer;
+        public long Markers1PlaceX;
+        public long Markers1PlaceY;
+        public long Markers1PlaceZ;
+        public ulong Markers2MemberValue;
+        public bool Markers2MemberIsPlayer;
+        public long Markers2PlaceX;
+        public long Markers2PlaceY;
+        public long Markers2PlaceZ;
+        public ulong Markers3MemberValue;
+        public bool Markers3MemberIsPlayer;
+        public long Markers3PlaceX;
+        public long Markers3PlaceY;
+        public long Markers3PlaceZ;
+        public ulong Markers4MemberValue;
+        public bool Markers4MemberIsPlayer;
+        public long Markers4PlaceX;
+        public long Markers4PlaceY;
+        public long Markers4PlaceZ;
+        public ulong Markers5MemberValue;
+        public bool Markers5MemberIsPlayer;
+        public long Markers5PlaceX;
+        public long Markers5PlaceY;
+        public long Markers5PlaceZ;
+
+        int global::PlanetarySurvival.Engine.IGameComponent.ComponentNumber => 24;
+    }
+
+    [StructLayout(LayoutKind.Sequential, Pack = 1)]
+    public struct Membership : global::PlanetarySurvival.Engine.IGameComponent
+    {
+        public ulong PartyIdValue;
+        public bool PartyIdIsPlayer;
+        public long PartyPlaceX;
+        public long PartyPlaceY;
+        public long PartyPlaceZ;
+        public ushort PartyNamedType;
+
+        int global::PlanetarySurvival.Engine.IGameComponent.ComponentNumber => 25;
+    }
+
+    [StructLayout(LayoutKind.Sequential, Pack = 1)]
     public struct Travel : global::PlanetarySurvival.Engine.IGameAction
     {
         int global::PlanetarySurvival.Engine.IGameAction.ActionNumber => 1;
@@ -270,5 +370,35 @@ namespace CookbookGame
     public struct Forge : global::PlanetarySurvival.Engine.IGameAction
     {
         int global::PlanetarySurvival.Engine.IGameAction.ActionNumber => 10;
+    }
+
+    [StructLayout(LayoutKind.Sequential, Pack = 1)]
+    public struct UseAuction : global::PlanetarySurvival.Engine.IGameAction
+    {
+        public global::PlanetarySurvival.Engine.ShortText Name;
+        public ushort Grain;
+        public ushort Coins;
+
+        int global::PlanetarySurvival.Engine.IGameAction.ActionNumber => 11;
+    }
+
+    [StructLayout(LayoutKind.Sequential, Pack = 1)]
+    public struct Loot : global::PlanetarySurvival.Engine.IGameAction
+    {
+        int global::PlanetarySurvival.Engine.IGameAction.ActionNumber => 12;
+    }
+
+    [StructLayout(LayoutKind.Sequential, Pack = 1)]
+    public struct Plant : global::PlanetarySurvival.Engine.IGameAction
+    {
+        int global::PlanetarySurvival.Engine.IGameAction.ActionNumber => 13;
+    }
+
+    [StructLayout(LayoutKind.Sequential, Pack = 1)]
+    public struct JoinParty : global::PlanetarySurvival.Engine.IGameAction
+    {
+        public global::PlanetarySurvival.Engine.ShortText Name;
+
+        int global::PlanetarySurvival.Engine.IGameAction.ActionNumber => 14;
     }
 }

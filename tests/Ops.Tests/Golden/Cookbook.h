@@ -28,6 +28,7 @@ enum {
     COOKBOOK_ITEM_BOOTS = 259,
     COOKBOOK_ITEM_GRENADE = 260,
     COOKBOOK_ITEM_GEM = 261,
+    COOKBOOK_ITEM_CHARGE = 262,
 };
 
 enum {
@@ -64,6 +65,7 @@ enum {
     COOKBOOK_STRUCTURE_CLAIM_POST = 128,
     COOKBOOK_STRUCTURE_STALL = 129,
     COOKBOOK_STRUCTURE_SIGN = 130,
+    COOKBOOK_STRUCTURE_WALL = 131,
 };
 
 enum {
@@ -72,6 +74,10 @@ enum {
     COOKBOOK_ENTITY_PET = 3,
     COOKBOOK_ENTITY_BALL = 5,
     COOKBOOK_ENTITY_PICKAXE = 6,
+    COOKBOOK_ENTITY_CRATE = 8,
+    COOKBOOK_ENTITY_ORE_NODE = 9,
+    COOKBOOK_ENTITY_TRADER = 10,
+    COOKBOOK_ENTITY_PLANTED_CHARGE = 11,
 };
 
 #pragma pack(push, 1)
@@ -153,6 +159,85 @@ typedef struct cookbook_miner {
     uint32_t pickaxes_worn_out;
 } cookbook_miner;
 
+enum { COOKBOOK_COMPONENT_CRATE = 18 };
+typedef struct cookbook_crate {
+    uint32_t drops;
+    uint32_t arrows;
+} cookbook_crate;
+
+enum { COOKBOOK_COMPONENT_VEIN = 19 };
+typedef struct cookbook_vein {
+    uint8_t ore;
+    int32_t units;
+} cookbook_vein;
+#define COOKBOOK_VEIN_ORE_STONE (0)
+#define COOKBOOK_VEIN_ORE_SAND (1)
+#define COOKBOOK_VEIN_ORE_SOIL (2)
+#define COOKBOOK_VEIN_ORE_IRON (3)
+#define COOKBOOK_VEIN_ORE_COAL (4)
+#define COOKBOOK_VEIN_ORE_COPPER (5)
+#define COOKBOOK_VEIN_ORE_ICE (6)
+#define COOKBOOK_VEIN_ORE_TITANIUM (7)
+
+enum { COOKBOOK_COMPONENT_MERCHANT = 20 };
+typedef struct cookbook_merchant {
+    uint32_t price;
+} cookbook_merchant;
+
+enum { COOKBOOK_COMPONENT_CHARGE = 22 };
+typedef struct cookbook_charge {
+    uint64_t raider_value;
+} cookbook_charge;
+
+enum { COOKBOOK_COMPONENT_SAPPER = 23 };
+typedef struct cookbook_sapper {
+    uint32_t planted;
+} cookbook_sapper;
+
+enum { COOKBOOK_COMPONENT_PARTY = 24 };
+typedef struct cookbook_party {
+    uint64_t markers_0_member_value;
+    uint8_t markers_0_member_is_player /* 0 or 1 */;
+    int64_t markers_0_place_x;
+    int64_t markers_0_place_y;
+    int64_t markers_0_place_z;
+    uint64_t markers_1_member_value;
+    uint8_t markers_1_member_is_player /* 0 or 1 */;
+    int64_t markers_1_place_x;
+    int64_t markers_1_place_y;
+    int64_t markers_1_place_z;
+    uint64_t markers_2_member_value;
+    uint8_t markers_2_member_is_player /* 0 or 1 */;
+    int64_t markers_2_place_x;
+    int64_t markers_2_place_y;
+    int64_t markers_2_place_z;
+    uint64_t markers_3_member_value;
+    uint8_t markers_3_member_is_player /* 0 or 1 */;
+    int64_t markers_3_place_x;
+    int64_t markers_3_place_y;
+    int64_t markers_3_place_z;
+    uint64_t markers_4_member_value;
+    uint8_t markers_4_member_is_player /* 0 or 1 */;
+    int64_t markers_4_place_x;
+    int64_t markers_4_place_y;
+    int64_t markers_4_place_z;
+    uint64_t markers_5_member_value;
+    uint8_t markers_5_member_is_player /* 0 or 1 */;
+    int64_t markers_5_place_x;
+    int64_t markers_5_place_y;
+    int64_t markers_5_place_z;
+} cookbook_party;
+
+enum { COOKBOOK_COMPONENT_MEMBERSHIP = 25 };
+typedef struct cookbook_membership {
+    uint64_t party_id_value;
+    uint8_t party_id_is_player /* 0 or 1 */;
+    int64_t party_place_x;
+    int64_t party_place_y;
+    int64_t party_place_z;
+    uint16_t party_named_type;
+} cookbook_membership;
+
 enum { COOKBOOK_ACTION_TRAVEL = 1 };
 typedef struct cookbook_travel {
     uint8_t unused;
@@ -213,6 +298,28 @@ enum { COOKBOOK_ACTION_FORGE = 10 };
 typedef struct cookbook_forge {
     uint8_t unused;
 } cookbook_forge;
+
+enum { COOKBOOK_ACTION_USE_AUCTION = 11 };
+typedef struct cookbook_use_auction {
+    char name[60] /* UTF-8, padded with zeros: a full one has none at its end */;
+    uint16_t grain;
+    uint16_t coins;
+} cookbook_use_auction;
+
+enum { COOKBOOK_ACTION_LOOT = 12 };
+typedef struct cookbook_loot {
+    uint8_t unused;
+} cookbook_loot;
+
+enum { COOKBOOK_ACTION_PLANT = 13 };
+typedef struct cookbook_plant {
+    uint8_t unused;
+} cookbook_plant;
+
+enum { COOKBOOK_ACTION_JOIN_PARTY = 14 };
+typedef struct cookbook_join_party {
+    char name[60] /* UTF-8, padded with zeros: a full one has none at its end */;
+} cookbook_join_party;
 
 #pragma pack(pop)
 

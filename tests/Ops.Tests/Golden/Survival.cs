@@ -71,6 +71,7 @@ namespace SurvivalGame
     public static class EntityNumber
     {
         public const int Crawler = 1;
+        public const int Outcrop = 2;
     }
 
     [StructLayout(LayoutKind.Sequential, Pack = 1)]
@@ -111,6 +112,17 @@ namespace SurvivalGame
     }
 
     [StructLayout(LayoutKind.Sequential, Pack = 1)]
+    public struct Outcrop : global::PlanetarySurvival.Engine.IGameComponent
+    {
+        public OreKind Ore;
+        public bool IsSpent;
+
+        int global::PlanetarySurvival.Engine.IGameComponent.ComponentNumber => 7;
+
+        public enum OreKind : byte { Stone = 0, Sand = 1, Soil = 2, Iron = 3, Coal = 4, Copper = 5, Ice = 6, Titanium = 7 }
+    }
+
+    [StructLayout(LayoutKind.Sequential, Pack = 1)]
     public struct Heal : global::PlanetarySurvival.Engine.IGameAction
     {
         int global::PlanetarySurvival.Engine.IGameAction.ActionNumber => 1;
@@ -130,5 +142,11 @@ namespace SurvivalGame
         int global::PlanetarySurvival.Engine.IGameAction.ActionNumber => 3;
 
         public enum StateKind : byte { Closed = 0, Open = 1, Locked = 2 }
+    }
+
+    [StructLayout(LayoutKind.Sequential, Pack = 1)]
+    public struct Quarry : global::PlanetarySurvival.Engine.IGameAction
+    {
+        int global::PlanetarySurvival.Engine.IGameAction.ActionNumber => 4;
     }
 }

@@ -67,6 +67,7 @@ enum {
 
 enum {
     SURVIVAL_ENTITY_CRAWLER = 1,
+    SURVIVAL_ENTITY_OUTCROP = 2,
 };
 
 #pragma pack(push, 1)
@@ -100,6 +101,20 @@ typedef struct survival_door {
 #define SURVIVAL_DOOR_STATE_OPEN (1)
 #define SURVIVAL_DOOR_STATE_LOCKED (2)
 
+enum { SURVIVAL_COMPONENT_OUTCROP = 7 };
+typedef struct survival_outcrop {
+    uint8_t ore;
+    uint8_t is_spent /* 0 or 1 */;
+} survival_outcrop;
+#define SURVIVAL_OUTCROP_ORE_STONE (0)
+#define SURVIVAL_OUTCROP_ORE_SAND (1)
+#define SURVIVAL_OUTCROP_ORE_SOIL (2)
+#define SURVIVAL_OUTCROP_ORE_IRON (3)
+#define SURVIVAL_OUTCROP_ORE_COAL (4)
+#define SURVIVAL_OUTCROP_ORE_COPPER (5)
+#define SURVIVAL_OUTCROP_ORE_ICE (6)
+#define SURVIVAL_OUTCROP_ORE_TITANIUM (7)
+
 enum { SURVIVAL_ACTION_HEAL = 1 };
 typedef struct survival_heal {
     uint8_t unused;
@@ -117,6 +132,11 @@ typedef struct survival_use_door {
 #define SURVIVAL_USE_DOOR_STATE_CLOSED (0)
 #define SURVIVAL_USE_DOOR_STATE_OPEN (1)
 #define SURVIVAL_USE_DOOR_STATE_LOCKED (2)
+
+enum { SURVIVAL_ACTION_QUARRY = 4 };
+typedef struct survival_quarry {
+    uint8_t unused;
+} survival_quarry;
 
 #pragma pack(pop)
 
