@@ -13,10 +13,11 @@ internal readonly ref struct HeldEntity(BodyId id, ushort type, uint revision, R
 {
     public const int ComponentBytesMax = 100;
 
-    /// <summary>The most bytes of a player's component 0.</summary>
+    /// <summary>The bytes of a player's component 0 up to the end of the hands.</summary>
     public const int PlayerBytes = Mobility.Size + 2 * SlotSize;
 
-    private const int HeaderSize = 15;
+    public const int HeaderSize = 15;
+
     private const int SlotSize = HeaderSize + ComponentBytesMax;
 
     public BodyId Id { get; } = id;
@@ -40,7 +41,8 @@ internal readonly ref struct HeldEntity(BodyId id, ushort type, uint revision, R
             BinaryPrimitives.ReadUInt32LittleEndian(slot[10..]), components);
     }
 
-    public static bool IsAnyIn(ReadOnlySpan<byte> block) => block is [0, > Mobility.Size, ..];
+    public static bool IsAnyIn(ReadOnlySpan<byte> block) => block is [0, > Mobility.Size, ..] &&
+        (!Mobility.IsExtendedIn(block) || ComponentBlock.Find(block, 0)[Mobility.Size..PlayerBytes].ContainsAnyExcept((byte)0));
 
     /// <summary>Writes it into the <see cref="PlayerBytes"/> of a player's component 0.</summary>
     public void Write(Span<byte> component, Hand hand)

@@ -6,6 +6,7 @@ using PlanetarySurvival.Contracts.Snapshots;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.World;
 using PlanetarySurvival.World.Crafting;
+using PlanetarySurvival.World.Movement;
 using PlanetarySurvival.World.Structures;
 using PlanetarySurvival.World.Voxels;
 
@@ -21,6 +22,9 @@ internal sealed class PredictedPlayer(InputRing inputs, SolidStructures structur
     private const int Capacity = ProtocolLimits.InputsOutstandingMax + 1;
 
     private readonly State[] _after = new State[Capacity];
+
+    // By input. Made with the first push, which most games never have.
+    private Vector3[]? _pushes;
     private State _now;
     private uint _first;
     private uint _last;
@@ -49,7 +53,10 @@ internal sealed class PredictedPlayer(InputRing inputs, SolidStructures structur
     public Vector3 Predict(VoxelField field)
     {
         var before = _now.Body.Position;
-        Apply(inputs[inputs.Made], field);
+        var push = game.Movement.TakePush();
+        if (push != Vector3.Zero || _pushes is not null)
+            (_pushes ??= new Vector3[Capacity])[inputs.Made % Capacity] = push;
+        Apply(inputs.Made, field);
         Keep(inputs.Made);
         return _now.Body.Position - before;
     }
@@ -115,13 +122,16 @@ internal sealed class PredictedPlayer(InputRing inputs, SolidStructures structur
         Keep(applied);
         for (var sequence = Math.Max(applied + 1, inputs.Oldest); sequence <= inputs.Made; sequence++)
         {
-            Apply(inputs[sequence], field);
+            Apply(sequence, field);
             Keep(sequence);
         }
     }
 
-    private void Apply(in PlayerInput input, VoxelField field)
+    private void Apply(uint sequence, VoxelField field)
     {
+        ref readonly var input = ref inputs[sequence];
+        if (_pushes is not null)
+            BodyMovement.Push(ref _now.Body, _pushes[sequence % Capacity], Region.Origin);
         PlayerStep.Apply(
             ref _now.Body, ref _now.Inventory, ref _now.Progress, input, field, Region.Origin, structures, game.Content, game.Bag,
             game.Movement.Of(input));

@@ -53,12 +53,33 @@ internal sealed class InputStage(ServerWorld world, ActionStage actions, GameSta
             world.Refuse(player, Refusal.InputTooSoon);
         var attendance = player.Attendance;
         attendance.TicksBehind = attendance.PausedTick is null ? Math.Min(attendance.TicksBehind + 1, HoverTicksMax) : 0;
-        if (due == 0 && (player.Client is null ? attendance.ExposedUntilTick is not null : attendance.TicksBehind == HoverTicksMax))
+        if (due == 0 && (player.Client is null ? attendance.ExposedUntilTick is not null : IsOverdue(player)))
             Drift(player, region);
         if (due == 0)
             TakePose(player, region);
         for (; due > 0; due--)
             Apply(player, player.Inputs.Take(), region, isShown: due == 1);
+    }
+
+    // A client cannot put off a knockback by withholding its inputs.
+    private static bool IsOverdue(Player player) => player.Attendance.TicksBehind is > Mobility.GraceInputs and var ticks &&
+        (ticks == HoverTicksMax || player.Attendance.IsKnockedBack || Mobility.In(player.Game.Components).IsPushed);
+
+    /// <summary>Applies the push that is due before a step, if any.</summary>
+    private static void Push(Player player, int generation, OwnedRegion region)
+    {
+        if (!Mobility.IsExtendedIn(player.Game.Components))
+            return;
+
+        // Without a client that shows the game, there is no prediction to wait for.
+        var ticksBehind = player is { Client: not null, PlaysGame: true } ? player.Attendance.TicksBehind : HoverTicksMax;
+        var before = Mobility.In(player.Game.Components);
+        var after = before.After(generation, player.Inputs.Applied, ticksBehind, out var push);
+        if (before.IsPushed)
+            player.Attendance.NotePush();
+        if (after != before)
+            player.Game.Update(after);
+        BodyMovement.Push(ref player.Body, push, region.Origin);
     }
 
     private void TakePose(Player player, OwnedRegion region)
@@ -70,10 +91,13 @@ internal sealed class InputStage(ServerWorld world, ActionStage actions, GameSta
 
     private void Apply(Player player, in PlayerInput input, OwnedRegion region, bool isShown)
     {
+        var generation = Mobility.GenerationOf(input);
+        var factors = Mobility.In(player.Game.Components).For(generation, player.Inputs.Applied);
+        Push(player, generation, region);
         var before = player.Body;
         PlayerStep.Apply(
             ref player.Body, ref player.Inventory, ref player.Progress, input, world.Field, region.Origin, world.Structures, world.Content,
-            player.CountedBag, Mobility.In(player.Game.Components).For(Mobility.GenerationOf(input), player.Inputs.Applied));
+            player.CountedBag, factors);
         player.Yaw = input.Yaw;
         if (isShown || input.Action.Kind != PlayerActionKind.None)
             TakePose(player, region);
@@ -86,9 +110,10 @@ internal sealed class InputStage(ServerWorld world, ActionStage actions, GameSta
     // One that stands is left exactly as it is, so its client's prediction still holds when the inputs come after all.
     private void Drift(Player player, OwnedRegion region)
     {
+        Push(player, generation: 0, region);
         var before = player.Body;
         BodyMovement.Move(ref player.Body, default, world.Field, world.Structures, region.Origin);
-        if ((before.Flags & player.Body.Flags & BodyFlags.OnGround) != 0)
+        if ((before.Flags & player.Body.Flags & BodyFlags.OnGround) != 0 && !player.Attendance.IsKnockedBack)
             player.Body = before;
         else
             Moved(player, before, region);
@@ -104,6 +129,7 @@ internal sealed class InputStage(ServerWorld world, ActionStage actions, GameSta
             player.WasStoppedAtBoundary = true;
         }
 
+        player.Attendance.NoteStep(player.Body.Flags);
         player.Changed = true;
         player.Unsaved = true;
         if ((player.Body.Flags & ~before.Flags & BodyFlags.OnGround) != 0 &&

@@ -34,9 +34,8 @@ internal sealed partial class Transaction
             throw Exceeded($"sets the movement factors {speed} and {jump}: the limits are 0 and 2");
 
         var factors = new MovementFactors((sbyte)Math.Round(100 * speed - 100), (sbyte)Math.Round(100 * jump - 100));
-        Span<byte> bytes = stackalloc byte[Mobility.Size];
-        Mobility.In(_player!.Game.Components).ChangedTo(factors, input).Write(bytes);
-        _components.SetReserved(bytes);
+        var mobility = Mobility.In(_player!.Game.Components).ChangedTo(factors, input);
+        _components.SetReserved(mobility.Replace(_components.Block, stackalloc byte[Mobility.ExtendedSize]));
     }
 
     public override string? HeldType(Hand hand) =>

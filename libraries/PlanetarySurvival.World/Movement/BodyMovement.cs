@@ -1,3 +1,4 @@
+using System.Numerics;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
@@ -61,7 +62,7 @@ internal static class BodyMovement
 
         var pressesJet = (input.Buttons & PlayerButtons.Jetpack) != 0;
         var fuel = Math.Min(body.Fuel, Propulsion.FuelTicksMax);
-        var jets = pressesJet && fuel > 0;
+        var jets = pressesJet && fuel > 0 && factors.Jetpack > 0;
         var presses = (input.Buttons & PlayerButtons.Jump) != 0;
         var walks = wasOnGround && !jets && submerged < Propulsion.FloatDepthMetres;
         var swims = !walks && submerged >= Propulsion.SwimDepthMetres;
@@ -86,6 +87,18 @@ internal static class BodyMovement
         body.Velocity = velocity.ToSingle();
         body.Flags = (stands ? BodyFlags.OnGround : BodyFlags.None) | (jets ? BodyFlags.Jetting : BodyFlags.None) |
             (field.Planet.WaterMetres - feet.Length >= Propulsion.SwimDepthMetres ? BodyFlags.InWater : BodyFlags.None);
+    }
+
+    /// <summary>Adds to the velocity before a step. A push upwards lifts the body off the ground, which would otherwise absorb it.</summary>
+    public static void Push(ref PlayerBody body, Vector3 metresPerSecond, WorldPosition origin)
+    {
+        if (metresPerSecond == Vector3.Zero)
+            return;
+
+        var push = DoubleVector.From(metresPerSecond);
+        body.Velocity = Propulsion.Bounded(FiniteOrZero(DoubleVector.From(body.Velocity)) + push).ToSingle();
+        if (DoubleVector.Dot(push, DoubleVector.From(origin) + DoubleVector.From(body.Position)) > 0)
+            body.Flags &= ~BodyFlags.OnGround;
     }
 
     /// <summary>Whether a body that stood still may go on without being touched: its ground is there and nothing has come into it.</summary>

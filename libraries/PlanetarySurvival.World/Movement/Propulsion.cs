@@ -61,7 +61,7 @@ internal static class Propulsion
         if (wish.Level.LengthSquared > 0)
             along = Approach(along, wish.Level, jets ? JetAcceleration : AirAcceleration);
 
-        rise = Jet(rise - Weight(submergedMetres) * BodyMovement.SecondsPerTick, jets);
+        rise = Jet(rise - Weight(submergedMetres) * BodyMovement.SecondsPerTick, wish, jets);
         return along + wish.Up * rise;
     }
 
@@ -74,7 +74,7 @@ internal static class Propulsion
             velocity = Approach(velocity, wish.Look, SwimAcceleration);
 
         var rise = DoubleVector.Dot(velocity, wish.Up);
-        var wanted = Jet(rise, jets);
+        var wanted = Jet(rise, wish, jets);
         if (jumps)
         {
             // With the head out of the water a stroke is a jump, high enough to get out; deeper it is swimming up.
@@ -90,8 +90,11 @@ internal static class Propulsion
         return speed > SpeedMetresPerSecondMax ? velocity * (SpeedMetresPerSecondMax / speed) : velocity;
     }
 
-    private static double Jet(double rise, bool jets) =>
-        jets ? Math.Max(rise, Math.Min(rise + JetMetresPerSecondSquared * BodyMovement.SecondsPerTick, JetMetresPerSecondMax)) : rise;
+    private static double Jet(double rise, in Wish wish, bool jets)
+    {
+        var thrust = JetMetresPerSecondSquared * BodyMovement.SecondsPerTick * wish.Jetpack;
+        return jets ? Math.Max(rise, Math.Min(rise + thrust, JetMetresPerSecondMax * wish.Jetpack)) : rise;
+    }
 
     // Metres per second squared downwards; less than nothing for what floats up.
     private static double Weight(double submergedMetres)
@@ -118,6 +121,7 @@ internal readonly struct Wish
     {
         Up = frame.Up;
         Jump = Propulsion.JumpMetresPerSecond * factors.Jump;
+        Jetpack = factors.Jetpack;
         if (input.Right == 0 && input.Forward == 0)
             return;
 
@@ -136,6 +140,9 @@ internal readonly struct Wish
 
     /// <summary>Upwards from the ground.</summary>
     public double Jump { get; }
+
+    /// <summary>The factor of the jetpack's thrust and top speed.</summary>
+    public double Jetpack { get; }
 
     /// <summary>Along the ground.</summary>
     public DoubleVector Level { get; }

@@ -95,9 +95,9 @@ internal sealed class ComponentFeed(uint sinceTick)
     {
         Span<byte> stored = stackalloc byte[HeldEntity.PlayerBytes];
         Span<byte> shown = stackalloc byte[HeldEntity.PlayerBytes];
-        Mobility.In(block).Write(shown);
         foreach (var hand in (ReadOnlySpan<Hand>)[Hand.Left, Hand.Right])
             new HeldEntity(HeldEntity.In(block, hand, stored).Id, 0, 0, []).Write(shown, hand);
+        (Mobility.In(block) with { Queued = default }).Write(shown, Mobility.SentAt);
         ComponentBlock.TrySet(buffer, ref length, 0, shown);
     }
 

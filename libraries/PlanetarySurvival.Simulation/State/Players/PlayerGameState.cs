@@ -85,6 +85,15 @@ internal sealed class PlayerGameState
     public static PlayerGameState Of(PlayerExtension extension) =>
         TryRead(extension.Bytes) ?? throw new InvalidDataException($"A player's game state of {extension.Bytes.Length} bytes is malformed.");
 
+    /// <summary>Stores a result of <see cref="Mobility.After"/>, which never needs more room than there was.</summary>
+    public void Update(in Mobility mobility)
+    {
+        var component = mobility.Replace(Components, stackalloc byte[Mobility.ExtendedSize]);
+        if (!ComponentBlock.TrySet(_components, ref _componentsLength, 0, component))
+            throw new InvalidOperationException($"{mobility} does not fit into components of {_componentsLength} bytes.");
+        NoteChange();
+    }
+
     private int Encode()
     {
         if (MailNumber == 0 && Destination is null && Bag.IsEmpty && Components.IsEmpty)
