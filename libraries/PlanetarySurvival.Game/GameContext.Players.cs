@@ -17,11 +17,18 @@ public abstract partial class GameContext
     public abstract GameRay HandOf(Hand hand);
 
     /// <summary>
-    /// Sets how fast a player walks, runs, swims and jumps from now on. Its client predicts that, so nothing is corrected.
+    /// Sets how fast a player walks, runs, swims and jumps from now on. Its client predicts that, so nothing is corrected. The
+    /// jetpack keeps the factor that it has.
     /// </summary>
     /// <param name="speed">0 to 2, in steps of 0.01. The standard is 1.</param>
     /// <param name="jump">The same for the speed at which it leaves the ground.</param>
     public abstract void SetMovement(double speed, double jump);
+
+    /// <summary>Like <see cref="SetMovement(double, double)"/>, and also sets the strength of the jetpack.</summary>
+    /// <param name="speed">0 to 2, in steps of 0.01. The standard is 1.</param>
+    /// <param name="jump">The same for the speed at which it leaves the ground.</param>
+    /// <param name="jetpack">The same for thrust and top climbing speed. Below 0.62 it only slows a fall, and at 0 it does not fire.</param>
+    public abstract void SetMovement(double speed, double jump, double jetpack);
 
     /// <summary>Returns the name of the type of the entity in a player's hand; null if the hand is empty.</summary>
     public abstract string? HeldType(Hand hand);

@@ -238,7 +238,12 @@ public abstract partial class GameContext
     /// <summary>Makes a walker jump, if it stands or swims.</summary>
     public abstract void Jump();
 
-    /// <summary>Adds to the velocity of a rigid or walking entity, in m/s along the world axes.</summary>
+    /// <summary>Adds to the velocity of a player, or of a rigid or walking entity, in m/s along the world axes.</summary>
+    /// <remarks>
+    /// A player is pushed by at most 60 m/s, in steps of 1/64 m/s. Its client predicts the push, which therefore begins a round trip later,
+    /// and after a second at the latest. The ground brakes at 40 m/s², so a level push of 9 m/s moves it a metre; push upwards for more.
+    /// A handler that teleports the player cancels the pushes that have not begun.
+    /// </remarks>
     public abstract void Push(Vector3 metresPerSecond);
 
     /// <summary>

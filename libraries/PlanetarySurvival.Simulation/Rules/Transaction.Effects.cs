@@ -104,6 +104,12 @@ internal sealed partial class Transaction
 
     public override void Push(Vector3 metresPerSecond)
     {
+        if (_player is not null)
+        {
+            PushPlayer(metresPerSecond);
+            return;
+        }
+
         var body = Require(_entity.Motion is EntityMotion.Rigid or EntityMotion.Walking, nameof(Push), "a rigid or walking entity").Body;
         var velocity = DoubleVector.From(body.Velocity) + DoubleVector.From(metresPerSecond);
         if (!velocity.IsFinite)

@@ -27,17 +27,6 @@ internal sealed partial class Transaction
 
     public override GameRay HandOf(Hand hand) => Poses.InWorld(Player(nameof(HandOf)).Pose.ToPose().Of(hand), _self.Place, _player!.Yaw);
 
-    public override void SetMovement(double speed, double jump)
-    {
-        var input = Player(nameof(SetMovement)).Inputs.Applied;
-        if (speed is not (>= 0 and <= 2) || jump is not (>= 0 and <= 2))
-            throw Exceeded($"sets the movement factors {speed} and {jump}: the limits are 0 and 2");
-
-        var factors = new MovementFactors((sbyte)Math.Round(100 * speed - 100), (sbyte)Math.Round(100 * jump - 100));
-        var mobility = Mobility.In(_player!.Game.Components).ChangedTo(factors, input);
-        _components.SetReserved(mobility.Replace(_components.Block, stackalloc byte[Mobility.ExtendedSize]));
-    }
-
     public override string? HeldType(Hand hand) =>
         Read(hand, nameof(HeldType)) is { IsEmpty: false } held ? Game.TypeOf(held.Type)?.Name ?? $"#{held.Type}" : null;
 

@@ -198,6 +198,7 @@ internal sealed partial class Transaction(
     private void Close()
     {
         CloseHands();
+        CloseMotion();
         _components.Close(_player is null ? ComponentBlock.EntityBytesMax : ComponentBlock.PlayerBytesMax);
         CloseItems();
         if (_type is { IsNamed: true } && _components.Block.IsEmpty)
@@ -219,6 +220,7 @@ internal sealed partial class Transaction(
         _last = null;
         _hasItems = false;
         BeginHands();
+        BeginMotion();
         _created.Clear();
         _sent.Clear();
         _timers.Clear();
