@@ -27,7 +27,7 @@ public abstract partial class GameContext
     /// <summary>Like <see cref="SetMovement(double, double)"/>, and also sets the strength of the jetpack.</summary>
     /// <param name="speed">0 to 2, in steps of 0.01. The standard is 1.</param>
     /// <param name="jump">The same for the speed at which it leaves the ground.</param>
-    /// <param name="jetpack">The same for thrust and top climbing speed. Below 0.62 it only slows a fall, and at 0 it does not fire.</param>
+    /// <param name="jetpack">The same for thrust and top climbing speed. Below 0.62 it only slows a fall; at 0 it is off.</param>
     public abstract void SetMovement(double speed, double jump, double jetpack);
 
     /// <summary>Returns the name of the type of the entity in a player's hand; null if the hand is empty.</summary>

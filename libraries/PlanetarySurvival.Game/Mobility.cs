@@ -42,7 +42,7 @@ internal readonly record struct Mobility(
     /// <summary>0 if no push is offered.</summary>
     public byte OfferedGeneration { get; init; }
 
-    /// <summary>The sum of the later pushes. It is offered next, so that a push never changes while the client may be predicting it.</summary>
+    /// <summary>The sum of the later pushes. It is offered next, so that no push changes while the client predicts it.</summary>
     public PlayerPush Queued { get; init; }
 
     public bool IsPushed => OfferedGeneration != 0;

@@ -89,7 +89,7 @@ internal static class BodyMovement
             (field.Planet.WaterMetres - feet.Length >= Propulsion.SwimDepthMetres ? BodyFlags.InWater : BodyFlags.None);
     }
 
-    /// <summary>Adds to the velocity before a step. A push upwards lifts the body off the ground, which would otherwise absorb it.</summary>
+    /// <summary>Adds to the velocity before a step. A push upwards lifts the body off the ground, which would absorb it.</summary>
     public static void Push(ref PlayerBody body, Vector3 metresPerSecond, WorldPosition origin)
     {
         if (metresPerSecond == Vector3.Zero)
