@@ -2,9 +2,9 @@ using PlanetarySurvival.Game;
 
 namespace PlanetarySurvival.Samples.Cookbook;
 
-/// <summary>Whether a player wears speed boots. Other clients draw them.</summary>
+/// <summary>Whether a player wears speed boots, and until when another rule has stunned it. Other clients draw both.</summary>
 [Component(13, Seen.Nearby)]
-public record struct Feet(bool HasBoots);
+public record struct Feet(bool HasBoots, long StunnedUntil);
 
 /// <summary>A player who carries boots is half as fast again, and jumps higher. The client predicts that by itself.</summary>
 public static class Boots
@@ -18,9 +18,13 @@ public static class Boots
         game.Every<Feet>(ticks: 15, Lace);
     }
 
-    private static void Lace(GameContext c, ref Feet feet)
+    /// <summary>The one place that sets the factors. Two rules that each set them would undo each other.</summary>
+    public static void Lace(GameContext c, ref Feet feet)
     {
         feet.HasBoots = c.Items[c.Content.ItemNamed("boots").Id] > 0;
-        c.SetMovement(feet.HasBoots ? Speed : 1, feet.HasBoots ? Jump : 1);
+        if (c.Now < feet.StunnedUntil)
+            c.SetMovement(speed: 0, jump: 0, jetpack: 0);
+        else
+            c.SetMovement(feet.HasBoots ? Speed : 1, feet.HasBoots ? Jump : 1, jetpack: 1);
     }
 }
