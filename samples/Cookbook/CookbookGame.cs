@@ -38,5 +38,6 @@ public sealed class CookbookGame : IGame
         Upkeep.Define(game, Day);
         Charges.Define(game);
         Parties.Define(game);
+        Clubs.Define(game);
     }
 }

@@ -25,6 +25,7 @@ internal static class CookbookScenes
         ["auctions and supply drops"] = WorldScenes.Fair,
         ["upkeep and charges"] = WorldScenes.Siege,
         ["parties"] = WorldScenes.Expedition,
+        ["clubs"] = ClubScene.Brawl,
     };
 
     public static IEnumerable<string> Names => Scenes.Keys;
