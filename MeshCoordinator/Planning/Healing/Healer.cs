@@ -164,19 +164,20 @@ internal sealed class Healer
         };
 
     private bool CanSpare(Subject subject, MeshState state, TimeSpan now) => _excludesServers && IsEnough(
-        state, server => IsTrusted(server, now) && !subject.Includes(server.Name, BuildOf(server.Name)));
+        [.. state.Servers.Values], server => IsTrusted(server, now) && !subject.Includes(server.Name, BuildOf(server.Name)));
 
-    // Emptying costs migrations, so few servers are emptied at a time, unless a new build is likely to end the outage.
+    // Emptying costs migrations, so few servers are emptied at a time, unless a new build is likely to end the outage. Dead
+    // servers do not count, or a mesh that has lost half of them would try nothing until it forgets them.
     private bool MayEmpty(Trial trial, MeshState state, TimeSpan now)
     {
         var emptied = _trials.All.Select(other => other.Server).ToHashSet();
         return !emptied.Add(trial.Server) || ((trial.IsOnNewBuild || emptied.Count <= 1 + state.Servers.Count / 10) &&
-            IsEnough(state, server => !emptied.Contains(server.Holder) && IsTrusted(server, now)));
+            IsEnough([.. state.Servers.Values.Where(one => one.IsLive)], one => !emptied.Contains(one.Holder) && IsTrusted(one, now)));
     }
 
     /// <summary>A third of the servers must remain, or a rule would pile the whole world on a few.</summary>
-    private static bool IsEnough(MeshState state, Func<ServerRecord, bool> remains) =>
-        3 * state.Servers.Values.Count(remains) >= Math.Max(1, state.Servers.Count);
+    private static bool IsEnough(ServerRecord[] servers, Func<ServerRecord, bool> remains) =>
+        3 * servers.Count(remains) >= Math.Max(1, servers.Length);
 
     private bool IsTrusted(ServerRecord server, TimeSpan now) => server is { State: ServerState.Ready, Leaving: false } &&
         !_reports.Faults.IsDown(server.Incarnation) && !(_exclusions.Of(server.Name, BuildOf(server.Name), now)?.Until > now);

@@ -121,6 +121,23 @@ public sealed class HealingTests
     }
 
     [Fact]
+    public void A_mesh_that_has_lost_half_of_its_servers_still_has_trials()
+    {
+        _mesh.Start("game-server-3");
+        _mesh.Mesh.Poison = new Poison(new WorldPart(Player: _players[0].Id), FaultKind.Crashed);
+        RunUntil(() => _mesh.Mesh.Isolations.Length > 0, seconds: 10);
+        _mesh.Mesh.Poison = null;
+        foreach (var lost in _mesh.Servers.Keys.Take(2).ToArray())
+        {
+            _mesh.Run(4 * Second);
+            _mesh.Mesh.LoseMachine(lost);
+        }
+
+        RunUntil(() => _mesh.Mesh.Isolations.Length == 0, seconds: 4 * PauseSeconds);
+        AwaitAllPlaying(seconds: 1);
+    }
+
+    [Fact]
     public void State_that_ends_a_second_build_too_clears_the_first()
     {
         Deploy(new Poison(new WorldPart(Player: new(404)), FaultKind.Crashed), First);
