@@ -52,9 +52,9 @@ internal static class ReportsCommand
             var count = parsed.GetValue(top) ?? TopDefault;
             object[] search =
             [
-                await world.FindPlayerAsync(parsed.GetValue(by), cancellation) ?? (object)DBNull.Value,
-                await world.FindPlayerAsync(parsed.GetValue(about), cancellation) ?? (object)DBNull.Value,
-                parsed.GetValue(before)?.UtcDateTime ?? (object)DBNull.Value,
+                await world.FindPlayerAsync(parsed.GetValue(by), cancellation) ?? 0,
+                await world.FindPlayerAsync(parsed.GetValue(about), cancellation) ?? 0,
+                (parsed.GetValue(before) ?? DateTimeOffset.MaxValue.AddDays(-1)).UtcDateTime,
                 (long)count,
             ];
             var reports = await database.ReadRowsAsync(ReportsSql.Newest, search, StoredReport.Read, cancellation);

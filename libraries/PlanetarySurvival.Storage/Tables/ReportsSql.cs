@@ -14,12 +14,9 @@ public static class ReportsSql
     /// <summary>A reporter's reports of the last 24 hours, and the time.</summary>
     public const string CountOfDay = "SELECT count(*), now() FROM player_reports WHERE reporter = $1 AND at > now() - INTERVAL '24 hours'";
 
-    /// <summary>A null for the reporter, the reported player or the time matches all.</summary>
+    /// <summary>A zero for the reporter or the reported player matches all.</summary>
     public const string Newest = Select +
-        """
-        WHERE ($1::INT8 IS NULL OR reporter = $1) AND ($2::INT8 IS NULL OR reported = $2) AND ($3::TIMESTAMPTZ IS NULL OR at < $3)
-        ORDER BY at DESC LIMIT $4
-        """;
+        "WHERE ($1::INT8 = 0 OR reporter = $1) AND ($2::INT8 = 0 OR reported = $2) AND at < $3 ORDER BY at DESC LIMIT $4";
 
     public const string DeleteOlder =
         "DELETE FROM player_reports WHERE id IN (SELECT id FROM player_reports WHERE at < $1 ORDER BY at LIMIT 100)";

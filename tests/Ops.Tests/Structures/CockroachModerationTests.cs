@@ -51,7 +51,8 @@ public sealed class CockroachModerationTests
         await new StoredReport(1, now, 1, 1, 2, "rude").InsertAsync(connection, [new StoredChatLine(now, 2, "fool")], default);
 
         Assert.Equal([1L], await database.ReadRowsAsync(ReportsSql.CountOfDay, [1L], row => row.GetInt64(0), default));
-        Assert.Contains("rude", (await world.OpsAsync("reports", "--about", "ben")).Output, StringComparison.Ordinal);
+        var listed = await world.OpsAsync("reports", "--about", "ben");
+        Assert.True(listed.Output.Contains("rude", StringComparison.Ordinal), listed.Errors);
         Assert.Contains("fool", (await world.OpsAsync("reports", "0000000000000001")).Output, StringComparison.Ordinal);
         Assert.Equal(1, await database.ChangeRowsAsync(ReportsSql.DeleteOlder, [now.AddYears(1)], default));
     }
