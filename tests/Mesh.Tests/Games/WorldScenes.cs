@@ -49,7 +49,7 @@ internal static class WorldScenes
         var (founder, scout) = (BotId(simulator.Bots.Count), BotId(simulator.Bots.Count + 1));
         var join = new JoinParty(new ShortText("Expedition"));
         return simulator
-            .WithBot(-2, Camp, bot => Act(bot, turn => turn % 4 == 0 ? bot.Perform(join, turn % 8 == 0 ? scout : default) : default))
+            .WithBot(-2, Camp, bot => Act(bot, turn => bot.Perform(join, turn % 2 == 0 ? scout : default)))
             .WithBot(2, Camp, bot => Act(bot, turn => Follow(bot, turn, founder, join, travels: true)))
             .WithBot(2, Camp + 2, bot => Act(bot, turn => Follow(bot, turn, founder, join, travels: false)))
             .Sometimes("a marker is at the south pole", world =>
@@ -62,8 +62,8 @@ internal static class WorldScenes
         if (Parties.RowOf(party, bot.Id) < 0 && Parties.RowOf(party, founder) >= 0)
             throw new InvalidOperationException($"Player {bot.Id} reads a party that it is not in.");
 
-        return turn % 6 == 5 && bot.Own<Membership>().Party.Id.IsNone ? bot.Perform(join)
-            : travels && turn % 6 == 0 && bot.Place.Y > 0 && Parties.RowOf(party, founder) >= 0 ? bot.Perform(new Travel())
+        return turn > 4 && bot.Own<Membership>().Party.Id.IsNone ? bot.Perform(join)
+            : travels && turn % 2 == 0 && bot.Place.Y > 0 && Parties.RowOf(party, founder) >= 0 ? bot.Perform(new Travel())
             : default;
     }
 
