@@ -1,11 +1,14 @@
 using PlanetarySurvival.Game;
+using PlanetarySurvival.Simulation.Paths;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.World.Movement;
+using PlanetarySurvival.World.Paths;
+using PlanetarySurvival.World.Space;
 
 namespace PlanetarySurvival.Simulation.Rules;
 
-/// <summary>Moves a region's walkers that are awake.</summary>
-internal static class Walkers
+/// <summary>Moves the walkers that are awake.</summary>
+internal sealed class Walkers(ServerWorld world)
 {
     /// <summary>Motion is logged five times a second, so a crash sets a running walker back by 1.4 m at most.</summary>
     private const uint TicksPerLog = 18;
@@ -16,7 +19,12 @@ internal static class Walkers
     /// <summary>How far beyond the hysteresis a walker gets while no neighbour takes it over.</summary>
     private const double WallMetres = 4;
 
-    public static void Step(OwnedRegion region, ServerWorld world)
+    private readonly Footing _footing = new(world.Field, world.Structures);
+
+    // Its buffers take 2 MB, so a server has none until a walker has a goal.
+    private PathPlanner? _planner;
+
+    public void Step(OwnedRegion region)
     {
         foreach (var entity in region.Entities.Game.Awake)
         {
@@ -25,21 +33,46 @@ internal static class Walkers
                 continue;
 
             var phase = world.Tick + (uint)entity.Record.Body.Id.Value;
-            if (entity.Record is not { Body.IsAsleep: true, Gait: { Forward: 0, Jumps: false } } || phase % TicksPerRestCheck == 0)
-                Move(region, entity, world);
+            var route = entity.Route?.IsActive(world.Tick) == true ? entity.Route : null;
+            if (route is not null)
+                Steer(entity, route);
+
+            var rests = entity.Record is { Body.IsAsleep: true, Gait: { Forward: 0, Jumps: false } } && route is null or { Forward: 0 };
+            if (!rests || phase % TicksPerRestCheck == 0)
+                Move(region, entity, route);
             if (entity.HasMoved && phase % TicksPerLog == 0)
                 region.Entities.LogUpdate(entity);
         }
     }
 
-    private static void Move(OwnedRegion region, GameEntity entity, ServerWorld world)
+    /// <summary>Spends the tick's budget on the walkers of all regions that have stepped.</summary>
+    public void SearchPaths() => _planner?.Step();
+
+    private void Steer(GameEntity entity, Route route)
+    {
+        ref var record = ref entity.Record;
+        if (Steering.IsDue(route, world.Tick))
+        {
+            var (body, gait) = (record.Body, record.Gait);
+            new Steering(_footing, route, world.Tick).Steer(ref body, ref gait);
+            record = record with { Body = body, Gait = gait };
+        }
+
+        _planner ??= new PathPlanner(world, _footing);
+        if (route.WantsSearch && Steering.HasFooting(record.Gait))
+            _planner.Offer(route, new DoubleVector(record.Body.X, record.Body.Y, record.Body.Z));
+    }
+
+    private void Move(OwnedRegion region, GameEntity entity, Route? route)
     {
         var (before, gait) = (entity.Record.Body, entity.Record.Gait);
         if (region.Paging.PagedOut.IsNear(before.Place))
             return;
 
         var body = before;
+        gait = gait with { Forward = route?.Forward ?? gait.Forward };
         Walking.Step(ref body, ref gait, world.Field, world.Structures);
+        gait = gait with { Forward = entity.Record.Gait.Forward };
         if (body.IsAsleep && before.IsAsleep && gait == entity.Record.Gait)
             return;
 

@@ -228,6 +228,9 @@ internal sealed class GameEntity(EntityRecord record)
     /// <summary>Whether the log lacks a walker's position or gait.</summary>
     public bool HasMoved { get; set; }
 
+    /// <summary>A walker's route, once a handler has given it a goal here.</summary>
+    public Route? Route { get; set; }
+
     /// <summary>For how long no player has been near.</summary>
     public uint LonelyTicks { get; set; }
 
