@@ -21,6 +21,7 @@ internal sealed class GameStage(
 
     private readonly Wakefulness _wakefulness = new(world, surroundings);
     private readonly Population _population = new(world, surroundings);
+    private readonly Walkers _walkers = new(world);
     private readonly List<(OwnedRegion Region, BodyId Id, Handler System)> _due = [];
 
     /// <summary>Runs the handlers; null until the world runs a game.</summary>
@@ -53,7 +54,7 @@ internal sealed class GameStage(
             if (!region.IsAuthoritative)
                 continue;
 
-            Walkers.Step(region, world);
+            _walkers.Step(region);
             messages.Step(region);
             Lifetimes.Step(region, world, Transaction);
             messages.Flush();
@@ -61,6 +62,8 @@ internal sealed class GameStage(
                 Sweep(region, game);
             Transaction.Loot.Step(region);
         }
+
+        _walkers.SearchPaths();
     }
 
     /// <summary>Finds the target of a game action. False if it names one that is not known here.</summary>

@@ -82,24 +82,6 @@ internal sealed partial class Transaction
 
     public override void Respawn() => _destination = new Teleport(0, world.Options.SpawnPlace(world.Planet, Player(nameof(Respawn)).Id), IsToSpawn: true);
 
-    public override void WalkTowards(WorldPosition place, double metresPerSecond)
-    {
-        var gait = Walker(nameof(WalkTowards));
-        if (metresPerSecond is not (>= 0 and <= Propulsion.RunMetresPerSecond))
-            throw new ArgumentOutOfRangeException(nameof(metresPerSecond), $"The speed must be 0 to {Propulsion.RunMetresPerSecond} m/s: {metresPerSecond}.");
-
-        var feet = DoubleVector.From(_self.Place);
-        var (frame, way) = (new SurfaceFrame(feet), DoubleVector.From(place) - feet);
-        var yaw = (ushort)(int)Math.Round(Math.Atan2(DoubleVector.Dot(way, frame.Right), DoubleVector.Dot(way, frame.Forward)) / Math.Tau * 65536);
-        _entity = _entity with
-        {
-            Gait = gait with { Yaw = yaw, Forward = (sbyte)Math.Round(metresPerSecond / Propulsion.RunMetresPerSecond * sbyte.MaxValue) },
-            Body = _entity.Body with { Rotation = Walking.Upright(_self.Place, yaw) },
-        };
-    }
-
-    public override void Stop() => _entity = _entity with { Gait = Walker(nameof(Stop)) with { Forward = 0 } };
-
     public override void Jump() => _entity = _entity with { Gait = Walker(nameof(Jump)) with { Jumps = true } };
 
     public override void Push(Vector3 metresPerSecond)

@@ -227,6 +227,7 @@ internal sealed partial class Transaction(
         _putDown.Clear();
         _lingerTicks = 0;
         _destination = null;
+        _walk = null;
         _dropsInventory = false;
         _calls = 0;
         _foundCount = 0;
@@ -346,6 +347,7 @@ internal sealed partial class Transaction(
     private void CommitEntity()
     {
         var resident = _region.Entities.Game.Find(_entity.Body.Id);
+        CommitWalk(resident);
         _region.Entities.TryGet(_entity.Body.Id, out var before);
         if (!_components.Block.SequenceEqual(_entity.Components.Bytes) || _entity.IsPassable != before.IsPassable ||
             _entity.Body.Velocity != before.Body.Velocity)
