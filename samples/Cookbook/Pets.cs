@@ -51,7 +51,7 @@ public static class Pets
     private static void Follow(GameContext c, ref Pet pet)
     {
         if (c.Find(pet.Owner) is { Metres: > 3 } owner)
-            c.WalkTowards(owner.Place, metresPerSecond: 6);
+            c.WalkTo(owner.Place, metresPerSecond: 6);
         else
             c.Stop();
 

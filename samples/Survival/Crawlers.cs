@@ -4,7 +4,7 @@ namespace PlanetarySurvival.Samples;
 
 /// <summary>A crawler's mind. Times are those of <see cref="GameContext.Now"/>, which mean the same on every server.</summary>
 [Component(5, Seen.Never)]
-public record struct Hunter(long NextBiteAt, long LastPreyAt);
+public record struct Hunter(long NextBiteAt, long LastPreyAt, long NoWaySince);
 
 /// <summary>Creatures that appear around players who leave the spawn, and hunt them.</summary>
 public static class Crawlers
@@ -27,6 +27,7 @@ public static class Crawlers
 
     private const int PackSize = 2;
     private const long PatienceMilliseconds = 5 * 60_000;
+    private const long SiegeMilliseconds = 20_000;
 
     public static void Define(GameBuilder game)
     {
@@ -72,19 +73,13 @@ public static class Crawlers
             return;
         }
 
-        // Only once a minute, because each change of a component is logged.
-        if (c.Now - hunter.LastPreyAt > 60_000)
-        {
-            hunter.LastPreyAt = c.Now;
-            c.RenewLifetime();
-        }
-
         if (prey.Metres > BiteMetres || !c.Sees(prey))
         {
-            Chase(c, prey);
+            Chase(c, prey, ref hunter);
             return;
         }
 
+        KeepHunting(c, ref hunter);
         c.WalkTowards(prey.Place, metresPerSecond: 0);
         if (c.Now < hunter.NextBiteAt)
             return;
@@ -93,13 +88,28 @@ public static class Crawlers
         c.Send(prey, new Hurt(BiteDamage, Harm.Bite));
     }
 
-    private static void Chase(GameContext c, Entity prey)
+    // A crawler that finds no way to its prey soon leaves, which makes room in the pack for one that may.
+    private static void Chase(GameContext c, Entity prey, ref Hunter hunter)
     {
-        c.WalkTowards(prey.Place, Speed);
+        var status = c.WalkTo(prey.Place, Speed);
+        if (status is PathStatus.Walking or PathStatus.Arrived)
+            KeepHunting(c, ref hunter);
+        else if (status == PathStatus.NoWay && hunter.NoWaySince == 0)
+            hunter.NoWaySince = c.Now;
+        else if (status == PathStatus.NoWay && c.Now - hunter.NoWaySince > SiegeMilliseconds)
+            c.Despawn();
+    }
 
-        // A crawler that makes no headway tries jumping.
-        if (c.Velocity.Length() < Speed / 4 && c.Random(5) == 0)
-            c.Jump();
+    private static void KeepHunting(GameContext c, ref Hunter hunter)
+    {
+        hunter.NoWaySince = 0;
+
+        // Only once a minute, because each change of a component is logged.
+        if (c.Now - hunter.LastPreyAt > 60_000)
+        {
+            hunter.LastPreyAt = c.Now;
+            c.RenewLifetime();
+        }
     }
 
     // A crawler without prey leaves. One that sleeps, because nobody is near, runs no system and expires instead.

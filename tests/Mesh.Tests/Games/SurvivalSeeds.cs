@@ -3,7 +3,7 @@ using PlanetarySurvival.Samples;
 
 namespace PlanetarySurvival.Mesh_Tests.Games;
 
-/// <summary>Bots that fight crawlers on a region boundary, heal, die, and build and use doors.</summary>
+/// <summary>Bots that fight crawlers among structures on a region boundary, heal, die, and build and use doors.</summary>
 internal static class SurvivalSeeds
 {
     private const double Arena = 200;
@@ -17,6 +17,7 @@ internal static class SurvivalSeeds
         .WithBot(2.5, Yard - 1, bot => Keep(bot, side: 1), ("bandage", 30))
         .WithEntity(Crawlers.Type, -8, Arena).WithEntity(Crawlers.Type, 12, Arena - 5).WithEntity(Crawlers.Type, -30, Arena - 9)
         .WithEntity(Crawlers.Type, -6, Arena + 26).WithEntity(Crawlers.Type, 9, Arena + 30).WithEntity(Crawlers.Type, -12, Arena + 35)
+        .WithStructure("habitat", -3, Arena + 29).WithStructure("habitat", 1, Arena + 29).WithStructure("storage", -6, Arena)
         .WithEntity(Crawlers.Type, 500, 500)
         .Always("everything with health is alive", census => census.All<Health>().All(one => one.Value.Left is > 0 and <= Health.Full))
         .Sometimes("a player dies", census => census.All<Deaths>().Any(player => player.Value.Count > 0))

@@ -109,6 +109,45 @@ public sealed class SurvivalTests
         Assert.Equal((new Deaths(1, Harm.Bite), Health.Full, 0u), (player.Own<Deaths>(), player.Own<Health>().Left, player["bandage"]));
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void A_crawler_comes_round_a_wall_also_during_a_rolling_update(bool areAllUpdated)
+    {
+        var wall = Enumerable.Range(0, 5).Select(i => LockedHabitat.Built(100 + (ulong)i, "habitat", GameRig.Beside(92 + 4 * i, 226)));
+        var rig = new GameRig(Game, [GameRig.Entity(Game, Crawlers.Type, 7, GameRig.Beside(100, 234)), .. wall]);
+        if (!areAllUpdated)
+            rig.Owner.World.Builds = MeshBuilds.Unknown;
+        var player = rig.Join(GameRig.Beside(100, 220));
+
+        rig.RunUntil(() => player.Bodies.Any(body => body.Id == new BodyId(7) && body.Place.DistanceMetres(player.Place) < 2), seconds: 9);
+
+        Assert.Equal(areAllUpdated, rig.Owner.World.Builds.AreOfOwnLevel);
+    }
+
+    [Fact]
+    public void A_crawler_gives_up_on_a_player_in_a_closed_habitat()
+    {
+        var rig = new GameRig(Game, [GameRig.Entity(Game, Crawlers.Type, 7, GameRig.Beside(100, 210)), .. ClosedHabitat(100, 220)]);
+        var player = rig.Join(GameRig.Beside(100, 220));
+
+        rig.RunUntil(() => rig.Entities.All(entity => entity.Body.Id != new BodyId(7)), seconds: 25);
+
+        Assert.Equal(0, player.Own<Health>().Damage);
+    }
+
+    [Fact]
+    public void Caged_crawlers_do_not_keep_others_away()
+    {
+        var caged = Enumerable.Range(7, 2).Select(id => GameRig.Entity(Game, Crawlers.Type, (ulong)id, GameRig.Beside(100, 220)));
+        var rig = new GameRig(Game, [.. caged, .. ClosedHabitat(100, 220)]);
+        var player = rig.Join(GameRig.Beside(130, 220));
+
+        rig.RunUntil(() => player.Own<Health>().Damage > 0, seconds: 60);
+
+        Assert.DoesNotContain(rig.Entities, entity => entity.Body.Id.Value is 7 or 8);
+    }
+
     [Fact]
     public void A_bandage_is_crafted_and_used_up_to_heal()
     {
@@ -202,4 +241,10 @@ public sealed class SurvivalTests
         Assert.All(rig.Entities, crawler => Assert.InRange(crawler.Revision, 2u, uint.MaxValue));
         Assert.Equal((true, 0), (bytes.Count > 4 * Second, bytes.Sum()));
     }
+
+    private static EntityRecord[] ClosedHabitat(double x, double z) =>
+    [
+        LockedHabitat.Built(LockedHabitat.Walls, "habitat", GameRig.Beside(x, z)),
+        LockedHabitat.Built(LockedHabitat.Door, "door", GameRig.Beside(x, z + LockedHabitat.Front)),
+    ];
 }
