@@ -1,6 +1,7 @@
 using System.Globalization;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
 using PlanetarySurvival.Samples;
 using PlanetarySurvival.Simulation.Tests.Rules;
@@ -8,8 +9,8 @@ using PlanetarySurvival.Simulation.Tests.Rules;
 namespace PlanetarySurvival.Benchmarks.Creatures;
 
 /// <summary>
-/// The whole tick of one server with a replica, with the survival game's crawlers: awake and hunting, and asleep. The servers take turns of a second, so a
-/// change in the machine's speed affects all alike.
+/// The whole tick of one server with a replica, with the survival game's crawlers: awake and hunting, asleep, and searching
+/// for paths. The servers take turns of a second, so a change in the machine's speed affects all alike.
 /// </summary>
 internal static class CreatureFigures
 {
@@ -21,7 +22,11 @@ internal static class CreatureFigures
 
     public static int Run(int seconds)
     {
-        Stage[] stages = [new("empty", 0, 0, 0), new("10,000 asleep", 0, 0, 10_000), new("10 players", Players, 0, 0), new("1,000 awake", Players, 1000, 0)];
+        Stage[] stages =
+        [
+            new("empty", 0, 0, 0), new("10,000 asleep", 0, 0, 10_000), new("10 players", Players, 0, 0),
+            new("1,000 awake", Players, 1000, 0), new("1,000 at walls", Players, 1000, 0, hasWalls: true),
+        ];
         for (var second = -WarmSeconds; second < seconds; second++)
         {
             foreach (var stage in stages)
@@ -29,11 +34,12 @@ internal static class CreatureFigures
         }
 
         Console.WriteLine($"{seconds} s after {WarmSeconds} s of warm-up. A tick has {1e6 / Second:0} us; a plain one has no checkpoint or request.");
-        Console.WriteLine("server          awake  moving  p50 us  p99 us  plain ticks  bytes in those  bytes per second in all");
+        Console.WriteLine(
+            "server          awake  moving  p50 us  p99 us  mean us  worst us  plain ticks  bytes in those  bytes per second in all");
         Array.ForEach(stages, stage => stage.Print());
         var (asleep, awake) = (stages[1].Percentile(0.5) / stages[0].Percentile(0.5), stages[3].Percentile(0.5) * Second / 1e6);
         Console.WriteLine(string.Create(CultureInfo.InvariantCulture, $"Asleep: {asleep:0.00} times an empty tick. Awake: {awake:0.00} of a tick."));
-        return asleep <= 1.2 && awake < 0.5 && stages[3].PlainBytes == 0 ? 0 : 1;
+        return asleep <= 1.2 && awake < 0.5 && stages[3].PlainBytes + stages[4].PlainBytes == 0 ? 0 : 1;
     }
 
     private sealed class Stage
@@ -41,19 +47,26 @@ internal static class CreatureFigures
         private const int RegionsPerEdge = 3;
 
         private readonly string _name;
+        private readonly bool _hasWalls;
         private readonly GameRig _rig;
         private readonly List<(TimeSpan Time, long Bytes, bool HasCheckpointOrRequest)> _ticks = [];
 
         // Each player has a pack of its own, and sleepers are spread over the same regions on every server.
-        public Stage(string name, int players, int awake, int asleep)
+        public Stage(string name, int players, int awake, int asleep, bool hasWalls = false)
         {
-            var hunters = Enumerable.Range(0, awake).Select(i => GameRig.Beside(300 + i % Players * 120 + i / Players % 10 * 2, 310 + i / Players / 10 * 2));
+            var hunters = Enumerable.Range(0, awake).Select(i => Site(i % Players, i / Players % 10 * 2, 10 + i / Players / 10 * 2));
             var sleepers = Enumerable.Range(0, 10_000).Select(i => GameRig.Beside(Spread(i % 100), Spread(i / 100))).ToArray();
             var crawlers = hunters.Concat(sleepers[..asleep]).Select((place, i) => GameRig.Entity(Game, Crawlers.Type, (ulong)i + 1, place));
             _name = name;
-            _rig = new GameRig(Game, crawlers, sleepers);
+            _hasWalls = hasWalls;
+            var walls = Enumerable.Range(0, hasWalls ? players : 0).SelectMany(Walls)
+                .Select((foot, i) => GameRig.Built(Game, "habitat", 100_000 + (ulong)i, foot, owner: 1));
+            _rig = new GameRig(Game, crawlers.Concat(walls), sleepers);
             for (var i = 0; i < players; i++)
-                _rig.Join(GameRig.Beside(300 + i * 120, 300), items: ("armour", 1));
+            {
+                _rig.Join(Site(i, 0, 0), items: ("armour", 1));
+                _rig.Players.ForEach(player => player.State.Game.Components = []);
+            }
 
             static double Spread(int hundredth) => (hundredth - 49.5) * RegionsPerEdge * 20;
         }
@@ -65,9 +78,12 @@ internal static class CreatureFigures
         {
             for (var tick = 0; tick < Second; tick++)
             {
+                if (_hasWalls && tick == 0)
+                    KeepSearching();
                 foreach (var player in _rig.Players)
                 {
-                    player.Input = new PlayerInput(0, sbyte.MaxValue, (ushort)(_rig.Owner.World.Tick * 50), 0, PlayerButtons.Run);
+                    if (!_hasWalls)
+                        player.Input = new PlayerInput(0, sbyte.MaxValue, (ushort)(_rig.Owner.World.Tick * 50), 0, PlayerButtons.Run);
                     _rig.Owner.World.Players[player.Id].Game.Components = [];
                 }
 
@@ -84,10 +100,38 @@ internal static class CreatureFigures
             var awake = _rig.Owner.World.Regions.Sum(region => region.Entities.Game.AwakeCount);
             var moving = _rig.Entities.Count(entity => entity.Body.Velocity.Length() > 1);
             var plain = _ticks.Count(tick => !tick.HasCheckpointOrRequest) / (double)_ticks.Count;
+            var (mean, worst) = (_ticks.Average(tick => tick.Time.TotalMicroseconds), _ticks.Max(tick => tick.Time.TotalMicroseconds));
             var bytes = _ticks.Sum(tick => tick.Bytes) * Second / _ticks.Count;
             Console.WriteLine(string.Create(
                 CultureInfo.InvariantCulture,
-                $"{_name,-14} {awake,6} {moving,7} {Percentile(0.5),7:0.0} {Percentile(0.99),7:0} {plain,12:P0} {PlainBytes,15} {bytes,24}"));
+                $"{_name,-14} {awake,6} {moving,7} {Percentile(0.5),7:0.0} {Percentile(0.99),7:0} {mean,8:0} {worst,9:0} " +
+                $"{plain,12:P0} {PlainBytes,15} {bytes,24}"));
+        }
+
+        // The sites have no cliffs, at which the packs would stop.
+        private static WorldPosition Site(int player, double x, double z) =>
+            GameRig.Beside(300 + player % 5 * 120 + x, 300 - player / 5 * 120 + z);
+
+        // Every second player stands in a closed ring of habitats, and the others beside a wall of 28 m.
+        private static IEnumerable<WorldPosition> Walls(int player) => player % 2 == 0
+            ? Enumerable.Range(0, 9).Where(i => i != 4).Select(i => Site(player, i % 3 * 4 - 4, i / 3 * 4 - 4))
+            : Enumerable.Range(-3, 7).Select(i => Site(player, i * 4, 5));
+
+        // No crawler gives up, and the players at the walls change sides every eight seconds.
+        private void KeepSearching()
+        {
+            foreach (var region in _rig.Owner.World.Regions)
+            {
+                foreach (var crawler in region.Entities.Game.Awake)
+                    crawler.Record = crawler.Record with { Components = default };
+            }
+
+            var z = _rig.Owner.World.Tick / (8 * Second) % 2 == 0 ? 0 : 10;
+            for (var i = 1; i < Players; i += 2)
+            {
+                var state = _rig.Players[i].State;
+                state.Body = state.Body with { Position = Site(i, 0, z).RelativeTo(state.Region.Origin) };
+            }
         }
     }
 }
