@@ -214,6 +214,23 @@ public sealed class PathTests
         Assert.Equal(0, bytes);
     }
 
+    [Fact]
+    public void A_crowd_with_one_goal_has_the_share_of_one_walker()
+    {
+        var queue = new SearchQueue();
+        for (var i = 0u; i <= 1000; i++)
+        {
+            var route = new Route();
+            route.Order(new DoubleVector(i < 1000 ? 0 : 50, 9000, 0), metresPerSecond: 5, tick: i);
+            queue.Add(route, feet: default, sinceTick: i);
+        }
+
+        Assert.Equal(0, queue.Take()!.Value.Route.Goal.X);
+        queue.Charge(nodes: 400);
+
+        Assert.Equal(50, queue.Take()!.Value.Route.Goal.X);
+    }
+
     [Theory]
     [InlineData(0, PathStatus.NoWay)]
     [InlineData(10, PathStatus.Arrived)]
