@@ -19,8 +19,11 @@ internal readonly record struct PlayerPush(Vector3 Velocity, byte AtInput)
     public bool IsNone => Velocity == Vector3.Zero;
 
     /// <summary>Rounds a velocity, and limits it to the highest speed of a body.</summary>
-    public static PlayerPush Of(Vector3 velocity, uint input) =>
-        new(Vector3.Round(Propulsion.Bounded(DoubleVector.From(velocity)).ToSingle() * StepsPerMetre) / StepsPerMetre, (byte)input);
+    public static PlayerPush Of(Vector3 velocity, uint input)
+    {
+        var steps = Propulsion.Bounded(DoubleVector.From(velocity)).ToSingle() * StepsPerMetre;
+        return new(new Vector3(MathF.Round(steps.X), MathF.Round(steps.Y), MathF.Round(steps.Z)) / StepsPerMetre, (byte)input);
+    }
 
     public static PlayerPush Read(ReadOnlySpan<byte> bytes)
     {

@@ -170,6 +170,7 @@ namespace CookbookGame
     public struct Feet : global::PlanetarySurvival.Engine.IGameComponent
     {
         public bool HasBoots;
+        public long StunnedUntil;
 
         int global::PlanetarySurvival.Engine.IGameComponent.ComponentNumber => 13;
     }
@@ -293,6 +294,16 @@ namespace CookbookGame
     }
 
     [StructLayout(LayoutKind.Sequential, Pack = 1)]
+    public struct Brawler : global::PlanetarySurvival.Engine.IGameComponent
+    {
+        public long NextSwingAt;
+        public uint BlowsDealt;
+        public uint BlowsTaken;
+
+        int global::PlanetarySurvival.Engine.IGameComponent.ComponentNumber => 30;
+    }
+
+    [StructLayout(LayoutKind.Sequential, Pack = 1)]
     public struct Travel : global::PlanetarySurvival.Engine.IGameAction
     {
         int global::PlanetarySurvival.Engine.IGameAction.ActionNumber => 1;
@@ -400,5 +411,11 @@ namespace CookbookGame
         public global::PlanetarySurvival.Engine.ShortText Name;
 
         int global::PlanetarySurvival.Engine.IGameAction.ActionNumber => 14;
+    }
+
+    [StructLayout(LayoutKind.Sequential, Pack = 1)]
+    public struct Swing : global::PlanetarySurvival.Engine.IGameAction
+    {
+        int global::PlanetarySurvival.Engine.IGameAction.ActionNumber => 20;
     }
 }

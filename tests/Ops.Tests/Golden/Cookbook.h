@@ -142,6 +142,7 @@ typedef struct cookbook_keeper {
 enum { COOKBOOK_COMPONENT_FEET = 13 };
 typedef struct cookbook_feet {
     uint8_t has_boots /* 0 or 1 */;
+    int64_t stunned_until;
 } cookbook_feet;
 
 enum { COOKBOOK_COMPONENT_BALL = 14 };
@@ -238,6 +239,13 @@ typedef struct cookbook_membership {
     uint16_t party_named_type;
 } cookbook_membership;
 
+enum { COOKBOOK_COMPONENT_BRAWLER = 30 };
+typedef struct cookbook_brawler {
+    int64_t next_swing_at;
+    uint32_t blows_dealt;
+    uint32_t blows_taken;
+} cookbook_brawler;
+
 enum { COOKBOOK_ACTION_TRAVEL = 1 };
 typedef struct cookbook_travel {
     uint8_t unused;
@@ -320,6 +328,11 @@ enum { COOKBOOK_ACTION_JOIN_PARTY = 14 };
 typedef struct cookbook_join_party {
     char name[60] /* UTF-8, padded with zeros: a full one has none at its end */;
 } cookbook_join_party;
+
+enum { COOKBOOK_ACTION_SWING = 20 };
+typedef struct cookbook_swing {
+    uint8_t unused;
+} cookbook_swing;
 
 #pragma pack(pop)
 
