@@ -37,7 +37,7 @@ public sealed class GameSeedTests(ITestOutputHelper output)
 
     [Fact]
     [Trait("Tier", "2")]
-    public void Items_add_up_exactly_in_the_whole_cookbook() => Run(CookbookScenes.Simulator(CookbookScenes.Names), seeds: 5);
+    public void Items_add_up_exactly_in_the_whole_cookbook() => Run(CookbookScenes.Simulator(CookbookScenes.Names), seeds: 16);
 
     [Fact]
     public void A_broken_invariant_and_a_goal_that_is_missed_are_named()
