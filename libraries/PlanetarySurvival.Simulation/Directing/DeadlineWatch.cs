@@ -41,7 +41,7 @@ internal sealed class DeadlineWatch(ServerWorld world)
 
         _askedTick = world.Tick;
         if (world.Game is not null && world.Map.Regions is [var first, ..] && first.OwnerIncarnation == world.Incarnation)
-            return new DeadlinePage((world.Date - world.UnsettledTime + Lead).ToUnixTimeMilliseconds(), _last);
+            return new DeadlinePage((world.Date + Lead).ToUnixTimeMilliseconds(), _last);
 
         Wanted.Clear();
         return null;

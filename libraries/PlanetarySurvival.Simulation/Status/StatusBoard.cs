@@ -45,7 +45,7 @@ internal sealed class StatusBoard(
     {
         var draft = _exchange.Begin();
         var (pagedOut, awaiting) = (0, 0);
-        var soon = (world.Date - world.UnsettledTime + TimerWantsFor).ToUnixTimeMilliseconds();
+        var soon = (world.Date + TimerWantsFor).ToUnixTimeMilliseconds();
         RosterFingerprint = 0;
         foreach (var region in world.Regions)
         {

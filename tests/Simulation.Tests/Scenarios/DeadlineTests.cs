@@ -72,6 +72,19 @@ public sealed class DeadlineTests
     }
 
     [Fact]
+    public void A_short_timer_wakes_its_region_while_downtime_is_unsettled()
+    {
+        _mesh.UsesTrueTime = false;
+        _mesh.Run(5 * Second);
+        _mesh.RestartAfter(TimeSpan.FromDays(7));
+        Store(new Letter(LetterKind.Timer, 1, Tower, default, Now + 10_000) { IsShort = true }.Seal(new BodyId(7), [], Somewhere(0)));
+
+        _mesh.Run(25 * Second);
+
+        Assert.Equal((1, 7), (Rung(), (int)Math.Round(_mesh.Servers.Values.First().World.UnsettledTime.TotalDays)));
+    }
+
+    [Fact]
     public void Many_regions_that_are_overdue_wake_a_few_at_a_time()
     {
         const int count = 30;

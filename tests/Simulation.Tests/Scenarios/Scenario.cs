@@ -106,6 +106,18 @@ internal sealed partial class Scenario : Script
         After(5 + (int)(Tick % 15), () => _mesh.Log.Impose(new MeshCommand.DeclareDead(new IncarnationId(dead.Incarnation), default)));
     }
 
+    public void RestartAfter(TimeSpan downtime, Action? meanwhile = null)
+    {
+        var names = Servers.Keys.ToList();
+        names.ForEach(Kill);
+        Array.ForEach(Mesh.Coordinators, coordinator => coordinator.Die());
+        Run(ProtocolLimits.TickRate);
+        Time += downtime;
+        meanwhile?.Invoke();
+        Array.ForEach([0, 1, 2], Mesh.RestartCoordinator);
+        names.ForEach(Start);
+    }
+
     public void Cut(string a, string b, int ticks)
     {
         _mesh.Network.Cut(a, b, ticks * TickLength);

@@ -27,7 +27,7 @@ public sealed class WorldTimeTests
         RunWithTrueTime(5);
         _mesh.Mesh.Elect(1);
         RunWithTrueTime(5);
-        RestartAfter(TimeSpan.Zero);
+        _mesh.RestartAfter(TimeSpan.Zero);
         RunWithTrueTime(25);
         SetClocks(machines, 0);
         RunWithTrueTime(5);
@@ -40,7 +40,7 @@ public sealed class WorldTimeTests
     [InlineData(Everything, -8)]
     public void A_start_with_wrong_clocks_invents_no_downtime(string machines, int hours)
     {
-        RestartAfter(TimeSpan.Zero, () => SetClocks(machines, hours));
+        _mesh.RestartAfter(TimeSpan.Zero, () => SetClocks(machines, hours));
 
         RunWithTrueTime(25);
     }
@@ -48,7 +48,7 @@ public sealed class WorldTimeTests
     [Fact]
     public void A_start_with_every_clock_ahead_settles_nothing_if_they_are_corrected_soon()
     {
-        RestartAfter(TimeSpan.Zero, () => SetClocks(Everything, 8));
+        _mesh.RestartAfter(TimeSpan.Zero, () => SetClocks(Everything, 8));
         RunWithTrueTime(8);
         Assert.All(_mesh.Servers.Values, server => Assert.Equal(8, server.World.UnsettledTime.TotalHours, 0.01));
 
@@ -61,7 +61,7 @@ public sealed class WorldTimeTests
     [Fact]
     public void A_week_off_counts_once_the_clocks_have_had_time_to_be_corrected()
     {
-        RestartAfter(Week);
+        _mesh.RestartAfter(Week);
         _mesh.Run(8 * Second);
         Assert.All(_mesh.Servers.Values, server => Assert.Equal(7, server.World.UnsettledTime.TotalDays, 0.01));
 
@@ -87,18 +87,6 @@ public sealed class WorldTimeTests
         string[] all = [.. _mesh.Servers.Keys, .. _mesh.Mesh.Coordinators.Select(coordinator => coordinator.Name), Database.Name];
         foreach (var name in all.Where(name => prefixes.Split(' ').Any(name.StartsWith)))
             _mesh.Mesh.Time.DateErrors[name] = TimeSpan.FromHours(hours);
-    }
-
-    private void RestartAfter(TimeSpan downtime, Action? meanwhile = null)
-    {
-        var names = _mesh.Servers.Keys.ToList();
-        names.ForEach(_mesh.Kill);
-        Array.ForEach(_mesh.Mesh.Coordinators, coordinator => coordinator.Die());
-        _mesh.Run(Second);
-        _mesh.Time += downtime;
-        meanwhile?.Invoke();
-        Array.ForEach([0, 1, 2], _mesh.Mesh.RestartCoordinator);
-        names.ForEach(_mesh.Start);
     }
 
     /// <summary>No region ever runs with a settled time that is off by more than a restart takes.</summary>
