@@ -19,6 +19,9 @@ public record struct Crack;
 [Message(4, MayExpire = true)]
 public record struct Regrow;
 
+[Message(5, MayExpire = true)]
+public record struct Haul(Material Ore);
+
 /// <summary>Ore lies in the open in one cell of four, and at each spawn point. It grows back.</summary>
 public static class Outcrops
 {
@@ -34,6 +37,7 @@ public static class Outcrops
         game.OnFirstVisit(1, Place);
         game.OnAction<Quarry>(Strike);
         game.OnMessage<Crack, Outcrop>(Yield);
+        game.OnMessage<Haul, Health>((c, haul, ref _) => c.Give(haul.Ore, Units));
         game.OnMessage<Regrow, Outcrop>((_, _, ref outcrop) => outcrop.IsSpent = false);
     }
 
@@ -64,7 +68,7 @@ public static class Outcrops
             return;
 
         outcrop.IsSpent = true;
-        c.Give(outcrop.Ore, Units);
+        c.Post(c.SenderAddress, new Haul(outcrop.Ore));
         c.Post(c.Self, new Regrow(), at: c.Now + RegrowsMilliseconds);
     }
 }

@@ -47,6 +47,32 @@ public sealed class SurvivalTests(MeshApplication mesh, Chromium chromium) : Pha
         await mesh.UntilAsync(now => now.Players == 0 && now.Servers.Count(one => one is { State: "ready", Regions: > 0 }) == 3, "all servers are back");
     }
 
+    [Fact]
+    public async Task A_newcomer_finds_an_outcrop_and_quarries_it()
+    {
+        const string name = "prospector";
+        using var gateway = new GatewayClient(mesh.Gateway.BaseAddress!);
+        await gateway.CreateAccountAsync(name, Walker.Password);
+        await Spawn.At(20, 20).SaveAsync(mesh, name);
+        await using var visit = await PlayPage.OpenAsync(mesh, await chromium.GetAsync(), name, 480, 300);
+        var (page, player) = (visit.Page, new PlayPage(visit.Page));
+        await player.UntilDrawnAsync();
+        var place = Array.Empty<double>();
+        await Wait.UntilAsync(async () => (place = await player.NearestEntityAsync()).Length > 0, "an outcrop is in sight");
+
+        await mesh.OpsAsync("teleport", name, Spawn.Below(place[0] + 1.5, place[1], -place[2]).Place.ToString());
+        await Wait.UntilAsync(async () => Math.Abs((await player.FeetAsync())[0] - place[0] - 1.5) < 0.1, "the player is beside it");
+        await player.RestAsync();
+        await Wait.UntilAsync(() => player.AimAtEntityAsync("outcrop"), "the player aims at it");
+        var ore = (await player.TextAsync("#target"))["outcrop, ".Length..];
+        await page.Keyboard.PressAsync("x");
+
+        await Expect(page.Locator("#target")).ToHaveTextAsync("outcrop, spent");
+        await Expect(page.Locator("#slots li", new() { HasText = ore })).ToBeVisibleAsync();
+        await page.GotoAsync("about:blank");
+        await mesh.UntilAsync(now => now.Players == 0, "the player has left");
+    }
+
     // The grant is made while the player is offline, and it is repeated.
     private async Task<Visit> OpenAsync()
     {

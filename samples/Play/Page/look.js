@@ -1,4 +1,4 @@
-// The survival game's look: the player's health and oxygen, notices of death, crawlers and doors.
+// The survival game's look: the player's health and oxygen, notices of death, crawlers, doors and outcrops.
 import * as THREE from './three.module.js';
 import { $, addLine, element, write } from './hud.js';
 import { perform } from './rules.js';
@@ -8,6 +8,7 @@ import { BALL, BOX, LIMB, part, place, stretch } from './shapes.js';
 const [HEALTH_MAX, OXYGEN_MAX] = [100, 30];
 const CAUSES = { Drowning: 'You drowned', Fall: 'You fell to your death', Bite: 'A crawler killed you' };
 const [SHELL, LEG, EYE] = ['#5b2a33', '#241a1e', '#ffb43b'];
+const ORES = { Iron: '#b5562b', Copper: '#2fb597', Coal: '#17171a' };
 
 let before;
 
@@ -15,11 +16,12 @@ $('view').after(element('div', { id: 'pain' }));
 $('vitals').hidden = true;
 $('vitals').prepend(element('progress', { id: 'health', ariaLabel: 'Health' }));
 $('vitals').append(element('progress', { id: 'oxygen', ariaLabel: 'Oxygen' }));
-$('help-dig').append(', attack, open a door');
+$('help-dig').append(', attack, quarry, open a door');
 $('help-use').append(', heal, lock a door');
 
 const healthOf = ({ components }) => components?.Health && HEALTH_MAX - components.Health.Damage;
 const doorOf = body => body?.components?.Door?.State;
+const oreOf = body => (body.components?.Outcrop?.IsSpent === 'true' ? 'Spent' : body.components?.Outcrop?.Ore);
 
 /** @type {import('./hooks.js').Look} */
 export default {
@@ -27,13 +29,13 @@ export default {
   begin: () => (before = undefined),
   show: showVitals,
   figureOf: ({ type }) => type === 'crawler' && new Crawler(),
-  animate: swingDoor,
-  notesOf: body => [healthOf(body), doorOf(body)?.toLowerCase()],
+  animate: (figure, body) => (oreOf(body) ? showOre : swingDoor)(figure, body),
+  notesOf: body => [healthOf(body), (doorOf(body) ?? oreOf(body))?.toLowerCase()],
   command(command, aimed, selected) {
     const door = doorOf(aimed);
     const turn = (state, label) => perform('UseDoor', aimed, { State: door === state ? 'Closed' : state }, label);
     if (command === 'use') return door ? turn('Locked', 'Lock') : selected?.name === 'bandage' && perform('Heal');
-    return aimed?.type ? perform('Attack', aimed) : command === 'dig' && door && turn('Open', 'Door');
+    return aimed?.type ? perform(aimed.type === 'outcrop' ? 'Quarry' : 'Attack', aimed) : command === 'dig' && door && turn('Open', 'Door');
   },
 };
 
@@ -51,6 +53,19 @@ function showVitals(world) {
   if (hasDied) addLine(`${CAUSES[Deaths.LastCause] ?? 'You died'}. What you carried lies there.`);
   if (hasDied || health < before?.health) $('pain').animate({ opacity: [1, 0] }, hasDied ? 2500 : 600);
   before = { health, deaths };
+}
+
+// A grey rock takes the standard shape's place. The ore stands out of it until it is quarried.
+function showOre(figure, body) {
+  if (!figure.ore) {
+    figure.children.findLast(child => child.isMesh).visible = false;
+    part(figure, BALL, '#77736c', [0.55, 0.45, 0.5]);
+    const colour = ORES[body.components.Outcrop.Ore];
+    figure.ore = [0, 1.3, 2.5, 3.8, 5].map(turn =>
+      part(figure, BOX, colour, [0.12, 0.16, 0.1], [Math.cos(turn) / 3, 0.3, Math.sin(turn) / 3]).rotateY(-turn).rotateZ(-0.6));
+  }
+
+  for (const lump of figure.ore) lump.visible = oreOf(body) !== 'Spent';
 }
 
 // The first part is the leaf, which swings around its left post and carries the lock.

@@ -65,6 +65,12 @@ internal sealed class PlayPage(IPage page)
     /// <summary>Turns to the nearest entity that has a label. True if the page showed one of this type as the target before that.</summary>
     public Task<bool> AimAtEntityAsync(string type) => AimAsync("label", type);
 
+    /// <summary>Where the nearest entity with a label is; empty if there is none.</summary>
+    public Task<double[]> NearestEntityAsync() => ReadAsync<double[]>("""
+        [...bodies.values()].filter(one => one.label).map(one => one.position.clone().sub(centre))
+          .sort((a, b) => a.distanceTo(feet) - b.distanceTo(feet))[0]?.toArray() ?? []
+        """);
+
     public async Task<DrawnCrawler[]> CrawlersAsync() => JsonSerializer.Deserialize<DrawnCrawler[]>(await ReadAsync<string>("""
         JSON.stringify([...bodies].filter(([, one]) => one.health).map(([Id, { health, position: { x, y, z } }]) =>
           ({ Id, Health: health, X: x - centre.x, Y: y - centre.y, Z: z - centre.z })))

@@ -154,7 +154,7 @@ public sealed class PopulationTests
 
         Assert.Equal(ActionRefusal.None, player.Perform(new Samples.Quarry(), outcrop.Id));
         Assert.Equal(ActionRefusal.Nothing, player.Perform(new Samples.Quarry(), outcrop.Id));
-        Assert.Equal(Samples.Outcrops.Units, rig.Entities.Single(entity => entity.IsDrop).Units);
+        rig.RunUntil(() => player["iron"] + player["copper"] + player["coal"] == Samples.Outcrops.Units);
         rig.Later = TimeSpan.FromMilliseconds(Samples.Outcrops.RegrowsMilliseconds);
         rig.Run(Second);
 
