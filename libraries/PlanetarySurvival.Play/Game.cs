@@ -3,6 +3,7 @@ using System.Numerics;
 using PlanetarySurvival.Client;
 using PlanetarySurvival.Client.Links;
 using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Game;
 using PlanetarySurvival.World.Content;
 
@@ -51,7 +52,8 @@ internal sealed class Game : IDisposable
 
         _changes = new ServerChanges(_client, post);
         _client.Warned += warning => post(new { Type = "notice", warning.Text });
-        _client.Heard += line => post(new { Type = "chat", line.Name, line.Text });
+        _client.Heard += line => post(new { Type = "chat", Player = $"{line.Player}", line.Name, line.Text });
+        _client.ReportAnswered += result => post(new { Type = "notice", Text = Describe(result.Outcome) });
         _client.ActionAnswered += result => post(Views.Result(result, _actionNames.Remove(result.Number, out var name) ? name : $"{result.Kind}"));
         _client.TradeOffered += offer => post(Views.Offer(_client, offer));
         _client.Teleported += () =>
@@ -103,6 +105,14 @@ internal sealed class Game : IDisposable
         _client.Dispose();
     }
 
+    private static string Describe(ReportOutcome outcome) => outcome switch
+    {
+        ReportOutcome.Stored => "The operators have your report, with the chat that you have received.",
+        ReportOutcome.TooMany => "You have made too many reports today.",
+        ReportOutcome.NoAnswer or ReportOutcome.Unavailable => "The report was not confirmed. Try again later.",
+        _ => "That player cannot be reported.",
+    };
+
     private void Handle(Request request)
     {
         try
@@ -127,12 +137,16 @@ internal sealed class Game : IDisposable
                 case Chat chat:
                     _post(new { Type = "said", Problem = Say(chat.Text) });
                     break;
+                case Report report when PlayerId.TryParse(report.Player, out var player):
+                    if (!_client.Report(player))
+                        _post(new { Type = "notice", Text = "The report was not sent: you are not connected, or the last one is open." });
+                    break;
                 case ChooseNetwork network:
                     Choose(NetworkConditions.Named(network.Name));
                     break;
                 default:
                     throw new ArgumentException(
-                        "After the login, a message's type must be controls, action, game, chat, blocked, block, return or network.");
+                        "After the login, a message's type must be controls, action, game, chat, blocked, block, report, return or network.");
             }
         }
         catch (Exception problem) when (problem is ArgumentException or FormatException)

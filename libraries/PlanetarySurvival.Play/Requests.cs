@@ -13,6 +13,7 @@ namespace PlanetarySurvival.Play;
 [JsonDerivedType(typeof(Chat), "chat")]
 [JsonDerivedType(typeof(ListBlocked), "blocked")]
 [JsonDerivedType(typeof(Block), "block")]
+[JsonDerivedType(typeof(Report), "report")]
 [JsonDerivedType(typeof(ReturnToSpawn), "return")]
 [JsonDerivedType(typeof(ChooseNetwork), "network")]
 internal record Request;
@@ -39,6 +40,8 @@ internal sealed record GameRequest(
     string Name, string? Target = null, bool IsPlayer = false, Dictionary<string, string>? Fields = null, string? Label = null) : Request;
 
 internal sealed record Chat(string Text) : Request;
+
+internal sealed record Report(string Player) : Request;
 
 /// <summary>Puts a simulated link between the client and the servers. The name is that of a profile.</summary>
 internal sealed record ChooseNetwork(string Name) : Request;

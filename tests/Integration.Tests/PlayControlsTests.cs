@@ -132,6 +132,7 @@ public sealed partial class PlayControlsTests(MeshApplication mesh, Chromium chr
         await _page.Keyboard.PressAsync("p");
         await ClickAsync("#players", "partner", "Block", "partner is blocked.");
         await ClickAsync("#players", "partner", "Unblock", "partner is no longer blocked.");
+        await ClickAsync("#players", "partner", "Report", "The operators have your report");
     }
 
     private async Task ChooseLinkAsync()

@@ -55,7 +55,7 @@ receive({
     endReturning();
   },
   chat: line => {
-    if (line.name) takeSpeaker(line.name);
+    if (line.name) takeSpeaker(line);
     addLine(line.text, line.name || 'operator');
   },
   said: confirmLine,

@@ -1,4 +1,4 @@
-// The panel for trading, blocking, and the return to the spawn.
+// The panel for trading, blocking, reporting, and the return to the spawn.
 import { addLine, unitsPerSize, write } from './hud.js';
 import { send } from './link.js';
 import { button, fillPanel, heading, openPanel, row } from './panels.js';
@@ -18,7 +18,8 @@ const trade = (target, mine, theirs = { item: 0, size: 0 }) =>
   send('action', { kind: 'Trade', target, number: mine.item, size: mine.size, asked: theirs.item, askedSize: theirs.size });
 
 export const takeBlocked = ({ names }) => (blocked = names);
-export const takeSpeaker = name => (speakers = [...new Set([name, ...speakers])].slice(0, SPEAKERS_MAX));
+export const takeSpeaker = ({ player, name }) =>
+  (speakers = [{ id: player, name }, ...speakers.filter(other => other.name !== name)].slice(0, SPEAKERS_MAX));
 export const takeReturning = ({ isAccepted, seconds }) => (returning = { isAccepted, until: performance.now() + 1000 * seconds });
 export const endReturning = () => (returning = { until: 0 });
 
@@ -42,12 +43,14 @@ export function showPlayers({ inventory, others, feet }, content, ownName) {
   const metres = ({ body }) => Math.hypot(...feet.map((coordinate, axis) => coordinate - body[axis]));
   const near = others.filter(({ name }) => name).sort((a, b) => metres(a) - metres(b)).slice(0, NEAREST_MAX)
     .map(({ id, name }) => ({ id, name })).sort((a, b) => a.name.localeCompare(b.name));
-  const far = [...new Set([...speakers, ...blocked])].filter(name => name !== ownName && !near.some(other => other.name === name)).sort();
+  const far = [...new Set([...speakers.map(({ name }) => name), ...blocked])]
+    .filter(name => name !== ownName && !near.some(other => other.name === name)).sort();
 
   const canGive = given.item !== undefined;
   const choice = (label, goods, list) => row(label, describe(goods, content),
     button('Other item', () => (goods.item = after(list, goods.item))), button('Other amount', () => (goods.size = after(SIZES, goods.size))));
   const block = name => button(blocked.includes(name) ? 'Unblock' : 'Block', () => send('block', { name, isBlocked: !blocked.includes(name) }));
+  const report = id => button('Report', () => send('report', { player: id }), id !== undefined);
   const accept = offer => {
     offers = offers.filter(other => other !== offer);
     trade(offer.player, offer.asked, offer.given);
@@ -59,8 +62,9 @@ export function showPlayers({ inventory, others, feet }, content, ownName) {
     choice('An offer asks for', asked, items),
     heading('Players'),
     ...near.map(({ id, name }) =>
-      row(name, '', button('Give', () => trade(id, given), canGive), button('Offer', () => trade(id, given, asked), canGive), block(name))),
-    ...far.map(name => row(name, '', block(name))),
+      row(name, '', button('Give', () => trade(id, given), canGive), button('Offer', () => trade(id, given, asked), canGive),
+        block(name), report(id))),
+    ...far.map(name => row(name, '', block(name), report(speakers.find(other => other.name === name)?.id))),
     heading('Stuck?'),
     row(wait, '', button('Return to spawn', () => send('return'), !seconds)),
   ]);
