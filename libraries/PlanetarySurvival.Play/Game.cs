@@ -146,7 +146,8 @@ internal sealed class Game : IDisposable
                     break;
                 default:
                     throw new ArgumentException(
-                        "After the login, a message's type must be controls, action, game, chat, blocked, block, report, return or network.");
+                        "After the login, a message's type must be controls, action, game, chat, blocked, block, report, return or " +
+                        "network.");
             }
         }
         catch (Exception problem) when (problem is ArgumentException or FormatException)

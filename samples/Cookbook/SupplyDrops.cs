@@ -40,7 +40,8 @@ public static class SupplyDrops
 
     private static void Fill(GameContext c, Supply supply, ref Crate crate, long period)
     {
-        var missing = Arrows - Held(c);
+        // Arrows that did not reach a player come back, so it can hold more than it is filled up to.
+        var missing = Arrows - Math.Min(Arrows, Held(c));
         c.Give("arrow", missing);
         crate = new Crate(crate.Drops + 1, crate.Arrows + missing);
 
