@@ -358,7 +358,9 @@ internal class SimulatedPlayer
         }
 
         // It was loaded from its row: numbering starts again, and inputs that were not acknowledged are dropped. After a forfeit its epoch can be the same.
-        if (shown.AppliedInput == 0 && (shown.PlayerEpoch > _last.PlayerEpoch || (_primary is null && _last.SafeInput > 0)))
+        // A transfer before the first input shows 0 too, but takes the waiting inputs along.
+        var (isLater, hasSafe) = (shown.PlayerEpoch > _last.PlayerEpoch, _last.SafeInput > 0);
+        if (shown.AppliedInput == 0 && (_primary is null ? isLater || hasSafe : isLater && hasSafe))
             Forget();
 
         // A new client goes on from the input that it is told. After a failover it may have to repeat those of its predecessor.
