@@ -185,6 +185,27 @@ public sealed class TimerTests
         Assert.Equal((new Crate(3, 30), 20u), (rig.All<Crate>().Single().Value, player["arrow"]));
     }
 
+    [Fact]
+    public void A_crate_that_has_got_arrows_back_is_not_filled()
+    {
+        var game = GameDefinition.Of<CookbookGame>();
+        var crate = EntityAddress.Of(new BodyId(7), Meadow);
+        var arrows = new Letter(LetterKind.Returned, 0, crate, crate, long.MaxValue)
+        {
+            Item = game.Content.ItemNamed("arrow").Id,
+            Units = 15,
+        };
+        var supply = new Letter(LetterKind.Timer, 11, crate, crate, GameRig.Start.AddMinutes(1).ToUnixTimeMilliseconds());
+        var rig = new GameRig(game, [
+            GameRig.Entity(game, "crate", 7, Meadow), arrows.Seal(new BodyId(8), [], Meadow), supply.Seal(new BodyId(9), [], Meadow)]);
+        rig.Run(Second);
+
+        rig.Later = TimeSpan.FromMinutes(1);
+        rig.Run(Second);
+
+        Assert.Equal((new Crate(1, 0), 15), (rig.All<Crate>().Single().Value, rig.Units("arrow")));
+    }
+
     private static EntityRecord Bell() => GameRig.Entity(Game, "bell", 7, Meadow);
 
     private static int Rung(GameRig rig) => rig.All<Rings>().Single().Value.Count;
