@@ -96,6 +96,7 @@ internal sealed class LeaderDesk(IMeshLog log, TimeProvider time, IOptions<Plann
                 return;
 
             memory.Healer.Hear(server.Name, report);
+            memory.Support.Hear(server.Name, report);
             memory.HasNews |= !report.Repeats(memory.Reports.Of(report.Incarnation));
             memory.Reports.Observe(report);
             if (memory is { HasNews: true, IsPlannerIdle: true })
@@ -136,7 +137,7 @@ internal sealed class LeaderDesk(IMeshLog log, TimeProvider time, IOptions<Plann
             Suspects = [.. memory.Reports.Faults.Suspects],
             MeshTime = memory.Clock.Read(state, memory.Reports, Now, time.GetUtcNow()),
             WorldTime = ReadWorldTime(state, memory),
-            GameSupport = Planning.GameSupport.OfAll(state, memory.Reports, Now),
+            GameSupport = memory.Support.OfAll(state, memory.Reports, Now),
             OthersReachDatabase = memory.Reports.Database.HasLostAlone(server.Incarnation, Now),
         };
 

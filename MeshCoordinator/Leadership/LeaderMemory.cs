@@ -13,6 +13,8 @@ internal sealed class LeaderMemory(LeadingTerm term, TimeSpan electedAt, Plannin
 
     public Healer Healer => field ??= new(Reports, planning);
 
+    public SupportBook Support { get; } = new();
+
     public ClockVote Clock { get; } = new();
 
     public WorldClock WorldClock { get; } = new(planning.DowntimeCountsAfter);

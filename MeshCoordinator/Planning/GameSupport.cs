@@ -6,22 +6,35 @@ namespace PlanetarySurvival.MeshCoordinator.Planning;
 /// <summary>What a server's build knows of games (rule G7). The default is that of release 1.2 and before, which report nothing.</summary>
 /// <param name="Level">Of the game API.</param>
 /// <param name="Components">A bit for each component that a type of its game has.</param>
-internal readonly record struct GameSupport(uint Level, Vector256<byte> Components)
-{
-    /// <summary>A server that has crashed is restarted with the build that it had, so it counts for this long.</summary>
-    private static readonly TimeSpan DeadCountsFor = TimeSpan.FromMinutes(1);
+internal readonly record struct GameSupport(uint Level, Vector256<byte> Components);
 
-    /// <summary>The lowest level, and the components of any server. Null while a live server has not been heard.</summary>
-    public static GameSupport? OfAll(MeshState state, MeshReports reports, TimeSpan now)
+/// <summary>The <see cref="GameSupport"/> of each server, by name, because a server that restarts may come back with its build.</summary>
+internal sealed class SupportBook
+{
+    /// <summary>A server that has crashed, left or fallen silent still counts for this long.</summary>
+    private static readonly TimeSpan AbsentCountsFor = TimeSpan.FromMinutes(1);
+
+    private readonly Dictionary<string, (GameSupport Support, TimeSpan At)> _byName = [];
+
+    public void Hear(string name, ServerReport report) => _byName[name] = (report.GameSupport, report.At);
+
+    /// <summary>The lowest level, and the components of any server. Null while one that counts has not been heard.</summary>
+    public GameSupport? OfAll(MeshState state, MeshReports reports, TimeSpan now)
     {
-        var all = new GameSupport(uint.MaxValue, default);
-        foreach (var (_, server) in state.Servers)
+        foreach (var (name, server) in state.Servers)
         {
-            var report = reports.Of(server.Incarnation);
-            if (report is null && server.IsLive)
+            if (reports.Of(server.Incarnation) is null &&
+                (server.IsLive || (!_byName.ContainsKey(name) && reports.SilenceOf(server.Incarnation, now) < AbsentCountsFor)))
                 return null;
-            if (report is not null && (server.IsLive || now - report.At < DeadCountsFor))
-                all = new GameSupport(Math.Min(all.Level, report.GameSupport.Level), all.Components | report.GameSupport.Components);
+        }
+
+        var all = new GameSupport(uint.MaxValue, default);
+        foreach (var (name, (support, at)) in _byName)
+        {
+            if (now - at < AbsentCountsFor || state.Servers.GetValueOrDefault(name) is { IsLive: true })
+                all = new GameSupport(Math.Min(all.Level, support.Level), all.Components | support.Components);
+            else
+                _byName.Remove(name);
         }
 
         return all;
