@@ -1,0 +1,51 @@
+using PlanetarySurvival.MeshCoordinator.Mesh;
+using PlanetarySurvival.MeshCoordinator.Planning;
+using PlanetarySurvival.MeshCoordinator.Tests.Mesh;
+
+namespace PlanetarySurvival.MeshCoordinator.Tests.Planning;
+
+/// <summary>A server that is away may come back with its old build (rule G7).</summary>
+public sealed class SupportBookTests
+{
+    private readonly MeshReports _reports = new(electedAt: TimeSpan.Zero);
+    private readonly SupportBook _book = new();
+
+    public SupportBookTests() => Hear(server: 0, start: 1, level: 1);
+
+    [Fact]
+    public void A_new_leader_waits_a_minute_for_a_suspect_server_that_it_has_not_heard()
+    {
+        var state = Given.Servers(2).Apply([new MeshCommand.SetState(Given.Incarnation(1), ServerState.Suspect)]);
+
+        Assert.Equal((null, 1u), (Level(state, seconds: 59), Level(state, seconds: 60)));
+    }
+
+    [Fact]
+    public void A_server_that_has_left_the_map_counts_for_a_minute()
+    {
+        Hear(server: 1, start: 1, level: 0);
+
+        Assert.Equal((0u, 1u), (Level(Given.Servers(1), seconds: 59), Level(Given.Servers(1), seconds: 60)));
+    }
+
+    [Fact]
+    public void A_server_that_comes_back_updated_counts_with_its_new_build_at_once()
+    {
+        Hear(server: 1, start: 1, level: 0);
+        Hear(server: 1, start: 2, level: 1);
+
+        Assert.Equal(1u, Level(Given.Servers(1).Apply([Given.Registration(1, start: 2)]), seconds: 1));
+    }
+
+    private uint? Level(MeshState state, int seconds) => _book.OfAll(state, _reports, TimeSpan.FromSeconds(seconds))?.Level;
+
+    private void Hear(int server, int start, uint level)
+    {
+        var report = new ServerReport(Given.Incarnation(server, start), TimeSpan.Zero, new(0, 1, 0.5, 100), default, [], [], [], false)
+        {
+            GameSupport = new(level, default),
+        };
+        _reports.Observe(report);
+        _book.Hear(Given.Holder(server).Server, report);
+    }
+}
