@@ -44,7 +44,8 @@ internal static class RegionTable
         if (there.Length > 0)
         {
             batch.BatchCommands.Add(Commands.ForBatch(
-                CheckpointsSql.InsertBodies, there.Select(entity => (long)entity.Cell.Packed).ToArray(), there.Select(entity => (long)entity.Id).ToArray(),
+                CheckpointsSql.InsertBodiesWithDeadlines,
+                there.Select(entity => (long)entity.Cell.Packed).ToArray(), there.Select(entity => (long)entity.Id).ToArray(),
                 there.Select(entity => entity.State!).ToArray(),
                 there.Select(entity => entity.DroppedBy.IsNone ? null : (long?)entity.DroppedBy.Value).ToArray(),
                 there.Select(StoredRows.DueAt).ToArray()));

@@ -13,7 +13,14 @@ public static class CheckpointsSql
 
     public const string DueCells = "SELECT DISTINCT region FROM region_lumps WHERE due_at <= $1 AND region > $2 ORDER BY region LIMIT $3";
 
+    /// <summary>Writes no deadline, so the rows wake no region until it is next loaded.</summary>
     public const string InsertBodies =
+        """
+        INSERT INTO region_lumps (region, lump, state, dropped_by)
+        SELECT * FROM ROWS FROM (unnest($1), unnest($2), unnest($3), unnest($4))
+        """;
+
+    public const string InsertBodiesWithDeadlines =
         """
         INSERT INTO region_lumps (region, lump, state, dropped_by, due_at)
         SELECT * FROM ROWS FROM (unnest($1), unnest($2), unnest($3), unnest($4), unnest($5))
