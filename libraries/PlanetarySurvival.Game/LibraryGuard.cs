@@ -123,10 +123,17 @@ public static class LibraryGuard
 
         // Finding all matches can scan the rest of the input once for each.
         HandlerGuard.Spend(inputBytes * (HandlerGuard.BytesPerStep + inputBytes / HandlerGuard.BytesPerStep));
-        var bounded = BoundedExpressions.GetValue(expression, Rebuild);
+        var bounded = BoundedExpressions.GetValue(expression, static one => Rebuild(one, BacktrackingTimeMax));
         if (!bounded.Options.HasFlag(RegexOptions.NonBacktracking))
             HandlerGuard.Spend(BytesMax / (BacktrackingMatchesMax + 1));
         return bounded;
+    }
+
+    /// <summary>Gives one expression another timeout, for tests whose result must not depend on the machine's speed.</summary>
+    internal static Regex WithTimeout(Regex expression, TimeSpan timeout)
+    {
+        BoundedExpressions.AddOrUpdate(expression, Rebuild(expression, timeout));
+        return expression;
     }
 
     private static bool MayBeText<T>() => typeof(T) == typeof(string) || typeof(T) == typeof(object);
@@ -157,7 +164,7 @@ public static class LibraryGuard
         }
     }
 
-    private static Regex Rebuild(Regex expression)
+    private static Regex Rebuild(Regex expression, TimeSpan timeout)
     {
         var options = expression.Options & ~RegexOptions.Compiled;
         try
@@ -166,7 +173,7 @@ public static class LibraryGuard
         }
         catch (Exception problem) when (problem is NotSupportedException or ArgumentOutOfRangeException)
         {
-            return new Regex(expression.ToString(), options, BacktrackingTimeMax);
+            return new Regex(expression.ToString(), options, timeout);
         }
     }
 }

@@ -13,7 +13,7 @@ internal static class ExpensiveWork
     private const int Many = 100_000;
 
     private static readonly Regex Catastrophic = new("^(a+)+$");
-    private static readonly Regex Lookahead = new("n(?=o)");
+    private static readonly Regex Lookahead = LibraryGuard.WithTimeout(new("n(?=o)"), TimeSpan.FromHours(1));
     private static readonly Regex Vowel = new("[aeiou]");
 
     public static Dictionary<string, Action> Faults { get; } = new()
