@@ -38,8 +38,11 @@ public static class Auctions
 
     private static void Ask(GameContext c, UseAuction use)
     {
-        var auction = c.Named("auction", CanonicalName.Of(use.Name));
-        if (!(use.Grain > 0
+        var name = CanonicalName.Of(use.Name);
+        var auction = c.Named("auction", name);
+        if (name.Length == 0)
+            c.Refuse(ActionRefusal.Nothing);
+        else if (!(use.Grain > 0
             ? c.Post(auction, new Offer(use.Grain, 0), "grain", use.Grain)
             : c.Post(auction, new Offer(0, use.Coins), "coin", use.Coins)))
             c.Refuse(ActionRefusal.NotCarried);

@@ -149,6 +149,7 @@ public sealed class TimerTests
         var rig = new GameRig(GameDefinition.Of<CookbookGame>(), places: GameRig.Core);
         var seller = rig.Join(Meadow, items: ("grain", 7));
         var (low, high) = (rig.Join(Meadow, items: ("coin", 5)), rig.Join(Meadow, items: ("coin", 9)));
+        Assert.Equal(ActionRefusal.Nothing, seller.Perform(new UseAuction(new("\u200b"), Grain: 7, 0)));
         seller.Perform(new UseAuction(new("Harvest"), Grain: 7, 0));
         low.Perform(new UseAuction(new("harvest"), 0, Coins: 5));
         high.Perform(new UseAuction(new("HARVEST"), 0, Coins: 8));
