@@ -41,7 +41,11 @@ internal sealed class RecentSearches(Footing footing)
             for (var i = 0; i < result.Path.Count; i++)
             {
                 if ((result.Path[i].Feet - feet).Length is var distance && distance < metres)
-                    (nearest, row, metres) = (result, i, distance);
+                {
+                    nearest = result;
+                    row = i;
+                    metres = distance;
+                }
             }
         }
 
