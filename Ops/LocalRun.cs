@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.Runtime.CompilerServices;
 using System.Text.Json;
 
 namespace PlanetarySurvival.Ops;
@@ -12,6 +13,9 @@ internal sealed record LocalRun(int Process, Uri Gateway, string Database, strin
     private static readonly string[] OtherMeshOptions = ["--database", "--cache"];
     private static readonly string[] OtherMeshVariables = ["ConnectionStrings__world", "ConnectionStrings__cache"];
 
+    // A command may look for the run several times.
+    private static readonly ConditionalWeakTable<ParseResult, LocalRun> Announced = [];
+
     /// <summary>The root command has it. Without it there, no local run is looked for.</summary>
     public static Option<string?> Option { get; } = new("--data")
     {
@@ -20,8 +24,26 @@ internal sealed record LocalRun(int Process, Uri Gateway, string Database, strin
         Recursive = true,
     };
 
-    /// <summary>Null if no mesh runs here, or if the command line or the environment names another.</summary>
-    public static LocalRun? Find(ParseResult parsed)
+    private string Folder { get; init; } = "";
+
+    /// <summary>
+    /// Null if no mesh runs here, if the command line or the environment names another, or if <paramref name="fits"/> rejects it.
+    /// Several games may run on one machine, so the data folder is printed on standard error, unless the command line names it.
+    /// </summary>
+    public static LocalRun? Find(ParseResult parsed, Func<LocalRun, bool>? fits = null)
+    {
+        if (Search(parsed) is not { } run || fits?.Invoke(run) is false)
+            return null;
+
+        if (parsed.GetValue(Option) is null && Announced.TryAdd(parsed, run))
+            parsed.InvocationConfiguration.Error.WriteLine($"Using the local run with the data folder {run.Folder}.");
+        return run;
+    }
+
+    /// <summary>Leaves the secrets out.</summary>
+    public override string ToString() => nameof(LocalRun);
+
+    private static LocalRun? Search(ParseResult parsed)
     {
         if (!parsed.RootCommandResult.Command.Options.Contains(Option))
             return null;
@@ -32,9 +54,6 @@ internal sealed record LocalRun(int Process, Uri Gateway, string Database, strin
             OtherMeshVariables.Any(name => Environment.GetEnvironmentVariable(name) is { Length: > 0 }) || MeshApi.IsRemote(parsed);
         return namesAnother ? null : Candidates().Select(Read).FirstOrDefault(run => run is not null);
     }
-
-    /// <summary>Leaves the secrets out.</summary>
-    public override string ToString() => nameof(LocalRun);
 
     private static IEnumerable<string> Candidates()
     {
@@ -56,7 +75,7 @@ internal sealed record LocalRun(int Process, Uri Gateway, string Database, strin
         try
         {
             var run = JsonSerializer.Deserialize(File.ReadAllText(file), OpsJson.Default.LocalRun);
-            return run is not null && IsRunning(run.Process) ? run : null;
+            return run is not null && IsRunning(run.Process) ? run with { Folder = Path.GetFullPath(folder) } : null;
         }
         catch (JsonException problem)
         {

@@ -115,9 +115,9 @@ internal sealed class MeshApi : IDisposable
 
     private static MeshApi AtGateway(ParseResult parsed, string path)
     {
-        var local = LocalRun.Find(parsed);
         var address = AddressOfGateway(parsed);
-        var localKey = local is not null && address.IsLoopback && address.Port == local.Gateway.Port ? ApiKey.OfLocalRun(local.MeshSecret).Text : null;
+        var local = LocalRun.Find(parsed, run => address.IsLoopback && address.Port == run.Gateway.Port);
+        var localKey = local is null ? null : ApiKey.OfLocalRun(local.MeshSecret).Text;
         return new MeshApi(
             "gateway", new Uri(address, path), $"credentials: pass an API key with --token or in {TokenVariable}",
             parsed.GetValue(Token) ?? Environment.GetEnvironmentVariable(TokenVariable) ?? localKey);
