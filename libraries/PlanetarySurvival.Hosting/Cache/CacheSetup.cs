@@ -9,8 +9,7 @@ namespace PlanetarySurvival.Hosting.Cache;
 internal static class CacheSetup
 {
     private const int Port = 6379;
-    private const string Image = "redis";
-    private const string ImageTag = "8.2";
+    private const string Image = "library/redis:8.2";
     private const string Volume = "planetary-survival-redis";
 
     /// <summary>
@@ -21,7 +20,7 @@ internal static class CacheSetup
     {
         var server = launch.NamePart(builder, "redis");
         if (builder.ExecutionContext.IsPublishMode)
-            return launch.IsForKubernetes ? builder.AddOfPlatform(name) : builder.Connect(name, builder.AddDeployedCache(server));
+            return launch.IsForKubernetes ? builder.AddOfPlatform(name) : builder.Connect(name, builder.AddDeployedCache(server, launch));
 
         var port = launch.Ports.TakeOrMove("cache", "tcp", Port);
 
@@ -30,7 +29,7 @@ internal static class CacheSetup
 
         if (launch.Engine is not null)
             return builder.Connect(
-                name, builder.AddContainer(server, Image, ImageTag).WithEndpoint(port, Port, "tcp", "tcp", isProxied: false));
+                name, builder.AddMeshContainer(server, Image, launch).WithEndpoint(port, Port, "tcp", "tcp", isProxied: false));
 
         var (command, arguments) = LocalServer(port, launch, builder.AppHostAssembly);
 
@@ -39,8 +38,9 @@ internal static class CacheSetup
     }
 
     /// <summary>When deployed, Redis persists its data, so that the cache need not be rebuilt after a restart.</summary>
-    private static IResourceBuilder<ContainerResource> AddDeployedCache(this IDistributedApplicationBuilder builder, string server) =>
-        builder.AddContainer(server, Image, ImageTag)
+    private static IResourceBuilder<ContainerResource> AddDeployedCache(
+        this IDistributedApplicationBuilder builder, string server, LocalLaunch launch) =>
+        builder.AddMeshContainer(server, Image, launch)
             .WithEndpoint(Port, Port, "tcp", "tcp", isProxied: false)
             .WithArgs("--save", "60", "1", "--appendonly", "yes")
             .WithVolume(Volume, "/data");

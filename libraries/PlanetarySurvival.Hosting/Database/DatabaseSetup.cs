@@ -11,8 +11,7 @@ internal static class DatabaseSetup
 {
     private const string DatabaseName = "world";
     private const int Port = 26257;
-    private const string Image = "cockroachdb/cockroach";
-    private const string ImageTag = "v25.4.14";
+    private const string Image = "cockroachdb/cockroach:v25.4.14";
     private const string Volume = "planetary-survival-cockroachdb";
     private const int AdminPort = 8080;
 
@@ -54,7 +53,7 @@ internal static class DatabaseSetup
     private static IResourceBuilder<ConnectionStringResource> AddCockroach(
         this IDistributedApplicationBuilder builder, string name, LocalLaunch launch, int port)
     {
-        var cockroach = builder.AddContainer(launch.NamePart(builder, "cockroachdb"), Image, ImageTag)
+        var cockroach = builder.AddMeshContainer(launch.NamePart(builder, "cockroachdb"), Image, launch)
             .WithEndpoint(port, Port, "tcp", "tcp", isProxied: false)
             .WithArgs("start-single-node", "--insecure", "--store=/cockroach/cockroach-data")
             .WithVolume(launch.World?.Volume?.Name ?? Volume, "/cockroach/cockroach-data");

@@ -14,6 +14,7 @@ internal static class LaunchArguments
           --data FOLDER        where the world, secrets and logs are kept (default .data)
           --fresh              discard the world and start a new one
           --ports free         use any free ports instead of the fixed ones
+          --image-mirror HOST  pull images from HOST or HOST/PATH instead of docker.io
           --no-monitoring      do not start Prometheus, Alertmanager and Grafana
           --monitoring         start them (the default)
           --no-reload          do not put saved changes of the game into the running world
@@ -27,7 +28,7 @@ internal static class LaunchArguments
 
     private static readonly string[] Switches = ["--fresh", "--monitoring", "--no-monitoring", "--no-reload"];
 
-    private static readonly string[] Known = ["--bots", "--crowd", "--data", "--ports", "--servers", .. Switches];
+    private static readonly string[] Known = ["--bots", "--crowd", "--data", "--image-mirror", "--ports", "--servers", .. Switches];
 
     // Aspire's own, which its CLI passes.
     private static readonly string[] Passed =

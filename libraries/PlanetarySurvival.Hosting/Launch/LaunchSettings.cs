@@ -62,6 +62,6 @@ internal sealed class LaunchSettings(IConfigurationRoot configuration)
         }
     }
 
-    private DistributedApplicationException Invalid(string given, string expected) =>
+    public DistributedApplicationException Invalid(string given, string expected) =>
         new($"'--{(IsStandalone ? "" : $"{Section}:")}{given}' is invalid; expected {expected}.");
 }

@@ -37,6 +37,7 @@ internal static class LaunchSetup
             IsTemporary = data is null && isTest,
             ToolFolder = Path.Combine(standard, "tools"),
             FindEngine = wanted => engines.GetOrAdd(wanted ?? "", _ => ContainerEngine.Find(wanted)),
+            ImageRegistry = ContainerImages.Registry(settings),
             Ports = ports,
             Publishes = builder.ExecutionContext.IsPublishMode,
             IsForKubernetes = builder.ExecutionContext.IsPublishMode && IsChartWanted(configuration, settings),

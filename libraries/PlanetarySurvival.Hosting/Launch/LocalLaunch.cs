@@ -63,6 +63,9 @@ internal sealed class LocalLaunch
     /// <summary>What runs containers; null if nothing does.</summary>
     public ContainerEngine? Engine { get; set; }
 
+    /// <summary>Where the mesh's containers get their images; see <see cref="ContainerImages.Registry"/>.</summary>
+    public required string ImageRegistry { get; init; }
+
     /// <summary>Who listens where.</summary>
     public required PortPlan Ports { get; init; }
 

@@ -31,6 +31,7 @@ internal static class DeployedMonitoring
             .WithEnvironment("Monitoring__Grafana", grafana.GetEndpoint("http"));
 
         IResourceBuilder<ContainerResource> Add(MonitoringServer server) =>
-            builder.AddContainer(launch.NamePart(builder, server.Name), server.Image).WithHttpEndpoint(server.Port, server.Port, "http");
+            builder.AddMeshContainer(launch.NamePart(builder, server.Name), server.Image, launch)
+                .WithHttpEndpoint(server.Port, server.Port, "http");
     }
 }

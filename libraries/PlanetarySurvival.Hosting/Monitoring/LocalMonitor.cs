@@ -25,7 +25,7 @@ internal sealed class LocalMonitor
         {
             // Copied, not mounted: that needs no file sharing with Docker Desktop, and no permissions for the image's user.
             var entries = ContainerDirectory.GetFileSystemItemsFromPath(files, searchOptions: SearchOption.AllDirectories);
-            _resource = _container = builder.AddContainer(name, server.Image).WithImageRegistry("docker.io")
+            _resource = _container = builder.AddMeshContainer(name, server.Image, launch)
                 .WithContainerFiles("/etc", [new ContainerDirectory { Name = ContainerFolder, Entries = entries }]);
             Files = $"/etc/{ContainerFolder}";
             Listens = new IPEndPoint(IPAddress.Any, server.Port);

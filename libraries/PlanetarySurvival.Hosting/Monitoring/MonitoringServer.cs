@@ -5,7 +5,7 @@ namespace PlanetarySurvival.Hosting.Monitoring;
 
 /// <summary>One of the servers that watch the mesh. It also marks its resource.</summary>
 /// <param name="Name">Of its resource and its folder.</param>
-/// <param name="Image">What runs where it is not installed: the same as in the chart.</param>
+/// <param name="Image">What runs where it is not installed, without its registry: the same as in the chart.</param>
 /// <param name="Port">Its usual port.</param>
 /// <param name="Page">The path of its web page.</param>
 /// <param name="ReadyPath">Answers when it is ready.</param>

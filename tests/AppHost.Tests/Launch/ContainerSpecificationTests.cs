@@ -44,7 +44,7 @@ public sealed class ContainerSpecificationTests : IAsyncLifetime
             var seen = string.Join('\n', [.. arguments.Args, .. (await VariablesAsync(name)).Values, .. mounts]);
 
             Assert.True(container.TryGetContainerImageName(out var image));
-            Assert.Equal($"docker.io/{chart.Pod(name).Spec.Containers[0].Image}", image);
+            Assert.EndsWith(chart.Pod(name).Spec.Containers[0].Image, image);
             Assert.Contains("0.0.0.0", seen);
             Assert.DoesNotContain(WindowsFolder, seen);
             Assert.DoesNotContain(SourceRoot.Find(), seen);
@@ -60,6 +60,28 @@ public sealed class ContainerSpecificationTests : IAsyncLifetime
 
         Assert.StartsWith("Host=127.0.0.1;", await ((IResourceWithConnectionString)Resource("world")).GetConnectionStringAsync());
         Assert.DoesNotContain("COCKROACH_DATABASE", await VariablesAsync("cockroachdb"));
+    }
+
+    /// <summary>Podman does not assume Docker Hub.</summary>
+    [Fact]
+    public void Every_image_has_a_full_name()
+    {
+        var images = ImageTests.Of(_builder);
+
+        Assert.Superset(new HashSet<string> { "cockroachdb", "redis", "prometheus" }, images.Keys.ToHashSet());
+        Assert.All(images.Values, image => Assert.Matches(ImageTests.FullName, image));
+    }
+
+    [Fact]
+    public async Task A_mirror_replaces_the_registry_of_every_image()
+    {
+        await using var mirrored = await DistributedApplicationTestingBuilder.CreateAsync<Projects.PlanetarySurvival_AppHost>(
+            ["--data", Path.Combine(_docker.Folder, "mirrored"), "--monitoring", "--image-mirror", "mirror.example.org/hub"]);
+
+        Assert.Equal("mirror.example.org/hub/library/redis:8.2", ImageTests.Of(mirrored)["redis"]);
+        Assert.Equal(
+            ImageTests.Of(_builder).Values.Select(image => $"mirror.example.org/hub/{image.Split('/', 2)[1]}"),
+            ImageTests.Of(mirrored).Values);
     }
 
     private IResource Resource(string name) => _builder.Resources.Single(resource => resource.Name == name);

@@ -58,6 +58,16 @@ public sealed class ManifestTests
         }
     }
 
+    /// <summary>Podman and CRI-O do not assume Docker Hub.</summary>
+    [Fact]
+    public void Every_image_has_a_full_name()
+    {
+        var containers = Resources().Where(resource => resource.Value.TryGetProperty("image", out _)).ToList();
+
+        Assert.NotEmpty(containers);
+        Assert.All(containers, container => Assert.Matches(Launch.ImageTests.FullName, container.Value.GetProperty("image").GetString()));
+    }
+
     /// <summary>azd refuses two external ports, and a container app has at most five beside its main one.</summary>
     [Fact]
     public void Each_resource_fits_a_container_app() => Assert.All(Resources().Where(one => one.Value.TryGetProperty("bindings", out _)), resource =>
