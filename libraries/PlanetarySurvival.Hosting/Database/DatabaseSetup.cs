@@ -61,6 +61,8 @@ internal static class DatabaseSetup
         // In a local run the health check creates the database. The image's entry point would exit if it lost a race with that.
         if (launch.Publishes)
             cockroach.WithEnvironment("COCKROACH_DATABASE", DatabaseName).WithHttpEndpoint(AdminPort, AdminPort, "http", isProxied: false);
+        else
+            cockroach.WithEnvironment("COCKROACH_SKIP_ENABLING_DIAGNOSTIC_REPORTING", "true");
 
         // Locally, the port is open on 127.0.0.1 only. For "localhost", Windows would spend 2 s on ::1 at each connection.
         var endpoint = cockroach.GetEndpoint("tcp");

@@ -62,6 +62,10 @@ public sealed class ContainerSpecificationTests : IAsyncLifetime
         Assert.DoesNotContain("COCKROACH_DATABASE", await VariablesAsync("cockroachdb"));
     }
 
+    [Fact]
+    public async Task CockroachDB_reports_no_usage_to_its_maker() =>
+        Assert.Equal("true", Assert.Contains("COCKROACH_SKIP_ENABLING_DIAGNOSTIC_REPORTING", await VariablesAsync("cockroachdb")));
+
     /// <summary>Podman does not assume Docker Hub.</summary>
     [Fact]
     public void Every_image_has_a_full_name()
