@@ -13,11 +13,13 @@ internal sealed class LocalMonitor
     private readonly IResourceBuilder<IResourceWithEndpoints> _resource;
     private readonly IResourceBuilder<ContainerResource>? _container;
     private readonly string _folder;
+    private readonly bool _isPodman;
 
     /// <summary>Adds the program, or a container if it is null. A container keeps nothing between runs.</summary>
     public LocalMonitor(IDistributedApplicationBuilder builder, MonitoringServer server, LocalLaunch launch, string? program)
     {
         _folder = Directory.CreateDirectory(launch.FolderOf(server.Name)).FullName;
+        _isPodman = launch.Engine?.Name == "podman";
         var port = launch.Ports.TakeOrMove(server.Name, "http", server.Port);
         var files = MonitoringServer.FilesOf(builder);
         var name = launch.NamePart(builder, server.Name);
@@ -60,6 +62,10 @@ internal sealed class LocalMonitor
     public string ShareFolder()
     {
         _container?.WithBindMount(_folder, "/shared", isReadOnly: true);
+
+        // Under SELinux, Podman's containers cannot read a user's files, and Aspire has no option to relabel a mount.
+        if (_isPodman)
+            _container?.WithContainerRuntimeArgs("--security-opt", "label=disable");
         return _container is null ? _folder : "/shared";
     }
 

@@ -88,6 +88,21 @@ public sealed class ContainerSpecificationTests : IAsyncLifetime
             ImageTests.Of(mirrored).Values);
     }
 
+    [Fact]
+    public async Task With_Podman_only_the_container_that_reads_the_data_folder_has_no_SELinux_label()
+    {
+        File.Move(Path.Combine(_docker.Folder, "docker"), Path.Combine(_docker.Folder, "podman"));
+        await using var podman = await DistributedApplicationTestingBuilder.CreateAsync<Projects.PlanetarySurvival_AppHost>(
+            ["--data", Path.Combine(_docker.Folder, "with-podman"), "--monitoring"]);
+        var arguments = new ContainerRuntimeArgsCallbackContext([]);
+
+        var exporter = Assert.Single(podman.Resources, resource => resource.HasAnnotationOfType<ContainerRuntimeArgsCallbackAnnotation>());
+        await exporter.Annotations.OfType<ContainerRuntimeArgsCallbackAnnotation>().Single().Callback(arguments);
+
+        Assert.Equal("node-exporter", exporter.Name);
+        Assert.Equal(["--security-opt", "label=disable"], arguments.Args);
+    }
+
     private IResource Resource(string name) => _builder.Resources.Single(resource => resource.Name == name);
 
     private async Task<Dictionary<string, object>> VariablesAsync(string name)
