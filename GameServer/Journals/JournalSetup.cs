@@ -1,4 +1,6 @@
 using Microsoft.Extensions.Diagnostics.HealthChecks;
+using Microsoft.Extensions.Options;
+using PlanetarySurvival.ServiceDefaults;
 
 namespace PlanetarySurvival.GameServer.Journals;
 
@@ -15,6 +17,8 @@ internal static class JournalSetup
         builder.Services.AddSingleton<Journal>();
         builder.Services.AddHostedService(services => services.GetRequiredService<Journal>());
         builder.Services.AddHostedService<JournalUpkeep>();
+        builder.Services.AddHostedService(
+            services => VolumeMetrics.For(services.GetRequiredService<IOptions<JournalOptions>>().Value.Folder, services));
         builder.Services.AddSingleton<RegionRecovery>();
         builder.Services.AddHealthChecks().AddCheck<JournalReadiness>("journal", HealthStatus.Degraded);
         return builder;

@@ -1,3 +1,6 @@
+using Microsoft.Extensions.Options;
+using PlanetarySurvival.ServiceDefaults;
+
 namespace PlanetarySurvival.MeshCoordinator.Consensus;
 
 internal static class ConsensusSetup
@@ -9,5 +12,7 @@ internal static class ConsensusSetup
         builder.Services.AddSingleton<RaftLog>();
         builder.Services.AddSingleton<IMeshLog>(services => services.GetRequiredService<RaftLog>());
         builder.Services.AddHostedService(services => services.GetRequiredService<RaftLog>());
+        builder.Services.AddHostedService(
+            services => VolumeMetrics.For(services.GetRequiredService<IOptions<RaftOptions>>().Value.DataFolder, services));
     }
 }

@@ -51,6 +51,22 @@ public class TickLoopTests
     }
 
     [Fact]
+    public async Task The_metrics_show_the_volume_of_the_journal()
+    {
+        var folder = Directory.CreateTempSubdirectory("journal-").FullName;
+        await using (var server = await TestServer.StartAsync(ticks: false, settings: [$"--Journal:Folder={folder}"]))
+        {
+            using var http = new HttpClient { BaseAddress = server.Http };
+
+            await Wait.UntilAsync(async () => (await http.GetStringAsync("/metrics")).Contains("\ndata_volume_size_bytes{} "), "the size");
+
+            Assert.Matches(@"(?m)^data_volume_size_bytes\{\} [1-9]", await http.GetStringAsync("/metrics"));
+        }
+
+        Directory.Delete(folder, recursive: true);
+    }
+
+    [Fact]
     public async Task Physics_and_the_whole_tick_have_separate_histograms()
     {
         await using var server = await TestServer.StartAsync(ticks: false);

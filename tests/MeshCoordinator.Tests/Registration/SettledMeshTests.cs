@@ -72,6 +72,8 @@ public sealed class SettledMeshTests(SettledMeshTests.SharedMesh mesh) : IClassF
             foreach (var name in (string[])["coordinator_is_leader", "coordinator_term", "coordinator_commits_total",
                 "coordinator_servers", "coordinator_regions"])
                 Assert.Contains($"\n{name}{{}} ", metrics, StringComparison.Ordinal);
+            await Wait.UntilAsync(
+                async () => (await http.GetStringAsync(address + "/metrics")).Contains("\ndata_volume_free_bytes{} "), "the free space");
         }
     }
 
