@@ -90,7 +90,12 @@ public sealed class MonitoringTests
             "GameHandlerFails", "GameHandlerOff", "StateIsolated", "ClockWrong", "DatabaseClockWrong", "ApiKeyExpires", "RegionFull",
             "BuildExcluded", "ServerExcluded", "PlannerStuck", "LogLinesDropped", "WorldClockOff",
         ];
-        Assert.Equal(alerts.Except([.. StrainTests.Alerts, .. unprovoked]).Order(), (await watch.AlertsAsync(began)).Order());
+
+        // These fire or not, depending on this machine's disk. disks.test.yml tests their rules.
+        string[] ofDisks = ["DiskFilling", "DiskAlmostFull"];
+        Assert.Equal(
+            alerts.Except([.. StrainTests.Alerts, .. unprovoked, .. ofDisks]).Order(),
+            (await watch.AlertsAsync(began)).Except(ofDisks).Order());
         Assert.Empty(await watch.StillAsync(began));
     }
 
@@ -243,7 +248,11 @@ public sealed class MonitoringTests
             Assert.Subset(
                 row.Labels.Concat(["__name__", "instance", "job", "le"]).ToHashSet(), row.Series.SelectMany(name => labels[name]).ToHashSet());
         });
-        Assert.Empty((await watch.AskedForAsync()).Except(rows.SelectMany(row => row.Series)).Except(["up", "backup_last_success_timestamp_seconds"]));
+        string[] ofOthers =
+        [
+            "up", "backup_last_success_timestamp_seconds", "data_volume_headroom_ratio", "data_volume_days_left", "data_volume_hours_left",
+        ];
+        Assert.Empty((await watch.AskedForAsync()).Except(rows.SelectMany(row => row.Series)).Except(ofOthers));
     }
 
     private sealed record Alert(Dictionary<string, string> Labels, Dictionary<string, string> Annotations);
