@@ -13,6 +13,8 @@ internal static partial class SettingNames
     private static readonly HashSet<string> Names = new(ReadNames(), StringComparer.OrdinalIgnoreCase);
     private static readonly HashSet<string> Sections = new(Names.Select(name => name.Split(':')[0]), StringComparer.OrdinalIgnoreCase);
 
+    public static IReadOnlySet<string> All => Names;
+
     /// <summary>Whether a key is a setting or an item of one.</summary>
     public static bool Contains(string key) => Names.Contains(WithoutIndex(key));
 

@@ -1,4 +1,5 @@
-# Alert routing: critical alerts go to PagerDuty, all others to Slack. docs/runbook.md has the response to each alert.
+# Alert routing: all alerts go to Slack, and critical ones also to PagerDuty. docs/runbook.md has the response to each alert.
+# Without Slack, make "both" the first route's receiver, as the chart does.
 #
 # Secrets are read from files: the key of a PagerDuty Events API v2 integration, and the URL of a Slack incoming webhook.
 global:
@@ -13,7 +14,7 @@ route:
   repeat_interval: 12h
   routes:
     - matchers: [severity="critical"]
-      receiver: pagerduty
+      receiver: both
       group_wait: 10s
       repeat_interval: 1h
 
@@ -26,16 +27,21 @@ inhibit_rules:
   - source_matchers: [alertname="ServerSlow"]
     target_matchers: [alertname=~"ServerBusy|SnapshotsDropped|TransfersSlow"]
     equal: [instance]
+  - source_matchers: [alertname="DiskAlmostFull"]
+    target_matchers: [alertname="DiskFilling"]
+    equal: [job, instance]
 
 receivers:
-  - name: pagerduty
-    pagerduty_configs:
-      - routing_key_file: /etc/alertmanager/secrets/pagerduty-key
-        description: '{{ .GroupLabels.alertname }}: {{ range .Alerts.Firing }}{{ .Annotations.summary }} {{ end }}'
-        details: { runbook: 'docs/runbook.md#{{ .GroupLabels.alertname | toLower }}' }
   - name: slack
-    slack_configs:
+    slack_configs: &slack
       - channel: '#planetary-survival'
         send_resolved: true
         title: '{{ .GroupLabels.alertname }}{{ if eq .Status "resolved" }} is resolved{{ end }}'
         text: "{{ range .Alerts }}{{ .Annotations.summary }}\n{{ end }}Runbook: docs/runbook.md#{{ .GroupLabels.alertname | toLower }}"
+  - name: both
+    slack_configs: *slack
+    pagerduty_configs:
+      - routing_key_file: /etc/alertmanager/secrets/pagerduty-key
+        severity: '{{ .CommonLabels.severity }}'
+        description: '{{ .GroupLabels.alertname }}: {{ range .Alerts.Firing }}{{ .Annotations.summary }} {{ end }}'
+        details: { runbook: 'docs/runbook.md#{{ .GroupLabels.alertname | toLower }}' }

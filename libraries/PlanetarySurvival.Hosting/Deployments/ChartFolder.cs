@@ -14,19 +14,21 @@ internal sealed partial class ChartFolder(string deploy, string chart)
     /// <exception cref="DistributedApplicationException">Helm refuses the chart.</exception>
     public void Complete()
     {
-        var home = Path.Combine(deploy, "kubernetes");
-        Copy(home, chart, file => file.Split(Path.DirectorySeparatorChar)[0] is "charts" or "values" or ".helmignore");
+        var (home, platform) = (Path.Combine(deploy, "kubernetes"), Path.Combine("charts", "platform"));
+        Mirror(Path.Combine(home, platform), Path.Combine(chart, platform), _ => true);
+        Copy(home, chart, file => file.Split(Path.DirectorySeparatorChar)[0] is "values" or ".helmignore");
         File.AppendAllText(Path.Combine(chart, "Chart.yaml"), "dependencies: [{ name: platform, version: \"*\" }]\n");
-        var platform = Path.Combine(chart, "charts", "platform", "Chart.yaml");
-        Write(platform, VersionLine().Replace(File.ReadAllText(platform), $"version: {ProductVersion.Text}"));
+        var description = Path.Combine(chart, platform, "Chart.yaml");
+        Write(description, VersionLine().Replace(File.ReadAllText(description), $"version: {ProductVersion.Text}"));
+        var settings = SettingNames.All.Select(name => $"{name.Replace(":", "__")}\n").Order(StringComparer.Ordinal);
+        Write(Path.Combine(chart, platform, "files", "settings.txt"), string.Concat(settings));
 
         // Helm prints only the notes of the top chart.
         Write(Path.Combine(chart, "templates", "NOTES.txt"), "{{ include \"platform.notes\" . }}\n");
 
-        var monitoring = Path.Combine(chart, "charts", "platform", "files", "monitoring");
-        if (Directory.Exists(monitoring))
-            Directory.Delete(monitoring, recursive: true);
-        Copy(Path.Combine(deploy, "monitoring"), monitoring, file => file != "prometheus.yml" && !file.EndsWith(".test.yml", StringComparison.Ordinal));
+        Mirror(
+            Path.Combine(deploy, "monitoring"), Path.Combine(chart, platform, "files", "monitoring"),
+            file => file != "prometheus.yml" && !file.EndsWith(".test.yml", StringComparison.Ordinal));
 
         if (SearchPath.FindCommand("helm") is { } helm)
             Render(helm, "production");
@@ -34,12 +36,23 @@ internal sealed partial class ChartFolder(string deploy, string chart)
             Console.Error.WriteLine("The chart is complete, but rendered/ was not written because Helm is not installed.");
     }
 
+    // Helm would also read the files that an earlier version has left.
+    private static void Mirror(string from, string to, Func<string, bool> isWanted)
+    {
+        Copy(from, to, isWanted);
+        foreach (var file in FilesIn(to).Except(FilesIn(from).Where(isWanted)))
+            File.Delete(Path.Combine(to, file));
+    }
+
     // Read whole before it is written: the two folders may be the same one.
     private static void Copy(string from, string to, Func<string, bool> isWanted)
     {
-        foreach (var file in Directory.GetFiles(from, "*", SearchOption.AllDirectories).Select(file => Path.GetRelativePath(from, file)).Where(isWanted))
+        foreach (var file in FilesIn(from).Where(isWanted))
             Write(Path.Combine(to, file), File.ReadAllText(Path.Combine(from, file)));
     }
+
+    private static IEnumerable<string> FilesIn(string folder) =>
+        Directory.GetFiles(folder, "*", SearchOption.AllDirectories).Select(file => Path.GetRelativePath(folder, file));
 
     private void Render(string helm, string environment)
     {

@@ -47,8 +47,8 @@ internal sealed class ChartModel
     /// <summary>"world" and "cache", where the chart does not run them.</summary>
     public Dictionary<string, IResourceWithConnectionString> ExternalStores { get; } = [];
 
-    /// <summary>The values that must be in the cluster's secrets. <see cref="DescribeAsync"/> finds them.</summary>
-    public Dictionary<(string Secret, string Key), IValueProvider> Supplied { get; } = [];
+    /// <summary>The values that must be in <see cref="Platform.Supplied"/>. <see cref="DescribeAsync"/> finds them.</summary>
+    public Dictionary<string, IValueProvider> Supplied { get; } = [];
 
     public IEnumerable<(string Name, IResource Project)> Projects =>
         _shapes.Select(one => (Name: one.Value.Role, one.Key)).OrderBy(one => one.Name, StringComparer.Ordinal);
@@ -94,32 +94,33 @@ internal sealed class ChartModel
         if (isOfMesh && StoreOf(name) is { } store)
         {
             if (ExternalStores.TryGetValue(store, out var external))
-                objects.SetFromSecret(name, Platform.Supplied, Supply(Platform.Supplied, store, external));
+                objects.SetFromSecret(name, Platform.Supplied, Supply(store, external));
             else
                 objects.ConnectToPlatform(name);
         }
         else if (isOfMesh && value is ParameterResource { Secret: true } parameter)
         {
-            objects.AddSecretFile(name, generated ?? Supply(Platform.Secrets, parameter.Name, parameter));
+            var secret = generated is null ? Platform.SecretOfParameter(parameter.Name) : Platform.SecretOfGenerated(generated);
+            objects.AddSecretFile(name, secret, generated ?? Supply(parameter.Name, parameter));
         }
         else if (generated is not null)
         {
-            objects.SetFromSecret(name, Platform.Secrets, generated);
+            objects.SetFromSecret(name, Platform.SecretOfGenerated(generated), generated);
         }
         else
         {
             var provider = (value as ConnectionStringReference)?.Resource
                 ?? (IsPortable(value) ? (IValueProvider)value : throw Inexpressible(objects, name, value));
-            objects.SetFromSecret(name, Platform.Supplied, Supply(Platform.Supplied, $"{objects.Name}.{name}".Replace(':', '_'), provider));
+            objects.SetFromSecret(name, Platform.Supplied, Supply($"{objects.Name}.{name}".Replace(':', '_'), provider));
         }
     }
 
     private static string? StoreOf(string variable) =>
         variable.Split("__") is ["ConnectionStrings", ("world" or "cache") and var store] ? store : null;
 
-    private string Supply(string secret, string key, IValueProvider value)
+    private string Supply(string key, IValueProvider value)
     {
-        Supplied[(secret, key)] = value;
+        Supplied[key] = value;
         return key;
     }
 

@@ -46,6 +46,7 @@ internal sealed class ChartWriter(string folder, DistributedApplicationExecution
             ["secrets"] = new { },
             ["config"] = described.ToDictionary(one => one.Key, one => one.Settings),
         };
+        WriteCheck(described);
         if (model.Services.Count + model.ExternalStores.Count > 0)
             values["platform"] = PlatformValues(model);
         Save(Path.Combine(folder, "values.yaml"), Yaml(JsonSerializer.Serialize(values)));
@@ -63,6 +64,17 @@ internal sealed class ChartWriter(string folder, DistributedApplicationExecution
         external = model.ExternalStores.Keys.ToDictionary(name => name, _ => true),
         database = model.ExternalStores.ContainsKey("world") ? new { replicas = 0 } : new object(),
     };
+
+    /// <summary>Has the chart refuse values that no template reads. Helm renders the deepest template first.</summary>
+    private void WriteCheck(List<KubernetesResource> programs)
+    {
+        Save(Path.Combine(folder, "templates", "checks", "first", "run.yaml"), "{{- include \"platform.checkPrograms\" . }}\n");
+        Save(Path.Combine(folder, "files", "known-values.yaml"), Yaml(JsonSerializer.Serialize(new
+        {
+            parameters = programs.ToDictionary(one => one.Key, one => new Dictionary<string, string> { [$"{one.Key}_image"] = "text" }),
+            config = programs.ToDictionary(one => one.Key, one => one.Settings.Keys.ToDictionary(name => name, _ => "text")),
+        })));
+    }
 
     private static void WriteTemplates(string folder, KubernetesResource objects)
     {

@@ -18,15 +18,17 @@ internal static class ClusterSecrets
     {
         resource.ReadSecret(Platform.Certificate, TrustFolder);
         resource.Set("SSL_CERT_FILE", $"{TrustFolder}/ca.crt");
-        resource.ReadSecret(Platform.Secrets, Folder).Items = [];
+        resource.Pod.Volumes.Add(new() { Name = Platform.Secrets, Projected = new() { Sources = [] } });
+        resource.Container.VolumeMounts.Add(new() { Name = Platform.Secrets, MountPath = Folder, ReadOnlyProperty = true });
         resource.Set("Secrets__Folder", Folder);
 
         // Kubernetes changes these files by turning a link, which only polling notices.
         resource.Set("DOTNET_USE_POLLING_FILE_WATCHER", "true");
     }
 
-    public static void AddSecretFile(this KubernetesResource resource, string setting, string key) =>
-        resource.Pod.Volumes.Single(volume => volume.Name == Platform.Secrets).Secret.Items.Add(new() { Key = key, Path = setting });
+    public static void AddSecretFile(this KubernetesResource resource, string setting, string secret, string key) =>
+        resource.Pod.Volumes.Single(volume => volume.Name == Platform.Secrets).Projected.Sources.Add(
+            new() { Secret = new() { Name = secret, Items = [new() { Key = key, Path = setting }] } });
 
     public static void SetFromSecret(this KubernetesResource resource, string variable, string secret, string key) =>
         resource.Container.Env.Add(new() { Name = variable, ValueFrom = new() { SecretKeyRef = new() { Name = secret, Key = key } } });

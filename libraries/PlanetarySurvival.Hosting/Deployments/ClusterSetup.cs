@@ -62,7 +62,7 @@ internal static partial class ClusterSetup
 
         if (step.Model.GetComputeResources().Except(model.Projects.Select(one => one.Project)).ToList() is [_, ..] others)
             step.Logger.Say($"Not in the mesh's chart: {string.Join(", ", others.Select(one => one.Name))}.");
-        foreach (var secret in model.Supplied.Keys.GroupBy(one => one.Secret, one => one.Key))
-            step.Logger.Say($"The secret {secret.Key} needs these keys, which 'aspire deploy' writes: {string.Join(", ", secret)}.");
+        if (string.Join(", ", model.Supplied.Keys) is [_, ..] keys)
+            step.Logger.Say($"The secret {Platform.Supplied} needs these keys, which 'aspire deploy' writes: {keys}.");
     }
 }

@@ -10,7 +10,7 @@ namespace PlanetarySurvival.Hosting.Deployments;
 internal sealed class Deployment(IDistributedApplicationBuilder builder, ChartModel model, string chart)
 {
     private readonly DeploySettings _settings = new(builder.Configuration);
-    private readonly List<(string Secret, string Key, byte[] Value)> _supplied = [];
+    private readonly Dictionary<string, byte[]> _supplied = [];
     private readonly List<string> _valuesFiles = [];
     private Cluster _cluster = null!;
     private JsonNode? _installed;
@@ -21,19 +21,19 @@ internal sealed class Deployment(IDistributedApplicationBuilder builder, ChartMo
         step.Logger.Say($"Deploying the release '{_settings.Release}' to the cluster {_cluster}.");
         await _cluster.CheckAsync();
         var releases = await _cluster.HelmAsync(["list", "--short", "--deployed", "--failed", "--pending", "--max=0"]);
-        _installed = releases.Split('\n', StringSplitOptions.TrimEntries).Contains(_settings.Release) ? await ReadPlatformAsync() : null;
+        _installed = releases.Split('\n', StringSplitOptions.TrimEntries).Contains(_settings.Release) ? await ReadValuesAsync() : null;
     }
 
     /// <summary>Finds what is missing before the images take their minutes.</summary>
     public async Task CheckAsync(PipelineStepContext step)
     {
-        if ((string?)_installed?["tag"] == _settings.Tag)
+        if ((string?)_installed?["platform"]!["tag"] == _settings.Tag)
             throw new DistributedApplicationException($"The cluster runs the tag '{_settings.Tag}' already. Set a new Deploy:Tag.");
 
-        foreach (var ((secret, key), value) in model.Supplied)
+        foreach (var (key, value) in model.Supplied)
         {
             var text = model.IsPortable(value) ? await value.GetValueAsync(step.CancellationToken) : ConnectionStringOf((IResource)value);
-            _supplied.Add((secret, key, Encoding.UTF8.GetBytes(text ?? "")));
+            _supplied[key] = Encoding.UTF8.GetBytes(text ?? "");
         }
 
         // A new world runs the game at once, as it does locally. This file comes first, so that the user's can override it.
@@ -69,10 +69,10 @@ internal sealed class Deployment(IDistributedApplicationBuilder builder, ChartMo
     {
         // The backup before an upgrade needs the secrets. At an install, the chart first has to create their namespace.
         if (_installed is not null)
-            await SupplyAsync(_installed);
+            await SupplyAsync(_installed["platform"]!);
         step.Logger.Say(_installed is null ? "Installing the chart." : "Upgrading the chart, after a backup if backups are configured.");
         await UpgradeAsync($"--timeout={(int)_settings.Timeout.TotalMinutes}m");
-        var platform = await ReadPlatformAsync();
+        var platform = (await ReadValuesAsync())["platform"]!;
         await SupplyAsync(platform);
 
         if ((bool?)platform["standby"] is not true)
@@ -94,16 +94,25 @@ internal sealed class Deployment(IDistributedApplicationBuilder builder, ChartMo
         if (model.ExternalStores.ContainsKey("world"))
             platform["database"] = new { replicas = 0 };
 
+        // The chart refuses the image of a service that has been removed since. Null drops it.
+        var parameters = ChartWriter.DefaultImages(model).ToDictionary(one => one.Key, object? (one) => one.Value);
+        foreach (var (key, _) in _installed?["parameters"]?.AsObject() ?? [])
+            parameters.TryAdd(key, null);
+
         return _cluster.HelmAsync(
         [
             "upgrade", "--install", _settings.Release, chart, "--reset-then-reuse-values", option,
             .. _valuesFiles.Append("-").Select(file => $"--values={file}"),
-        ], JsonSerializer.Serialize(new { platform, parameters = ChartWriter.DefaultImages(model) }));
+        ], JsonSerializer.Serialize(new { platform, parameters }));
     }
 
-    private async Task<JsonNode> ReadPlatformAsync() =>
-        JsonNode.Parse(await _cluster.HelmAsync(["get", "values", _settings.Release, "--all", "--output=json"]))?["platform"]
-        ?? throw new DistributedApplicationException($"The release '{_settings.Release}' is not a mesh. Set another Deploy:Release.");
+    private async Task<JsonNode> ReadValuesAsync()
+    {
+        var values = JsonNode.Parse(await _cluster.HelmAsync(["get", "values", _settings.Release, "--all", "--output=json"]));
+        return values?["platform"] is null
+            ? throw new DistributedApplicationException($"The release '{_settings.Release}' is not a mesh. Set another Deploy:Release.")
+            : values;
+    }
 
     private string ConnectionStringOf(IResource store) => builder.Configuration.GetConnectionString(store.Name)
         ?? throw new DistributedApplicationException(
@@ -112,9 +121,9 @@ internal sealed class Deployment(IDistributedApplicationBuilder builder, ChartMo
     // Each key has its own field manager, so that keys which the previous version reads stay for a rollback.
     private async Task SupplyAsync(JsonNode platform)
     {
-        foreach (var (name, key, value) in _supplied)
+        foreach (var (key, value) in _supplied)
         {
-            var metadata = new { name, @namespace = (string?)platform["namespace"] };
+            var metadata = new { name = Platform.Supplied, @namespace = (string?)platform["namespace"] };
             var secret = new { apiVersion = "v1", kind = "Secret", metadata, data = new Dictionary<string, byte[]> { [key] = value } };
             await _cluster.KubectlAsync(
                 ["apply", "--server-side", "--force-conflicts", $"--field-manager={key}", "--filename=-"],

@@ -20,9 +20,8 @@ internal sealed class KubernetesResource
         ConfigMap = new()
         {
             Metadata = Metadata("config"),
-            Data = settings.ToDictionary(one => one.Key, one => IsPlain(one.Value)
-                ? $"{{{{ dig `{one.Key}` `{one.Value}` .Values.config.{Key} }}}}"
-                : $"{{{{ dig `{one.Key}` {Encoded(one.Value)} .Values.config.{Key} | include `platform.escaped` }}}}"),
+            Data = settings.ToDictionary(one => one.Key, one =>
+                $"{{{{ dig `{one.Key}` {Literal(one.Value)} .Values.config.{Key} | include `platform.escaped` }}}}"),
         };
         Container = new()
         {
@@ -98,11 +97,12 @@ internal sealed class KubernetesResource
 
     /// <summary>Adds an argument that neither Helm nor Kubernetes interprets.</summary>
     public void AddArgument(string text) =>
-        (Container.Args ??= []).Add(IsPlain(text) ? text : $"{{{{ include `platform.escaped` {Encoded(text.Replace("$", "$$"))} }}}}");
+        (Container.Args ??= []).Add(IsPlain(text) ? text : $"{{{{ include `platform.escaped` {Literal(text.Replace("$", "$$"))} }}}}");
 
     private static bool IsPlain(string text) => text.All(one => char.IsAsciiLetterOrDigit(one) || " _-.,:;/*=+".Contains(one));
 
-    private static string Encoded(string text) => $"(b64dec `{Convert.ToBase64String(Encoding.UTF8.GetBytes(text))}`)";
+    private static string Literal(string text) =>
+        IsPlain(text) ? $"`{text}`" : $"(b64dec `{Convert.ToBase64String(Encoding.UTF8.GetBytes(text))}`)";
 
     private static V1Probe? Probe(IResource program, ProbeType type)
     {

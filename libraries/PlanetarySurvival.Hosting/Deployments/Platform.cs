@@ -5,7 +5,7 @@ namespace PlanetarySurvival.Hosting.Deployments;
 /// <summary>What the programs take from the chart that they stand on, <c>deploy/kubernetes/charts/platform</c>.</summary>
 internal static class Platform
 {
-    /// <summary>The secret that has each secret parameter under its name.</summary>
+    /// <summary>The secret with the keys that the chart generates or reads from a secret store.</summary>
     public const string Secrets = "mesh-secrets";
 
     /// <summary>The secret with the values of the application's parameters and connection strings.</summary>
@@ -20,8 +20,18 @@ internal static class Platform
     /// <summary>One of its values, by the keys that lead there, as a template asks for it.</summary>
     public static string Value(params string[] keys) => $"{{{{ index .Values.platform {string.Join(' ', keys.Select(key => $"`{key}`"))} }}}}";
 
+    /// <summary>The secret that has a generated key. For a service's API key, only the chart can tell.</summary>
+    public static string SecretOfGenerated(string key) =>
+        key.EndsWith("-api-key", StringComparison.Ordinal) ? Include("secretOfApiKey", key) : Secrets;
+
+    /// <summary>The secret that has a secret parameter of the mesh: <see cref="Supplied"/>, unless the cluster has it elsewhere.</summary>
+    public static string SecretOfParameter(string key) => Include("secretOfParameter", key);
+
     /// <summary>One of a program's sizes, such as its memory.</summary>
     public static ResourceQuantity Size(string program, string what) => new TemplateQuantity(Value("sizes", program, what));
+
+    private static string Include(string template, string key) =>
+        $"{{{{ include `platform.{template}` (list .Subcharts.platform `{key}`) }}}}";
 
     /// <summary>The Kubernetes client parses quantities when they are made, and serialises them by <see cref="ToString"/>.</summary>
     private sealed class TemplateQuantity(string template) : ResourceQuantity("0")

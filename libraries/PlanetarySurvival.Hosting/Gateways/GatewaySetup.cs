@@ -77,8 +77,10 @@ internal static class GatewaySetup
         resource.Set("Edge__Always", "true");
         resource.Set("Edge__Host", "{{ .Values.platform.front.edgeHost | default (print `play.` .Values.platform.domain) }}");
         resource.Set("Edge__LingerMax", $"{TimeSpan.FromSeconds(LingerSeconds)}");
-        foreach (var (program, port) in new[] { ("Grafana", 3000), ("Prometheus", 9090), ("AlertManager", 9093) })
-            resource.Set($"Monitoring__{program}", $"http://{program.ToLowerInvariant()}.{Platform.Value("monitoringNamespace")}:{port}");
+
+        // The addresses of the chart's monitoring are in the shared settings, which a gateway reads only at its start.
+        resource.Template.Metadata.Annotations["planetary-survival/monitoring"] =
+            $"{Platform.Value("monitoring", "provider")} {Platform.Value("monitoringNamespace")}";
 
         ((V1Deployment)resource.Workload).Spec.Strategy.RollingUpdate.MaxUnavailable = 0;
         resource.Container.Lifecycle = new() { PreStop = new() { Sleep = new() { Seconds = PreStopSeconds } } };

@@ -12,6 +12,13 @@ internal sealed class ControlPlane : IAsyncDisposable
 
     private static readonly string[] Programs = ["etcd", "kube-apiserver", "kube-controller-manager", "kubectl", "helm"];
 
+    private static readonly string[] KindsOfOperators =
+    [
+        "cert-manager.io/v1/Certificate", "cert-manager.io/v1/Issuer", "cert-manager.io/v1/ClusterIssuer", "keda.sh/v1alpha1/ScaledObject",
+        "external-secrets.io/v1/ClusterSecretStore", "external-secrets.io/v1/ExternalSecret",
+        "monitoring.coreos.com/v1/PodMonitor", "monitoring.coreos.com/v1/PrometheusRule", "monitoring.coreos.com/v1/Prometheus",
+    ];
+
     private readonly string _folder = Directory.CreateTempSubdirectory("planetary-kubernetes-").FullName;
     private readonly List<ChildProcess> _processes = [];
     private readonly int _port = FreePorts.Next();
@@ -26,7 +33,7 @@ internal sealed class ControlPlane : IAsyncDisposable
     public string AdminAccess => Path.Combine(_folder, "admin");
 
     /// <summary>Skips the test where the programs are missing.</summary>
-    /// <param name="controllers">Further controllers to run.</param>
+    /// <param name="controllers">Further controllers to run. One with "-" before its name does not run.</param>
     public async Task StartAsync(params string[] controllers)
     {
         SystemPart.Require(Programs.All(program => SystemPart.Find(program) is not null), $"One of {string.Join(", ", Programs)}");
@@ -44,7 +51,7 @@ internal sealed class ControlPlane : IAsyncDisposable
         await Wait.UntilAsync(IsReadyAsync, "the API server is ready", TimeSpan.FromMinutes(2));
         Start(
             "kube-controller-manager", "--kubeconfig=admin", "--leader-elect=false", "--secure-port=0",
-            $"--controllers={string.Join(',', ["statefulset", "disruption", "horizontalpodautoscaling", .. controllers])}");
+            $"--controllers={string.Join(',', [.. controllers, "statefulset", "disruption", "horizontalpodautoscaling"])}");
     }
 
     /// <summary>Runs kubectl or helm against it; throws if that fails.</summary>
@@ -56,6 +63,29 @@ internal sealed class ControlPlane : IAsyncDisposable
         "helm", "upgrade", "--install", "planet", Chart, "--values", Path.Combine(Chart, "values", "development.yaml"),
         "--set", "platform.front.edgeHost=127.0.0.1", .. more,
     ]);
+
+    /// <summary>Makes the kinds of the operators known, but not their fields: <c>.ci/validate</c> checks those.</summary>
+    public async Task DefineOperatorKindsAsync()
+    {
+        foreach (var kind in KindsOfOperators.Select(one => one.Split('/')))
+        {
+            var plural = kind[2].ToLowerInvariant() + (kind[2].EndsWith('s') ? "es" : "s");
+            var anything = new V1JSONSchemaProps { Type = "object", XKubernetesPreserveUnknownFields = true };
+            await Client.ApiextensionsV1.CreateCustomResourceDefinitionAsync(new V1CustomResourceDefinition
+            {
+                Metadata = new() { Name = $"{plural}.{kind[0]}" },
+                Spec = new()
+                {
+                    Group = kind[0],
+                    Names = new() { Kind = kind[2], Plural = plural },
+                    Scope = plural.StartsWith("cluster", StringComparison.Ordinal) ? "Cluster" : "Namespaced",
+                    Versions = [new() { Name = kind[1], Served = true, Storage = true, Schema = new() { OpenAPIV3Schema = anything } }],
+                },
+            });
+        }
+
+        await RunAsync("kubectl", "wait", "crd", "--all", "--for=condition=Established");
+    }
 
     /// <summary>Renders the chart with an environment's values into one file, and returns its path.</summary>
     public async Task<string> RenderAsync(string environment, string kubernetes = "1.35.0")

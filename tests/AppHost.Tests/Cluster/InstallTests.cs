@@ -16,18 +16,12 @@ namespace PlanetarySurvival.AppHost.Tests.Cluster;
 [Trait("Tier", "2")]
 public sealed class InstallTests : IAsyncDisposable
 {
-    private static readonly string[] KindsOfOperators =
-    [
-        "cert-manager.io/v1/Certificate", "cert-manager.io/v1/Issuer", "external-secrets.io/v1/ClusterSecretStore", "external-secrets.io/v1/ExternalSecret",
-        "cert-manager.io/v1/ClusterIssuer", "keda.sh/v1alpha1/ScaledObject",
-    ];
-
     private readonly ControlPlane _plane = new();
 
     public ValueTask DisposeAsync() => _plane.DisposeAsync();
 
     [Fact]
-    public async Task Each_environment_is_valid_secrets_are_drawn_once_and_services_have_only_their_own_rights()
+    public async Task Each_environment_is_valid_and_services_have_only_their_own_rights()
     {
         await _plane.StartAsync();
         await AssertDeploySaysWhatIsMissingAsync();
@@ -77,9 +71,7 @@ public sealed class InstallTests : IAsyncDisposable
     /// <summary>A pod that is not restricted would be a warning.</summary>
     private async Task AssertEachEnvironmentIsTakenWithoutAWarningAsync()
     {
-        foreach (var kind in KindsOfOperators)
-            await DefineAsync(kind.Split('/'));
-        await _plane.RunAsync("kubectl", "wait", "crd", "--all", "--for=condition=Established");
+        await _plane.DefineOperatorKindsAsync();
 
         // Rendered for 1.32, the cloud values also have the objects that only older clusters get.
         string[] environments =
@@ -112,14 +104,11 @@ public sealed class InstallTests : IAsyncDisposable
 
     private async Task AssertInstallationAsync()
     {
-        // The validation has created the namespaces and a service account.
+        // The validation has created a service account.
         await _plane.DeployAsync("--take-ownership");
-        var drawn = await SecretsAsync();
         await _plane.DeployAsync("--set", "platform.front.edgeHost=,platform.domain=example.org,platform.images.cockroachdb=cockroachdb/cockroach:v25.2.2");
-        await _plane.DeployAsync("--set", "platform.front.edgeHost=");
+        await _plane.DeployAsync("--set", "platform.front.edgeHost=,platform.imageMirror=mirror.test");
 
-        Assert.Equal(drawn, await SecretsAsync());
-        Assert.Equal(["mesh-secrets/database-licence"], drawn.Where(secret => secret.Value.Length < 64).Select(secret => secret.Key));
         using var coordinator = new Kubernetes(KubernetesClientConfiguration.BuildConfigFromConfigFile(await _plane.AccessOfAsync("mesh-coordinator")));
         await AssertForbiddenAsync(coordinator.CoreV1.ReadNamespacedSecretAsync("mesh-secrets", Namespace));
         await AssertForbiddenAsync(coordinator.AppsV1.ReadNamespacedStatefulSetScaleAsync("cockroachdb", Namespace));
@@ -128,7 +117,7 @@ public sealed class InstallTests : IAsyncDisposable
         await AssertNotesAsync();
 
         // The second deployment has left CockroachDB 25.2.
-        Assert.Contains(":v25.2.", await DatabaseImageAsync());
+        Assert.Equal("mirror.test/cockroachdb/cockroach:v25.2.22", await DatabaseImageAsync());
         await _plane.DeployAsync("--set", "platform.database.upgrade=true");
         Assert.Contains(":v25.4.", await DatabaseImageAsync());
 
@@ -168,25 +157,4 @@ public sealed class InstallTests : IAsyncDisposable
 
     private static async Task AssertForbiddenAsync(Task request) =>
         Assert.Equal(HttpStatusCode.Forbidden, (await Assert.ThrowsAsync<HttpOperationException>(() => request)).Response.StatusCode);
-
-    private async Task<Dictionary<string, string>> SecretsAsync() => (await _plane.Client.CoreV1.ListNamespacedSecretAsync(Namespace)).Items
-        .SelectMany(secret => secret.Data.Select(one => ($"{secret.Name()}/{one.Key}", Convert.ToHexString(one.Value ?? [])))).ToDictionary();
-
-    /// <summary>Makes group, version and kind known, but not the fields: <c>.ci/validate</c> holds those against the operators' schemas.</summary>
-    private async Task DefineAsync(string[] kind)
-    {
-        var plural = kind[2].ToLowerInvariant() + "s";
-        var anything = new V1CustomResourceValidation { OpenAPIV3Schema = new() { Type = "object", XKubernetesPreserveUnknownFields = true } };
-        await _plane.Client.ApiextensionsV1.CreateCustomResourceDefinitionAsync(new V1CustomResourceDefinition
-        {
-            Metadata = new() { Name = $"{plural}.{kind[0]}" },
-            Spec = new()
-            {
-                Group = kind[0],
-                Names = new() { Kind = kind[2], Plural = plural },
-                Scope = plural.StartsWith("cluster", StringComparison.Ordinal) ? "Cluster" : "Namespaced",
-                Versions = [new() { Name = kind[1], Served = true, Storage = true, Schema = anything }],
-            },
-        });
-    }
 }

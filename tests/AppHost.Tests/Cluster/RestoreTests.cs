@@ -56,19 +56,6 @@ public sealed class RestoreTests : IAsyncDisposable
         Assert.Equal("restore", _restores[^1].Spec.InitContainers[1].Args[0]);
     }
 
-    /// <summary>The hook's pod could never be created, so Helm would time out.</summary>
-    [Fact]
-    [Trait("Run", "Soak")]
-    public async Task An_upgrade_from_a_release_without_the_ops_account_skips_the_backup_hook()
-    {
-        await InstallAsync("platform.database.replicas=0");
-        await _plane.RunAsync("kubectl", "delete", "-n", Namespace, "serviceaccount/ops");
-
-        await _plane.RunAsync("helm", "upgrade", "planet", Chart, "--reuse-values", "--timeout=30s");
-
-        Assert.Empty((await _plane.Client.BatchV1.ListNamespacedJobAsync(Namespace)).Items);
-    }
-
     public async ValueTask DisposeAsync()
     {
         await _plane.DisposeAsync();
@@ -79,7 +66,7 @@ public sealed class RestoreTests : IAsyncDisposable
     {
         await _plane.StartAsync("garbagecollector", "job", "deployment", "replicaset");
         if (_hasKeda)
-            await DefineScaledObjectsAsync();
+            await _plane.DefineOperatorKindsAsync();
         await _plane.DeployAsync(
             "--set", value, "--set", "platform.backups.places={s3://one,s3://two}", "--set", "platform.networks.database={127.0.0.1/32}",
             "--set", "platform.database.connection=Host=database;Database=world");
@@ -90,23 +77,6 @@ public sealed class RestoreTests : IAsyncDisposable
         var kubectl = Path.Combine(_folder, "kubectl");
         File.WriteAllText(kubectl, $"#!/bin/sh\n[ $2 = logs ] || exec {SystemPart.Find("kubectl")} \"$@\"\necho log of $4; echo {Backup}\n");
         await ChildProcess.RunAsync(_folder, ["chmod", "+x", kubectl]);
-    }
-
-    private async Task DefineScaledObjectsAsync()
-    {
-        File.WriteAllText(Path.Combine(_folder, "keda.yaml"), """
-            apiVersion: apiextensions.k8s.io/v1
-            kind: CustomResourceDefinition
-            metadata: { name: scaledobjects.keda.sh }
-            spec:
-              group: keda.sh
-              names: { kind: ScaledObject, plural: scaledobjects }
-              scope: Namespaced
-              versions:
-                - { name: v1alpha1, served: true, storage: true, schema: { openAPIV3Schema: { type: object, x-kubernetes-preserve-unknown-fields: true } } }
-            """);
-        await _plane.RunAsync("kubectl", "apply", "-f", Path.Combine(_folder, "keda.yaml"));
-        await _plane.RunAsync("kubectl", "wait", "crd", "--all", "--for=condition=Established");
     }
 
     private ChildProcess Start(params string[] arguments) => ChildProcess.Start(

@@ -24,6 +24,7 @@ public sealed class StudioChartTests : IDisposable
         _builder.AddProject<Projects.Play>("my-shop").WithHttpsEndpoint(7001).WithHttpEndpoint(5001).WithReplicas(2)
             .WithReference(mesh).WithReference(sql.AddDatabase("orders")).WithArgs(Text).WithEnvironment("Motto", Text)
             .WithEnvironment("Token", _builder.AddParameter("token", "hunter2", secret: true));
+        mesh.Resource.Gateway.WithEnvironment("Steam__ApiKey", _builder.AddParameter("steam", "hunter2", secret: true));
         _builder.AddProject<Projects.Bots>("local").WithReference(mesh).ExcludeFromManifest();
 
         var chart = await RenderAsync();
@@ -34,9 +35,10 @@ public sealed class StudioChartTests : IDisposable
         Assert.Equal(
             ["supplied-settings/my-shop.ConnectionStrings__orders", "mesh-secrets/my-shop-api-key", "supplied-settings/my-shop.Token"],
             SecretsOf(chart, "my-shop"));
-        var files = chart.Pod("gateway").Spec.Volumes.Single(volume => volume.Name == "mesh-secrets").Secret.Items;
-        Assert.Equal("ServiceKeys__Operator__my-shop", files.Single(file => file.Key == "my-shop-api-key").Path);
-        Assert.All(files, file => Assert.Contains(file.Key, chart.One<V1Secret>("mesh-secrets").Data));
+        var files = chart.Pod("gateway").SecretFiles;
+        Assert.Equal("mesh-secrets/my-shop-api-key", files["ServiceKeys__Operator__my-shop"]);
+        Assert.Equal("supplied-settings/steam", files["Steam__ApiKey"]);
+        Assert.Contains("my-shop-api-key", chart.One<V1Secret>("mesh-secrets").Data);
         Assert.Equal("planetary-survival", chart.One<V1ServiceAccount>("my-shop").Namespace());
         Assert.Equal((true, false), (chart.Permit("my-shop", "gateway", 8080), chart.Permit("my-shop", "cockroachdb", 26257)));
         Assert.Equal("9000", chart.One<V1ConfigMap>("game-server-config").Data["Planet__RadiusMetres"]);

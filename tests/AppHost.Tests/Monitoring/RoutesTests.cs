@@ -1,9 +1,11 @@
 using System.Collections.Concurrent;
 using System.Net.Http.Json;
 using System.Text.Json;
+using k8s.Models;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging;
+using PlanetarySurvival.AppHost.Tests.Publishing;
 using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.AppHost.Tests.Monitoring;
@@ -14,7 +16,7 @@ public sealed class RoutesTests
     private static readonly string Configuration = SourceRoot.Find("deploy", "monitoring", "alertmanager.yml");
 
     [Theory]
-    [InlineData("critical", "pagerduty")]
+    [InlineData("critical", "both")]
     [InlineData("warning", "slack")]
     [InlineData("info", "slack")]
     public async Task Each_severity_has_its_receiver(string severity, string receiver)
@@ -29,14 +31,45 @@ public sealed class RoutesTests
     [Fact]
     public async Task Servers_with_one_trouble_are_one_message_and_what_follows_from_it_is_none()
     {
+        var told = await TellAsync(
+            File.ReadAllText(Configuration), ["slack-url", "pagerduty-key"], messages: 3,
+            Alert("ServerSlow", "critical", "one"), Alert("ServerSlow", "critical", "two"),
+            Alert("ServerBusy", "warning", "one"), Alert("ServerBusy", "warning", "three"));
+
+        var page = told["/pagerduty"].Single().GetProperty("payload");
+        Assert.Equal("ServerSlow: one: ServerSlow. two: ServerSlow.", page.GetProperty("summary").GetString()!.Trim());
+        Assert.Equal("docs/runbook.md#serverslow", page.GetProperty("custom_details").GetProperty("runbook").GetString());
+        var written = told["/slack"].Select(message => message.GetProperty("attachments")[0])
+            .ToDictionary(one => one.GetProperty("title").GetString()!, one => one.GetProperty("text").GetString());
+        Assert.Equal(["ServerBusy", "ServerSlow"], written.Keys.Order());
+        Assert.Equal("three: ServerBusy.\nRunbook: docs/runbook.md#serverbusy", written["ServerBusy"]);
+    }
+
+    /// <summary>With the routes of a new install, in which both keys are empty until the operator sets one.</summary>
+    [Theory]
+    [InlineData("slack-url", "/slack")]
+    [InlineData("pagerduty-key", "/pagerduty")]
+    [Trait("Tier", "2")]
+    public async Task One_receiver_alone_gets_all_alerts(string key, string path)
+    {
+        var routes = (await ClusterObjects.RenderAsync("kind")).One<V1ConfigMap>("alertmanager").Data["alertmanager.yml"];
+
+        var told = await TellAsync(routes, [key], messages: 2, Alert("NoLeader", "critical", "one"), Alert("BackupOld", "warning", "one"));
+
+        Assert.Equal(2, told[path].Count());
+    }
+
+    /// <summary>Gives the alerts to a real Alertmanager that has these keys, and returns its messages by their paths.</summary>
+    private static async Task<ILookup<string, JsonElement>> TellAsync(string routes, string[] keys, int messages, params object[] alerts)
+    {
         var manager = SystemPart.Find("prometheus-alertmanager");
         SystemPart.Require(manager is not null, "AlertManager");
         var (receiver, port) = ($"http://127.0.0.1:{FreePorts.Next()}", FreePorts.Next());
         await using var told = await Receiver.StartAsync(receiver);
         var folder = Directory.CreateTempSubdirectory("alertmanager-").FullName;
-        File.WriteAllText(Path.Combine(folder, "slack-url"), $"{receiver}/slack");
-        File.WriteAllText(Path.Combine(folder, "pagerduty-key"), "a key");
-        File.WriteAllText(Path.Combine(folder, "alertmanager.yml"), File.ReadAllText(Configuration)
+        File.WriteAllText(Path.Combine(folder, "slack-url"), keys.Contains("slack-url") ? $"{receiver}/slack" : "");
+        File.WriteAllText(Path.Combine(folder, "pagerduty-key"), keys.Contains("pagerduty-key") ? "a key" : "");
+        File.WriteAllText(Path.Combine(folder, "alertmanager.yml"), routes
             .Replace("/etc/alertmanager/secrets", folder, StringComparison.Ordinal)
             .Replace("global:\n", $"global:\n  pagerduty_url: {receiver}/pagerduty\n", StringComparison.Ordinal)
             .Replace("group_wait: 30s", "group_wait: 1s", StringComparison.Ordinal)
@@ -47,22 +80,13 @@ public sealed class RoutesTests
         {
             using var http = new HttpClient { BaseAddress = new Uri($"http://127.0.0.1:{port}") };
             await Wait.UntilAsync(() => AnswersAsync(http), "AlertManager");
-            using var taken = await http.PostAsJsonAsync("/api/v2/alerts", new[]
-            {
-                Alert("ServerSlow", "critical", "one"), Alert("ServerSlow", "critical", "two"),
-                Alert("ServerBusy", "warning", "one"), Alert("ServerBusy", "warning", "three"),
-            });
+            using var taken = await http.PostAsJsonAsync("/api/v2/alerts", alerts);
             taken.EnsureSuccessStatusCode();
-            await Wait.UntilAsync(() => told.Messages.Count == 2, "two messages");
+            await Wait.UntilAsync(() => told.Messages.Count >= messages, $"{messages} messages");
         }
 
         Directory.Delete(folder, recursive: true);
-        var page = told.Messages["/pagerduty"].GetProperty("payload");
-        Assert.Equal("ServerSlow: one: ServerSlow. two: ServerSlow.", page.GetProperty("summary").GetString()!.Trim());
-        Assert.Equal("docs/runbook.md#serverslow", page.GetProperty("custom_details").GetProperty("runbook").GetString());
-        var written = told.Messages["/slack"].GetProperty("attachments")[0];
-        Assert.Equal("ServerBusy", written.GetProperty("title").GetString());
-        Assert.Equal("three: ServerBusy.\nRunbook: docs/runbook.md#serverbusy", written.GetProperty("text").GetString());
+        return told.Messages.ToLookup(message => message.Path, message => message.Body);
     }
 
     private static async Task<bool> AnswersAsync(HttpClient http)
@@ -83,10 +107,10 @@ public sealed class RoutesTests
         annotations = new { summary = $"{instance}: {name}." },
     };
 
-    /// <summary>Keeps the last message of each path.</summary>
+    /// <summary>Keeps all messages.</summary>
     private sealed class Receiver(WebApplication application) : IAsyncDisposable
     {
-        public ConcurrentDictionary<string, JsonElement> Messages { get; } = [];
+        public ConcurrentQueue<(string Path, JsonElement Body)> Messages { get; } = [];
 
         public static async Task<Receiver> StartAsync(string address)
         {
@@ -97,7 +121,7 @@ public sealed class RoutesTests
             application.Urls.Add(address);
             application.Run(async context =>
             {
-                receiver.Messages[context.Request.Path] = await JsonSerializer.DeserializeAsync<JsonElement>(context.Request.Body);
+                receiver.Messages.Enqueue((context.Request.Path, await JsonSerializer.DeserializeAsync<JsonElement>(context.Request.Body)));
                 context.Response.StatusCode = context.Request.Path == "/pagerduty" ? StatusCodes.Status202Accepted : StatusCodes.Status200OK;
             });
             await application.StartAsync();

@@ -24,6 +24,9 @@ public sealed partial class ChartTests : IDisposable
     {
         SystemPart.Require(SystemPart.Find("helm") is not null, "helm");
 
+        // Release 1.2 has published this file, which would refuse the newer values.
+        var platform = Directory.CreateDirectory(Path.Combine(_folder, "charts", "platform"));
+        File.WriteAllText(Path.Combine(platform.FullName, "values.schema.json"), "{}");
         await Published.RunAsync("--operation", "publish", name, value, "--output-path", _folder);
 
         Assert.Equal(Files(Chart), Files(_folder));
@@ -80,7 +83,7 @@ public sealed partial class ChartTests : IDisposable
         Assert.Equal(("/health", 30), (container.LivenessProbe.HttpGet.Path, container.LivenessProbe.PeriodSeconds));
         Assert.Equal(("/ready", name == "gateway" ? 2 : 10), (container.ReadinessProbe.HttpGet.Path, container.ReadinessProbe.PeriodSeconds));
         Assert.Single(Production.All.OfType<V1PodDisruptionBudget>(), budget => pod.Has(budget.Spec.Selector.MatchLabels));
-        Assert.Equal(secrets.Split(' '), pod.Spec.Volumes.Single(volume => volume.Name == "mesh-secrets").Secret.Items.Select(item => item.Key));
+        Assert.Equal(secrets.Split(' ').Select(key => $"mesh-secrets/{key}"), pod.SecretFiles.Values);
     }
 
     [Fact]
@@ -117,6 +120,8 @@ public sealed partial class ChartTests : IDisposable
                 Near<V1Secret>(secret.Name);
             foreach (var secret in volumes.Select(volume => volume.Secret).Where(secret => secret is { Optional: not true }))
                 Assert.Subset(Near<V1Secret>(secret.SecretName).Data.Keys.ToHashSet(), (secret.Items ?? []).Select(item => item.Key).ToHashSet());
+            foreach (var file in pod.SecretFiles.Values.Select(file => file.Split('/')))
+                Assert.Contains(file[1], Near<V1Secret>(file[0]).Data);
             foreach (var secret in variables.Select(variable => variable.ValueFrom?.SecretKeyRef).OfType<V1SecretKeySelector>())
                 Assert.Contains(secret.Key, Near<V1Secret>(secret.Name).Data);
 
@@ -189,7 +194,10 @@ public sealed partial class ChartTests : IDisposable
     public void Each_address_that_a_pod_is_told_is_a_service_that_it_may_reach(string name)
     {
         var pod = Production.Pod(name);
-        var addresses = pod.Spec.Containers[0].Env.SelectMany(one => Address().Matches((one.Value ?? "").Replace("$(Mesh__Name)", $"{name}-0"))).ToList();
+        var monitoring = Production.One<V1ConfigMap>("mesh-settings").Data
+            .Where(setting => name == "gateway" && setting.Key.StartsWith("Monitoring__", StringComparison.Ordinal));
+        var addresses = pod.Spec.Containers[0].Env.Select(one => one.Value ?? "").Concat(monitoring.Select(setting => setting.Value))
+            .SelectMany(value => Address().Matches(value.Replace("$(Mesh__Name)", $"{name}-0"))).ToList();
 
         Assert.NotEmpty(addresses);
         Assert.All(addresses, address =>
@@ -213,6 +221,11 @@ public sealed partial class ChartTests : IDisposable
     public void Policies_permit_what_is_needed_and_no_more(string from, string to, int port, string protocol, bool isPermitted) =>
         Assert.Equal(isPermitted, Production.Permit(from, to, port, protocol));
 
+    [Fact]
+    public void Policies_select_only_the_chart_s_pods() => Assert.All(
+        Production.All.OfType<V1NetworkPolicy>(),
+        policy => Assert.Contains("planetary-survival/role", policy.Spec.PodSelector.MatchLabels));
+
     [Theory]
     [InlineData]
     [InlineData("development", "elasticsearch")]
@@ -221,6 +234,7 @@ public sealed partial class ChartTests : IDisposable
     [InlineData("kind")]
     [InlineData("eks")]
     [InlineData("gke")]
+    [InlineData("eks", "prometheus-operator", "elasticsearch")]
     [InlineData("production", "region-primary")]
     [InlineData("production", "region-standby")]
     [Trait("Tier", "2")]
@@ -241,22 +255,6 @@ public sealed partial class ChartTests : IDisposable
     }
 
     [Theory]
-    [InlineData("coordinators=11", "coordinators")]
-    [InlineData("scaling.provider=kedda", "keda")]
-    [InlineData("secrets.provider=safe", "platform.secrets.stores")]
-    [InlineData("domian=example.org", "domian")]
-    [Trait("Tier", "2")]
-    public async Task Values_that_cannot_work_are_refused(string value, string reason)
-    {
-        SystemPart.Require(SystemPart.Find("helm") is not null, "helm");
-
-        var refusal = await Assert.ThrowsAsync<InvalidOperationException>(
-            () => ChildProcess.RunAsync(Chart, ["helm", "template", ".", "--is-upgrade", "--kube-version=1.35.0", $"--set=platform.{value}"]));
-
-        Assert.Contains(reason, refusal.Message.Split('\n', 2)[1], StringComparison.Ordinal);
-    }
-
-    [Theory]
     [InlineData("http", true)]
     [InlineData("loki", false)]
     [Trait("Tier", "2")]
@@ -273,7 +271,7 @@ public sealed partial class ChartTests : IDisposable
     [Fact]
     public async Task Prometheus_takes_its_settings()
     {
-        // Debian's is built without the discovery of pods.
+        // Debian's is built without the discovery of pods and nodes. Only a pod has the token.
         foreach (var (name, text) in Production.One<V1ConfigMap>("prometheus").Data)
             File.WriteAllText(Path.Combine(_folder, name), Discovery().Replace(text, ""));
 
@@ -292,6 +290,6 @@ public sealed partial class ChartTests : IDisposable
     [GeneratedRegex(@"\.Values\.([\w.]+)")]
     private static partial Regex Value();
 
-    [GeneratedRegex("(?s)kubernetes_sd_configs:.*?(?=relabel_configs:)")]
+    [GeneratedRegex("(?s)(authorization|kubernetes_sd_configs):.*?(?=(metric_)?relabel_configs:)")]
     private static partial Regex Discovery();
 }

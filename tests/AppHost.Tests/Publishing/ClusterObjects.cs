@@ -63,13 +63,18 @@ internal sealed partial class ClusterObjects(string yaml)
         where policy.Namespace() == pod.Namespace && policy.Spec.PodSelector.MatchExpressions is null && pod.Has(policy.Spec.PodSelector.MatchLabels)
         select policy.Spec;
 
-    [GeneratedRegex("(?m)^apiVersion: (?!cert-manager.io|external-secrets.io|keda.sh)")]
+    [GeneratedRegex("(?m)^apiVersion: (?!cert-manager.io|external-secrets.io|keda.sh|monitoring.coreos.com)")]
     private static partial Regex OfKubernetes();
 }
 
 /// <summary>A pod, by the name of what makes it.</summary>
 internal sealed record PlannedPod(string Name, string Namespace, IDictionary<string, string> Labels, V1PodSpec Spec)
 {
+    /// <summary>The settings that a program of the mesh reads from files, and for each its SECRET/KEY.</summary>
+    public Dictionary<string, string> SecretFiles => (Spec.Volumes ?? []).Where(volume => volume.Name == "mesh-secrets")
+        .SelectMany(volume => volume.Projected.Sources.Select(source => source.Secret))
+        .ToDictionary(secret => secret.Items.Single().Path, secret => $"{secret.Name}/{secret.Items.Single().Key}");
+
     /// <summary>Whether it has these labels. A StatefulSet adds one with the name of each pod.</summary>
     public bool Has(IDictionary<string, string>? labels) => labels is null || labels.All(label =>
         label.Key == "statefulset.kubernetes.io/pod-name" ? label.Value[..label.Value.LastIndexOf('-')] == Name : Labels.Contains(label));

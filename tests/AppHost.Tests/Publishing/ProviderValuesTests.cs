@@ -96,7 +96,9 @@ public sealed class ProviderValuesTests
         Assert.Equal(
             ["database-licence", "mesh-secrets", "monitoring-secrets", "pagerduty-key"],
             chart.Custom("ExternalSecret").Select(secret => (string?)secret["metadata"]!["name"]).Order());
-        Assert.Equal(["443", "53", "9100"], Egress(chart, "prometheus").Where(rule => rule.To is null).Select(rule => rule.Ports[0].Port.Value).Order());
+        Assert.Equal(
+            ["10250", "443", "53"],
+            Egress(chart, "prometheus").Where(rule => rule.To is null).Select(rule => rule.Ports[0].Port.Value).Order());
     }
 
     [Theory]
@@ -111,7 +113,7 @@ public sealed class ProviderValuesTests
 
         Assert.Equal(node, variables.Single(one => one.Name == "Mesh__ZoneFromNode").Value);
         Assert.Equal(node != "", chart.One<V1ServiceAccount>("game-server").AutomountServiceAccountToken);
-        Assert.Equal(node != "", chart.All.OfType<V1ClusterRoleBinding>().Any());
+        Assert.Equal(node != "", chart.All.OfType<V1ClusterRoleBinding>().Any(binding => binding.Subjects.Single().Name == "game-server"));
         Assert.Equal(node != "", peers.Contains("192.0.2.1/32:443"));
 
         // NodeLocal DNSCache and Cloud DNS.

@@ -2,4 +2,4 @@ apiVersion: v2
 name: platform
 version: 1.2.0
 kubeVersion: ">= 1.32.0-0"
-description: The infrastructure for the Planetary Survival services. Not generated, except its version and files/monitoring.
+description: The infrastructure for the Planetary Survival services. Not generated, except its version, files/settings.txt and files/monitoring.

@@ -1,8 +1,10 @@
 # In your own values file, put these keys under `platform:`. The defaults are production-sized and need no Kubernetes operator in the cluster.
 
-# The chart creates both namespaces, and keeps them when it is uninstalled.
+# The chart uses a namespace that exists as it is. It creates a missing one, and keeps it when it is uninstalled.
 namespace: planetary-survival
 monitoringNamespace: monitoring
+# Set this to false if the namespaces exist and the chart is rendered without a cluster, as by Argo CD.
+createNamespaces: true
 
 # The base domain. The ingress serves DOMAIN, api.DOMAIN, coordinator.DOMAIN and monitoring.DOMAIN.
 domain: planetary-survival.example.com
@@ -10,6 +12,8 @@ domain: planetary-survival.example.com
 # Where `./build images TAG REGISTRY` pushed the four images. An image that is set by name (`parameters`, images.ops) takes precedence.
 registry: ""
 tag: latest
+# A private mirror, such as mirror.example.org/hub. It replaces docker.io and registry.k8s.io in `images`, and is the default of `registry`.
+imageMirror: ""
 
 # `helm install` fails if a required value is missing or still a placeholder. With true, and in every upgrade, Helm only prints a warning.
 allowPlaceholders: false
@@ -18,6 +22,7 @@ allowPlaceholders: false
 pullSecrets: []
 
 # Additional settings for all services, as environment variables, such as Planet__RadiusMetres: "16000" or Cluster__CalmFor: "00:15:00".
+# Whole numbers arrive as typed. Quote what YAML would read differently, such as "1.10" or "010".
 settings: {}
 
 # True for a standby cluster, which runs its database nodes but no game servers, coordinators or gateways. Requires scaling.provider: keda.
@@ -53,12 +58,12 @@ front:
 
 storage:
   class: fast-ssd
-  # The provisioner of the storage class that the chart creates. Leave it empty to use an existing class.
+  # The provisioner of the storage class that the chart creates. It creates none if this is empty or the class exists.
   provisioner: ebs.csi.aws.com
   parameters: { type: gp3, iops: "3000", throughput: "125", encrypted: "true" }
 
 secrets:
-  # helm: `helm install` generates random secrets, and upgrades keep them. Otherwise the name of a store below, read through External Secrets.
+  # helm: `helm install` generates random secrets, which Helm never changes. Otherwise the name of a store below, read through External Secrets.
   provider: helm
   # The name of the secret in that store. docs/deploy.md lists its properties.
   key: planetary-survival
@@ -110,6 +115,8 @@ backups:
   query: "?AUTH=implicit"
   # Without a cloud identity: a secret in the namespace whose keys become environment variables of whatever writes the backups, such as AWS_ACCESS_KEY_ID.
   credentials: ""
+  # For the network policies: the port of an S3 store that does not use 443, such as 9000. The store may be a pod.
+  port: 0
 
 # Annotations of service accounts by role, such as cockroachdb: { eks.amazonaws.com/role-arn: … }.
 accounts: {}
@@ -130,6 +137,23 @@ networks:
   sign-in: []
 
 monitoring:
+  # helm runs Prometheus, Alertmanager, Grafana, two exporters and Fluent Bit. prometheus-operator runs none of them, and gives the cluster's own
+  # monitoring PodMonitors, a PrometheusRule and dashboards.
+  provider: helm
+  # Parts to leave out: node-exporter, kube-state-metrics, fluent-bit. Without kube-state-metrics, the alerts on backups and missing pods have no data.
+  omit: []
+  # The cluster's own Prometheus.
+  prometheus:
+    # Pods in this namespace may scrape the mesh, with either provider. With prometheus-operator, it defaults to monitoringNamespace.
+    namespace: ""
+    # The labels by which it selects monitors and rules, such as { release: kube-prometheus-stack }.
+    labels: {}
+    # Its service account, which may list the mesh's pods.
+    serviceAccount: prometheus-k8s
+    # Its address for KEDA. Defaults to http://prometheus-operated.NAMESPACE:9090.
+    url: ""
+  # The labels by which Grafana's sidecar finds the ConfigMaps with the dashboards, in monitoringNamespace.
+  dashboardLabels: { grafana_dashboard: "1" }
   # The OTLP endpoint to which the services send traces, such as http://collector.monitoring:4317.
   otlp: ""
   retentionSize: 90GB
@@ -139,19 +163,19 @@ monitoring:
 
 images:
   ops: ops:latest
-  cockroachdb: cockroachdb/cockroach:v25.4.14
-  redis: redis:8.2
-  haproxy: haproxy:3.2
-  prometheus: prom/prometheus:v3.13.2
-  alertmanager: prom/alertmanager:v0.34.1
-  grafana: grafana/grafana:12.4.9
-  node-exporter: prom/node-exporter:v1.12.1
+  cockroachdb: docker.io/cockroachdb/cockroach:v25.4.14
+  redis: docker.io/library/redis:8.2
+  haproxy: docker.io/library/haproxy:3.2
+  prometheus: docker.io/prom/prometheus:v3.13.2
+  alertmanager: docker.io/prom/alertmanager:v0.34.1
+  grafana: docker.io/grafana/grafana:12.4.9
+  node-exporter: docker.io/prom/node-exporter:v1.12.1
   kube-state-metrics: registry.k8s.io/kube-state-metrics/kube-state-metrics:v2.17.0
-  fluent-bit: fluent/fluent-bit:5.1.1
-  elasticsearch: elasticsearch:8.19.20
-  kibana: kibana:8.19.20
+  fluent-bit: docker.io/fluent/fluent-bit:5.1.1
+  elasticsearch: docker.io/library/elasticsearch:8.19.20
+  kibana: docker.io/library/kibana:8.19.20
 
-# Per pod: resource requests (cpu, memory), limits (cpuMax, memoryMax) and volume size (storage).
+# Per pod: resource requests (cpu, memory), limits (cpuMax, memoryMax) and volume size (storage). What is not listed gets the size `others`.
 sizes:
   game-server: { cpu: "2", cpuMax: "4", memory: 4Gi, memoryMax: 8Gi, storage: 50Gi }
   mesh-coordinator: { cpu: "1", cpuMax: "2", memory: 2Gi, memoryMax: 4Gi, storage: 10Gi }

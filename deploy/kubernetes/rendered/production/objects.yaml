@@ -19,7 +19,8 @@ kind: Namespace
 metadata:
   name: monitoring
   labels: { pod-security.kubernetes.io/enforce: privileged }
-  annotations: { helm.sh/resource-policy: keep }
+  annotations:
+    helm.sh/resource-policy: keep
 ---
 # Source: planetary-survival/charts/platform/templates/cluster/namespaces.yaml
 apiVersion: v1
@@ -27,19 +28,8 @@ kind: Namespace
 metadata:
   name: planetary-survival
   labels: { pod-security.kubernetes.io/enforce: restricted }
-  annotations: { helm.sh/resource-policy: keep }
----
-# Source: planetary-survival/charts/platform/templates/cluster/policies.yaml
-apiVersion: networking.k8s.io/v1
-kind: NetworkPolicy
-metadata: { name: deny-by-default, namespace: planetary-survival }
-spec: { podSelector: {}, policyTypes: [Ingress, Egress] }
----
-# Source: planetary-survival/charts/platform/templates/cluster/policies.yaml
-apiVersion: networking.k8s.io/v1
-kind: NetworkPolicy
-metadata: { name: deny-by-default, namespace: monitoring }
-spec: { podSelector: {}, policyTypes: [Ingress, Egress] }
+  annotations:
+    helm.sh/resource-policy: keep
 ---
 # Source: planetary-survival/charts/platform/templates/cluster/policies.yaml
 apiVersion: networking.k8s.io/v1
@@ -288,6 +278,100 @@ spec:
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
+  name: ops
+  namespace: planetary-survival
+  labels: { planetary-survival/role: ops }
+spec:
+  podSelector: { matchLabels: { planetary-survival/role: ops } }
+  policyTypes: [Ingress, Egress]
+  ingress: []
+  egress:
+    - ports:
+        - { port: 8080, protocol: TCP }
+      to:
+        - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: planetary-survival } }
+          podSelector: { matchLabels: { planetary-survival/role: gateway } }
+    - ports:
+        - { port: 7777, protocol: UDP }
+      to:
+        - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: planetary-survival } }
+          podSelector: { matchLabels: { planetary-survival/role: gateway } }
+    - ports:
+        - { port: 26257, protocol: TCP }
+      to:
+        - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: planetary-survival } }
+          podSelector: { matchLabels: { planetary-survival/role: cockroachdb } }
+    - ports:
+        - { port: 53, protocol: TCP }
+        - { port: 53, protocol: UDP }
+      to:
+        - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: kube-system } }
+        - ipBlock: { cidr: "169.254.0.0/16" }
+    - ports:
+        - { port: 443, protocol: TCP }
+      to:
+        - ipBlock: { cidr: "0.0.0.0/0" }
+    - ports:
+        - { port: 80, protocol: TCP }
+        - { port: 988, protocol: TCP }
+      to:
+        - ipBlock: { cidr: "169.254.0.0/16" }
+---
+# Source: planetary-survival/charts/platform/templates/cluster/policies.yaml
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: cockroachdb
+  namespace: planetary-survival
+  labels: { planetary-survival/role: cockroachdb }
+spec:
+  podSelector: { matchLabels: { planetary-survival/role: cockroachdb } }
+  policyTypes: [Ingress, Egress]
+  ingress:
+    - ports:
+        - { port: 26257, protocol: TCP }
+      from:
+        - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: planetary-survival } }
+          podSelector: { matchLabels: { planetary-survival/role: game-server } }
+        - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: planetary-survival } }
+          podSelector: { matchLabels: { planetary-survival/role: mesh-coordinator } }
+        - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: planetary-survival } }
+          podSelector: { matchLabels: { planetary-survival/role: gateway } }
+        - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: planetary-survival } }
+          podSelector: { matchLabels: { planetary-survival/role: ops } }
+        - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: planetary-survival } }
+          podSelector: { matchLabels: { planetary-survival/role: cockroachdb } }
+    - ports:
+        - { port: 8080, protocol: TCP }
+      from:
+        - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: monitoring } }
+          podSelector: { matchLabels: { planetary-survival/role: prometheus } }
+  egress:
+    - ports:
+        - { port: 26257, protocol: TCP }
+      to:
+        - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: planetary-survival } }
+          podSelector: { matchLabels: { planetary-survival/role: cockroachdb } }
+    - ports:
+        - { port: 53, protocol: TCP }
+        - { port: 53, protocol: UDP }
+      to:
+        - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: kube-system } }
+        - ipBlock: { cidr: "169.254.0.0/16" }
+    - ports:
+        - { port: 443, protocol: TCP }
+      to:
+        - ipBlock: { cidr: "0.0.0.0/0" }
+    - ports:
+        - { port: 80, protocol: TCP }
+        - { port: 988, protocol: TCP }
+      to:
+        - ipBlock: { cidr: "169.254.0.0/16" }
+---
+# Source: planetary-survival/charts/platform/templates/cluster/policies.yaml
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
   name: prometheus
   namespace: monitoring
   labels: { planetary-survival/role: prometheus }
@@ -331,7 +415,8 @@ spec:
         - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: monitoring } }
           podSelector: { matchLabels: { planetary-survival/role: kube-state-metrics } }
     - ports:
-        - { port: 9100, protocol: TCP }
+        - { port: 10250, protocol: TCP }
+        - { port: 29100, protocol: TCP }
     - ports:
         - { port: 9093, protocol: TCP }
       to:
@@ -459,112 +544,6 @@ spec:
       to:
         - ipBlock: { cidr: "0.0.0.0/0" }
 ---
-# Source: planetary-survival/charts/platform/templates/cluster/policies.yaml
-apiVersion: networking.k8s.io/v1
-kind: NetworkPolicy
-metadata:
-  name: ops
-  namespace: planetary-survival
-  labels: { planetary-survival/role: ops }
-spec:
-  podSelector: { matchLabels: { planetary-survival/role: ops } }
-  policyTypes: [Ingress, Egress]
-  ingress: []
-  egress:
-    - ports:
-        - { port: 8080, protocol: TCP }
-      to:
-        - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: planetary-survival } }
-          podSelector: { matchLabels: { planetary-survival/role: gateway } }
-    - ports:
-        - { port: 7777, protocol: UDP }
-      to:
-        - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: planetary-survival } }
-          podSelector: { matchLabels: { planetary-survival/role: gateway } }
-    - ports:
-        - { port: 26257, protocol: TCP }
-      to:
-        - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: planetary-survival } }
-          podSelector: { matchLabels: { planetary-survival/role: cockroachdb } }
-    - ports:
-        - { port: 53, protocol: TCP }
-        - { port: 53, protocol: UDP }
-      to:
-        - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: kube-system } }
-        - ipBlock: { cidr: "169.254.0.0/16" }
-    - ports:
-        - { port: 443, protocol: TCP }
-      to:
-        - ipBlock: { cidr: "0.0.0.0/0" }
-    - ports:
-        - { port: 80, protocol: TCP }
-        - { port: 988, protocol: TCP }
-      to:
-        - ipBlock: { cidr: "169.254.0.0/16" }
----
-# Source: planetary-survival/charts/platform/templates/cluster/policies.yaml
-apiVersion: networking.k8s.io/v1
-kind: NetworkPolicy
-metadata:
-  name: cockroachdb
-  namespace: planetary-survival
-  labels: { planetary-survival/role: cockroachdb }
-spec:
-  podSelector: { matchLabels: { planetary-survival/role: cockroachdb } }
-  policyTypes: [Ingress, Egress]
-  ingress:
-    - ports:
-        - { port: 26257, protocol: TCP }
-      from:
-        - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: planetary-survival } }
-          podSelector: { matchLabels: { planetary-survival/role: game-server } }
-        - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: planetary-survival } }
-          podSelector: { matchLabels: { planetary-survival/role: mesh-coordinator } }
-        - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: planetary-survival } }
-          podSelector: { matchLabels: { planetary-survival/role: gateway } }
-        - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: planetary-survival } }
-          podSelector: { matchLabels: { planetary-survival/role: ops } }
-        - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: planetary-survival } }
-          podSelector: { matchLabels: { planetary-survival/role: cockroachdb } }
-    - ports:
-        - { port: 8080, protocol: TCP }
-      from:
-        - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: monitoring } }
-          podSelector: { matchLabels: { planetary-survival/role: prometheus } }
-  egress:
-    - ports:
-        - { port: 26257, protocol: TCP }
-      to:
-        - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: planetary-survival } }
-          podSelector: { matchLabels: { planetary-survival/role: cockroachdb } }
-    - ports:
-        - { port: 53, protocol: TCP }
-        - { port: 53, protocol: UDP }
-      to:
-        - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: kube-system } }
-        - ipBlock: { cidr: "169.254.0.0/16" }
-    - ports:
-        - { port: 443, protocol: TCP }
-      to:
-        - ipBlock: { cidr: "0.0.0.0/0" }
-    - ports:
-        - { port: 80, protocol: TCP }
-        - { port: 988, protocol: TCP }
-      to:
-        - ipBlock: { cidr: "169.254.0.0/16" }
----
-# Source: planetary-survival/charts/platform/templates/front/certificate.yaml
-apiVersion: networking.k8s.io/v1
-kind: NetworkPolicy
-metadata:
-  name: acme-solver
-  namespace: planetary-survival
-  labels: { planetary-survival/role: gateway }
-spec:
-  podSelector: { matchExpressions: [{ key: acme.cert-manager.io/http01-solver, operator: Exists }] }
-  policyTypes: [Ingress]
-  ingress: [{ ports: [{ port: 8089, protocol: TCP }] }]
----
 # Source: planetary-survival/charts/platform/templates/stores/budgets.yaml
 apiVersion: policy/v1
 kind: PodDisruptionBudget
@@ -662,6 +641,24 @@ automountServiceAccountToken: false
 apiVersion: v1
 kind: ServiceAccount
 metadata:
+  name: ops
+  namespace: planetary-survival
+  labels: { planetary-survival/role: ops }
+automountServiceAccountToken: false
+---
+# Source: planetary-survival/charts/platform/templates/cluster/rights.yaml
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: cockroachdb
+  namespace: planetary-survival
+  labels: { planetary-survival/role: cockroachdb }
+automountServiceAccountToken: false
+---
+# Source: planetary-survival/charts/platform/templates/cluster/rights.yaml
+apiVersion: v1
+kind: ServiceAccount
+metadata:
   name: prometheus
   namespace: monitoring
   labels: { planetary-survival/role: prometheus }
@@ -712,24 +709,6 @@ metadata:
   labels: { planetary-survival/role: fluent-bit }
 automountServiceAccountToken: true
 ---
-# Source: planetary-survival/charts/platform/templates/cluster/rights.yaml
-apiVersion: v1
-kind: ServiceAccount
-metadata:
-  name: ops
-  namespace: planetary-survival
-  labels: { planetary-survival/role: ops }
-automountServiceAccountToken: false
----
-# Source: planetary-survival/charts/platform/templates/cluster/rights.yaml
-apiVersion: v1
-kind: ServiceAccount
-metadata:
-  name: cockroachdb
-  namespace: planetary-survival
-  labels: { planetary-survival/role: cockroachdb }
-automountServiceAccountToken: false
----
 # Source: planetary-survival/charts/platform/templates/mesh/coordinators.yaml
 apiVersion: v1
 kind: ConfigMap
@@ -738,6 +717,9 @@ metadata:
   namespace: planetary-survival
   labels: { planetary-survival/role: mesh-coordinator }
 data:
+  Monitoring__AlertManager: "http://alertmanager.monitoring:9093"
+  Monitoring__Grafana: "http://grafana.monitoring:3000"
+  Monitoring__Prometheus: "http://prometheus.monitoring:9090"
   Raft__ElectionTimeoutMillisecondsMax: "400"
   Mesh__Coordinators__0: https://mesh-coordinator-0-service:9090
   Mesh__CoordinatorHttp__0: http://mesh-coordinator-0-service:8080
@@ -769,7 +751,8 @@ metadata:
   labels: { planetary-survival/role: alertmanager }
 data:
   alertmanager.yml: |
-    # Alert routing: critical alerts go to PagerDuty, all others to Slack. docs/runbook.md has the response to each alert.
+    # Alert routing: all alerts go to Slack, and critical ones also to PagerDuty. docs/runbook.md has the response to each alert.
+    # Without Slack, make "both" the first route's receiver, as the chart does.
     #
     # Secrets are read from files: the key of a PagerDuty Events API v2 integration, and the URL of a Slack incoming webhook.
     global:
@@ -784,7 +767,7 @@ data:
       repeat_interval: 12h
       routes:
         - matchers: [severity="critical"]
-          receiver: pagerduty
+          receiver: both
           group_wait: 10s
           repeat_interval: 1h
   
@@ -797,19 +780,24 @@ data:
       - source_matchers: [alertname="ServerSlow"]
         target_matchers: [alertname=~"ServerBusy|SnapshotsDropped|TransfersSlow"]
         equal: [instance]
+      - source_matchers: [alertname="DiskAlmostFull"]
+        target_matchers: [alertname="DiskFilling"]
+        equal: [job, instance]
   
     receivers:
-      - name: pagerduty
-        pagerduty_configs:
-          - routing_key_file: /etc/alertmanager/secrets/pagerduty-key
-            description: '{{ .GroupLabels.alertname }}: {{ range .Alerts.Firing }}{{ .Annotations.summary }} {{ end }}'
-            details: { runbook: 'docs/runbook.md#{{ .GroupLabels.alertname | toLower }}' }
       - name: slack
-        slack_configs:
+        slack_configs: &slack
           - channel: '#planetary-survival'
             send_resolved: true
             title: '{{ .GroupLabels.alertname }}{{ if eq .Status "resolved" }} is resolved{{ end }}'
             text: "{{ range .Alerts }}{{ .Annotations.summary }}\n{{ end }}Runbook: docs/runbook.md#{{ .GroupLabels.alertname | toLower }}"
+      - name: both
+        slack_configs: *slack
+        pagerduty_configs:
+          - routing_key_file: /etc/alertmanager/secrets/pagerduty-key
+            severity: '{{ .CommonLabels.severity }}'
+            description: '{{ .GroupLabels.alertname }}: {{ range .Alerts.Firing }}{{ .Annotations.summary }} {{ end }}'
+            details: { runbook: 'docs/runbook.md#{{ .GroupLabels.alertname | toLower }}' }
 ---
 # Source: planetary-survival/charts/platform/templates/monitoring/grafana.yaml
 apiVersion: v1
@@ -915,6 +903,15 @@ data:
           "fieldConfig": { "defaults": { "unit": "bytes", "custom": { "stacking": { "mode": "normal" }, "fillOpacity": 20 } }, "overrides": [] },
           "targets": [
             { "refId": "A", "expr": "sum by (job) (dotnet_process_memory_working_set)", "legendFormat": "{{job}}" }
+          ]
+        },
+        {
+          "id": 9, "type": "timeseries", "title": "Free disk space", "gridPos": { "x": 0, "y": 20, "w": 24, "h": 8 },
+          "description": "Free share of the volumes of the journals, the Raft logs and, on Kubernetes, the database.",
+          "datasource": { "type": "prometheus", "uid": "${datasource}" },
+          "fieldConfig": { "defaults": { "unit": "percentunit", "min": 0, "max": 1 }, "overrides": [] },
+          "targets": [
+            { "refId": "A", "expr": "data_volume_free_bytes / data_volume_size_bytes", "legendFormat": "{{instance}}" }
           ]
         }
       ]
@@ -1818,10 +1815,18 @@ data:
             namespaces: { names: [monitoring] }
             selectors: [{ role: pod, label: "planetary-survival/role=node-exporter" }]
         relabel_configs:
-          - { source_labels: [__meta_kubernetes_pod_phase, __meta_kubernetes_pod_container_port_number], regex: "Running;9100", action: keep }
+          - { source_labels: [__meta_kubernetes_pod_phase, __meta_kubernetes_pod_container_port_number], regex: "Running;29100", action: keep }
           - { source_labels: [__meta_kubernetes_pod_name], target_label: instance }
+      # Only for the free space of our volumes. A kubelet's certificate is often self-signed.
+      - job_name: kubelet
+        scheme: https
+        tls_config: { insecure_skip_verify: true }
+        authorization: { credentials_file: /var/run/secrets/kubernetes.io/serviceaccount/token }
+        kubernetes_sd_configs: [{ role: node }]
+        metric_relabel_configs:
+          - { source_labels: [__name__, namespace], regex: "kubelet_volume_stats_.+;(planetary-survival|monitoring)", action: keep }
   alerts.yml: |
-    # Alerting rules. Each alert has a section in docs/runbook.md and a test in alerts.test.yml or backups.test.yml.
+    # Alerting rules. Each alert has a section in docs/runbook.md and a test in one of the *.test.yml files.
     #
     # Prometheus must scrape the services as the jobs game-server, mesh-coordinator and gateway, with the service's name as `instance`, and the node
     # exporter that publishes the backup timestamp written by `ops verify --metrics`.
@@ -2045,8 +2050,57 @@ data:
             labels: { severity: warning }
             annotations:
               summary: "The TLS certificate of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}."
+  
+      # cluster.yml adds the database's and the chart's other volumes to data_volume_free_bytes and data_volume_size_bytes.
+      - name: disks
+        rules:
+          # A journal or Raft log needs a few GB, so at most 200 GiB of its disk count: 100 GB are plenty, on a laptop's 1 TB too.
+          # last_over_time keeps an alert firing while its service restarts.
+          - record: data_volume_headroom_ratio
+            expr: |
+              last_over_time(data_volume_free_bytes[15m]) / (
+                clamp_max(last_over_time(data_volume_size_bytes{job=~"game-server|mesh-coordinator"}[15m]), 200 * 1024 ^ 3)
+                  or last_over_time(data_volume_size_bytes[15m]))
+  
+          # The trends compare peaks of free space, which hides journal rotation and compactions. They have no value until there is enough
+          # history, or while nothing is lost. A whole day cancels the daily cycle of load.
+          - record: data_volume_days_left
+            expr: |
+              max_over_time(data_volume_free_bytes[1h])
+                / (max_over_time(data_volume_free_bytes[1h] offset 1d) - max_over_time(data_volume_free_bytes[1h]) > 0)
+  
+          - record: data_volume_hours_left
+            expr: |
+              0.5 * last_over_time(data_volume_free_bytes[10m])
+                / (max_over_time(data_volume_free_bytes[10m] offset 30m) - max_over_time(data_volume_free_bytes[10m]) > 0)
+  
+          # Both alerts have hysteresis: the line with ALERTS keeps them firing up to a higher limit.
+          - alert: DiskFilling
+            expr: |
+              last_over_time(data_volume_free_bytes[15m]) and data_volume_headroom_ratio < 0.5 and (
+                data_volume_headroom_ratio < 0.15
+                  or data_volume_days_left < 4
+                  or (data_volume_headroom_ratio < 0.2 or data_volume_days_left < 7)
+                    and on (job, instance) ALERTS{alertname="DiskFilling", alertstate="firing"})
+            for: 30m
+            labels: { severity: warning }
+            annotations:
+              summary: "The disk of {{ $labels.instance }} is low on space or will be full within days: {{ $value | humanize1024 }}B are free."
+  
+          # The trend must have held 45 minutes ago too, so that one large write of up to 15 minutes pages nobody.
+          - alert: DiskAlmostFull
+            expr: |
+              last_over_time(data_volume_free_bytes[15m]) and data_volume_headroom_ratio < 0.5 and (
+                data_volume_headroom_ratio < 0.05
+                  or data_volume_hours_left < 4 and data_volume_hours_left offset 45m < 6
+                  or (data_volume_headroom_ratio < 0.08 or min_over_time(data_volume_hours_left[30m]) < 8)
+                    and on (job, instance) ALERTS{alertname="DiskAlmostFull", alertstate="firing"})
+            for: 5m
+            labels: { severity: critical }
+            annotations:
+              summary: "The disk of {{ $labels.instance }} is almost full or will be within hours: {{ $value | humanize1024 }}B are free."
   cluster.yml: |
-    # Rules for Kubernetes only, based on kube-state-metrics. cluster.test.yml has the tests.
+    # Rules for Kubernetes only, based on kube-state-metrics, CockroachDB and the kubelets. cluster.test.yml and disks.test.yml have the tests.
     groups:
       - name: cluster
         rules:
@@ -2077,6 +2131,26 @@ data:
             labels: { severity: warning }
             annotations:
               summary: "CockroachDB's licence is missing, has expired or expires within three weeks: the database will be throttled."
+  
+      # More volumes for the disk alerts of alerts.yml. Kubelets count only for pods that do not measure their own volume, so that a disk has
+      # one alert. Prometheus fills its own up to its retention size. A store that CockroachDB has not measured yet has a capacity of 0.
+      - name: volumes
+        rules:
+          - record: data_volume_free_bytes
+            expr: |
+              min by (namespace, job, instance) (capacity_available{job="cockroachdb"} and capacity{job="cockroachdb"} > 0)
+                or min by (namespace, instance) (label_replace(
+                  kubelet_volume_stats_available_bytes{
+                    persistentvolumeclaim=~"data-(redis|alertmanager|grafana|elasticsearch)-[0-9]+"},
+                  "instance", "$1", "persistentvolumeclaim", "data-(.+)"))
+  
+          - record: data_volume_size_bytes
+            expr: |
+              min by (namespace, job, instance) (capacity{job="cockroachdb"} > 0)
+                or min by (namespace, instance) (label_replace(
+                  kubelet_volume_stats_capacity_bytes{
+                    persistentvolumeclaim=~"data-(redis|alertmanager|grafana|elasticsearch)-[0-9]+"},
+                  "instance", "$1", "persistentvolumeclaim", "data-(.+)"))
 ---
 # Source: planetary-survival/charts/platform/templates/stores/redis.yaml
 apiVersion: v1
@@ -2242,6 +2316,19 @@ parameters: {"encrypted":"true","iops":"3000","throughput":"125","type":"gp3"}
 volumeBindingMode: WaitForFirstConsumer
 allowVolumeExpansion: true
 reclaimPolicy: Retain
+---
+# Source: planetary-survival/charts/platform/templates/cluster/rights.yaml
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata: { name: planetary-survival-prometheus }
+rules: [{ apiGroups: [''], resources: [nodes, nodes/metrics], verbs: [get, list, watch] }]
+---
+# Source: planetary-survival/charts/platform/templates/cluster/rights.yaml
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata: { name: planetary-survival-prometheus }
+roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: planetary-survival-prometheus }
+subjects: [{ kind: ServiceAccount, name: prometheus, namespace: monitoring }]
 ---
 # Source: planetary-survival/charts/platform/templates/cluster/rights.yaml
 apiVersion: rbac.authorization.k8s.io/v1
@@ -2771,7 +2858,7 @@ spec:
       tolerations: [{ operator: Exists }]
       containers:
         - name: node-exporter
-          image: prom/node-exporter:v1.12.1
+          image: docker.io/prom/node-exporter:v1.12.1
           imagePullPolicy: IfNotPresent
           resources:
             requests: { cpu: "20m", memory: 64Mi }
@@ -2780,9 +2867,9 @@ spec:
             allowPrivilegeEscalation: false
             capabilities: { drop: [ALL] }
             readOnlyRootFilesystem: true
-          args: [--path.rootfs=/host, "--web.listen-address=[$(NODE)]:9100"]
+          args: [--path.rootfs=/host, "--web.listen-address=[$(NODE)]:29100"]
           env: [{ name: NODE, valueFrom: { fieldRef: { fieldPath: status.hostIP } } }]
-          ports: [{ name: http, containerPort: 9100 }]
+          ports: [{ name: http, containerPort: 29100 }]
           volumeMounts: [{ name: host, mountPath: /host, readOnly: true, mountPropagation: HostToContainer }]
       volumes: [{ name: host, hostPath: { path: / } }]
 ---
@@ -2806,7 +2893,7 @@ spec:
       tolerations: [{ operator: Exists }]
       containers:
         - name: fluent-bit
-          image: fluent/fluent-bit:5.1.1
+          image: docker.io/fluent/fluent-bit:5.1.1
           imagePullPolicy: IfNotPresent
           resources:
             requests: { cpu: "20m", memory: 64Mi }
@@ -2881,6 +2968,7 @@ spec:
     metadata:
       annotations:
         planetary-survival/settings: "2d4310b2b9f23974df9b3227656eb256fa855462f52626870c0e76439072d67f"
+        planetary-survival/monitoring: "helm monitoring"
       labels:
         app.kubernetes.io/name: "planetary-survival"
         app.kubernetes.io/component: "gateway"
@@ -2907,12 +2995,6 @@ spec:
               value: "play.planetary-survival.example.com"
             - name: "Edge__LingerMax"
               value: "00:02:00"
-            - name: "Monitoring__Grafana"
-              value: "http://grafana.monitoring:3000"
-            - name: "Monitoring__Prometheus"
-              value: "http://prometheus.monitoring:9090"
-            - name: "Monitoring__AlertManager"
-              value: "http://alertmanager.monitoring:9093"
             - name: "SSL_CERT_FILE"
               value: "/trust/ca.crt"
             - name: "Secrets__Folder"
@@ -3050,15 +3132,23 @@ spec:
           secret:
             secretName: "mesh-tls"
         - name: "mesh-secrets"
-          secret:
-            items:
-              - key: "account-keys"
-                path: "Accounts__Keys"
-              - key: "mesh-secret"
-                path: "Mesh__Secret"
-              - key: "ticket-secret"
-                path: "Tickets__Secret"
-            secretName: "mesh-secrets"
+          projected:
+            sources:
+              - secret:
+                  items:
+                    - key: "account-keys"
+                      path: "Accounts__Keys"
+                  name: "mesh-secrets"
+              - secret:
+                  items:
+                    - key: "mesh-secret"
+                      path: "Mesh__Secret"
+                  name: "mesh-secrets"
+              - secret:
+                  items:
+                    - key: "ticket-secret"
+                      path: "Tickets__Secret"
+                  name: "mesh-secrets"
 ---
 # Source: planetary-survival/charts/platform/templates/monitoring/alertmanager.yaml
 apiVersion: apps/v1
@@ -3081,14 +3171,14 @@ spec:
   template:
     metadata:
       labels: { planetary-survival/role: alertmanager }
-      annotations: { planetary-survival/settings: "78728948a630a4198e7c8c554c4100be0b4844f201cbdcc6b87ba17c41d9f21e" }
+      annotations: { planetary-survival/settings: "7024723d1d87431c6490a6dab522a8444325a4fcb1c1821fe11f293884359d07" }
     spec:
       serviceAccountName: alertmanager
       enableServiceLinks: false
       securityContext: { runAsNonRoot: true, runAsUser: 1000, runAsGroup: 1000, fsGroup: 1000, fsGroupChangePolicy: OnRootMismatch, seccompProfile: { type: RuntimeDefault } }
       containers:
         - name: alertmanager
-          image: prom/alertmanager:v0.34.1
+          image: docker.io/prom/alertmanager:v0.34.1
           imagePullPolicy: IfNotPresent
           resources:
             requests: { cpu: "20m", memory: 64Mi }
@@ -3137,7 +3227,7 @@ spec:
       securityContext: { runAsNonRoot: true, runAsUser: 1000, runAsGroup: 1000, fsGroup: 1000, fsGroupChangePolicy: OnRootMismatch, seccompProfile: { type: RuntimeDefault } }
       containers:
         - name: grafana
-          image: grafana/grafana:12.4.9
+          image: docker.io/grafana/grafana:12.4.9
           imagePullPolicy: IfNotPresent
           resources:
             requests: { cpu: "500m", memory: 1Gi }
@@ -3193,14 +3283,14 @@ spec:
   template:
     metadata:
       labels: { planetary-survival/role: prometheus }
-      annotations: { planetary-survival/settings: "daa2d4e9445d512c400994ffb4ba70a73e11c3c77f82d3ebf3200559ce086c9b" }
+      annotations: { planetary-survival/settings: "0bd72e770d8ca6d8e279f2bc5e27799e1c63753dc6f899a26fa6a4a05a5f373e" }
     spec:
       serviceAccountName: prometheus
       enableServiceLinks: false
       securityContext: { runAsNonRoot: true, runAsUser: 1000, runAsGroup: 1000, fsGroup: 1000, fsGroupChangePolicy: OnRootMismatch, seccompProfile: { type: RuntimeDefault } }
       containers:
         - name: prometheus
-          image: prom/prometheus:v3.13.2
+          image: docker.io/prom/prometheus:v3.13.2
           imagePullPolicy: IfNotPresent
           resources:
             requests: { cpu: "1", memory: 4Gi }
@@ -3252,7 +3342,7 @@ spec:
       terminationGracePeriodSeconds: 300
       containers:
         - name: cockroachdb
-          image: cockroachdb/cockroach:v25.4.14
+          image: docker.io/cockroachdb/cockroach:v25.4.14
           imagePullPolicy: IfNotPresent
           resources:
             requests: { cpu: "2", memory: 8Gi }
@@ -3320,7 +3410,7 @@ spec:
         - { topologyKey: kubernetes.io/hostname, maxSkew: 1, whenUnsatisfiable: ScheduleAnyway, labelSelector: { matchLabels: { planetary-survival/role: redis } } }
       containers:
         - name: redis
-          image: redis:8.2
+          image: docker.io/library/redis:8.2
           imagePullPolicy: IfNotPresent
           resources:
             requests: { cpu: "500m", memory: 2Gi }
@@ -3337,7 +3427,7 @@ spec:
           volumeMounts: [{ name: data, mountPath: /data }, { name: files, mountPath: /files }, { name: trust, mountPath: /trust }, { name: tmp, mountPath: /tmp }]
           ports: [{ containerPort: 6379 }]
         - name: sentinel
-          image: redis:8.2
+          image: docker.io/library/redis:8.2
           imagePullPolicy: IfNotPresent
           resources:
             requests: { cpu: "20m", memory: 64Mi }
@@ -3354,7 +3444,7 @@ spec:
           volumeMounts: [{ name: data, mountPath: /data }, { name: files, mountPath: /files }, { name: trust, mountPath: /trust }, { name: tmp, mountPath: /tmp }]
           ports: [{ containerPort: 26379 }]
         - name: haproxy
-          image: haproxy:3.2
+          image: docker.io/library/haproxy:3.2
           imagePullPolicy: IfNotPresent
           resources:
             requests: { cpu: "20m", memory: 64Mi }
@@ -3571,13 +3661,18 @@ spec:
           secret:
             secretName: "mesh-tls"
         - name: "mesh-secrets"
-          secret:
-            items:
-              - key: "mesh-secret"
-                path: "Mesh__Secret"
-              - key: "ticket-secret"
-                path: "Tickets__Secret"
-            secretName: "mesh-secrets"
+          projected:
+            sources:
+              - secret:
+                  items:
+                    - key: "mesh-secret"
+                      path: "Mesh__Secret"
+                  name: "mesh-secrets"
+              - secret:
+                  items:
+                    - key: "ticket-secret"
+                      path: "Tickets__Secret"
+                  name: "mesh-secrets"
   volumeClaimTemplates:
     - apiVersion: "v1"
       kind: "PersistentVolumeClaim"
@@ -3757,11 +3852,13 @@ spec:
           secret:
             secretName: "mesh-tls"
         - name: "mesh-secrets"
-          secret:
-            items:
-              - key: "mesh-secret"
-                path: "Mesh__Secret"
-            secretName: "mesh-secrets"
+          projected:
+            sources:
+              - secret:
+                  items:
+                    - key: "mesh-secret"
+                      path: "Mesh__Secret"
+                  name: "mesh-secrets"
   volumeClaimTemplates:
     - apiVersion: "v1"
       kind: "PersistentVolumeClaim"
@@ -3779,7 +3876,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: cockroachdb-init-71999d3e
+  name: cockroachdb-init-30e3f88c
   namespace: planetary-survival
   labels: { planetary-survival/role: ops }
 spec:
@@ -3794,7 +3891,7 @@ spec:
       restartPolicy: OnFailure
       containers:
         - name: init
-          image: cockroachdb/cockroach:v25.4.14
+          image: docker.io/cockroachdb/cockroach:v25.4.14
           imagePullPolicy: IfNotPresent
           resources:
             requests: { cpu: "20m", memory: 64Mi }
@@ -4090,7 +4187,7 @@ spec:
           restartPolicy: Never
           initContainers:
             - name: init
-              image: cockroachdb/cockroach:v25.4.14
+              image: docker.io/cockroachdb/cockroach:v25.4.14
               imagePullPolicy: IfNotPresent
               resources:
                 requests: { cpu: "20m", memory: 64Mi }
@@ -4177,7 +4274,7 @@ spec:
               volumeMounts: [{ name: key, mountPath: /key }, { name: trust, mountPath: /trust }, { name: tmp, mountPath: /tmp }]
           containers:
             - name: owner
-              image: cockroachdb/cockroach:v25.4.14
+              image: docker.io/cockroachdb/cockroach:v25.4.14
               imagePullPolicy: IfNotPresent
               resources:
                 requests: { cpu: "20m", memory: 64Mi }
@@ -4384,7 +4481,7 @@ spec:
   secretStoreRef: { kind: ClusterSecretStore, name: planetary-survival }
   target: { name: database-licence, creationPolicy: Owner }
   data:
-    - { secretKey: database-licence, remoteRef: { key: planetary-survival, property: database-licence } }
+    - { secretKey: database-licence, remoteRef: { key: "planetary-survival", property: database-licence } }
 ---
 # Source: planetary-survival/charts/platform/templates/cluster/secrets.yaml
 apiVersion: external-secrets.io/v1
@@ -4396,14 +4493,14 @@ metadata:
 spec:
   refreshInterval: 5m
   secretStoreRef: { kind: ClusterSecretStore, name: planetary-survival }
-  target: { name: mesh-secrets, creationPolicy: Owner }
+  target: { name: mesh-secrets, creationPolicy: Orphan }
   data:
-    - { secretKey: mesh-secret, remoteRef: { key: planetary-survival, property: mesh-secret } }
-    - { secretKey: ticket-secret, remoteRef: { key: planetary-survival, property: ticket-secret } }
-    - { secretKey: account-keys, remoteRef: { key: planetary-survival, property: account-keys } }
-    - { secretKey: database-password, remoteRef: { key: planetary-survival, property: database-password } }
-    - { secretKey: cache-password, remoteRef: { key: planetary-survival, property: cache-password } }
-    - { secretKey: backup-key, remoteRef: { key: planetary-survival, property: backup-key } }
+    - { secretKey: mesh-secret, remoteRef: { key: "planetary-survival", property: mesh-secret } }
+    - { secretKey: ticket-secret, remoteRef: { key: "planetary-survival", property: ticket-secret } }
+    - { secretKey: account-keys, remoteRef: { key: "planetary-survival", property: account-keys } }
+    - { secretKey: database-password, remoteRef: { key: "planetary-survival", property: database-password } }
+    - { secretKey: cache-password, remoteRef: { key: "planetary-survival", property: cache-password } }
+    - { secretKey: backup-key, remoteRef: { key: "planetary-survival", property: backup-key } }
 ---
 # Source: planetary-survival/charts/platform/templates/cluster/secrets.yaml
 apiVersion: external-secrets.io/v1
@@ -4415,9 +4512,9 @@ metadata:
 spec:
   refreshInterval: 5m
   secretStoreRef: { kind: ClusterSecretStore, name: planetary-survival }
-  target: { name: monitoring-secrets, creationPolicy: Owner }
+  target: { name: monitoring-secrets, creationPolicy: Orphan }
   data:
-    - { secretKey: grafana-password, remoteRef: { key: planetary-survival, property: grafana-password } }
+    - { secretKey: grafana-password, remoteRef: { key: "planetary-survival", property: grafana-password } }
 ---
 # Source: planetary-survival/charts/platform/templates/cluster/secrets.yaml
 apiVersion: external-secrets.io/v1
@@ -4431,7 +4528,7 @@ spec:
   secretStoreRef: { kind: ClusterSecretStore, name: planetary-survival }
   target: { name: pagerduty-key, creationPolicy: Owner }
   data:
-    - { secretKey: pagerduty-key, remoteRef: { key: planetary-survival, property: pagerduty-key } }
+    - { secretKey: pagerduty-key, remoteRef: { key: "planetary-survival", property: pagerduty-key } }
 ---
 # Source: planetary-survival/charts/platform/templates/cluster/secrets.yaml
 apiVersion: external-secrets.io/v1
@@ -4445,7 +4542,7 @@ spec:
   secretStoreRef: { kind: ClusterSecretStore, name: planetary-survival }
   target: { name: slack-url, creationPolicy: Owner }
   data:
-    - { secretKey: slack-url, remoteRef: { key: planetary-survival, property: slack-url } }
+    - { secretKey: slack-url, remoteRef: { key: "planetary-survival", property: slack-url } }
 ---
 # Source: planetary-survival/charts/platform/templates/cluster/certificates.yaml
 apiVersion: cert-manager.io/v1
@@ -4569,36 +4666,68 @@ metadata:
   labels: { planetary-survival/role: ops }
   annotations: { helm.sh/hook: pre-upgrade }
 spec:
-  backoffLimit: 2
   activeDeadlineSeconds: 10800
+  backoffLimit: 2
   template:
     metadata:
-      labels: { planetary-survival/role: ops }
+      labels:
+        planetary-survival/role: ops
     spec:
-      serviceAccountName: ops
-      enableServiceLinks: false
-      securityContext: { runAsNonRoot: true, runAsUser: 1000, runAsGroup: 1000, fsGroup: 1000, fsGroupChangePolicy: OnRootMismatch, seccompProfile: { type: RuntimeDefault } }
-      restartPolicy: Never
       containers:
-        - name: ops
-          image: ops:latest
-          imagePullPolicy: IfNotPresent
-          resources:
-            requests: { cpu: "20m", memory: 64Mi }
-            limits: { cpu: "1", memory: 512Mi }
-          securityContext:
-            allowPrivilegeEscalation: false
-            capabilities: { drop: [ALL] }
-            readOnlyRootFilesystem: true
-          args:
-            - backup
-            - --keep-days=7
-            - --key-file=/key/backup-key
-            - "--to=s3://YOUR-BUCKET/planet/deployments?AUTH=implicit"
-          env:
-            - { name: ConnectionStrings__world, value: "Host=cockroachdb-public;Port=26257;Database=world;Username=mesh;SSL Mode=VerifyFull;Root Certificate=/trust/ca.crt;SSL Certificate=/trust/tls.crt;SSL Key=/trust/tls.key;Username=root;GSS Encryption Mode=Disable" }
-          volumeMounts: [{ name: key, mountPath: /key }, { name: trust, mountPath: /trust }, { name: tmp, mountPath: /tmp }]
+      - args:
+        - backup
+        - --keep-days=7
+        - --key-file=/key/backup-key
+        - --to=s3://YOUR-BUCKET/planet/deployments?AUTH=implicit
+        env:
+        - name: ConnectionStrings__world
+          value: Host=cockroachdb-public;Port=26257;Database=world;Username=mesh;SSL
+            Mode=VerifyFull;Root Certificate=/trust/ca.crt;SSL Certificate=/trust/tls.crt;SSL
+            Key=/trust/tls.key;Username=root;GSS Encryption Mode=Disable
+        image: ops:latest
+        imagePullPolicy: IfNotPresent
+        name: ops
+        resources:
+          limits:
+            cpu: "1"
+            memory: 512Mi
+          requests:
+            cpu: 20m
+            memory: 64Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - ALL
+          readOnlyRootFilesystem: true
+        volumeMounts:
+        - mountPath: /key
+          name: key
+        - mountPath: /trust
+          name: trust
+        - mountPath: /tmp
+          name: tmp
+      enableServiceLinks: false
+      restartPolicy: Never
+      securityContext:
+        fsGroup: 1000
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 1000
+        runAsNonRoot: true
+        runAsUser: 1000
+        seccompProfile:
+          type: RuntimeDefault
+      serviceAccountName: ops
       volumes:
-        - { name: key, secret: { secretName: mesh-secrets, items: [{ key: backup-key, path: backup-key }] } }
-        - { name: trust, secret: { secretName: root-tls, defaultMode: 288 } }
-        - { name: tmp, emptyDir: {} }
+      - name: key
+        secret:
+          items:
+          - key: backup-key
+            path: backup-key
+          secretName: mesh-secrets
+      - name: trust
+        secret:
+          defaultMode: 288
+          secretName: root-tls
+      - emptyDir: {}
+        name: tmp

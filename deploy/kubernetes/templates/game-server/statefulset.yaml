@@ -194,13 +194,18 @@ spec:
           secret:
             secretName: "mesh-tls"
         - name: "mesh-secrets"
-          secret:
-            items:
-              - key: "mesh-secret"
-                path: "Mesh__Secret"
-              - key: "ticket-secret"
-                path: "Tickets__Secret"
-            secretName: "mesh-secrets"
+          projected:
+            sources:
+              - secret:
+                  items:
+                    - key: "mesh-secret"
+                      path: "Mesh__Secret"
+                  name: "mesh-secrets"
+              - secret:
+                  items:
+                    - key: "ticket-secret"
+                      path: "Tickets__Secret"
+                  name: "mesh-secrets"
   volumeClaimTemplates:
     - apiVersion: "v1"
       kind: "PersistentVolumeClaim"

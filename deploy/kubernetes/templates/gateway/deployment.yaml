@@ -24,6 +24,7 @@ spec:
     metadata:
       annotations:
         planetary-survival/settings: "{{ list .Values.config.gateway .Values.platform.settings .Values.platform.coordinators | toJson | sha256sum }}"
+        planetary-survival/monitoring: "{{ index .Values.platform `monitoring` `provider` }} {{ index .Values.platform `monitoringNamespace` }}"
       labels:
         app.kubernetes.io/name: "{{ .Chart.Name }}"
         app.kubernetes.io/component: "gateway"
@@ -50,12 +51,6 @@ spec:
               value: "{{ .Values.platform.front.edgeHost | default (print `play.` .Values.platform.domain) }}"
             - name: "Edge__LingerMax"
               value: "00:02:00"
-            - name: "Monitoring__Grafana"
-              value: "http://grafana.{{ index .Values.platform `monitoringNamespace` }}:3000"
-            - name: "Monitoring__Prometheus"
-              value: "http://prometheus.{{ index .Values.platform `monitoringNamespace` }}:9090"
-            - name: "Monitoring__AlertManager"
-              value: "http://alertmanager.{{ index .Values.platform `monitoringNamespace` }}:9093"
             - name: "SSL_CERT_FILE"
               value: "/trust/ca.crt"
             - name: "Secrets__Folder"
@@ -193,12 +188,20 @@ spec:
           secret:
             secretName: "mesh-tls"
         - name: "mesh-secrets"
-          secret:
-            items:
-              - key: "account-keys"
-                path: "Accounts__Keys"
-              - key: "mesh-secret"
-                path: "Mesh__Secret"
-              - key: "ticket-secret"
-                path: "Tickets__Secret"
-            secretName: "mesh-secrets"
+          projected:
+            sources:
+              - secret:
+                  items:
+                    - key: "account-keys"
+                      path: "Accounts__Keys"
+                  name: "mesh-secrets"
+              - secret:
+                  items:
+                    - key: "mesh-secret"
+                      path: "Mesh__Secret"
+                  name: "mesh-secrets"
+              - secret:
+                  items:
+                    - key: "ticket-secret"
+                      path: "Tickets__Secret"
+                  name: "mesh-secrets"

@@ -164,11 +164,13 @@ spec:
           secret:
             secretName: "mesh-tls"
         - name: "mesh-secrets"
-          secret:
-            items:
-              - key: "mesh-secret"
-                path: "Mesh__Secret"
-            secretName: "mesh-secrets"
+          projected:
+            sources:
+              - secret:
+                  items:
+                    - key: "mesh-secret"
+                      path: "Mesh__Secret"
+                  name: "mesh-secrets"
   volumeClaimTemplates:
     - apiVersion: "v1"
       kind: "PersistentVolumeClaim"

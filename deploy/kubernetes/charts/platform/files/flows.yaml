@@ -1,5 +1,5 @@
-# The allowed network flows; everything else is denied. Ingress and egress policies are both generated from this list, so they always agree.
-# A name is a role, one of the values' `networks`, anybody, or the namespace of dns, ingress, keda or monitoring.
+# The network flows that the chart's pods may have. Ingress and egress policies are both generated from this list, so they always agree.
+# A name is a role, one of the values' `networks`, anybody, anyPod, or the namespace of dns, ingress, keda, monitoring or otherPrometheus.
 flows:
   # Players, browsers and load balancers.
   - { from: [anybody], to: [gateway], tcp: [8443], udp: [7777] }
@@ -35,11 +35,14 @@ flows:
   {{- end }}
   - { from: [cockroachdb, ops, alertmanager, fluent-bit], to: [internet], tcp: [443] }
   - { from: [cockroachdb, ops], to: [metadata], tcp: [80, 988] }
+  {{- with .Values.backups.port }}
+  - { from: [cockroachdb, ops], to: [internet, anyPod], tcp: [{{ . }}] }
+  {{- end }}
 
   # Monitoring.
-  - { from: [prometheus], to: [game-server, gateway], tcp: [8081] }
-  - { from: [prometheus], to: [mesh-coordinator, cockroachdb, kube-state-metrics], tcp: [8080] }
-  - { from: [prometheus], to: [nodes], tcp: [9100] }
+  - { from: [prometheus, otherPrometheus], to: [game-server, gateway], tcp: [8081] }
+  - { from: [prometheus, otherPrometheus], to: [mesh-coordinator, cockroachdb, kube-state-metrics], tcp: [8080] }
+  - { from: [prometheus], to: [nodes], tcp: [10250, 29100] }
   - { from: [prometheus, gateway], to: [alertmanager], tcp: [9093] }
   - { from: [grafana, gateway, keda], to: [prometheus], tcp: [9090] }
   - { from: [gateway], to: [grafana], tcp: [3000] }

@@ -1,6 +1,6 @@
 {{/* The top chart's NOTES.txt. Only an install fails on a problem: an existing release must remain upgradable. */}}
 {{- define "platform.notes" }}
-{{- $values := .Values.platform }}{{ $problems := include "platform.problems" . }}
+{{- $platform := .Subcharts.platform }}{{ $values := $platform.Values }}{{ $problems := include "platform.problems" . }}
 {{- if and $problems .Release.IsInstall (not $values.allowPlaceholders) }}{{ fail $problems }}{{ end }}
 {{- $edge := $values.front.edgeHost | default (print "play." $values.domain) }}
 {{- $hasDomain := and $values.domain (not (include "platform.placeholders" (list "" $values.domain))) }}
@@ -30,10 +30,24 @@ To log in from this machine at http://127.0.0.1:8080:
 
   kubectl -n {{ $values.namespace }} port-forward service/gateway-service 8080
 {{- end }}
+{{- if include "platform.usesOperator" $platform }}
+
+Your Prometheus and Grafana get the mesh's monitors, rules and dashboards. Route the alerts with the label namespace="{{ $values.namespace }}".
+{{- else }}
 
 Grafana is at https://{{ if $hasDomain }}monitoring.{{ end }}{{ $gateway }}/grafana/, behind an API key. The password of its user admin:
 
   kubectl -n {{ $values.monitoringNamespace }} get secret monitoring-secrets -o jsonpath='{.data.grafana-password}' | base64 -d
+{{- if not (or (include "platform.hasReceiver" (list $platform "slack-url")) (include "platform.hasReceiver" (list $platform "pagerduty-key"))) }}
+
+WARNING: Alerts reach nobody. Set slack-url, pagerduty-key or both
+{{- if eq $values.secrets.provider "helm" }}:
+
+  kubectl -n {{ $values.monitoringNamespace }} patch secret monitoring-secrets -p '{"stringData":{"slack-url":"URL"}}'
+{{- else }} in the secret store, and take them out of platform.secrets.omit.
+{{- end }}
+{{- end }}
+{{- end }}
 {{- if not $values.backups.places }}
 
 WARNING: No backups are configured. If the database is lost, so are the world and all accounts. Set platform.backups.places.
@@ -45,6 +59,10 @@ WARNING: CockroachDB 25.2.2 can lose data and write incomplete backups. --reuse-
 {{- if include "platform.cockroachKept" $values }}
 
 WARNING: CockroachDB stays on 25.2, whose support is ending. Read docs/upgrading.md, then set platform.database.upgrade.
+{{- end }}
+{{- range $values.found.warnings }}
+
+WARNING: {{ . }}
 {{- end }}
 {{- with $problems }}
 

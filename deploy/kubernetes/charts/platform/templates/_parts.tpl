@@ -1,19 +1,33 @@
 {{/* The roles that pods of this installation play, with blanks between them. */}}
 {{- define "platform.roles" -}}
-game-server mesh-coordinator gateway redis prometheus alertmanager grafana node-exporter kube-state-metrics fluent-bit ops
-{{- if .Values.database.replicas }} cockroachdb{{ end }}
-{{- if .Values.monitoring.elasticsearch }} elasticsearch kibana{{ end }}
-{{- range .Values.services }} {{ . }}{{ end }}
+{{- $monitoring := .Values.monitoring }}{{ $roles := list "game-server" "mesh-coordinator" "gateway" "redis" "ops" }}
+{{- if .Values.database.replicas }}{{ $roles = append $roles "cockroachdb" }}{{ end }}
+{{- if not (include "platform.usesOperator" .) }}
+{{- $roles = concat $roles (list "prometheus" "alertmanager" "grafana" "node-exporter" "kube-state-metrics" "fluent-bit") }}
+{{- end }}
+{{- if $monitoring.elasticsearch }}{{ $roles = concat $roles (list "fluent-bit" "elasticsearch" "kibana") }}{{ end }}
+{{- range $monitoring.omit }}{{ $roles = without $roles . }}{{ end }}
+{{- concat $roles (.Values.services | default list) | uniq | join " " }}
+{{- end }}
+
+{{/* (list $ ROLE): not empty if this installation has that role. */}}
+{{- define "platform.runs" -}}
+{{ if has (last .) (include "platform.roles" (first .) | splitList " ") }}true{{ end }}
+{{- end }}
+
+{{/* Not empty if the cluster's own Prometheus and Grafana take the place of the chart's. */}}
+{{- define "platform.usesOperator" -}}
+{{ if eq (.Values.monitoring.provider | default "helm") "prometheus-operator" }}true{{ end }}
+{{- end }}
+
+{{/* The namespace of a Prometheus that is not the chart's; empty if there is none. */}}
+{{- define "platform.otherPrometheus" -}}
+{{ (.Values.monitoring.prometheus).namespace | default (and (include "platform.usesOperator" .) .Values.monitoringNamespace) }}
 {{- end }}
 
 {{/* Any text, for use between double quotes. */}}
 {{- define "platform.escaped" -}}
 {{ toString . | toJson | trimPrefix `"` | trimSuffix `"` }}
-{{- end }}
-
-{{/* Whether Helm has a cluster before it. Without one no secret is drawn: each rendering would give another. */}}
-{{- define "platform.installs" -}}
-{{ if lookup "v1" "Namespace" "" "kube-system" }}true{{ end }}
 {{- end }}
 
 {{- define "platform.hosts" -}}
@@ -25,12 +39,26 @@ game-server mesh-coordinator gateway redis prometheus alertmanager grafana node-
 {{ if semverCompare "<1.35.0-0" .Capabilities.KubeVersion.Version }}true{{ end }}
 {{- end }}
 
-{{/* (list VALUES NAME IMAGE): the image, with the registry and tag of the values if it is still the default NAME:latest. */}}
+{{/* (list VALUES NAME IMAGE): an image of the mesh, with the registry and tag of the values if it is still the default NAME:latest. */}}
 {{- define "platform.image" -}}
 {{- $values := first . }}{{ $name := index . 1 }}
 {{- if eq (last .) (print $name ":latest") }}
-{{- with $values.registry }}{{ trimSuffix "/" . }}/{{ end }}{{ $name }}:{{ $values.tag | default "latest" }}
-{{- else }}{{ or (and (eq $name "cockroachdb") (include "platform.cockroachKept" $values)) (last .) }}{{ end }}
+{{- with $values.registry | default $values.imageMirror }}{{ include "platform.registry" . }}/{{ end }}{{ $name }}:{{ $values.tag | default "latest" }}
+{{- else }}{{ last . }}{{ end }}
+{{- end }}
+
+{{/* (list VALUES IMAGE): the full name of another maker's image, in the mirror if it is a public one. --reuse-values brings short names of earlier releases. */}}
+{{- define "platform.publicImage" -}}
+{{- $image := last . }}
+{{- if not (contains "/" $image) }}{{ $image = print "library/" $image }}{{ end }}
+{{- if not (regexMatch `^([^/]*[.:][^/]*|localhost)/` $image) }}{{ $image = print "docker.io/" $image }}{{ end }}
+{{- with (first .).imageMirror }}{{ $image = regexReplaceAllLiteral `^(docker\.io|registry\.k8s\.io)/` $image (print (include "platform.registry" .) "/") }}{{ end }}
+{{- $image }}
+{{- end }}
+
+{{/* A registry's address as an image's name needs it. */}}
+{{- define "platform.registry" -}}
+{{ regexReplaceAll `^https?://|/+$` (trim .) "" }}
 {{- end }}
 
 {{/* Takes a role. */}}
@@ -81,7 +109,8 @@ spec:
 {{- define "platform.container" -}}
 {{- $values := (first .).Values }}{{ $name := index . 1 }}{{ $size := get $values.sizes $name | default $values.sizes.others -}}
 - name: {{ $name }}
-  image: {{ include "platform.image" (list $values (last .) (get $values.images (last .))) }}
+  {{- $image := and (eq (last .) "cockroachdb") (include "platform.cockroachKept" $values) | default (get $values.images (last .)) }}
+  image: {{ if eq (last .) "ops" }}{{ include "platform.image" (list $values "ops" $image) }}{{ else }}{{ include "platform.publicImage" (list $values $image) }}{{ end }}
   imagePullPolicy: IfNotPresent
   resources:
     requests: { cpu: {{ quote $size.cpu }}, memory: {{ $size.memory }} }
@@ -113,7 +142,7 @@ spec:
       spec:
         storageClassName: {{ $values.storage.class }}
         accessModes: [ReadWriteOnce]
-        resources: { requests: { storage: {{ (get $values.sizes $role | default $values.sizes.others).storage }} } }
+        resources: { requests: { storage: {{ (get $values.sizes $role).storage }} } }
 {{- end }}
 
 {{/* The service of a role that speaks HTTP: … PORT. */}}

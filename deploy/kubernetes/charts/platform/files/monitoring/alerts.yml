@@ -1,4 +1,4 @@
-# Alerting rules. Each alert has a section in docs/runbook.md and a test in alerts.test.yml or backups.test.yml.
+# Alerting rules. Each alert has a section in docs/runbook.md and a test in one of the *.test.yml files.
 #
 # Prometheus must scrape the services as the jobs game-server, mesh-coordinator and gateway, with the service's name as `instance`, and the node
 # exporter that publishes the backup timestamp written by `ops verify --metrics`.
@@ -222,3 +222,52 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "The TLS certificate of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}."
+
+  # cluster.yml adds the database's and the chart's other volumes to data_volume_free_bytes and data_volume_size_bytes.
+  - name: disks
+    rules:
+      # A journal or Raft log needs a few GB, so at most 200 GiB of its disk count: 100 GB are plenty, on a laptop's 1 TB too.
+      # last_over_time keeps an alert firing while its service restarts.
+      - record: data_volume_headroom_ratio
+        expr: |
+          last_over_time(data_volume_free_bytes[15m]) / (
+            clamp_max(last_over_time(data_volume_size_bytes{job=~"game-server|mesh-coordinator"}[15m]), 200 * 1024 ^ 3)
+              or last_over_time(data_volume_size_bytes[15m]))
+
+      # The trends compare peaks of free space, which hides journal rotation and compactions. They have no value until there is enough
+      # history, or while nothing is lost. A whole day cancels the daily cycle of load.
+      - record: data_volume_days_left
+        expr: |
+          max_over_time(data_volume_free_bytes[1h])
+            / (max_over_time(data_volume_free_bytes[1h] offset 1d) - max_over_time(data_volume_free_bytes[1h]) > 0)
+
+      - record: data_volume_hours_left
+        expr: |
+          0.5 * last_over_time(data_volume_free_bytes[10m])
+            / (max_over_time(data_volume_free_bytes[10m] offset 30m) - max_over_time(data_volume_free_bytes[10m]) > 0)
+
+      # Both alerts have hysteresis: the line with ALERTS keeps them firing up to a higher limit.
+      - alert: DiskFilling
+        expr: |
+          last_over_time(data_volume_free_bytes[15m]) and data_volume_headroom_ratio < 0.5 and (
+            data_volume_headroom_ratio < 0.15
+              or data_volume_days_left < 4
+              or (data_volume_headroom_ratio < 0.2 or data_volume_days_left < 7)
+                and on (job, instance) ALERTS{alertname="DiskFilling", alertstate="firing"})
+        for: 30m
+        labels: { severity: warning }
+        annotations:
+          summary: "The disk of {{ $labels.instance }} is low on space or will be full within days: {{ $value | humanize1024 }}B are free."
+
+      # The trend must have held 45 minutes ago too, so that one large write of up to 15 minutes pages nobody.
+      - alert: DiskAlmostFull
+        expr: |
+          last_over_time(data_volume_free_bytes[15m]) and data_volume_headroom_ratio < 0.5 and (
+            data_volume_headroom_ratio < 0.05
+              or data_volume_hours_left < 4 and data_volume_hours_left offset 45m < 6
+              or (data_volume_headroom_ratio < 0.08 or min_over_time(data_volume_hours_left[30m]) < 8)
+                and on (job, instance) ALERTS{alertname="DiskAlmostFull", alertstate="firing"})
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: "The disk of {{ $labels.instance }} is almost full or will be within hours: {{ $value | humanize1024 }}B are free."

@@ -1,4 +1,4 @@
-# Rules for Kubernetes only, based on kube-state-metrics. cluster.test.yml has the tests.
+# Rules for Kubernetes only, based on kube-state-metrics, CockroachDB and the kubelets. cluster.test.yml and disks.test.yml have the tests.
 groups:
   - name: cluster
     rules:
@@ -29,3 +29,23 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "CockroachDB's licence is missing, has expired or expires within three weeks: the database will be throttled."
+
+  # More volumes for the disk alerts of alerts.yml. Kubelets count only for pods that do not measure their own volume, so that a disk has
+  # one alert. Prometheus fills its own up to its retention size. A store that CockroachDB has not measured yet has a capacity of 0.
+  - name: volumes
+    rules:
+      - record: data_volume_free_bytes
+        expr: |
+          min by (namespace, job, instance) (capacity_available{job="cockroachdb"} and capacity{job="cockroachdb"} > 0)
+            or min by (namespace, instance) (label_replace(
+              kubelet_volume_stats_available_bytes{
+                persistentvolumeclaim=~"data-(redis|alertmanager|grafana|elasticsearch)-[0-9]+"},
+              "instance", "$1", "persistentvolumeclaim", "data-(.+)"))
+
+      - record: data_volume_size_bytes
+        expr: |
+          min by (namespace, job, instance) (capacity{job="cockroachdb"} > 0)
+            or min by (namespace, instance) (label_replace(
+              kubelet_volume_stats_capacity_bytes{
+                persistentvolumeclaim=~"data-(redis|alertmanager|grafana|elasticsearch)-[0-9]+"},
+              "instance", "$1", "persistentvolumeclaim", "data-(.+)"))

@@ -8,27 +8,27 @@ mesh-tls: { user: mesh, names: [] }
 root-tls: { user: root, names: [] }
 {{- end }}
 {{- $certificates := include "platform.certificates" . | fromYaml }}
-{{- if eq .Values.certificates.provider "helm" }}
+{{- $isOfHelm := eq .Values.certificates.provider "helm" }}
 
-{{- /* The authority's key is kept nowhere: if one certificate is missing, all are made anew. */}}
-{{- $authority := "" }}
-{{- range $name, $_ := $certificates }}
-{{- if and (not $authority) (include "platform.installs" $) (not (lookup "v1" "Secret" $.Values.namespace $name)) }}
+{{- /* The authority's key is kept nowhere, so the certificates can only be made together. */}}
+{{- $present := list }}{{ $authority := "" }}
+{{- range $name, $_ := $certificates }}{{ if lookup "v1" "Secret" $.Values.namespace $name }}{{ $present = append $present $name }}{{ end }}{{ end }}
+{{- if and $isOfHelm .Values.found.cluster (lt (len $present) (len $certificates)) }}
+{{- with $present }}
+{{- fail (printf "Nothing was changed. An internal certificate is missing. If the others below are the chart's, delete them, repeat this command, and restart all pods:\n  kubectl -n %s delete secret %s" $.Values.namespace (join " " .)) }}
+{{- end }}
 {{- $authority = genCA "Planetary Survival" 3650 }}
 {{- end }}
-{{- end }}
 {{- range $name, $one := $certificates }}
-{{ include "platform.object" (list $ "ops" "v1/Secret" $name) }}
-{{- if $authority }}
-{{- $made := genSignedCert $one.user nil $one.names 3650 $authority }}
-data: { ca.crt: {{ b64enc $authority.Cert }}, tls.crt: {{ b64enc $made.Cert }}, tls.key: {{ b64enc $made.Key }} }
-{{- else }}
-data: {{ (lookup "v1" "Secret" $.Values.namespace $name).data | default (dict "ca.crt" "" "tls.crt" "" "tls.key" "") | toJson }}
+{{- $data := and $isOfHelm (dict "ca.crt" "" "tls.crt" "" "tls.key" "") }}
+{{- with $authority }}
+{{- $made := genSignedCert $one.user nil $one.names 3650 . }}
+{{- $data = dict "ca.crt" (b64enc .Cert) "tls.crt" (b64enc $made.Cert) "tls.key" (b64enc $made.Key) }}
 {{- end }}
+{{- include "platform.keptSecret" (list $ "ops" $name $data) }}
 {{- end }}
 
-{{- else }}
-
+{{- if not $isOfHelm }}
 {{- range $name, $one := $certificates }}
 {{ include "platform.object" (list $ "ops" "cert-manager.io/v1/Certificate" $name) }}
 spec:
@@ -53,5 +53,4 @@ spec:
 {{ include "platform.object" (list $ "ops" "cert-manager.io/v1/Issuer" "authority") }}
 spec: { ca: { secretName: authority-tls } }
 {{- end }}
-
 {{- end }}

@@ -1,10 +1,35 @@
-{{- /* The node exporter and Fluent Bit have to see their node. All other pods would pass as restricted. */}}
+{{- /*
+A missing namespace is created by a hook, because the hooks for the keys need it. One that exists is left alone, unless release 1.2 or an earlier one has
+created it. Helm itself creates the release's. The node exporter and Fluent Bit have to see their node. All other pods would pass as restricted.
+*/}}
 {{- range $name, $profile := dict .Values.namespace "restricted" .Values.monitoringNamespace "privileged" }}
+{{- $live := lookup "v1" "Namespace" "" $name }}
+{{- $isMissing := and (not $live) (dig "createNamespaces" true (omit $.Values)) (not (and $.Values.found.cluster (eq $name $.Release.Namespace))) }}
+{{- /*
+Helm deletes a namespace that the last revision listed and this one does not, if another tool has removed its annotations. So a ConfigMap records that it
+is listed. Up to 1.2, the policy deny-by-default did.
+*/}}
+{{- $isListed := include "platform.owns" (list $ $live) }}{{ $record := print $.Release.Name "-owns-namespace" }}
+{{- if not (dig "metadata" "annotations" "helm.sh/resource-policy" "" $live) }}
+{{- range list (lookup "v1" "ConfigMap" $name $record) (lookup "networking.k8s.io/v1" "NetworkPolicy" $name "deny-by-default") }}
+{{- $isListed = or $isListed (include "platform.owns" (list $ .)) }}
+{{- end }}
+{{- end }}
+{{- if $isListed }}
+---
+apiVersion: v1
+kind: ConfigMap
+metadata: { name: {{ $record }}, namespace: {{ $name }} }
+{{- end }}
+{{- if or $isMissing $isListed }}
 ---
 apiVersion: v1
 kind: Namespace
 metadata:
   name: {{ $name }}
   labels: { pod-security.kubernetes.io/enforce: {{ $profile }} }
-  annotations: { helm.sh/resource-policy: keep }
+  annotations:
+    helm.sh/resource-policy: keep
+    {{- if and $isMissing $.Values.found.cluster }}{{ include "platform.createdOnce" -2 | nindent 4 }}{{ end }}
+{{- end }}
 {{- end }}

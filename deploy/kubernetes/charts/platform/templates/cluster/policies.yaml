@@ -1,16 +1,19 @@
 {{- /* The peers that a name of files/flows.yaml stands for; none if this installation has no such thing. */}}
 {{- define "platform.peers" }}
 {{- $values := (first .).Values }}{{ $name := last . }}
-{{- $namespaces := dict "dns" "kube-system" "ingress" $values.front.ingressNamespace }}
+{{- $namespaces := dict "dns" "kube-system" "ingress" $values.front.ingressNamespace "otherPrometheus" (include "platform.otherPrometheus" (first .)) }}
 {{- if eq $values.scaling.provider "keda" }}{{ $_ := set $namespaces "keda" $values.scaling.kedaNamespace }}{{ end }}
 {{- if $values.monitoring.otlp }}{{ $_ := set $namespaces "monitoring" $values.monitoringNamespace }}{{ end }}
 {{- with get $namespaces $name }}
         - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: {{ . }} } }
 {{- end }}
+{{- if eq $name "anyPod" }}
+        - namespaceSelector: {}
+{{- end }}
 {{- range index $values.networks $name }}
         - ipBlock: { cidr: {{ quote . }} }
 {{- end }}
-{{- if has $name (include "platform.roles" (first .) | splitList " ") }}
+{{- if include "platform.runs" . }}
         - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: {{ include "platform.namespace" . }} } }
           podSelector: { matchLabels: {{ include "platform.label" $name }} }
 {{- end }}
@@ -38,13 +41,6 @@
 {{- end }}
 {{- end }}
 
-{{- range list .Values.namespace .Values.monitoringNamespace }}
----
-apiVersion: networking.k8s.io/v1
-kind: NetworkPolicy
-metadata: { name: deny-by-default, namespace: {{ . }} }
-spec: { podSelector: {}, policyTypes: [Ingress, Egress] }
-{{- end }}
 {{- if or (.Values.external).world (.Values.external).cache }}
 {{- /* The chart does not see the connection strings, so it knows no port. The server may be a pod, whose own policy then decides. */}}
 {{ include "platform.object" (list $ "ops" "networking.k8s.io/v1/NetworkPolicy" "external-stores") }}
@@ -55,9 +51,10 @@ spec:
   egress:
     - ports: [{ protocol: TCP, port: 1024, endPort: 65535 }]
       to:
-        - namespaceSelector: {}
+        {{- include "platform.peers" (list $ "anyPod") }}
         {{- include "platform.peers" (list $ "external") }}
 {{- end }}
+{{- /* Each policy selects one role, and so denies all else to its pods. Other pods in the namespaces are not affected. */}}
 {{- $flows := (tpl (.Files.Get "files/flows.yaml") . | fromYaml).flows }}
 {{- range $role := include "platform.roles" . | splitList " " }}
 {{ include "platform.object" (list $ $role "networking.k8s.io/v1/NetworkPolicy") }}

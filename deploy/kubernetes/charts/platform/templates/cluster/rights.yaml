@@ -37,16 +37,21 @@ subjects: [{ kind: ServiceAccount, name: {{ $role }}, namespace: {{ include "pla
 {{- end }}
 {{- end }}
 {{- end }}
-{{- if include "platform.readsNodes" . }}
+{{- $onNodes := dict }}
+{{- if include "platform.readsNodes" . }}{{ $_ := set $onNodes "game-server" "{ apiGroups: [''], resources: [nodes], verbs: [get] }" }}{{ end }}
+{{- if include "platform.runs" (list $ "prometheus") }}
+{{- $_ := set $onNodes "prometheus" "{ apiGroups: [''], resources: [nodes, nodes/metrics], verbs: [get, list, watch] }" }}
+{{- end }}
+{{- range $role, $rule := $onNodes }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
-metadata: { name: {{ .Values.namespace }}-game-server }
-rules: [{ apiGroups: [""], resources: [nodes], verbs: [get] }]
+metadata: { name: {{ $.Values.namespace }}-{{ $role }} }
+rules: [{{ $rule }}]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
-metadata: { name: {{ .Values.namespace }}-game-server }
-roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: {{ .Values.namespace }}-game-server }
-subjects: [{ kind: ServiceAccount, name: game-server, namespace: {{ .Values.namespace }} }]
+metadata: { name: {{ $.Values.namespace }}-{{ $role }} }
+roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: {{ $.Values.namespace }}-{{ $role }} }
+subjects: [{ kind: ServiceAccount, name: {{ $role }}, namespace: {{ include "platform.namespace" (list $ $role) }} }]
 {{- end }}

@@ -1,27 +1,22 @@
-{{- /* By the role in whose namespace they lie: what can be drawn, and what only others can give. */}}
-{{- define "platform.secrets" }}
-mesh-secrets:
-  role: ops
-  drawn: [mesh-secret, ticket-secret, account-keys, database-password, cache-password, backup-key
-    {{- range .Values.services }}, {{ . }}-api-key{{ end }}]
-  given: [database-licence]
-monitoring-secrets: { role: grafana, drawn: [grafana-password], given: [slack-url, pagerduty-key] }
+{{- /* By the role in whose namespace they lie: the keys that can be drawn, and those that only others can give. */}}
+{{- $apiKeys := list }}{{ range .Values.services }}{{ $apiKeys = append $apiKeys (print . "-api-key") }}{{ end }}
+{{- $secrets := dict
+  "mesh-secrets" (dict "role" "ops" "drawn" (concat (include "platform.meshKeys" . | fromYamlArray) $apiKeys) "given" (list "database-licence"))
+  "monitoring-secrets" (dict "role" "grafana" "drawn" (list "grafana-password") "given" (list "slack-url" "pagerduty-key")) }}
+{{- if include "platform.usesOperator" . }}{{ $_ := set $secrets "monitoring-secrets" (dict "role" "grafana") }}{{ end }}
+{{- range $apiKeys }}
+{{- if eq (include "platform.secretOfApiKey" (list $ .)) . }}{{ $_ := set $secrets . (dict "role" "ops" "drawn" (list .)) }}{{ end }}
 {{- end }}
+
 {{- $provider := .Values.secrets.provider }}
-{{- range $name, $secret := include "platform.secrets" . | fromYaml }}
+{{- range $name, $secret := $secrets }}
+{{- $data := dict }}
 {{- if eq $provider "helm" }}
-{{- $kept := (lookup "v1" "Secret" (include "platform.namespace" (list $ $secret.role)) $name).data | default dict }}
-{{ include "platform.object" (list $ $secret.role "v1/Secret" $name) }}
-  annotations: { helm.sh/resource-policy: keep }
-data:
-  {{- range $secret.drawn }}
-  {{ . }}: {{ or (get $kept .) (and (include "platform.installs" $) (randAlphaNum 48 | b64enc)) | quote }}
-  {{- end }}
-  {{- range $secret.given }}
-  {{ . }}: {{ get $kept . | quote }}
-  {{- end }}
-{{- else }}
-{{- /* One missing property fails a whole ExternalSecret, so each optional key has its own, named after it. */}}
+{{- /* Without a cluster no key is drawn: each rendering would give another. */}}
+{{- range $secret.drawn }}{{ $_ := set $data . (empty $.Values.found.cluster | ternary "" (randAlphaNum 48 | b64enc)) }}{{ end }}
+{{- range $secret.given }}{{ $_ := set $data . "" }}{{ end }}
+{{- else if $secret.drawn }}
+{{- /* One missing property fails a whole ExternalSecret, so each optional key has its own, named after it. The others must outlive theirs. */}}
 {{- $targets := dict $name $secret.drawn }}
 {{- range $secret.given }}{{ if not (has . $.Values.secrets.omit) }}{{ $_ := set $targets . (list .) }}{{ end }}{{ end }}
 {{- range $target, $keys := $targets }}
@@ -29,13 +24,14 @@ data:
 spec:
   refreshInterval: 5m
   secretStoreRef: { kind: ClusterSecretStore, name: {{ $.Values.namespace }} }
-  target: { name: {{ $target }}, creationPolicy: Owner }
+  target: { name: {{ $target }}, creationPolicy: {{ eq $target $name | ternary "Orphan" "Owner" }} }
   data:
     {{- range $keys }}
-    - { secretKey: {{ . }}, remoteRef: { key: {{ $.Values.secrets.key }}, property: {{ . }} } }
+    - { secretKey: {{ . }}, remoteRef: { key: {{ quote $.Values.secrets.key }}, property: {{ . }} } }
     {{- end }}
 {{- end }}
 {{- end }}
+{{- include "platform.keptSecret" (list $ $secret.role $name $data) }}
 {{- end }}
 {{- if ne $provider "helm" }}
 ---

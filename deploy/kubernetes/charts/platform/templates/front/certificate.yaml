@@ -20,9 +20,4 @@ spec:
   secretName: gateway-tls
   dnsNames: {{ include "platform.hosts" $ }}
   issuerRef: { kind: ClusterIssuer, name: {{ . }} }
-{{ include "platform.object" (list $ "gateway" "networking.k8s.io/v1/NetworkPolicy" "acme-solver") }}
-spec:
-  podSelector: { matchExpressions: [{ key: acme.cert-manager.io/http01-solver, operator: Exists }] }
-  policyTypes: [Ingress]
-  ingress: [{ ports: [{ port: 8089, protocol: TCP }] }]
 {{- end }}

@@ -2,8 +2,17 @@
 {{- $ports := "[{ name: http, port: 8080 }, { name: grpc, port: 9090 }, { name: raft, port: 7946 }, { name: gossip, port: 7946, protocol: UDP }]" }}
 {{- include "platform.addresses" (list $ "mesh-coordinator" .Values.coordinators $ports) }}
 {{ include "platform.object" (list $ "mesh-coordinator" "v1/ConfigMap" "mesh-settings") }}
+  {{- with .Values.found.handover }}
+  annotations: { planetary-survival/keys-handed-over: {{ quote . }} }
+  {{- end }}
 data:
-  {{- range $name, $value := .Values.settings }}
+  {{- $settings := deepCopy .Values.settings }}
+  {{- range $name, $port := dict "Grafana" 3000 "Prometheus" 9090 "AlertManager" 9093 }}
+  {{- if include "platform.runs" (list $ (lower $name)) }}
+  {{- $_ := set $settings (print "Monitoring__" $name) (printf "http://%s.%s:%d" (lower $name) $.Values.monitoringNamespace $port) }}
+  {{- end }}
+  {{- end }}
+  {{- range $name, $value := $settings }}
   {{ $name }}: {{ quote $value }}
   {{- end }}
   {{- /* Each has 40 ms of its own in which it stands for election. */}}

@@ -42,8 +42,13 @@ spec:
       name: {{ .name }}
       metricType: {{ .type }}
       metadata:
+        {{- if include "platform.usesOperator" $ }}
+        serverAddress: {{ $.Values.monitoring.prometheus.url | default (printf "http://prometheus-operated.%s:9090" (include "platform.otherPrometheus" $)) }}
+        query: {{ include "platform.scoped" (list $ .query) | quote }}
+        {{- else }}
         serverAddress: http://prometheus.{{ $.Values.monitoringNamespace }}:9090/prometheus
         query: {{ quote .query }}
+        {{- end }}
         threshold: "{{ .threshold }}"
     {{- end }}
 {{- else }}

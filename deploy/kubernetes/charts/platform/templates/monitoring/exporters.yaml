@@ -1,3 +1,4 @@
+{{- if include "platform.runs" (list $ "kube-state-metrics") }}
 {{ include "platform.object" (list $ "kube-state-metrics" "apps/v1/Deployment") }}
 spec:
   selector: { matchLabels: {{ include "platform.label" "kube-state-metrics" }} }
@@ -8,6 +9,9 @@ spec:
           args: [--namespaces={{ .Values.namespace }}, "--resources=pods,persistentvolumeclaims,deployments,statefulsets,cronjobs"]
           ports: [{ name: http, containerPort: 8080 }]
           readinessProbe: { httpGet: { path: /healthz, port: http } }
+{{- end }}
+{{- if include "platform.runs" (list $ "node-exporter") }}
+{{- /* It listens on the node, where the usual port 9100 belongs to the cluster's own exporter. */}}
 {{ include "platform.object" (list $ "node-exporter" "apps/v1/DaemonSet") }}
 spec:
   selector: { matchLabels: {{ include "platform.label" "node-exporter" }} }
@@ -18,8 +22,9 @@ spec:
       tolerations: [{ operator: Exists }]
       containers:
         {{- include "platform.container" (list $ "node-exporter") | nindent 8 }}
-          args: [--path.rootfs=/host, "--web.listen-address=[$(NODE)]:9100"]
+          args: [--path.rootfs=/host, "--web.listen-address=[$(NODE)]:29100"]
           env: [{ name: NODE, valueFrom: { fieldRef: { fieldPath: status.hostIP } } }]
-          ports: [{ name: http, containerPort: 9100 }]
+          ports: [{ name: http, containerPort: 29100 }]
           volumeMounts: [{ name: host, mountPath: /host, readOnly: true, mountPropagation: HostToContainer }]
       volumes: [{ name: host, hostPath: { path: / } }]
+{{- end }}

@@ -1,3 +1,4 @@
+{{- if include "platform.runs" (list $ "grafana") }}
 {{- $folders := dict "dashboards" "dashboards" "providers" "provisioning/dashboards" "datasources" "provisioning/datasources" }}
 {{- range $name, $folder := $folders }}
 {{ include "platform.object" (list $ "grafana" "v1/ConfigMap" (print "grafana-" $name)) }}
@@ -35,3 +36,4 @@ data: {{- ($.Files.Glob (printf "files/monitoring/grafana/%s/*" $folder)).AsConf
         {{- range $name, $_ := $folders }}
         - { name: {{ $name }}, configMap: { name: grafana-{{ $name }} } }
         {{- end }}
+{{- end }}

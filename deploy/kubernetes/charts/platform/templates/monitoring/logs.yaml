@@ -1,3 +1,4 @@
+{{- if include "platform.runs" (list $ "fluent-bit") }}
 {{- $settings := tpl (.Files.Get "files/fluent-bit.yaml") . }}
 {{ include "platform.object" (list $ "fluent-bit" "v1/ConfigMap") }}
 data: {{- dict "fluent-bit.yaml" $settings | toYaml | nindent 2 }}
@@ -15,6 +16,7 @@ spec:
         - { name: files, configMap: { name: fluent-bit } }
         - { name: logs, hostPath: { path: /var/log } }
         - { name: positions, hostPath: { path: /var/lib/fluent-bit-{{ .Values.namespace }}, type: DirectoryOrCreate } }
+{{- end }}
 {{- if .Values.monitoring.elasticsearch }}
 {{- /* Neither has users: the network policies let in Fluent Bit and Kibana, and to Kibana nobody but `kubectl port-forward`. */}}
 {{ include "platform.service" (list $ "elasticsearch" 9200) }}

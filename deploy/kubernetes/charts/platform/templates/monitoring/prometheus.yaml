@@ -1,3 +1,7 @@
+{{- if include "platform.runs" (list $ "prometheus") }}
+{{- if include "platform.exceeds" (list (regexReplaceAll `([KMGTP])i?B$` .Values.monitoring.retentionSize "${1}i") .Values.sizes.prometheus.storage) }}
+{{- include "platform.warn" (list . "Prometheus can fill its volume. Set platform.monitoring.retentionSize below platform.sizes.prometheus.storage.") }}
+{{- end }}
 {{- $settings := tpl (.Files.Get "files/prometheus.yml") . }}{{ $rules := (.Files.Glob "files/monitoring/{alerts,cluster}.yml").AsConfig }}
 {{ include "platform.object" (list $ "prometheus" "v1/ConfigMap") }}
 data:
@@ -19,3 +23,4 @@ data:
           readinessProbe: { httpGet: { path: /prometheus/-/ready, port: http } }
           volumeMounts: [{ name: data, mountPath: /data }, { name: files, mountPath: /files }]
       volumes: [{ name: files, configMap: { name: prometheus } }]
+{{- end }}

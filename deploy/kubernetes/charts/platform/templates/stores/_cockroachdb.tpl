@@ -9,9 +9,9 @@
 
 {{/* Takes the values: the image that an installed CockroachDB keeps until database.upgrade is set. Empty if nothing is held back. */}}
 {{- define "platform.cockroachKept" -}}
-{{- if and .database.replicas (not .database.upgrade) (hasPrefix "cockroachdb/cockroach:v25.4." .images.cockroachdb) }}
+{{- if and .database.replicas (not .database.upgrade) (contains "cockroachdb/cockroach:v25.4." .images.cockroachdb) }}
 {{- range dig "spec" "template" "spec" "containers" list (lookup "apps/v1" "StatefulSet" .namespace "cockroachdb") }}
-{{- if hasPrefix "cockroachdb/cockroach:v25.2." .image }}cockroachdb/cockroach:v25.2.22{{ end }}
+{{- if contains "cockroachdb/cockroach:v25.2." .image }}{{ regexReplaceAll `:v25\.4\..*` $.images.cockroachdb ":v25.2.22" }}{{ end }}
 {{- end }}
 {{- end }}
 {{- end }}

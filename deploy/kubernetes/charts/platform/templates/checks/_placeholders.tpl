@@ -12,7 +12,7 @@ Set {{ $path }}: "{{ $value }}" is a placeholder.
 
 {{/* Takes the top chart: one line for each value that is missing or a placeholder. Values that this installation does not use are left out. */}}
 {{- define "platform.problems" }}
-{{- $values := .Values.platform }}{{ $used := omit $values "domain" "secrets" }}
+{{- $values := .Values.platform }}{{ $used := omit $values "domain" "secrets" "found" }}
 {{- $isPublic := or $values.certificates.publicIssuer $values.certificates.acmeSolver }}
 {{- if $isPublic }}
 {{- $_ := set $used "domain" $values.domain }}

@@ -1,0 +1,126 @@
+using k8s;
+using k8s.Models;
+using PlanetarySurvival.AppHost.Tests.Launch;
+using PlanetarySurvival.AppHost.Tests.Publishing;
+using PlanetarySurvival.Testing;
+
+namespace PlanetarySurvival.AppHost.Tests.Releases;
+
+/// <summary>A Helm release, and what an operator does with it. Its name is also that of its namespace.</summary>
+internal sealed class Release(HelmCluster cluster, string helm, string name) : IAsyncDisposable
+{
+    public string Name => name;
+
+    public string Monitoring => $"{name}-monitoring";
+
+    public Kubernetes Client => cluster.Plane.Client;
+
+    /// <summary>The chart that the next install or upgrade uses.</summary>
+    public string Chart { get; set; } = Published.Chart;
+
+    /// <summary>The job that the last command waited for before it applied anything.</summary>
+    public V1Job? Backup { get; private set; }
+
+    public Task<string> InstallAsync(params string[] more) => HelmAsync(Install(more));
+
+    /// <summary>The arguments of an install with the development values, unless other files are named.</summary>
+    public string[] Install(params string[] more) =>
+    [
+        "install", name, Chart, .. more.Any(one => one.StartsWith("--values", StringComparison.Ordinal)) ? [] : Files("development"),
+        $"--set=platform.namespace={name},platform.monitoringNamespace={Monitoring},platform.front.edgeHost=127.0.0.1", .. more,
+    ];
+
+    /// <summary>Installs the chart of release 1.2.</summary>
+    public async Task InstallReleasedAsync(params string[] more)
+    {
+        Chart = cluster.ReleasedChart;
+        await InstallAsync(more);
+        Chart = Published.Chart;
+    }
+
+    public Task<string> UpgradeAsync(string set = "") => HelmAsync(Upgrade(set));
+
+    public string[] Upgrade(string set = "") => ["upgrade", name, Chart, "--reset-then-reuse-values", $"--set={set}"];
+
+    public string[] Files(params string[] values) => [.. values.Select(one => $"--values={Path.Combine(Chart, "values", one)}.yaml")];
+
+    public Task<string> HelmAsync(params string[] arguments) => RunAsync(0, [helm, .. arguments]);
+
+    /// <summary>Runs Helm, which must fail.</summary>
+    public Task<string> FailAsync(params string[] arguments) => RunAsync(1, [helm, .. arguments]);
+
+    /// <summary>Runs Helm, which must fail before it has stored a revision, and so before it has applied anything.</summary>
+    public async Task<string> RefuseAsync(string[] arguments)
+    {
+        var before = await CountRevisionsAsync();
+        var refusal = await FailAsync(arguments);
+        Assert.Equal(before, await CountRevisionsAsync());
+        return refusal;
+    }
+
+    /// <summary>Runs the commands that a message prints.</summary>
+    public async Task FollowAsync(string message)
+    {
+        var commands = message.Split('\n').Where(line => line.StartsWith("  kubectl ", StringComparison.Ordinal)).ToList();
+        Assert.True(commands.Count > 0, message);
+        await RunAsync(0, ["bash", "-ec", string.Join('\n', commands)]);
+    }
+
+    public Task<string> KubectlAsync(params string[] arguments) => RunAsync(0, ["kubectl", $"--namespace={name}", .. arguments]);
+
+    public Task SetKeyAsync(string key, byte[] value, string secret = "mesh-secrets") => Client.CoreV1.PatchNamespacedSecretAsync(
+        new V1Patch(new { data = new Dictionary<string, byte[]> { [key] = value } }, V1Patch.PatchType.MergePatch),
+        secret, secret == "monitoring-secrets" ? Monitoring : name, fieldManager: "kubectl-patch");
+
+    /// <summary>All keys of all secrets, as SECRET/KEY and base64.</summary>
+    public async Task<Dictionary<string, string>> KeysAsync() => (await Client.CoreV1.ListSecretForAllNamespacesAsync()).Items
+        .Where(secret => secret.Namespace() == name || secret.Namespace() == Monitoring)
+        .SelectMany(secret => (secret.Data ?? new Dictionary<string, byte[]>())
+            .Select(one => ($"{secret.Name()}/{one.Key}", Convert.ToBase64String(one.Value ?? []))))
+        .ToDictionary();
+
+    public async Task<V1PersistentVolumeClaim> ClaimAsync(string claim)
+    {
+        await Wait.UntilAsync(async () => (await ClaimsAsync()).Any(one => one.Name() == claim), $"there is the claim {claim}");
+        return (await ClaimsAsync()).Single(one => one.Name() == claim);
+
+        async Task<IList<V1PersistentVolumeClaim>> ClaimsAsync() =>
+            (await Client.CoreV1.ListNamespacedPersistentVolumeClaimAsync(name)).Items;
+    }
+
+    /// <summary>The API server loads a new admission policy within about a second.</summary>
+    public Task WaitForGuardAsync() => Wait.UntilAsync(
+        async () =>
+        {
+            await using var change = Start(
+            [
+                "kubectl", "-n", name, "patch", "secret", "mesh-secrets", "--patch={\"data\":null}", "--field-manager=helm",
+                "--dry-run=server",
+            ]);
+            await change.WaitForExitAsync(AppHostProcess.Patience);
+            return change.Output.Contains("Helm may not replace keys", StringComparison.Ordinal);
+        },
+        "the keys are guarded");
+
+    /// <summary>Frees the storage class and the node ports for the next release.</summary>
+    public async ValueTask DisposeAsync() => await HelmAsync("uninstall", name, "--ignore-not-found");
+
+    private async Task<int> CountRevisionsAsync() =>
+        (await Client.CoreV1.ListSecretForAllNamespacesAsync(labelSelector: $"owner=helm,name={name}")).Items.Count;
+
+    private ChildProcess Start(string[] command) =>
+        ChildProcess.Start(cluster.Folder, command, [new("KUBECONFIG", cluster.Plane.AdminAccess)]);
+
+    private async Task<string> RunAsync(int exitCode, string[] command)
+    {
+        await using var process = Start(command);
+        var exit = process.WaitForExitAsync(AppHostProcess.Patience);
+        Backup = null;
+        while (await Task.WhenAny(exit, Task.Delay(TimeSpan.FromMilliseconds(200))) != exit)
+            Backup ??= await cluster.CompleteBackupAsync(name);
+
+        await exit;
+        Assert.True(process.ExitCode == exitCode, $"{string.Join(' ', command)} exited with {process.ExitCode}:\n{process.Output}");
+        return process.Output;
+    }
+}
