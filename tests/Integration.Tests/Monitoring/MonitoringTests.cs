@@ -126,7 +126,10 @@ public sealed class MonitoringTests
         mesh.Settings.Add(("gateway", "Gateway__CertificateFile", certificate));
         mesh.Settings.Add(("gateway", "Gateway__KeyFile", key));
         for (var server = 0; server < mesh.Servers; server++)
+        {
             mesh.Settings.Add(($"game-server-{server}", "Simulation__PlayersPerServerMax", "7"));
+            mesh.Settings.Add(($"game-server-{server}", "Simulation__ReservedSeats", "0"));
+        }
 
         // The test hangs the same servers again and again, and needs them back each time.
         for (var coordinator = 0; coordinator < 3; coordinator++)

@@ -27,6 +27,9 @@ internal sealed partial class Watch(MeshApplication mesh) : IDisposable
         await mesh.App.ResourceNotifications.WaitForResourceHealthyAsync("prometheus").WaitAsync(Patience);
         var rules = File.ReadAllText(SourceRoot.Find("deploy", "monitoring", "alerts.yml"));
         rules = Delay().Replace(rules, "for: 2s");
+
+        // A window of seconds holds fewer slow transfers than one of minutes.
+        rules = rules.Replace("[5m])) > 3\n", "[5m])) > 0\n", StringComparison.Ordinal);
         rules = Window().Replace(rules, window => $"[{Math.Max(WindowSecondsMin, Seconds(window.Groups[1].Value) / Haste)}s]");
         File.WriteAllText(Path.Combine(Folder, "hurried.yml"), rules);
         Configure(configuration =>
