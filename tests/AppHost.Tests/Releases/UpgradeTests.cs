@@ -1,5 +1,6 @@
 using k8s;
 using k8s.Models;
+using PlanetarySurvival.AppHost.Tests.Launch;
 using PlanetarySurvival.AppHost.Tests.Publishing;
 
 namespace PlanetarySurvival.AppHost.Tests.Releases;
@@ -112,6 +113,23 @@ public sealed class UpgradeTests(HelmCluster cluster)
         Assert.Contains("Helm may not remove database nodes", await release.FailAsync("rollback", release.Name));
 
         Assert.Equal(3, (await release.Client.AppsV1.ReadNamespacedStatefulSetAsync("cockroachdb", release.Name)).Spec.Replicas);
+    }
+
+    /// <summary>The step after the check of the values fails, because this cluster has no nodes.</summary>
+    [Fact]
+    public async Task Aspire_deploy_drops_the_image_of_a_service_that_was_removed()
+    {
+        await using var release = await cluster.NewReleaseAsync(3);
+        await release.InstallReleasedAsync("--set=parameters.shop.shop_image=shop:latest");
+        await using var appHost = new AppHostProcess();
+        appHost.Install("helm", "kubectl");
+        File.Copy(cluster.Plane.AdminAccess, Path.Combine(appHost.Folder, "kubeconfig"));
+
+        var (_, output) = await appHost.RunAsync(
+            ["--step=deploy", "--clear-cache=true", "--Deploy:Registry=localhost", $"--Deploy:Release={release.Name}"]);
+
+        Assert.Contains("parameters.shop is unknown", await release.RefuseAsync(release.Upgrade()));
+        Assert.Contains("Set Deploy:Architecture", output);
     }
 
     private static Task<string> DatabaseImageAsync(Release release) =>
