@@ -11,7 +11,10 @@
 {{- define "platform.cockroachKept" -}}
 {{- if and .database.replicas (not .database.upgrade) (contains "cockroachdb/cockroach:v25.4." .images.cockroachdb) }}
 {{- range dig "spec" "template" "spec" "containers" list (lookup "apps/v1" "StatefulSet" .namespace "cockroachdb") }}
-{{- if contains "cockroachdb/cockroach:v25.2." .image }}{{ regexReplaceAll `:v25\.4\..*` $.images.cockroachdb ":v25.2.22" }}{{ end }}
+{{- /* An operator's own registry may not have the last patch release. */}}
+{{- if contains "cockroachdb/cockroach:v25.2." .image }}
+{{- regexMatch `^(docker\.io/)?cockroachdb/` $.images.cockroachdb | ternary "cockroachdb/cockroach:v25.2.22" .image }}
+{{- end }}
 {{- end }}
 {{- end }}
 {{- end }}
