@@ -15,6 +15,9 @@ public sealed class HelmCluster : ICollectionFixture<HelmCluster>, IAsyncDisposa
     private Task? _start;
     private int _releases;
 
+    /// <summary>For the tests in which the versions of Helm hardly differ.</summary>
+    public static TheoryData<int> Versions { get; } = [.. Soak.Or<int[]>([4], [3, 4])];
+
     internal ControlPlane Plane { get; } = new();
 
     internal string Folder { get; } = Directory.CreateTempSubdirectory("planetary-releases-").FullName;

@@ -13,8 +13,7 @@ namespace PlanetarySurvival.AppHost.Tests.Releases;
 public sealed class LaterTests(HelmCluster cluster)
 {
     [Theory]
-    [InlineData(3)]
-    [InlineData(4)]
+    [MemberData(nameof(HelmCluster.Versions), MemberType = typeof(HelmCluster))]
     public async Task An_upgrade_waits_only_for_a_backup_that_can_work_before_it(int helm)
     {
         await using var release = await cluster.NewReleaseAsync(helm);
@@ -43,8 +42,7 @@ public sealed class LaterTests(HelmCluster cluster)
     }
 
     [Theory]
-    [InlineData(3)]
-    [InlineData(4)]
+    [MemberData(nameof(HelmCluster.Versions), MemberType = typeof(HelmCluster))]
     public async Task External_Secrets_takes_over_only_the_same_keys_and_can_be_left_again(int helm)
     {
         await using var release = await cluster.NewReleaseAsync(helm);
@@ -68,8 +66,7 @@ public sealed class LaterTests(HelmCluster cluster)
     }
 
     [Theory]
-    [InlineData(3)]
-    [InlineData(4)]
+    [MemberData(nameof(HelmCluster.Versions), MemberType = typeof(HelmCluster))]
     public async Task A_service_and_a_secret_parameter_are_added_without_a_change_to_the_other_keys(int helm)
     {
         await using var release = await cluster.NewReleaseAsync(helm);
@@ -93,8 +90,7 @@ public sealed class LaterTests(HelmCluster cluster)
     }
 
     [Theory]
-    [InlineData(3)]
-    [InlineData(4)]
+    [MemberData(nameof(HelmCluster.Versions), MemberType = typeof(HelmCluster))]
     public async Task Helm_says_if_no_receiver_is_set_and_PagerDuty_gets_warnings_only_without_Slack(int helm)
     {
         await using var release = await cluster.NewReleaseAsync(helm);

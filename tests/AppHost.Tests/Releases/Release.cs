@@ -9,6 +9,9 @@ namespace PlanetarySurvival.AppHost.Tests.Releases;
 /// <summary>A Helm release, and what an operator does with it. Its name is also that of its namespace.</summary>
 internal sealed class Release(HelmCluster cluster, string helm, string name) : IAsyncDisposable
 {
+    // It would take half of Helm's time. InstallTests validates the objects, and so does the server under Helm 4.
+    private const string NoValidation = "--disable-openapi-validation";
+
     public string Name => name;
 
     public string Monitoring => $"{name}-monitoring";
@@ -26,7 +29,8 @@ internal sealed class Release(HelmCluster cluster, string helm, string name) : I
     /// <summary>The arguments of an install with the development values, unless other files are named.</summary>
     public string[] Install(params string[] more) =>
     [
-        "install", name, Chart, .. more.Any(one => one.StartsWith("--values", StringComparison.Ordinal)) ? [] : Files("development"),
+        "install", name, Chart, NoValidation,
+        .. more.Any(one => one.StartsWith("--values", StringComparison.Ordinal)) ? [] : Files("development"),
         $"--set=platform.namespace={name},platform.monitoringNamespace={Monitoring},platform.front.edgeHost=127.0.0.1", .. more,
     ];
 
@@ -40,7 +44,7 @@ internal sealed class Release(HelmCluster cluster, string helm, string name) : I
 
     public Task<string> UpgradeAsync(string set = "") => HelmAsync(Upgrade(set));
 
-    public string[] Upgrade(string set = "") => ["upgrade", name, Chart, "--reset-then-reuse-values", $"--set={set}"];
+    public string[] Upgrade(string set = "") => ["upgrade", name, Chart, NoValidation, "--reset-then-reuse-values", $"--set={set}"];
 
     public string[] Files(params string[] values) => [.. values.Select(one => $"--values={Path.Combine(Chart, "values", one)}.yaml")];
 

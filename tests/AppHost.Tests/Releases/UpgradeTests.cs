@@ -2,6 +2,7 @@ using k8s;
 using k8s.Models;
 using PlanetarySurvival.AppHost.Tests.Launch;
 using PlanetarySurvival.AppHost.Tests.Publishing;
+using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.AppHost.Tests.Releases;
 
@@ -10,12 +11,15 @@ namespace PlanetarySurvival.AppHost.Tests.Releases;
 [Trait("Tier", "2")]
 public sealed class UpgradeTests(HelmCluster cluster)
 {
-    public static MatrixTheoryData<int, string> Examples { get; } = new(
-        [3, 4],
-        [
-            "development elasticsearch new-world", "k3s", "kind", "staging", "production", "production region-primary",
-            "production region-standby", "eks", "gke",
-        ]);
+    private static readonly string[] ValuesOfRelease =
+    [
+        "development elasticsearch new-world", "k3s", "kind", "staging", "production", "production region-primary",
+        "production region-standby", "eks", "gke",
+    ];
+
+    /// <summary>In the short form, the versions of Helm take turns.</summary>
+    public static TheoryData<int, string> Examples { get; } =
+        [.. ValuesOfRelease.SelectMany((values, i) => Soak.Or<int[]>([3 + i % 2], [3, 4]).Select(helm => (helm, values)))];
 
     [Theory]
     [MemberData(nameof(Examples))]
@@ -46,11 +50,10 @@ public sealed class UpgradeTests(HelmCluster cluster)
     public void The_examples_are_all_values_files_that_1_2_had() => Assert.Equal(
         Directory.GetFiles(Path.Combine(Published.Chart, "values")).Select(Path.GetFileNameWithoutExtension)
             .Except(["prometheus-operator"]).Order(),
-        Examples.SelectMany(row => row.Data.Item2.Split(' ')).Distinct().Order());
+        ValuesOfRelease.SelectMany(values => values.Split(' ')).Distinct().Order());
 
     [Theory]
-    [InlineData(3)]
-    [InlineData(4)]
+    [MemberData(nameof(HelmCluster.Versions), MemberType = typeof(HelmCluster))]
     public async Task A_volume_is_grown_by_the_printed_steps_and_the_release_can_still_be_rolled_back(int helm)
     {
         await using var release = await cluster.NewReleaseAsync(helm);
@@ -74,8 +77,7 @@ public sealed class UpgradeTests(HelmCluster cluster)
     }
 
     [Theory]
-    [InlineData(3)]
-    [InlineData(4)]
+    [MemberData(nameof(HelmCluster.Versions), MemberType = typeof(HelmCluster))]
     public async Task What_cannot_work_is_refused_and_the_printed_steps_work(int helm)
     {
         await using var release = await cluster.NewReleaseAsync(helm);
@@ -101,8 +103,7 @@ public sealed class UpgradeTests(HelmCluster cluster)
     }
 
     [Theory]
-    [InlineData(3)]
-    [InlineData(4)]
+    [MemberData(nameof(HelmCluster.Versions), MemberType = typeof(HelmCluster))]
     public async Task A_rollback_removes_no_database_node(int helm)
     {
         await using var release = await cluster.NewReleaseAsync(helm);
