@@ -44,7 +44,7 @@ public sealed class ContainerSpecificationTests : IAsyncLifetime
             var seen = string.Join('\n', [.. arguments.Args, .. (await VariablesAsync(name)).Values, .. mounts]);
 
             Assert.True(container.TryGetContainerImageName(out var image));
-            Assert.EndsWith(chart.Pod(name).Spec.Containers[0].Image, image);
+            Assert.Equal(chart.Pod(name).Spec.Containers[0].Image, image);
             Assert.Contains("0.0.0.0", seen);
             Assert.DoesNotContain(WindowsFolder, seen);
             Assert.DoesNotContain(SourceRoot.Find(), seen);

@@ -21,6 +21,7 @@ public sealed class CheckedValuesTests : IDisposable
     [InlineData("platform.sizes.redis.memroy=1Gi", "Did you mean platform.sizes.redis.memory?")]
     [InlineData("platform.secrets.stores.aws.regoin=a", "Did you mean platform.secrets.stores.aws.region?")]
     [InlineData("platform.settings.Planet__Sead=1", "Did you mean Planet__Seed?")]
+    [InlineData("platform.settings.Planet__Speed=1", "set it in the AppHost")]
     [InlineData("parameters.gateway.image=a", "Did you mean parameters.gateway.gateway_image?")]
     [InlineData("config.gateway.Planet__Seed=1", "belongs under platform.settings")]
     [InlineData("platform.settings.Planet.Seed=1", "platform.settings.Planet must be a single value")]

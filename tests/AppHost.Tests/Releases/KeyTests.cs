@@ -12,7 +12,7 @@ public sealed class KeyTests(HelmCluster cluster)
     [Theory]
     [InlineData(3)]
     [InlineData(4)]
-    public async Task Keys_are_drawn_once_and_outlast_upgrade_rollback_and_uninstall(int helm)
+    public async Task Keys_are_generated_once_and_outlast_upgrade_rollback_and_uninstall(int helm)
     {
         await using var release = await cluster.NewReleaseAsync(helm);
         await release.InstallAsync();

@@ -57,10 +57,12 @@ public class TickLoopTests
         await using (var server = await TestServer.StartAsync(ticks: false, settings: [$"--Journal:Folder={folder}"]))
         {
             using var http = new HttpClient { BaseAddress = server.Http };
+            var metrics = "";
 
-            await Wait.UntilAsync(async () => (await http.GetStringAsync("/metrics")).Contains("\ndata_volume_size_bytes{} "), "the size");
+            await Wait.UntilAsync(
+                async () => (metrics = await http.GetStringAsync("/metrics")).Contains("\ndata_volume_size_bytes{} "), "the size");
 
-            Assert.Matches(@"(?m)^data_volume_size_bytes\{\} [1-9]", await http.GetStringAsync("/metrics"));
+            Assert.Matches(@"(?m)^data_volume_size_bytes\{\} [1-9]", metrics);
         }
 
         Directory.Delete(folder, recursive: true);

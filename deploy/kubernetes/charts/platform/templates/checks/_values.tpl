@@ -95,7 +95,7 @@
 platform.settings has {{ quote $key }}, which is not the name of an environment variable.
 {{- else if and (hasKey $settings $variable) (not (has (lower $name) $known)) }}
 {{- with include "platform.mistyped" (list $name $names) }}
-platform.settings.{{ $key }} is unknown. Did you mean {{ . }}?
+platform.settings.{{ $key }} is unknown. Did you mean {{ . }}? If it is your game's own setting, set it in the AppHost with WithEnvironment.
 {{- end }}
 {{- end }}
 {{- end }}

@@ -32,7 +32,7 @@ An annotation of mesh-settings has that revision's number, or "never". guard.yam
 {{- range .data }}{{ if not (regexMatch `^[ -~\t\r\n]*$` (b64dec (. | default ""))) }}true{{ end }}{{ end }}
 {{- end }}
 
-{{/* Refuses to draw keys for a world that has others, or to let them be deleted. */}}
+{{/* Refuses to generate keys for a world that has others, or to let them be deleted. */}}
 {{- define "platform.checkKeys" }}
 {{- $namespace := .Values.namespace }}
 {{- if eq .Values.secrets.provider "helm" }}
