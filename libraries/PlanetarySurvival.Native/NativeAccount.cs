@@ -54,6 +54,12 @@ internal sealed class NativeAccount(GatewayClient gateway, EventQueue events, Ac
         return Start(ref number, () => DoneAsync(login.LinkAsync(identity)));
     }
 
+    public Status ChangePassword(string oldPassword, string newPassword, ref uint request)
+    {
+        var login = RequiredLogin();
+        return Start(ref request, () => DoneAsync(login.ChangePasswordAsync(oldPassword, newPassword)));
+    }
+
     public Status Request(RequestKind kind, Pointer<byte> argument, ref uint number)
     {
         var login = RequiredLogin();
