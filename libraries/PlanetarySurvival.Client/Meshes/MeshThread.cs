@@ -1,5 +1,3 @@
-using System.Runtime.InteropServices;
-
 namespace PlanetarySurvival.Client.Meshes;
 
 /// <summary>
@@ -9,17 +7,20 @@ namespace PlanetarySurvival.Client.Meshes;
 /// <param name="idleMax">The thread ends after this time without a job, also if nobody disposes it.</param>
 internal sealed class MeshThread(TimeSpan idleMax) : IDisposable
 {
-    private const int SchedBatch = 3;
-
     private readonly object _gate = new();
     private Task? _next;
     private bool _isAlive;
     private bool _isDisposed;
 
-    /// <summary>The previous job must have ended.</summary>
-    public Task<T> Start<T>(Func<T> work)
+    /// <summary>Runs a job on the cores of an affinity mask, or on all for 0. The previous job must have ended.</summary>
+    public Task<T> Start<T>(Func<T> work, ulong cores = 0)
     {
-        var job = new Task<T>(work);
+        var job = new Task<T>(() =>
+        {
+            // For every job, because a move to another cpuset resets the affinity, as when an Android app returns from the background.
+            ThreadScheduling.UseCores(cores);
+            return work();
+        });
         lock (_gate)
         {
             _next = job;
@@ -45,11 +46,7 @@ internal sealed class MeshThread(TimeSpan idleMax) : IDisposable
 
     private void Run()
     {
-        // Waking a batch thread never preempts the game's thread, and it still gets its share of busy cores. If a sandbox refuses the
-        // call, the default policy stays.
-        if (OperatingSystem.IsLinux() || OperatingSystem.IsAndroid())
-            _ = sched_setscheduler(0, SchedBatch, priority: 0);
-
+        ThreadScheduling.UseBatchPolicy();
         while (Take() is { } job)
             job.RunSynchronously(TaskScheduler.Default);
     }
@@ -66,7 +63,4 @@ internal sealed class MeshThread(TimeSpan idleMax) : IDisposable
             return job;
         }
     }
-
-    [DllImport("libc")]
-    private static extern int sched_setscheduler(int thread, int policy, in int priority);
 }

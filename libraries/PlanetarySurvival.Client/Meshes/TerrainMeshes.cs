@@ -11,6 +11,11 @@ namespace PlanetarySurvival.Client;
 /// </summary>
 public sealed class TerrainMeshes : IDisposable
 {
+    internal const int StandaloneDetailMetres = 25;
+    internal const int StandaloneViewMetres = 600;
+    internal const int DefaultMeshesPerUpdate = 16;
+    internal const int DefaultVerticesPerUpdate = 50_000;
+
     // Hysteresis: a player who walks back and forth does not change the levels of detail.
     private const double RecentreMetres = 10;
 
@@ -25,6 +30,8 @@ public sealed class TerrainMeshes : IDisposable
     private MeshTree? _tree;
     private Task<MeshChanges>? _job;
     private VoxelField? _field;
+    private int _meshesPerUpdate = DefaultMeshesPerUpdate;
+    private int _verticesPerUpdate = DefaultVerticesPerUpdate;
     private bool _isDisposed;
 
     /// <summary>Follows a client, which need not be connected yet.</summary>
@@ -51,6 +58,40 @@ public sealed class TerrainMeshes : IDisposable
     /// <summary>Whether the last <see cref="Update"/> found every mesh present and up to date.</summary>
     public bool IsComplete => _tree is not null && _job is null;
 
+    /// <summary>The most meshes that one <see cref="Update"/> adds, and the most that it removes: 16 by default. Below 1 throws.</summary>
+    public int MeshesPerUpdate
+    {
+        get => _meshesPerUpdate;
+        set
+        {
+            ArgumentOutOfRangeException.ThrowIfLessThan(value, 1, nameof(MeshesPerUpdate));
+            _meshesPerUpdate = value;
+        }
+    }
+
+    /// <summary>
+    /// The most vertices in the meshes that one <see cref="Update"/> adds: 50,000 by default. A larger mesh comes alone. Below 1 throws.
+    /// </summary>
+    public int VerticesPerUpdate
+    {
+        get => _verticesPerUpdate;
+        set
+        {
+            ArgumentOutOfRangeException.ThrowIfLessThan(value, 1, nameof(VerticesPerUpdate));
+            _verticesPerUpdate = value;
+        }
+    }
+
+    /// <summary>
+    /// The affinity mask of the meshing thread on Linux, Android and Windows: bit n allows core n. The default of 0, like a mask without
+    /// a usable core, allows every core of the process, even if the caller is pinned. On Linux those are the cores of its cpuset, whatever
+    /// <c>taskset</c> chose. Other systems ignore the mask.
+    /// </summary>
+    public ulong Cores { get; set; }
+
+    /// <summary>Follows a client at distances for a standalone headset: at most 60 meshes and 200,000 triangles for an eye.</summary>
+    public static TerrainMeshes ForStandaloneHeadset(GameClient client) => new(client, StandaloneDetailMetres, StandaloneViewMetres);
+
     /// <summary>Raises the events for finished meshes and starts building the next ones. It never waits.</summary>
     public void Update()
     {
@@ -71,7 +112,7 @@ public sealed class TerrainMeshes : IDisposable
         if (_tree.Centre is not { } centre || centre.DistanceMetres(_client.Position) > RecentreMetres)
             _tree.MoveTo(_client.Position, field);
 
-        _job = _tree.HasWork ? _thread.Start(_tree.Work) : null;
+        _job = _tree.HasWork ? _thread.Start(_tree.Work, Cores) : null;
 
         if (changes is not null)
             Apply(changes);
