@@ -47,14 +47,14 @@ internal sealed class AccountStore(NpgsqlDataSource database, AccountSeal seal)
         return await command.ExecuteNonQueryAsync(token);
     }, cancellation);
 
-    /// <summary>Gives an account another password, and ends its logins everywhere.</summary>
-    public Task ChangePasswordAsync(PlayerId player, string password, CancellationToken cancellation) =>
+    /// <summary>Gives an account another password, and ends its logins except the kept one.</summary>
+    public Task ChangePasswordAsync(PlayerId player, string password, Guid? keptLogin, CancellationToken cancellation) =>
         database.RunSerializableAsync(async (connection, token) =>
         {
             var id = (long)player.Value;
             await using var batch = new NpgsqlBatch(connection);
             batch.BatchCommands.Add(Commands.ForBatch(AccountsSql.SetPassword, id, seal.Seal(id, password)));
-            batch.BatchCommands.Add(Commands.ForBatch(LoginsSql.DeleteOfPlayer, id));
+            batch.BatchCommands.Add(Commands.ForBatch(LoginsSql.DeleteOthersOfPlayer, id, keptLogin ?? Guid.Empty));
             return await batch.ExecuteNonQueryAsync(token);
         }, cancellation);
 

@@ -41,7 +41,8 @@ internal static class AccountsSetup
         var account = app.MapGroup("/v1/account").RequireAuthorization().RequireRateLimiting(RateLimits.PerAddress)
             .ProducesProblem(StatusCodes.Status403Forbidden).ProducesProblem(StatusCodes.Status503ServiceUnavailable);
         account.MapPut("password", ChangePasswordAsync)
-            .WithSummary("Set or change the password").WithDescription("Revokes all of the player's logins. 403: the old password or the proof is wrong.")
+            .WithSummary("Set or change the password")
+            .WithDescription("Revokes the player's logins, except that of 'keep'. 403: the old password or the proof is wrong.")
             .Accepts<PasswordChange>("application/json").Produces(StatusCodes.Status204NoContent);
         account.MapDelete("", DeleteAsync)
             .WithSummary("Delete the account and the player's personal data")
@@ -122,7 +123,7 @@ internal static class AccountsSetup
         if (passwords.TryHash(body.New!, cancellation) is not { } hashing)
             return Confirmations.Busy(context);
 
-        await accounts.ChangePasswordAsync(player, await hashing, cancellation);
+        await accounts.ChangePasswordAsync(player, await hashing, RefreshToken.Of(body.Keep)?.Login, cancellation);
         return Results.NoContent();
     }
 

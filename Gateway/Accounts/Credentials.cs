@@ -59,8 +59,11 @@ internal sealed partial record Credentials(string? Name, string? Password)
     private static partial Regex AllowedName();
 }
 
-/// <summary>The new password, confirmed by the current one or by a proof of a linked identity. Never logged.</summary>
-internal sealed record PasswordChange(string? Password, string? New, IdentityProof? Proof = null)
+/// <summary>
+/// The new password, confirmed by the current one or by a proof of a linked identity, and the refresh token of a login to keep.
+/// Never logged.
+/// </summary>
+internal sealed record PasswordChange(string? Password, string? New, IdentityProof? Proof = null, string? Keep = null)
 {
     /// <inheritdoc cref="Credentials.ToString"/>
     public override string ToString() => nameof(PasswordChange);

@@ -54,7 +54,8 @@ internal sealed class IdentityStore(NpgsqlDataSource database)
     /// Unlinks identities, and ends all logins. False if there is none, or if <paramref name="remaining"/> has been unlinked
     /// meanwhile: two requests that confirm each other's removal would leave no way to sign in.
     /// </summary>
-    public Task<bool> UnlinkAsync(PlayerId player, List<PlayerIdentity> linked, Identity? remaining, CancellationToken cancellation) =>
+    public Task<bool> UnlinkAsync(
+        PlayerId player, List<PlayerIdentity> linked, Identity? remaining, Guid? keptLogin, CancellationToken cancellation) =>
         database.RunSerializableAsync(async (connection, token) =>
         {
             if (remaining is not null && (await OwnerAsync(connection, remaining, token))?.Player != player)
@@ -66,7 +67,7 @@ internal sealed class IdentityStore(NpgsqlDataSource database)
             if (linked.Count == 0 || await unlink.ExecuteNonQueryAsync(token) == 0)
                 return false;
 
-            await using var logOut = connection.Command(LoginsSql.DeleteOfPlayer, (long)player.Value);
+            await using var logOut = connection.Command(LoginsSql.DeleteOthersOfPlayer, (long)player.Value, keptLogin ?? Guid.Empty);
             await logOut.ExecuteNonQueryAsync(token);
             return true;
         }, cancellation);

@@ -20,8 +20,11 @@ internal static class LinkedIdentities
             .Accepts<LinkRequest>("application/json").Produces(StatusCodes.Status204NoContent)
             .ProducesProblem(StatusCodes.Status403Forbidden).ProducesProblem(StatusCodes.Status409Conflict);
         identities.MapDelete("{provider}", UnlinkAsync).WithSummary("Unlink a provider's identities, except the one that confirms")
-            .WithDescription("Revokes all logins. 403: the confirmation is wrong, or the player is banned. 409: an identity cannot confirm its own removal.")
-            .Accepts<Confirmation>("application/json").Produces(StatusCodes.Status204NoContent).ProducesProblem(StatusCodes.Status403Forbidden)
+            .WithDescription(
+                "Revokes the player's logins, except that of 'keep'. 403: the confirmation is wrong, or the player is banned. " +
+                "409: an identity cannot confirm its own removal.")
+            .Accepts<UnlinkRequest>("application/json").Produces(StatusCodes.Status204NoContent)
+            .ProducesProblem(StatusCodes.Status403Forbidden)
             .ProducesProblem(StatusCodes.Status404NotFound).ProducesProblem(StatusCodes.Status409Conflict);
     }
 
@@ -55,7 +58,7 @@ internal static class LinkedIdentities
     private static async Task<IResult> UnlinkAsync(
         string provider, HttpContext context, Confirmations confirmations, IdentityStore identities, BanStore bans, CancellationToken cancellation)
     {
-        var (body, problem) = await JsonBody.ReadAsync<Confirmation>(context);
+        var (body, problem) = await JsonBody.ReadAsync<UnlinkRequest>(context);
         if (body is null)
             return problem!;
 
@@ -73,7 +76,7 @@ internal static class LinkedIdentities
         if (await bans.FindAsync(player, cancellation) is { } ban)
             return Problems.Of(StatusCodes.Status403Forbidden, ban);
 
-        return await identities.UnlinkAsync(player, linked, remaining, cancellation)
+        return await identities.UnlinkAsync(player, linked, remaining, RefreshToken.Of(body.Keep)?.Login, cancellation)
             ? Results.NoContent()
             : Problems.Of(StatusCodes.Status404NotFound, "The account has no such identity.");
     }
@@ -83,6 +86,12 @@ internal static class LinkedIdentities
 internal sealed record LinkRequest(IdentityProof? Link, string? Password = null, IdentityProof? Proof = null)
 {
     public override string ToString() => nameof(LinkRequest);
+}
+
+/// <summary>The password or a proof of an identity that stays linked, and the refresh token of a login to keep. Never logged.</summary>
+internal sealed record UnlinkRequest(string? Password = null, IdentityProof? Proof = null, string? Keep = null)
+{
+    public override string ToString() => nameof(UnlinkRequest);
 }
 
 /// <summary>The identities that sign in as the player.</summary>

@@ -118,7 +118,7 @@ internal static class OperatorsSetup
             return Problems.ComeBack(context, "Too many logins are in progress. Retry shortly.", PasswordQueue.RetryAfterSeconds);
 
         await audit.NoteAsync(user, $"reset the password of {name}", "", cancellation);
-        await accounts.ChangePasswordAsync(player, await hashing, cancellation);
+        await accounts.ChangePasswordAsync(player, await hashing, keptLogin: null, cancellation);
         await calls.KickAsync(player, cancellation);
         return Results.Json(new PasswordReply(password));
     }

@@ -1,12 +1,13 @@
 using Npgsql;
 using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Gateway.Tokens;
 using PlanetarySurvival.Storage;
 
 namespace PlanetarySurvival.Gateway.Sessions;
 
 /// <summary>
-/// Logins in the database. A <see cref="RefreshToken"/> renews one and is used up by that. One that comes back was stolen, by whom it came from now or before:
-/// then the login is over for both. Only for half a minute it is taken for that of a client that did not get its answer, and asks again.
+/// Logins in the database. A <see cref="RefreshToken"/> that comes back after <see cref="LoginSecrets"/> counts it as spent has two
+/// holders, and either may be the thief. The login then ends for both.
 /// </summary>
 internal sealed partial class LoginStore(NpgsqlDataSource database, ILogger<LoginStore> logger)
 {
@@ -28,23 +29,25 @@ internal sealed partial class LoginStore(NpgsqlDataSource database, ILogger<Logi
     public async Task<(PlayerId Player, string Name, RefreshToken Next)?> RenewAsync(RefreshToken shown, CancellationToken cancellation)
     {
         var next = RefreshToken.Draw(shown.Login);
-        var (player, name) = await database.RunSerializableAsync(async (connection, token) =>
+        var (login, isRenewed) = await database.RunSerializableAsync<(Login?, bool)>(async (connection, token) =>
         {
-            await using (var renew = connection.Command(LoginsSql.Renew, shown.Login, shown.Hash, next.Hash))
-            await using (var reader = await renew.ExecuteReaderAsync(token))
-            {
-                if (await reader.ReadAsync(token))
-                    return (reader.GetInt64(0), reader.GetString(1));
-            }
+            if (await connection.ReadRowsAsync(LoginsSql.Read, [shown.Login], Read, token) is not [var found])
+                return (null, false);
 
-            await using var end = connection.Command(LoginsSql.Revoke, shown.Login);
-            return (await end.ExecuteScalarAsync(token) as long?, (string?)null);
+            var renewed = found.Secrets.Renew(shown.Hash, next.Hash);
+            await using var change = renewed is null
+                ? connection.Command(LoginsSql.Delete, shown.Login)
+                : connection.Command(LoginsSql.Renew, shown.Login, renewed.Newest, renewed.Former, renewed.Successors);
+            await change.ExecuteNonQueryAsync(token);
+            return (found, renewed is not null);
         }, cancellation);
 
-        if (name is not null)
-            return (new PlayerId((ulong)player!.Value), name, next);
-        if (player is { } victim)
-            Log.CameBack(logger, new PlayerId((ulong)victim));
+        if (login is null)
+            return null;
+        if (isRenewed)
+            return (login.Player, login.Name, next);
+
+        Log.CameBack(logger, login.Player);
         return null;
     }
 
@@ -57,6 +60,12 @@ internal sealed partial class LoginStore(NpgsqlDataSource database, ILogger<Logi
         await using var command = connection.Command(sql, values);
         return await command.ExecuteNonQueryAsync(token);
     }, cancellation);
+
+    private static Login Read(NpgsqlDataReader row) => new(
+        new PlayerId((ulong)row.GetInt64(0)), row.GetString(1),
+        new LoginSecrets((byte[])row[2], row[3] as byte[] ?? [], row[4] as byte[] ?? []));
+
+    private sealed record Login(PlayerId Player, string Name, LoginSecrets Secrets);
 
     private static partial class Log
     {

@@ -6,12 +6,13 @@ using PlanetarySurvival.Engine;
 
 namespace PlanetarySurvival.Native;
 
-/// <summary>Lets the host perform the gateway's requests. <see cref="GatewayClient"/> limits how long each may take.</summary>
-internal sealed class HostHttp(EventQueue events) : HttpMessageHandler
+/// <summary>Lets the host perform the gateway's requests.</summary>
+internal sealed class HostHttp(EventQueue events) : HttpMessageHandler, ISelfTimedHandler
 {
-    private readonly HostQuestions<(int Status, int RetryAfter, byte[] Body)> _questions = new(events, EventKind.Http);
+    private readonly HostQuestions<(int Status, int RetryAfter, byte[] Body)> _questions = new(events, EventKind.Http, Clients.Time);
 
-    public bool IsOpen(uint number) => _questions.IsOpen(number);
+    /// <inheritdoc cref="HostQuestions{TAnswer}.Take"/>
+    public bool IsOpen(uint number) => _questions.Take(number);
 
     public Status Answer(uint number, int status, int retryAfter, ReadOnlySpan<byte> body)
     {
@@ -28,7 +29,7 @@ internal sealed class HostHttp(EventQueue events) : HttpMessageHandler
         var question = new HttpQuestion(
             request.Method.Method, request.RequestUri!.AbsoluteUri, request.Headers.Authorization?.ToString(),
             request.Content is null ? null : await request.Content.ReadAsStringAsync(cancellationToken));
-        var (status, retryAfter, body) = await _questions.AskAsync(question, cancellationToken);
+        var (status, retryAfter, body) = await _questions.AskAsync(question, GatewayClient.RequestMax, cancellationToken);
         if (status == 0)
             throw new HttpRequestException(body is [] ? "The host got no response." : Encoding.UTF8.GetString(body));
 

@@ -14,7 +14,8 @@ internal sealed class NativeAccount(GatewayClient gateway, EventQueue events, Ac
 
     private static readonly TimeSpan ProofMax = TimeSpan.FromMinutes(1);
 
-    private readonly HostQuestions<IdentityProof?> _proofs = new(events, EventKind.ProofNeeded);
+    private readonly HostQuestions<IdentityProof?> _proofs = new(events, EventKind.ProofNeeded, Clients.Time);
+    private readonly TimeProvider _time = Clients.Time;
     private uint _lastNumber;
     private uint? _loggingIn;
     private int _open;
@@ -36,13 +37,13 @@ internal sealed class NativeAccount(GatewayClient gateway, EventQueue events, Ac
 
     public Status SignIn(string? name, ref uint number) => StartLogin(ref number, async () =>
     {
-        var login = name is null
-            ? await PlayerLogin.TrySignInAsync(gateway, ProveAsync)
-            : await PlayerLogin.SignInAsync(gateway, ProveAsync, name is "" ? null : name);
+        var login = await PlayerLogin.BeginAsync(
+            gateway, ProveAsync, name is "" ? null : name, create: name is not null, _time, CancellationToken.None);
         return login is null ? new(Failure.NoSuchPlayer, "The identity has no account.") : new() { Login = login };
     });
 
-    public bool AwaitsProof(uint number) => _proofs.IsOpen(number);
+    /// <inheritdoc cref="HostQuestions{TAnswer}.Take"/>
+    public bool AwaitsProof(uint number) => _proofs.Take(number);
 
     public Status AnswerProof(uint number, Pointer<Proof> proof) =>
         _proofs.Answer(number, proof.IsNull ? null : Read(proof.Value("proof")));
@@ -98,8 +99,11 @@ internal sealed class NativeAccount(GatewayClient gateway, EventQueue events, Ac
         login.RefreshTokenChanged += token =>
         {
             // The token of a replaced login must not overwrite the one that the host has stored since.
-            if (_login == login)
-                TellToken(login, token);
+            if (_login != login)
+                return;
+
+            TellToken(login, token);
+            login.TokenStored = _proofs.CatchUpAsync();
         };
     }
 
@@ -168,19 +172,8 @@ internal sealed class NativeAccount(GatewayClient gateway, EventQueue events, Ac
 
     private void TellToken(PlayerLogin login, string? token) => events.Add(new(new() { Kind = EventKind.RefreshToken }, token, login.Name));
 
-    private async Task<IdentityProof> ProveAsync(CancellationToken cancellation)
-    {
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        limit.CancelAfter(ProofMax);
-        try
-        {
-            return await _proofs.AskAsync(null, limit.Token) ?? throw new InvalidOperationException("The host has none.");
-        }
-        catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
-        {
-            throw new TimeoutException("The host did not call ps_answer_proof within a minute.");
-        }
-    }
+    private async Task<IdentityProof> ProveAsync(CancellationToken cancellation) =>
+        await _proofs.AskAsync(null, ProofMax, cancellation) ?? throw new InvalidOperationException("The host has none.");
 
     private static IdentityProof Read(in Proof proof)
     {

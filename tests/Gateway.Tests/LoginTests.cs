@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
 using PlanetarySurvival.Gateway.Sessions;
+using PlanetarySurvival.Gateway.Tokens;
 
 namespace PlanetarySurvival.Gateway.Tests;
 
@@ -45,26 +46,62 @@ public sealed class LoginTests(GatewayFixture fixture) : IClassFixture<GatewayFi
     }
 
     [Fact]
-    public async Task Who_did_not_get_the_answer_asks_again_but_not_for_long()
+    public async Task A_renewal_can_be_repeated_after_any_pause_and_any_number_of_lost_responses()
+    {
+        var first = await LogInAsync((await CreateAsync()).Name);
+        for (var i = 0; i <= LoginSecrets.SuccessorsMax; i++)
+        {
+            Assert.NotEqual(Over, await RefreshAsync(first));
+            await ExecuteAsync("renewed_at = renewed_at - INTERVAL '29 days'", first);
+        }
+
+        Assert.Equal((1 + LoginSecrets.SuccessorsMax) * 32, await SelectAsync("length(successors)", first));
+        Assert.NotEqual(Over, await RefreshAsync(await RefreshAsync(first)));
+    }
+
+    [Theory]
+    [InlineData(0)]
+    [InlineData(1)]
+    [InlineData(2)]
+    public async Task Of_concurrent_and_late_renewals_any_response_may_be_the_one_that_arrives(int arrives)
     {
         var other = await fixture.DeployedAsync();
-        var (name, _) = await CreateAsync();
-        var first = await LogInAsync(name);
+        var first = await LogInAsync((await CreateAsync()).Name);
 
-        var answers = await Task.WhenAll(RefreshAsync(first), RefreshAsync(first, other));
-        var again = await RefreshAsync(first);
-        var next = await RefreshAsync(again);
+        string[] responses = [.. await Task.WhenAll(RefreshAsync(first), RefreshAsync(first, other)), await RefreshAsync(first)];
 
-        Assert.DoesNotContain(Over, answers);
+        Assert.NotEqual(Over, await RefreshAsync(responses[arrives]));
+    }
+
+    [Theory]
+    [InlineData(0, 1)]
+    [InlineData(1, 0)]
+    public async Task Two_holders_of_a_token_cannot_both_go_on_in_any_order(int sooner, int later)
+    {
+        var stolen = await LogInAsync((await CreateAsync()).Name);
+        string[] held = [await RefreshAsync(stolen), await RefreshAsync(stolen)];
+
+        var next = await RefreshAsync(held[sooner]);
+
         Assert.NotEqual(Over, next);
+        Assert.Equal((Over, Over), (await RefreshAsync(held[later]), await RefreshAsync(next)));
+    }
 
-        // Asking again does not prolong the time for it.
-        await RefreshAsync(next);
-        await ExecuteAsync("renewed_at = renewed_at - INTERVAL '20 seconds'", next);
-        var later = await RefreshAsync(next);
-        Assert.NotEqual(Over, later);
-        await ExecuteAsync("renewed_at = renewed_at - INTERVAL '11 seconds'", next);
-        Assert.Equal((Over, Over), (await RefreshAsync(next), await RefreshAsync(later)));
+    [Fact]
+    public async Task A_gateway_of_release_1_2_renews_the_same_logins_and_revives_no_token()
+    {
+        var first = await RefreshAsReleasedAsync(await LogInAsync((await CreateAsync()).Name));
+
+        // Each release repeats a renewal of the other.
+        var second = await RefreshAsReleasedAsync(first);
+        await RefreshAsync(first);
+        var third = await RefreshAsync(second);
+        await RefreshAsReleasedAsync(second);
+        var spent = await RefreshAsync(third);
+        var fourth = await RefreshAsync(third);
+        var fifth = await RefreshAsReleasedAsync(fourth);
+
+        Assert.Equal((Over, Over), (await RefreshAsync(spent), await RefreshAsync(fifth)));
     }
 
     [Fact]
@@ -168,6 +205,22 @@ public sealed class LoginTests(GatewayFixture fixture) : IClassFixture<GatewayFi
     /// <summary>The next refresh token, or that the login is over.</summary>
     private async Task<string> RefreshAsync(string refresh, GatewayUnderTest? gateway = null) =>
         await RefreshIn(await (gateway ?? fixture.Gateway).PostAsync("/v1/sessions/refresh", new { refresh }));
+
+    /// <summary>Renews as release 1.2 does within its 30 s for a repetition.</summary>
+    private async Task<string> RefreshAsReleasedAsync(string refresh)
+    {
+        var shown = RefreshToken.Of(refresh)!;
+        var next = RefreshToken.Draw(shown.Login);
+        Assert.NotNull(await fixture.ExecuteAsync(
+            $"""
+            UPDATE logins SET secret = {Bytes(next)}, former = {Bytes(shown)} WHERE id = '{shown.Login}'
+                AND (secret = {Bytes(shown)} OR former = {Bytes(shown)})
+            RETURNING player
+            """));
+        return next.Text;
+
+        static string Bytes(RefreshToken token) => $@"'\x{Convert.ToHexString(token.Hash)}'";
+    }
 
     private static async Task<string> RefreshIn(HttpResponseMessage answer)
     {

@@ -45,14 +45,17 @@ public sealed class SdkTests(GatewayFixture fixture) : IClassFixture<GatewayFixt
     {
         var login = await RegisterAsync();
         await login.LogInAsync();
-        var before = login.RefreshToken!;
         var wrong = await Assert.ThrowsAsync<GatewayException>(() => login.ChangePasswordAsync("not the password", "another password"));
         var weak = await Assert.ThrowsAsync<GatewayException>(() => login.ChangePasswordAsync(Password, "short"));
-        Assert.Equal((GatewayFailure.Unauthorized, GatewayFailure.Refused, before), (wrong.Failure, weak.Failure, login.RefreshToken));
+        Assert.Equal((GatewayFailure.Unauthorized, GatewayFailure.Refused), (wrong.Failure, weak.Failure));
+        var before = login.RefreshToken!;
+        var elsewhere = new PlayerLogin(Gateway, login.Name, Password);
+        await elsewhere.LogInAsync();
 
         await login.ChangePasswordAsync(Password, "another password");
 
-        await Assert.ThrowsAsync<GatewayException>(() => PlayerLogin.FromRefreshToken(Gateway, login.Name, before).LogInAsync());
+        foreach (var ended in (string[])[before, elsewhere.RefreshToken!])
+            await Assert.ThrowsAsync<GatewayException>(() => PlayerLogin.FromRefreshToken(Gateway, login.Name, ended).LogInAsync());
         await PlayerLogin.FromRefreshToken(Gateway, login.Name, login.RefreshToken!).LogInAsync();
         await login.LogInAsync();
     }

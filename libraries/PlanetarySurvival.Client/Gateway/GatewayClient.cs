@@ -24,6 +24,9 @@ public sealed partial class GatewayClient : IDisposable
     /// <summary>The longest wait that an answer may ask for; a longer one is cut to it.</summary>
     internal static readonly TimeSpan RetryAfterMax = TimeSpan.FromSeconds(30);
 
+    /// <summary>How long a request may take.</summary>
+    internal static readonly TimeSpan RequestMax = TimeSpan.FromSeconds(15);
+
     private readonly HttpMessageHandler _handler;
     private readonly HttpClient _http;
     private readonly HttpClient _contentHttp;
@@ -44,7 +47,7 @@ public sealed partial class GatewayClient : IDisposable
         HttpClient Create(int answerBytesMax) => new(_handler, disposeHandler: false)
         {
             BaseAddress = address.AbsolutePath.EndsWith('/') ? address : new Uri(address.AbsoluteUri + "/"),
-            Timeout = TimeSpan.FromSeconds(15),
+            Timeout = _handler is ISelfTimedHandler ? Timeout.InfiniteTimeSpan : RequestMax,
             MaxResponseContentBufferSize = answerBytesMax,
         };
     }
@@ -82,7 +85,7 @@ public sealed partial class GatewayClient : IDisposable
     }
 
     /// <summary>
-    /// Renews a login without the password. If it is over, that is <see cref="GatewayFailure.Unauthorized"/>. Who got no answer may ask again, but soon.
+    /// Renews a login without the password. If it is over, that is <see cref="GatewayFailure.Unauthorized"/>. It may be repeated.
     /// </summary>
     internal Task<GatewaySession> RefreshAsync(string refresh, CancellationToken cancellation = default) =>
         RequestSessionAsync(Post("v1/sessions/refresh", new RefreshRequest(refresh), GatewayJson.Default.RefreshRequest), cancellation);
@@ -186,10 +189,11 @@ public sealed partial class GatewayClient : IDisposable
             throw new GatewayException(
                 GatewayFailure.Unreachable, $"The gateway at {Address} cannot be reached: {GatewayTransport.Explain(exception, _handler)}", inner: exception);
         }
-        catch (OperationCanceledException exception) when (!cancellation.IsCancellationRequested)
+        catch (Exception exception) when (exception is OperationCanceledException or TimeoutException
+            && !cancellation.IsCancellationRequested)
         {
             throw new GatewayException(
-                GatewayFailure.Unreachable, $"The gateway at {Address} did not respond within {_http.Timeout.TotalSeconds:0} s.", inner: exception);
+                GatewayFailure.Unreachable, $"The gateway at {Address} did not respond within {RequestMax.TotalSeconds:0} s.", inner: exception);
         }
     }
 

@@ -15,8 +15,9 @@ internal sealed record ProofFields(string Provider, string Token, string? User, 
 
 internal sealed record SignInRequest(ProofFields Proof, string? Name, bool Create);
 
-/// <summary>A password or proof that confirms a change, and the new password or the identity to link.</summary>
-internal sealed record AccountChange(string? Password, ProofFields? Proof = null, string? New = null, ProofFields? Link = null);
+/// <summary>A password or proof that confirms a change, the new password or the identity to link, and the login to keep.</summary>
+internal sealed record AccountChange(
+    string? Password, ProofFields? Proof = null, string? New = null, ProofFields? Link = null, string? Keep = null);
 
 internal sealed record IdentitiesAnswer(IdentityAnswer[]? Identities);
 

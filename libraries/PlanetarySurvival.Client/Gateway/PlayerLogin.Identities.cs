@@ -1,8 +1,13 @@
+using System.Net;
+
 namespace PlanetarySurvival.Client;
 
 // Sign-in with OpenID Connect, Steam or Meta, and the identities that are linked to an account.
 public sealed partial class PlayerLogin
 {
+    // Proofs expire, so the refusal of one that has taken longer than this may be due to a sleep.
+    private static readonly TimeSpan ProofFreshMax = TimeSpan.FromMinutes(1);
+
     private Func<CancellationToken, Task<IdentityProof>>? _prove;
 
     /// <summary>
@@ -15,12 +20,12 @@ public sealed partial class PlayerLogin
     /// <param name="cancellation">Cancels the request.</param>
     public static async Task<PlayerLogin> SignInAsync(
         GatewayClient gateway, Func<CancellationToken, Task<IdentityProof>> prove, string? name = null, CancellationToken cancellation = default) =>
-        (await BeginAsync(gateway, prove, name, create: true, cancellation).ConfigureAwait(false))!;
+        (await BeginAsync(gateway, prove, name, create: true, TimeProvider.System, cancellation).ConfigureAwait(false))!;
 
     /// <summary>Like <see cref="SignInAsync"/>, but returns null for an identity without an account, so that the game can offer to link it.</summary>
     public static Task<PlayerLogin?> TrySignInAsync(
         GatewayClient gateway, Func<CancellationToken, Task<IdentityProof>> prove, CancellationToken cancellation = default) =>
-        BeginAsync(gateway, prove, name: null, create: false, cancellation);
+        BeginAsync(gateway, prove, name: null, create: false, TimeProvider.System, cancellation);
 
     /// <summary>Returns the providers of the linked identities: <c>oidc</c>, <c>steam</c> or <c>meta</c>.</summary>
     public async Task<IReadOnlyList<string>> GetLinkedProvidersAsync(CancellationToken cancellation = default)
@@ -32,7 +37,7 @@ public sealed partial class PlayerLogin
     /// <summary>Lets another identity sign in as this player. One that has an account already is <see cref="GatewayFailure.Refused"/>.</summary>
     public async Task LinkAsync(IdentityProof identity, CancellationToken cancellation = default)
     {
-        var change = await ConfirmAsync(cancellation).ConfigureAwait(false) with { Link = identity.Fields };
+        var change = await ConfirmAsync(_password, cancellation).ConfigureAwait(false) with { Link = identity.Fields };
         await AskAsync(session => gateway.ChangeAccountAsync(session, HttpMethod.Post, "identities", change, cancellation), cancellation).ConfigureAwait(false);
     }
 
@@ -43,30 +48,45 @@ public sealed partial class PlayerLogin
     public async Task UnlinkAsync(string provider, CancellationToken cancellation = default)
     {
         ArgumentException.ThrowIfNullOrWhiteSpace(provider);
-        var change = await ConfirmAsync(cancellation).ConfigureAwait(false);
-        await ChangeCredentialsAsync(HttpMethod.Delete, $"identities/{Uri.EscapeDataString(provider)}", change, cancellation).ConfigureAwait(false);
+        var part = $"identities/{Uri.EscapeDataString(provider)}";
+        await ChangeCredentialsAsync(HttpMethod.Delete, part, password: null, newPassword: null, cancellation).ConfigureAwait(false);
     }
 
     /// <summary>Like <see cref="ChangePasswordAsync"/>, for a player who has signed in with a provider and has no password or has forgotten it.</summary>
-    public async Task SetPasswordAsync(string newPassword, CancellationToken cancellation = default)
+    public Task SetPasswordAsync(string newPassword, CancellationToken cancellation = default) =>
+        ChangeCredentialsAsync(HttpMethod.Put, "password", password: null, newPassword, cancellation);
+
+    internal static async Task<PlayerLogin?> BeginAsync(
+        GatewayClient gateway, Func<CancellationToken, Task<IdentityProof>> prove, string? name, bool create, TimeProvider time,
+        CancellationToken cancellation)
     {
-        var change = await ConfirmAsync(cancellation).ConfigureAwait(false) with { New = newPassword };
-        await ChangeCredentialsAsync(HttpMethod.Put, "password", change, cancellation).ConfigureAwait(false);
+        var (session, _) = await PresentProofAsync(gateway, prove, name, create, time, cancellation).ConfigureAwait(false);
+        return session is null
+            ? null
+            : new PlayerLogin(gateway, session.Name, "", time) { _password = null, _prove = prove, _session = session };
     }
 
-    private static async Task<PlayerLogin?> BeginAsync(
-        GatewayClient gateway, Func<CancellationToken, Task<IdentityProof>> prove, string? name, bool create, CancellationToken cancellation)
+    private static async Task<(GatewaySession? Session, string Provider)> PresentProofAsync(
+        GatewayClient gateway, Func<CancellationToken, Task<IdentityProof>> prove, string? name, bool create, TimeProvider time,
+        CancellationToken cancellation)
     {
-        var proof = await ProveAsync(prove, cancellation).ConfigureAwait(false);
-        return await gateway.SignInAsync(new SignInRequest(proof, name, create), cancellation).ConfigureAwait(false) is { } session
-            ? new PlayerLogin(gateway, session.Name, "") { _password = null, _prove = prove, _session = session }
-            : null;
-    }
+        // The wall clock, because timestamps stand still while the device sleeps.
+        var freshUntil = time.GetUtcNow() + ProofFreshMax;
+        try
+        {
+            return await PresentAsync().ConfigureAwait(false);
+        }
+        catch (GatewayException exception) when (exception.Status == HttpStatusCode.Unauthorized && time.GetUtcNow() > freshUntil)
+        {
+            return await PresentAsync().ConfigureAwait(false);
+        }
 
-    private async Task<AccountChange> ConfirmAsync(CancellationToken cancellation) =>
-        _password is { } known ? new AccountChange(known)
-        : _prove is not null ? new AccountChange(null, await ProveAsync(_prove, cancellation).ConfigureAwait(false))
-        : throw Denied("A login from a refresh token cannot change the account. Log in with the password or a provider.");
+        async Task<(GatewaySession?, string)> PresentAsync()
+        {
+            var proof = await ProveAsync(prove, cancellation).ConfigureAwait(false);
+            return (await gateway.SignInAsync(new SignInRequest(proof, name, create), cancellation).ConfigureAwait(false), proof.Provider);
+        }
+    }
 
     private static async Task<ProofFields> ProveAsync(Func<CancellationToken, Task<IdentityProof>> prove, CancellationToken cancellation)
     {

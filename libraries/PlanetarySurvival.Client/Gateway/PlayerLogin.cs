@@ -9,19 +9,26 @@ namespace PlanetarySurvival.Client;
 /// </summary>
 public sealed partial class PlayerLogin(GatewayClient gateway, string name, string password, TimeProvider? time = null)
 {
+    // For one request. A sleep can outlast even the access token that was renewed for it.
+    private const int RenewalsMax = 2;
+
     // A session that is about to end is renewed before it is shown, rather than refused and asked for again.
     private static readonly TimeSpan RenewBefore = TimeSpan.FromSeconds(10);
 
     private readonly TimeProvider _time = time ?? TimeProvider.System;
 
-    // Guards the fields below: of two concurrent refreshes, only the later one's token would be valid.
+    // Guards the fields below: concurrent renewals would look like two holders of one token.
     private readonly SemaphoreSlim _turn = new(1);
     private string? _password = password;
     private volatile GatewaySession? _session;
 
+    // The new password of a change that the gateway has not confirmed. It may have either one.
+    private string? _proposedPassword;
+
     /// <summary>
-    /// Raised with each new <see cref="RefreshToken"/>, and with null when the login has ended. Store it at once: it replaces the previous one, whose later use
-    /// ends the login. The handler runs on the thread pool and must not wait for another call of this login.
+    /// Raised with each new <see cref="RefreshToken"/>, and with null when the login has ended. Store it at once: after the next
+    /// renewal, a use of the previous one ends the login. The handler runs on the thread pool and must not wait for another call of
+    /// this login.
     /// </summary>
     public event Action<string?>? RefreshTokenChanged;
 
@@ -30,6 +37,12 @@ public sealed partial class PlayerLogin(GatewayClient gateway, string name, stri
 
     /// <summary>The secret for <see cref="FromRefreshToken"/>, valid until 30 days after the password was entered; null if not logged in.</summary>
     public string? RefreshToken => _session?.Refresh;
+
+    /// <summary>
+    /// For a handler of <see cref="RefreshTokenChanged"/> that only queues the token: completes once it is stored. Until then, nothing
+    /// is sent that would invalidate the token which the device still has.
+    /// </summary>
+    internal Task TokenStored { get; set; } = Task.CompletedTask;
 
     /// <summary>Continues an earlier login without the password. If it has ended, requests fail with <see cref="GatewayFailure.Unauthorized"/>.</summary>
     /// <param name="gateway">The gateway.</param>
@@ -46,7 +59,7 @@ public sealed partial class PlayerLogin(GatewayClient gateway, string name, stri
     public Task LogInAsync(CancellationToken cancellation = default) => ReplaceSessionAsync(
         async () => _password is null
             ? await RenewAsync(cancellation).ConfigureAwait(false)
-            : await gateway.LogInAsync(Name, _password, cancellation).ConfigureAwait(false),
+            : await AuthenticateAsync(cancellation).ConfigureAwait(false),
         cancellation);
 
     /// <summary>
@@ -63,11 +76,12 @@ public sealed partial class PlayerLogin(GatewayClient gateway, string name, stri
     }, cancellation);
 
     /// <summary>
-    /// Changes the password, which ends the player's logins on all devices. This one logs in again by itself. A wrong old password is
-    /// <see cref="GatewayFailure.Unauthorized"/>, and an unacceptable new one <see cref="GatewayFailure.Refused"/>.
+    /// Changes the password, which ends the player's logins on all other devices. A wrong old password is
+    /// <see cref="GatewayFailure.Unauthorized"/>, and an unacceptable new one <see cref="GatewayFailure.Refused"/>. After
+    /// <see cref="GatewayException.Transient"/> failures, either password may be the valid one; this login goes on in both cases.
     /// </summary>
     public Task ChangePasswordAsync(string oldPassword, string newPassword, CancellationToken cancellation = default) =>
-        ChangeCredentialsAsync(HttpMethod.Put, "password", new AccountChange(oldPassword, New: newPassword), cancellation);
+        ChangeCredentialsAsync(HttpMethod.Put, "password", oldPassword, newPassword, cancellation);
 
     /// <summary>Returns the names of the player's friends, who may use the player's structures.</summary>
     public Task<IReadOnlyList<string>> GetFriendsAsync(CancellationToken cancellation = default) =>
@@ -120,23 +134,27 @@ public sealed partial class PlayerLogin(GatewayClient gateway, string name, stri
 
     private async Task<T> AskAsync<T>(Func<GatewaySession, Task<T>> request, CancellationToken cancellation)
     {
-        var known = _session;
-        if (known is not null && known.Expires - RenewBefore > _time.GetUtcNow())
+        var session = _session;
+        var needsRenewal = session is null || session.Expires - RenewBefore <= _time.GetUtcNow();
+        for (var renewals = 0; ; needsRenewal = true)
         {
+            if (needsRenewal)
+            {
+                session = await ReplaceSessionAsync(
+                    async () => _session is { } newer && newer != session ? newer : await RenewAsync(cancellation).ConfigureAwait(false),
+                    cancellation).ConfigureAwait(false);
+                renewals++;
+            }
+
             try
             {
-                return await request(known).ConfigureAwait(false);
+                return await request(session!).ConfigureAwait(false);
             }
-            catch (GatewayException exception) when (exception.Status == HttpStatusCode.Unauthorized)
+            catch (GatewayException exception) when (exception.Status == HttpStatusCode.Unauthorized && renewals < RenewalsMax)
             {
-                // The token ended early (the gateways have new keys): what follows decides whether the player may come in.
+                // The access token has ended: the gateways have new keys, or the device has slept since it was issued.
             }
         }
-
-        var renewed = await ReplaceSessionAsync(
-            async () => _session is { } newer && newer != known ? newer : await RenewAsync(cancellation).ConfigureAwait(false),
-            cancellation).ConfigureAwait(false);
-        return await request(renewed!).ConfigureAwait(false);
     }
 
     private async Task<GatewaySession?> ReplaceSessionAsync(Func<Task<GatewaySession?>> next, CancellationToken cancellation)
@@ -157,9 +175,10 @@ public sealed partial class PlayerLogin(GatewayClient gateway, string name, stri
     {
         if (RefreshToken is { } refresh)
         {
+            await TokenStored.WaitAsync(cancellation).ConfigureAwait(false);
             try
             {
-                // Never cancelled: the gateway may have rotated the token already, and only the response has the new one.
+                // Never cancelled: a gateway of release 1.2 accepts the token again for only 30 s.
                 return await gateway.RefreshAsync(refresh, CancellationToken.None).ConfigureAwait(false);
             }
             catch (GatewayException exception) when (exception.Status == HttpStatusCode.Unauthorized)
@@ -175,35 +194,25 @@ public sealed partial class PlayerLogin(GatewayClient gateway, string name, stri
     private async Task<GatewaySession> AuthenticateAsync(CancellationToken cancellation)
     {
         if (_password is not null)
-            return await gateway.LogInAsync(Name, _password, cancellation).ConfigureAwait(false);
+        {
+            try
+            {
+                return await gateway.LogInAsync(Name, _password, cancellation).ConfigureAwait(false);
+            }
+            catch (GatewayException exception) when (exception.Status == HttpStatusCode.Unauthorized && _proposedPassword is not null)
+            {
+                _password = _proposedPassword;
+                _proposedPassword = null;
+                return await gateway.LogInAsync(Name, _password, cancellation).ConfigureAwait(false);
+            }
+        }
+
         if (_prove is null)
             throw Denied($"The stored login of {Name} has expired or was revoked. Log in again.");
 
         // The device's user may have changed, and a running game must not continue as somebody else.
-        var proof = await ProveAsync(_prove, cancellation).ConfigureAwait(false);
-        var session = await gateway.SignInAsync(new SignInRequest(proof, null, Create: false), cancellation).ConfigureAwait(false);
-        return session is not null && session.Name == Name ? session : throw Denied($"This {proof.Provider} identity is not linked to {Name}.");
-    }
-
-    // The gateway ends all logins with such a change, so this one logs in again.
-    private async Task ChangeCredentialsAsync(HttpMethod method, string part, AccountChange change, CancellationToken cancellation)
-    {
-        await AskAsync(session => gateway.ChangeAccountAsync(session, method, part, change, cancellation), cancellation).ConfigureAwait(false);
-        await ReplaceSessionAsync(async () =>
-        {
-            // A login with a provider stays one, so a later change of the password on another device does not end it.
-            _password = _prove is null ? change.New ?? _password : null;
-            Keep(null);
-            try
-            {
-                return await AuthenticateAsync(cancellation).ConfigureAwait(false);
-            }
-            catch (GatewayException exception) when (exception.Transient)
-            {
-                // The change is made, so this call has succeeded. The next request logs in.
-                return null;
-            }
-        }, CancellationToken.None).ConfigureAwait(false);
+        var (session, provider) = await PresentProofAsync(gateway, _prove, null, create: false, _time, cancellation).ConfigureAwait(false);
+        return session is not null && session.Name == Name ? session : throw Denied($"This {provider} identity is not linked to {Name}.");
     }
 
     private static GatewayException Denied(string message) => new(GatewayFailure.Unauthorized, message) { Status = HttpStatusCode.Unauthorized };

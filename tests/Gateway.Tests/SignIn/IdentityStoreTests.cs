@@ -22,8 +22,8 @@ public sealed class IdentityStoreTests
         Assert.Null(await store.LinkAsync(player, meta with { Subject = "2" }, default));
         Assert.Equal(player, await store.LinkAsync(player, meta with { Issuer = "7" }, default));
         var linked = (await store.ListAsync(player, default)).ToLookup(identity => identity.Provider);
-        Assert.True(await store.UnlinkAsync(player, [.. linked["meta"]], remaining: steam, default));
-        Assert.False(await store.UnlinkAsync(player, [.. linked["steam"]], remaining: meta, default));
+        Assert.True(await store.UnlinkAsync(player, [.. linked["meta"]], remaining: steam, keptLogin: null, default));
+        Assert.False(await store.UnlinkAsync(player, [.. linked["steam"]], remaining: meta, keptLogin: null, default));
         Assert.Single(await store.ListAsync(player, default));
 
         await using var delete = database.Command("DELETE FROM accounts WHERE player = $1", (long)player.Value);

@@ -2,9 +2,9 @@ using System.Buffers;
 using System.Buffers.Text;
 using System.Security.Cryptography;
 
-namespace PlanetarySurvival.Gateway.Sessions;
+namespace PlanetarySurvival.Gateway.Tokens;
 
-/// <summary>What renews a login without the password, once: the number of the login, and 256 random bits. Never logged.</summary>
+/// <summary>What renews a login without the password: the number of the login, and 256 random bits. Never logged.</summary>
 internal sealed record RefreshToken(Guid Login, byte[] Secret)
 {
     private const int LoginBytes = 16;

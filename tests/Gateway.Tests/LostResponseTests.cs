@@ -1,0 +1,153 @@
+using System.Net;
+using System.Net.Http.Json;
+using System.Text.Json.Nodes;
+using Microsoft.Extensions.Time.Testing;
+using PlanetarySurvival.Client;
+using PlanetarySurvival.Gateway.Tests.SignIn;
+
+namespace PlanetarySurvival.Gateway.Tests;
+
+/// <summary>The SDK against a real gateway, on a device that sleeps or is killed at any request.</summary>
+public sealed class LostResponseTests(GatewayFixture fixture) : IClassFixture<GatewayFixture>, IAsyncLifetime
+{
+    private const string Password = GatewayUnderTest.Password;
+    private const string NewPassword = "another horse, another battery";
+
+    private readonly FakeStores _stores = new();
+    private readonly Network _network = new();
+    private GatewayUnderTest _gateway = null!;
+    private GatewayClient _client = null!;
+
+    public async ValueTask InitializeAsync()
+    {
+        _gateway = await GatewayUnderTest.StartAsync(fixture.Mesh, fixture.Database, await _stores.StartAsync());
+        _client = new GatewayClient(_gateway.Client.BaseAddress!, _network);
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        _client?.Dispose();
+        _network.Dispose();
+        await (_gateway?.DisposeAsync() ?? default);
+        await _stores.DisposeAsync();
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Whichever_response_is_lost_the_device_goes_on_after_a_day(bool isKilled)
+    {
+        for (var lost = 1; ; lost++)
+        {
+            var first = await RegisterAsync();
+            await first.LinkAsync(_stores.Prove("meta", (ulong)(isKilled ? 100 + lost : lost)));
+            var stored = first.RefreshToken;
+            var login = PlayerLogin.FromRefreshToken(_client, first.Name, stored!);
+            login.RefreshTokenChanged += token => stored = token;
+            var requests = 0;
+            _network.LosesResponse = _ => ++requests == lost;
+
+            var failure = await Record.ExceptionAsync(async () =>
+            {
+                await login.LogInAsync();
+                await login.ChangePasswordAsync(Password, NewPassword);
+                await login.UnlinkAsync("meta");
+            });
+            _network.LosesResponse = _ => false;
+            Assert.True(failure is null or GatewayException { Transient: true }, $"Response {lost}: {failure}");
+            await fixture.ExecuteAsync("UPDATE logins SET renewed_at = renewed_at - INTERVAL '1 day'");
+
+            var later = isKilled ? PlayerLogin.FromRefreshToken(_client, first.Name, stored!) : login;
+            Assert.Null(await Record.ExceptionAsync(() => later.LogInAsync()) is { } ended ? $"Response {lost}: {ended}" : null);
+            if (requests < lost)
+                return;
+        }
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_login_outlasts_its_change_of_the_password_at_a_gateway_of_release_1_2(bool isResponseLost)
+    {
+        var first = await RegisterAsync();
+        var clock = new FakeTimeProvider(DateTimeOffset.UtcNow);
+        var login = PlayerLogin.FromRefreshToken(_client, first.Name, first.RefreshToken!, clock);
+        _network.LosesResponse = request => isResponseLost && request.Method == HttpMethod.Put;
+        _network.Before = async request =>
+        {
+            if (request.Method != HttpMethod.Put)
+                return;
+
+            var body = (await request.Content!.ReadFromJsonAsync<JsonObject>())!;
+            Assert.True(body.Remove("keep"));
+            request.Content = JsonContent.Create(body);
+        };
+
+        var failure = await Record.ExceptionAsync(() => login.ChangePasswordAsync(Password, NewPassword));
+        clock.Advance(TimeSpan.FromDays(1));
+
+        Assert.Equal(isResponseLost, failure is not null);
+        Assert.Empty(await login.GetFriendsAsync());
+    }
+
+    [Fact]
+    public async Task An_access_token_that_ends_between_its_renewal_and_its_use_is_renewed_again_but_not_for_ever()
+    {
+        var first = await RegisterAsync();
+        var login = PlayerLogin.FromRefreshToken(_client, first.Name, first.RefreshToken!);
+        var ended = 1;
+        _network.Before = request =>
+        {
+            if (request.Headers.Authorization is not null && ended-- > 0)
+                request.Headers.Authorization = new("Bearer", "ended");
+            return Task.CompletedTask;
+        };
+
+        Assert.Empty(await login.GetFriendsAsync());
+        ended = int.MaxValue;
+        Assert.Equal(HttpStatusCode.Unauthorized, (await Assert.ThrowsAsync<GatewayException>(() => login.GetFriendsAsync())).Status);
+    }
+
+    [Fact]
+    public async Task A_proof_that_has_expired_during_a_sleep_is_replaced()
+    {
+        var clock = new FakeTimeProvider();
+        var proofs = new Queue<IdentityProof>([IdentityProof.Meta(1000, "expired"), _stores.Prove("meta", 1000)]);
+
+        var login = await PlayerLogin.BeginAsync(_client, ProveAsync, name: null, create: true, clock, default);
+
+        Assert.NotNull(login?.RefreshToken);
+
+        Task<IdentityProof> ProveAsync(CancellationToken cancellation)
+        {
+            clock.Advance(TimeSpan.FromHours(1));
+            return Task.FromResult(proofs.Dequeue());
+        }
+    }
+
+    private async Task<PlayerLogin> RegisterAsync()
+    {
+        var login = new PlayerLogin(_client, fixture.NewName(), Password);
+        Assert.True(await _client.CreateAccountAsync(login.Name, Password));
+        await login.LogInAsync();
+        return login;
+    }
+
+    private sealed class Network() : DelegatingHandler(new SocketsHttpHandler())
+    {
+        public Func<HttpRequestMessage, Task> Before { get; set; } = _ => Task.CompletedTask;
+
+        public Func<HttpRequestMessage, bool> LosesResponse { get; set; } = _ => false;
+
+        protected override async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken)
+        {
+            await Before(request);
+            var response = await base.SendAsync(request, cancellationToken);
+            if (!LosesResponse(request))
+                return response;
+
+            response.Dispose();
+            throw new HttpRequestException("The response was lost.");
+        }
+    }
+}
