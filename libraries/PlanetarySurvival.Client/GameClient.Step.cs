@@ -199,18 +199,28 @@ public sealed partial class GameClient
         _acknowledged.Note(snapshot);
         _actions.Settle(_inputs.Safe, _clock.Now);
         var correction = _predicted.Correct(snapshot, Field!);
-        _ownView.Correct(correction);
         Statistics.Count(correction.Length(), CorrectionMetresMin);
-        if (correction.Length() > Glide.MetresMax)
-        {
-            _wasTeleported = true;
-            _chat.Restart();
-        }
+        Follow(correction, snapshot.Teleports);
 
         _chat.OnSnapshot(_clock.Now);
         _session.Play();
         if (_inputs.IsFull)
             _session.StandStill(InputsNotSafe);
+    }
+
+    private void Follow(Vector3 correction, byte? teleports)
+    {
+        // The length decides for a server that does not count teleports. That one must not be reported again when a count comes.
+        var isFar = correction.Length() > Glide.MetresMax;
+        var isTeleport = isFar || (teleports is > 0 && _teleports is { } known && teleports != known);
+        _teleports = isFar ? teleports : teleports ?? _teleports;
+        _wasTeleported |= isTeleport;
+        if (isTeleport)
+            _ownView.Cut();
+        else
+            _ownView.Correct(correction);
+        if (isFar)
+            _chat.Restart();
     }
 
     private bool Make(in PlayerInput input)
@@ -220,8 +230,7 @@ public sealed partial class GameClient
 
         if (_session.Acts && _inputs.TryAdd(_components.Movement.Mark(_room.Steer(input, Position, Body.Flags))))
         {
-            _yaw = input.Yaw;
-            _poses.Turn(_yaw);
+            Turn(input.Yaw);
             var moved = _predicted.Predict(Field!);
             _ownView.Step(moved);
             _room.Step(moved);
@@ -299,7 +308,7 @@ public sealed partial class GameClient
             var origin = Origin;
             Teleported?.Invoke();
             if (Origin != origin && !_isDisposed)
-                Frame(_framePart);
+                Place(_framedAt, _framePart);
         }
 
         while (_actions.TryTakeResult(out var result))

@@ -40,7 +40,7 @@ public sealed partial class GameClient
     internal void Recentre()
     {
         Origin = Position;
-        Frame(_framePart);
+        Place(_framedAt, _framePart);
     }
 
     private EntityType? TypeOf(EntityId entity) =>

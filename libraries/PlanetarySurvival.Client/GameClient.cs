@@ -21,13 +21,13 @@ using PlanetarySurvival.World.Voxels;
 namespace PlanetarySurvival.Client;
 
 /// <summary>
-/// The client of one player. It handles server selection, region transfers, failover and reconnection. Call <see cref="Update"/> once per rendered frame,
+/// The client of one player. It handles server selection, region transfers, failover and reconnection. Call <see cref="Update(in PlayerInput)"/> once per rendered frame,
 /// from one thread. It has no thread of its own, never blocks, and throws only on misuse; <see cref="State"/> and <see cref="Problem"/> report network and
 /// server failures.
 /// </summary>
 /// <remarks>
 /// Every <see cref="Vector3"/> and <see cref="Placement"/> is in metres from <see cref="Origin"/> along the world axes: at the north pole, x is right, y is up
-/// and z is forward. Events are raised at the end of <see cref="Update"/>, <see cref="Step"/> and <see cref="Poll"/> on the calling thread, when the state is
+/// and z is forward. Events are raised at the end of <see cref="Update(in PlayerInput)"/>, <see cref="Step"/> and <see cref="Poll"/> on the calling thread, when the state is
 /// consistent, so a handler may call any member.
 /// </remarks>
 public sealed partial class GameClient : IDisposable
@@ -51,6 +51,7 @@ public sealed partial class GameClient : IDisposable
     private readonly OwnView _ownView = new();
     private readonly RoomScale _room = new();
     private readonly FixedSteps _steps = new();
+    private readonly DisplayClock _display = new();
     private readonly StepRate _stepRate = new();
     private readonly NameCache _names;
     private readonly WorldGameCheck _worldGame;
@@ -62,6 +63,7 @@ public sealed partial class GameClient : IDisposable
     private ushort _yaw;
     private double _framedAt;
     private float _framePart = 1;
+    private byte? _teleports;
     private bool _wasTeleported;
     private bool _isDisposed;
 
@@ -121,8 +123,8 @@ public sealed partial class GameClient : IDisposable
     public event Action<ChunkId>? GroundChanged;
 
     /// <summary>
-    /// Raised when a server has moved the player by more than 5 m at once, as for a return to the spawn. <see cref="Me"/> jumps there. The handler may set
-    /// <see cref="Origin"/> to <see cref="Position"/>; the views of this frame then follow.
+    /// Raised when the player was teleported, however short the way, or corrected by more than 5 m. <see cref="Me"/> jumps there. The
+    /// handler may set <see cref="Origin"/> to <see cref="Position"/>; the views of this frame then follow.
     /// </summary>
     public event Action? Teleported;
 
@@ -178,7 +180,7 @@ public sealed partial class GameClient : IDisposable
     public AvatarView Me { get; private set; }
 
     /// <summary>
-    /// Where a game that calls <see cref="TrackInPlayArea"/> puts its play area (the XR origin) in this frame. Updated by <see cref="Frame"/>.
+    /// Where a game that calls <c>TrackInPlayArea</c> puts its play area (the XR origin) in this frame. Updated by <see cref="Frame"/>.
     /// </summary>
     public Placement PlayArea { get; private set; } = Placement.None;
 
@@ -251,107 +253,12 @@ public sealed partial class GameClient : IDisposable
 
         if (Problem.Reason == ProblemReason.PlayedElsewhere)
             _acknowledged.Forget();
+        _teleports = null;
         _components.Clear();
         _names.Restart();
         _worldGame.Restart();
         _chat.Restart();
         _session.Connect();
-    }
-
-    /// <summary>
-    /// Advances the client to the present, at any frame rate: processes received messages, runs the 90 Hz steps that are due, updates <see cref="Me"/>,
-    /// <see cref="Others"/> and <see cref="Bodies"/>, and raises events. Call it once per rendered frame, instead of <see cref="Step"/> and
-    /// <see cref="Frame"/>. After a hitch it catches up at most a quarter of a second.
-    /// </summary>
-    /// <param name="input">The controls in this frame. If no step is due, its buttons count for the next step.</param>
-    public void Update(in PlayerInput input)
-    {
-        Receive();
-        if (_steps.Add(input, Ticks(_clock.Now)))
-        {
-            while (_steps.TryTake(out var step))
-                Make(step);
-
-            // Once, however many steps there were, and never without one: servers limit the packet rate.
-            Send(_poses.EndFrame(_steps.LastStepShare));
-        }
-        else
-        {
-            _poses.EndFrame(share: 1);
-        }
-
-        Frame(_steps.Part);
-        Tell();
-    }
-
-    /// <summary>
-    /// Runs one tick (1/90 s): processes received messages, records and predicts the input if the player may move, sends, and raises events. It is for games
-    /// with their own 90 Hz loop; any other rate sets <see cref="Warning"/>. Other games call <see cref="Update"/>.
-    /// </summary>
-    /// <returns>False if the player cannot move now and the input was discarded.</returns>
-    public bool Step(in PlayerInput input)
-    {
-        Receive();
-        if (State is ClientState.Playing or ClientState.Waiting)
-            _stepRate.Count(_clock.Now);
-        var made = Make(input);
-        Send(_poses.EndFrame(share: 1));
-        Tell();
-        return made;
-    }
-
-    /// <summary>Receives, sends and raises events like <see cref="Step"/>, but without an input. Use it in menus and while leaving.</summary>
-    public void Poll()
-    {
-        Receive();
-        Send(_poses.EndFrame(share: 1));
-        Tell();
-    }
-
-    /// <summary>Updates <see cref="Me"/>, <see cref="Others"/> and <see cref="Bodies"/> for the next rendered frame.</summary>
-    /// <param name="stepPart">
-    /// The physics interpolation fraction: how much of the time from the last step to the next has passed, 0 to 1. Pass 1 if the game renders once per step.
-    /// </param>
-    public void Frame(float stepPart = 1)
-    {
-        ObjectDisposedException.ThrowIf(_isDisposed, this);
-        var now = Ticks(_clock.Peek());
-        var passed = Math.Max(0, now - _framedAt);
-        _framedAt = now;
-        _playback.Advance(now);
-        _surroundings.Place(_playback.Shown, passed, Origin);
-        if (!_predicted.IsKnown)
-            return;
-
-        _framePart = Math.Clamp(stepPart, 0, 1);
-        var body = new Placement(_ownView.Place(Feet, _framePart, passed), Upright.Facing(Position, _yaw));
-        Me = AvatarView.Of(Player, body, Pose);
-        PlayArea = _room.PlayArea(body.Position, _framePart);
-    }
-
-    /// <summary>
-    /// Sets <see cref="Pose"/> from the scene placements of the headset and controllers. Call it before <see cref="Update"/> or <see cref="Step"/>.
-    /// It never moves the body, and others see the head at most 0.6 m beside the feet. For room-scale VR, call <see cref="TrackInPlayArea"/> instead.
-    /// </summary>
-    public void Track(in Placement head, in Placement left, in Placement right, in FingerBends fingers = default)
-    {
-        var body = new Placement(Me.Body.Position, Upright.Facing(Position, _yaw));
-        _poses.Track(AvatarView.PoseOf(body, head, left, right, fingers), _yaw);
-    }
-
-    /// <summary>
-    /// Like <see cref="Track"/>, for room-scale VR: the body walks after the head, through the movement axes of the next inputs. The game puts its play area at
-    /// <see cref="PlayArea"/> after each <see cref="Update"/>. Steps in the room do not move the play area, unless an obstacle stops the body.
-    /// </summary>
-    /// <param name="rotation">The play area's rotation in the scene, with y pointing away from the planet. A change turns it around the body.</param>
-    /// <param name="head">The headset, relative to the play area, whose floor is at y = 0.</param>
-    /// <param name="left">The left controller, relative to the play area.</param>
-    /// <param name="right">The right controller, relative to the play area.</param>
-    /// <param name="fingers">How far the fingers are bent.</param>
-    public void TrackInPlayArea(Quaternion rotation, in Placement head, in Placement left, in Placement right, in FingerBends fingers = default)
-    {
-        _room.Track(rotation, head.Position);
-        _poses.Track(AvatarView.PoseOf(_room.Body(Upright.Facing(Position, _yaw)), head, left, right, fingers), _yaw);
     }
 
     /// <summary>Converts a direction in the scene to the yaw and pitch of a <see cref="PlayerInput"/> that looks and walks that way.</summary>

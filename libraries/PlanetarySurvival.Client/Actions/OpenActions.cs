@@ -29,7 +29,7 @@ internal sealed class OpenActions
     private readonly Queue<ActionResult> _results = new(OpenMax);
     private int _count;
     private uint _newest;
-    private uint _leftAt;
+    private ActionPace _pace;
 
     /// <summary>Takes an action up, or answers it at once, and returns its number.</summary>
     public uint Add(in ActionWish wish, bool plays)
@@ -49,9 +49,6 @@ internal sealed class OpenActions
     public bool TryLeave(uint sequence, ServerConnection server, out ActionWish wish, bool runsGame = false)
     {
         wish = default;
-        if (_leftAt != 0 && sequence - _leftAt < PlayerAction.TicksBetween)
-            return false;
-
         foreach (ref var open in _open.AsSpan(0, _count))
         {
             if (open.MayBeRepeated)
@@ -61,7 +58,11 @@ internal sealed class OpenActions
             if (open.Wish.NeedsGame && !runsGame)
                 return false;
 
-            open.Sequence = _leftAt = sequence;
+            var hand = open.Wish.Kind == PlayerActionKind.Game ? open.Wish.GameAction.Hand : open.Wish.Hand;
+            if (!_pace.TryAct(sequence, hand, allowsPairs: server.Extensions.HasFlag(ProtocolExtensions.TwoHands)))
+                return false;
+
+            open.Sequence = sequence;
             open.Server = server;
             open.Attempts++;
             wish = open.Wish;
@@ -117,7 +118,7 @@ internal sealed class OpenActions
     /// <param name="all">Also those that have not left yet.</param>
     public void GiveUp(bool all)
     {
-        _leftAt = 0;
+        _pace = default;
         for (var i = 0; i < _count; i++)
         {
             var open = _open[i];

@@ -25,6 +25,7 @@ internal sealed class FixedSteps
     /// <summary>Adds a frame at a time in ticks. Returns whether a step is due.</summary>
     public bool Add(in PlayerInput input, double now)
     {
+        now = Math.Max(now, _framedAt ?? now);
         _frameTicks = _framedAt is { } before ? Math.Min(now - before, CatchUpTicksMax) : 1;
         _due += _frameTicks;
         (_framedAt, _frame) = (now, input);

@@ -13,6 +13,9 @@ namespace PlanetarySurvival.Client.Snapshots;
 /// <param name="IsGhost">Another server simulates it.</param>
 internal readonly record struct AvatarState(PlayerId Id, uint Tick, WorldPosition Place, ushort Yaw, QuantisedPose Pose, bool IsGhost)
 {
+    /// <summary>It was teleported since the previous state on this connection.</summary>
+    public bool IsAfterTeleport { get; init; }
+
     public static AvatarState Of(in EntityTraits traits, uint tick, in EntityFrame frame) =>
         new(new PlayerId(traits.Id), tick, frame.Place.ToWorld(), (ushort)(frame.Turn * (65536 / EntityFrame.YawSteps)), frame.Pose, frame.IsGhost);
 }

@@ -27,6 +27,10 @@ internal sealed class SeenEntity
         return tick != 0 && _ticks[tick % SnapshotLimits.TicksKept] == tick && tick >= _appearedTick;
     }
 
+    /// <summary>Whether an update that is not taken yet is the first to show a teleport.</summary>
+    public bool IsAfterTeleport(uint tick, in SlotChange change) =>
+        tick > Tick && change.Change is EntityChange.GoesOn or EntityChange.Changes && change.Frame.Teleports != Frame.Teleports;
+
     /// <summary>Takes what a snapshot says, which may have been overtaken by newer ones. False if it is of an entity that is gone.</summary>
     public bool Take(uint tick, in SlotChange change)
     {

@@ -148,18 +148,19 @@ internal sealed class SeenWorld
         {
             var entity = _slots[change.Slot] ??= new SeenEntity();
             var wasInSight = entity.IsInSight;
+            var isAfterTeleport = entity.IsAfterTeleport(tick, change);
             if (entity.Take(tick, change))
-                Tell(change, tick, wasInSight && !entity.IsInSight);
+                Tell(change, tick, wasInSight && !entity.IsInSight, isAfterTeleport);
         }
     }
 
-    private void Tell(in SlotChange change, uint tick, bool isGone)
+    private void Tell(in SlotChange change, uint tick, bool isGone, bool isAfterTeleport)
     {
         var isAvatar = change.Traits.Kind == EntityKind.Avatar;
         if (change.Change != EntityChange.Vanishes)
         {
             if (isAvatar)
-                _avatarsMoved.Add(AvatarState.Of(change.Traits, tick, change.Frame));
+                _avatarsMoved.Add(AvatarState.Of(change.Traits, tick, change.Frame) with { IsAfterTeleport = isAfterTeleport });
             else
                 _bodiesMoved.Add(BodyState.Of(change.Traits, tick, change.Frame));
         }

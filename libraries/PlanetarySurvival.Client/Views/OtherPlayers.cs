@@ -48,6 +48,9 @@ internal sealed class OtherPlayers
             other.HasChangedTier = true;
         }
 
+        if (avatar.IsAfterTeleport)
+            other.Trail.Clear();
+
         Span<Placement> parts =
         [
             new Placement(Vector3.Zero, Upright.Facing(avatar.Place, avatar.Yaw)), Placement.From(avatar.Pose.Head),

@@ -18,10 +18,13 @@ internal sealed class OwnView
     public void Correct(Vector3 metres)
     {
         if (metres.Length() > Glide.MetresMax)
-            _glide = default;
+            Cut();
         else if (metres != Vector3.Zero)
             _glide.Begin(new Placement(-metres, Quaternion.Identity), Placement.None);
     }
+
+    /// <summary>The player was teleported, and is drawn at the new place at once.</summary>
+    public void Cut() => _glide = default;
 
     /// <summary>Where the feet are drawn.</summary>
     /// <param name="feet">Where they are after the last step.</param>

@@ -27,6 +27,13 @@ internal sealed class RoomScale
 
     private const float RoundingMetres = 0.0005f;
 
+    // A head that goes farther between two poses has been recentred, or has lost or found its tracking.
+    private const float JumpMetresMin = 0.15f;
+    private const float HeadMetresPerSecondMax = 5;
+
+    private (Vector3 Head, TimeSpan At) _tracked;
+    private bool _isReset;
+
     // All in the play area's space, on its floor.
     private Vector3? _head;
     private Vector3 _feet;
@@ -38,16 +45,27 @@ internal sealed class RoomScale
     private bool _isSteered;
 
     /// <summary>Takes the headset's position in the play area. The first one puts the body under it.</summary>
-    public void Track(Quaternion rotation, Vector3 head)
+    public void Track(Quaternion rotation, Vector3 head, TimeSpan now)
     {
         if (!float.IsFinite(head.X + head.Z + rotation.LengthSquared()) || rotation.LengthSquared() == 0)
             return;
 
+        var reach = JumpMetresMin + HeadMetresPerSecondMax * Math.Abs((now - _tracked.At).TotalSeconds);
+        var hasJumped = _isReset || Vector3.Distance(head, _tracked.Head) > reach;
+        _tracked = (head, now);
+        _isReset = false;
         head.Y = 0;
-        _feet = _head is null ? head : _feet;
+        rotation = Quaternion.Normalize(rotation);
+        if (_head is not { } former)
+            _feet = head;
+        else if (hasJumped)
+            Rebase(former, head, Quaternion.Conjugate(rotation) * _rotation);
         _head = head;
-        _rotation = Quaternion.Normalize(rotation);
+        _rotation = rotation;
     }
+
+    /// <summary>The next position of the headset is the same place in the world as the last one.</summary>
+    public void Reset() => _isReset = true;
 
     /// <summary>The body's placement in the play area, given its rotation in the world.</summary>
     public Placement Body(Quaternion facing) => new(_feet, Quaternion.Conjugate(_rotation) * facing);
@@ -97,6 +115,16 @@ internal sealed class RoomScale
 
     /// <summary>A step passed without an input.</summary>
     public void StandStill() => _stepped = Vector3.Zero;
+
+    // Moves the play area's space under the player, so that nothing changes in the world.
+    private void Rebase(Vector3 formerHead, Vector3 head, Quaternion turn)
+    {
+        _feet = head + Turned(_feet - formerHead);
+        _velocity = Turned(_velocity);
+        _stepped = Turned(_stepped);
+
+        Vector3 Turned(Vector3 vector) => Vector3.Transform(vector, turn) with { Y = 0 };
+    }
 
     private static Vector3 Limit(Vector3 vector, float length) => vector.Length() > length ? Vector3.Normalize(vector) * length : vector;
 

@@ -86,7 +86,10 @@ public readonly record struct PlayerAction(PlayerActionKind Kind, Hand Hand, Ite
     /// <summary>The encoded size in bytes.</summary>
     public const int Bytes = 17;
 
-    /// <summary>The minimum number of inputs from one action of a player to the next, which allows six actions a second.</summary>
+    /// <summary>
+    /// The inputs from one action of a player to the next, which allows six actions a second. With
+    /// <see cref="ProtocolExtensions.TwoHands"/>, the other hand may act at once, and the next action waits for both.
+    /// </summary>
     public const int TicksBetween = 15;
 
     /// <summary>The smallest radius of a dig or fill: 0.5 m.</summary>

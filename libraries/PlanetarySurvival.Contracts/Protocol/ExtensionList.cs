@@ -23,6 +23,12 @@ public enum ProtocolExtensions : uint
 
     /// <summary>Snapshots end with coarse states of the players who are in range and have no slot.</summary>
     FarTier = 8,
+
+    /// <summary>Snapshots count teleports, in <see cref="Snapshots.Snapshot.Teleports"/> and for the avatars in slots.</summary>
+    Teleports = 16,
+
+    /// <summary>The server accepts the actions of two hands in consecutive inputs.</summary>
+    TwoHands = 32,
 }
 
 /// <summary>
@@ -34,7 +40,8 @@ public enum ProtocolExtensions : uint
 /// <remarks><code>
 /// offset  size  field
 ///      0     1  Kind        9, or 26 for the answer
-///      1     4  Extensions  bit 0: input runs; bit 1: server status; bit 2: clocks; bit 3: far tier
+///      1     4  Extensions  bit 0: input runs; bit 1: server status; bit 2: clocks; bit 3: far tier;
+///                           bit 4: teleports; bit 5: two hands
 /// </code></remarks>
 public readonly record struct ExtensionList(bool IsAnswer, ProtocolExtensions Extensions)
 {
@@ -43,7 +50,8 @@ public readonly record struct ExtensionList(bool IsAnswer, ProtocolExtensions Ex
 
     /// <summary>All that this build knows.</summary>
     internal const ProtocolExtensions Known =
-        ProtocolExtensions.InputRuns | ProtocolExtensions.ServerStatus | ProtocolExtensions.Clocks | ProtocolExtensions.FarTier;
+        ProtocolExtensions.InputRuns | ProtocolExtensions.ServerStatus | ProtocolExtensions.Clocks | ProtocolExtensions.FarTier |
+        ProtocolExtensions.Teleports | ProtocolExtensions.TwoHands;
 
     /// <summary>Writes the message and returns its length.</summary>
     public int Write(Span<byte> buffer)

@@ -88,7 +88,7 @@ public static class EntityCode
         var (before, pose) = (then.Pose, now.Pose);
         Yaw.Write(ref bits, count: 1, ShortWay(now.Turn - (2 * then.Turn - earlier.Turn)));
         Rest.Write(
-            ref bits, count: 4, (now.IsGhost ? 1 : 0) - (then.IsGhost ? 1 : 0), Largest(pose.Head.Rotation) - Largest(before.Head.Rotation),
+            ref bits, count: 4, Marks(now) - Marks(then), Largest(pose.Head.Rotation) - Largest(before.Head.Rotation),
             Largest(pose.Left.Rotation) - Largest(before.Left.Rotation), Largest(pose.Right.Rotation) - Largest(before.Right.Rotation));
         WritePart(ref bits, before.Head, pose.Head);
         WritePart(ref bits, before.Left, pose.Left);
@@ -115,11 +115,14 @@ public static class EntityCode
         Yaw.Read(ref bits, change[..1]);
         var yaw = (2 * then.Turn - earlier.Turn + (uint)change[0]) % EntityFrame.YawSteps;
         Rest.Read(ref bits, change[..4]);
-        var (isGhost, before) = (((then.IsGhost ? 1 : 0) + change[0] & 1) != 0, then.Pose);
+        var (marks, before) = (Marks(then) + change[0], then.Pose);
         var (head, left, right) = (change[1], change[2], change[3]);
-        return new EntityFrame(place, yaw, isGhost, new QuantisedPose(
+        return new EntityFrame(place, yaw, (marks & 1) != 0, new QuantisedPose(
             ReadPart(ref bits, before.Head, head), ReadPart(ref bits, before.Left, left), ReadPart(ref bits, before.Right, right),
-            ReadFingers(ref bits, before.Fingers) | ReadFingers(ref bits, before.Fingers >> HandBits) << HandBits));
+            ReadFingers(ref bits, before.Fingers) | ReadFingers(ref bits, before.Fingers >> HandBits) << HandBits))
+        {
+            Teleports = (byte)(marks >> 1 & TeleportCount.Mask),
+        };
     }
 
     /// <summary>What an entity that appears is told by its difference to: upright at the planet's centre, with hanging arms.</summary>
@@ -127,6 +130,9 @@ public static class EntityCode
 
     private static GridPlace GoneOn(in GridPlace then, in GridPlace earlier) =>
         new(2 * then.X - earlier.X, 2 * then.Y - earlier.Y, 2 * then.Z - earlier.Z);
+
+    // Every released server reads only bit 0 of this from its peers' ghosts.
+    private static int Marks(in EntityFrame frame) => (frame.IsGhost ? 1 : 0) | frame.Teleports << 1;
 
     private static int Largest(uint rotation) => (int)(rotation >> 30);
 

@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using PlanetarySurvival.Contracts.Players;
 
 namespace PlanetarySurvival.Contracts.Snapshots;
@@ -47,10 +48,16 @@ public readonly record struct EntityTraits(
 /// <param name="Turn">For an avatar, the yaw in 1/4096 turn; for a body, the rotation packed by <see cref="SmallestThree"/>.</param>
 /// <param name="IsGhost">Whether a neighbouring server simulates the entity.</param>
 /// <param name="Pose">The pose of an avatar's head, hands and fingers.</param>
+[StructLayout(LayoutKind.Auto)]
 public readonly record struct EntityFrame(GridPlace Place, uint Turn, bool IsGhost, QuantisedPose Pose)
 {
     /// <summary>Steps of an avatar's yaw per full turn.</summary>
     public const int YawSteps = 4096;
+
+    /// <summary>
+    /// Changes with each teleport of an avatar, for a client with <see cref="Protocol.ProtocolExtensions.Teleports"/>; 0 to 15.
+    /// </summary>
+    public byte Teleports { get; init; }
 
     /// <summary>Rounds a yaw in 1/65536 turn to one of <see cref="YawSteps"/> steps.</summary>
     public static uint Yaw(ushort yaw) => (yaw + 8u) / 16 % YawSteps;

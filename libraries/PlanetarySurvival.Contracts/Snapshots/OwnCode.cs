@@ -10,6 +10,11 @@ public static class OwnCode
 {
     private const int WidthBits = 6;
     private const int ItemBits = 5;
+
+    // The flags' byte holds the teleport count above the body's flags.
+    private const int TeleportsShift = 3;
+    private const uint HasTeleports = 128;
+
     private const float SecondsPerTick = 1f / ProtocolLimits.TickRate;
 
     /// <summary>Writes the state as a delta against a baseline snapshot that the client has, or in full if the baseline's tick is 0.</summary>
@@ -31,7 +36,7 @@ public static class OwnCode
         }
 
         bits.Number(own.AppliedInput - own.SafeInput);
-        WriteBody(ref bits, own.Body, known.Body, age);
+        WriteBody(ref bits, own, known, age);
         var gained = own.Inventory != known.Inventory || own.Progress != known.Progress;
         bits.Bit(gained);
         if (gained)
@@ -58,7 +63,7 @@ public static class OwnCode
             bits.Fail();
 
         own.SafeInput = own.AppliedInput - unsafeInputs;
-        own.Body = ReadBody(ref bits, known.Body, known.Tick == 0 ? 0 : tick - known.Tick);
+        ReadBody(ref bits, ref own, known, known.Tick == 0 ? 0 : tick - known.Tick);
         if (bits.Bit())
             ReadGains(ref bits, ref own);
         return own;
@@ -96,26 +101,32 @@ public static class OwnCode
     }
 
     // To the bit, since the client goes on from it. A float's bits, taken as a whole number, differ little where the floats do.
-    private static void WriteBody(ref BitWriter bits, in PlayerBody body, in PlayerBody known, uint age)
+    private static void WriteBody(ref BitWriter bits, in Snapshot own, in Snapshot known, uint age)
     {
-        WriteVector(ref bits, body.Position, GoneOn(known, age));
-        WriteVector(ref bits, body.Velocity, known.Velocity);
-        var (rest, knownRest) = (Rest(body), Rest(known));
+        WriteVector(ref bits, own.Body.Position, GoneOn(known.Body, age));
+        WriteVector(ref bits, own.Body.Velocity, known.Body.Velocity);
+        var (rest, knownRest) = (Rest(own), Rest(known));
         bits.Bit(rest != knownRest);
         if (rest != knownRest)
             bits.Write(rest, 32);
     }
 
-    private static PlayerBody ReadBody(ref BitReader bits, in PlayerBody known, uint age)
+    private static void ReadBody(ref BitReader bits, ref Snapshot own, in Snapshot known, uint age)
     {
-        var (position, velocity) = (ReadVector(ref bits, GoneOn(known, age)), ReadVector(ref bits, known.Velocity));
+        var (position, velocity) = (ReadVector(ref bits, GoneOn(known.Body, age)), ReadVector(ref bits, known.Body.Velocity));
         var rest = bits.Bit() ? (uint)bits.Read(32) : Rest(known);
-        return new PlayerBody(position, velocity, (BodyFlags)(byte)rest, (byte)(rest >> 8), (ushort)(rest >> 16));
+        byte? teleports = (rest & HasTeleports) == 0 ? null : (byte)(rest >> TeleportsShift & TeleportCount.Mask);
+        var flags = (BodyFlags)(byte)(rest & ~TeleportBits(teleports));
+        own = own with { Body = new PlayerBody(position, velocity, flags, (byte)(rest >> 8), (ushort)(rest >> 16)), Teleports = teleports };
     }
 
     private static Vector3 GoneOn(in PlayerBody known, uint age) => known.Position + known.Velocity * (age * SecondsPerTick);
 
-    private static uint Rest(in PlayerBody body) => (byte)body.Flags | (uint)body.GatherCooldown << 8 | (uint)body.Fuel << 16;
+    private static uint Rest(in Snapshot own) =>
+        (byte)own.Body.Flags | TeleportBits(own.Teleports) | (uint)own.Body.GatherCooldown << 8 | (uint)own.Body.Fuel << 16;
+
+    private static uint TeleportBits(byte? teleports) =>
+        teleports is { } count ? HasTeleports | (uint)(count & TeleportCount.Mask) << TeleportsShift : 0;
 
     private static void WriteVector(ref BitWriter bits, Vector3 vector, Vector3 expected)
     {

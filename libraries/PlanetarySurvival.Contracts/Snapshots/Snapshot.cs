@@ -17,6 +17,12 @@ public record struct Snapshot(
     uint Tick, RegionId Region, ulong RegionEpoch, ulong PlayerEpoch, uint AppliedInput, uint SafeInput, PlayerBody Body, Inventory Inventory,
     Progress Progress = default)
 {
+    /// <summary>
+    /// Counts the player's teleports from 1 to 15 and then from 1 again; 0 before the first. Null without
+    /// <see cref="Protocol.ProtocolExtensions.Teleports"/>.
+    /// </summary>
+    public byte? Teleports { get; init; }
+
     /// <summary>Whether both snapshots have the same authority: the same region, region epoch and player epoch.</summary>
     public readonly bool HasAuthorityOf(in Snapshot other) =>
         Region == other.Region && RegionEpoch == other.RegionEpoch && PlayerEpoch == other.PlayerEpoch;

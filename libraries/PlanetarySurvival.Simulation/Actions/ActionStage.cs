@@ -70,10 +70,9 @@ internal sealed class ActionStage(
 
     private (ActionRefusal Refusal, BodyId Body) Try(Player player, in PlayerAction action)
     {
-        if (player.Inputs.Applied < player.ActsFromInput || player.Game.Destination is not null)
+        if (player.Game.Destination is not null || !player.Pace.TryAct(player.Inputs.Applied, action.Hand))
             return (ActionRefusal.TooSoon, default);
 
-        player.ActsFromInput = player.Inputs.Applied + PlayerAction.TicksBetween;
         if (action.Kind is PlayerActionKind.Dig or PlayerActionKind.Take or PlayerActionKind.Fetch && player.IsOverloadedBy(player.Items, world.Content))
             return (ActionRefusal.Overloaded, default);
 

@@ -134,7 +134,7 @@ internal sealed class GhostExchange(ServerWorld world)
             Components.Send(game, region, border.Peer, _nearPlayers);
     }
 
-    private static EntityFrame FrameOf(Player player) => new(GridPlace.Of(player.Place), EntityFrame.Yaw(player.Yaw), IsGhost: true, player.Pose);
+    private static EntityFrame FrameOf(Player player) => player.Frame(isGhost: true);
 
     private void RemoveOld()
     {

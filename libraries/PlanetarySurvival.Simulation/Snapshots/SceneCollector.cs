@@ -196,8 +196,7 @@ internal sealed class SceneCollector(ServerWorld world, GhostExchange ghosts, En
 
     private void Show(Player player)
     {
-        var frame = new EntityFrame(GridPlace.Of(player.Place), EntityFrame.Yaw(player.Yaw), false, player.Pose);
-        if (Scene.Show(EntityTraits.Avatar(player.Id), frame) is { } row && world.Game is { } game)
+        if (Scene.Show(EntityTraits.Avatar(player.Id), player.Frame(isGhost: false)) is { } row && world.Game is { } game)
             ShowComponents(game, row, player.Game.Components, isPassable: false);
     }
 

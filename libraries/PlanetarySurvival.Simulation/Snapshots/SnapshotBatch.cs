@@ -90,7 +90,10 @@ internal sealed class SnapshotBatch(ServerWorld world, Scene scene)
 
         var own = new Snapshot(
             world.Tick, region.Id, region.Epoch, player.Epoch, player.Inputs.Applied, player.SafeInput, player.Body, player.Inventory,
-            player.Progress);
+            player.Progress)
+        {
+            Teleports = (client.Extensions & ProtocolExtensions.Teleports) > 0 ? player.Teleports : null,
+        };
         return view.Write(buffer, encoder, own, client.Seen, entry.Share);
     }
 

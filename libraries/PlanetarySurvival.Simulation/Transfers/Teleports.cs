@@ -173,7 +173,7 @@ internal sealed class Teleports(ServerWorld world, OpenGround ground, GameStage 
             GiveUp(player);
         if (player.Teleport is { } teleport && region.Id.Contains(teleport.Place))
         {
-            player.Body = At(player.Body, teleport.Place, region.Origin);
+            Move(player, teleport.Place);
             player.Landing = teleport;
             player.Teleport = null;
         }
@@ -182,8 +182,15 @@ internal sealed class Teleports(ServerWorld world, OpenGround ground, GameStage 
             return;
 
         var place = landing.IsToSpawn ? ground.Near(landing.Place, region) : ground.Above(landing.Place);
-        player.Body = At(player.Body, place, region.Origin);
+        if (place != landing.Place)
+            Move(player, place);
         End(player, landing, isAtDestination: !landing.IsFallback);
+    }
+
+    private static void Move(Player player, WorldPosition place)
+    {
+        player.Body = At(player.Body, place, player.Region.Origin);
+        player.Teleports = TeleportCount.After(player.Teleports);
     }
 
     // This server's own regions need neither a link nor a seat.

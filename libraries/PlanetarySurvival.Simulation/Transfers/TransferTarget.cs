@@ -1,3 +1,4 @@
+using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Game;
@@ -54,6 +55,8 @@ internal sealed class TransferTarget(
         if (!reader.Complete || Undecided(from, id, packed) is not { } region || !record.Region.Overlaps(region.Id))
             return;
 
+        if (teleport is not null)
+            record = record with { Teleports = TeleportCount.After(record.Teleports) };
         causes.Accept(region, id, from);
         using var visit = world.Trail.Enter(id.Source, record.Id);
         var room = from == world.Server || HasRoom(isTeleport: teleport is not null);

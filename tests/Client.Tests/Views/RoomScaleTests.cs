@@ -60,7 +60,7 @@ public sealed class RoomScaleTests : IDisposable
         var room = new RoomScale();
         for (var step = 0; step < 180; step++)
         {
-            room.Track(Quaternion.Identity, Head(step / 90f).Position);
+            room.Track(Quaternion.Identity, Head(step / 90f).Position, TimeSpan.FromSeconds(step / 90.0));
             room.Steer(default, WorldPosition.FromMetres(0, 8000, 0), BodyFlags.OnGround);
             room.Step(Vector3.Zero);
             Assert.InRange(room.PlayArea(Vector3.Zero, 1).Of(Head(step / 90f)).Position.X, 0, 0.51);

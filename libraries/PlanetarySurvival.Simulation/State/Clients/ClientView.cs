@@ -52,6 +52,7 @@ internal sealed class ClientView
     private float _horizonSquare = float.PositiveInfinity;
     private uint _lastTick;
     private uint _lookedTick;
+    private bool _showsTeleports;
 
     /// <summary>Slots whose entities were not sent yet.</summary>
     private int _unsent;
@@ -113,6 +114,7 @@ internal sealed class ClientView
     {
         var scene = encoder.Scene;
         var ticks = Math.Min(own.Tick - _lastTick, 64);
+        _showsTeleports = own.Teleports is not null;
         _received = Older(_received, ticks);
         _sent = own.HasAuthorityOf(Own(_lastTick)) ? Older(_sent, ticks) : 0;
         if (seen.Tick != 0 && own.Tick - seen.Tick is > 0 and < SnapshotLimits.TicksKept and var age)
@@ -364,7 +366,7 @@ internal sealed class ClientView
         var (known, bits) = (Known(seen, scene.Tick), 0);
         var age = known == 0 ? 0 : BitOperations.TrailingZeroCount(known);
         var goesOn = age is > 0 and < 32 && (known >> (2 * age) & 1) != 0;
-        var code = seen.IsLeaving ? default : encoder.Encoded(seen.Row, age, goesOn, out bits);
+        var code = seen.IsLeaving ? default : encoder.Encoded(seen.Row, age, goesOn, _showsTeleports, out bits);
         seen.Bits = seen.IsLeaving ? seen.Bits : (ushort)(PrefixBits + bits);
 
         // Sizes were estimates, so in a full datagram the last may have to wait.

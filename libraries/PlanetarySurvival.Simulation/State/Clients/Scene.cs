@@ -69,8 +69,10 @@ internal sealed class Scene
     {
         // A ghost keeps each sample for three ticks, while clients move it on towards the next.
         var ticks = Math.Clamp(Tick - tick - (_entities[row].SampleTick == 0 ? 0 : 1), 0, SnapshotLimits.TicksKept - 1);
-        var (later, earlier) = (Before(row, (int)ticks).Place.ToWorld(), Before(row, (int)Math.Ceiling(ticks)).Place.ToWorld());
-        return later.DistanceMetres(earlier) > StepMetresMax
+        ref readonly var after = ref Before(row, (int)ticks);
+        ref readonly var before = ref Before(row, (int)Math.Ceiling(ticks));
+        var (later, earlier) = (after.Place.ToWorld(), before.Place.ToWorld());
+        return after.Teleports != before.Teleports || later.DistanceMetres(earlier) > StepMetresMax
             ? later
             : WorldPosition.From(later, earlier.RelativeTo(later) * (float)(ticks % 1));
     }

@@ -28,20 +28,19 @@ internal sealed class SceneEncoder(Scene scene)
     /// <param name="row">Of a present entity.</param>
     /// <param name="age">Ticks since the baseline; 0 for the full state.</param>
     /// <param name="goesOn">Whether the motion from the state of twice that age is extrapolated.</param>
+    /// <param name="showsTeleports">Whether the client has that extension.</param>
     /// <param name="bits">The length.</param>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public ReadOnlySpan<byte> Encoded(int row, int age, bool goesOn, out int bits)
+    public ReadOnlySpan<byte> Encoded(int row, int age, bool goesOn, bool showsTeleports, out int bits)
     {
         ref readonly var known = ref _rows[row];
         if (age > 0 && (bits = known.RestBits) > 0 && known.RestSince == scene.Entities[row].ChangedTick)
             return _restCodes.AsSpan(row * RestBytesMax);
 
         var variant = goesOn ? -age : age;
-        var number = known.Tick == scene.Tick ? known.LastCode : 0;
-        while (number != 0 && _codes[number].Variant != variant)
-            number = _codes[number].Previous;
-        if (number == 0)
-            number = Encode(row, variant);
+        var number = Find(row, variant, hidesTeleport: false);
+        if (!showsTeleports && _codes[number].Teleport == TeleportCoding.Shown)
+            number = Find(row, variant, hidesTeleport: true);
         bits = _codes[number].Bits;
         return _bytes.AsSpan(_codes[number].Offset);
     }
@@ -55,8 +54,18 @@ internal sealed class SceneEncoder(Scene scene)
         return coarse.Code;
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private int Find(int row, int variant, bool hidesTeleport)
+    {
+        var number = _rows[row].Tick == scene.Tick ? _rows[row].LastCode : 0;
+        while (number != 0 && (_codes[number].Variant != variant || _codes[number].Teleport == TeleportCoding.Hidden != hidesTeleport))
+            number = _codes[number].Previous;
+        return number == 0 ? Encode(row, variant, hidesTeleport) : number;
+    }
+
+    // A client counts an avatar's teleports from its full state on, so that state is the same for all clients.
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    private int Encode(int row, int variant)
+    private int Encode(int row, int variant, bool hidesTeleport)
     {
         if (_tick != scene.Tick)
             _codesUsed = _bytesUsed = 0;
@@ -67,16 +76,22 @@ internal sealed class SceneEncoder(Scene scene)
             Array.Resize(ref _codes, 2 * _codes.Length);
 
         ref readonly var entity = ref scene.Entities[row];
-        ref readonly var now = ref scene.Before(row, 0);
-        var bits = new BitWriter(_bytes.AsSpan(_bytesUsed));
         var age = Math.Abs(variant);
+        ref readonly var now = ref scene.Before(row, 0);
+        ref readonly var then = ref scene.Before(row, age);
+        ref readonly var earlier = ref scene.Before(row, variant < 0 ? 2 * age : age);
+        var bits = new BitWriter(_bytes.AsSpan(_bytesUsed));
         if (age == 0)
-            EntityCode.WriteWhole(ref bits, scene.TraitsOf(row), now);
+            EntityCode.WriteWhole(ref bits, scene.TraitsOf(row), now with { Teleports = 0 });
+        else if (hidesTeleport)
+            EntityCode.WriteChange(ref bits, entity.Kind, then, earlier, now with { Teleports = then.Teleports });
         else
-            EntityCode.WriteChange(ref bits, entity.Kind, scene.Before(row, age), scene.Before(row, variant < 0 ? 2 * age : age), now);
+            EntityCode.WriteChange(ref bits, entity.Kind, then, earlier, now);
 
         ref var known = ref _rows[row];
-        var code = _codes[_codesUsed] = new Code(_bytesUsed, known.Tick == _tick ? known.LastCode : 0, (short)bits.Bits, (short)variant);
+        var teleport = hidesTeleport ? TeleportCoding.Hidden : now.Teleports != then.Teleports ? TeleportCoding.Shown : TeleportCoding.None;
+        var code = new Code(_bytesUsed, known.Tick == _tick ? known.LastCode : 0, (short)bits.Bits, (sbyte)variant, teleport);
+        _codes[_codesUsed] = code;
         _bytesUsed += bits.Finish();
         if (age > 0 && !entity.HasHistory && code.Bits <= 8 * RestBytesMax)
         {
@@ -106,5 +121,13 @@ internal sealed class SceneEncoder(Scene scene)
     /// <param name="Previous">The entity's previous encoding in this tick; 0 if there is none.</param>
     /// <param name="Bits">Its length.</param>
     /// <param name="Variant">The age of the baseline, negative if motion is extrapolated.</param>
-    private readonly record struct Code(int Offset, int Previous, short Bits, short Variant);
+    /// <param name="Teleport">Whether there was one since the baseline, and whether the encoding says so.</param>
+    private readonly record struct Code(int Offset, int Previous, short Bits, sbyte Variant, TeleportCoding Teleport);
+
+    private enum TeleportCoding : byte
+    {
+        None,
+        Shown,
+        Hidden,
+    }
 }

@@ -1,5 +1,6 @@
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
+using PlanetarySurvival.Contracts.Snapshots;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.World.Content;
 
@@ -98,8 +99,11 @@ internal sealed class Player(PlayerId id, string name, ulong session, ulong epoc
     /// <summary>Whether something changed since the last save.</summary>
     public bool Unsaved { get; set; } = true;
 
-    /// <summary>Not before this input does it act again. A server that takes the player over does not know it: at most one action comes too soon.</summary>
-    public uint ActsFromInput { get; set; }
+    /// <summary>When it may act again. A server that takes the player over does not know it, so one pair of actions may come too soon.</summary>
+    public ActionPace Pace;
+
+    /// <summary>See <see cref="TeleportCount"/>.</summary>
+    public byte Teleports { get; set; }
 
     /// <summary>The region in which it wants to change something within its reach. It is transferred there.</summary>
     public RegionId DrawnTo { get; set; }
@@ -177,6 +181,7 @@ internal sealed class Player(PlayerId id, string name, ulong session, ulong epoc
             Stance = new Stance(record.Pose),
             LossCounted = record.LossCounted,
             PlaysGame = record.PlaysGame,
+            Teleports = record.Teleports,
             Attendance = { PausedTick = world.Tick, ActiveTick = world.Tick },
             LingerUntilTick = world.LingerUntilTick,
             Time = TimeBudget.Full(world.Now),
@@ -185,6 +190,9 @@ internal sealed class Player(PlayerId id, string name, ulong session, ulong epoc
         player.Inputs.Reset(record.AppliedInput, record.Pose);
         return player;
     }
+
+    /// <summary>How others see it.</summary>
+    public EntityFrame Frame(bool isGhost) => new(GridPlace.Of(Place), EntityFrame.Yaw(Yaw), isGhost, Pose) { Teleports = Teleports };
 
     /// <summary>Whether it is due to leave the world. It stays until its row holds its last state (rule J1).</summary>
     public bool IsLeaving(uint tick) => Client is null && !IsFrozen && tick >= LingerUntilTick &&
@@ -246,6 +254,7 @@ internal sealed class Player(PlayerId id, string name, ulong session, ulong epoc
         new(Id, Session, Epoch, Region.Id, Body, Yaw, Pose, Inventory, Progress, Inputs.Applied, LossCounted, Name)
         {
             PlaysGame = PlaysGame,
+            Teleports = Teleports,
         };
 
     private void Set(ItemId item, uint units)

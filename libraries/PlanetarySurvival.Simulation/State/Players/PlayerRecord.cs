@@ -29,7 +29,7 @@ namespace PlanetarySurvival.Simulation.State;
 ///     97     4  Experience
 ///    101     8  Technologies
 ///    109     4  AppliedInput
-///    113     1  Flags        1: LossCounted; 2: PlaysGame; 128: an extension follows;
+///    113     1  Flags        1: LossCounted; 2: PlaysGame; 4 to 32: Teleports; 128: an extension follows;
 ///                            64, only in a log: the extension is that of the previous entry
 ///    114     n  Inventory    only what there is
 ///      .   1+n  Name
@@ -44,6 +44,7 @@ internal readonly record struct PlayerRecord(
 
     private const int LossCountedFlag = 1;
     private const int PlaysGameFlag = 2;
+    private const int TeleportsShift = 2;
     private const int SameExtensionFlag = 64;
     private const int ExtensionFlag = 128;
 
@@ -51,6 +52,9 @@ internal readonly record struct PlayerRecord(
 
     /// <inheritdoc cref="Player.PlaysGame"/>
     public bool PlaysGame { get; init; }
+
+    /// <summary>See <see cref="TeleportCount"/>. Older releases drop it.</summary>
+    public byte Teleports { get; init; }
 
     /// <summary>The same player in another region: where it stands stays.</summary>
     public PlayerRecord In(RegionId region) => region == Region ? this : this with
@@ -75,7 +79,7 @@ internal readonly record struct PlayerRecord(
         writer.UInt32(Progress.Experience);
         writer.UInt64(Progress.Technologies);
         writer.UInt32(AppliedInput);
-        writer.Byte((byte)(flag | (LossCounted ? LossCountedFlag : 0) | (PlaysGame ? PlaysGameFlag : 0)));
+        writer.Byte((byte)(flag | (LossCounted ? LossCountedFlag : 0) | (PlaysGame ? PlaysGameFlag : 0) | Teleports << TeleportsShift));
         Inventory.Write(ref writer);
         writer.Text(Name);
         if (flag != ExtensionFlag)
@@ -104,6 +108,7 @@ internal readonly record struct PlayerRecord(
         return new PlayerRecord(id, session, epoch, region, body, yaw, pose, inventory, progress, appliedInput, (flags & LossCountedFlag) != 0, name)
         {
             PlaysGame = (flags & PlaysGameFlag) != 0,
+            Teleports = (byte)(flags >> TeleportsShift & TeleportCount.Mask),
             Extension = (flags & ExtensionFlag) != 0 ? new PlayerExtension(reader.Bytes(reader.Int32()))
                 : (flags & SameExtensionFlag) != 0 && logged is not null ? logged.GetValueOrDefault(id).Extension
                 : default,
