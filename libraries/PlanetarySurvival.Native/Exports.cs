@@ -54,6 +54,12 @@ internal static class Exports
     public static Status AnswerProof(ulong client, uint number, Pointer<Proof> proof) =>
         Call(client, (number, proof), static (c, a) => c.Account.AnswerProof(a.number, a.proof));
 
+    [UnmanagedCallersOnly(EntryPoint = "ps_change_password")]
+    public static Status ChangePassword(ulong client, Pointer<byte> old, Pointer<byte> next, Pointer<uint> request) =>
+        Call(client, (old, next, request),
+            static (c, a) => c.Account.ChangePassword(
+                a.old.Text("old_password"), a.next.Text("new_password"), ref a.request.Value("request")));
+
     [UnmanagedCallersOnly(EntryPoint = "ps_link")]
     public static Status Link(ulong client, Pointer<Proof> proof, Pointer<uint> request) =>
         Call(client, (proof, request), static (c, a) => c.Account.Link(a.proof.Value("proof"), ref a.request.Value("request")));
@@ -77,6 +83,10 @@ internal static class Exports
     public static Status Update(ulong client, Pointer<Controls> controls) =>
         Call(client, controls, static (c, controls) => c.Update(controls.Value("controls")));
 
+    [UnmanagedCallersOnly(EntryPoint = "ps_update_for_display")]
+    public static Status UpdateForDisplay(ulong client, Pointer<Controls> controls, double displaySeconds) =>
+        Call(client, (controls, displaySeconds), static (c, a) => c.Update(a.controls.Value("controls"), a.displaySeconds));
+
     [UnmanagedCallersOnly(EntryPoint = "ps_track")]
     public static Status Track(ulong client, Pointer<Poses> poses) =>
         Call(client, poses, static (c, poses) => c.Track(null, poses.Value("poses")));
@@ -85,6 +95,9 @@ internal static class Exports
     public static Status TrackInPlayArea(ulong client, Pointer<Quat> rotation, Pointer<Poses> poses) =>
         Call(client, (rotation, poses), static (c, a) => c.Track(a.rotation.Value("rotation"), a.poses.Value("poses")));
 
+    [UnmanagedCallersOnly(EntryPoint = "ps_reset_play_area")]
+    public static Status ResetPlayArea(ulong client) => Call(client, 0, static (c, _) => c.ResetPlayArea());
+
     [UnmanagedCallersOnly(EntryPoint = "ps_recentre")]
     public static Status Recentre(ulong client, Pointer<Vec3> shift) =>
         Call(client, shift, static (c, shift) => c.Recentre(out shift.Value("shift")));
@@ -92,6 +105,9 @@ internal static class Exports
     [UnmanagedCallersOnly(EntryPoint = "ps_get_player")]
     public static Status GetPlayer(ulong client, Pointer<PlayerView> player) =>
         Call(client, player, static (c, player) => c.GetPlayer(out player.Value("player")));
+
+    [UnmanagedCallersOnly(EntryPoint = "ps_get_sea")]
+    public static Status GetSea(ulong client, Pointer<Sea> sea) => Call(client, sea, static (c, sea) => c.GetSea(out sea.Value("sea")));
 
     [UnmanagedCallersOnly(EntryPoint = "ps_get_others")]
     public static Status GetOthers(ulong client, Pointer<PlayerAvatar> array, uint capacity, Pointer<uint> count) =>
@@ -152,6 +168,10 @@ internal static class Exports
         Call(client, (number, vertices, vertexCapacity, indices, indexCapacity),
             static (c, a) => c.Meshes.Copy(
                 a.number, a.vertices.Elements(a.vertexCapacity, "vertices"), a.indices.Elements(a.indexCapacity, "indices")));
+
+    [UnmanagedCallersOnly(EntryPoint = "ps_set_terrain_limits")]
+    public static Status SetTerrainLimits(ulong client, Pointer<TerrainLimits> limits) =>
+        Call(client, limits, static (c, limits) => c.SetTerrainLimits(limits.Value("limits")));
 
     [UnmanagedCallersOnly(EntryPoint = "ps_raycast")]
     public static Status Raycast(ulong client, Pointer<TerrainRay> ray, Pointer<TerrainHit> hit) =>

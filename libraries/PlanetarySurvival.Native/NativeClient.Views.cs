@@ -1,6 +1,8 @@
 using System.Numerics;
 using PlanetarySurvival.Client;
+using PlanetarySurvival.Client.Views;
 using PlanetarySurvival.Contracts.Players;
+using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Engine;
 using PlanetarySurvival.Game;
 using PlanetarySurvival.World.Content;
@@ -42,6 +44,22 @@ internal sealed partial class NativeClient
         player.Technologies = client.Progress.Technologies;
         player.HeldLeft = client.HeldIn(Hand.Left).Value;
         player.HeldRight = client.HeldIn(Hand.Right).Value;
+        return Status.Ok;
+    }
+
+    public Status GetSea(out Sea sea)
+    {
+        sea = default;
+        if (_client is not { Region.IsNone: false, Planet: { } planet } client)
+            return Status.None;
+
+        // Counted from the player in double precision, because floats from the planet's centre are too coarse.
+        var feet = WorldPosition.From(client.Origin, client.Me.Body.Position);
+        var upright = new Client.Placement(client.Me.Body.Position, Upright.Facing(feet, yaw: 0));
+        var depth = (float)(planet.WaterMetres - feet.MetresFromCentre);
+        sea.Centre = _axes.Position(-client.Origin.RelativeTo(default));
+        sea.Radius = (float)planet.WaterMetres * _axes.Scale;
+        sea.Surface = _axes.Out(upright.Of(Client.Placement.None with { Position = Vector3.UnitY * depth }));
         return Status.Ok;
     }
 

@@ -13,7 +13,8 @@ internal sealed partial class NativeClient : IDisposable
 {
     private const int ManifestBytesMax = 16 * 1024 * 1024;
     private const int UnreadEventsMax = 16_384;
-    private const Option AllOptions = Option.HostHttp | Option.Relay | Option.NoTerrain | Option.Counterclockwise;
+    private const double DisplaySecondsMax = 1e11;
+    private const Option AllOptions = Option.HostHttp | Option.Relay | Option.NoTerrain | Option.Counterclockwise | Option.Standalone;
     private const ButtonKind AllButtons = ButtonKind.Jump | ButtonKind.Run | ButtonKind.Gather | ButtonKind.Jetpack;
 
     private readonly EventQueue _events = new();
@@ -27,6 +28,7 @@ internal sealed partial class NativeClient : IDisposable
 
     private GameClient? _client;
     private TerrainMeshes? _terrain;
+    private TerrainLimits _terrainLimits;
     private (ushort Yaw, short Pitch) _heading;
     private ActionResult _lastResult;
     private int _resultsUnread;
@@ -41,8 +43,9 @@ internal sealed partial class NativeClient : IDisposable
         _time = time;
         _options = options.Flags;
         _axes = new HostAxes(options.Axes);
-        _detailMetres = options.DetailMetres == 0 ? 60 : options.DetailMetres;
-        _viewMetres = options.ViewMetres == 0 ? 2500 : options.ViewMetres;
+        var isStandalone = _options.HasFlag(Option.Standalone);
+        _detailMetres = options.DetailMetres != 0 ? options.DetailMetres : isStandalone ? TerrainMeshes.StandaloneDetailMetres : 60;
+        _viewMetres = options.ViewMetres != 0 ? options.ViewMetres : isStandalone ? TerrainMeshes.StandaloneViewMetres : 2500;
         TerrainMeshes.CheckDistances(_detailMetres, _viewMetres);
         _game = options.Manifest == 0 ? null : GameManifest.Read(new Pointer<byte>(options.Manifest).Text("manifest", ManifestBytesMax));
         _layouts = (_game?.ClientLayouts ?? []).ToDictionary(layout => (layout.Role, (int)layout.Number));
@@ -86,12 +89,15 @@ internal sealed partial class NativeClient : IDisposable
         return Status.Ok;
     }
 
-    public Status Update(in Controls controls)
+    public Status Update(in Controls controls, double? displaySeconds = null)
     {
         RequireRoom(_events.Count);
         if (!float.IsFinite(controls.Right + controls.Forward) || (controls.Buttons & ~AllButtons) != 0)
             throw new ArgumentException(
                 $"The stick ({controls.Right}, {controls.Forward}) or the buttons {(int)controls.Buttons} are invalid.");
+
+        if (displaySeconds is not (null or (> -DisplaySecondsMax and < DisplaySecondsMax)))
+            throw new ArgumentException($"display_seconds must be a time in seconds, but is {displaySeconds}.");
 
         var look = _axes.Direction(controls.Look, "look");
         if (_client is null)
@@ -100,7 +106,11 @@ internal sealed partial class NativeClient : IDisposable
         if (look != default && !_client.Region.IsNone)
             _heading = _client.Heading(look);
         var buttons = (PlayerButtons)controls.Buttons;
-        _client.Update(new PlayerInput(Stick(controls.Right), Stick(controls.Forward), _heading.Yaw, _heading.Pitch, buttons));
+        var input = new PlayerInput(Stick(controls.Right), Stick(controls.Forward), _heading.Yaw, _heading.Pitch, buttons);
+        if (displaySeconds is { } seconds)
+            _client.Update(input, TimeSpan.FromSeconds(seconds));
+        else
+            _client.Update(input);
         _terrain?.Update();
         return Status.Ok;
 
@@ -132,6 +142,26 @@ internal sealed partial class NativeClient : IDisposable
             for (var i = 0; i < bends.Length; i++)
                 fingers[hand, i] = bends[i];
         }
+    }
+
+    public Status ResetPlayArea()
+    {
+        _client?.ResetPlayArea();
+        return Status.Ok;
+    }
+
+    public Status SetTerrainLimits(in TerrainLimits limits)
+    {
+        _terrainLimits = limits;
+        if (_terrain is null)
+            return Status.Ok;
+
+        _terrain.MeshesPerUpdate = Limit(limits.MeshesPerFrame, TerrainMeshes.DefaultMeshesPerUpdate);
+        _terrain.VerticesPerUpdate = Limit(limits.VerticesPerFrame, TerrainMeshes.DefaultVerticesPerUpdate);
+        _terrain.Cores = limits.Cores;
+        return Status.Ok;
+
+        static int Limit(uint given, int standard) => given == 0 ? standard : int.CreateSaturating(given);
     }
 
     public Status Recentre(out Vec3 shift)
@@ -227,6 +257,7 @@ internal sealed partial class NativeClient : IDisposable
             return client;
 
         _terrain = new TerrainMeshes(client, _detailMetres, _viewMetres);
+        SetTerrainLimits(_terrainLimits);
         _terrain.Added += Meshes.Add;
         _terrain.Removed += Meshes.Remove;
         return client;

@@ -55,10 +55,11 @@ enum {
 };
 
 enum {
-    PS_OPTION_HOST_HTTP = 1,       /* the host performs HTTP: see PS_EVENT_HTTP. Android needs it for https. */
-    PS_OPTION_RELAY = 2,           /* game traffic goes through the gateway */
-    PS_OPTION_NO_TERRAIN = 4,      /* no meshes are built */
-    PS_OPTION_COUNTERCLOCKWISE = 8 /* the winding of front faces; by default it is clockwise, as in Unity and Godot */
+    PS_OPTION_HOST_HTTP = 1,        /* the host performs HTTP: see PS_EVENT_HTTP. Android needs it for https. */
+    PS_OPTION_RELAY = 2,            /* game traffic goes through the gateway */
+    PS_OPTION_NO_TERRAIN = 4,       /* no meshes are built */
+    PS_OPTION_COUNTERCLOCKWISE = 8, /* the winding of front faces; by default it is clockwise, as in Unity and Godot */
+    PS_OPTION_STANDALONE = 16       /* distances of 0 suit a standalone headset: 60 meshes and 200,000 triangles for an eye */
 };
 
 typedef struct ps_options {
@@ -106,6 +107,9 @@ typedef struct ps_proof {
 /* Answers PS_EVENT_PROOF_NEEDED within a minute; NULL if the platform gave no proof. Returns PS_NONE if it is no longer awaited. */
 ps_status ps_answer_proof(ps_client client, uint32_t number, const ps_proof *proof);
 
+/* Changes the password of the player who has logged in. Unlike PS_REQUEST_SET_PASSWORD, it also works after ps_resume_login. */
+ps_status ps_change_password(ps_client client, const char *old_password, const char *new_password, uint32_t *request);
+
 /* Lets another identity sign in as this player. */
 ps_status ps_link(ps_client client, const ps_proof *proof, uint32_t *request);
 
@@ -150,6 +154,10 @@ typedef struct ps_controls {
 /* Advances the client to the present, at any frame rate. It fails while 16,384 events are unread. */
 ps_status ps_update(ps_client client, const ps_controls *controls);
 
+/* The same, but motion is even also if the calls are not. display_seconds is when this frame will be shown, on any clock that runs in
+   real time, such as OpenXR's predicted display time. If that clock stops, jumps or is scaled, the client follows its own. */
+ps_status ps_update_for_display(ps_client client, const ps_controls *controls, double display_seconds);
+
 /* A finger is straight at 0 and fully bent at 1. */
 typedef struct ps_hand_pose { ps_placement placement; float thumb, index, middle, ring, little; } ps_hand_pose;
 typedef struct ps_poses { ps_placement head; ps_hand_pose left, right; } ps_poses;
@@ -161,8 +169,13 @@ ps_status ps_track(ps_client client, const ps_poses *poses);
    upright on the planet. After ps_update, move the play area to ps_player.play_area. */
 ps_status ps_track_in_play_area(ps_client client, const ps_quat *rotation, const ps_poses *poses);
 
+/* Announces that the headset was recentred. Call it before the first ps_track_in_play_area with poses from the new centre: the play area
+   then moves so that the head and the body stay where they are. A jump that no head could make is treated so without this call. The
+   play area's rotation stays the host's. */
+ps_status ps_reset_play_area(ps_client client);
+
 /* Moves the origin to the player. Add *shift to the positions of all that the scene keeps, such as the meshes. Floats lose precision
-   far from the origin, so call it after PS_EVENT_TELEPORTED and about every kilometre. */
+   far from the origin, so call it whenever the player has walked or been teleported a kilometre from it. */
 ps_status ps_recentre(ps_client client, ps_vec3 *shift);
 
 enum {
@@ -206,6 +219,13 @@ typedef struct ps_player {
 } ps_player;
 
 ps_status ps_get_player(ps_client client, ps_player *player);
+
+/* The sea is a sphere, and all below it that is not rock is water. No mesh shows it. surface is its point above or below the player,
+   upright: a plane there is exact nearby, and 0.6 m too high at 100 m on a planet of 8 km. */
+typedef struct ps_sea { ps_vec3 centre; float radius; ps_placement surface; } ps_sea;
+
+/* Returns PS_NONE, and zeros, until the player is in the world. */
+ps_status ps_get_sea(ps_client client, ps_sea *sea);
 
 /* The other players in view, interpolated for this frame. */
 ps_status ps_get_others(ps_client client, ps_avatar *avatars, uint32_t capacity, uint32_t *count);
@@ -313,8 +333,8 @@ typedef struct ps_action {
     ps_item asked;
 } ps_action;
 
-/* Queues an action, and sets *number to what its one PS_EVENT_ACTION repeats. Six are sent per second. It fails while
-   16,384 results are unread. */
+/* Queues an action, and sets *number to what its one PS_EVENT_ACTION repeats. Six are sent per second, and those of two hands
+   go together. It fails while 16,384 results are unread. */
 ps_status ps_act(ps_client client, const ps_action *action, uint32_t *number);
 
 /* The same for an action of the game, given as its generated struct. target is a player, a body or 0. */
@@ -342,6 +362,16 @@ typedef struct ps_mesh {
 ps_status ps_get_mesh(
     ps_client client, uint32_t number, ps_vertex *vertices, uint32_t vertex_capacity, int32_t *indices, uint32_t index_capacity);
 
+/* Each field is 0 for its default. */
+typedef struct ps_terrain_limits {
+    uint32_t meshes_per_frame;   /* the most that one update adds, and the most that it removes; 16 */
+    uint32_t vertices_per_frame; /* the most in the meshes that it adds; 50,000. A larger mesh comes alone. */
+    uint64_t cores;              /* of the meshing thread, on Linux, Android and Windows: bit n allows core n; all of the process's */
+} ps_terrain_limits;
+
+/* May be called at any time. */
+ps_status ps_set_terrain_limits(ps_client client, const ps_terrain_limits *limits);
+
 typedef struct ps_ray { ps_vec3 from, direction; float length; } ps_ray;
 typedef struct ps_hit { ps_vec3 position, normal; float distance; int32_t material; } ps_hit;
 
@@ -357,7 +387,7 @@ enum {
     PS_EVENT_ACTION = 3,         /* number, result */
     PS_EVENT_CHAT = 4,           /* player (0 for an operator), name, text */
     PS_EVENT_TRADE = 5,          /* player, trade. To accept an offer, trade with given and asked swapped within ten seconds. */
-    PS_EVENT_TELEPORTED = 6,     /* a server has moved the player by more than 5 m */
+    PS_EVENT_TELEPORTED = 6,     /* the player was teleported, however short the way; the view has jumped in this frame */
     PS_EVENT_MESH_ADDED = 7,     /* number, mesh */
     PS_EVENT_MESH_REMOVED = 8,   /* number. Its replacements come in the same frame. */
     PS_EVENT_REQUEST_ROW = 9,    /* number, name, value */

@@ -33,6 +33,7 @@ namespace PlanetarySurvival.Engine
         Relay = 2,
         NoTerrain = 4,
         Counterclockwise = 8,
+        Standalone = 16,
     }
 
     /// <summary>Who vouches for a player.</summary>

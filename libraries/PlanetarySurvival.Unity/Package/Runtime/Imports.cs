@@ -42,6 +42,9 @@ namespace PlanetarySurvival.Engine
         public static extern Status ps_answer_proof(ulong client, uint number, Proof* proof);
 
         [DllImport(Library)]
+        public static extern Status ps_change_password(ulong client, byte[]? oldPassword, byte[]? newPassword, out uint request);
+
+        [DllImport(Library)]
         public static extern Status ps_link(ulong client, Proof* proof, out uint request);
 
         [DllImport(Library)]
@@ -60,16 +63,25 @@ namespace PlanetarySurvival.Engine
         public static extern Status ps_update(ulong client, in Controls controls);
 
         [DllImport(Library)]
+        public static extern Status ps_update_for_display(ulong client, in Controls controls, double displaySeconds);
+
+        [DllImport(Library)]
         public static extern Status ps_track(ulong client, in Poses poses);
 
         [DllImport(Library)]
         public static extern Status ps_track_in_play_area(ulong client, in Quat rotation, in Poses poses);
 
         [DllImport(Library)]
+        public static extern Status ps_reset_play_area(ulong client);
+
+        [DllImport(Library)]
         public static extern Status ps_recentre(ulong client, out Vec3 shift);
 
         [DllImport(Library)]
         public static extern Status ps_get_player(ulong client, out PlayerView player);
+
+        [DllImport(Library)]
+        public static extern Status ps_get_sea(ulong client, out Sea sea);
 
         [DllImport(Library)]
         public static extern Status ps_get_others(ulong client, PlayerAvatar* avatars, uint capacity, out uint count);
@@ -111,6 +123,9 @@ namespace PlanetarySurvival.Engine
         [DllImport(Library)]
         public static extern Status ps_get_mesh(
             ulong client, uint number, Vertex* vertices, uint vertexCapacity, int* indices, uint indexCapacity);
+
+        [DllImport(Library)]
+        public static extern Status ps_set_terrain_limits(ulong client, in TerrainLimits limits);
 
         [DllImport(Library)]
         public static extern Status ps_raycast(ulong client, in TerrainRay ray, out TerrainHit hit);

@@ -30,6 +30,10 @@ namespace PlanetarySurvival.Engine
             }
         }
 
+        /// <summary>Unlike <see cref="RequestKind.SetPassword"/>, it also works after <see cref="ResumeLogin"/>.</summary>
+        public uint ChangePassword(string oldPassword, string newPassword) =>
+            Checked(ps_change_password(_handle, Utf8(oldPassword), Utf8(newPassword), out var request), request);
+
         /// <summary>Lets another identity sign in as this player.</summary>
         public uint Link(Provider provider, string token, ulong user = 0, ulong app = 0)
         {

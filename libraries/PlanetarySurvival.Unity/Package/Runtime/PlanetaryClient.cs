@@ -6,7 +6,7 @@ using static PlanetarySurvival.Engine.Imports;
 namespace PlanetarySurvival.Engine
 {
     /// <summary>
-    /// The client of one player. Use it on one thread: call <see cref="Update"/> once per frame, and then <see cref="NextEvent"/> until
+    /// The client of one player. Use it on one thread: call <c>Update</c> once per frame, and then <see cref="NextEvent"/> until
     /// it returns false. Only members that take or return a string allocate. Wrong use throws <see cref="PlanetaryException"/>.
     /// </summary>
     /// <remarks>Each member calls the function of its name in planetary.h, which has the details.</remarks>
@@ -25,11 +25,11 @@ namespace PlanetarySurvival.Engine
         /// <param name="gateway">Such as <c>http://127.0.0.1:8080</c>.</param>
         /// <param name="manifest">The text of the game's manifest; null for no game.</param>
         /// <param name="options">Android needs <see cref="Option.HostHttp"/> for https.</param>
-        /// <param name="detailMetres">Terrain has full resolution and edits this far: 25 to 200.</param>
-        /// <param name="viewMetres">It has coarser meshes this far: up to 10,000.</param>
+        /// <param name="detailMetres">Terrain has full resolution and edits this far: 25 to 200, or 0 for the default.</param>
+        /// <param name="viewMetres">It has coarser meshes this far: up to 10,000, or 0 for the default.</param>
         /// <param name="axes">Unity's by default.</param>
         public PlanetaryClient(
-            string gateway, string? manifest, Option options = Option.None, int detailMetres = 60, int viewMetres = 2500,
+            string gateway, string? manifest, Option options = Option.None, int detailMetres = 0, int viewMetres = 0,
             Axes axes = Axes.Unity)
         {
             fixed (byte* address = Utf8(gateway), game = Utf8(manifest))
@@ -55,6 +55,9 @@ namespace PlanetarySurvival.Engine
         /// <summary>The own player and the state of the connection.</summary>
         public PlayerView Player => Checked(ps_get_player(_handle, out var player), player);
 
+        /// <summary>All zeros until the player is in the world.</summary>
+        public Sea Sea => Checked(ps_get_sea(_handle, out var sea), sea);
+
         public Statistics Statistics => Checked(ps_get_statistics(_handle, out var statistics), statistics);
 
         /// <summary>Whether lag comes from the server or from the player's link.</summary>
@@ -75,14 +78,23 @@ namespace PlanetarySurvival.Engine
         /// <summary>Starts leaving. Keep updating until <see cref="State.Left"/>.</summary>
         public void Leave() => Check(ps_leave(_handle));
 
-        /// <summary>Before <see cref="Update"/>: sets head and hands from their placements in the scene.</summary>
+        /// <summary>Before the update: sets head and hands from their placements in the scene.</summary>
         public void Track(in Poses poses) => Check(ps_track(_handle, poses));
 
         /// <summary>The same for room-scale VR. After the update, move the XR origin to <see cref="PlayerView.PlayArea"/>.</summary>
         public void TrackInPlayArea(in Quat rotation, in Poses poses) => Check(ps_track_in_play_area(_handle, rotation, poses));
 
+        /// <summary>Announces that the headset was recentred, before the first poses from the new centre.</summary>
+        public void ResetPlayArea() => Check(ps_reset_play_area(_handle));
+
         /// <summary>Advances the client to the present, at any frame rate.</summary>
         public void Update(in Controls controls) => Check(ps_update(_handle, controls));
+
+        /// <summary>The same with the time at which the frame is shown, on any clock that runs in real time. Motion is then even.</summary>
+        public void Update(in Controls controls, double displaySeconds) => Check(ps_update_for_display(_handle, controls, displaySeconds));
+
+        /// <summary>Limits the meshes that one update brings, and chooses the cores that build them.</summary>
+        public void SetTerrainLimits(in TerrainLimits limits) => Check(ps_set_terrain_limits(_handle, limits));
 
         public bool NextEvent(out ClientEvent next) => Check(ps_next_event(_handle, out next));
 

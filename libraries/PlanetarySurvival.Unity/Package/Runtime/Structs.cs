@@ -71,6 +71,21 @@ namespace PlanetarySurvival.Engine
         public ulong Technologies, HeldLeft, HeldRight;
     }
 
+    /// <summary>The sea: a sphere, and its upright point above or below the player.</summary>
+    public struct Sea
+    {
+        public Vec3 Centre;
+        public float Radius;
+        public Placement Surface;
+    }
+
+    /// <summary>What one update may bring, and the cores of the meshing thread. Each field is 0 for its default.</summary>
+    public struct TerrainLimits
+    {
+        public uint MeshesPerFrame, VerticesPerFrame;
+        public ulong Cores;
+    }
+
     /// <summary>An item drop, structure or entity as it is drawn in this frame.</summary>
     public struct Body
     {
