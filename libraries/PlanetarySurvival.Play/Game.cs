@@ -15,6 +15,9 @@ internal sealed class Game : IDisposable
     // The page's frames drive the loop. While a slow or hidden page sends none, the client must still be updated.
     private static readonly TimeSpan FrameMax = TimeSpan.FromMilliseconds(20);
 
+    // Floats lose precision far from the origin. A short teleport keeps it, because the page learns of a shift before its next frame.
+    private const double OriginMetresMax = 500;
+
     private readonly GameBuilds _builds;
     private readonly PlayerLogin _player;
     private readonly ConditionedSocket _link = new(new UdpSocket(), new(), Random.Shared.Next(), TimeProvider.System.GetTimestamp());
@@ -58,9 +61,9 @@ internal sealed class Game : IDisposable
         _client.TradeOffered += offer => post(Views.Offer(_client, offer));
         _client.Teleported += () =>
         {
-            // Floats lose precision far from the origin.
-            post(new { Type = "teleported", Shift = _client.Origin.RelativeTo(_client.Position) });
-            _client.Origin = _client.Position;
+            var origin = _client.Origin.DistanceMetres(_client.Position) > OriginMetresMax ? _client.Position : _client.Origin;
+            post(new { Type = "teleported", Shift = _client.Origin.RelativeTo(origin) });
+            _client.Origin = origin;
         };
         _terrain.Added += mesh => post(new MeshMessage(_meshIds[mesh] = ++_lastMeshId, mesh, _client));
         _terrain.Removed += mesh =>
@@ -88,11 +91,11 @@ internal sealed class Game : IDisposable
                 Handle(request);
 
             FollowBuild();
-            Update();
+            Update(before);
             if (_content != _client.Content)
                 _post(Views.Content(_content = _client.Content));
             if (!ReferenceEquals(_controls, before))
-                _post(Views.Frame(_client, _game, _aim, _target, _terrain.IsComplete));
+                _post(Views.Frame(_client, _game, _aim, _target, _terrain.IsComplete, _controls!.Recentres));
         }
 
         if (_client.State == ClientState.Failed)
@@ -190,14 +193,21 @@ internal sealed class Game : IDisposable
         _post(new { Type = "notice", Text = "The world runs the new build." });
     }
 
-    private void Update()
+    private void Update(Controls? before)
     {
         if (_controls is { } controls && !_client.Region.IsNone)
         {
             var rotation = controls.PlayArea.Rotation;
             var (yaw, pitch) = _client.Heading(Vector3.Transform(Vector3.UnitZ, rotation * controls.Head.Rotation));
-            _client.TrackInPlayArea(rotation, controls.Head, controls.LeftHand, controls.RightHand);
-            _client.Update(new PlayerInput(controls.Right, controls.Forward, yaw, pitch, controls.Buttons));
+            var input = new PlayerInput(controls.Right, controls.Forward, yaw, pitch, controls.Buttons);
+            var time = TimeSpan.FromMilliseconds(Math.Clamp(controls.Milliseconds, 0, 1e14));
+            if (controls.Recentres != before?.Recentres)
+                _client.ResetPlayArea();
+            _client.TrackInPlayArea(time, rotation, controls.Head, controls.LeftHand, controls.RightHand);
+            if (ReferenceEquals(controls, before))
+                _client.Update(input);
+            else
+                _client.Update(input, time);
             var pointer = _client.PlayArea.Of(controls.Aim);
             _aim = Aim.Along(pointer, _client);
             _target = Aim.TargetAlong(pointer, _aim, _client);

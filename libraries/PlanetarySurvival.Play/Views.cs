@@ -25,7 +25,7 @@ internal static class Views
         }),
     };
 
-    public static object Frame(GameClient client, GameView game, Aim? aim, EntityId target, bool isTerrainComplete) => new
+    public static object Frame(GameClient client, GameView game, Aim? aim, EntityId target, bool isTerrainComplete, int recentres) => new
     {
         Type = "frame",
         client.State,
@@ -49,6 +49,7 @@ internal static class Views
             Region = client.Region.ToString(),
             Feet = client.Me.Body.Position,
             FeetInPlayArea = client.PlayArea.To(client.Me.Body).Position,
+            Recentres = recentres,
             client.Body.Fuel,
             client.Progress.Experience,
             Learned = client.Content.Technologies.Select(technology => technology.Number).Where(client.Progress.Knows).ToArray(),

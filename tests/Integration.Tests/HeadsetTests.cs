@@ -22,7 +22,7 @@ public sealed class HeadsetTests(MeshApplication mesh, Chromium chromium) : Phas
     protected override MeshApplication Application => mesh;
 
     [Fact]
-    public async Task A_player_enters_VR_walks_steps_in_the_room_digs_and_crafts_in_the_menu()
+    public async Task A_player_enters_VR_walks_steps_in_the_room_recentres_is_teleported_digs_and_crafts_in_the_menu()
     {
         await using var visit = await OpenAsync();
         await _player.UntilDrawnAsync();
@@ -32,6 +32,8 @@ public sealed class HeadsetTests(MeshApplication mesh, Chromium chromium) : Phas
 
         await WalkAsync();
         await StepInTheRoomAsync();
+        await RecentreAsync();
+        await TeleportAsync();
         await _headset.PointDownAsync();
         await _headset.PressAsync("right", "trigger");
         await Expect(_page.Locator("#lines")).ToContainTextAsync("Dig: gained");
@@ -76,6 +78,32 @@ public sealed class HeadsetTests(MeshApplication mesh, Chromium chromium) : Phas
         await _player.RestAsync();
         Assert.Equal(playArea[0], (await _player.PlayAreaAsync())[0], tolerance: 0.1);
     }
+
+    private async Task RecentreAsync()
+    {
+        await _headset.TurnHeadAsync(0.5);
+        var feet = await _player.RestAsync();
+        await _headset.RecordViewsAsync();
+        await _headset.RecentreAsync();
+        var after = await _player.RestAsync();
+
+        var views = await _headset.ViewsAsync();
+        Assert.All(views, view => Assert.Equal(views[0], view, Near));
+        Assert.Equal(feet, after, Near);
+    }
+
+    private async Task TeleportAsync()
+    {
+        var feet = await _player.RestAsync();
+        await _headset.RecordViewsAsync();
+        await mesh.OpsAsync("teleport", Name, Spawn.Below(feet[0] + 3, feet[1], -feet[2]).Place.ToString());
+        await Wait.UntilAsync(async () => (await _player.FeetAsync())[0] > feet[0] + 2.9, "the player has arrived");
+
+        var xs = (await _headset.ViewsAsync()).Select(view => view[0]).ToArray();
+        Assert.Single(xs.Zip(xs.Skip(1), (a, b) => Math.Abs(a - b)), move => move > 0.05);
+    }
+
+    private static bool Near(double a, double b) => Math.Abs(a - b) < 0.02;
 
     // The buttons that can be pressed are the technologies that the dig has paid for, then the recipes. The last is the spear's.
     private async Task CraftAsync()

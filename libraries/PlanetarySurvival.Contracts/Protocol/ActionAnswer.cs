@@ -80,7 +80,7 @@ public enum ActionRefusal : byte
     Impossible = 1,
 
     /// <summary>
-    /// The previous action was fewer than <see cref="PlayerAction.TicksBetween"/> inputs ago, the machines there are still catching up on time in which no
+    /// An earlier action's <see cref="PlayerAction.TicksBetween"/> inputs have not passed, the machines there are still catching up on time in which no
     /// player was near, or the server is still loading the terrain there or the friend list of the structure's owner. Try again.
     /// </summary>
     TooSoon = 2,

@@ -12,6 +12,7 @@ import { showMenu } from './menu.js';
 import { showNetwork, takeProfile, takeProfiles } from './network.js';
 import { showChange, showOverlay } from './overlay.js';
 import { openPanel, showPanel, togglePanel } from './panels.js';
+import { placePlayArea, recentres } from './playarea.js';
 import { endReturning, showPlayers, takeBlocked, takeOffer, takeReturning, takeSpeaker } from './players.js';
 import { showRules, takeGame } from './rules.js';
 import { updateSky } from './sky.js';
@@ -125,8 +126,9 @@ function statusOf({ state, problem, queuePosition }) {
 }
 
 renderer.setAnimationLoop(now => {
-  sendControls(renderer.xr.isPresenting ? readHeadset() : readKeyboard(Math.min((now - drawnAt) / 1000, 0.25)));
+  const seconds = Math.min((now - drawnAt) / 1000, 0.25);
   drawnAt = now;
+  sendControls(renderer.xr.isPresenting ? readHeadset() : readKeyboard(seconds));
   if (frame) write('status', statusOf(frame));
   if (!frame?.world) return;
 
@@ -137,10 +139,9 @@ renderer.setAnimationLoop(now => {
   renderer.render(scene, camera);
 });
 
-// The rig is the play area. The SDK walks the body after the head, and says where in the play area the feet are.
 function sendControls({ right, forward, jump, run, fly, leftHand, rightHand, aim }) {
   const pose = ({ position, quaternion }) => [...position, ...quaternion];
-  if (frame?.world) rig.position.fromArray(frame.world.feetInPlayArea).applyQuaternion(rig.quaternion).negate();
+  placePlayArea(frame?.world);
   send('controls', {
     right: Math.round(127 * right),
     forward: Math.round(127 * forward),
@@ -150,6 +151,8 @@ function sendControls({ right, forward, jump, run, fly, leftHand, rightHand, aim
     leftHand: pose(leftHand),
     rightHand: pose(rightHand),
     aim: pose(aim),
+    milliseconds: drawnAt,
+    recentres,
   });
 }
 

@@ -30,6 +30,9 @@ internal sealed class TestPlayer
 
     public Progress Progress;
 
+    /// <summary>Null as without that extension.</summary>
+    public byte? Teleports { get; set; }
+
     /// <summary>The inputs that made this state, in order: the first has sequence 1.</summary>
     public List<PlayerInput> History { get; init; } = [];
 
@@ -303,7 +306,10 @@ internal sealed class TestGameServer : IDisposable
 
         var own = new Snapshot(
             _tick, player.Region, player.RegionEpoch, player.PlayerEpoch, player.Applied, player.Safe, player.Body, player.Inventory,
-            player.Progress);
+            player.Progress)
+        {
+            Teleports = player.Teleports,
+        };
         var writer = new SnapshotWriter(_buffer, own, default);
         writer.Appear(0, EntityTraits.Avatar(new PlayerId(77)), new EntityFrame(new GridPlace(500, 1000, 1500), 0, true, QuantisedPose.Standing));
         var far = GridPlace.Of(WorldPosition.From(own.Region.Origin, own.Body.Position + new System.Numerics.Vector3(20, 0, 0)));

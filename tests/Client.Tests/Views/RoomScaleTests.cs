@@ -54,6 +54,61 @@ public sealed class RoomScaleTests : IDisposable
         Assert.InRange(Vector3.Distance(Client.PlayArea.Position - area, Client.Me.Body.Position - feet), 0, 0.01);
     }
 
+    [Theory]
+    [InlineData(1.8f, false, 30)]
+    [InlineData(0.4f, false, 72)]
+    [InlineData(0.1f, true, 72)]
+    public async Task A_recentre_moves_neither_the_view_nor_the_body(float metres, bool isAnnounced, int framesPerSecond)
+    {
+        await StandAsync();
+        Frame(metres, default, framesPerSecond);
+        var (view, feet) = (Client.PlayArea.Of(Head(metres)).Position, Client.Feet);
+
+        if (isAnnounced)
+            Client.ResetPlayArea();
+        for (var frame = 0; frame < framesPerSecond; frame++)
+        {
+            Frame(0, default, framesPerSecond);
+            Assert.InRange(Vector3.Distance(view, Client.PlayArea.Of(Head(0)).Position), 0, 0.001);
+        }
+
+        Assert.Equal(feet, Client.Feet);
+        Frame(0.05f, default, framesPerSecond);
+        Assert.Equal(0.05, Vector3.Distance(view, Client.PlayArea.Of(Head(0.05f)).Position), 0.001);
+    }
+
+    [Fact]
+    public async Task A_headset_that_loses_its_tracking_and_reports_zeros_does_not_move_the_body()
+    {
+        await StandAsync();
+        Frame(1.8f, default, 72);
+        var (area, feet) = (Client.PlayArea.Position, Client.Feet);
+        for (var frame = 0; frame < 72; frame++)
+        {
+            _stage.Pass(1 / 72.0);
+            Client.TrackInPlayArea(Turned, Placement.None, Placement.None, Placement.None);
+            Client.Update(default);
+        }
+
+        Frame(1.8f, default, 72);
+        Assert.Equal(feet, Client.Feet);
+        Assert.InRange(Vector3.Distance(area, Client.PlayArea.Position), 0, 0.001);
+    }
+
+    [Fact]
+    public void A_game_may_turn_the_play_area_against_a_recentre_while_the_player_leans()
+    {
+        var room = new RoomScale();
+        room.Track(Quaternion.Identity, Head(1).Position, TimeSpan.Zero);
+        room.Track(Quaternion.Identity, Head(1.15f).Position, TimeSpan.FromSeconds(1));
+        var view = room.PlayArea(Vector3.Zero, 1).Of(Head(1.15f)).Position;
+
+        room.Reset();
+        room.Track(Turned, Head(0).Position, TimeSpan.FromSeconds(2));
+
+        Assert.InRange(Vector3.Distance(view, room.PlayArea(Vector3.Zero, 1).Of(Head(0)).Position), 0, 0.001);
+    }
+
     [Fact]
     public void An_obstacle_pushes_the_play_area_back_instead_of_letting_the_head_through()
     {

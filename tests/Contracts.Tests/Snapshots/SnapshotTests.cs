@@ -14,7 +14,10 @@ public class SnapshotTests
 
     private static readonly Gen<EntityFrame> Avatar = Gen.Select(
         Place(), Gen.UInt[0, EntityFrame.YawSteps - 1], Gen.Bool, Gen.Select(Part, Part, Part, Gen.ULong[0, QuantisedPose.FingersMask]),
-        (place, yaw, ghost, pose) => new EntityFrame(place, yaw, ghost, new QuantisedPose(pose.Item1, pose.Item2, pose.Item3, pose.Item4)));
+        (place, yaw, ghost, pose) => new EntityFrame(place, yaw, ghost, new QuantisedPose(pose.Item1, pose.Item2, pose.Item3, pose.Item4))
+        {
+            Teleports = (byte)(yaw % 16),
+        });
 
     private static readonly Gen<EntityFrame> Body = Gen.Select(Place(), Gen.UInt, (place, turn) => new EntityFrame(place, turn, false, default));
 
@@ -56,7 +59,8 @@ public class SnapshotTests
         var metres = Gen.Float[-3000, 3000];
         var vector = Gen.Select(metres, metres, metres, (x, y, z) => new Vector3(x, y, z));
         var body = Gen.Select(
-            vector, vector, Gen.Byte, Gen.Byte, Gen.UShort, (p, v, flags, cooldown, fuel) => new PlayerBody(p, v, (BodyFlags)flags, cooldown, fuel));
+            vector, vector, Gen.Byte[0, 7], Gen.Byte, Gen.UShort,
+            (p, v, flags, cooldown, fuel) => new PlayerBody(p, v, (BodyFlags)flags, cooldown, fuel));
         var gains = Gen.Select(Gen.UInt.Array[Inventory.ItemCount], Gen.Byte, Gen.UInt, Gen.ULong, (units, one, experience, technologies) =>
         {
             var inventory = Samples.Snapshot.Inventory;
@@ -66,7 +70,10 @@ public class SnapshotTests
         });
         Gen.Select(Gen.UInt[64, uint.MaxValue], region, Gen.ULong, Gen.UInt, body, Gen.UInt[0, 63], gains).Sample((tick, id, epoch, safe, at, age, gained) =>
         {
-            var own = new Snapshot(tick, id, epoch, ~epoch, uint.MaxValue, safe, at, gained.Inventory, gained.Progress);
+            var own = new Snapshot(tick, id, epoch, ~epoch, uint.MaxValue, safe, at, gained.Inventory, gained.Progress)
+            {
+                Teleports = epoch % 17 == 16 ? null : (byte)(epoch % 17),
+            };
             var known = age == 0 ? default : Samples.Snapshot with { Region = id, RegionEpoch = epoch, PlayerEpoch = ~epoch, Tick = tick - age };
             var buffer = new byte[ProtocolLimits.DatagramBytesMax];
             var length = new SnapshotWriter(buffer, own, known).Finish();

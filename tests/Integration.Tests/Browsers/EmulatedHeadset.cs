@@ -34,9 +34,32 @@ internal sealed class EmulatedHeadset(IPage page)
         await ChangeAsync($"device.controllers.{hand}.updateButtonValue('{button}', 0)");
     }
 
-    /// <summary>Moves the head and both controllers to the right.</summary>
-    public Task StepAsideAsync(double metres) => ChangeAsync(FormattableString.Invariant(
-        $"for (const part of [device, device.controllers.left, device.controllers.right]) part.position.x += {metres}"));
+    /// <summary>Moves the head and both controllers to the right, by 0.1 m in each frame.</summary>
+    public Task StepAsideAsync(double metres) => ChangeAsync(FormattableString.Invariant($$"""
+        for (let step = 0; step < {{metres * 10}}; step++) {
+          for (const part of [device, device.controllers.left, device.controllers.right]) part.position.x += 0.1;
+          await new Promise(done => device.activeSession.requestAnimationFrame(done));
+        }
+        """));
+
+    public Task TurnHeadAsync(double radians) => ChangeAsync(FormattableString.Invariant(
+        $"device.quaternion.set(0, Math.sin({radians / 2}), 0, Math.cos({radians / 2}))"));
+
+    public Task RecentreAsync() => ChangeAsync("device.recenter()");
+
+    /// <summary>Begins to note the view of each frame that is drawn.</summary>
+    public Task RecordViewsAsync() => page.EvaluateAsync("""
+        async () => {
+          const [{ Vector3 }, { camera, scene, shared }] = await Promise.all([import('/three.module.js'), import('/stage.js')]);
+          window.views = [];
+          scene.onAfterRender = () => views.push([
+            ...new Vector3().setFromMatrixPosition(camera.matrixWorld).sub(shared.centre.value),
+            ...new Vector3().setFromMatrixColumn(camera.matrixWorld, 2)]);
+        }
+        """);
+
+    /// <summary>The position and the backward direction of each view since <see cref="RecordViewsAsync"/>.</summary>
+    public Task<double[][]> ViewsAsync() => page.EvaluateAsync<double[][]>("views");
 
     /// <summary>Points the right controller at the ground ahead.</summary>
     public Task PointDownAsync() => ChangeAsync("device.controllers.right.quaternion.set(-Math.sin(0.4), 0, 0, Math.cos(0.4))");
