@@ -18,6 +18,7 @@ namespace PlanetarySurvival.Client;
 public sealed partial class GameClient
 {
     private const float CorrectionMetresMin = 0.001f;
+    private const float TeleportMetresMin = 0.1f;
 
     // In one step; no server passes on more.
     private const int OffersMax = 64;
@@ -212,7 +213,10 @@ public sealed partial class GameClient
     {
         // The length decides for a server that does not count teleports. That one must not be reported again when a count comes.
         var isFar = correction.Length() > Glide.MetresMax;
-        var isTeleport = isFar || (teleports is > 0 && _teleports is { } known && teleports != known);
+        var isCounted = teleports is not null && _teleports is not null && teleports != _teleports;
+
+        // The count returns to 0 when a server loads the player anew, and when a failover undoes the first teleport.
+        var isTeleport = isFar || (isCounted && (teleports > 0 || correction.Length() > TeleportMetresMin));
         _teleports = isFar ? teleports : teleports ?? _teleports;
         _wasTeleported |= isTeleport;
         if (isTeleport)

@@ -34,6 +34,29 @@ public sealed class TeleportTests
     }
 
     [Theory]
+    [InlineData(0, 1, 0, 1)]
+    [InlineData(15, 1, 2, 1)]
+    [InlineData(1, 0, 2, 1)]
+    [InlineData(1, 0, 0, 0)]
+    [InlineData(3, 3, 2, 0)]
+    [InlineData(null, 3, 0, 0)]
+    [InlineData(3, null, 2, 0)]
+    public async Task A_change_of_the_count_is_a_teleport_unless_it_only_begins_anew(int? before, int? after, int metres, int events)
+    {
+        using var stage = new Stage();
+        var (player, teleports) = ((await stage.PlayAsync()).Acting!, 0);
+        stage.Client.Teleported += () => teleports++;
+        player.Teleports = (byte?)before;
+        stage.Run(30);
+
+        player.Teleports = (byte?)after;
+        player.Body.Position += metres * Vector3.UnitY;
+        stage.Run(30);
+
+        Assert.Equal(events, teleports);
+    }
+
+    [Theory]
     [InlineData(8, 12)]
     [InlineData(100, 900)]
     [InlineData(16_000, 1)]
