@@ -80,6 +80,27 @@ public sealed class SuspendedHostTests : IDisposable
         await renewal;
     }
 
+    [Fact]
+    public void A_resumed_login_changes_its_password_and_has_stored_the_token_that_the_gateway_keeps()
+    {
+        var resume = _scene.Client.ResumeLogin("ada", "stored");
+        Answer(NextRequest("/v1/sessions/refresh"), Session("resumed"));
+        _scene.Finish(resume);
+
+        var change = _scene.Client.ChangePassword("old", "new");
+        Answer(NextRequest("/v1/sessions"), Session("kept"));
+        var logOut = NextRequest("/v1/sessions");
+        Assert.Equal(("""{"refresh":"resumed"}""", "kept"), (logOut.Body, Stored));
+        Answer(logOut, "", status: 204);
+        var put = NextRequest("/v1/account/password");
+        Sleep();
+        Answer(put, "", status: 204);
+        Answer(NextRequest("/v1/sessions/refresh"), Session("renewed"));
+
+        Assert.Equal("""{"password":"old","new":"new","keep":"kept"}""", put.Body);
+        Assert.Equal((Failure.None, "renewed"), (_scene.Finish(change).Event.Failure, Stored));
+    }
+
     private static string Session(string refresh) =>
         $$"""{"token":"t","expires":"2999-01-01T00:00:00Z","refresh":"{{refresh}}","name":"ada"}""";
 
