@@ -12,21 +12,31 @@ public partial class Player : XROrigin3D
     [Export] public XRController3D Left = null!;
     [Export] public XRController3D Right = null!;
     [Export] public Terrain Terrain = null!;
+    [Export] public Sea Sea = null!;
     [Export] public Avatars Avatars = null!;
 
     private GatewayClient _gateway = null!;
     private GameClient _client = null!;
+    private OpenXRApiExtension? _openXr;
+    private TimeSpan _displayTime;
     private bool _wasDigging;
 
     public override async void _Ready()
     {
-        GetViewport().UseXR = XRServer.FindInterface("OpenXR")?.IsInitialized() ?? false;
         _gateway = new GatewayClient(new Uri(Gateway));
         _client = new GameClient(new PlayerLogin(_gateway, Account, Password));
         _client.StateChanged += state => GD.Print($"{state}. {_client.Problem}");
         _client.Warned += warning => GD.PushWarning(warning.Text);
         _client.ActionAnswered += result => GD.Print($"{result.Kind}: {result.Outcome}, {result.Refusal}");
         Terrain.Follow(_client);
+        if (XRServer.FindInterface("OpenXR") is OpenXRInterface headset && headset.IsInitialized())
+        {
+            GetViewport().UseXR = true;
+            DisplayServer.WindowSetVsyncMode(DisplayServer.VSyncMode.Disabled);
+            headset.PoseRecentered += () => _client.ResetPlayArea();
+            _openXr = new OpenXRApiExtension();
+        }
+
         try
         {
             // Godot continues on the main thread.
@@ -54,12 +64,19 @@ public partial class Player : XROrigin3D
         // The play area tilts with the planet's surface, but does not turn with the head. The tracked nodes are its children.
         var up = _client.Region.IsNone ? Vector3.Up : _client.Me.Body.ToGodot().Basis.Y.Normalized();
         _client.TrackInPlayArea(new Quaternion(Vector3.Up, up).ToSdk(), Head.ToSdk(), Left.ToSdk(), Right.ToSdk());
-        _client.Update(new PlayerInput((sbyte)(127 * stick.X), (sbyte)(127 * stick.Y), yaw, pitch, jumps ? PlayerButtons.Jump : PlayerButtons.None));
+
+        // OpenXR counts nanoseconds. Without it, Godot smooths delta to the display's rate.
+        _displayTime = _openXr is null
+            ? _displayTime + TimeSpan.FromSeconds(delta)
+            : TimeSpan.FromTicks(_openXr.GetPredictedDisplayTime() / TimeSpan.NanosecondsPerTick);
+        var buttons = jumps ? PlayerButtons.Jump : PlayerButtons.None;
+        _client.Update(new PlayerInput((sbyte)(127 * stick.X), (sbyte)(127 * stick.Y), yaw, pitch, buttons), _displayTime);
         if (_client.Region.IsNone)
             return;
 
         GlobalTransform = _client.PlayArea.ToGodot();
         Terrain.Draw();
+        Sea.Draw(_client);
         Avatars.Draw(_client);
     }
 

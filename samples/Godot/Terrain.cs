@@ -15,7 +15,7 @@ public partial class Terrain : Node3D
 
     public void Follow(GameClient client)
     {
-        _meshes = new TerrainMeshes(client);
+        _meshes = OS.HasFeature("mobile") ? TerrainMeshes.ForStandaloneHeadset(client) : new TerrainMeshes(client);
         _meshes.Added += mesh => AddChild(_nodes[mesh] = new MeshInstance3D
         {
             Mesh = Convert(mesh),
