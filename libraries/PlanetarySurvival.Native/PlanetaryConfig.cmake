@@ -1,4 +1,5 @@
 # find_package(Planetary) defines the target Planetary::Client, and planetary_copy_runtime(TARGET).
+# Set Planetary_DIR to this folder: the toolchain file of the Android NDK hides CMAKE_PREFIX_PATH.
 
 # PLANETARY_RUNTIME is a folder of lib/. By default it is that of the platform being built for.
 if(NOT PLANETARY_RUNTIME)

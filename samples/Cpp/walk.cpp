@@ -43,12 +43,12 @@ public:
     ~Game() { ps_close(client_); }
 
     // False once the player has left.
-    bool frame() {
+    bool frame(double display_seconds) {
         if (is_interrupted && player_.state == PS_STATE_IDLE) return false;
         if (is_interrupted) check(ps_leave(client_));
 
         const ps_controls controls = around_the_pole();
-        check(ps_update(client_, &controls));
+        check(ps_update_for_display(client_, &controls, display_seconds));
         for (ps_event event; check(ps_next_event(client_, &event));) handle(event);
 
         check(ps_get_player(client_, &player_));
@@ -153,7 +153,14 @@ void run(const char *gateway, const char *manifest_path, const char *name) {
     const std::string manifest = file.str();
     Game game({PS_ABI_VERSION, PS_AXES_UNREAL, PS_OPTION_COUNTERCLOCKWISE, 25, 100, gateway, manifest.c_str()}, name);
     for (const int signal : {SIGINT, SIGTERM}) std::signal(signal, [](int) { is_interrupted = 1; });
-    while (game.frame()) std::this_thread::sleep_for(std::chrono::microseconds(1000000 / 72));
+
+    // Like a display, this loop shows frames at even times, and skips those that it misses. With OpenXR, pass predictedDisplayTime.
+    using clock = std::chrono::steady_clock;
+    const std::chrono::nanoseconds period(1000000000 / 72);
+    for (clock::time_point shown = clock::now() + period;; std::this_thread::sleep_until(shown)) {
+        while (shown <= clock::now()) shown += period;
+        if (!game.frame(std::chrono::duration<double>(shown.time_since_epoch()).count())) return;
+    }
 }
 
 } // namespace
