@@ -9,9 +9,9 @@ namespace PlanetarySurvival.Client;
 public sealed partial class GameClient
 {
     /// <summary>
-    /// Advances the client to the present, at any frame rate: processes received messages, runs the 90 Hz steps that are due, updates <see cref="Me"/>,
-    /// <see cref="Others"/> and <see cref="Bodies"/>, and raises events. Call it once per rendered frame, instead of <see cref="Step"/> and
-    /// <see cref="Frame"/>. After a hitch it catches up at most a quarter of a second.
+    /// Advances the client to the present, at any frame rate: processes received messages, runs the 90 Hz steps that are due, updates
+    /// <see cref="Me"/>, <see cref="Others"/> and <see cref="Bodies"/>, and raises events. Call it once per rendered frame, instead of
+    /// <see cref="Step"/> and <see cref="Frame"/>. After a hitch it catches up at most a quarter of a second.
     /// </summary>
     /// <param name="input">The controls in this frame. If no step is due, its buttons count for the next step.</param>
     public void Update(in PlayerInput input)
@@ -36,8 +36,9 @@ public sealed partial class GameClient
     }
 
     /// <summary>
-    /// Runs one tick (1/90 s): processes received messages, records and predicts the input if the player may move, sends, and raises events. It is for games
-    /// with their own 90 Hz loop; any other rate sets <see cref="Warning"/>. Other games call <see cref="Update(in PlayerInput)"/>.
+    /// Runs one tick (1/90 s): processes received messages, records and predicts the input if the player may move, sends, and raises
+    /// events. It is for games with their own 90 Hz loop; any other rate sets <see cref="Warning"/>. Other games call
+    /// <see cref="Update(in PlayerInput)"/>.
     /// </summary>
     /// <returns>False if the player cannot move now and the input was discarded.</returns>
     public bool Step(in PlayerInput input)
@@ -51,7 +52,9 @@ public sealed partial class GameClient
         return made;
     }
 
-    /// <summary>Receives, sends and raises events like <see cref="Step"/>, but without an input. Use it in menus and while leaving.</summary>
+    /// <summary>
+    /// Receives, sends and raises events like <see cref="Step"/>, but without an input. Use it in menus and while leaving.
+    /// </summary>
     public void Poll()
     {
         Receive();
@@ -61,7 +64,8 @@ public sealed partial class GameClient
 
     /// <summary>Updates <see cref="Me"/>, <see cref="Others"/> and <see cref="Bodies"/> for the next rendered frame.</summary>
     /// <param name="stepPart">
-    /// The physics interpolation fraction: how much of the time from the last step to the next has passed, 0 to 1. Pass 1 if the game renders once per step.
+    /// The physics interpolation fraction: how much of the time from the last step to the next has passed, 0 to 1. Pass 1 if the game
+    /// renders once per step.
     /// </param>
     public void Frame(float stepPart = 1)
     {
@@ -70,8 +74,9 @@ public sealed partial class GameClient
     }
 
     /// <summary>
-    /// Sets <see cref="Pose"/> from the scene placements of the headset and controllers. Call it before <see cref="Update(in PlayerInput)"/> or <see cref="Step"/>.
-    /// It never moves the body, and others see the head at most 0.6 m beside the feet. For room-scale VR, call <c>TrackInPlayArea</c> instead.
+    /// Sets <see cref="Pose"/> from the scene placements of the headset and controllers. Call it before
+    /// <see cref="Update(in PlayerInput)"/> or <see cref="Step"/>. It never moves the body, and others see the head at most 0.6 m beside
+    /// the feet. For room-scale VR, call <c>TrackInPlayArea</c> instead.
     /// </summary>
     public void Track(in Placement head, in Placement left, in Placement right, in FingerBends fingers = default)
     {
@@ -80,15 +85,19 @@ public sealed partial class GameClient
     }
 
     /// <summary>
-    /// Like <see cref="Track"/>, for room-scale VR: the body walks after the head, through the movement axes of the next inputs. The game puts its play area at
-    /// <see cref="PlayArea"/> after each <see cref="Update(in PlayerInput)"/>. Steps in the room do not move the play area, unless an obstacle stops the body.
+    /// Like <see cref="Track"/>, for room-scale VR: the body walks after the head, through the movement axes of the next inputs. The game
+    /// puts its play area at <see cref="PlayArea"/> after each <see cref="Update(in PlayerInput)"/>. Steps in the room do not move the play
+    /// area, unless an obstacle stops the body.
     /// </summary>
-    /// <param name="rotation">The play area's rotation in the scene, with y pointing away from the planet. A change turns it around the body.</param>
+    /// <param name="rotation">
+    /// The play area's rotation in the scene, with y pointing away from the planet. A change turns it around the body.
+    /// </param>
     /// <param name="head">The headset, relative to the play area, whose floor is at y = 0.</param>
     /// <param name="left">The left controller, relative to the play area.</param>
     /// <param name="right">The right controller, relative to the play area.</param>
     /// <param name="fingers">How far the fingers are bent.</param>
-    public void TrackInPlayArea(Quaternion rotation, in Placement head, in Placement left, in Placement right, in FingerBends fingers = default) =>
+    public void TrackInPlayArea(
+        Quaternion rotation, in Placement head, in Placement left, in Placement right, in FingerBends fingers = default) =>
         TrackInPlayArea(_clock.Peek(), rotation, head, left, right, fingers);
 
     /// <summary>

@@ -21,14 +21,14 @@ using PlanetarySurvival.World.Voxels;
 namespace PlanetarySurvival.Client;
 
 /// <summary>
-/// The client of one player. It handles server selection, region transfers, failover and reconnection. Call <see cref="Update(in PlayerInput)"/> once per rendered frame,
-/// from one thread. It has no thread of its own, never blocks, and throws only on misuse; <see cref="State"/> and <see cref="Problem"/> report network and
-/// server failures.
+/// The client of one player. It handles server selection, region transfers, failover and reconnection. Call
+/// <see cref="Update(in PlayerInput)"/> once per rendered frame, from one thread. It has no thread of its own, never blocks, and throws
+/// only on misuse; <see cref="State"/> and <see cref="Problem"/> report network and server failures.
 /// </summary>
 /// <remarks>
-/// Every <see cref="Vector3"/> and <see cref="Placement"/> is in metres from <see cref="Origin"/> along the world axes: at the north pole, x is right, y is up
-/// and z is forward. Events are raised at the end of <see cref="Update(in PlayerInput)"/>, <see cref="Step"/> and <see cref="Poll"/> on the calling thread, when the state is
-/// consistent, so a handler may call any member.
+/// Every <see cref="Vector3"/> and <see cref="Placement"/> is in metres from <see cref="Origin"/> along the world axes: at the north pole,
+/// x is right, y is up and z is forward. Events are raised at the end of <see cref="Update(in PlayerInput)"/>, <see cref="Step"/> and
+/// <see cref="Poll"/> on the calling thread, when the state is consistent, so a handler may call any member.
 /// </remarks>
 public sealed partial class GameClient : IDisposable
 {

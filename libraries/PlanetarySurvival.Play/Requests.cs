@@ -26,8 +26,8 @@ internal sealed record Login(string Name, string Password, int DetailMetres, int
 /// relative to the play area. The milliseconds are the page's frame time, and it counts the recentres of its headset.
 /// </summary>
 internal sealed record Controls(
-    sbyte Right, sbyte Forward, PlayerButtons Buttons, Placement PlayArea, Placement Head, Placement LeftHand, Placement RightHand, Placement Aim,
-    double Milliseconds = 0, int Recentres = 0) : Request;
+    sbyte Right, sbyte Forward, PlayerButtons Buttons, Placement PlayArea, Placement Head, Placement LeftHand, Placement RightHand,
+    Placement Aim, double Milliseconds = 0, int Recentres = 0) : Request;
 
 /// <summary>
 /// An action. The number is that of its item, structure, recipe or technology, and sizes are those of <see cref="Goods"/>. The target is the id of a structure

@@ -80,8 +80,9 @@ public enum ActionRefusal : byte
     Impossible = 1,
 
     /// <summary>
-    /// An earlier action's <see cref="PlayerAction.TicksBetween"/> inputs have not passed, the machines there are still catching up on time in which no
-    /// player was near, or the server is still loading the terrain there or the friend list of the structure's owner. Try again.
+    /// An earlier action's <see cref="PlayerAction.TicksBetween"/> inputs have not passed, the machines there are still catching up on time
+    /// in which no player was near, or the server is still loading the terrain there or the friend list of the structure's owner. Try
+    /// again.
     /// </summary>
     TooSoon = 2,
 

@@ -99,7 +99,9 @@ internal sealed class Player(PlayerId id, string name, ulong session, ulong epoc
     /// <summary>Whether something changed since the last save.</summary>
     public bool Unsaved { get; set; } = true;
 
-    /// <summary>When it may act again. A server that takes the player over does not know it, so one pair of actions may come too soon.</summary>
+    /// <summary>
+    /// When it may act again. A server that takes the player over does not know it, so one pair of actions may come too soon.
+    /// </summary>
     public ActionPace Pace;
 
     /// <summary>See <see cref="TeleportCount"/>.</summary>
