@@ -27,7 +27,6 @@ public sealed class Planet
     /// </summary>
     public const int GeneratorVersion = 1;
 
-    private readonly TerrainRecipe _recipe;
     private readonly TerrainShell _shell;
 
     /// <summary>Creates a planet. Throws <see cref="ArgumentOutOfRangeException"/> if the radius is out of range.</summary>
@@ -43,8 +42,8 @@ public sealed class Planet
 
         Seed = seed;
         RadiusMetres = radiusMetres;
-        _recipe = new TerrainRecipe(seed, radiusMetres);
-        _shell = new TerrainShell(_recipe);
+        Recipe = new TerrainRecipe(seed, radiusMetres);
+        _shell = new TerrainShell(Recipe);
     }
 
     /// <summary>The generator seed. The same seed and radius give the same planet on every machine.</summary>
@@ -56,6 +55,8 @@ public sealed class Planet
     /// <summary>The sea level in metres from the centre. Everything below it that is not rock is under water.</summary>
     public double WaterMetres => RadiusMetres + TerrainRecipe.WaterMetres;
 
+    internal TerrainRecipe Recipe { get; }
+
     /// <summary>
     /// Classifies a chunk from density bounds without generating voxels. Returns <see cref="ChunkKind.Mixed"/> if the bounds are inconclusive.
     /// </summary>
@@ -64,7 +65,7 @@ public sealed class Planet
         var square = TerrainShell.MiddleSquare(chunk.X << ChunkId.EdgeShift, chunk.Y << ChunkId.EdgeShift, chunk.Z << ChunkId.EdgeShift);
         return _shell.IsAir(square) ? ChunkKind.Air
             : _shell.IsRock(square) ? ChunkKind.Rock
-            : TerrainBounds.Mine.Classify(_recipe, chunk);
+            : TerrainBounds.Mine.Classify(Recipe, chunk);
     }
 
     /// <summary>Generates a chunk's voxels, bit-identical to <see cref="DensityOfVoxel"/> and <see cref="MaterialOfVoxel"/>.</summary>
@@ -78,14 +79,14 @@ public sealed class Planet
     public sbyte DensityOfVoxel(int x, int y, int z)
     {
         var square = TerrainShell.MiddleSquare(x, y, z);
-        return _shell.IsAir(square) ? VoxelDensity.Min : _shell.IsRock(square) ? VoxelDensity.Max : TerrainPoint.Density(_recipe, x, y, z);
+        return _shell.IsAir(square) ? VoxelDensity.Min : _shell.IsRock(square) ? VoxelDensity.Max : TerrainPoint.Density(Recipe, x, y, z);
     }
 
     /// <summary>Returns the material of one voxel without edits. For air, it is the material that rock would have there.</summary>
     public Material MaterialOfVoxel(int x, int y, int z)
     {
         var square = TerrainShell.MiddleSquare(x, y, z);
-        return _shell.IsAir(square) || _shell.IsStone(square) ? Material.Stone : TerrainPoint.MaterialOf(_recipe, x, y, z);
+        return _shell.IsAir(square) || _shell.IsStone(square) ? Material.Stone : TerrainPoint.MaterialOf(Recipe, x, y, z);
     }
 
     /// <summary>
@@ -108,7 +109,7 @@ public sealed class Planet
     public WorldPosition SurfaceRoughly(WorldPosition towards)
     {
         var direction = DoubleVector.From(towards).NormalizedOr(new DoubleVector(0, 1, 0));
-        var ground = direction * SurfaceSearch.MetresRoughly(_recipe, direction);
+        var ground = direction * SurfaceSearch.MetresRoughly(Recipe, direction);
         return WorldPosition.FromMetres(ground.X, ground.Y, ground.Z);
     }
 
@@ -117,7 +118,7 @@ public sealed class Planet
     {
         const double voxelsPerMetre = 1 / ChunkId.VoxelMetres;
         var mean = DoubleVector.From(place).NormalizedOr(new DoubleVector(0, 1, 0)) * (RadiusMetres * voxelsPerMetre);
-        return TerrainPoint.LooseAt(_recipe, (int)Math.Floor(mean.X + 0.5), (int)Math.Floor(mean.Y + 0.5), (int)Math.Floor(mean.Z + 0.5));
+        return TerrainPoint.LooseAt(Recipe, (int)Math.Floor(mean.X + 0.5), (int)Math.Floor(mean.Y + 0.5), (int)Math.Floor(mean.Z + 0.5));
     }
 
     /// <summary>
@@ -163,16 +164,16 @@ public sealed class Planet
         switch (lanes)
         {
             case 16:
-                generator.Fill<Lanes16>(_recipe, chunk, density, material);
+                generator.Fill<Lanes16>(Recipe, chunk, density, material);
                 break;
             case 8:
-                generator.Fill<Lanes8>(_recipe, chunk, density, material);
+                generator.Fill<Lanes8>(Recipe, chunk, density, material);
                 break;
             case 4:
-                generator.Fill<Lanes4>(_recipe, chunk, density, material);
+                generator.Fill<Lanes4>(Recipe, chunk, density, material);
                 break;
             case 1:
-                generator.Fill<Lanes1>(_recipe, chunk, density, material);
+                generator.Fill<Lanes1>(Recipe, chunk, density, material);
                 break;
             default:
                 throw new ArgumentOutOfRangeException(nameof(lanes), lanes, "The number of SIMD lanes must be 1, 4, 8 or 16.");
@@ -185,13 +186,13 @@ public sealed class Planet
         var square = TerrainShell.MiddleSquare(chunk.X << ChunkId.EdgeShift, chunk.Y << ChunkId.EdgeShift, chunk.Z << ChunkId.EdgeShift);
         return _shell.IsAir(square) ? ChunkKind.Air
             : _shell.IsRock(square) ? ChunkKind.Rock
-            : TerrainBounds.Mine.ClassifyByCorners(_recipe, chunk);
+            : TerrainBounds.Mine.ClassifyByCorners(Recipe, chunk);
     }
 
     private WorldPosition Surface(DoubleVector towards)
     {
         var direction = towards.NormalizedOr(new DoubleVector(0, 1, 0));
-        var ground = direction * SurfaceSearch.Metres(this, _recipe, direction);
+        var ground = direction * SurfaceSearch.Metres(this, Recipe, direction);
         return WorldPosition.FromMetres(ground.X, ground.Y, ground.Z);
     }
 }

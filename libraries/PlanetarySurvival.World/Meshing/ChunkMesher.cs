@@ -5,7 +5,7 @@ namespace PlanetarySurvival.World.Meshing;
 
 /// <summary>
 /// Builds the render mesh of a chunk with surface nets. Meshes of adjacent chunks join without cracks: their boundary vertices are bit-identical, and every
-/// face belongs to exactly one chunk. An instance holds 60 kB of working memory and allocates nothing further. Use one per thread.
+/// face belongs to exactly one chunk. An instance holds 430 kB of working memory and allocates nothing further. Use one per thread.
 /// </summary>
 /// <remarks>
 /// Each face surrounds a lattice edge between rock and air, and belongs to the chunk of the edge's lower voxel. A chunk's mesh therefore extends from up to one

@@ -69,8 +69,8 @@ internal ref struct SurfaceNet
         return new MeshSize(net._vertexCount, net._indexCount);
     }
 
-    // One bit a voxel, set for rock: eight densities at a time, then sixteen bits' worth of the last two.
-    private static void ReadRows(ReadOnlySpan<sbyte> density, Span<ulong> rows)
+    /// <summary>One bit a voxel, set for rock: eight densities at a time, then sixteen bits' worth of the last two.</summary>
+    public static void ReadRows(ReadOnlySpan<sbyte> density, Span<ulong> rows)
     {
         var bytes = MemoryMarshal.AsBytes(density);
         for (var row = 0; row < rows.Length; row++)
@@ -152,11 +152,9 @@ internal ref struct SurfaceNet
     {
         if (_block.Level > 0)
         {
-            var share = _block.Crossing(x, y, z, axis, out var material);
+            var (units, material) = _block.Crossing(IndexAt(x, y, z), axis);
             found ??= material;
-
-            // Not so near to an end that the mean of three would round to it.
-            return Math.Clamp((int)(share * Unit + 0.5), 3, Unit - 3);
+            return units;
         }
 
         // Densities count in quarters here, so that a voxel of exactly 0 is a quarter within the air: a crossing then never lies on a voxel, where six

@@ -20,6 +20,7 @@ internal sealed class VoxelBlock
     private const int Last = Edge - 1;
 
     private readonly ChunkVoxels?[] _around = new ChunkVoxels?[27];
+    private readonly CubeSampler _sampler = CubeSampler.Create();
     private VoxelField? _field;
     private Planet? _planet;
     private int _x;
@@ -54,7 +55,7 @@ internal sealed class VoxelBlock
     public void Gather(Planet planet, int x, int y, int z, int level)
     {
         Begin(planet, x, y, z, level);
-        Ask(0, Edge, 0, Edge, 0, Edge);
+        _sampler.Sample(planet, (VoxelX(0), VoxelY(0), VoxelZ(0)), level, Density);
     }
 
     /// <summary>Lets go of what it was made from.</summary>
@@ -76,38 +77,8 @@ internal sealed class VoxelBlock
         static int SlotOf(int i) => (i + 31) >> 5;
     }
 
-    /// <summary>
-    /// Finds where the planet's surface crosses an edge that is many voxels long, by halving it: the densities at its ends say on which side they are,
-    /// and beyond two metres no more.
-    /// </summary>
-    /// <param name="i">The lower end of the edge in the block.</param>
-    /// <param name="j">The same along y.</param>
-    /// <param name="k">The same along z.</param>
-    /// <param name="axis">0 to 2.</param>
-    /// <param name="material">What the last voxel of rock is made of.</param>
-    /// <returns>From 0, the lower end, to 1.</returns>
-    public double Crossing(int i, int j, int k, int axis, out Material material)
-    {
-        var (x, y, z) = (VoxelX(i), VoxelY(j), VoxelZ(k));
-        var (stepX, stepY, stepZ) = (axis == 0 ? 1 : 0, axis == 1 ? 1 : 0, axis == 2 ? 1 : 0);
-        var (low, high) = (0, 1 << Level);
-        var (atLow, atHigh) = (At(low), At(high));
-        while (high - low > 1)
-        {
-            var middle = (low + high) / 2;
-            var at = At(middle);
-            if (at > 0 == atLow > 0)
-                (low, atLow) = (middle, at);
-            else
-                (high, atHigh) = (middle, at);
-        }
-
-        var rock = atLow > 0 ? low : high;
-        material = _planet!.MaterialOfVoxel(x + rock * stepX, y + rock * stepY, z + rock * stepZ);
-        return (low + atLow / (double)(atLow - atHigh)) / (1 << Level);
-
-        int At(int steps) => _planet!.DensityOfVoxel(x + steps * stepX, y + steps * stepY, z + steps * stepZ);
-    }
+    /// <inheritdoc cref="CubeSampler.Crossing"/>
+    public (int Units, Material Material) Crossing(int index, int axis) => _sampler.Crossing(index, axis);
 
     private void Begin(Planet planet, int x, int y, int z, int level)
     {
@@ -165,10 +136,7 @@ internal sealed class VoxelBlock
             for (var j = fromY; j < toY; j++)
             {
                 for (var i = fromX; i < toX; i++)
-                {
-                    var (x, y, z) = (VoxelX(i), VoxelY(j), VoxelZ(k));
-                    Density[i + j * Edge + k * Layer] = _field is null ? _planet!.DensityOfVoxel(x, y, z) : _field.DensityOfVoxel(x, y, z);
-                }
+                    Density[i + j * Edge + k * Layer] = _field!.DensityOfVoxel(VoxelX(i), VoxelY(j), VoxelZ(k));
             }
         }
     }

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using PlanetarySurvival.Contracts.Space;
 
 namespace PlanetarySurvival.World.Terrain;
@@ -15,6 +16,7 @@ internal readonly struct ChunkFrame
     private readonly double _perTwoMiddle;
 
     /// <summary>The frame of the chunk that a voxel is in.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public ChunkFrame(TerrainRecipe recipe, int x, int y, int z)
     {
         (_x, _y, _z) = ((x & ~31) + 16, (y & ~31) + 16, (z & ~31) + 16);
@@ -43,5 +45,6 @@ internal readonly struct ChunkFrame
     /// <summary>The z axis's term of a voxel, from its number in the chunk.</summary>
     public float TermZ(int k) => Term(_z, k - 16);
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private float Term(double middle, int voxels) => (float)((2 * middle * voxels + voxels * voxels) * _perTwoMiddle * ChunkId.VoxelMetres);
 }

@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
 
 namespace PlanetarySurvival.World.Terrain;
 
@@ -23,10 +24,11 @@ internal sealed class NoiseLayer
     private const ulong FactorZ = 0x165667B19E3779F9;
     private const ulong FactorMix = 0xD6E8FEB86659FD93;
 
-    // The twelve edges of a cube, four of them twice, so that four bits of a hash choose one.
-    private readonly float[] _gradientX;
-    private readonly float[] _gradientY;
-    private readonly float[] _gradientZ;
+    private const int Repeats = 4;
+
+    // The twelve edges of a cube, four of them twice, so that four bits of a hash choose one. Each has its x, y and z, and each of those is
+    // repeated to fill a vector.
+    private readonly float[] _gradients = new float[16 * 3 * Repeats];
     private readonly ulong _seed;
 
     /// <summary>A layer. Its lattice is moved by a number of voxels, lest all layers be 0 at the same places.</summary>
@@ -39,9 +41,9 @@ internal sealed class NoiseLayer
         CellShift = cellShift;
         Amplitude = amplitude;
         InverseEdge = 1.0f / (1 << cellShift);
-        _gradientX = Scaled([1, -1, 1, -1, 1, -1, 1, -1, 0, 0, 0, 0, 1, 0, -1, 0]);
-        _gradientY = Scaled([1, 1, -1, -1, 0, 0, 0, 0, 1, -1, 1, -1, 1, -1, 1, -1]);
-        _gradientZ = Scaled([0, 0, 0, 0, 1, 1, -1, -1, 1, 1, -1, -1, 0, 1, 0, -1]);
+        SetGradients(axis: 0, [1, -1, 1, -1, 1, -1, 1, -1, 0, 0, 0, 0, 1, 0, -1, 0]);
+        SetGradients(axis: 1, [1, 1, -1, -1, 0, 0, 0, 0, 1, -1, 1, -1, 1, -1, 1, -1]);
+        SetGradients(axis: 2, [0, 0, 0, 0, 1, 1, -1, -1, 1, 1, -1, -1, 0, 1, 0, -1]);
 
         // Whole chunks for a cell that is larger than one, so that a chunk lies in one cell; half a cell for the others.
         var bits = Mix(_seed);
@@ -49,7 +51,11 @@ internal sealed class NoiseLayer
         OffsetY = Offset((int)(bits >> 20));
         OffsetZ = Offset((int)(bits >> 40));
 
-        float[] Scaled(float[] edges) => Array.ConvertAll(edges, edge => edge * amplitude);
+        void SetGradients(int axis, float[] edges)
+        {
+            for (var i = 0; i < edges.Length; i++)
+                _gradients.AsSpan((3 * i + axis) * Repeats, Repeats).Fill(edges[i] * amplitude);
+        }
 
         int Offset(int random) => cellShift > 5 ? (random & ((1 << (cellShift - 5)) - 1)) << 5 : 1 << (cellShift - 1);
     }
@@ -76,10 +82,15 @@ internal sealed class NoiseLayer
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public (float X, float Y, float Z) Gradient(int cellX, int cellY, int cellZ)
     {
-        var hash = _seed + FactorX * (ulong)cellX + FactorY * (ulong)cellY + FactorZ * (ulong)cellZ;
-        hash = (hash ^ (hash >> 32)) * FactorMix;
-        var index = (int)(hash >> 60);
-        return (_gradientX[index], _gradientY[index], _gradientZ[index]);
+        ref var gradient = ref GradientOf(Hash(cellX, cellY, cellZ));
+        return (gradient, Unsafe.Add(ref gradient, Repeats), Unsafe.Add(ref gradient, 2 * Repeats));
+    }
+
+    /// <summary>In a box with an edge of so many voxels, no value is further from the trilinear interpolation of the corners.</summary>
+    public float InterpolationError(int edgeVoxels)
+    {
+        var edge = edgeVoxels * InverseEdge;
+        return 3 * CurvatureMax / 8 * edge * edge * Amplitude;
     }
 
     /// <summary>The value at a voxel: the same operations in the same order as <see cref="NoiseBlock"/>, so the same bits.</summary>
@@ -111,6 +122,35 @@ internal sealed class NoiseLayer
         }
     }
 
+    /// <summary>The same bits for each voxel of a list, in at most four lanes. Cells must be no larger than 2²⁰ voxels.</summary>
+    /// <param name="voxels">Where.</param>
+    /// <param name="values">Has room for <see cref="VoxelList.PaddedCapacity"/> floats.</param>
+    public void At<T>(VoxelList voxels, ref float values)
+        where T : struct, ILanes<T>
+    {
+        var shift = CellShift;
+        var mask = (1 << shift) - 1;
+        var (x, y, z) = voxels.Origin;
+        x += OffsetX;
+        y += OffsetY;
+        z += OffsetZ;
+        var firstHash = Hash(x >> shift, y >> shift, z >> shift);
+        var inFirstCell = VoxelList.Pack(x & mask, y & mask, z & mask);
+        var cellBits = ~VoxelList.Pack(mask, mask, mask);
+        var packed = voxels.Packed.AsSpan(0, voxels.Count);
+        for (int start = 0, end; start < packed.Length; start = end)
+        {
+            var cell = packed[start] + inFirstCell & cellBits;
+            end = start + 1;
+            while (end < packed.Length && (packed[end] + inFirstCell & cellBits) == cell)
+                end++;
+
+            var (cellX, cellY, cellZ) = VoxelList.Unpack(cell);
+            var hash = firstHash + FactorX * (uint)(cellX >> shift) + FactorY * (uint)(cellY >> shift) + FactorZ * (uint)(cellZ >> shift);
+            InCell(voxels, start, end, hash, T.Of((x & mask) - cellX), T.Of((y & mask) - cellY), T.Of((z & mask) - cellZ), ref values);
+        }
+    }
+
     /// <summary>Spreads the bits of a number (the finisher of SplitMix64).</summary>
     public static ulong Mix(ulong value)
     {
@@ -119,4 +159,44 @@ internal sealed class NoiseLayer
         value = (value ^ (value >> 27)) * 0x94D049BB133111EB;
         return value ^ (value >> 31);
     }
+
+    // The list's origin is given relative to the cell. What the last vector writes beyond the end, the next cell's first overwrites.
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private void InCell<T>(VoxelList voxels, int start, int end, ulong hash, T originX, T originY, T originZ, ref float values)
+        where T : struct, ILanes<T>
+    {
+        ref var g000 = ref GradientOf(hash);
+        ref var g100 = ref GradientOf(hash + FactorX);
+        ref var g001 = ref GradientOf(hash + FactorZ);
+        ref var g101 = ref GradientOf(hash + FactorZ + FactorX);
+        ref var g010 = ref GradientOf(hash + FactorY);
+        ref var g110 = ref GradientOf(hash + FactorY + FactorX);
+        ref var g011 = ref GradientOf(hash + FactorY + FactorZ);
+        ref var g111 = ref GradientOf(hash + FactorY + FactorZ + FactorX);
+        var inverse = T.Of(InverseEdge);
+        for (var i = start; i < end; i += T.Count)
+        {
+            var fx = (T.Load(ref MemoryMarshal.GetArrayDataReference(voxels.X), i) + originX) * inverse;
+            var fz = (T.Load(ref MemoryMarshal.GetArrayDataReference(voxels.Z), i) + originZ) * inverse;
+            var sx = NoiseText.Fade(fx);
+            var sz = NoiseText.Fade(fz);
+            var low = NoiseText.AlongZ(AlongX(ref g000, ref g100, fx, sx), AlongX(ref g001, ref g101, fx, sx), fz, sz);
+            var high = NoiseText.AlongZ(AlongX(ref g010, ref g110, fx, sx), AlongX(ref g011, ref g111, fx, sx), fz, sz);
+            var fy = (T.Load(ref MemoryMarshal.GetArrayDataReference(voxels.Y), i) + originY) * inverse;
+            T.Store(NoiseText.AlongY(low.Value, low.SlopeY, high.Value, high.SlopeY, fy, NoiseText.Fade(fy)), ref values, i);
+        }
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static NoiseText.Three<T> AlongX<T>(ref float left, ref float right, T f, T s)
+        where T : struct, ILanes<T> => NoiseText.AlongX<T>(
+            new(T.Load(ref left, 0), T.Load(ref left, Repeats), T.Load(ref left, 2 * Repeats)),
+            new(T.Load(ref right, 0), T.Load(ref right, Repeats), T.Load(ref right, 2 * Repeats)), f, s);
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private ulong Hash(int cellX, int cellY, int cellZ) => _seed + FactorX * (ulong)cellX + FactorY * (ulong)cellY + FactorZ * (ulong)cellZ;
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private ref float GradientOf(ulong hash) =>
+        ref Unsafe.Add(ref MemoryMarshal.GetArrayDataReference(_gradients), (nuint)((hash ^ (hash >> 32)) * FactorMix >> 60) * 3 * Repeats);
 }

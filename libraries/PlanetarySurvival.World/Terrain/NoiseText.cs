@@ -19,6 +19,7 @@ internal static class NoiseText
     }
 
     /// <summary>0 at 0 and 1 at 1, with slope and curvature 0 at both.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static float Fade(float t) => t * t * t * (t * (t * 6 - 15) + 10);
 
     /// <summary>The same bits as the scalar one.</summary>

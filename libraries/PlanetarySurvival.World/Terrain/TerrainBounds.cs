@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using PlanetarySurvival.Contracts.Space;
+using Interval = PlanetarySurvival.World.Terrain.Interval<PlanetarySurvival.World.Terrain.Lanes8>;
 
 namespace PlanetarySurvival.World.Terrain;
 
@@ -75,7 +76,7 @@ internal sealed class TerrainBounds
         _samples = samples;
         _stride = ChunkId.EdgeVoxels / (samples - 1);
         _columns = samples > Lanes8.Count ? 2 * Lanes8.Count : Lanes8.Count;
-        (_fullLeast, _fullMost) = recipe.FullAround(x + 16, z + 16);
+        (_fullLeast, _fullMost) = recipe.FullAround(x + 16, z + 16, ChunkId.EdgeVoxels);
 
         var frame = new ChunkFrame(recipe, x, y, z);
         Outwards(frame);
@@ -128,8 +129,7 @@ internal sealed class TerrainBounds
         for (var plane = 0; plane < _samples; plane++)
             _block.Plane<Lanes8>(plane, ref Unsafe.Add(ref First(sheet), plane * _samples * _columns), adds);
 
-        var edge = _stride * layer.InverseEdge;
-        var apart = 3 * NoiseLayer.CurvatureMax / 8 * edge * edge * layer.Amplitude;
+        var apart = layer.InterpolationError(_stride);
         _curvature[(int)sheet] = adds ? _curvature[(int)sheet] + apart : apart;
     }
 
@@ -219,31 +219,16 @@ internal sealed class TerrainBounds
         if (_fullMost <= 0)
             return new(low, high);
 
-        var rough = Rough(recipe, index);
-        var (least, most) = (Lanes8.Of(_fullLeast), Lanes8.Of(_fullMost));
-        return new(
-            low + TerrainText.Min(rough.Low * least, rough.Low * most),
-            high + TerrainText.Max(rough.High * least, rough.High * most));
+        return new Interval(low, high) + Rough(recipe, index).Scaled(Lanes8.Of(_fullLeast), Lanes8.Of(_fullMost));
     }
 
     private Interval Rough(TerrainRecipe recipe, int index)
     {
-        var lands = Range(Sheet.Lands, index).Moved(-TerrainRecipe.LandsLoweredMetres).Widened(TerrainRecipe.RoughPebbleMetresMax);
-        var mountains = Range(Sheet.Mountains, index);
         var widest = default(Interval).Widened(1);
         var (ranges, crags, bluffs) = _isFine
             ? (Range(Sheet.Ranges, index), Range(Sheet.Crags, index), Range(Sheet.Bluffs, index))
             : (widest, widest, widest);
-        var height = Lanes8.Of(recipe.MountainMetres);
-
-        // |noise| stays below 1.04, where a ridge's foot is as good as 0, but not below it.
-        var ridgesLow = TerrainText.Ridges(TerrainText.Min(ranges.AbsHigh, Lanes8.Of(1)), TerrainText.Min(crags.AbsHigh, Lanes8.Of(1)));
-        var ridgesHigh = TerrainText.Ridges(ranges.AbsLow, crags.AbsLow);
-        var (bluffLow, bluffHigh) = (TerrainText.Bluff(bluffs.Low), TerrainText.Bluff(bluffs.High));
-        var (least, most) = (TerrainText.BluffMetres(mountains.Low), TerrainText.BluffMetres(mountains.High));
-        return new(
-            lands.Low + height * TerrainText.Mountainous(mountains.Low) * ridgesLow + TerrainText.Min(bluffLow * least, bluffLow * most),
-            lands.High + height * TerrainText.Mountainous(mountains.High) * ridgesHigh + TerrainText.Max(bluffHigh * least, bluffHigh * most));
+        return Interval.Rough(recipe, Range(Sheet.Lands, index), Range(Sheet.Mountains, index), ranges, crags, bluffs);
     }
 
     // The least rock that hinders a cave: each of its parts at its least.
@@ -272,25 +257,8 @@ internal sealed class TerrainBounds
     }
 
     /// <summary>The interval of a layer in eight boxes side by side; the first has its lowest corner at the sample of this index.</summary>
-    private Interval Range(Sheet sheet, int index)
-    {
-        ref var samples = ref First(sheet);
-        var (row, plane) = (_columns, _samples * _columns);
-        var a = Pair(ref samples, index);
-        var b = Pair(ref samples, index + row);
-        var c = Pair(ref samples, index + plane);
-        var d = Pair(ref samples, index + plane + row);
-        return new Interval(
-            TerrainText.Min(TerrainText.Min(a.Low, b.Low), TerrainText.Min(c.Low, d.Low)),
-            TerrainText.Max(TerrainText.Max(a.High, b.High), TerrainText.Max(c.High, d.High))).Widened(_curvature[(int)sheet]);
-    }
-
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private static Interval Pair(ref float samples, int index)
-    {
-        var (left, right) = (Lanes8.Load(ref samples, index), Lanes8.Load(ref samples, index + 1));
-        return new(TerrainText.Min(left, right), TerrainText.Max(left, right));
-    }
+    private Interval Range(Sheet sheet, int index) =>
+        Interval.OfCorners(ref First(sheet), index, _columns, _samples * _columns).Widened(_curvature[(int)sheet]);
 
     // Of the lanes that are boxes; the others reach beyond the chunk.
     private float Least(Lanes8 value, int column)
@@ -305,20 +273,4 @@ internal sealed class TerrainBounds
     private int Index(int plane, int row, int column) => (plane * _samples + row) * _columns + column;
 
     private ref float First(Sheet sheet) => ref _sheets[(int)sheet].First;
-
-    /// <summary>The least and the most of something in each of eight boxes.</summary>
-    private readonly struct Interval(Lanes8 low, Lanes8 high)
-    {
-        public Lanes8 Low { get; } = low;
-
-        public Lanes8 High { get; } = high;
-
-        public Lanes8 AbsLow => TerrainText.Max(TerrainText.Max(Low, Lanes8.Of(0) - High), Lanes8.Of(0));
-
-        public Lanes8 AbsHigh => TerrainText.Max(High, Lanes8.Of(0) - Low);
-
-        public Interval Widened(float by) => new(Low - Lanes8.Of(by), High + Lanes8.Of(by));
-
-        public Interval Moved(float by) => new(Low + Lanes8.Of(by), High + Lanes8.Of(by));
-    }
 }

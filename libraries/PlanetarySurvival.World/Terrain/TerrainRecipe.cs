@@ -1,4 +1,5 @@
 using System.Numerics;
+using System.Runtime.CompilerServices;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Space;
 
@@ -224,17 +225,19 @@ internal sealed class TerrainRecipe
     /// <summary>
     /// 0 within <see cref="GentleMetres"/> of the poles' axis, 1 far from it, smooth between: the share of all but the gentle layers.
     /// </summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public float FullAt(int x, int z) => Full(Math.Sqrt((double)x * x + (double)z * z) * ChunkId.VoxelMetres);
 
-    /// <summary>The least and the most of <see cref="FullAt"/> in a chunk, from the middle of its column.</summary>
-    public (float Least, float Most) FullAround(int x, int z)
+    /// <summary>The least and the most of <see cref="FullAt"/> in a box of so many voxels, from the middle of its column.</summary>
+    public (float Least, float Most) FullAround(int x, int z, int edgeVoxels)
     {
-        // Half the diagonal of a chunk's face, and a little.
-        const double reachMetres = 17.7;
+        // Half the diagonal of its face, and a little.
+        var reachMetres = 0.708 * edgeVoxels * ChunkId.VoxelMetres;
         var metres = Math.Sqrt((double)x * x + (double)z * z) * ChunkId.VoxelMetres;
         return (Full(metres - reachMetres), Full(metres + reachMetres));
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private float Full(double metresFromAxis)
     {
         var t = (metresFromAxis - GentleMetres) * HillyPerMetre;
