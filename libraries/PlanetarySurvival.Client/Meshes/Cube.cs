@@ -14,6 +14,8 @@ internal readonly record struct Cube(int Level, int X, int Y, int Z)
     /// <summary>The cube of a coarser level that contains this one.</summary>
     public Cube Ancestor(int level) => new(level, X >> level - Level, Y >> level - Level, Z >> level - Level);
 
+    public bool Contains(Cube other) => other.Level <= Level && other.Ancestor(Level) == this;
+
     public Cube Child(int index) => new(Level - 1, 2 * X + (index & 1), 2 * Y + (index >> 1 & 1), 2 * Z + (index >> 2));
 
     /// <summary>This cube and those of its level that are at most a number of steps away along each axis.</summary>

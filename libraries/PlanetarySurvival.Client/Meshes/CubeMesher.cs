@@ -8,7 +8,9 @@ using PlanetarySurvival.World.Voxels;
 namespace PlanetarySurvival.Client.Meshes;
 
 /// <summary>Builds the mesh of a cube. It has its own copy of the terrain, because the client's is not thread-safe.</summary>
-internal sealed class CubeMesher(Planet planet)
+/// <param name="planet">The terrain without edits.</param>
+/// <param name="hasFarCaves">Whether meshes above level 0 have caves. They can be half of all triangles, and few show.</param>
+internal sealed class CubeMesher(Planet planet, bool hasFarCaves = true)
 {
     // Overhangs and cave mouths deviate from the approximate surface.
     private const int RoughnessMetres = 8;
@@ -60,7 +62,7 @@ internal sealed class CubeMesher(Planet planet)
 
     private bool TryMesh(Cube cube, out MeshSize size) => cube.Level == 0
         ? _mesher.TryMesh(_field, new ChunkId(cube.X, cube.Y, cube.Z), _vertices, _indices, out size)
-        : _mesher.TryMesh(planet, cube.X, cube.Y, cube.Z, cube.Level, _vertices, _indices, out size);
+        : _mesher.TryMesh(planet, cube.X, cube.Y, cube.Z, cube.Level, hasFarCaves, _vertices, _indices, out size);
 
     // Generating whole chunks is much faster than the field's fallback, which computes single voxels.
     private void Load(Cube cube)

@@ -1,45 +1,56 @@
 using System.Diagnostics;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.World;
-using PlanetarySurvival.World.Meshing;
 using PlanetarySurvival.World.Voxels;
 
 namespace PlanetarySurvival.Client.Meshes;
 
-/// <summary>The level-of-detail octree around a position: which cubes are shown, and which to replace next. Use it on one thread at a time.</summary>
-internal sealed class MeshTree(Planet planet, int detailMetres, int viewMetres)
+/// <summary>Builds the meshes that edits and a <see cref="MeshPlan"/> call for, in slices. Use it on one thread at a time.</summary>
+internal sealed class MeshTree
 {
-    // New edits wait for the current slice of work.
+    // New edits wait for the current slice of work. Finished ones wait for a shorter one, without which digging would stop all else.
     private static readonly TimeSpan Slice = TimeSpan.FromMilliseconds(20);
+    private static readonly TimeSpan SliceAfterEdits = TimeSpan.FromMilliseconds(4);
 
-    private readonly int _rootLevel = Math.Clamp((int)Math.Ceiling(Math.Log2((double)viewMetres / detailMetres)), 0, ChunkMesher.LevelMax);
-    private readonly CubeMesher _mesher = new(planet);
     private readonly Dictionary<Cube, TerrainMesh?> _shown = [];
-
-    // Built, and waiting for the rest of their replacement.
-    private readonly Dictionary<Cube, TerrainMesh?> _built = [];
     private readonly HashSet<Cube> _edited = [];
-    private readonly Queue<(Cube[] Old, Cube[] New)> _replacements = [];
+    private readonly CubeMesher _mesher;
+    private readonly MeshPlan _plan;
+    private readonly int _detailMetres;
+    private readonly Queue<TerrainMesh> _foreign;
     private bool _hasMoved;
+
+    /// <summary>Begins with no cubes. It removes the foreign meshes, which are those of the previous planet, in their order.</summary>
+    public MeshTree(Planet planet, TerrainRange range, IEnumerable<TerrainMesh> foreign)
+    {
+        _mesher = new CubeMesher(planet, hasFarCaves: !range.IsStandalone);
+        _plan = new MeshPlan(_shown, range);
+        Budget = range.IsStandalone ? new EyeBudget() : null;
+        _detailMetres = range.DetailMetres;
+        _foreign = new Queue<TerrainMesh>(foreign);
+    }
 
     public WorldPosition? Centre { get; private set; }
 
-    public bool HasWork => _hasMoved || _edited.Count > 0 || _replacements.Count > 0;
+    public EyeBudget? Budget { get; }
+
+    public bool HasWork => _hasMoved || _edited.Count > 0 || _plan.HasSteps || _plan.OutOfView.Count > 0 || _foreign.Count > 0;
 
     public void Edit(ChunkId chunk, VoxelField source)
     {
         _mesher.CopyEdits(chunk, source);
-        _built.Remove(Cube.Of(chunk));
         if (_shown.ContainsKey(Cube.Of(chunk)))
             _edited.Add(Cube.Of(chunk));
     }
 
     public void MoveTo(WorldPosition centre, VoxelField source)
     {
-        (Centre, _hasMoved) = (centre, true);
+        Centre = centre;
+        _hasMoved = true;
 
-        // Edits that are older than this tree raised no event for it. Full resolution ends two chunks after the distance, and a mesh reads one more.
-        foreach (var cube in Cube.Of(ChunkId.At(centre)).Around(detailMetres / ChunkId.EdgeMetres + 4))
+        // Edits that are older than this tree raised no event for it. Full resolution ends two chunks after the distance, and a mesh reads
+        // one more.
+        foreach (var cube in Cube.Of(ChunkId.At(centre)).Around(_detailMetres / ChunkId.EdgeMetres + 4))
         {
             var chunk = new ChunkId(cube.X, cube.Y, cube.Z);
             if (source.DeltaOf(chunk) is not null && !_mesher.HasEdits(chunk))
@@ -47,74 +58,74 @@ internal sealed class MeshTree(Planet planet, int detailMetres, int viewMetres)
         }
     }
 
-    /// <summary>Rebuilds all edited chunks or, if there are none, works on the nearest replacements until the time slice ends.</summary>
-    public MeshChanges Work()
+    /// <summary>Rebuilds all edited chunks, and then follows the plan until the slice ends or a frame is full.</summary>
+    public List<MeshChange> Work(int meshesPerFrame)
     {
-        var (began, changes) = (Stopwatch.GetTimestamp(), new MeshChanges([], []));
         if (_hasMoved)
-            Plan(Centre!.Value);
+            _plan.MoveTo(Centre!.Value);
         _hasMoved = false;
 
-        Cube[] edited = [.. _edited];
-        _edited.Clear();
-        foreach (var cube in edited)
-            _built[cube] = _mesher.Build(cube);
-        Replace(edited, edited, changes);
-
-        while (edited.Length == 0 && _replacements.TryPeek(out var next) && Stopwatch.GetElapsedTime(began) < Slice)
+        var changes = new List<MeshChange>();
+        var slice = _edited.Count > 0 ? SliceAfterEdits : Slice;
+        while (_edited.Count > 0)
         {
-            if (Array.FindIndex(next.New, cube => !_built.ContainsKey(cube)) is >= 0 and var index)
-                _built[next.New[index]] = _mesher.Build(next.New[index]);
-            else
-                Replace(_replacements.Dequeue().Old, next.New, changes);
+            var group = TakeTouchingEdits();
+            Replace(group, group, changes);
         }
 
-        return changes;
+        var began = Stopwatch.GetTimestamp();
+        var meshes = 0;
+        while (_plan.HasSteps && meshes < meshesPerFrame)
+        {
+            var step = _plan.Next();
+            meshes += Replace(step.Old, step.New, changes);
+            if (Stopwatch.GetElapsedTime(began) >= slice)
+                break;
+        }
+
+        // At least as many leave as have come, so that far teleports accumulate nothing.
+        RemoveUnneeded(Math.Max(meshes, meshesPerFrame), changes);
+        return Budget?.Filter(changes, Centre!.Value, isSettled: !_plan.ChangesLevels) ?? changes;
     }
 
-    // Cubes that overlap change together, so the terrain is never missing or drawn twice.
-    private void Plan(WorldPosition centre)
+    // Neighbours share the vertices of their border, so they change together. The nearest come first.
+    private Cube[] TakeTouchingEdits()
     {
-        var roots = Cube.Of(ChunkId.At(centre)).Ancestor(_rootLevel).Around(viewMetres / (ChunkId.EdgeMetres << _rootLevel) + 1);
-        var wanted = roots.SelectMany(root => Leaves(root, centre)).ToHashSet();
-        var (outdated, missing) = (_shown.Keys.Except(wanted).ToLookup(Outermost), wanted.Except(_shown.Keys).ToLookup(Outermost));
-
-        foreach (var cube in _built.Keys.Except(wanted).ToList())
-            _built.Remove(cube);
-
-        _replacements.Clear();
-        foreach (var cube in outdated.Concat(missing).Select(group => group.Key).Distinct().OrderBy(cube => cube.DistanceMetres(centre)))
-            _replacements.Enqueue(([.. outdated[cube]], [.. missing[cube]]));
-
-        Cube Outermost(Cube cube) => Enumerable.Range(cube.Level, _rootLevel - cube.Level + 1).Select(cube.Ancestor)
-            .Last(ancestor => wanted.Contains(ancestor) || _shown.ContainsKey(ancestor));
+        List<Cube> group = [_edited.MinBy(cube => cube.DistanceMetres(Centre!.Value))];
+        _edited.Remove(group[0]);
+        for (var i = 0; i < group.Count; i++)
+            group.AddRange(group[i].Around(1).Where(_edited.Remove));
+        return [.. group];
     }
 
-    private IEnumerable<Cube> Leaves(Cube cube, WorldPosition centre)
+    // Returns how much of a frame's limit the change takes.
+    private int Replace(Cube[] outdated, Cube[] missing, List<MeshChange> changes)
     {
-        var metres = cube.DistanceMetres(centre);
-        return metres > viewMetres ? []
-            : cube.Level == 0 || metres > detailMetres << cube.Level - 1 ? [cube]
-            : Enumerable.Range(0, 8).SelectMany(index => Leaves(cube.Child(index), centre));
-    }
-
-    private void Replace(Cube[] outdated, Cube[] missing, MeshChanges changes)
-    {
+        var change = new MeshChange([], []);
         foreach (var cube in outdated)
         {
             if (_shown.Remove(cube, out var mesh) && mesh is not null)
-                changes.Removed.Add(mesh);
+                change.Removed.Enqueue(mesh);
         }
 
         foreach (var cube in missing)
         {
-            _built.Remove(cube, out var mesh);
-            _shown[cube] = mesh;
-            if (mesh is not null)
-                changes.Added.Add(mesh);
+            if ((_shown[cube] = _mesher.Build(cube)) is { } mesh)
+                change.Added.Enqueue(mesh);
         }
+
+        var meshes = Math.Max(change.Removed.Count, change.Added.Count);
+        if (meshes > 0)
+            changes.Add(change);
+        return meshes;
+    }
+
+    private void RemoveUnneeded(int meshesMax, List<MeshChange> changes)
+    {
+        var meshes = 0;
+        for (; meshes < meshesMax && _foreign.TryDequeue(out var mesh); meshes++)
+            changes.Add(new MeshChange(new([mesh]), []));
+        while (meshes < meshesMax && _plan.OutOfView.TryDequeue(out var cube))
+            meshes += Replace([cube], [], changes);
     }
 }
-
-/// <summary>Meshes to remove and to add in the same frame.</summary>
-internal sealed record MeshChanges(List<TerrainMesh> Removed, List<TerrainMesh> Added);

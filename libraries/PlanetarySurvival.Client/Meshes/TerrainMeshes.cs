@@ -12,7 +12,7 @@ namespace PlanetarySurvival.Client;
 public sealed class TerrainMeshes : IDisposable
 {
     internal const int StandaloneDetailMetres = 25;
-    internal const int StandaloneViewMetres = 600;
+    internal const int StandaloneViewMetres = 1000;
     internal const int DefaultMeshesPerUpdate = 16;
     internal const int DefaultVerticesPerUpdate = 50_000;
 
@@ -20,15 +20,14 @@ public sealed class TerrainMeshes : IDisposable
     private const double RecentreMetres = 10;
 
     private readonly GameClient _client;
-    private readonly int _detailMetres;
-    private readonly int _viewMetres;
-    private readonly HashSet<TerrainMesh> _meshes = [];
+    private readonly TerrainRange _range;
+    private readonly MeshScene _scene;
     private readonly HashSet<ChunkId> _edited = [];
     private readonly MeshThread _thread = new(idleMax: TimeSpan.FromMinutes(1));
 
     // The tree belongs to the job while one runs, and to the caller's thread between jobs.
     private MeshTree? _tree;
-    private Task<MeshChanges>? _job;
+    private Task<List<MeshChange>>? _job;
     private VoxelField? _field;
     private int _meshesPerUpdate = DefaultMeshesPerUpdate;
     private int _verticesPerUpdate = DefaultVerticesPerUpdate;
@@ -39,26 +38,40 @@ public sealed class TerrainMeshes : IDisposable
     /// <param name="detailMetres">The distance with full resolution and edits, 25 to 200; other values throw. Resolution halves at each doubling of it.</param>
     /// <param name="viewMetres">The distance up to which there is terrain, from <paramref name="detailMetres"/> to 10,000; other values throw.</param>
     public TerrainMeshes(GameClient client, int detailMetres = 60, int viewMetres = 2500)
+        : this(client, detailMetres, viewMetres, isStandalone: false)
+    {
+    }
+
+    /// <summary>With <paramref name="isStandalone"/>, it is <see cref="ForStandaloneHeadset"/> at other distances.</summary>
+    internal TerrainMeshes(GameClient client, int detailMetres, int viewMetres, bool isStandalone)
     {
         ArgumentNullException.ThrowIfNull(client);
         CheckDistances(detailMetres, viewMetres);
-        (_client, _detailMetres, _viewMetres) = (client, detailMetres, viewMetres);
+        _client = client;
+        _range = new TerrainRange(detailMetres, viewMetres, isStandalone);
+        _scene = new MeshScene(mesh => Added?.Invoke(mesh), mesh => Removed?.Invoke(mesh));
         client.GroundChanged += OnGroundChanged;
     }
 
     /// <summary>Raised by <see cref="Update"/> for a mesh to show.</summary>
     public event Action<TerrainMesh>? Added;
 
-    /// <summary>Raised by <see cref="Update"/> for a mesh that is outdated or too far away. The same call adds its replacements, so no gap shows.</summary>
+    /// <summary>
+    /// Raised by <see cref="Update"/> for a mesh that is outdated or too far away. The same call adds its replacements, so no gap shows.
+    /// Only replacements that exceed the limits of one call begin in earlier calls, and overlap the mesh until then.
+    /// </summary>
     public event Action<TerrainMesh>? Removed;
 
     /// <summary>The meshes that were added and not removed since.</summary>
-    public IReadOnlyCollection<TerrainMesh> Current => _meshes;
+    public IReadOnlyCollection<TerrainMesh> Current => _scene.Meshes;
 
     /// <summary>Whether the last <see cref="Update"/> found every mesh present and up to date.</summary>
-    public bool IsComplete => _tree is not null && _job is null;
+    public bool IsComplete => _tree is not null && _job is null && _scene.ChangesWaiting == 0;
 
-    /// <summary>The most meshes that one <see cref="Update"/> adds, and the most that it removes: 16 by default. Below 1 throws.</summary>
+    /// <summary>
+    /// The most meshes that one <see cref="Update"/> adds, and the most that it removes: 16 by default. Below 1 throws. A change of the
+    /// level of detail has up to 8 meshes, so with a lower limit old and new ones overlap for a few calls.
+    /// </summary>
     public int MeshesPerUpdate
     {
         get => _meshesPerUpdate;
@@ -89,33 +102,35 @@ public sealed class TerrainMeshes : IDisposable
     /// </summary>
     public ulong Cores { get; set; }
 
-    /// <summary>Follows a client at distances for a standalone headset: at most 60 meshes and 200,000 triangles for an eye.</summary>
-    public static TerrainMeshes ForStandaloneHeadset(GameClient client) => new(client, StandaloneDetailMetres, StandaloneViewMetres);
+    /// <summary>
+    /// Follows a client within the budget of a standalone headset: at most 60 meshes and 200,000 triangles in an eye's view. Full
+    /// resolution, edits and caves reach 25 m. Resolution then falls to a quarter, and halves at each doubling of the distance. The view
+    /// reaches 1,000 m, or less where the budget ends sooner.
+    /// </summary>
+    public static TerrainMeshes ForStandaloneHeadset(GameClient client) =>
+        new(client, StandaloneDetailMetres, StandaloneViewMetres, isStandalone: true);
 
-    /// <summary>Raises the events for finished meshes and starts building the next ones. It never waits.</summary>
+    /// <summary>Raises the events for finished meshes, within the limits, and starts building the next ones. It never waits.</summary>
     public void Update()
     {
         ObjectDisposedException.ThrowIf(_isDisposed, this);
-        if (_job is { IsCompleted: false } || _client.Field is not { } field || _client.Region.IsNone)
+        if (_client.Field is not { } field || _client.Region.IsNone)
             return;
 
-        var changes = _job?.GetAwaiter().GetResult();
-        if (_tree is null || field != _field)
+        if (_job is { IsCompleted: true })
         {
-            (_field, _tree) = (field, new MeshTree(field.Planet, _detailMetres, _viewMetres));
-            changes = new MeshChanges([.. _meshes], []);
+            _scene.Enqueue(_job.GetAwaiter().GetResult());
+            _job = null;
         }
 
-        foreach (var chunk in _edited)
-            _tree.Edit(chunk, field);
-        _edited.Clear();
-        if (_tree.Centre is not { } centre || centre.DistanceMetres(_client.Position) > RecentreMetres)
-            _tree.MoveTo(_client.Position, field);
+        if (_job is null && field != _field)
+            BeginPlanet(field);
 
-        _job = _tree.HasWork ? _thread.Start(_tree.Work, Cores) : null;
+        _scene.ShowFrame(_meshesPerUpdate, _verticesPerUpdate);
 
-        if (changes is not null)
-            Apply(changes);
+        // Backpressure: meshes that would only wait would delay newer edits and the ground after a teleport.
+        if (_job is null && _scene.ChangesWaiting <= 1 && !_isDisposed)
+            StartJob(_tree!, field);
     }
 
     /// <summary>Stops following the client. It raises no events.</summary>
@@ -134,19 +149,26 @@ public sealed class TerrainMeshes : IDisposable
             throw new ArgumentOutOfRangeException(nameof(viewMetres), viewMetres, $"The view distance must be {detailMetres} to 10,000 m.");
     }
 
-    private void Apply(MeshChanges changes)
+    private void BeginPlanet(VoxelField field)
     {
-        foreach (var mesh in changes.Removed)
-        {
-            _meshes.Remove(mesh);
-            Removed?.Invoke(mesh);
-        }
+        _scene.DiscardWaiting();
+        _field = field;
+        var position = _client.Position;
+        _tree = new MeshTree(field.Planet, _range, Current.OrderBy(mesh => mesh.Origin.DistanceMetres(position)));
+    }
 
-        foreach (var mesh in changes.Added)
-        {
-            _meshes.Add(mesh);
-            Added?.Invoke(mesh);
-        }
+    private void StartJob(MeshTree tree, VoxelField field)
+    {
+        foreach (var chunk in _edited)
+            tree.Edit(chunk, field);
+        _edited.Clear();
+        if (tree.Centre is not { } centre || centre.DistanceMetres(_client.Position) > RecentreMetres)
+            tree.MoveTo(_client.Position, field);
+        if (tree.HasWork)
+            _job = _thread.Start(Job(tree, _meshesPerUpdate), Cores);
+
+        // Apart, so that a frame without work allocates no closure.
+        static Func<List<MeshChange>> Job(MeshTree tree, int meshes) => () => tree.Work(meshes);
     }
 
     private void OnGroundChanged(ChunkId chunk) => _edited.Add(chunk);

@@ -57,7 +57,12 @@ public sealed class ChunkMesher
     /// <returns>False if the buffers are too small for the mesh.</returns>
     /// <exception cref="ArgumentOutOfRangeException">The level or a coordinate is out of range.</exception>
     public bool TryMesh(
-        Planet planet, int x, int y, int z, int level, Span<MeshVertex> vertices, Span<int> indices, out MeshSize size)
+        Planet planet, int x, int y, int z, int level, Span<MeshVertex> vertices, Span<int> indices, out MeshSize size) =>
+        TryMesh(planet, x, y, z, level, hasCaves: true, vertices, indices, out size);
+
+    /// <summary>The same, optionally with all caves filled with rock.</summary>
+    internal bool TryMesh(
+        Planet planet, int x, int y, int z, int level, bool hasCaves, Span<MeshVertex> vertices, Span<int> indices, out MeshSize size)
     {
         ArgumentNullException.ThrowIfNull(planet);
         ArgumentOutOfRangeException.ThrowIfNegative(level);
@@ -66,7 +71,7 @@ public sealed class ChunkMesher
         if (x < -limit || x >= limit || y < -limit || y >= limit || z < -limit || z >= limit)
             throw new ArgumentOutOfRangeException(nameof(x), $"Cube {x},{y},{z} is out of range: level {level} coordinates are {-limit} to {limit - 1}.");
 
-        _block.Gather(planet, x, y, z, level);
+        _block.Gather(planet, x, y, z, level, hasCaves);
         size = SurfaceNet.Make(_block, _rows, _cells, vertices, indices);
         _block.Release();
         return size.Vertices <= vertices.Length && size.Indices <= indices.Length;

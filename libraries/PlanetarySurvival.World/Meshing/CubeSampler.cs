@@ -15,7 +15,7 @@ internal abstract class CubeSampler
     public static CubeSampler Create() => LaneWidth.Best == 1 ? new CubeSampler<Lanes1>() : new CubeSampler<Lanes4>();
 
     /// <summary>Fills the densities of every 2^level-th voxel from an origin on, and above level 0 finds the crossings.</summary>
-    public abstract void Sample(Planet planet, (int X, int Y, int Z) origin, int level, sbyte[] density);
+    public abstract void Sample(Planet planet, (int X, int Y, int Z) origin, int level, bool hasCaves, sbyte[] density);
 
     /// <summary>The crossing of an edge between rock and air, by the index of its lower end.</summary>
     /// <returns>Its place in 1/800 of the edge, and what the last voxel of rock is made of.</returns>
@@ -37,12 +37,14 @@ internal sealed class CubeSampler<T> : CubeSampler
     private readonly ushort[] _crossings = new ushort[3 * Edge * VoxelBlock.Layer];
     private (int X, int Y, int Z) _origin;
     private int _level;
+    private bool _hasCaves;
     private int _edgeCount;
 
-    public override void Sample(Planet planet, (int X, int Y, int Z) origin, int level, sbyte[] density)
+    public override void Sample(Planet planet, (int X, int Y, int Z) origin, int level, bool hasCaves, sbyte[] density)
     {
         _origin = origin;
         _level = level;
+        _hasCaves = hasCaves;
         _bounds.Find(planet.Recipe, origin, BoxSamples << level);
         _voxels.Begin(origin);
         for (var k = 0; k < Edge; k += BoxSamples)
@@ -70,7 +72,7 @@ internal sealed class CubeSampler<T> : CubeSampler
         if (_voxels.Count + BoxSamples * BoxSamples * BoxSamples > VoxelList.Capacity)
             Evaluate(recipe, density);
 
-        var (rockSquare, airSquare) = _bounds.Of(recipe, fromI / BoxSamples, fromJ / BoxSamples, fromK / BoxSamples);
+        var (rockSquare, airSquare) = _bounds.Of(recipe, fromI / BoxSamples, fromJ / BoxSamples, fromK / BoxSamples, _hasCaves);
         var level = _level;
         var toI = Math.Min(fromI + BoxSamples, Edge);
         for (var k = fromK; k < Math.Min(fromK + BoxSamples, Edge); k++)
@@ -97,7 +99,7 @@ internal sealed class CubeSampler<T> : CubeSampler
 
     private void Evaluate(TerrainRecipe recipe, sbyte[] density)
     {
-        var values = _batch.Densities(recipe, _voxels);
+        var values = _batch.Densities(recipe, _voxels, _hasCaves);
         for (var i = 0; i < values.Length; i++)
             density[_voxels.Tags[i]] = (sbyte)values[i];
         _voxels.Begin(_origin);
@@ -153,7 +155,7 @@ internal sealed class CubeSampler<T> : CubeSampler
             foreach (ref var edge in edges)
                 Add(edge, edge.Low + half);
 
-            var values = _batch.Densities(recipe, _voxels);
+            var values = _batch.Densities(recipe, _voxels, _hasCaves);
             for (var i = 0; i < edges.Length; i++)
                 edges[i].Halve(half, (sbyte)values[i]);
         }

@@ -52,10 +52,10 @@ internal sealed class VoxelBlock
     }
 
     /// <summary>Takes every 2^level-th voxel of a planet without edits.</summary>
-    public void Gather(Planet planet, int x, int y, int z, int level)
+    public void Gather(Planet planet, int x, int y, int z, int level, bool hasCaves)
     {
         Begin(planet, x, y, z, level);
-        _sampler.Sample(planet, (VoxelX(0), VoxelY(0), VoxelZ(0)), level, Density);
+        _sampler.Sample(planet, (VoxelX(0), VoxelY(0), VoxelZ(0)), level, hasCaves, Density);
     }
 
     /// <summary>Lets go of what it was made from.</summary>

@@ -65,13 +65,13 @@ internal sealed class BoxBounds<T>
     /// A box's voxels have the density of solid rock below the first distance from the centre, and of open air above the second. Both are
     /// squared and in voxels.
     /// </summary>
-    public (long RockSquare, long AirSquare) Of(TerrainRecipe recipe, int i, int j, int k)
+    public (long RockSquare, long AirSquare) Of(TerrainRecipe recipe, int i, int j, int k, bool hasCaves)
     {
         var index = i + j * Row + k * Plane;
         var hindrance = At(Sheet.Hindrance, index);
 
         // Caves narrow with depth, until the hindrance closes even the widest.
-        var caveMetres = hindrance > TerrainGenerator.HindranceMetresMax ? 0
+        var caveMetres = !hasCaves || hindrance > TerrainGenerator.HindranceMetresMax ? 0
             : TerrainRecipe.CaveDepthMetres + 2 * (TerrainGenerator.HindranceMetresMax - hindrance);
         return (
             Square((double)recipe.RadiusMetres + At(Sheet.Lowest, index) - TerrainPoint.SaturatedMetres - caveMetres),
@@ -97,8 +97,9 @@ internal sealed class BoxBounds<T>
         var fullMost = T.Load(ref At(Sheet.FullMost, column), 0);
         var gentle = Range(Sheet.Knolls, index).Widened(TerrainRecipe.SmallMetresMax);
         var lands = Range(Sheet.Continents, index) + Range(Sheet.Provinces, index) + Range(Sheet.Hills, index);
+        var mountains = Range(Sheet.Mountains, index);
         var rough = Interval<T>.Rough(
-            recipe, lands, Range(Sheet.Mountains, index), Range(Sheet.Ranges, index), Range(Sheet.Crags, index), Range(Sheet.Bluffs, index));
+            recipe, lands, mountains, Range(Sheet.Ranges, index), Range(Sheet.Crags, index), Range(Sheet.Bluffs, index));
         var height = gentle + rough.Scaled(T.Load(ref At(Sheet.FullLeast, column), 0), fullMost);
         T.Store(height.Low, ref At(Sheet.Lowest, index), 0);
         T.Store(height.High, ref At(Sheet.Highest, index), 0);

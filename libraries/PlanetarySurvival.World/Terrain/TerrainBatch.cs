@@ -20,10 +20,10 @@ internal sealed class TerrainBatch<T>
         Ground, Height, Mottle, Soil, Hindrance, HollowGround, HollowHeight, HollowHindrance, First, Second, Third, Fourth, Count,
     }
 
-    /// <summary>The densities of <see cref="Planet.DensityOfVoxel"/>, as bytes.</summary>
-    public ReadOnlySpan<byte> Densities(TerrainRecipe recipe, VoxelList voxels)
+    /// <summary>The densities of <see cref="Planet.DensityOfVoxel"/> as bytes, or those before caves are cut out.</summary>
+    public ReadOnlySpan<byte> Densities(TerrainRecipe recipe, VoxelList voxels, bool hasCaves)
     {
-        if (Ground(recipe, voxels))
+        if (Ground(recipe, voxels) && hasCaves)
         {
             FindHollow(recipe, voxels);
             Carve(recipe);
@@ -86,7 +86,8 @@ internal sealed class TerrainBatch<T>
                 var mountainous = TerrainText.Mountainous(mountains);
                 var bluffs = Load(Sheet.Bluffs, i);
                 var rough = TerrainText.Rough(
-                    lands, T.Of(recipe.MountainMetres), mountains, mountainous, Load(Sheet.Ranges, i), Load(Sheet.Crags, i), bluffs, pebbles);
+                    lands, T.Of(recipe.MountainMetres), mountains, mountainous,
+                    Load(Sheet.Ranges, i), Load(Sheet.Crags, i), bluffs, pebbles);
                 bare = TerrainText.BareMetres(mountains, mountainous, bluffs);
                 height = gentle + full * rough;
             }

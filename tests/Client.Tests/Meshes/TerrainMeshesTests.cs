@@ -22,7 +22,7 @@ public sealed class TerrainMeshesTests
         for (var i = 0; i < 200; i++)
         {
             var ground = stage.Client.Planet!.Surface(WorldPosition.From(stage.Client.Position, 0.9f * i * new Vector3(MathF.Cos(i), 0, MathF.Sin(i))));
-            Assert.Contains(meshes.Current, mesh => HasVertexNear(mesh, ground));
+            Assert.Contains(meshes.Current, mesh => TerrainRig.HasVertexNear(mesh, ground));
         }
 
         Assert.Equal([0, 1, 2, 3], meshes.Current.Select(mesh => mesh.Level).Distinct().Order());
@@ -77,7 +77,7 @@ public sealed class TerrainMeshesTests
             var ahead = stage.Client.Planet!.Surface(WorldPosition.From(stage.Client.Position, 20 * Vector3.UnitZ));
             Complete(stage, meshes, eachFrame: () =>
             {
-                Assert.Contains(scene, mesh => HasVertexNear(mesh, ahead));
+                Assert.Contains(scene, mesh => TerrainRig.HasVertexNear(mesh, ahead));
                 Assert.All(scene, mesh => Assert.Single(scene, other => other.Level >= mesh.Level && Contains(other, mesh.Origin)));
             });
         }
@@ -87,6 +87,41 @@ public sealed class TerrainMeshesTests
         Assert.NotEmpty(first);
         Assert.DoesNotContain(scene, mesh => Contains(mesh, start));
         AssertEditsShow(stage, meshes);
+    }
+
+    [Theory]
+    [InlineData(1, 50_000)]
+    [InlineData(16, 3000)]
+    public async Task No_update_exceeds_the_hosts_limits_and_complete_means_that_all_has_arrived(int meshesMax, int verticesMax)
+    {
+        using var stage = new Stage();
+        using var meshes = new TerrainMeshes(stage.Client, 25, 100) { MeshesPerUpdate = meshesMax, VerticesPerUpdate = verticesMax };
+        var added = new List<TerrainMesh>();
+        meshes.Added += added.Add;
+        var server = await stage.PlayAsync();
+        Complete(stage, meshes, AssertLimits);
+        var isEdited = false;
+        stage.Client.GroundChanged += _ => isEdited = true;
+
+        server.Dig(ChunkId.At(stage.Client.Position).Origin with { Y = stage.Client.Position.Y }, 2);
+        stage.RunUntil(() => isEdited, stepping: false);
+        stage.Run(10, stepping: false);
+        Complete(stage, meshes, AssertLimits);
+
+        using var unlimited = new TerrainMeshes(stage.Client, 25, 100) { MeshesPerUpdate = int.MaxValue, VerticesPerUpdate = int.MaxValue };
+        Complete(stage, unlimited);
+        Assert.Equal(Sizes(unlimited), Sizes(meshes));
+        Assert.Throws<ArgumentOutOfRangeException>(() => meshes.MeshesPerUpdate = 0);
+        Assert.Throws<ArgumentOutOfRangeException>(() => meshes.VerticesPerUpdate = 0);
+
+        void AssertLimits()
+        {
+            Assert.InRange(added.Count, 0, meshesMax);
+            Assert.True(added.Count == 1 || added.Sum(mesh => mesh.Vertices.Length) <= verticesMax);
+            added.Clear();
+        }
+
+        static IEnumerable<int> Sizes(TerrainMeshes terrain) => terrain.Current.Select(mesh => mesh.Vertices.Length).Order();
     }
 
     [Theory]
@@ -102,7 +137,7 @@ public sealed class TerrainMeshesTests
     }
 
     // The client's clock stands still meanwhile, so the time that meshing takes changes nothing.
-    private static void Complete(Stage stage, TerrainMeshes meshes, Action? eachFrame = null) => Assert.True(
+    internal static void Complete(Stage stage, TerrainMeshes meshes, Action? eachFrame = null) => Assert.True(
         SpinWait.SpinUntil(
             () =>
             {
@@ -116,7 +151,7 @@ public sealed class TerrainMeshesTests
     private static void AssertEditsShow(Stage stage, TerrainMeshes meshes)
     {
         var (vertices, indices) = (new MeshVertex[ChunkMesher.VerticesMax], new int[ChunkMesher.IndicesMax]);
-        var near = meshes.Current.Where(mesh => HasVertexNear(mesh, stage.Client.Position, metres: 5)).ToList();
+        var near = meshes.Current.Where(mesh => TerrainRig.HasVertexNear(mesh, stage.Client.Position, metres: 5)).ToList();
         Assert.NotEmpty(near);
         foreach (var mesh in near)
         {
@@ -125,18 +160,6 @@ public sealed class TerrainMeshesTests
             Assert.Equal(vertices[..size.Vertices], mesh.Vertices.ToArray());
             Assert.Equal(indices[..size.Indices], mesh.Indices.ToArray());
         }
-    }
-
-    private static bool HasVertexNear(TerrainMesh mesh, WorldPosition place, float metres = 1)
-    {
-        var local = place.RelativeTo(mesh.Origin) / mesh.Scale;
-        foreach (var vertex in mesh.Vertices.Span)
-        {
-            if (Vector3.Distance(vertex.Metres, local) < metres)
-                return true;
-        }
-
-        return false;
     }
 
     private static bool Contains(TerrainMesh mesh, WorldPosition place) =>

@@ -54,18 +54,36 @@ public class CubeSamplerTests
             Assert.Equal(expected, values[..expected.Length].Select(BitConverter.SingleToInt32Bits));
         });
 
+    [Fact]
+    public void A_cube_without_caves_has_only_more_rock()
+    {
+        var planet = new Planet(20261123, 8000);
+        var sampler = CubeSampler.Create();
+        var hollow = new sbyte[Edge * Edge * Edge];
+        var solid = new sbyte[hollow.Length];
+        var origin = (X: 5600, Y: 6900, Z: -4800);
+
+        sampler.Sample(planet, origin, level: 4, hasCaves: true, hollow);
+        sampler.Sample(planet, origin, level: 4, hasCaves: false, solid);
+
+        Assert.DoesNotContain(hollow.Zip(solid), pair => pair.First > pair.Second);
+        Assert.Contains(hollow.Zip(solid), pair => pair is { First: < 0, Second: VoxelDensity.Max });
+        Assert.Contains(VoxelDensity.Min, solid);
+    }
+
     private static void AssertCube(Place place)
     {
         var planet = new Planet(place.Seed, place.RadiusMetres);
         var surface = planet.SurfaceRoughly(place.Towards);
-        var chunk = ChunkId.At(WorldPosition.From(surface, surface.RelativeTo(default) * (float)(-place.DepthMetres / surface.MetresFromCentre)));
+        var down = surface.RelativeTo(default) * (float)(-place.DepthMetres / surface.MetresFromCentre);
+        var chunk = ChunkId.At(WorldPosition.From(surface, down));
         var level = place.Level;
         var origin = (X: First(chunk.X), Y: First(chunk.Y), Z: First(chunk.Z));
         var expected = Enumerable.Range(0, Edge * Edge * Edge).Select(index => DensityOf(planet, Voxel(index))).ToArray();
         foreach (var sampler in new CubeSampler[] { new CubeSampler<Lanes1>(), new CubeSampler<Lanes4>() })
         {
             var density = new sbyte[expected.Length];
-            sampler.Sample(planet, origin, level, density);
+            sampler.Sample(planet, origin, level, hasCaves: true, density);
             Assert.Equal(expected.Length, expected.AsSpan().CommonPrefixLength(density));
             for (var axis = 0; axis < 3 && level > 0; axis++)
             {
@@ -103,7 +121,8 @@ public class CubeSamplerTests
 
         int At(int steps) => DensityOf(planet, Along(steps));
 
-        int[] Along(int steps) => [start[0] + (axis == 0 ? steps : 0), start[1] + (axis == 1 ? steps : 0), start[2] + (axis == 2 ? steps : 0)];
+        int[] Along(int steps) =>
+            [start[0] + (axis == 0 ? steps : 0), start[1] + (axis == 1 ? steps : 0), start[2] + (axis == 2 ? steps : 0)];
     }
 
     private static sbyte DensityOf(Planet planet, int[] voxel) => planet.DensityOfVoxel(voxel[0], voxel[1], voxel[2]);
