@@ -49,7 +49,7 @@ internal static class SessionsSetup
             .ProducesProblem(StatusCodes.Status404NotFound).ProducesProblem(StatusCodes.Status503ServiceUnavailable);
         app.MapPost("/v1/sessions/refresh", RefreshAsync).RequireRateLimiting(RateLimits.PerAddress)
             .WithSummary("Exchange a refresh token for a new access token")
-            .WithDescription("A refresh token is valid until one that was issued for it is used. 401: the login has expired or was revoked.")
+            .WithDescription("A refresh token is valid until one of its successors is used. 401: the login has expired or was revoked.")
             .Accepts<RefreshRequest>("application/json").Produces<SessionReply>().ProducesProblem(StatusCodes.Status401Unauthorized);
         app.MapDelete("/v1/sessions", LogOutAsync).RequireRateLimiting(RateLimits.PerAddress)
             .WithSummary("Log out").Accepts<RefreshRequest>("application/json").Produces(StatusCodes.Status204NoContent);

@@ -90,7 +90,8 @@ private:
     }
 
     void play() {
-        if (dig_ == 0) begin();
+        // In the first frames, a ray would hit ground that other players have dug away.
+        if (dig_ == 0 && frames_ > 48) begin();
 
         const std::string server = text(client_, PS_TEXT_SERVER);
         if (server == server_ && ++frames_ % 72 != 0) return;

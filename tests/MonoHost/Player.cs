@@ -49,7 +49,8 @@ namespace PlanetarySurvival.MonoHost
                 if (player.State != State.Playing || (player.Flags & Flag.GameActive) == 0)
                     continue;
 
-                if (_dig == 0 && _output != TextWriter.Null)
+                // In the first frames, a ray would hit ground that other players have dug away.
+                if (_dig == 0 && _frames > 48 && _output != TextWriter.Null)
                     Begin(new Vec3(player.Feet.X + 3 * x / distance, player.Feet.Y + 2, player.Feet.Z + 3 * z / distance));
                 Report(player);
             }

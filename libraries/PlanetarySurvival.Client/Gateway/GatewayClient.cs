@@ -193,7 +193,8 @@ public sealed partial class GatewayClient : IDisposable
             && !cancellation.IsCancellationRequested)
         {
             throw new GatewayException(
-                GatewayFailure.Unreachable, $"The gateway at {Address} did not respond within {RequestMax.TotalSeconds:0} s.", inner: exception);
+                GatewayFailure.Unreachable, $"The gateway at {Address} did not respond within {RequestMax.TotalSeconds:0} s.",
+                inner: exception);
         }
     }
 
