@@ -12,7 +12,7 @@ internal sealed class HostHttp(EventQueue events) : HttpMessageHandler, ISelfTim
     private readonly HostQuestions<(int Status, int RetryAfter, byte[] Body)> _questions = new(events, EventKind.Http, Clients.Time);
 
     /// <inheritdoc cref="HostQuestions{TAnswer}.Take"/>
-    public bool IsOpen(uint number) => _questions.Take(number);
+    public bool TakeEvent(uint number) => _questions.Take(number);
 
     public Status Answer(uint number, int status, int retryAfter, ReadOnlySpan<byte> body)
     {

@@ -43,7 +43,7 @@ internal sealed class NativeAccount(GatewayClient gateway, EventQueue events, Ac
     });
 
     /// <inheritdoc cref="HostQuestions{TAnswer}.Take"/>
-    public bool AwaitsProof(uint number) => _proofs.Take(number);
+    public bool TakeEvent(uint number) => _proofs.Take(number);
 
     public Status AnswerProof(uint number, Pointer<Proof> proof) =>
         _proofs.Answer(number, proof.IsNull ? null : Read(proof.Value("proof")));

@@ -181,8 +181,8 @@ internal sealed partial class NativeClient : IDisposable
         {
             switch (next.Kind)
             {
-                case EventKind.Http when !Http.IsOpen(next.Number):
-                case EventKind.ProofNeeded when !Account.AwaitsProof(next.Number):
+                case EventKind.Http when !Http.TakeEvent(next.Number):
+                case EventKind.ProofNeeded when !Account.TakeEvent(next.Number):
                     continue;
                 case EventKind.RequestDone:
                     Account.Finish(next.Number, (PlayerLogin?)subject);

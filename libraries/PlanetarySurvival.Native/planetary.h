@@ -104,10 +104,12 @@ typedef struct ps_proof {
     const char *token; /* the ID token, Steam's web API ticket in hexadecimal, or Meta's nonce */
 } ps_proof;
 
-/* Answers PS_EVENT_PROOF_NEEDED within a minute; NULL if the platform gave no proof. Returns PS_NONE if it is no longer awaited. */
+/* Answers PS_EVENT_PROOF_NEEDED within a minute; NULL if the platform gave no proof. Returns PS_NONE if it is no longer awaited. Here
+   and for ps_answer_http, the time in which the host takes no events does not count. */
 ps_status ps_answer_proof(ps_client client, uint32_t number, const ps_proof *proof);
 
-/* Changes the password of the player who has logged in. Unlike PS_REQUEST_SET_PASSWORD, it also works after ps_resume_login. */
+/* Changes the password of the player who has logged in. Unlike PS_REQUEST_SET_PASSWORD, it also works after ps_resume_login.
+   PS_EVENT_REFRESH_TOKEN follows. After PS_FAILURE_UNREACHABLE either password may be the valid one, and the login goes on. */
 ps_status ps_change_password(ps_client client, const char *old_password, const char *new_password, uint32_t *request);
 
 /* Lets another identity sign in as this player. */
@@ -392,7 +394,7 @@ enum {
     PS_EVENT_MESH_REMOVED = 8,   /* number. Its replacements come in the same frame. */
     PS_EVENT_REQUEST_ROW = 9,    /* number, name, value */
     PS_EVENT_REQUEST_DONE = 10,  /* number, failure, text, value */
-    PS_EVENT_REFRESH_TOKEN = 11, /* name, text. Store both at once: the previous token is spent. Empty text: the login has ended. */
+    PS_EVENT_REFRESH_TOKEN = 11, /* name, text. Store both before the next event. Empty text: the login has ended. */
     PS_EVENT_PROOF_NEEDED = 12,  /* number. Get a new proof for ps_answer_proof; also when a login must be renewed. */
     PS_EVENT_HTTP = 13,          /* number, http. Perform the request, and call ps_answer_http. */
     PS_EVENT_REPORT = 14         /* player, value: the outcome of ps_report */
