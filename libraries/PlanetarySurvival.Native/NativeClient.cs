@@ -256,7 +256,7 @@ internal sealed partial class NativeClient : IDisposable
         if (_options.HasFlag(Option.NoTerrain))
             return client;
 
-        _terrain = new TerrainMeshes(client, _detailMetres, _viewMetres);
+        _terrain = new TerrainMeshes(client, _detailMetres, _viewMetres, _options.HasFlag(Option.Standalone));
         SetTerrainLimits(_terrainLimits);
         _terrain.Added += Meshes.Add;
         _terrain.Removed += Meshes.Remove;

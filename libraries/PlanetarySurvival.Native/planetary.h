@@ -59,7 +59,8 @@ enum {
     PS_OPTION_RELAY = 2,            /* game traffic goes through the gateway */
     PS_OPTION_NO_TERRAIN = 4,       /* no meshes are built */
     PS_OPTION_COUNTERCLOCKWISE = 8, /* the winding of front faces; by default it is clockwise, as in Unity and Godot */
-    PS_OPTION_STANDALONE = 16       /* distances of 0 suit a standalone headset: 60 meshes and 200,000 triangles for an eye */
+    PS_OPTION_STANDALONE = 16       /* for a standalone headset: coarser distant terrain, whose view ends where an eye would see more
+                                       than 60 meshes or 200,000 triangles. Distances of 0 are then 25 and 1,000 m. */
 };
 
 typedef struct ps_options {
@@ -172,8 +173,8 @@ ps_status ps_track(ps_client client, const ps_poses *poses);
 ps_status ps_track_in_play_area(ps_client client, const ps_quat *rotation, const ps_poses *poses);
 
 /* Announces that the headset was recentred. Call it before the first ps_track_in_play_area with poses from the new centre: the play area
-   then moves so that the head and the body stay where they are. A jump that no head could make is treated so without this call. The
-   play area's rotation stays the host's. */
+   then moves so that the head and the body stay where they are. A jump that no head could make is treated so without this call. To keep
+   the view's direction too, turn the play area back by the change of the head's yaw. */
 ps_status ps_reset_play_area(ps_client client);
 
 /* Moves the origin to the player. Add *shift to the positions of all that the scene keeps, such as the meshes. Floats lose precision
@@ -366,7 +367,7 @@ ps_status ps_get_mesh(
 
 /* Each field is 0 for its default. */
 typedef struct ps_terrain_limits {
-    uint32_t meshes_per_frame;   /* the most that one update adds, and the most that it removes; 16 */
+    uint32_t meshes_per_frame;   /* the most that one update adds, and the most that it removes; 16. Below 8, meshes overlap briefly. */
     uint32_t vertices_per_frame; /* the most in the meshes that it adds; 50,000. A larger mesh comes alone. */
     uint64_t cores;              /* of the meshing thread, on Linux, Android and Windows: bit n allows core n; all of the process's */
 } ps_terrain_limits;
@@ -391,7 +392,7 @@ enum {
     PS_EVENT_TRADE = 5,          /* player, trade. To accept an offer, trade with given and asked swapped within ten seconds. */
     PS_EVENT_TELEPORTED = 6,     /* the player was teleported, however short the way; the view has jumped in this frame */
     PS_EVENT_MESH_ADDED = 7,     /* number, mesh */
-    PS_EVENT_MESH_REMOVED = 8,   /* number. Its replacements come in the same frame. */
+    PS_EVENT_MESH_REMOVED = 8,   /* number. Its replacements are there by the end of this frame. */
     PS_EVENT_REQUEST_ROW = 9,    /* number, name, value */
     PS_EVENT_REQUEST_DONE = 10,  /* number, failure, text, value */
     PS_EVENT_REFRESH_TOKEN = 11, /* name, text. Store both before the next event. Empty text: the login has ended. */

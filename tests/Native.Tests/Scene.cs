@@ -17,12 +17,12 @@ internal sealed class Scene : IDisposable
 
     private readonly FakeTimeProvider _clock = new(DateTimeOffset.UtcNow);
 
-    public Scene(string? manifest = null, Option options = Option.NoTerrain, Axes axes = Axes.Unity)
+    public Scene(string? manifest = null, Option options = Option.NoTerrain, Axes axes = Axes.Unity, int viewMetres = 25)
     {
         Library.Load();
         Clients.Time = _clock;
         Gateway = new TestGateway(Player) { Target = Server };
-        Client = new PlanetaryClient(Gateway.Address.ToString(), manifest, options, detailMetres: 25, viewMetres: 25, axes);
+        Client = new PlanetaryClient(Gateway.Address.ToString(), manifest, options, detailMetres: 25, viewMetres, axes);
     }
 
     public TestGameServer Server { get; } = new("game-server-0", Player) { Begin = () => TestGameServer.AtSpawn(Player) };

@@ -18,6 +18,7 @@ public sealed class PlanetaryHeadset : PlanetaryHost
 
     // In the play area. A device that is not tracked keeps its last pose.
     private Poses _poses;
+    private bool _wasRecentred;
     private bool _wasTurning;
     private bool _wasLeftDigging;
     private bool _wasRightDigging;
@@ -46,7 +47,7 @@ public sealed class PlanetaryHeadset : PlanetaryHost
     {
         var left = InputDevices.GetDeviceAtXRNode(XRNode.LeftHand);
         var right = InputDevices.GetDeviceAtXRNode(XRNode.RightHand);
-        Track(InputDevices.GetDeviceAtXRNode(XRNode.Head), ref _poses.Head);
+        TrackHead();
         Track(left, ref _poses.Left.Placement);
         Track(right, ref _poses.Right.Placement);
 
@@ -71,7 +72,20 @@ public sealed class PlanetaryHeadset : PlanetaryHost
         Use(Hand.Right, right, _poses.Right.Placement, ref _wasRightDigging);
     }
 
-    private void OnRecentred(XRInputSubsystem subsystem) => Client.ResetPlayArea();
+    private void OnRecentred(XRInputSubsystem subsystem) => _wasRecentred = true;
+
+    private void TrackHead()
+    {
+        var yaw = _poses.Head.Rotation.ToUnity().eulerAngles.y;
+        Track(InputDevices.GetDeviceAtXRNode(XRNode.Head), ref _poses.Head);
+        if (!_wasRecentred)
+            return;
+
+        // The client keeps the view's place, and this turn keeps its direction.
+        _wasRecentred = false;
+        Client.ResetPlayArea();
+        Turn(yaw - _poses.Head.Rotation.ToUnity().eulerAngles.y);
+    }
 
     private void Use(Hand hand, InputDevice controller, Placement placement, ref bool wasDigging)
     {
