@@ -148,6 +148,9 @@ public sealed class Planet
 
     private static double Spread(ulong bits) => ((uint)bits / 4294967296.0 * 2 - 1) * SpawnSpreadMetres;
 
+    /// <summary>About how many metres a position is under the ground, also in a cave. Negative above the ground.</summary>
+    internal double DepthWithoutCaves(WorldPosition place) => SurfaceSearch.GroundMetres(Recipe, DoubleVector.From(place));
+
     /// <summary>The same bits by vectors of a chosen number of lanes: 1, 4, 8 or 16.</summary>
     internal void GenerateBy(int lanes, ChunkId chunk, Span<sbyte> density, Span<byte> material)
     {

@@ -1,5 +1,6 @@
 using System.Numerics;
 using PlanetarySurvival.Contracts.Space;
+using PlanetarySurvival.World;
 
 namespace PlanetarySurvival.Client.Meshes;
 
@@ -7,22 +8,27 @@ namespace PlanetarySurvival.Client.Meshes;
 /// Ends the view where an eye would see more terrain than a standalone headset can draw, by withholding the farthest meshes. No fixed
 /// distance would do: rugged land with caves has twice the meshes and triangles of a plain.
 /// </summary>
-internal sealed class EyeBudget
+internal sealed class EyeBudget(Planet planet)
 {
     public const int MeshesMax = 60;
     public const int TrianglesMax = 200_000;
 
     // Hysteresis: a mesh needs more room to appear than to stay, so that the horizon does not flicker.
-    private const double ShareToAppear = 0.92;
-    private const double ShareToStay = 0.97;
+    private const double ShareToAppear = 0.9;
+    private const double ShareToStay = 0.95;
 
     // The eye is up to 10 m from the centre. This margin and the shares cover that in measurements.
     private const float MarginMetres = 6;
 
-    private readonly Dictionary<TerrainMesh, (Vector3 Middle, Vector3 Half)> _boxes = [];
+    // From above ground, hardly any cave shows. Those beyond the first distance rank as if they were farther by the second.
+    private const float NearCaveMetres = 15;
+    private const float HiddenCaveMetres = 400;
+    private const float BuriedMetres = 2;
+
+    private readonly Dictionary<TerrainMesh, Box> _boxes = [];
     private readonly HashSet<TerrainMesh> _withheld = [];
 
-    /// <summary>The distance of the nearest mesh that does not fit, if there is one.</summary>
+    /// <summary>The distance from which meshes are withheld, if any are.</summary>
     public float? EndMetres { get; private set; }
 
     /// <summary>Turns the changes of the whole terrain into those of its part within the budget.</summary>
@@ -34,13 +40,14 @@ internal sealed class EyeBudget
         var filtered = changes.ConvertAll(Track);
         var views = new EyeViews(Vector3.Normalize(centre.RelativeTo(default)));
         EndMetres = null;
-        foreach (var (mesh, box) in _boxes.OrderBy(pair => Distance(pair.Key, centre)))
+        var isOutside = !IsBuried(centre);
+        foreach (var (mesh, box) in _boxes.OrderBy(pair => RankMetres(pair.Key, centre, isOutside)))
         {
             var middle = mesh.Origin.RelativeTo(centre) + box.Middle;
             var load = views.Add(middle, box.Half + new Vector3(MarginMetres), mesh.Indices.Length / 3);
             var share = _withheld.Contains(mesh) ? ShareToAppear : ShareToStay;
             if (load.Meshes > share * MeshesMax || load.Triangles > share * TrianglesMax)
-                EndMetres ??= Distance(mesh, centre);
+                EndMetres ??= RankMetres(mesh, centre, isOutside);
 
             var fits = EndMetres is null;
             if (fits && _withheld.Remove(mesh))
@@ -76,22 +83,30 @@ internal sealed class EyeBudget
         return visible;
     }
 
-    private float Distance(TerrainMesh mesh, WorldPosition centre)
+    private float RankMetres(TerrainMesh mesh, WorldPosition centre, bool isOutside)
     {
-        var (middle, half) = _boxes[mesh];
-        return Vector3.Max(Vector3.Abs(mesh.Origin.RelativeTo(centre) + middle) - half, Vector3.Zero).Length();
+        var box = _boxes[mesh];
+        var metres = Vector3.Max(Vector3.Abs(mesh.Origin.RelativeTo(centre) + box.Middle) - box.Half, Vector3.Zero).Length();
+        return isOutside && box.IsBuried && metres > NearCaveMetres ? metres + HiddenCaveMetres : metres;
     }
 
-    private static (Vector3 Middle, Vector3 Half) BoxOf(TerrainMesh mesh)
+    private Box BoxOf(TerrainMesh mesh)
     {
         var low = new Vector3(float.MaxValue);
         var high = new Vector3(float.MinValue);
+        var isBuried = mesh.Level == 0;
         foreach (var vertex in mesh.Vertices.Span)
         {
             low = Vector3.Min(low, vertex.Metres);
             high = Vector3.Max(high, vertex.Metres);
+            isBuried = isBuried && IsBuried(WorldPosition.From(mesh.Origin, vertex.Metres));
         }
 
-        return ((low + high) * mesh.Scale / 2, (high - low) * mesh.Scale / 2);
+        return new Box((low + high) * mesh.Scale / 2, (high - low) * mesh.Scale / 2, isBuried);
     }
+
+    private bool IsBuried(WorldPosition place) => planet.DepthWithoutCaves(place) > BuriedMetres;
+
+    /// <summary>A mesh's bounding box, relative to its origin, and whether all of the mesh is underground.</summary>
+    private readonly record struct Box(Vector3 Middle, Vector3 Half, bool IsBuried);
 }

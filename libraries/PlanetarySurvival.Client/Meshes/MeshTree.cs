@@ -25,7 +25,7 @@ internal sealed class MeshTree
     {
         _mesher = new CubeMesher(planet, hasFarCaves: !range.IsStandalone);
         _plan = new MeshPlan(_shown, range);
-        Budget = range.IsStandalone ? new EyeBudget() : null;
+        Budget = range.IsStandalone ? new EyeBudget(planet) : null;
         _detailMetres = range.DetailMetres;
         _foreign = new Queue<TerrainMesh>(foreign);
     }
@@ -79,7 +79,7 @@ internal sealed class MeshTree
         {
             var step = _plan.Next();
             meshes += Replace(step.Old, step.New, changes);
-            if (Stopwatch.GetElapsedTime(began) >= slice)
+            if (Stopwatch.GetElapsedTime(began) >= slice || Array.Exists(step.New, IsUnderfoot))
                 break;
         }
 
@@ -87,6 +87,9 @@ internal sealed class MeshTree
         RemoveUnneeded(Math.Max(meshes, meshesPerFrame), changes);
         return Budget?.Filter(changes, Centre!.Value, isSettled: !_plan.ChangesLevels) ?? changes;
     }
+
+    // Such a chunk does not wait for the rest of its slice.
+    private bool IsUnderfoot(Cube cube) => cube.Level == 0 && cube.DistanceMetres(Centre!.Value) < 1 && _shown[cube] is not null;
 
     // Neighbours share the vertices of their border, so they change together. The nearest come first.
     private Cube[] TakeTouchingEdits()

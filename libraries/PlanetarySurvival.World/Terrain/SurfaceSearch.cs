@@ -73,7 +73,8 @@ internal static class SurfaceSearch
         return rock;
     }
 
-    private static double GroundMetres(TerrainRecipe recipe, DoubleVector place)
+    /// <summary>Metres of rock at the nearest voxel, before caves are cut out.</summary>
+    public static double GroundMetres(TerrainRecipe recipe, DoubleVector place)
     {
         const double voxelsPerMetre = 1 / ChunkId.VoxelMetres;
         return TerrainPoint.GroundMetres(

@@ -41,6 +41,16 @@ public sealed class EyeBudgetTests
     }
 
     [Fact]
+    public void Above_ground_hidden_caves_give_way_to_the_view()
+    {
+        var rig = new TerrainRig(TestGameServer.Planet, Preset);
+
+        rig.CompleteAt(WorldPosition.FromMetres(-2033.11, 4112.577, 6556.283));
+
+        Assert.InRange(rig.BudgetEndMetres!.Value, 180, 1000);
+    }
+
+    [Fact]
     public async Task At_the_spawn_point_the_preset_reaches_its_full_distance()
     {
         using var stage = new Stage();
