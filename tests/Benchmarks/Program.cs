@@ -28,7 +28,8 @@ return args switch
     ["capacity", .. var more] => await CapacityAsync(Numbers(more), game: null),
     ["overload"] => await OverloadFigures.RunAsync(players: 600, seconds: 150),
     ["overload", .. var more] when Numbers(more) is [var players, var seconds] => await OverloadFigures.RunAsync(players, seconds),
-    ["native"] => await NativeFigures.RunAsync(),
+    ["native"] => await NativeFigures.RunAsync(comparesSdk: true),
+    ["native", "comfort"] => await NativeFigures.RunAsync(comparesSdk: false),
     ["native-managed", var gateway] => await NativeFigures.PlayAsync(new Uri(gateway)),
     ["play"] => await PlayFigures.RunAsync(50, "good", 60),
     ["play", var bots, var network] when IsNumber(bots, out var number) => await PlayFigures.RunAsync(number, network, 60),
@@ -84,8 +85,9 @@ static int Help()
                            fails below 88 inputs or snapshots per player and second (200 players, 1 server, 60 s, without the game)
         overload [players seconds]
                            one server is offered more players than it can carry; fails if a session is lost or nobody is queued (600, 150 s)
-        native             the C library beside the managed SDK, with 50 players in view and terrain being meshed; fails above 1.2 times
-                           its CPU, 100 MB, or 2 ms for an update at p99 (three minutes)
+        native [comfort]   the C library beside that of release 1.2: the ground after a teleport, meshes in a frame, the first view and
+                           even motion, and the terrain in an eye's view (two minutes); without "comfort" also beside the managed SDK,
+                           with 50 players in view (one more minute); fails if a required figure is missed
         play [bots network [seconds]]
                            latency and prediction error in a full mesh, against the goals; network is one of the bots' profiles (50 bots, good, 60 s)
         trials kill-server|stop-server|drain-server|kill-leader|stop-leader|kill-database|hang-database|kill-cache|kill-all|all|calm [rounds bots servers]

@@ -1,7 +1,6 @@
 using System.Diagnostics;
 using System.Globalization;
 using System.Numerics;
-using System.Runtime.InteropServices;
 using PlanetarySurvival.Bots.Pacing;
 using PlanetarySurvival.Client;
 using PlanetarySurvival.Contracts.Players;
@@ -9,6 +8,7 @@ using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Game;
 using PlanetarySurvival.Integration.Tests.Crashes;
 using PlanetarySurvival.Testing;
+using PlanetarySurvival.World;
 
 namespace PlanetarySurvival.Benchmarks.Clients;
 
@@ -20,27 +20,43 @@ namespace PlanetarySurvival.Benchmarks.Clients;
 internal static class NativeFigures
 {
     private const int Others = 50;
-    private const int Seconds = 100;
+    private const int Seconds = 60;
     private const int LapSeconds = 20;
     private const int RadiusMetres = 20;
 
-    /// <summary>The last two laps. By then, both must have meshed the terrain up to the horizon, which costs more than all laps.</summary>
+    /// <summary>The last two laps. By then, both must have meshed the terrain up to the horizon.</summary>
     private const int SteadySeconds = 2 * LapSeconds;
 
-    public static async Task<int> RunAsync()
-    {
-        var library = SourceRoot.Find("artifacts", "engines", "c", "lib", RuntimeInformation.RuntimeIdentifier);
-        var host = SourceRoot.Find("artifacts", "native", "benchmark");
-        await ChildProcess.RunAsync(SourceRoot.Find(), ["./build", "native"]);
-        await ChildProcess.RunAsync(SourceRoot.Find(), [
-            "c++", "-O2", "tests/Benchmarks/Clients/native.cpp", "-Iartifacts/engines/c/include", $"-L{library}", "-lplanetary",
-            $"-Wl,-rpath,{library}", "-o", host]);
+    /// <summary>These updates count like those while meshing. Without them, the 99th percentile would rest on one or two frames.</summary>
+    private const int JoinSeconds = 10;
 
-        // The mesh and the bots inherit these cores. The last one stands for a player's device, which runs neither.
-        var device = Environment.ProcessorCount - 1;
+    /// <summary>Also runs <see cref="ComfortFigures"/> and <see cref="EyeFigures"/>.</summary>
+    public static async Task<int> RunAsync(bool comparesSdk)
+    {
+        var current = await NativeLibraries.BuildCurrentAsync();
+        var host = await NativeLibraries.CompileAsync("native", current);
+        var comfort = await NativeLibraries.CompileAsync("comfort", current, "-DDISPLAY_TIMES");
+        var releasedComfort = await NativeLibraries.CompileAsync("comfort", await NativeLibraries.BuildReleasedAsync());
+        var planet = new Planet(seed: 20261123, radiusMetres: 8000);
+        var figures = EyeFigures.Measure(planet).ToList();
+
+        // The mesh and the bots inherit these cores. The last one stands for a player's device, which runs neither. Shared cores differ
+        // in speed by up to a factor of two, so all clients get the same one. An affinity mask names only the first 64.
+        var device = Math.Min(Environment.ProcessorCount, 64) - 1;
+        string[] core = ["taskset", "-c", $"{device}"];
         await ChildProcess.RunAsync(SourceRoot.Find(), ["taskset", "-apc", $"0-{Math.Max(0, device - 1)}", $"{Environment.ProcessId}"]);
         Environment.SetEnvironmentVariable("Simulation__PlayersPerServerMax", $"{2 * Others}");
         await using var mesh = await RunningMesh.StartAsync(servers: 1);
+        figures.AddRange(await ComfortFigures.MeasureAsync(mesh, planet, [.. core, releasedComfort], [.. core, comfort]));
+        if (comparesSdk)
+            figures.AddRange(await CompareSdkAsync(mesh, core, host));
+
+        Console.WriteLine();
+        return Figure.Print(figures);
+    }
+
+    private static async Task<Figure[]> CompareSdkAsync(RunningMesh mesh, string[] core, string host)
+    {
         using var crowd = mesh.Begin(1, "good", more: ["--light", $"{Others - 1}", "--relay", "0", "--behaviours", "wander=1"]);
         if (!await mesh.UntilPlayingAsync(Others, TimeSpan.FromMinutes(2)))
             throw new TimeoutException($"Fewer than {Others} bots are playing.");
@@ -48,26 +64,26 @@ internal static class NativeFigures
         var gateway = $"{mesh.App.GetEndpoint("gateway", "http")}";
         var manifest = SourceRoot.Find("tests", "Ops.Tests", "Golden", "Survival.manifest.json");
 
-        // Shared cores differ in speed by up to a factor of two, so both get the same one.
-        string[] core = ["taskset", "-c", $"{device}"];
-
         // Without tiers, as the SDK's README advises, the managed code is at its fastest from the start.
         string[] sdk = ["env", "DOTNET_TieredCompilation=0", "dotnet", typeof(NativeFigures).Assembly.Location, "native-managed", gateway];
         string[] cpp = [host, gateway, manifest, $"{Seconds}", $"{LapSeconds}", $"{RadiusMetres}"];
         var both = await Task.WhenAll(MeasureAsync([.. core, .. cpp]), MeasureAsync([.. core, .. sdk]));
         var (native, managed) = (both[0], both[1]);
-        double[] ratios = [native.Cpu / managed.Cpu, native.SteadyCpu / managed.SteadyCpu];
         Console.WriteLine(FormattableString.Invariant($"""
 
-                                 CPU seconds              updates while meshing, ms
+                                 CPU seconds              joining or meshing, update in ms
                          meshes  in all  steady  peak MB  frames    p50    p99    max
             C library    {native}
             managed SDK  {managed}
-
-            CPU of the C library over that of the managed SDK: {ratios[0]:0.00} in all, {ratios[1]:0.00} in the last {SteadySeconds} s
             """));
 
-        return ratios.Max() <= 1.2 && native.Megabytes < 100 && native.UpdateAt(percent: 99) < 2 ? 0 : 1;
+        return
+        [
+            new("CPU of the C library over the SDK's (at most 1.2)", native.Cpu / managed.Cpu, Max: 1.2),
+            new($"the same in the last {SteadySeconds} s (at most 1.2)", native.SteadyCpu / managed.SteadyCpu, Max: 1.2),
+            new("peak MB of the C library (at most 100)", native.Megabytes, Max: 100),
+            new("its update, p99 in ms (at most 2)", native.UpdateAt(percent: 99), Max: 2),
+        ];
     }
 
     /// <summary>The managed process, which prints what native.cpp does.</summary>
@@ -77,7 +93,8 @@ internal static class NativeFigures
         using var gateway = new GatewayClient(address);
         await gateway.CreateAccountAsync(name, password);
         using var client = new GameClient(new PlayerLogin(gateway, name, password), new() { Game = GameDefinition.Of<Samples.Survival>() });
-        using var terrain = new TerrainMeshes(client);
+        using var self = Process.GetCurrentProcess();
+        using var terrain = new TerrainMeshes(client) { Cores = OperatingSystem.IsLinux() ? (ulong)self.ProcessorAffinity : 0 };
         var pacer = new TickPacer(ProtocolLimits.TickRate);
         var frames = new List<Frame>(Seconds * ProtocolLimits.TickRate);
         var meshes = 0;
@@ -99,7 +116,7 @@ internal static class NativeFigures
                 frames.Add(new(took, !terrain.IsComplete, client.Others.Length, meshes, seconds, 0));
         }
 
-        using var self = Process.GetCurrentProcess();
+        self.Refresh();
         var kilobytes = self.PeakWorkingSet64 / 1024;
         foreach (var frame in frames)
         {
@@ -126,7 +143,8 @@ internal static class NativeFigures
         return new Row(
             frames[^1].Meshes, frames[^1].CpuSeconds - frames[0].CpuSeconds, steady[^1].CpuSeconds - steady[0].CpuSeconds,
             frames.Max(frame => frame.PeakKilobytes) / 1024,
-            [.. frames.Where(frame => frame.IsMeshing).Select(frame => frame.Took).Order()]);
+            [.. frames.Where((frame, i) => frame.IsMeshing || i < JoinSeconds * ProtocolLimits.TickRate)
+                .Select(frame => frame.Took).Order()]);
     }
 
     private readonly record struct Frame(double Took, bool IsMeshing, double InView, double Meshes, double CpuSeconds, double PeakKilobytes)

@@ -13,13 +13,9 @@
 
 #include <planetary.h>
 
-using Clock = std::chrono::steady_clock;
+#include "host.h"
 
-static bool check(ps_status status) {
-    if (status >= 0) return status == PS_OK;
-    std::fprintf(stderr, "%s\n", ps_last_error());
-    std::exit(1);
-}
+using Clock = std::chrono::steady_clock;
 
 static long peak_kilobytes() {
     std::ifstream status("/proc/self/status");
@@ -37,6 +33,8 @@ int main(int, char **arguments) {
     ps_client client;
     uint32_t creation, request, in_view, count, meshes = 0;
     check(ps_open(&options, &client));
+    const ps_terrain_limits limits = {0, 0, own_cores()};
+    check(ps_set_terrain_limits(client, &limits));
     check(ps_create_account(client, "bot-native", "measured on its own", &creation));
 
     std::vector<ps_vertex> vertices;
