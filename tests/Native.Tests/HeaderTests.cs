@@ -94,6 +94,7 @@ public sealed partial class HeaderTests
 
     [Theory]
     [InlineData("samples/Cpp/walk.cpp")]
+    [InlineData("tests/Benchmarks/Clients/comfort.cpp")]
     [InlineData("tests/Benchmarks/Clients/native.cpp")]
     [InlineData("tests/platforms/godot/bridge.cpp")]
     public Task The_programs_in_Cpp_compile_without_warnings(string file)
