@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.World;
 using PlanetarySurvival.World.Voxels;
@@ -16,13 +15,15 @@ internal sealed class MeshTree
     private readonly HashSet<Cube> _edited = [];
     private readonly CubeMesher _mesher;
     private readonly MeshPlan _plan;
+    private readonly TimeProvider _time;
     private readonly int _detailMetres;
     private readonly Queue<TerrainMesh> _foreign;
     private bool _hasMoved;
 
     /// <summary>Begins with no cubes. It removes the foreign meshes, which are those of the previous planet, in their order.</summary>
-    public MeshTree(Planet planet, TerrainRange range, IEnumerable<TerrainMesh> foreign)
+    public MeshTree(Planet planet, TerrainRange range, IEnumerable<TerrainMesh> foreign, TimeProvider time)
     {
+        _time = time;
         _mesher = new CubeMesher(planet, hasFarCaves: !range.IsStandalone);
         _plan = new MeshPlan(_shown, range);
         Budget = range.IsStandalone ? new EyeBudget(planet) : null;
@@ -73,13 +74,13 @@ internal sealed class MeshTree
             Replace(group, group, changes);
         }
 
-        var began = Stopwatch.GetTimestamp();
+        var began = _time.GetTimestamp();
         var meshes = 0;
         while (_plan.HasSteps && meshes < meshesPerFrame)
         {
             var step = _plan.Next();
             meshes += Replace(step.Old, step.New, changes);
-            if (Stopwatch.GetElapsedTime(began) >= slice || Array.Exists(step.New, IsUnderfoot))
+            if (_time.GetElapsedTime(began) >= slice || Array.Exists(step.New, IsUnderfoot))
                 break;
         }
 

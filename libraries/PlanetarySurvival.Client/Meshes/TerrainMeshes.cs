@@ -154,7 +154,7 @@ public sealed class TerrainMeshes : IDisposable
         _scene.DiscardWaiting();
         _field = field;
         var position = _client.Position;
-        _tree = new MeshTree(field.Planet, _range, Current.OrderBy(mesh => mesh.Origin.DistanceMetres(position)));
+        _tree = new MeshTree(field.Planet, _range, Current.OrderBy(mesh => mesh.Origin.DistanceMetres(position)), TimeProvider.System);
     }
 
     private void StartJob(MeshTree tree, VoxelField field)

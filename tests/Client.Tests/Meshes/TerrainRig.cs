@@ -1,4 +1,5 @@
 using System.Numerics;
+using Microsoft.Extensions.Time.Testing;
 using PlanetarySurvival.Client.Meshes;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.World;
@@ -9,6 +10,8 @@ namespace PlanetarySurvival.Client.Tests.Meshes;
 /// <summary>The parts of <see cref="TerrainMeshes"/> without a client or a thread: each frame has at most one slice of work.</summary>
 internal sealed class TerrainRig
 {
+    private static readonly TimeSpan StepTime = TimeSpan.FromMilliseconds(3);
+
     private readonly MeshScene _scene;
     private readonly MeshTree _tree;
     private readonly VoxelField _field;
@@ -16,7 +19,7 @@ internal sealed class TerrainRig
     public TerrainRig(Planet planet, TerrainRange range, List<TerrainMesh>? foreign = null)
     {
         _field = new VoxelField(planet, chunksMax: 128);
-        _tree = new MeshTree(planet, range, foreign ?? []);
+        _tree = new MeshTree(planet, range, foreign ?? [], new FakeTimeProvider { AutoAdvanceAmount = StepTime });
         _scene = new MeshScene(mesh => Added.Add(mesh), mesh => Removed.Add(mesh));
     }
 
