@@ -45,10 +45,11 @@ public sealed class SdkTests(GatewayFixture fixture) : IClassFixture<GatewayFixt
     {
         var login = await RegisterAsync();
         await login.LogInAsync();
+        var before = login.RefreshToken!;
         var wrong = await Assert.ThrowsAsync<GatewayException>(() => login.ChangePasswordAsync("not the password", "another password"));
         var weak = await Assert.ThrowsAsync<GatewayException>(() => login.ChangePasswordAsync(Password, "short"));
-        Assert.Equal((GatewayFailure.Unauthorized, GatewayFailure.Refused), (wrong.Failure, weak.Failure));
-        var before = login.RefreshToken!;
+        Assert.Equal((GatewayFailure.Unauthorized, GatewayFailure.Refused, before), (wrong.Failure, weak.Failure, login.RefreshToken));
+        await PlayerLogin.FromRefreshToken(Gateway, login.Name, before).LogInAsync();
         var elsewhere = new PlayerLogin(Gateway, login.Name, Password);
         await elsewhere.LogInAsync();
 

@@ -47,7 +47,7 @@ public sealed class SuspendedHostTests : IDisposable
         _scene.RunUntil(() =>
         {
             frames++;
-            _clock.Advance(TimeSpan.FromHours(1));
+            _clock.Advance(TimeSpan.FromMinutes(2));
             return _scene.Events.Exists(one => one.Event.Kind == EventKind.RequestDone);
         });
 
@@ -89,10 +89,8 @@ public sealed class SuspendedHostTests : IDisposable
 
         var change = _scene.Client.ChangePassword("old", "new");
         Answer(NextRequest("/v1/sessions"), Session("kept"));
-        var logOut = NextRequest("/v1/sessions");
-        Assert.Equal(("""{"refresh":"resumed"}""", "kept"), (logOut.Body, Stored));
-        Answer(logOut, "", status: 204);
         var put = NextRequest("/v1/account/password");
+        Assert.Equal("kept", Stored);
         Sleep();
         Answer(put, "", status: 204);
         Answer(NextRequest("/v1/sessions/refresh"), Session("renewed"));

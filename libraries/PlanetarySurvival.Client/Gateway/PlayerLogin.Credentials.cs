@@ -7,12 +7,22 @@ public sealed partial class PlayerLogin
     private async Task ChangeCredentialsAsync(
         HttpMethod method, string part, string? password, string? newPassword, CancellationToken cancellation)
     {
-        await BeginLoginToKeepAsync(password, cancellation).ConfigureAwait(false);
+        var previous = await BeginLoginToKeepAsync(password, cancellation).ConfigureAwait(false);
         var change = await ConfirmAsync(password ?? _password, cancellation).ConfigureAwait(false) with { New = newPassword };
         _proposedPassword = newPassword;
-        await AskAsync(
-            session => gateway.ChangeAccountAsync(session, method, part, change with { Keep = session.Refresh }, cancellation),
-            cancellation).ConfigureAwait(false);
+        try
+        {
+            await AskAsync(
+                session => gateway.ChangeAccountAsync(session, method, part, change with { Keep = session.Refresh }, cancellation),
+                cancellation).ConfigureAwait(false);
+        }
+        catch (GatewayException exception)
+            when (exception.Failure is GatewayFailure.Refused or GatewayFailure.Unauthorized && previous is not null)
+        {
+            await ReturnToAsync(previous).ConfigureAwait(false);
+            throw;
+        }
+
         await ReplaceSessionAsync(async () =>
         {
             _password = _prove is null ? newPassword ?? _password : null;
@@ -30,15 +40,16 @@ public sealed partial class PlayerLogin
         }, CancellationToken.None).ConfigureAwait(false);
     }
 
-    // The present login must end like the others, because its token may be the reason for the change.
-    private async Task BeginLoginToKeepAsync(string? password, CancellationToken cancellation)
+    // The present login must end like the others, because its token may be the reason for the change. Returns its session.
+    private async Task<GatewaySession?> BeginLoginToKeepAsync(string? password, CancellationToken cancellation)
     {
         if (password is null && _password is null && _prove is null)
             throw CannotConfirm();
 
-        var previous = RefreshToken;
+        GatewaySession? previous = null;
         await ReplaceSessionAsync(async () =>
         {
+            previous = _session;
             if (password is null)
                 return await AuthenticateAsync(cancellation).ConfigureAwait(false);
 
@@ -49,8 +60,22 @@ public sealed partial class PlayerLogin
             return session;
         }, cancellation).ConfigureAwait(false);
         await TokenStored.WaitAsync(cancellation).ConfigureAwait(false);
-        if (previous is not null)
-            await gateway.LogOutAsync(previous, cancellation).ConfigureAwait(false);
+        return previous;
+    }
+
+    // After a refusal, the token that the game had before the call is the valid one. The new login would use up one of the player's ten.
+    private async Task ReturnToAsync(GatewaySession previous)
+    {
+        string? unused = null;
+        await ReplaceSessionAsync(() =>
+        {
+            unused = RefreshToken;
+            _proposedPassword = null;
+            return Task.FromResult<GatewaySession?>(previous);
+        }, CancellationToken.None).ConfigureAwait(false);
+        await TokenStored.ConfigureAwait(false);
+        if (unused is not null)
+            await gateway.LogOutAsync(unused, CancellationToken.None).ConfigureAwait(false);
     }
 
     private async Task<AccountChange> ConfirmAsync(string? password, CancellationToken cancellation) =>
