@@ -104,7 +104,7 @@ public sealed partial class GameClient
     /// Announces that the headset was recentred. Call it before the first <c>TrackInPlayArea</c> with poses from the new centre: the
     /// play area then moves so that the head and the body stay where they are. A jump that no head could make is treated so without it.
     /// </summary>
-    public void ResetPlayArea() => _room.Reset();
+    public void ResetPlayArea() => _room.ExpectJump();
 
     /// <summary>With the time of the poses, for Play, which gets them through a socket.</summary>
     internal void TrackInPlayArea(

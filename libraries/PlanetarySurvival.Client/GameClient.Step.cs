@@ -201,7 +201,7 @@ public sealed partial class GameClient
         _actions.Settle(_inputs.Safe, _clock.Now);
         var correction = _predicted.Correct(snapshot, Field!);
         Statistics.Count(correction.Length(), CorrectionMetresMin);
-        Follow(correction, snapshot.Teleports);
+        ShowCorrection(correction, snapshot.TeleportCount);
 
         _chat.OnSnapshot(_clock.Now);
         _session.Play();
@@ -209,15 +209,16 @@ public sealed partial class GameClient
             _session.StandStill(InputsNotSafe);
     }
 
-    private void Follow(Vector3 correction, byte? teleports)
+    private void ShowCorrection(Vector3 correction, byte? teleportCount)
     {
-        // The length decides for a server that does not count teleports. That one must not be reported again when a count comes.
         var isFar = correction.Length() > Glide.MetresMax;
-        var isCounted = teleports is not null && _teleports is not null && teleports != _teleports;
+        var hasChanged = teleportCount is not null && _teleportCount is not null && teleportCount != _teleportCount;
 
         // The count returns to 0 when a server loads the player anew, and when a failover undoes the first teleport.
-        var isTeleport = isFar || (isCounted && (teleports > 0 || correction.Length() > TeleportMetresMin));
-        _teleports = isFar ? teleports : teleports ?? _teleports;
+        var isTeleport = isFar || (hasChanged && (teleportCount > 0 || correction.Length() > TeleportMetresMin));
+
+        // Snapshots have no count until the extension is agreed. A teleport among them that its length has revealed is not reported twice.
+        _teleportCount = isFar ? teleportCount : teleportCount ?? _teleportCount;
         _wasTeleported |= isTeleport;
         if (isTeleport)
             _ownView.Cut();

@@ -63,7 +63,7 @@ public sealed partial class GameClient : IDisposable
     private ushort _yaw;
     private double _framedAt;
     private float _framePart = 1;
-    private byte? _teleports;
+    private byte? _teleportCount;
     private bool _wasTeleported;
     private bool _isDisposed;
 
@@ -253,7 +253,7 @@ public sealed partial class GameClient : IDisposable
 
         if (Problem.Reason == ProblemReason.PlayedElsewhere)
             _acknowledged.Forget();
-        _teleports = null;
+        _teleportCount = null;
         _components.Clear();
         _names.Restart();
         _worldGame.Restart();

@@ -367,12 +367,12 @@ ps_status ps_get_mesh(
 
 /* Each field is 0 for its default. */
 typedef struct ps_terrain_limits {
-    uint32_t meshes_per_frame;   /* the most that one update adds, and the most that it removes; 16. Below 8, meshes overlap briefly. */
-    uint32_t vertices_per_frame; /* the most in the meshes that it adds; 50,000. A larger mesh comes alone. */
-    uint64_t cores;              /* of the meshing thread, on Linux, Android and Windows: bit n allows core n; all of the process's */
+    uint32_t meshes_per_frame;   /* the most that an update adds or removes; 16 by default. Below 8, old and new ones overlap briefly. */
+    uint32_t vertices_per_frame; /* the most that an update adds; 50,000 by default. A larger mesh comes alone. */
+    uint64_t cores;              /* the meshing thread's affinity mask on Linux, Android and Windows; all cores by default */
 } ps_terrain_limits;
 
-/* May be called at any time. */
+/* Limits the meshes that one update brings, and chooses the cores that build them. It may be called at any time. */
 ps_status ps_set_terrain_limits(ps_client client, const ps_terrain_limits *limits);
 
 typedef struct ps_ray { ps_vec3 from, direction; float length; } ps_ray;

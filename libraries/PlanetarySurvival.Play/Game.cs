@@ -15,7 +15,7 @@ internal sealed class Game : IDisposable
     // The page's frames drive the loop. While a slow or hidden page sends none, the client must still be updated.
     private static readonly TimeSpan FrameMax = TimeSpan.FromMilliseconds(20);
 
-    // Floats lose precision far from the origin. A short teleport keeps it, because the page learns of a shift before its next frame.
+    // Floats lose precision far from the origin. Only a long teleport moves it, because the page may draw one wrong frame then.
     private const double OriginMetresMax = 500;
 
     private readonly GameBuilds _builds;

@@ -23,7 +23,7 @@ internal sealed record Login(string Name, string Password, int DetailMetres, int
 
 /// <summary>
 /// The controls, which hold until the next ones and are answered with a frame. Of the play area only the rotation counts. Head, hands and the aim (along z) are
-/// relative to the play area. The milliseconds are the page's frame time, and it counts the recentres of its headset.
+/// relative to the play area. <c>Milliseconds</c> is the page's frame time, and <c>Recentres</c> counts the headset's recentres.
 /// </summary>
 internal sealed record Controls(
     sbyte Right, sbyte Forward, PlayerButtons Buttons, Placement PlayArea, Placement Head, Placement LeftHand, Placement RightHand,

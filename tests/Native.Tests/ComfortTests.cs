@@ -76,12 +76,12 @@ public sealed class ComfortTests
     {
         using var scene = new Scene();
         scene.Play();
-        scene.Server.Acting!.Teleports = 0;
+        scene.Server.Acting!.TeleportCount = 0;
         scene.Run(45);
         var before = scene.Client.Player.Avatar.Body.Position.X;
 
         scene.Server.Acting.Body.Position += 2 * Vector3.UnitX;
-        scene.Server.Acting.Teleports = 1;
+        scene.Server.Acting.TeleportCount = 1;
         scene.Await(EventKind.Teleported);
 
         Assert.Equal(before + 2, scene.Client.Player.Avatar.Body.Position.X, 0.2);

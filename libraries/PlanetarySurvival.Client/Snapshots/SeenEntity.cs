@@ -29,7 +29,7 @@ internal sealed class SeenEntity
 
     /// <summary>Whether an update that is not taken yet is the first to show a teleport.</summary>
     public bool IsAfterTeleport(uint tick, in SlotChange change) =>
-        tick > Tick && change.Change is EntityChange.GoesOn or EntityChange.Changes && change.Frame.Teleports != Frame.Teleports;
+        tick > Tick && change.Change is EntityChange.GoesOn or EntityChange.Changes && change.Frame.TeleportCount != Frame.TeleportCount;
 
     /// <summary>Takes what a snapshot says, which may have been overtaken by newer ones. False if it is of an entity that is gone.</summary>
     public bool Take(uint tick, in SlotChange change)

@@ -32,7 +32,7 @@ internal sealed class RoomScale
     private const float HeadMetresPerSecondMax = 5;
 
     private (Vector3 Head, TimeSpan At) _tracked;
-    private bool _isReset;
+    private bool _expectsJump;
 
     // All in the play area's space, on its floor.
     private Vector3? _head;
@@ -51,9 +51,9 @@ internal sealed class RoomScale
             return;
 
         var reach = JumpMetresMin + HeadMetresPerSecondMax * Math.Abs((now - _tracked.At).TotalSeconds);
-        var hasJumped = _isReset || Vector3.Distance(head, _tracked.Head) > reach;
+        var hasJumped = _expectsJump || Vector3.Distance(head, _tracked.Head) > reach;
         _tracked = (head, now);
-        _isReset = false;
+        _expectsJump = false;
         head.Y = 0;
         rotation = Quaternion.Normalize(rotation);
         if (_head is not { } former)
@@ -65,7 +65,7 @@ internal sealed class RoomScale
     }
 
     /// <summary>The next position of the headset is the same place in the world as the last one.</summary>
-    public void Reset() => _isReset = true;
+    public void ExpectJump() => _expectsJump = true;
 
     /// <summary>The body's placement in the play area, given its rotation in the world.</summary>
     public Placement Body(Quaternion facing) => new(_feet, Quaternion.Conjugate(_rotation) * facing);

@@ -24,7 +24,7 @@ public enum ProtocolExtensions : uint
     /// <summary>Snapshots end with coarse states of the players who are in range and have no slot.</summary>
     FarTier = 8,
 
-    /// <summary>Snapshots count teleports, in <see cref="Snapshots.Snapshot.Teleports"/> and for the avatars in slots.</summary>
+    /// <summary>Snapshots count teleports, in <see cref="Snapshots.Snapshot.TeleportCount"/> and for the avatars in slots.</summary>
     Teleports = 16,
 
     /// <summary>The server accepts the actions of two hands in consecutive inputs.</summary>

@@ -121,7 +121,7 @@ public static class EntityCode
             ReadPart(ref bits, before.Head, head), ReadPart(ref bits, before.Left, left), ReadPart(ref bits, before.Right, right),
             ReadFingers(ref bits, before.Fingers) | ReadFingers(ref bits, before.Fingers >> HandBits) << HandBits))
         {
-            Teleports = (byte)(marks >> 1 & TeleportCount.Mask),
+            TeleportCount = (byte)(marks >> 1 & TeleportCounter.Mask),
         };
     }
 
@@ -132,7 +132,7 @@ public static class EntityCode
         new(2 * then.X - earlier.X, 2 * then.Y - earlier.Y, 2 * then.Z - earlier.Z);
 
     // Every released server reads only bit 0 of this from its peers' ghosts.
-    private static int Marks(in EntityFrame frame) => (frame.IsGhost ? 1 : 0) | frame.Teleports << 1;
+    private static int Marks(in EntityFrame frame) => (frame.IsGhost ? 1 : 0) | frame.TeleportCount << 1;
 
     private static int Largest(uint rotation) => (int)(rotation >> 30);
 

@@ -57,7 +57,7 @@ public readonly record struct EntityFrame(GridPlace Place, uint Turn, bool IsGho
     /// <summary>
     /// Changes with each teleport of an avatar, for a client with <see cref="Protocol.ProtocolExtensions.Teleports"/>; 0 to 15.
     /// </summary>
-    public byte Teleports { get; init; }
+    public byte TeleportCount { get; init; }
 
     /// <summary>Rounds a yaw in 1/65536 turn to one of <see cref="YawSteps"/> steps.</summary>
     public static uint Yaw(ushort yaw) => (yaw + 8u) / 16 % YawSteps;

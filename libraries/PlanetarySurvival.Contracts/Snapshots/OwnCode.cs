@@ -115,18 +115,19 @@ public static class OwnCode
     {
         var (position, velocity) = (ReadVector(ref bits, GoneOn(known.Body, age)), ReadVector(ref bits, known.Body.Velocity));
         var rest = bits.Bit() ? (uint)bits.Read(32) : Rest(known);
-        byte? teleports = (rest & HasTeleports) == 0 ? null : (byte)(rest >> TeleportsShift & TeleportCount.Mask);
+        byte? teleports = (rest & HasTeleports) == 0 ? null : (byte)(rest >> TeleportsShift & TeleportCounter.Mask);
         var flags = (BodyFlags)(byte)(rest & ~TeleportBits(teleports));
-        own = own with { Body = new PlayerBody(position, velocity, flags, (byte)(rest >> 8), (ushort)(rest >> 16)), Teleports = teleports };
+        var body = new PlayerBody(position, velocity, flags, (byte)(rest >> 8), (ushort)(rest >> 16));
+        own = own with { Body = body, TeleportCount = teleports };
     }
 
     private static Vector3 GoneOn(in PlayerBody known, uint age) => known.Position + known.Velocity * (age * SecondsPerTick);
 
     private static uint Rest(in Snapshot own) =>
-        (byte)own.Body.Flags | TeleportBits(own.Teleports) | (uint)own.Body.GatherCooldown << 8 | (uint)own.Body.Fuel << 16;
+        (byte)own.Body.Flags | TeleportBits(own.TeleportCount) | (uint)own.Body.GatherCooldown << 8 | (uint)own.Body.Fuel << 16;
 
     private static uint TeleportBits(byte? teleports) =>
-        teleports is { } count ? HasTeleports | (uint)(count & TeleportCount.Mask) << TeleportsShift : 0;
+        teleports is { } count ? HasTeleports | (uint)(count & TeleportCounter.Mask) << TeleportsShift : 0;
 
     private static void WriteVector(ref BitWriter bits, Vector3 vector, Vector3 expected)
     {

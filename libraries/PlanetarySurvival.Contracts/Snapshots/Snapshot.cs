@@ -21,7 +21,7 @@ public record struct Snapshot(
     /// Counts the player's teleports from 1 to 15 and then from 1 again; 0 before the first. Null without
     /// <see cref="Protocol.ProtocolExtensions.Teleports"/>.
     /// </summary>
-    public byte? Teleports { get; init; }
+    public byte? TeleportCount { get; init; }
 
     /// <summary>Whether both snapshots have the same authority: the same region, region epoch and player epoch.</summary>
     public readonly bool HasAuthorityOf(in Snapshot other) =>

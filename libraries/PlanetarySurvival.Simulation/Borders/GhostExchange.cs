@@ -47,7 +47,8 @@ internal sealed class GhostExchange(ServerWorld world)
     /// <summary>Shows a player who has left this server at its last place, until its new server sends ghosts.</summary>
     public void Keep(Player player)
     {
-        if (_ghosts.Count < GhostsMax && _ghosts.TryAdd(player.Id, new Ghost(player.Id, player.Region.Id, player.Place, FrameOf(player), world.Tick)))
+        var ghost = new Ghost(player.Id, player.Region.Id, player.Place, player.Frame(isGhost: true), world.Tick);
+        if (_ghosts.Count < GhostsMax && _ghosts.TryAdd(player.Id, ghost))
             Components.Keep(player);
     }
 
@@ -113,7 +114,7 @@ internal sealed class GhostExchange(ServerWorld world)
         {
             if (player.IsVisible && !player.IsFrozen && border.IsWithin(RegionId.BorderZoneMetres, player.Place) && _near.Count < GhostList.CountMax)
             {
-                _near.Add((player.Id, FrameOf(player)));
+                _near.Add((player.Id, player.Frame(isGhost: true)));
                 _nearPlayers.Add(player);
             }
         }
@@ -133,8 +134,6 @@ internal sealed class GhostExchange(ServerWorld world)
         if (world.Game is { } game && world.Tick % TicksPerComponents == 0)
             Components.Send(game, region, border.Peer, _nearPlayers);
     }
-
-    private static EntityFrame FrameOf(Player player) => player.Frame(isGhost: true);
 
     private void RemoveOld()
     {

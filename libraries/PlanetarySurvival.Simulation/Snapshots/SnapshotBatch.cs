@@ -92,7 +92,7 @@ internal sealed class SnapshotBatch(ServerWorld world, Scene scene)
             world.Tick, region.Id, region.Epoch, player.Epoch, player.Inputs.Applied, player.SafeInput, player.Body, player.Inventory,
             player.Progress)
         {
-            Teleports = (client.Extensions & ProtocolExtensions.Teleports) > 0 ? player.Teleports : null,
+            TeleportCount = (client.Extensions & ProtocolExtensions.Teleports) > 0 ? player.TeleportCount : null,
         };
         return view.Write(buffer, encoder, own, client.Seen, entry.Share);
     }

@@ -190,7 +190,7 @@ internal sealed class Teleports(ServerWorld world, OpenGround ground, GameStage 
     private static void Move(Player player, WorldPosition place)
     {
         player.Body = At(player.Body, place, player.Region.Origin);
-        player.Teleports = TeleportCount.After(player.Teleports);
+        player.TeleportCount = TeleportCounter.After(player.TeleportCount);
     }
 
     // This server's own regions need neither a link nor a seat.

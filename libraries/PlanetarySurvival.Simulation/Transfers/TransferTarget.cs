@@ -56,7 +56,7 @@ internal sealed class TransferTarget(
             return;
 
         if (teleport is not null)
-            record = record with { Teleports = TeleportCount.After(record.Teleports) };
+            record = record with { TeleportCount = TeleportCounter.After(record.TeleportCount) };
         causes.Accept(region, id, from);
         using var visit = world.Trail.Enter(id.Source, record.Id);
         var room = from == world.Server || HasRoom(isTeleport: teleport is not null);

@@ -15,8 +15,6 @@ internal sealed class VoxelList
 
     public int Count { get; private set; }
 
-    public bool IsFull => Count == Capacity;
-
     public (int X, int Y, int Z) Origin { get; private set; }
 
     /// <summary>The relative coordinates, which floats hold exactly.</summary>

@@ -31,7 +31,7 @@ internal sealed class TestPlayer
     public Progress Progress;
 
     /// <summary>Null as without that extension.</summary>
-    public byte? Teleports { get; set; }
+    public byte? TeleportCount { get; set; }
 
     /// <summary>The inputs that made this state, in order: the first has sequence 1.</summary>
     public List<PlayerInput> History { get; init; } = [];
@@ -308,7 +308,7 @@ internal sealed class TestGameServer : IDisposable
             _tick, player.Region, player.RegionEpoch, player.PlayerEpoch, player.Applied, player.Safe, player.Body, player.Inventory,
             player.Progress)
         {
-            Teleports = player.Teleports,
+            TeleportCount = player.TeleportCount,
         };
         var writer = new SnapshotWriter(_buffer, own, default);
         writer.Appear(0, EntityTraits.Avatar(new PlayerId(77)), new EntityFrame(new GridPlace(500, 1000, 1500), 0, true, QuantisedPose.Standing));

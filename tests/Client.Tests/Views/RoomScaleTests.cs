@@ -103,7 +103,7 @@ public sealed class RoomScaleTests : IDisposable
         room.Track(Quaternion.Identity, Head(1.15f).Position, TimeSpan.FromSeconds(1));
         var view = room.PlayArea(Vector3.Zero, 1).Of(Head(1.15f)).Position;
 
-        room.Reset();
+        room.ExpectJump();
         room.Track(Turned, Head(0).Position, TimeSpan.FromSeconds(2));
 
         Assert.InRange(Vector3.Distance(view, room.PlayArea(Vector3.Zero, 1).Of(Head(0)).Position), 0, 0.001);

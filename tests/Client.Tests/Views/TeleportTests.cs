@@ -46,10 +46,10 @@ public sealed class TeleportTests
         using var stage = new Stage();
         var (player, teleports) = ((await stage.PlayAsync()).Acting!, 0);
         stage.Client.Teleported += () => teleports++;
-        player.Teleports = (byte?)before;
+        player.TeleportCount = (byte?)before;
         stage.Run(30);
 
-        player.Teleports = (byte?)after;
+        player.TeleportCount = (byte?)after;
         player.Body.Position += metres * Vector3.UnitY;
         stage.Run(30);
 

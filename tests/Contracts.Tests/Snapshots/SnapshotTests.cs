@@ -16,7 +16,7 @@ public class SnapshotTests
         Place(), Gen.UInt[0, EntityFrame.YawSteps - 1], Gen.Bool, Gen.Select(Part, Part, Part, Gen.ULong[0, QuantisedPose.FingersMask]),
         (place, yaw, ghost, pose) => new EntityFrame(place, yaw, ghost, new QuantisedPose(pose.Item1, pose.Item2, pose.Item3, pose.Item4))
         {
-            Teleports = (byte)(yaw % 16),
+            TeleportCount = (byte)(yaw % 16),
         });
 
     private static readonly Gen<EntityFrame> Body = Gen.Select(Place(), Gen.UInt, (place, turn) => new EntityFrame(place, turn, false, default));
@@ -72,7 +72,7 @@ public class SnapshotTests
         {
             var own = new Snapshot(tick, id, epoch, ~epoch, uint.MaxValue, safe, at, gained.Inventory, gained.Progress)
             {
-                Teleports = epoch % 17 == 16 ? null : (byte)(epoch % 17),
+                TeleportCount = epoch % 17 == 16 ? null : (byte)(epoch % 17),
             };
             var known = age == 0 ? default : Samples.Snapshot with { Region = id, RegionEpoch = epoch, PlayerEpoch = ~epoch, Tick = tick - age };
             var buffer = new byte[ProtocolLimits.DatagramBytesMax];

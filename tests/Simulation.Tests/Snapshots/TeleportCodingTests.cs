@@ -32,7 +32,7 @@ public sealed class TeleportCodingTests
     {
         var scene = new Scene();
         Show(100, default);
-        Show(101, new EntityFrame { Place = new GridPlace(2 * GridPlace.StepsPerMetre, 0, 0), Teleports = teleports });
+        Show(101, new EntityFrame { Place = new GridPlace(2 * GridPlace.StepsPerMetre, 0, 0), TeleportCount = teleports });
         return scene;
 
         void Show(uint tick, EntityFrame frame)

@@ -114,7 +114,7 @@ internal sealed class ClientView
     {
         var scene = encoder.Scene;
         var ticks = Math.Min(own.Tick - _lastTick, 64);
-        _showsTeleports = own.Teleports is not null;
+        _showsTeleports = own.TeleportCount is not null;
         _received = Older(_received, ticks);
         _sent = own.HasAuthorityOf(Own(_lastTick)) ? Older(_sent, ticks) : 0;
         if (seen.Tick != 0 && own.Tick - seen.Tick is > 0 and < SnapshotLimits.TicksKept and var age)

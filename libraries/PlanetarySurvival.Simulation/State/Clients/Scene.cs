@@ -72,7 +72,7 @@ internal sealed class Scene
         ref readonly var after = ref Before(row, (int)ticks);
         ref readonly var before = ref Before(row, (int)Math.Ceiling(ticks));
         var (later, earlier) = (after.Place.ToWorld(), before.Place.ToWorld());
-        return after.Teleports != before.Teleports || later.DistanceMetres(earlier) > StepMetresMax
+        return after.TeleportCount != before.TeleportCount || later.DistanceMetres(earlier) > StepMetresMax
             ? later
             : WorldPosition.From(later, earlier.RelativeTo(later) * (float)(ticks % 1));
     }

@@ -39,7 +39,7 @@ internal sealed class SceneEncoder(Scene scene)
 
         var variant = goesOn ? -age : age;
         var number = Find(row, variant, hidesTeleport: false);
-        if (!showsTeleports && _codes[number].Teleport == TeleportCoding.Shown)
+        if (!showsTeleports && _codes[number].HasTeleport)
             number = Find(row, variant, hidesTeleport: true);
         bits = _codes[number].Bits;
         return _bytes.AsSpan(_codes[number].Offset);
@@ -58,12 +58,11 @@ internal sealed class SceneEncoder(Scene scene)
     private int Find(int row, int variant, bool hidesTeleport)
     {
         var number = _rows[row].Tick == scene.Tick ? _rows[row].LastCode : 0;
-        while (number != 0 && (_codes[number].Variant != variant || _codes[number].Teleport == TeleportCoding.Hidden != hidesTeleport))
+        while (number != 0 && (_codes[number].Variant != variant || _codes[number].HidesTeleport != hidesTeleport))
             number = _codes[number].Previous;
         return number == 0 ? Encode(row, variant, hidesTeleport) : number;
     }
 
-    // A client counts an avatar's teleports from its full state on, so that state is the same for all clients.
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private int Encode(int row, int variant, bool hidesTeleport)
     {
@@ -81,16 +80,18 @@ internal sealed class SceneEncoder(Scene scene)
         ref readonly var then = ref scene.Before(row, age);
         ref readonly var earlier = ref scene.Before(row, variant < 0 ? 2 * age : age);
         var bits = new BitWriter(_bytes.AsSpan(_bytesUsed));
+
+        // A full state has no teleport count, so that it is the same for all clients. They look only at changes of the count.
         if (age == 0)
-            EntityCode.WriteWhole(ref bits, scene.TraitsOf(row), now with { Teleports = 0 });
+            EntityCode.WriteWhole(ref bits, scene.TraitsOf(row), now with { TeleportCount = 0 });
         else if (hidesTeleport)
-            EntityCode.WriteChange(ref bits, entity.Kind, then, earlier, now with { Teleports = then.Teleports });
+            EntityCode.WriteChange(ref bits, entity.Kind, then, earlier, now with { TeleportCount = then.TeleportCount });
         else
             EntityCode.WriteChange(ref bits, entity.Kind, then, earlier, now);
 
         ref var known = ref _rows[row];
-        var teleport = hidesTeleport ? TeleportCoding.Hidden : now.Teleports != then.Teleports ? TeleportCoding.Shown : TeleportCoding.None;
-        var code = new Code(_bytesUsed, known.Tick == _tick ? known.LastCode : 0, (short)bits.Bits, (sbyte)variant, teleport);
+        var previous = known.Tick == _tick ? known.LastCode : 0;
+        var code = new Code(_bytesUsed, previous, (short)bits.Bits, (sbyte)variant, now.TeleportCount != then.TeleportCount, hidesTeleport);
         _codes[_codesUsed] = code;
         _bytesUsed += bits.Finish();
         if (age > 0 && !entity.HasHistory && code.Bits <= 8 * RestBytesMax)
@@ -121,13 +122,7 @@ internal sealed class SceneEncoder(Scene scene)
     /// <param name="Previous">The entity's previous encoding in this tick; 0 if there is none.</param>
     /// <param name="Bits">Its length.</param>
     /// <param name="Variant">The age of the baseline, negative if motion is extrapolated.</param>
-    /// <param name="Teleport">Whether there was one since the baseline, and whether the encoding says so.</param>
-    private readonly record struct Code(int Offset, int Previous, short Bits, sbyte Variant, TeleportCoding Teleport);
-
-    private enum TeleportCoding : byte
-    {
-        None,
-        Shown,
-        Hidden,
-    }
+    /// <param name="HasTeleport">Whether the entity was teleported since the baseline.</param>
+    /// <param name="HidesTeleport">Whether the encoding is for clients without that extension.</param>
+    private readonly record struct Code(int Offset, int Previous, short Bits, sbyte Variant, bool HasTeleport, bool HidesTeleport);
 }

@@ -104,8 +104,7 @@ internal sealed class Player(PlayerId id, string name, ulong session, ulong epoc
     /// </summary>
     public ActionPace Pace;
 
-    /// <summary>See <see cref="TeleportCount"/>.</summary>
-    public byte Teleports { get; set; }
+    public byte TeleportCount { get; set; }
 
     /// <summary>The region in which it wants to change something within its reach. It is transferred there.</summary>
     public RegionId DrawnTo { get; set; }
@@ -183,7 +182,7 @@ internal sealed class Player(PlayerId id, string name, ulong session, ulong epoc
             Stance = new Stance(record.Pose),
             LossCounted = record.LossCounted,
             PlaysGame = record.PlaysGame,
-            Teleports = record.Teleports,
+            TeleportCount = record.TeleportCount,
             Attendance = { PausedTick = world.Tick, ActiveTick = world.Tick },
             LingerUntilTick = world.LingerUntilTick,
             Time = TimeBudget.Full(world.Now),
@@ -194,7 +193,8 @@ internal sealed class Player(PlayerId id, string name, ulong session, ulong epoc
     }
 
     /// <summary>How others see it.</summary>
-    public EntityFrame Frame(bool isGhost) => new(GridPlace.Of(Place), EntityFrame.Yaw(Yaw), isGhost, Pose) { Teleports = Teleports };
+    public EntityFrame Frame(bool isGhost) =>
+        new(GridPlace.Of(Place), EntityFrame.Yaw(Yaw), isGhost, Pose) { TeleportCount = TeleportCount };
 
     /// <summary>Whether it is due to leave the world. It stays until its row holds its last state (rule J1).</summary>
     public bool IsLeaving(uint tick) => Client is null && !IsFrozen && tick >= LingerUntilTick &&
@@ -256,7 +256,7 @@ internal sealed class Player(PlayerId id, string name, ulong session, ulong epoc
         new(Id, Session, Epoch, Region.Id, Body, Yaw, Pose, Inventory, Progress, Inputs.Applied, LossCounted, Name)
         {
             PlaysGame = PlaysGame,
-            Teleports = Teleports,
+            TeleportCount = TeleportCount,
         };
 
     private void Set(ItemId item, uint units)

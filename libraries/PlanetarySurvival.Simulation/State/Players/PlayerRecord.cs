@@ -29,7 +29,7 @@ namespace PlanetarySurvival.Simulation.State;
 ///     97     4  Experience
 ///    101     8  Technologies
 ///    109     4  AppliedInput
-///    113     1  Flags        1: LossCounted; 2: PlaysGame; 4 to 32: Teleports; 128: an extension follows;
+///    113     1  Flags        1: LossCounted; 2: PlaysGame; 4 to 32: TeleportCount; 128: an extension follows;
 ///                            64, only in a log: the extension is that of the previous entry
 ///    114     n  Inventory    only what there is
 ///      .   1+n  Name
@@ -53,8 +53,8 @@ internal readonly record struct PlayerRecord(
     /// <inheritdoc cref="Player.PlaysGame"/>
     public bool PlaysGame { get; init; }
 
-    /// <summary>See <see cref="TeleportCount"/>. Older releases drop it.</summary>
-    public byte Teleports { get; init; }
+    /// <summary>Release 1.2 and earlier ones ignore its bits.</summary>
+    public byte TeleportCount { get; init; }
 
     /// <summary>The same player in another region: where it stands stays.</summary>
     public PlayerRecord In(RegionId region) => region == Region ? this : this with
@@ -79,7 +79,8 @@ internal readonly record struct PlayerRecord(
         writer.UInt32(Progress.Experience);
         writer.UInt64(Progress.Technologies);
         writer.UInt32(AppliedInput);
-        writer.Byte((byte)(flag | (LossCounted ? LossCountedFlag : 0) | (PlaysGame ? PlaysGameFlag : 0) | Teleports << TeleportsShift));
+        var marks = (LossCounted ? LossCountedFlag : 0) | (PlaysGame ? PlaysGameFlag : 0) | TeleportCount << TeleportsShift;
+        writer.Byte((byte)(flag | marks));
         Inventory.Write(ref writer);
         writer.Text(Name);
         if (flag != ExtensionFlag)
@@ -108,7 +109,7 @@ internal readonly record struct PlayerRecord(
         return new PlayerRecord(id, session, epoch, region, body, yaw, pose, inventory, progress, appliedInput, (flags & LossCountedFlag) != 0, name)
         {
             PlaysGame = (flags & PlaysGameFlag) != 0,
-            Teleports = (byte)(flags >> TeleportsShift & TeleportCount.Mask),
+            TeleportCount = (byte)(flags >> TeleportsShift & TeleportCounter.Mask),
             Extension = (flags & ExtensionFlag) != 0 ? new PlayerExtension(reader.Bytes(reader.Int32()))
                 : (flags & SameExtensionFlag) != 0 && logged is not null ? logged.GetValueOrDefault(id).Extension
                 : default,

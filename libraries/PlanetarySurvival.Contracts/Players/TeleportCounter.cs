@@ -4,7 +4,7 @@ namespace PlanetarySurvival.Contracts.Players;
 /// A player's teleports are counted in four bits, so that a client sees each as a change, whichever snapshots are lost. A login begins at
 /// 0, and the count never returns to it.
 /// </summary>
-internal static class TeleportCount
+internal static class TeleportCounter
 {
     public const int Mask = 15;
 
