@@ -1,6 +1,6 @@
 namespace PlanetarySurvival.Simulator;
 
-/// <summary>A rule of docs/replication.md that a mesh can be run without, to show that the observer misses it.</summary>
+/// <summary>A rule (docs/replication.md has the index) that a mesh can be run without, to show that the observer misses it.</summary>
 internal enum Rule
 {
     /// <summary>All rules hold.</summary>

@@ -8,7 +8,7 @@ using PlanetarySurvival.Simulation.Structures;
 namespace PlanetarySurvival.Simulation.Transfers;
 
 /// <summary>
-/// Moves players and bodies between regions (docs/replication.md, T0 to T6). The source logs an intent. Once that is durable, it freezes the entity and
+/// Moves players and bodies between regions (docs/transfers.md, T1 to T6). The source logs an intent. Once that is durable, it freezes the entity and
 /// sends the commit. The target logs the arrival and answers once that is durable and, for a player, in the database. The source removes the entity and sends
 /// the close once that is durable. Messages are idempotent and repeated until answered. Two regions of one server take the same steps without the network.
 /// </summary>

@@ -6,7 +6,7 @@ using PlanetarySurvival.Simulation.State;
 namespace PlanetarySurvival.Simulation.Tests.Scenarios;
 
 /// <summary>
-/// The transfer rules of docs/replication.md, each at the very moment for which it is there: a player walks over a border between two servers, and frames of a
+/// The transfer rules of docs/transfers.md, each at the very moment for which it is there: a player walks over a border between two servers, and frames of a
 /// certain kind do not get through.
 /// </summary>
 public sealed class TransferRulesTests
