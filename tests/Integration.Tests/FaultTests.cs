@@ -39,7 +39,7 @@ public sealed class FaultTests(MeshApplication mesh) : Phase
         walker.Behaviour = Walker.AroundThePole;
         var before = await mesh.UntilAsync(now => now is { Leader: not null, Players: 1 }, "a leader and a player");
 
-        // A migration that has begun needs a leader to end (docs/limits.md), and earlier phases leave the mesh rebalancing.
+        // A migration that has begun needs a leader to end (docs/leases.md), and earlier phases leave the mesh rebalancing.
         await PauseBalancingAsync(true);
         await MeshMap.UntilAsync(MeshMap.Coordinators(mesh.App, 3), map => map.IsSettled, Wait.Limit);
         var coordinators = Enumerable.Range(0, 3).Select(i => $"mesh-coordinator-{i}").ToArray();
