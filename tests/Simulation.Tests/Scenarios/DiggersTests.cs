@@ -168,12 +168,11 @@ public class DiggersTests
         Assert.True(ground.Count > 3 && material.Any(units => units != 0));
     }
 
-    /// <summary>Kills, cuts, moves and slow answers at random. Single seeds are those that failed once.</summary>
-    [Theory]
-    [InlineData(0, 25)]
-    public void Random_trouble_neither_loses_nor_doubles_material(int firstSeed, int seeds)
+    /// <summary>Kills, cuts, moves and slow answers at random.</summary>
+    [Fact]
+    public void Random_trouble_neither_loses_nor_doubles_material()
     {
-        foreach (var seed in Sweep.Seeds(firstSeed, seeds))
+        foreach (var seed in Sweep.Seeds(0, 25))
         {
             var random = new Random(seed);
             var mesh = new Scenario(servers: 3, seed) { LinkTicksMax = random.Next(0, 6), DatabaseTicksMax = random.Next(1, 10) };

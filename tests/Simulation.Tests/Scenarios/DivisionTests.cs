@@ -84,12 +84,11 @@ public class DivisionTests
         Assert.All(clients, client => Assert.Equal(0, client.Losses));
     }
 
-    /// <summary>Regions are divided and united at random, with all that otherwise goes wrong. Single seeds are those that failed once.</summary>
-    [Theory]
-    [InlineData(0, 30)]
-    public void In_random_trouble_nothing_acknowledged_is_taken_back_and_no_material_is_lost_or_doubled(int firstSeed, int seeds)
+    /// <summary>Regions are divided and united at random, with all that otherwise goes wrong.</summary>
+    [Fact]
+    public void In_random_trouble_nothing_acknowledged_is_taken_back_and_no_material_is_lost_or_doubled()
     {
-        foreach (var seed in Sweep.Seeds(firstSeed, seeds))
+        foreach (var seed in Sweep.Seeds(0, 30))
         {
             var random = new Random(seed);
             var mesh = new Scenario(servers: 3, seed) { LinkTicksMax = random.Next(0, 6), DatabaseTicksMax = random.Next(1, 10) };
@@ -112,11 +111,10 @@ public class DivisionTests
     }
 
     /// <summary>All servers die at once, wherever regions are divided or about to be.</summary>
-    [Theory]
-    [InlineData(0, 20)]
-    public void After_everything_was_killed_the_journals_of_all_parts_have_what_was_acknowledged(int firstSeed, int seeds)
+    [Fact]
+    public void After_everything_was_killed_the_journals_of_all_parts_have_what_was_acknowledged()
     {
-        foreach (var seed in Sweep.Seeds(firstSeed, seeds))
+        foreach (var seed in Sweep.Seeds(0, 20))
         {
             var random = new Random(seed);
             var mesh = new Scenario(servers: 3, seed, hasDisks: true)

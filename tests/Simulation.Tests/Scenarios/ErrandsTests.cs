@@ -92,13 +92,12 @@ public class ErrandsTests
         Assert.Equal([ActionRefusal.None, ActionRefusal.Nothing], refusals.Order());
     }
 
-    /// <summary>Kills, cuts, moves and slow answers at random. Single seeds are those that failed once.</summary>
-    [Theory]
-    [InlineData(0, 25)]
-    public void Random_trouble_neither_loses_nor_doubles_what_is_dug_beyond_a_face(int firstSeed, int seeds)
+    /// <summary>Kills, cuts, moves and slow answers at random.</summary>
+    [Fact]
+    public void Random_trouble_neither_loses_nor_doubles_what_is_dug_beyond_a_face()
     {
-        var done = 0;
-        foreach (var seed in Sweep.Seeds(firstSeed, seeds))
+        var (done, seeds) = (0, Sweep.Seeds(0, 25));
+        foreach (var seed in seeds)
         {
             var random = new Random(seed);
             var mesh = new Scenario(servers: 3, seed) { LinkTicksMax = random.Next(0, 6), DatabaseTicksMax = random.Next(1, 10) };
@@ -118,7 +117,7 @@ public class ErrandsTests
             done += clients.Sum(client => client.Answers.Values.Count(answer => answer.Refusal == ActionRefusal.None));
         }
 
-        Assert.True(done > 10 * Sweep.Seeds(firstSeed, seeds).Length);
+        Assert.True(done > 10 * seeds.Length);
     }
 
     [Fact]

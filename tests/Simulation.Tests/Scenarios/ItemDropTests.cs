@@ -90,12 +90,11 @@ public class ItemDropTests
         Assert.Equal([0, 4], held.Order());
     }
 
-    /// <summary>Kills, cuts, moves and slow answers at random, while all lumps are kicked to and fro. Single seeds are those that failed once.</summary>
-    [Theory]
-    [InlineData(0, 60)]
-    public void Random_trouble_neither_loses_nor_doubles_a_lump(int firstSeed, int seeds)
+    /// <summary>Kills, cuts, moves and slow answers at random, while all lumps are kicked to and fro.</summary>
+    [Fact]
+    public void Random_trouble_neither_loses_nor_doubles_a_lump()
     {
-        foreach (var seed in Sweep.Seeds(firstSeed, seeds))
+        foreach (var seed in Sweep.Seeds(0, 60))
         {
             var random = new Random(seed);
             var mesh = new Scenario(servers: 3, seed) { LinkTicksMax = random.Next(0, 6), DatabaseTicksMax = random.Next(1, 10) };

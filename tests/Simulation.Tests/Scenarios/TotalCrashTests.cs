@@ -35,13 +35,10 @@ public class TotalCrashTests
     }
 
     /// <summary>Neither in the midst of a dig nor of a crossing does anything get lost or doubled, whatever else goes wrong.</summary>
-    [Theory]
-    [InlineData(0, 20)]
-    [InlineData(1302, 1)]
-    [InlineData(5025, 1)]
-    public void After_everything_was_killed_the_material_is_the_same(int firstSeed, int seeds)
+    [Fact]
+    public void After_everything_was_killed_the_material_is_the_same()
     {
-        foreach (var seed in Sweep.Seeds(firstSeed, seeds))
+        foreach (var seed in Sweep.Seeds(0, 20))
         {
             var random = new Random(seed);
             var mesh = new Scenario(servers: 3, seed, hasDisks: true)

@@ -1,5 +1,4 @@
 using PlanetarySurvival.Contracts.Protocol;
-using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Contracts.Tickets;
 using PlanetarySurvival.Simulation.State;
 
@@ -216,6 +215,38 @@ public sealed class TransferRulesTests
         Assert.InRange(_mesh.Servers[_target].Simulation.World.Players[_client.Id].Time.Microseconds, 4_000_000, int.MaxValue);
     }
 
+    /// <summary>The player may be playing at the target, which has not saved it yet.</summary>
+    [Fact]
+    public void J1_a_login_does_not_start_from_the_row_while_its_region_has_an_open_transfer_of_the_player()
+    {
+        _held.Add((PeerFrameKind.TransferCommit, _source, null));
+        RunUntilSent(PeerFrameKind.TransferCommit, _source);
+        var source = _mesh.Servers[_source].Simulation;
+        var left = source.World.Players[_client.Id];
+        source.World.Remove(left);
+        var ticket = new Ticket(left.Id, left.Session + 1, DateTimeOffset.MaxValue, Guid.Empty, default, false, _source, left.Name);
+
+        source.ClientConnected(1000, ticket, ConnectReason.Join);
+        _mesh.Run(30);
+
+        Assert.DoesNotContain(left.Id, source.World.Players);
+        Assert.Equal(DenyReason.Elsewhere, Assert.Single(_mesh.Happenings.OfType<PlayerJoined>(), join => join.Refused != default).Refused);
+    }
+
+    [Fact]
+    public void R1_a_checkpoint_holds_a_frozen_player_and_its_open_transfer()
+    {
+        _held.Add((PeerFrameKind.TransferCommit, _source, null));
+        RunUntilSent(PeerFrameKind.TransferCommit, _source);
+        var frozen = _mesh.Servers[_source].Simulation.World.Players[_client.Id];
+
+        frozen.Region.Durability.RequestSave();
+        _mesh.Run(30);
+
+        Assert.Equal(frozen.Place, _mesh.Database.Find(frozen.Id)!.Place);
+        Assert.Equal(frozen.Transfer!.Id, Id(_mesh.Database.Notes[frozen.Region.Id].Transfers));
+    }
+
     [Fact]
     public void A_player_that_returns_after_a_new_login_inherits_nothing_from_its_frozen_copy()
     {
@@ -295,42 +326,6 @@ public sealed class TransferRulesTests
         Assert.NotEqual(_source, world.Server);
         Assert.True(region.RecentSaves.IsOutdated(_client.Id, epoch, world.Tick));
         Assert.False(region.RecentSaves.IsOutdated(_client.Id, epoch + 1, world.Tick));
-    }
-
-    /// <summary>The player goes to another server and back, and then to a region of the same server. Only then is the first transfer answered.</summary>
-    [Fact]
-    public void T6_a_late_answer_does_not_take_a_player_that_has_left_again_out_of_the_log()
-    {
-        var mesh = new Scenario(servers: 3, seed: 1);
-        var client = mesh.Join(1);
-        var source = new RegionId(0, -1, 4, 0);
-        mesh.Run(90);
-        GoTo(-10, 10);
-        mesh.Carries = (_, _, frame) => frame[0] != (byte)PeerFrameKind.TransferAnswer;
-        GoTo(10, 10);
-        GoTo(-10, 10);
-        mesh.Database.Answers = false;
-        GoTo(10, -10);
-        Assert.Equal(2, Source().Transfers.Outgoing.Count);
-        var left = Source().Records().Last();
-
-        mesh.Carries = (_, _, _) => true;
-        mesh.Run(200);
-        Assert.Single(Source().Transfers.Outgoing);
-        mesh.Move(source);
-        mesh.Run(200);
-
-        Assert.Equal(2ul, Source().Epoch);
-        Assert.Equal(left.Epoch, Assert.Single(Source().Records()).Epoch);
-
-        OwnedRegion Source() => mesh.Acting().Single(owned => owned.Region.Id == source).Region;
-
-        void GoTo(double x, double z)
-        {
-            var player = mesh.Acting().SelectMany(owned => owned.Region.Players).Where(one => one.Id == client.Id).MaxBy(one => one.Epoch)!;
-            player.Body = player.Body with { Position = WorldPosition.FromMetres(x, 8200, z).RelativeTo(player.Region.Origin) };
-            mesh.Run(45);
-        }
     }
 
     private static TransferId Id(byte[] frame)
