@@ -66,16 +66,24 @@ public class BodyPropertyTests
     [Fact]
     public void Collisions_in_free_space_give_no_energy() => Swarm.Sample(AssertNoGain, iter: 150);
 
-    // About one swarm in 50,000 squeezes a body as hard as these do.
+    // Only about one random swarm in 50,000 squeezes a body as hard.
     [Theory]
-    [InlineData("aqU0c83h2Ll1")]
-    [InlineData("9qJzOCUpQES1")]
-    [InlineData("dN3hcXth0h91")]
-    [InlineData("cCli3NygW9-1")]
-    [InlineData("2qo8hedZNUO1")]
-    [InlineData("edZ5RzIY4CC1")]
-    [InlineData("9QMXbGfEde41")]
-    public void A_light_body_squeezed_between_heavy_ones_gives_no_energy(string seed) => Swarm.Sample(AssertNoGain, seed: seed, iter: 1);
+    [InlineData(0.1f, 0f, 0)]
+    [InlineData(0.1f, 0f, 0.2)]
+    [InlineData(2f, 0.3f, 0.05)]
+    public void A_light_body_squeezed_between_heavy_ones_gives_no_energy(float kilograms, float restitution, double offCentre)
+    {
+        var crate = BodyShape.Box(0.4f, 0.4f, 0.4f);
+        for (var speed = 1; speed <= 10; speed++)
+        {
+            AssertNoGain(
+            [
+                BodyGround.At(1, crate, -1, 3020, 0, 50) with { Velocity = new Vector3(speed, 0, 0), Restitution = restitution },
+                BodyGround.At(2, BodyShape.Sphere(0.2f), 0, 3020, offCentre, kilograms) with { Restitution = restitution },
+                BodyGround.At(3, crate, 1, 3020, 0, 50) with { Velocity = new Vector3(-speed, 0, 0), Restitution = restitution },
+            ]);
+        }
+    }
 
     [Fact]
     public void A_ball_bounces_to_the_square_of_its_restitution() =>
