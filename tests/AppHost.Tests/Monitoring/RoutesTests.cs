@@ -32,7 +32,7 @@ public sealed class RoutesTests
     public async Task Servers_with_one_trouble_are_one_message_and_what_follows_from_it_is_none()
     {
         var told = await TellAsync(
-            File.ReadAllText(Configuration), ["slack-url", "pagerduty-key"], messages: 3,
+            File.ReadAllText(Configuration), ["slack-url", "pagerduty-key"], messages: 3, inhibited: 1,
             Alert("ServerSlow", "critical", "one"), Alert("ServerSlow", "critical", "two"),
             Alert("ServerBusy", "warning", "one"), Alert("ServerBusy", "warning", "three"));
 
@@ -54,13 +54,15 @@ public sealed class RoutesTests
     {
         var routes = (await ClusterObjects.RenderAsync("kind")).One<V1ConfigMap>("alertmanager").Data["alertmanager.yml"];
 
-        var told = await TellAsync(routes, [key], messages: 2, Alert("NoLeader", "critical", "one"), Alert("BackupOld", "warning", "one"));
+        var told = await TellAsync(
+            routes, [key], messages: 2, inhibited: 0, Alert("NoLeader", "critical", "one"), Alert("BackupOld", "warning", "one"));
 
         Assert.Equal(2, told[path].Count());
     }
 
     /// <summary>Gives the alerts to a real Alertmanager that has these keys, and returns its messages by their paths.</summary>
-    private static async Task<ILookup<string, JsonElement>> TellAsync(string routes, string[] keys, int messages, params object[] alerts)
+    private static async Task<ILookup<string, JsonElement>> TellAsync(
+        string routes, string[] keys, int messages, int inhibited, params PostedAlert[] alerts)
     {
         var manager = SystemPart.Find("prometheus-alertmanager");
         SystemPart.Require(manager is not null, "AlertManager");
@@ -72,16 +74,19 @@ public sealed class RoutesTests
         File.WriteAllText(Path.Combine(folder, "alertmanager.yml"), routes
             .Replace("/etc/alertmanager/secrets", folder, StringComparison.Ordinal)
             .Replace("global:\n", $"global:\n  pagerduty_url: {receiver}/pagerduty\n", StringComparison.Ordinal)
-            .Replace("group_wait: 30s", "group_wait: 1s", StringComparison.Ordinal)
-            .Replace("group_wait: 10s", "group_wait: 1s", StringComparison.Ordinal));
+            .Replace("group_wait: 30s", "group_wait: 1h", StringComparison.Ordinal)
+            .Replace("group_wait: 10s", "group_wait: 1h", StringComparison.Ordinal));
 
         await using (ChildProcess.Start(
             folder, [manager!, "--config.file=alertmanager.yml", "--storage.path=.", $"--web.listen-address=127.0.0.1:{port}", "--cluster.listen-address="]))
         {
             using var http = new HttpClient { BaseAddress = new Uri($"http://127.0.0.1:{port}") };
             await Wait.UntilAsync(() => AnswersAsync(http), "AlertManager");
-            using var taken = await http.PostAsJsonAsync("/api/v2/alerts", alerts);
-            taken.EnsureSuccessStatusCode();
+            await PostAsync(http, alerts, DateTimeOffset.UtcNow);
+            await Wait.UntilAsync(async () => await CountAsync(http) == (alerts.Length, inhibited), $"all alerts, {inhibited} inhibited");
+
+            // A group is sent at once when it gets an alert that is older than the group wait.
+            await PostAsync(http, alerts, DateTimeOffset.UtcNow.AddHours(-2));
             await Wait.UntilAsync(() => told.Messages.Count >= messages, $"{messages} messages");
         }
 
@@ -101,11 +106,25 @@ public sealed class RoutesTests
         }
     }
 
-    private static object Alert(string name, string severity, string instance) => new
+    private static async Task PostAsync(HttpClient http, PostedAlert[] alerts, DateTimeOffset startsAt)
     {
-        labels = new { alertname = name, severity, instance },
-        annotations = new { summary = $"{instance}: {name}." },
-    };
+        using var taken = await http.PostAsJsonAsync("/api/v2/alerts", alerts.Select(alert => alert with { StartsAt = startsAt }));
+        taken.EnsureSuccessStatusCode();
+    }
+
+    /// <summary>Counts the alerts that have reached a group.</summary>
+    private static async Task<(int All, int Inhibited)> CountAsync(HttpClient http)
+    {
+        var groups = await http.GetFromJsonAsync<JsonElement[]>("/api/v2/alerts/groups");
+        var alerts = groups!.SelectMany(group => group.GetProperty("alerts").EnumerateArray())
+            .DistinctBy(alert => alert.GetProperty("fingerprint").GetString()).ToList();
+        return (alerts.Count, alerts.Count(alert => alert.GetProperty("status").GetProperty("inhibitedBy").GetArrayLength() > 0));
+    }
+
+    private static PostedAlert Alert(string name, string severity, string instance) =>
+        new(new { alertname = name, severity, instance }, new { summary = $"{instance}: {name}." });
+
+    private sealed record PostedAlert(object Labels, object Annotations, DateTimeOffset StartsAt = default);
 
     /// <summary>Keeps all messages.</summary>
     private sealed class Receiver(WebApplication application) : IAsyncDisposable
