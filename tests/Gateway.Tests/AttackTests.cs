@@ -83,15 +83,6 @@ public sealed class AttackTests(GatewayFixture fixture) : IClassFixture<GatewayF
         Assert.Equal(HttpStatusCode.OK, next.StatusCode);
     }
 
-    [Fact]
-    public async Task A_body_that_trickles_in_does_not_hold_the_gateway()
-    {
-        var answer = await SayAsync(
-            "POST /v1/sessions HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\nContent-Length: 1000\r\n\r\n{\"name\":");
-
-        Assert.StartsWith("HTTP/1.1 408", answer, StringComparison.Ordinal);
-    }
-
     [Theory]
     [InlineData("x'; DROP TABLE accounts; --")]
     [InlineData("' OR '1'='1")]

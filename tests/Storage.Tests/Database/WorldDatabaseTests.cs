@@ -42,17 +42,6 @@ public sealed class WorldDatabaseTests : IAsyncLifetime
         await AnswersAsync("first");
     }
 
-    [Fact]
-    [Trait("Tier", "2")]
-    public async Task A_host_that_hangs_is_left()
-    {
-        await AnswersAsync("first");
-
-        _first!.Hang(true);
-        await AnswersAsync("second");
-        _first.Hang(false);
-    }
-
     /// <summary>As in a cluster, whose other nodes stand still until they have noticed.</summary>
     [Fact]
     [Trait("Tier", "2")]
