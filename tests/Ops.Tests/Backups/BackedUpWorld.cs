@@ -9,6 +9,8 @@ namespace PlanetarySurvival.Ops.Tests.Backups;
 /// <summary>Databases as the programs make them, a folder for backups, and a key.</summary>
 public sealed class BackedUpWorld : IAsyncLifetime
 {
+    private static readonly Lazy<Task<string>> Template = new(MigrateAsync);
+
     /// <summary>Everything of the tests lies in it.</summary>
     private string Folder { get; } = Directory.CreateTempSubdirectory("planetary-backups-").FullName;
 
@@ -25,15 +27,17 @@ public sealed class BackedUpWorld : IAsyncLifetime
     /// <summary>An empty database.</summary>
     public async Task<string> CreateEmptyAsync() => await SharedPostgres.CreateDatabaseAsync() + ";Pooling=false";
 
-    /// <summary>A database with the tables of all programs.</summary>
+    /// <summary>A database with the tables of all programs. The migrations run once, because a copy is faster.</summary>
     public async Task<string> CreateAsync()
     {
-        var database = await CreateEmptyAsync();
+        var template = await Template.Value;
+        var server = (await SharedPostgres.ServerAsync()).ConnectionString;
+        var name = $"world_{Guid.NewGuid():N}";
+        await ExecuteAsync(server, $"CREATE DATABASE {name} TEMPLATE {template}");
+        var database = new NpgsqlConnectionStringBuilder(server) { Database = name, Pooling = false }.ConnectionString;
 
-        // Without a pool, each statement of the migrations would start a PostgreSQL process.
-        await using var source = NpgsqlDataSource.Create(database + ";Pooling=true");
-        foreach (var program in (string[])["MeshCoordinator", "GameServer", "Gateway"])
-            await new MigrationRun(source, program, Migration.ReadAll(Assembly.Load(program))).ApplyAsync(default);
+        // A restore tells worlds apart by the time of their first migration.
+        await ExecuteAsync(database, "UPDATE schema_migration SET applied_at = now()");
         return database;
     }
 
@@ -51,7 +55,7 @@ public sealed class BackedUpWorld : IAsyncLifetime
         return await OpsAsync(["restore", "--database", database, "--from", place, .. more]);
     }
 
-    public async Task UntilUnusedAsync(string database)
+    public static async Task UntilUnusedAsync(string database)
     {
         var sql = $"SELECT count(*) FROM pg_stat_activity WHERE datname = '{new NpgsqlConnectionStringBuilder(database).Database}'";
         var server = await SharedPostgres.ServerAsync();
@@ -77,5 +81,18 @@ public sealed class BackedUpWorld : IAsyncLifetime
         var connection = new NpgsqlConnection($"{database};Application Name=PostgreSQL only");
         await connection.OpenAsync();
         return connection;
+    }
+
+    private static async Task<string> MigrateAsync()
+    {
+        var database = await SharedPostgres.CreateDatabaseAsync();
+        await using (var source = NpgsqlDataSource.Create(database))
+        {
+            foreach (var program in (string[])["MeshCoordinator", "GameServer", "Gateway"])
+                await new MigrationRun(source, program, Migration.ReadAll(Assembly.Load(program))).ApplyAsync(default);
+        }
+
+        await UntilUnusedAsync(database);
+        return new NpgsqlConnectionStringBuilder(database).Database!;
     }
 }

@@ -71,7 +71,7 @@ public sealed class BackupCommandsTests(BackedUpWorld world) : IClassFixture<Bac
                 .Where(word => word != "--key-file=/key/backup-key")
                 .Select(word => word.Replace("s3:/", buckets, StringComparison.Ordinal).Split('?')[0]);
 
-            await world.UntilUnusedAsync(database);
+            await BackedUpWorld.UntilUnusedAsync(database);
             var run = await world.OpsAsync([.. arguments, "--database", database]);
 
             Assert.Equal((0, ""), (run.Code, run.Errors));
