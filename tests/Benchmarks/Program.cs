@@ -4,7 +4,6 @@ using PlanetarySurvival.Benchmarks.Capacity;
 using PlanetarySurvival.Benchmarks.Clients;
 using PlanetarySurvival.Benchmarks.Creatures;
 using PlanetarySurvival.Benchmarks.Crowds;
-using PlanetarySurvival.Benchmarks.Edge;
 using PlanetarySurvival.Benchmarks.Links;
 using PlanetarySurvival.Benchmarks.Play;
 using PlanetarySurvival.Benchmarks.Start;
@@ -21,7 +20,6 @@ return args switch
 {
     ["start"] => await StartFigures.RunAsync(busyLoopsPerCore: 0),
     ["start", var loops] when IsNumber(loops, out var number) => await StartFigures.RunAsync(number),
-    ["idle", .. var others] => await IdleFigures.RunAsync(others),
     ["reload"] => await ReloadFigures.RunAsync(rounds: 3),
     ["reload", var rounds] when IsNumber(rounds, out var number) => await ReloadFigures.RunAsync(number),
     ["capacity", .. var more, "survival"] => await CapacityAsync(Numbers(more), "Survival"),
@@ -52,9 +50,6 @@ return args switch
     ["timers"] => TimerFigures.Run(),
     ["transport-server", var way, .. var more] when Numbers(more) is [var clients, var input, var snapshot, var seconds] =>
         Baseline.Serve(way, new Traffic(clients, input, snapshot), seconds),
-    ["edge"] => EdgeFigures.Run(seconds: 10),
-    ["edge", var seconds] when IsNumber(seconds, out var number) => EdgeFigures.Run(number),
-    ["edge-relay", var port] when IsNumber(port, out var number) => EdgeFigures.Serve(number),
     ["aged"] => await AgedFigures.RunAsync(),
     _ => Help(),
 };
@@ -76,8 +71,6 @@ static int Help()
 {
     Console.Error.WriteLine("""
         start [loops]      seconds from "dotnet run" until the bots play, with this many busy loops per core (default: none)
-        idle [folder]      CPU of game servers and coordinators with nobody playing, 15 s after the start, alternating with the Release
-                           build in <folder> (three minutes for each)
         reload [rounds]    seconds from saving a rule in the template's game until the world runs it, beside stop, build and start;
                            fails above half of that (3 rounds, six minutes)
         capacity [players servers [seconds]] [survival]
@@ -100,8 +93,6 @@ static int Help()
         upgrade <folder>   a rolling upgrade from the built checkout in <folder> to this build, while the old bots play; fails if a session or
                            acknowledged data is lost (three minutes)
         rollback <folder>  the same, followed by a rolling update back to that checkout (five minutes)
-        edge [seconds]     the UDP relay's throughput per core and added round-trip time, also under a flood of invalid datagrams;
-                           compared with nginx, if installed (10 s each)
         links [seeds]      lag, bandwidth, hand motion and hits on narrow, distant and jittery links, in simulated time; fails if a
                            required figure is missed (4 seeds)
         crowd <folder>     in one process: what 100 to 1000 players in a 100 m square see and cost, beside the checkout in <folder>, whose

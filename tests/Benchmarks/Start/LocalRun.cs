@@ -20,21 +20,11 @@ internal sealed class LocalRun : IAsyncDisposable
     /// <summary>An address on the start screen, such as that of "Play"; empty until the screen is shown.</summary>
     public string AddressOf(string name) => Regex.Match(_appHost.Output, $@"{name} +(http://\S+)").Groups[1].Value;
 
-    /// <summary>The running processes of a checkout's program, such as "GameServer".</summary>
-    public static IEnumerable<Process> Processes(string checkout, string program) =>
-        Process.GetProcessesByName(program).Where(process => process.MainModule?.FileName.StartsWith(checkout, StringComparison.Ordinal) is true);
-
-    /// <summary>Waits until players can log in, and prints when each stage of the start was reached.</summary>
-    public async Task UntilReadyAsync()
+    /// <summary>Waits until the bots play, and prints when each stage of the start was reached.</summary>
+    public async Task UntilPlayingAsync(int bots)
     {
         await UntilAsync("the AppHost starts", () => Task.FromResult(_appHost.Output.Contains("is starting")));
         await UntilAsync("all services are ready", () => Task.FromResult(AddressOf("Gateway").Length > 0));
-    }
-
-    /// <summary>The same until the bots play.</summary>
-    public async Task UntilPlayingAsync(int bots)
-    {
-        await UntilReadyAsync();
         using var gateway = new HttpClient { BaseAddress = new Uri(AddressOf("Gateway")) };
         foreach (var players in (int[])[1, bots])
             await UntilAsync($"{players} of {bots} bots play", async () => (await gateway.GetFromJsonAsync<Mesh>("/v1/mesh"))!.Players >= players);
