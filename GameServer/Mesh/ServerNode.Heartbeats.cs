@@ -30,12 +30,8 @@ internal partial class ServerNode
 
     // By request: the map that the reply's delta builds on.
     private readonly Dictionary<ulong, MeshView> _knownMaps = [];
-    private readonly Wire.GameSupport _gameSupport = new()
-    {
-        Level = MeshBuilds.OwnLevel,
-        Components = ByteString.CopyFrom(MeshBuilds.Of(simulation.World.BuiltGame).Components),
-    };
 
+    private volatile Wire.GameSupport _gameSupport = SupportOf(simulation, givenUp: default);
     private volatile MeshBuilds _builds = MeshBuilds.Unknown;
     private ulong _lastRequest;
     private long _heartbeatSentAt;
@@ -50,6 +46,9 @@ internal partial class ServerNode
 
     /// <summary>For the tick thread. It is another object after each change.</summary>
     public MeshBuilds Builds => _builds;
+
+    /// <summary>Tells the leader which components the database has recorded as given up. Any thread may call it.</summary>
+    public void ReportGivenUp(ComponentSet components) => _gameSupport = SupportOf(simulation, components);
 
     /// <summary>Has a region activated in which a player is about to log in. At the limit, it waits for the gateway's next call.</summary>
     public void Want(RegionId region, long now)
@@ -153,8 +152,7 @@ internal partial class ServerNode
 
         _leaderHeardAt = _now;
         NoteExclusion(reply.Exclusion);
-        if (reply.GameSupport is { } all && (all.Level != _builds.Level || !all.Components.Span.SequenceEqual(_builds.Components)))
-            _builds = new MeshBuilds(all.Level, all.Components.ToByteArray());
+        NoteBuilds(reply.GameSupport);
         _areHandlersKnown = request.Handlers.Count > 0 || (_areHandlersKnown && _term == reply.Leadership?.Term);
         _term = reply.Leadership?.Term ?? 0;
         clock.Follow(reply.MeshTime, TimeSpan.FromMicroseconds(_now - call.SentAt));
@@ -184,4 +182,23 @@ internal partial class ServerNode
 
     [LoggerMessage(2142, LogLevel.Error, "Ignored an unreadable region map (revision {Revision}) from the coordinator at {Address}.")]
     private static partial void LogMapUnreadable(ILogger logger, string address, ulong revision);
+
+    private static Wire.GameSupport SupportOf(Simulation.Simulation simulation, ComponentSet givenUp) => new()
+    {
+        Level = MeshBuilds.OwnLevel,
+        Components = ByteString.CopyFrom(MeshBuilds.Of(simulation.World.BuiltGame).Components.ToBytes()),
+        GivenUp = ByteString.CopyFrom(givenUp.ToBytes()),
+    };
+
+    // A component stays given up after the servers that said so have gone.
+    private void NoteBuilds(Wire.GameSupport? all)
+    {
+        if (all is null)
+            return;
+
+        var givenUp = ComponentSet.Read(all.GivenUp.Span) | _builds.GivenUp;
+        var builds = new MeshBuilds(all.Level, ComponentSet.Read(all.Components.Span), givenUp);
+        if (builds != _builds)
+            _builds = builds;
+    }
 }

@@ -1,4 +1,5 @@
 using PlanetarySurvival.Game;
+using PlanetarySurvival.Simulation.State;
 
 namespace PlanetarySurvival.GameServer.Storage;
 
@@ -11,8 +12,8 @@ internal sealed class HostedGame(GameDefinition? definition)
 
     public GameDefinition? Definition => definition;
 
-    /// <summary>The components that release 1.2 or an earlier one has recorded. Set before <see cref="Activation"/>.</summary>
-    public IReadOnlySet<byte> ComponentsOfEarlierReleases { get; set; } = new HashSet<byte>();
+    /// <summary>Set before <see cref="Activation"/>.</summary>
+    public RecordedComponents Components { get; set; }
 
     /// <summary>Set once the world's record has been checked against this server.</summary>
     public Activation Activation
@@ -29,7 +30,7 @@ internal sealed class HostedGame(GameDefinition? definition)
             return;
 
         _applied = activation;
-        simulation.Activate(runsGame: activation == Activation.Game, ComponentsOfEarlierReleases);
+        simulation.Activate(runsGame: activation == Activation.Game, Components);
     }
 }
 

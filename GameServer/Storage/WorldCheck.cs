@@ -1,5 +1,6 @@
 using Npgsql;
 using NpgsqlTypes;
+using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Storage;
 using PlanetarySurvival.World;
 using PlanetarySurvival.World.Content;
@@ -53,8 +54,9 @@ internal sealed class WorldCheck(NpgsqlDataSource database, Planet planet, GameC
         if (conflicts.Count > 0)
             return conflicts;
 
-        var earlier = await database.ReadRowsAsync(WorldSettingsSql.EarlierComponents, [], row => (byte)row.GetInt32(0), cancellation);
-        Game.ComponentsOfEarlierReleases = earlier.ToHashSet();
+        Game.Components = new RecordedComponents(
+            await ReadComponentsAsync(WorldSettingsSql.EarlierComponents, cancellation),
+            await ReadComponentsAsync(WorldSettingsSql.GivenUpComponents, cancellation));
         Game.Activation = activation;
         foreach (var warning in world.Content.Warnings.Where(_warned.Add))
             Warn?.Invoke(warning);
@@ -64,6 +66,10 @@ internal sealed class WorldCheck(NpgsqlDataSource database, Planet planet, GameC
     /// <summary>Reads only the world's activation.</summary>
     public Task<Activation> ReadActivationAsync(CancellationToken cancellation) =>
         database.RunSerializableAsync(async (connection, token) => (await ReadGameAsync(connection, token)).Activation, cancellation);
+
+    /// <summary>Records that components are replaced or retired for good, and returns how many records that has changed.</summary>
+    public Task<int> GiveUpAsync(ComponentSet components, CancellationToken cancellation) =>
+        database.ChangeRowsAsync(WorldSettingsSql.GiveUp, [components.Numbers.Select(number => (int)number).ToArray()], cancellation);
 
     private static async Task<(Activation Activation, string? Game)> ReadGameAsync(NpgsqlConnection connection, CancellationToken cancellation)
     {
@@ -81,6 +87,9 @@ internal sealed class WorldCheck(NpgsqlDataSource database, Planet planet, GameC
     }
 
     private static NpgsqlParameter Text(string? text) => new() { Value = text ?? (object)DBNull.Value, NpgsqlDbType = NpgsqlDbType.Text };
+
+    private async Task<ComponentSet> ReadComponentsAsync(string sql, CancellationToken cancellation) =>
+        ComponentSet.Of(await database.ReadRowsAsync(sql, [], row => (byte)row.GetInt32(0), cancellation));
 
     private List<string> Conflicts(StoredWorld world)
     {

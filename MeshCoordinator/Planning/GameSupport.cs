@@ -6,7 +6,8 @@ namespace PlanetarySurvival.MeshCoordinator.Planning;
 /// <summary>What a server's build knows of games (rule G7). The default is that of release 1.2 and before, which report nothing.</summary>
 /// <param name="Level">Of the game API.</param>
 /// <param name="Components">A bit for each component that a type of its game has.</param>
-internal readonly record struct GameSupport(uint Level, Vector256<byte> Components);
+/// <param name="GivenUp">A bit for each component that the database has recorded as replaced or retired.</param>
+internal readonly record struct GameSupport(uint Level, Vector256<byte> Components, Vector256<byte> GivenUp = default);
 
 /// <summary>The <see cref="GameSupport"/> of each server, by name, because a server that restarts may come back with its build.</summary>
 internal sealed class SupportBook
@@ -32,7 +33,7 @@ internal sealed class SupportBook
         foreach (var (name, (support, at)) in _byName)
         {
             if (now - at < AbsentCountsFor || state.Servers.GetValueOrDefault(name) is { IsLive: true })
-                all = new GameSupport(Math.Min(all.Level, support.Level), all.Components | support.Components);
+                all = new(Math.Min(all.Level, support.Level), all.Components | support.Components, all.GivenUp | support.GivenUp);
             else
                 _byName.Remove(name);
         }

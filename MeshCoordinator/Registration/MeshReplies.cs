@@ -49,8 +49,13 @@ internal static class MeshReplies
             Strikes = (uint)strikes,
             MillisecondsLeft = (ulong)Math.Max(0, left.TotalMilliseconds),
         };
-        reply.GameSupport = answer.GameSupport is var (level, components)
-            ? new() { Level = level, Components = ByteString.CopyFrom(MemoryMarshal.AsBytes([components])) }
+        reply.GameSupport = answer.GameSupport is var (level, components, givenUp)
+            ? new()
+            {
+                Level = level,
+                Components = ByteString.CopyFrom(MemoryMarshal.AsBytes([components])),
+                GivenUp = ByteString.CopyFrom(MemoryMarshal.AsBytes([givenUp])),
+            }
             : null;
         reply.OthersReachDatabase = answer.OthersReachDatabase;
         reply.ReplicaChanges.AddRange(answer.ReplicaChanges.Select(MeshMapView.Entry));

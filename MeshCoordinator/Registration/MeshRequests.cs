@@ -87,8 +87,8 @@ internal static class MeshRequests
             Time = (request.MachineTime, request.MeshTime),
             WorldTime = WorldTimeOf(request.WorldTime),
             Build = MeshFields.Shortened(request.Build),
-            GameSupport = request.GameSupport is { Components.Length: 32 } support
-                ? new(support.Level, Vector256.Create(support.Components.Span))
+            GameSupport = request.GameSupport is { Components.Length: 32, GivenUp.Length: 32 } support
+                ? new(support.Level, Vector256.Create(support.Components.Span), Vector256.Create(support.GivenUp.Span))
                 : default,
             Ticking = Duration(request.TickingMilliseconds),
             Lost = Duration(request.LostMilliseconds),

@@ -36,9 +36,9 @@ public sealed partial class GameBuilder
     /// Converts a component that no type has any more into another, before any handler sees the entity, and deletes the old bytes. Keep
     /// the old struct as it was. An entity whose old component was all zeros is not converted. Several conversions may read or write the
     /// same component, and may form a chain. While any server's build still has the old component, nothing is converted, and handlers
-    /// that use the new one wait.
+    /// that use the new one wait. If an earlier build comes back afterwards, its handlers that use the old one wait.
     /// </summary>
-    /// <param name="convert">Changes the new component. It runs again if a rollback lets an earlier build write the old one.</param>
+    /// <param name="convert">Changes the new component.</param>
     public GameBuilder Replaces<TOld, TNew>(Conversion<TOld, TNew> convert)
         where TOld : unmanaged
         where TNew : unmanaged

@@ -421,9 +421,9 @@ public sealed class Simulation
     public void DatabaseProbed(DatabaseProbed answer) => _database.Probed(answer);
 
     /// <summary>The world has been activated: it may hold extended records from now on, and runs this server's game if <paramref name="runsGame"/>.</summary>
-    public void Activate(bool runsGame) => Activate(runsGame, new HashSet<byte>());
+    public void Activate(bool runsGame) => Activate(runsGame, default);
 
-    internal void Activate(bool runsGame, IReadOnlySet<byte> componentsOfEarlierReleases)
+    internal void Activate(bool runsGame, RecordedComponents recorded)
     {
         _world.IsExtended = true;
         foreach (var (peer, _) in _world.Peers.Where(peer => peer.Value.Version < LinkVersion.Extended).ToArray())
@@ -432,7 +432,7 @@ public sealed class Simulation
             return;
 
         var game = _world.BuiltGame ?? throw new InvalidOperationException("This server was built without a game.");
-        _game.Activate(game, HandlerTimes, componentsOfEarlierReleases);
+        _game.Activate(game, HandlerTimes, recorded);
     }
 
     /// <summary>An operator says something to all players of the mesh; the others are told by their own servers.</summary>

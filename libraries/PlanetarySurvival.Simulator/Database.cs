@@ -51,6 +51,9 @@ internal sealed partial class Database(Timeline time, Observer observer, Rule wi
 
     public List<Mail> Mail { get; } = [];
 
+    /// <summary>The components that <c>world_content</c> has as given up.</summary>
+    public HashSet<byte> GivenUp { get; } = [];
+
     public IEnumerable<(RegionId Cell, byte[] State)> Entities => _lumps.Select(row => (row.Key.Cell, row.Value.State!));
 
     /// <summary>What the regions' rows say of themselves.</summary>
@@ -96,7 +99,8 @@ internal sealed partial class Database(Timeline time, Observer observer, Rule wi
     /// <summary>Takes a snapshot of all tables. The result puts it back.</summary>
     public Action Snapshot()
     {
-        return Of(_players) + Of(_fences) + Of(_notes) + Of(_held) + Of(_made) + Of(_chunks) + Of(_lumps) + Of(_worldClock) + Of(Mail);
+        return Of(_players) + Of(_fences) + Of(_notes) + Of(_held) + Of(_made) + Of(_chunks) + Of(_lumps) + Of(_worldClock) + Of(Mail) +
+            Of(GivenUp);
 
         static Action Of<T>(ICollection<T> table)
         {

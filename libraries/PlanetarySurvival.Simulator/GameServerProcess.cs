@@ -42,7 +42,7 @@ internal sealed partial class GameServerProcess : Process
     {
         _mesh = mesh;
         Incarnation = incarnation;
-        _simulation = new Simulation.Simulation(name, Incarnation, mesh.Planet, mesh.OptionsOf(name), mesh.Terrain, mesh.NextBuild(name));
+        _simulation = new Simulation.Simulation(name, Incarnation, mesh.Planet, mesh.OptionsOf(name), mesh.Terrain, mesh.NextBuild());
         _simulation.World.ArrivalInferred = transfer => mesh.Matter.OnArrivalInferred(transfer);
         MeshTime = new MeshClock(Machine, UnseenMeters.Factory, NullLogger<MeshClock>.Instance);
         _node = new MutableNode(mesh, Options = mesh.MeshOptionsOf(name), _simulation, _inbox, _releases, MeshTime);
@@ -161,9 +161,32 @@ internal sealed partial class GameServerProcess : Process
             return;
         }
 
-        _simulation.Activate(runsGame: _mesh.Game is not null);
+        var givenUp = ComponentSet.Of(_mesh.Database.GivenUp);
+        _simulation.Activate(runsGame: _mesh.Game is not null, new RecordedComponents(default, givenUp));
+        GiveUpInTime(givenUp);
         _simulation.Transaction?.Committed = (region, effects) => GameLedger.Note(region, effects, _mesh.Game!.Game);
         World.ExpiresEarly = _mesh.ExpiresEarly;
+    }
+
+    // As GivenUpComponents.
+    private void GiveUpInTime(ComponentSet recorded)
+    {
+        recorded |= _node.Builds.GivenUp;
+        _node.ReportGivenUp(recorded);
+        if ((recorded | MeshBuilds.Of(World.BuiltGame).GivenUp) == recorded)
+            return;
+
+        Later(250 * Timeline.Millisecond, () =>
+        {
+            var due = _node.Builds.ToGiveUp(World.BuiltGame);
+            _mesh.Database.Ask(this, Record, answer => GiveUpInTime(answer is null ? recorded : recorded | due));
+
+            object Record()
+            {
+                _mesh.Database.GivenUp.UnionWith(due.Numbers);
+                return due;
+            }
+        });
     }
 
     private void TickInTime()

@@ -15,7 +15,6 @@ internal sealed partial class WholeMesh
     private const ulong FirstEntity = 2_000_000;
     private const ulong FirstStructure = 3_000_000;
 
-    private readonly HashSet<string> _upgradedForGood = [];
     private bool _isUpgraded;
 
     /// <summary>Null if the mesh runs no game.</summary>
@@ -28,21 +27,8 @@ internal sealed partial class WholeMesh
 
     public Mailbox Mailbox { get; }
 
-    /// <summary>
-    /// The build that a server starts with now. An update that replaces a component is not rolled back, since the previous build would read
-    /// what was converted as zeros.
-    /// </summary>
-    public GameDefinition? NextBuild(string server)
-    {
-        if (Game?.Previous is not { } previous || _isUpgraded || _upgradedForGood.Contains(server))
-            return Game?.Game;
-        if (Time.Chance(0.6))
-            return previous;
-
-        if (Game.Game.Replacements.Any(replacement => previous.ComponentNumbers.Contains(replacement.Old.Number)))
-            _upgradedForGood.Add(server);
-        return Game.Game;
-    }
+    /// <summary>The build that a server starts with now.</summary>
+    public GameDefinition? NextBuild() => Game?.Previous is { } previous && !_isUpgraded && Time.Chance(0.6) ? previous : Game?.Game;
 
     /// <summary>Whether the faults are under way.</summary>
     public bool IsInStorm { get; private set; }

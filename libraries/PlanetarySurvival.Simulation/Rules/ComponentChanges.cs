@@ -6,19 +6,22 @@ namespace PlanetarySurvival.Simulation.Rules;
 /// <summary>
 /// Decides which of the game's replacements and retirements may run (rule G7). A server that still has the old component would read it
 /// as zeros afterwards. Until then the new component is not used either, or a player would have one state on each kind of server.
+/// A build that comes back after its component was given up does not use that component.
 /// </summary>
 internal sealed class ComponentChanges
 {
     private readonly HashSet<Layout> _kept = [];
     private readonly HashSet<Layout> _waiting = [];
+    private readonly ComponentSet _givenUp;
 
     /// <param name="game">This server's game.</param>
     /// <param name="builds">The builds of all servers.</param>
-    /// <param name="ofEarlierReleases">The components that the world had before it first ran this release.</param>
-    public ComponentChanges(GameDefinition game, MeshBuilds builds, IReadOnlySet<byte> ofEarlierReleases)
+    /// <param name="recorded">What this server has read at its start, which holds before any leader has answered.</param>
+    public ComponentChanges(GameDefinition game, MeshBuilds builds, RecordedComponents recorded)
     {
         Builds = builds;
-        Retired = [.. game.Retired.Where(number => builds.AreOfOwnLevel && !builds.AnyHas(number))];
+        _givenUp = builds.GivenUp | recorded.GivenUp;
+        Retired = [.. game.Retired.Where(number => IsGivenUpByAll(number) && !builds.Components.Contains(number))];
 
         // Each round can find a further link of a chain, or another part of a split.
         for (var round = 0; round <= game.Replacements.Length; round++)
@@ -26,14 +29,17 @@ internal sealed class ComponentChanges
             foreach (var (_, old, component, _) in game.Replacements)
             {
                 // An earlier release does not say what it has. It has made the replacements whose components it has recorded.
-                if (!builds.AnyHas(old.Number) && !_kept.Contains(old) && !_waiting.Contains(old) &&
-                    (builds.AreOfOwnLevel || ofEarlierReleases.Contains(component.Number)))
+                if (!builds.Components.Contains(old.Number) && !_kept.Contains(old) && !_waiting.Contains(old) &&
+                    (IsGivenUpByAll(old.Number) || recorded.OfEarlierReleases.Contains(component.Number)))
                     continue;
 
                 _kept.Add(old);
                 _waiting.Add(component);
             }
         }
+
+        // Once the leader says so, it also tells each server that joins later.
+        bool IsGivenUpByAll(byte number) => builds.AreOfOwnLevel && builds.GivenUp.Contains(number);
     }
 
     public MeshBuilds Builds { get; }
@@ -45,6 +51,9 @@ internal sealed class ComponentChanges
 
     /// <summary>Whether handlers must not use a component yet.</summary>
     public bool IsWaiting(Layout component) => _waiting.Count > 0 && _waiting.Contains(component);
+
+    /// <summary>Whether a later build has replaced or retired a component of this one.</summary>
+    public bool IsGivenUp(Layout component) => _givenUp.Contains(component.Number);
 
     /// <summary>Whether a block has bytes that are to be deleted or converted.</summary>
     public bool AreDue(ReadOnlySpan<byte> block, EntityType? type)

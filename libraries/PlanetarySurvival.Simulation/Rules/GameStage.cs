@@ -28,13 +28,13 @@ internal sealed class GameStage(
     public Transaction? Transaction => messages.Transaction;
 
     /// <summary>The world runs the game from now on.</summary>
-    public void Activate(GameDefinition game, HandlerTimes? times, IReadOnlySet<byte> componentsOfEarlierReleases)
+    public void Activate(GameDefinition game, HandlerTimes? times, RecordedComponents recorded)
     {
         world.Game = game;
         messages.Transaction ??= new Transaction(world, game, surroundings, access, contents, structures)
         {
             Times = times,
-            ComponentsOfEarlierReleases = componentsOfEarlierReleases,
+            RecordedComponents = recorded,
         };
     }
 

@@ -25,13 +25,13 @@ internal sealed class HandlerLog(ServerWorld world)
         world.Output.Requests.Add(new HandlerFailed(handler, self, cause) { IsRepeat = isRepeat });
     }
 
-    public void Waits(string handler, EntityId self, string feature)
+    public void Waits(string handler, EntityId self, string condition)
     {
         if (_waitedTicks.TryGetValue(handler, out var tick) && world.Tick - tick < TicksPerFailure)
             return;
 
         _waitedTicks[handler] = world.Tick;
-        world.Output.Requests.Add(new HandlerLogged(handler, self, $"The handler waits until every server's build knows {feature}."));
+        world.Output.Requests.Add(new HandlerLogged(handler, self, $"The handler waits until {condition}."));
     }
 
     public void Write(string handler, EntityId self, string text)

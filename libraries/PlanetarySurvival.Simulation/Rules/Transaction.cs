@@ -51,10 +51,10 @@ internal sealed partial class Transaction(
     public Loot Loot => field ??= new(world);
 
     /// <summary>See <see cref="ComponentChanges"/>.</summary>
-    public IReadOnlySet<byte> ComponentsOfEarlierReleases { get; init; } = new HashSet<byte>();
+    public RecordedComponents RecordedComponents { get; init; }
 
     public ComponentChanges Changes => field =
-        ReferenceEquals(field?.Builds, world.Builds) ? field : new ComponentChanges(Game, world.Builds, ComponentsOfEarlierReleases);
+        ReferenceEquals(field?.Builds, world.Builds) ? field : new ComponentChanges(Game, world.Builds, RecordedComponents);
 
     /// <summary>Null if nothing is timed.</summary>
     public HandlerTimes? Times { get; init; }
@@ -375,18 +375,20 @@ internal sealed partial class Transaction(
     private void AwaitRelease(string feature)
     {
         if (!world.Builds.AreOfOwnLevel)
-            Await(feature);
+            Await($"every server's build knows {feature}");
     }
 
     private void AwaitReplacement(Layout component)
     {
-        if (Changes.IsWaiting(component))
-            Await(component.Name);
+        if (Changes.IsGivenUp(component))
+            Await($"this server runs the build that has replaced or retired {component.Name}");
+        else if (Changes.IsWaiting(component))
+            Await($"every server's build knows {component.Name}");
     }
 
-    private void Await(string feature)
+    private void Await(string condition)
     {
-        _log.Waits(Running!, _self.Id, feature);
+        _log.Waits(Running!, _self.Id, condition);
         Refuse(ActionRefusal.TooSoon);
     }
 

@@ -4,27 +4,31 @@ namespace PlanetarySurvival.Simulation.State;
 
 /// <summary>What holds for the builds of all game servers together, as the leader has last told it (rule G7).</summary>
 /// <param name="Level">The lowest level of the game API among them. Release 1.2 and earlier have level 0.</param>
-/// <param name="Components">A bit for each component that the game has on any of them. Those of level 0 do not say.</param>
-internal sealed record MeshBuilds(uint Level, byte[] Components)
+/// <param name="Components">Those that the game has on any of them. Servers of level 0 do not say.</param>
+/// <param name="GivenUp">The components that the database has recorded as replaced or retired.</param>
+internal sealed record MeshBuilds(uint Level, ComponentSet Components, ComponentSet GivenUp)
 {
     /// <summary>It knows timers, population, orders for structures, paths and the pushing of players.</summary>
     public const uint OwnLevel = 1;
 
-    private const int ComponentBytes = 32;
-
     /// <summary>Until a leader has told more, any other server may be of an earlier release.</summary>
-    public static readonly MeshBuilds Unknown = new(0, new byte[ComponentBytes]);
+    public static readonly MeshBuilds Unknown = new(0, default, default);
 
     public bool AreOfOwnLevel => Level >= OwnLevel;
 
-    /// <summary>A mesh in which all servers run this build.</summary>
-    public static MeshBuilds Of(GameDefinition? game)
-    {
-        var bits = new byte[ComponentBytes];
-        foreach (var number in game?.ComponentNumbers ?? [])
-            bits[number / 8] |= (byte)(1 << (number % 8));
-        return new MeshBuilds(OwnLevel, bits);
-    }
+    /// <summary>A mesh in which all servers have run this build for a while.</summary>
+    public static MeshBuilds Of(GameDefinition? game) =>
+        new(OwnLevel, ComponentSet.Of(game?.ComponentNumbers ?? []), ComponentSet.Of(DroppedBy(game)));
 
-    public bool AnyHas(byte component) => (Components.ElementAtOrDefault(component / 8) >> (component % 8) & 1) != 0;
+    /// <summary>The components that a game replaces or retires and that no server has any more, but that are not yet given up.</summary>
+    public ComponentSet ToGiveUp(GameDefinition? game) =>
+        ComponentSet.Of(DroppedBy(game).Where(number => AreOfOwnLevel && !Components.Contains(number) && !GivenUp.Contains(number)));
+
+    private static IEnumerable<byte> DroppedBy(GameDefinition? game) =>
+        game is null ? [] : game.Replacements.Select(replacement => replacement.Old.Number).Concat(game.Retired);
 }
+
+/// <summary>What the database said of the game's components when this server checked the world.</summary>
+/// <param name="OfEarlierReleases">Those that the world had before it first ran a release after 1.2.</param>
+/// <param name="GivenUp">Those that a build has replaced or retired.</param>
+internal readonly record struct RecordedComponents(ComponentSet OfEarlierReleases, ComponentSet GivenUp);

@@ -44,6 +44,11 @@ public static class WorldSettingsSql
 
     public const string EarlierComponents = "SELECT number FROM world_content WHERE kind = 'component' AND api_level IS NULL";
 
+    public const string GivenUpComponents = "SELECT number FROM world_content WHERE kind = 'component' AND is_given_up";
+
+    public const string GiveUp =
+        "UPDATE world_content SET is_given_up = true WHERE kind = 'component' AND number = ANY($1) AND is_given_up IS NULL";
+
     public const string Save =
         """
         INSERT INTO world_settings (id, seed, radius_metres, generator_version, format_version) VALUES (1, $1, $2, $3, $4)

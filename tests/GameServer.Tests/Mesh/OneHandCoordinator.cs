@@ -145,6 +145,7 @@ internal sealed class OneHandCoordinator : Wire.MeshCoordinator.MeshCoordinatorB
             }
 
             reply.Ok = true;
+            reply.GameSupport = request.GameSupport;
             _revision = !request.Draining || OtherServer is null ? 1ul : KeepsAsBackup ? 2ul : 3ul;
             if (request.MapRevision < _revision)
                 reply.Map = Map(request);

@@ -1,5 +1,8 @@
 using PlanetarySurvival.Game;
+using PlanetarySurvival.GameServer.Mesh;
 using PlanetarySurvival.GameServer.Storage;
+using PlanetarySurvival.GameServer.Tests.Mesh;
+using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Storage;
 using PlanetarySurvival.Testing;
 using PlanetarySurvival.World;
@@ -14,8 +17,9 @@ public sealed class GameCheckTests(WorldDatabase world) : IClassFixture<WorldDat
 
     public async ValueTask InitializeAsync()
     {
+        string[] tables = ["world_settings", "world_content", "game_builds", "players", "region_journals"];
         if (PostgresServer.IsInstalled)
-            await world.ExecuteAsync("DELETE FROM world_settings; DELETE FROM world_content; DELETE FROM game_builds; DELETE FROM players");
+            await world.ExecuteAsync(string.Join(';', tables.Select(table => $"DELETE FROM {table}")));
     }
 
     public ValueTask DisposeAsync() => default;
@@ -109,12 +113,28 @@ public sealed class GameCheckTests(WorldDatabase world) : IClassFixture<WorldDat
         await StartAsync(new Farm<Crop>());
         var check = Check(new Farm<Crop>());
         await check.FindConflictsAsync(default);
-        Assert.Empty(check.Game.ComponentsOfEarlierReleases);
+        Assert.Equal(default, check.Game.Components);
 
         await world.ExecuteAsync("UPDATE world_content SET api_level = NULL");
         await check.FindConflictsAsync(default);
 
-        Assert.Equal([1], check.Game.ComponentsOfEarlierReleases.Select(number => (int)number));
+        Assert.Equal(new RecordedComponents(ComponentSet.Of(1), default), check.Game.Components);
+    }
+
+    [Fact]
+    public async Task A_build_that_comes_back_knows_which_of_its_components_were_given_up()
+    {
+        await StartAsync(new Farm<Crop>());
+        await using var coordinator = await OneHandCoordinator.StartAsync();
+        await using var server = await TestServer.StartAsync(
+            coordinators: [coordinator.Address], database: world.ConnectionString, settings: ["--Planet:Seed=7"],
+            game: new GameDefinition(new Farm<Weed> { Retired = 1 }));
+        await Wait.UntilAsync(() => server.Get<ServerNode>().Builds.GivenUp.Contains(1), "the leader has heard of it");
+
+        var check = Check(new Farm<Crop>());
+        Assert.Empty(await check.FindConflictsAsync(default));
+
+        Assert.Equal(ComponentSet.Of(1), check.Game.Components.GivenUp);
     }
 
     private async Task<Activation> StartAsync(IGame game)

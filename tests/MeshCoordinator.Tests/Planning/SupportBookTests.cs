@@ -1,3 +1,4 @@
+using System.Runtime.Intrinsics;
 using PlanetarySurvival.MeshCoordinator.Mesh;
 using PlanetarySurvival.MeshCoordinator.Planning;
 using PlanetarySurvival.MeshCoordinator.Tests.Mesh;
@@ -37,13 +38,22 @@ public sealed class SupportBookTests
         Assert.Equal(1u, Level(Given.Servers(1).Apply([Given.Registration(1, start: 2)]), seconds: 1));
     }
 
+    [Fact]
+    public void A_component_that_one_server_has_given_up_is_given_up_for_all()
+    {
+        var givenUp = Vector256.CreateScalar((byte)2);
+        Hear(server: 1, start: 1, level: 1, givenUp);
+
+        Assert.Equal(givenUp, _book.OfAll(Given.Servers(2), _reports, TimeSpan.Zero)?.GivenUp);
+    }
+
     private uint? Level(MeshState state, int seconds) => _book.OfAll(state, _reports, TimeSpan.FromSeconds(seconds))?.Level;
 
-    private void Hear(int server, int start, uint level)
+    private void Hear(int server, int start, uint level, Vector256<byte> givenUp = default)
     {
         var report = new ServerReport(Given.Incarnation(server, start), TimeSpan.Zero, new(0, 1, 0.5, 100), default, [], [], [], false)
         {
-            GameSupport = new(level, default),
+            GameSupport = new(level, default, givenUp),
         };
         _reports.Observe(report);
         _book.Hear(Given.Holder(server).Server, report);

@@ -53,15 +53,19 @@ public sealed class ReplacementTests
     }
 
     [Theory]
-    [InlineData(true)]
-    [InlineData(false)]
-    public void Nothing_is_converted_retired_or_used_while_another_server_may_have_the_old_component(bool isOfThisRelease)
+    [InlineData("has the old components")]
+    [InlineData("has not recorded the change")]
+    [InlineData("may have servers of 1.2")]
+    public void Nothing_is_converted_retired_or_used_while_another_server_may_have_the_old_component(string mesh)
     {
         var game = Define(game => game.Retire(4).Replaces<Stats, Purse>((old, ref now) => now.Coins = old.Coins));
         var rig = new GameRig(game);
-        var components = MeshBuilds.Of(Before).Components;
-        components[0] |= 1 << 4;
-        rig.Owner.World.Builds = isOfThisRelease ? new MeshBuilds(MeshBuilds.OwnLevel, components) : MeshBuilds.Unknown;
+        rig.Owner.World.Builds = mesh switch
+        {
+            "has the old components" => MeshBuilds.Of(game) with { Components = ComponentSet.Of(1, 2, 3, 4) },
+            "has not recorded the change" => MeshBuilds.Of(game) with { GivenUp = default },
+            _ => MeshBuilds.Unknown,
+        };
         var player = rig.Join(GameRig.Beside(10, 10));
         player.State.Game.Components = [1, 2, 5, 9, 4, 1, 7];
 
@@ -79,9 +83,29 @@ public sealed class ReplacementTests
     {
         var game = Define(game => game.Replaces<Stats, Purse>((_, ref _) => { }));
 
-        var changes = new ComponentChanges(game, MeshBuilds.Unknown, new HashSet<byte> { 1, 3 });
+        var changes = new ComponentChanges(game, MeshBuilds.Unknown, new RecordedComponents(ComponentSet.Of(1, 3), default));
 
         Assert.True(changes.MayRun(game.Replacements[0]) && !changes.IsWaiting(game.Replacements[0].New));
+    }
+
+    [Fact]
+    public void A_build_that_comes_back_does_not_use_a_component_that_was_given_up()
+    {
+        var game = Define(_ => { });
+        var rig = new GameRig(game);
+        rig.Owner.World.Builds = MeshBuilds.Of(game) with { GivenUp = ComponentSet.Of(3) };
+        var player = rig.Join(GameRig.Beside(10, 10));
+
+        Assert.Equal((ActionRefusal.TooSoon, ActionRefusal.None), (player.Perform(new Earn()), player.Perform(new Heal())));
+        Assert.Equal("The handler waits until this server runs the build that has replaced or retired Purse.", Assert.Single(rig.Lines));
+    }
+
+    [Fact]
+    public void A_server_knows_from_the_database_what_was_given_up_before_a_leader_answers()
+    {
+        var changes = new ComponentChanges(Before, MeshBuilds.Unknown, new RecordedComponents(default, ComponentSet.Of(1)));
+
+        Assert.True(changes.IsGivenUp(Layout.Of<Stats>(Layout.Roles.Component)));
     }
 
     private static GameRig Open(byte[] stored, Action<GameBuilder> define)
