@@ -5,7 +5,7 @@ using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.Integration.Tests;
 
-/// <summary>A real game server of release 1.0, built from the repository's history, beside one of this build.</summary>
+/// <summary>A real game server of the previous release, built from the git history, beside one of this build. Both run the game.</summary>
 [Collection("whole mesh")]
 [Trait("Tier", "2")]
 public sealed class ReleasedServerTests
@@ -18,7 +18,8 @@ public sealed class ReleasedServerTests
     {
         SystemPart.RequireLinux();
         await ChildProcess.RunAsync("/", [SourceRoot.Find("tests", "build-released-server")]);
-        var program = SourceRoot.Find("artifacts", "release-1.0", "GameServer");
+        var folder = Directory.ResolveLinkTarget(SourceRoot.Find("artifacts", "previous-release"), returnFinalTarget: true)!;
+        var program = Path.Combine(folder.FullName, "GameServer");
         await using var mesh = new MeshApplication
         {
             Servers = 2,
@@ -27,13 +28,18 @@ public sealed class ReleasedServerTests
             Customize = builder =>
                 builder.Resources.Single(one => one.Name == Old).Annotations.OfType<ExecutableAnnotation>().Last().Command = program,
         };
-        mesh.Settings.Add((New, "Game__ActivateInNewWorld", "false"));
         await mesh.InitializeAsync();
         Assert.Equal(program, mesh.ExecutableOf(Old));
+        Assert.Contains("runs the game Survival", await mesh.OpsAsync("game", "show"), StringComparison.Ordinal);
         await using var walker = await Walker.EnterAsync(mesh, "ada", spawn: Spawn.BesideBorder);
         walker.Behaviour = Walker.AroundThePole;
-        foreach (var server in (string[])[Old, New, Old])
-            await walker.UntilAsync(client => client.Server == server && client.Inventory.Total > 0, $"gathers on {server}");
+        await GatherOnAsync(Old, New);
+
+        // Records and ghosts of a player who has been teleported have bits that the old server does not know.
+        await walker.SettleAsync();
+        await mesh.OpsAsync("teleport", "ada", Spawn.BesideBorder.Place.ToString(), "--wait", "60");
+        walker.Behaviour = Walker.AroundThePole;
+        await GatherOnAsync(New, Old, New, Old);
 
         await mesh.CommandAsync(New, DrainCommands.Drain);
         await mesh.UntilAsync(now => now.Regions.All(region => region is { Owner: Old, Open: true }), "all regions have migrated");
@@ -49,5 +55,11 @@ public sealed class ReleasedServerTests
         Assert.True(walker.Read(client => client.Position).DistanceMetres(place) < 0.01);
         Assert.Equal(inventory, walker.Read(client => client.Inventory));
         Assert.Equal(0, walker.Read(client => client.Statistics.InputsSafeBroken));
+
+        async Task GatherOnAsync(params string[] servers)
+        {
+            foreach (var server in servers)
+                await walker.UntilAsync(client => client.Server == server && client.Inventory.Total > 0, $"gathers on {server}");
+        }
     }
 }

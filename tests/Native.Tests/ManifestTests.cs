@@ -1,5 +1,6 @@
 using PlanetarySurvival.Game;
 using PlanetarySurvival.Native.Manifests;
+using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.Native.Tests;
 
@@ -23,6 +24,20 @@ public sealed class ManifestTests
         Assert.Equal(game.Content.Recipes, read.Content.Recipes);
         Assert.Equal(game.Content.Structures.Select(kind => (kind.Shape, kind.Cost)),
             read.Content.Structures.Select(kind => (kind.Shape, kind.Cost)));
+    }
+
+    [Fact]
+    public void The_manifest_of_a_released_game_is_read_whole()
+    {
+        var released = File.ReadAllText(Fixtures.PathOf("29ded457", "Survival.manifest.json"));
+
+        var read = GameManifest.Read(released);
+
+        var game = GameDefinition.Of<Samples.Survival>();
+        Assert.Equal(["crawler"], read.ClientTypes.Select(type => type.Name));
+        Assert.Subset(game.ClientSchema.ToHashSet(), read.ClientSchema.ToHashSet());
+        Assert.Contains(read.ClientLayouts, layout => layout.Name == nameof(Samples.Door));
+        Assert.Contains(read.Content.Items, item => item.Name == "spear");
     }
 
     private static IEnumerable<string> TypesOf(GameDefinition game) =>

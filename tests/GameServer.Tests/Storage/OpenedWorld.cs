@@ -11,20 +11,26 @@ using PlanetarySurvival.World;
 
 namespace PlanetarySurvival.GameServer.Tests.Storage;
 
-/// <summary>Opens the eight regions at the north pole of a stored world with a real server's storage and simulation, and lists what is in them.</summary>
+/// <summary>
+/// Opens a stored world with a real server's storage and simulation, and lists what is in it: in the eight regions at the north pole, and
+/// in the eight at the planet's centre, where named entities are.
+/// </summary>
 internal static class OpenedWorld
 {
     private const ulong Epoch = 2;
     private static readonly DateTimeOffset s_time = new(2026, 1, 1, 0, 0, 0, TimeSpan.Zero);
     private static readonly RegionId[] s_regions =
-        [.. from x in new[] { -1, 0 } from y in new[] { 3, 4 } from z in new[] { -1, 0 } select new RegionId(0, x, y, z)];
+    [
+        .. from top in new[] { 4, 0 } from x in new[] { -1, 0 } from y in new[] { top - 1, top } from z in new[] { -1, 0 }
+           select new RegionId(0, x, y, z),
+    ];
 
     /// <summary>Lines for each edited chunk, entity, player and mail. The time of day stands still, so machines do not work.</summary>
-    public static async Task<string[]> DescribeAsync(string database, string journalFolder, bool activatesGame = false)
+    public static async Task<string[]> DescribeAsync(string database, string journalFolder, IGame game, bool activatesGame = false)
     {
         await using var server = await TestServer.StartAsync(
             ticks: false, database: database, settings: ["--Planet:Seed=7", $"--Journal:Folder={journalFolder}"],
-            game: GameDefinition.Of<Survival>());
+            game: new GameDefinition(game));
         var (simulation, store, gate) = (server.Get<Simulation.Simulation>(), server.Get<PlayerStore>(), server.Get<MigrationGate>());
         await Wait.UntilAsync(() => gate.IsOpen || gate.Conflicts.Count > 0, "the server has checked the world");
         Assert.Empty(gate.Conflicts);
@@ -48,6 +54,12 @@ internal static class OpenedWorld
             var row = await table.ClaimAsync(request, default);
             lines.Add($"row of player {id}: {row.Outcome} at {row.Place?.X} {row.Place?.Y} {row.Place?.Z}, {Describe(row.Inventory, row.Progress)}");
             lines.AddRange(DescribeGame($"row of player {id}", PlayerGameState.Of(row.Extension)));
+        }
+
+        foreach (var name in game is SurvivalWithClans ? ["Red Foxes", "red  foxes", "Bären"] : Array.Empty<string>())
+        {
+            var address = EntityAddress.Named(SurvivalWithClans.ClanType, name);
+            lines.Add($"clan '{name}': {DescribeGame(Entities().Single(entity => entity.Body.Id.Value == address.Id.Value))}");
         }
 
         if (Entities().Any(entity => entity.IsMessage))

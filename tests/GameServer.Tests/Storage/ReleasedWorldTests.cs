@@ -1,4 +1,6 @@
 using Npgsql;
+using PlanetarySurvival.Game;
+using PlanetarySurvival.Samples;
 using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.GameServer.Tests.Storage;
@@ -12,6 +14,8 @@ public sealed class ReleasedWorldTests
     [InlineData("7fdf523", "rows")]
     [InlineData("e97e50fd", "journal")]
     [InlineData("e97e50fd", "rows")]
+    [InlineData("29ded457", "journal")]
+    [InlineData("29ded457", "rows")]
     [InlineData("dd1dfa4", "journal", true)]
     [InlineData("7fdf523", "journal", true)]
     public async Task A_released_world_opens_with_everything_that_its_own_build_found(string release, string source, bool activatesGame = false)
@@ -30,7 +34,8 @@ public sealed class ReleasedWorldTests
             foreach (var file in source == "rows" ? [] : Directory.GetFiles(Fixtures.PathOf(release, "journal")))
                 File.Copy(file, Path.Combine(journal.FullName, Path.GetFileName(file)));
 
-            var found = await OpenedWorld.DescribeAsync(world, journal.FullName, activatesGame);
+            IGame game = release == "29ded457" ? new SurvivalWithClans() : new Survival();
+            var found = await OpenedWorld.DescribeAsync(world, journal.FullName, game, activatesGame);
 
             Assert.Equal(await File.ReadAllLinesAsync(Fixtures.PathOf(release, $"expected-{source}.txt")), found);
         }

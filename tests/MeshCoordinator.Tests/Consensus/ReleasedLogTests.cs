@@ -12,6 +12,7 @@ public sealed class ReleasedLogTests
     [InlineData("dd1dfa4")]
     [InlineData("7fdf523")]
     [InlineData("e97e50fd")]
+    [InlineData("29ded457")]
     public async Task A_released_snapshot_and_log_give_the_map_that_their_own_build_had(string release)
     {
         await using var group = new RaftGroup(size: 1) { Voters = 1 };
@@ -23,6 +24,9 @@ public sealed class ReleasedLogTests
         AssertContains(
             JsonNode.Parse(await File.ReadAllTextAsync(Fixtures.PathOf(release, "expected-map.json"))),
             JsonNode.Parse(MeshMapJson.Write(group.Logs[0]!.Applied)));
+        Assert.Equal(
+            release == "29ded457" ? await File.ReadAllLinesAsync(Fixtures.PathOf(release, "expected-isolations.txt")) : [],
+            group.Logs[0]!.Applied.Isolations.Select(one => $"{one.Part}: {one.Detail}"));
     }
 
     // Later builds may add fields.

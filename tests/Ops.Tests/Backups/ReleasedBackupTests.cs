@@ -1,6 +1,7 @@
 using Npgsql;
 using PlanetarySurvival.Game;
 using PlanetarySurvival.GameServer.Storage;
+using PlanetarySurvival.GameServer.Tests.Storage;
 using PlanetarySurvival.Samples;
 using PlanetarySurvival.Storage;
 using PlanetarySurvival.Testing;
@@ -16,8 +17,10 @@ public sealed class ReleasedBackupTests(BackedUpWorld world) : IClassFixture<Bac
     [InlineData("dd1dfa4", "3 players, 6 chunks, 42 bodies")]
     [InlineData("7fdf523", "3 players, 11 chunks, 43 bodies")]
     [InlineData("e97e50fd", "3 players, 11 chunks, 43 bodies")]
+    [InlineData("29ded457", "4 players, 11 chunks, 45 bodies")]
     public async Task A_released_backup_is_restored_and_the_next_backup_carries_its_planet(string release, string content)
     {
+        IGame game = release == "29ded457" ? new SurvivalWithClans() : new Survival();
         var (database, place) = (await world.CreateEmptyAsync(), world.NewPlace());
 
         var restored = await world.RestoreAsync(database, Fixtures.PathOf(release, "backup"));
@@ -29,22 +32,22 @@ public sealed class ReleasedBackupTests(BackedUpWorld world) : IClassFixture<Bac
             SELECT (SELECT count(*) FROM players) || ' players, ' || (SELECT count(*) FROM region_chunks) || ' chunks, ' ||
                 (SELECT count(*) FROM region_lumps) || ' bodies'
             """));
-        Assert.Empty(await StartAsync(database, seed: 7));
+        Assert.Empty(await StartAsync(database, game, seed: 7));
 
         Assert.Equal(0, (await world.OpsAsync("backup", "--database", database, "--to", place)).Code);
         var other = await world.CreateEmptyAsync();
         Assert.Equal(0, (await world.RestoreAsync(other, place)).Code);
 
         Assert.Equal("storage", await BackedUpWorld.ScalarAsync<string>(other, "SELECT name FROM world_content WHERE kind = 'structure' AND number = 32"));
-        Assert.Equal(["Planet:Seed is 42, but the world was created with 7."], await StartAsync(other, seed: 42));
+        Assert.Equal(["Planet:Seed is 42, but the world was created with 7."], await StartAsync(other, game, seed: 42));
     }
 
     /// <summary>What a game server does with the database when it starts.</summary>
-    private static async Task<IReadOnlyList<string>> StartAsync(string database, ulong seed)
+    private static async Task<IReadOnlyList<string>> StartAsync(string database, IGame game, ulong seed)
     {
         await using var source = NpgsqlDataSource.Create(database);
         await new MigrationRun(source, "GameServer", Migration.ReadAll(typeof(WorldCheck).Assembly)).ApplyAsync(default);
-        return await new WorldCheck(source, new Planet(seed, 8000), GameContent.Standard) { Game = new(GameDefinition.Of<Survival>()) }
+        return await new WorldCheck(source, new Planet(seed, 8000), GameContent.Standard) { Game = new(new GameDefinition(game)) }
             .FindConflictsAsync(default);
     }
 }
