@@ -19,6 +19,9 @@ public class HouseRules
     public void Every_project_is_in_the_solution() => AssertKept(ProjectRules.Solution);
 
     [Fact]
+    public void Every_package_lists_its_public_API() => AssertKept(ProjectRules.PublicApis);
+
+    [Fact]
     public void Package_versions_stand_in_one_file() => AssertKept(ProjectRules.Versions);
 
     [Fact]

@@ -47,6 +47,15 @@ public class RulesTests
         ("B/B.csproj", "<Project />"));
 
     [Fact]
+    public void A_package_without_a_list_of_its_API_is_found() => AssertFound(
+        ProjectRules.PublicApis,
+        "B/B.csproj:1: A published package needs a PublicAPI.Shipped.txt.",
+        ("deploy/Packages.slnf", """{ "solution": { "projects": ["A\\A.csproj", "B\\B.csproj"] } }"""),
+        ("A/A.csproj", "<Project />"),
+        ("A/PublicAPI.Shipped.txt", ""),
+        ("B/B.csproj", "<Project />"));
+
+    [Fact]
     public void A_solution_that_names_what_is_gone_is_found() => AssertFound(
         ProjectRules.Solution,
         "PlanetarySurvival.sln:2: A/A.csproj does not exist.",

@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using PlanetarySurvival.Tidy.Tests.Sources;
 
@@ -93,6 +94,15 @@ public static partial class ProjectRules
         foreach (var (path, line) in listed.Where(entry => !tree.Exists(entry.Key)))
             yield return new(solution.Path, line, $"{path} does not exist.");
     }
+
+    /// <summary>The analyzer guards the public API of a project that has the list. The template has no assembly.</summary>
+    public static IEnumerable<Problem> PublicApis(SourceTree tree) =>
+        from filter in tree.Files.Where(file => file.Path == "deploy/Packages.slnf")
+        from entry in JsonNode.Parse(filter.Text)!["solution"]!["projects"]!.AsArray()
+        let project = tree.Files.Single(file => file.Path == ((string)entry!).Replace('\\', '/'))
+        where !project.Text.Contains("<PackageType>Template<", StringComparison.Ordinal)
+        where !tree.Exists($"{project.Folder}/PublicAPI.Shipped.txt")
+        select new Problem(project.Path, 1, "A published package needs a PublicAPI.Shipped.txt.");
 
     public static IEnumerable<Problem> Versions(SourceTree tree)
     {

@@ -7,7 +7,10 @@ namespace PlanetarySurvival.Tidy.Tests.Sources;
 public sealed class SourceTree(IReadOnlyList<SourceFile> files, IReadOnlySet<string> paths)
 {
     private static readonly string[] TextExtensions =
-        [".cs", ".csproj", ".props", ".targets", ".sln", ".md", ".proto", ".sql", ".json", ".yml", ".yaml", ".razor", ".html", ".css", ".js"];
+    [
+        ".cs", ".csproj", ".props", ".targets", ".sln", ".slnf", ".md", ".proto", ".sql", ".json", ".yml", ".yaml", ".razor", ".html",
+        ".css", ".js",
+    ];
 
     // What builds, tests and running leave behind.
     private static readonly HashSet<string> IgnoredFolders =
