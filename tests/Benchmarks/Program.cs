@@ -33,9 +33,12 @@ return args switch
     ["play", var bots, var network] when IsNumber(bots, out var number) => await PlayFigures.RunAsync(number, network, 60),
     ["play", var bots, var network, var seconds] when IsNumber(bots, out var number) && IsNumber(seconds, out var time) =>
         await PlayFigures.RunAsync(number, network, time),
+    ["play", var bots, var network, "among", var light] when IsNumber(bots, out var number) && IsNumber(light, out var others) =>
+        await PlayFigures.RunAsync(number, network, 60, others),
     ["trials", var name] when Trial.Named(name) is { Count: > 0 } trials => await TrialFigures.RunAsync(trials, rounds: 10, bots: 24, servers: 3),
-    ["trials", var name, var rounds, var bots, var servers] when Trial.Named(name) is { Count: > 0 } trials && IsNumber(rounds, out var number) &&
-        IsNumber(bots, out var crowd) && IsNumber(servers, out var count) => await TrialFigures.RunAsync(trials, number, crowd, count),
+    ["trials", var name, var rounds, var bots, var servers, .. var network] when Trial.Named(name) is { Count: > 0 } trials &&
+        IsNumber(rounds, out var number) && IsNumber(bots, out var crowd) && IsNumber(servers, out var count) && network.Length < 2 =>
+        await TrialFigures.RunAsync(trials, number, crowd, count, network.FirstOrDefault("good")),
     ["moves", .. var phases] when phases.All(MoveFigures.Phases.Contains) => await MoveFigures.RunAsync(phases is [] ? MoveFigures.Phases : phases),
     ["upgrade", var checkout] => await RollingUpgrade.RunAsync(checkout, rollsBack: false),
     ["rollback", var checkout] => await RollingUpgrade.RunAsync(checkout, rollsBack: true),
@@ -83,7 +86,9 @@ static int Help()
                            with 50 players in view (one more minute); fails if a required figure is missed
         play [bots network [seconds]]
                            latency and prediction error in a full mesh, against the goals; network is one of the bots' profiles (50 bots, good, 60 s)
-        trials kill-server|stop-server|drain-server|kill-leader|stop-leader|kill-database|hang-database|kill-cache|kill-all|all|calm [rounds bots servers]
+        play <bots> <network> among <light bots>
+                           the same in a crowd that gathers at the spawn
+        trials kill-server|stop-server|drain-server|kill-leader|stop-leader|kill-database|hang-database|kill-cache|kill-all|all|calm [rounds bots servers [network]]
                            chaos experiments: recovery time, player pauses and data loss, while players keep crossing region boundaries
                            with 2 % packet loss (10 rounds, 24 bots, 3 servers); a calm round lasts a minute, injects no fault
                            and reports the CPU usage of a game server

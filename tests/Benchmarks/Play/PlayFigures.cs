@@ -9,12 +9,13 @@ namespace PlanetarySurvival.Benchmarks.Play;
 /// </summary>
 internal static class PlayFigures
 {
-    public static async Task<int> RunAsync(int bots, string network, int seconds)
+    public static async Task<int> RunAsync(int bots, string network, int seconds, int amongLight = 0)
     {
         CrowdReport report;
         await using (var mesh = await RunningMesh.StartAsync())
         {
-            using var crowd = mesh.Begin(bots, network, seconds);
+            string[] gathering = amongLight > 0 ? ["--light", $"{amongLight}", "--gather", "0", "--game", "Survival", "--relay", "0"] : [];
+            using var crowd = mesh.Begin(bots, network, seconds, gathering);
             report = await crowd.ReportAsync();
         }
 

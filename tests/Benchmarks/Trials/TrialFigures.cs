@@ -10,9 +10,9 @@ namespace PlanetarySurvival.Benchmarks.Trials;
 internal static class TrialFigures
 {
     /// <summary>Exit code 0 if nothing was lost and every time has reached its goal.</summary>
-    public static async Task<int> RunAsync(IReadOnlyList<Trial> trials, int rounds, int bots, int servers)
+    public static async Task<int> RunAsync(IReadOnlyList<Trial> trials, int rounds, int bots, int servers, string network = "good")
     {
-        var run = await new FaultInjector(Console.WriteLine).PlayAsync(Turn.InOrder(trials, rounds), bots, servers);
+        var run = await new FaultInjector(Console.WriteLine) { Network = network }.PlayAsync(Turn.InOrder(trials, rounds), bots, servers);
         return PrintTimes(run) & run.Promises.Print(Console.WriteLine) ? 0 : 1;
     }
 

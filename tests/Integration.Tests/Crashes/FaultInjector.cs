@@ -24,6 +24,9 @@ internal sealed class FaultInjector(Action<string> report)
     // A server that is killed while it starts has no file of its own yet. No crash tears its predecessor's file again: that would be corruption.
     private readonly HashSet<string> _tornFiles = [];
 
+    /// <summary>The bots' network profile. Its loss is always 2 %.</summary>
+    public string Network { get; init; } = "good";
+
     public async Task<Run> PlayAsync(IReadOnlyList<Turn> turns, int bots, int servers, params string[] botOptions)
     {
         await using var mesh = await RunningMesh.StartAsync(servers);
@@ -34,7 +37,7 @@ internal sealed class FaultInjector(Action<string> report)
     {
         mesh.KeepsFolder = true;
         report($"If this run fails, its world and logs stay in {mesh.Folder}.");
-        using var crowd = mesh.Begin(bots, "good", more: ["--loss", "2", "--behaviours", Behaviours, .. botOptions]);
+        using var crowd = mesh.Begin(bots, Network, more: ["--loss", "2", "--behaviours", Behaviours, .. botOptions]);
         var coordinators = MeshMap.Coordinators(mesh.App, Coordinators);
         await mesh.UntilPlayingAsync(bots, TimeSpan.FromSeconds(60 + 2 * bots));
         await using (var early = await mesh.OpenDatabaseAsync())
