@@ -88,7 +88,8 @@ static int Help()
                            latency and prediction error in a full mesh, against the goals; network is one of the bots' profiles (50 bots, good, 60 s)
         play <bots> <network> among <light bots>
                            the same in a crowd that gathers at the spawn
-        trials kill-server|stop-server|drain-server|kill-leader|stop-leader|kill-database|hang-database|kill-cache|kill-all|all|calm [rounds bots servers [network]]
+        trials kill-server|stop-server|drain-server|kill-leader|stop-leader|kill-database|hang-database|kill-cache|kill-all|all|calm
+               [rounds bots servers [network]]
                            chaos experiments: recovery time, player pauses and data loss, while players keep crossing region boundaries
                            with 2 % packet loss (10 rounds, 24 bots, 3 servers); a calm round lasts a minute, injects no fault
                            and reports the CPU usage of a game server

@@ -7,6 +7,10 @@ namespace PlanetarySurvival.Mesh_Tests.Games;
 internal static class SurvivalSeeds
 {
     private const double Arena = 200;
+
+    /// <summary>A bot stands here and does not fight back.</summary>
+    private const double Ambush = 400;
+
     private const double Yard = -30;
     private const uint TicksPerAction = 20;
 
@@ -19,6 +23,8 @@ internal static class SurvivalSeeds
         .WithEntity(Crawlers.Type, -6, Arena + 26).WithEntity(Crawlers.Type, 9, Arena + 30).WithEntity(Crawlers.Type, -12, Arena + 35)
         .WithStructure("habitat", -3, Arena + 29).WithStructure("habitat", 1, Arena + 29).WithStructure("storage", -6, Arena)
         .WithEntity(Crawlers.Type, 500, 500)
+        .WithBot(1, Ambush, _ => default)
+        .WithEntity(Crawlers.Type, -2, Ambush).WithEntity(Crawlers.Type, 4, Ambush).WithEntity(Crawlers.Type, 1, Ambush + 3)
         .Always("everything with health is alive", census => census.All<Health>().All(one => one.Value.Left is > 0 and <= Health.Full))
         .Sometimes("a player dies", census => census.All<Deaths>().Any(player => player.Value.Count > 0))
         .Sometimes("a crawler is hurt", census => census.All<Health>().Any(one => one is { Id.IsPlayer: false, Value.Damage: > 0 }))
