@@ -46,6 +46,7 @@ public sealed class LeaderboardTests(GatewayFixture fixture) : IClassFixture<Gat
     }
 
     [Fact]
+    [Trait("Tier", "2")]
     public async Task Without_Redis_it_is_answered_from_the_database()
     {
         var database = await CreateAsync(("Ada", 1), ("Bob", uint.MaxValue), ("Cleo", 1));

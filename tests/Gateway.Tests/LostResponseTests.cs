@@ -33,6 +33,7 @@ public sealed class LostResponseTests(GatewayFixture fixture) : IClassFixture<Ga
     }
 
     [Theory]
+    [Trait("Tier", "2")]
     [InlineData(false)]
     [InlineData(true)]
     public async Task Whichever_response_is_lost_the_device_goes_on_after_a_day(bool isKilled)

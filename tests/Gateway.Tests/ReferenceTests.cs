@@ -40,6 +40,10 @@ public sealed class ReferenceTests
             Assert.Contains(operation.Value.GetProperty("responses").EnumerateObject(), answer =>
                 answer.Name == "204" || (answer.Name is "200" or "201" or "202" && answer.Value.TryGetProperty("content", out _)));
         });
+        Assert.Equal(
+            ["ProblemDetails"],
+            description.GetProperty("components").GetProperty("schemas").EnumerateObject()
+                .Where(schema => !schema.Value.TryGetProperty("description", out _)).Select(schema => schema.Name));
     }
 
     // What is mapped for all methods is no API: probes, and what the reverse proxy serves.

@@ -45,6 +45,7 @@ public sealed class SafeguardTests(GatewayFixture fixture) : IClassFixture<Gatew
     }
 
     [Fact]
+    [Trait("Tier", "2")]
     public async Task Who_sends_too_slowly_is_cut_off()
     {
         var answers = await Task.WhenAll(

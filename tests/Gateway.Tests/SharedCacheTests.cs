@@ -36,6 +36,7 @@ public sealed class SharedCacheTests
     }
 
     [Fact]
+    [Trait("Tier", "2")]
     public async Task While_Redis_is_away_or_hangs_each_gateway_counts_for_itself()
     {
         await using var redis = await RedisServer.StartAsync();

@@ -162,6 +162,7 @@ public sealed class TicketTests(GatewayFixture fixture) : IClassFixture<GatewayF
     }
 
     [Theory]
+    [Trait("Tier", "2")]
     [InlineData("no owner")]
     [InlineData("not active")]
     [InlineData("moving")]

@@ -12,6 +12,7 @@ namespace PlanetarySurvival.Gateway.Tests;
 public sealed class TypedSettingsTests(GatewayFixture fixture) : IClassFixture<GatewayFixture>
 {
     [Theory]
+    [Trait("Tier", "2")]
     [InlineData("session")]
     [InlineData("transaction")]
     public async Task The_gateway_works_with_URLs_through_PgBouncer_and_with_secrets_from_any_editor(string poolMode)

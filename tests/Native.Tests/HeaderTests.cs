@@ -93,6 +93,7 @@ public sealed partial class HeaderTests
         File.ReadAllText(SourceRoot.Find("libraries", "PlanetarySurvival.Unity", "Package", "package.json")));
 
     [Theory]
+    [Trait("Tier", "2")]
     [InlineData("samples/Cpp/walk.cpp")]
     [InlineData("tests/Benchmarks/Clients/comfort.cpp")]
     [InlineData("tests/Benchmarks/Clients/native.cpp")]

@@ -12,6 +12,9 @@ public sealed class PostgresServer : IAsyncDisposable
     /// <summary>The data folder that every server of this process copies: a copy is several times faster than initdb.</summary>
     private static readonly Lazy<Task<string>> EmptyData = new(InitializeDataAsync);
 
+    // With this WAL level, CREATE DATABASE does not log its copy of the template.
+    private static readonly string[] Volatile = ["-c", "fsync=off", "-c", "wal_level=minimal", "-c", "max_wal_senders=0", "-c", "autovacuum=off"];
+
     private readonly string _folder;
     private readonly bool _isWatched;
     private readonly bool _isDurable;
@@ -44,7 +47,7 @@ public sealed class PostgresServer : IAsyncDisposable
 
     /// <summary>Makes an empty server and starts it. Skips the test as <see cref="Require"/> does.</summary>
     /// <param name="isWatched">False for benchmarks: it does not write down what it is sent, which costs time.</param>
-    /// <param name="isDurable">False turns fsync off.</param>
+    /// <param name="isDurable">False turns fsync and replication off.</param>
     public static async Task<PostgresServer> StartAsync(bool isWatched = true, bool isDurable = true)
     {
         Require();
@@ -102,9 +105,9 @@ public sealed class PostgresServer : IAsyncDisposable
     /// <summary>Starts it again on the same port after <see cref="StopAsync"/>.</summary>
     public async Task ResumeAsync()
     {
-        var server = Command(
-            "postgres", "-D", "data", "-p", $"{Port}", "-k", "", "-c", "listen_addresses=127.0.0.1", "-c", "max_connections=400",
-            "-c", "shared_buffers=32MB", "-c", "default_transaction_isolation=serializable", "-c", $"fsync={_isDurable}");
+        var server = Command("postgres", [
+            "-D", "data", "-p", $"{Port}", "-k", "", "-c", "listen_addresses=127.0.0.1", "-c", "max_connections=400",
+            "-c", "shared_buffers=32MB", "-c", "default_transaction_isolation=serializable", .. _isDurable ? [] : Volatile]);
         _process = ChildProcess.Start(_folder, ["sh", "-c", "exec \"$@\" 2>>log", "sh", .. server, .. _isWatched ? StatementLog.Arguments : []]);
         await Wait.UntilAsync(AnswersAsync, "PostgreSQL answers");
     }

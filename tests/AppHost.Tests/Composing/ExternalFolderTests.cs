@@ -25,6 +25,7 @@ public sealed class ExternalFolderTests : IDisposable
     }
 
     [Fact]
+    [Trait("Tier", "2")]
     public async Task The_world_of_another_mesh_is_refused_until_it_is_adopted() =>
         await AssertAdoptionAsync(await SharedPostgres.CreateDatabaseAsync());
 

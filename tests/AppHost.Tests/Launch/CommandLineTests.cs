@@ -44,6 +44,7 @@ public sealed class CommandLineTests : IAsyncDisposable
     }
 
     [Fact]
+    [Trait("Tier", "2")]
     public async Task Templates_of_something_else_are_not_replaced_by_the_chart()
     {
         var page = Path.Combine(Directory.CreateDirectory(Path.Combine(_appHost.Folder, "templates")).FullName, "page.html");

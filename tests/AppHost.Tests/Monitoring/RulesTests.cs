@@ -10,6 +10,7 @@ public sealed partial class RulesTests
     private static readonly string[] Rules = ["alerts.yml", "cluster.yml"];
 
     [Fact]
+    [Trait("Tier", "2")]
     public async Task Each_alert_comes_when_it_should_and_says_what_is_wrong()
     {
         var promtool = SystemPart.Find("promtool");

@@ -12,6 +12,7 @@ public sealed class EyeBudgetTests
         new(TerrainMeshes.StandaloneDetailMetres, TerrainMeshes.StandaloneViewMetres, IsStandalone: true);
 
     [Fact]
+    [Trait("Tier", "2")]
     public void The_preset_fits_an_eye_in_all_landscapes()
     {
         var rig = new TerrainRig(TestGameServer.Planet, Preset);

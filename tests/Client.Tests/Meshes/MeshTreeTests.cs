@@ -12,6 +12,7 @@ public sealed class MeshTreeTests
     private static readonly WorldPosition Spawn = Landscapes.Spawn(Planet);
 
     [Fact]
+    [Trait("Tier", "2")]
     public void After_a_teleport_the_ground_under_the_player_comes_first_and_no_frame_exceeds_the_limits()
     {
         var rig = new TerrainRig(Planet, new TerrainRange(25, 2500));

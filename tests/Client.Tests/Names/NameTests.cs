@@ -24,6 +24,7 @@ public sealed class NameTests
     }
 
     [Fact]
+    [Trait("Tier", "2")]
     public async Task A_busy_gateway_is_asked_again_and_a_refusal_is_a_warning()
     {
         using var stage = new Stage();
@@ -42,6 +43,7 @@ public sealed class NameTests
     }
 
     [Fact]
+    [Trait("Tier", "2")]
     public async Task Batches_and_the_cache_are_bounded()
     {
         using var stage = new Stage();

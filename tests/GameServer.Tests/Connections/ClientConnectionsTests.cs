@@ -188,6 +188,7 @@ public class ClientConnectionsTests
     }
 
     [Fact]
+    [Trait("Tier", "2")]
     public async Task Who_comes_in_and_says_no_more_is_gone_after_five_seconds()
     {
         await using var server = await TestServer.StartAsync();

@@ -13,6 +13,7 @@ public class FullInboxTests
     private static readonly byte[] Leave = [(byte)MessageKind.Leave];
 
     [Fact]
+    [Trait("Tier", "2")]
     public async Task A_reliable_native_message_arrives_after_the_stall()
     {
         await using var server = await TestServer.StartAsync(ticks: false);
@@ -23,6 +24,7 @@ public class FullInboxTests
     }
 
     [Fact]
+    [Trait("Tier", "2")]
     public async Task A_reliable_LiteNetLib_message_arrives_after_the_stall()
     {
         await using var server = await TestServer.StartAsync(ticks: false);

@@ -207,6 +207,7 @@ public class LiteNetTests
     }
 
     [Fact]
+    [Trait("Tier", "2")]
     public async Task A_client_that_goes_silent_is_dropped()
     {
         await using var server = await TestServer.StartAsync();

@@ -62,6 +62,7 @@ public sealed class PlayerStoreTests(WorldDatabase world) : IClassFixture<WorldD
     }
 
     [Fact]
+    [Trait("Tier", "2")]
     public async Task A_save_that_times_out_is_a_warning_and_an_error_if_its_retry_does_too()
     {
         await using var other = await world.Source.OpenConnectionAsync();

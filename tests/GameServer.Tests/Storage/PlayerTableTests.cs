@@ -202,6 +202,7 @@ public sealed class PlayerTableTests(WorldDatabase world) : IClassFixture<WorldD
     }
 
     [Fact]
+    [Trait("Tier", "2")]
     public async Task A_save_with_many_rows_may_take_longer_than_a_small_one()
     {
         var (_, table) = Server();

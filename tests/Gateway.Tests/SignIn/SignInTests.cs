@@ -125,6 +125,7 @@ public sealed class SignInTests(GatewayFixture fixture) : IClassFixture<GatewayF
     }
 
     [Fact]
+    [Trait("Tier", "2")]
     public async Task A_provider_that_hangs_is_a_503()
     {
         _stores.Fault = context => Task.Delay(Timeout.Infinite, context.RequestAborted);

@@ -9,6 +9,7 @@ namespace PlanetarySurvival.MeshCoordinator.Tests.Registration;
 public sealed class StuckPlannerTests
 {
     [Fact]
+    [Trait("Tier", "2")]
     public async Task A_leader_whose_planner_is_stuck_resigns_and_fails_its_liveness_probe_until_it_recovers()
     {
         await using var cluster = await CoordinatorCluster.StartAsync(await SharedPostgres.CreateDatabaseAsync());

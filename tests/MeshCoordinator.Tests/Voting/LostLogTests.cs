@@ -100,6 +100,7 @@ public sealed class LostLogTests
     }
 
     [Fact]
+    [Trait("Tier", "2")]
     public async Task With_one_log_lost_and_one_voter_away_nothing_is_begun()
     {
         await using var group = new RaftGroup();
@@ -145,6 +146,7 @@ public sealed class LostLogTests
     }
 
     [Fact]
+    [Trait("Tier", "2")]
     public async Task Two_standbys_introduce_themselves_only_once_a_second()
     {
         await using var group = new RaftGroup(size: 5);

@@ -17,6 +17,7 @@ namespace PlanetarySurvival.Simulation.Tests.Crowds;
 public class CrowdViewTests
 {
     [Theory]
+    [Trait("Tier", "2")]
     [InlineData(180, 512, 1, 80, 80)]
     [InlineData(300, 512, 1, 40, 80)]
     [InlineData(150, 512, 3, 28, 80)]
@@ -99,6 +100,7 @@ public class CrowdViewTests
     }
 
     [Fact]
+    [Trait("Tier", "2")]
     public void On_a_real_link_of_64_kilobits_the_nearest_of_100_move_20_times_a_second()
     {
         using var rig = new LinkRig();

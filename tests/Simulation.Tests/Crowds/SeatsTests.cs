@@ -51,6 +51,7 @@ public class SeatsTests
     }
 
     [Fact]
+    [Trait("Tier", "2")]
     public void On_a_corner_nobody_blinks_and_a_player_s_row_is_written_about_once_a_second()
     {
         var result = new CrowdTrial(240) { IsOnCorner = true, HasFarTier = true, Watchers = 6, Seconds = 5 }.Run();

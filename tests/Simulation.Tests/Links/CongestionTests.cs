@@ -12,6 +12,7 @@ public class CongestionTests
     public static TheoryData<int> Seeds => [.. Enumerable.Range(1, Soak.Or(12, 400))];
 
     [Theory]
+    [Trait("Tier", "2")]
     [MemberData(nameof(Seeds))]
     public void On_any_link_the_lag_returns_to_normal_after_every_disturbance(int seed)
     {

@@ -64,6 +64,7 @@ public sealed class PushPredictionTests
     }
 
     [Theory]
+    [Trait("Tier", "2")]
     [InlineData(0, 0, 0)]
     [InlineData(250, 0, 0)]
     [InlineData(100, 5, 20)]

@@ -16,6 +16,7 @@ public sealed class ClosedDestinationTests
     private static readonly WorldPosition[] Places = [default, GameRig.Beside(20, 10), GameRig.Beside(-500, 10), GameRig.Beside(5000, 10)];
 
     [Theory]
+    [Trait("Tier", "2")]
     [InlineData(1, 1)]
     [InlineData(20, 1)]
     [InlineData(40, 2)]

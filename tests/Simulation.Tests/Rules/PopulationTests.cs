@@ -114,6 +114,7 @@ public sealed class PopulationTests
     }
 
     [Fact]
+    [Trait("Tier", "2")]
     public void Population_leaves_half_of_a_region_free_and_says_so()
     {
         var crowd = Enumerable.Range(1, RegionEntities.CountMax / 2 - 1).Select(

@@ -92,6 +92,7 @@ public sealed class HealingTests
     }
 
     [Theory]
+    [Trait("Tier", "2")]
     [InlineData(true)]
     [InlineData(false)]
     public void Trials_of_deadly_state_come_ever_later_and_take_no_bystander_down(bool isPlayer)
@@ -178,6 +179,7 @@ public sealed class HealingTests
     }
 
     [Fact]
+    [Trait("Tier", "2")]
     public void The_players_of_a_flapping_server_feel_two_of_its_eight_stops()
     {
         var felt = 0;

@@ -11,6 +11,7 @@ namespace PlanetarySurvival.Simulation.Tests.Scenarios;
 public class StrayStructuresTests
 {
     [Theory]
+    [Trait("Tier", "2")]
     [InlineData("")]
     [InlineData("the owner dies")]
     [InlineData("all die")]

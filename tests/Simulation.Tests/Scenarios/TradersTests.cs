@@ -172,6 +172,7 @@ public class TradersTests
 
     /// <summary>It is on its way over the face when its offer is accepted: it must not arrive with what nobody but the dead owner knew of (rule T1).</summary>
     [Fact]
+    [Trait("Tier", "2")]
     public void Who_leaves_during_the_exchange_takes_nothing_along_that_the_other_still_has()
     {
         var left = 0;

@@ -15,6 +15,7 @@ public sealed class SceneCollectorTests
     public static TheoryData<int> Seeds => [.. Enumerable.Range(1, Soak.IsOn ? 40 : 2)];
 
     [Theory]
+    [Trait("Tier", "2")]
     [MemberData(nameof(Seeds))]
     public void The_scene_follows_every_change_although_most_ticks_skip_what_rests(int seed)
     {

@@ -79,6 +79,9 @@ internal sealed class ClientView
         : _far?.Shows(row) == true ? 0
         : null;
 
+    /// <summary>The slots from this one on have never been used.</summary>
+    public int SlotsEnd { get; private set; }
+
     /// <summary>The other players in range, at the last look.</summary>
     public int PlayersInRange { get; private set; }
 
@@ -217,6 +220,7 @@ internal sealed class ClientView
         var serial = scene.Entities[row].Serial;
         _slots[slot] = new ViewSlot { Row = row, Serial = serial, SentTick = scene.Tick - ViewSlot.TicksMax, Bits = AppearBits };
         _slotOf[row] = (byte)(slot + 1);
+        SlotsEnd = Math.Max(SlotsEnd, slot + 1);
         return true;
     }
 

@@ -60,14 +60,15 @@ internal sealed class ComponentFeed(uint sinceTick)
         SendOwn(world, player);
         SendCopies(world, player);
         var writer = Begin(world, BytesPerMessage + ComponentUpdate.SizeMin + ComponentBlock.PlayerBytesMax);
-        for (var left = _sent.Length; left > 0 && writer.Length < BytesPerMessage; left--)
+        var view = client.View!;
+        for (var left = view.SlotsEnd; left > 0 && writer.Length < BytesPerMessage; left--)
         {
-            var row = client.View!.RowOf(_nextSlot);
+            var row = view.RowOf(_nextSlot);
             var version = row < 0 ? 0 : components.VersionOf(scene, row);
             if (version != 0 && version != _sent[_nextSlot])
                 components.UpdateOf(scene, row).Write(ref writer);
             _sent[_nextSlot] = version;
-            _nextSlot = (_nextSlot + 1) % _sent.Length;
+            _nextSlot = _nextSlot + 1 < view.SlotsEnd ? _nextSlot + 1 : 0;
         }
 
         if (writer.Length > 1)
