@@ -9,6 +9,7 @@ using StackExchange.Redis;
 
 namespace PlanetarySurvival.Gateway.Tests;
 
+[Trait("Tier", "2")]
 public sealed class BoundaryTests(GatewayFixture fixture) : IClassFixture<GatewayFixture>
 {
     [Fact]
@@ -44,7 +45,6 @@ public sealed class BoundaryTests(GatewayFixture fixture) : IClassFixture<Gatewa
     }
 
     [Fact]
-    [Trait("Tier", "2")]
     public async Task A_player_may_not_read_the_cache_and_without_Redis_it_is_unavailable()
     {
         var deployed = await fixture.DeployedAsync();

@@ -12,11 +12,11 @@ using StackExchange.Redis;
 
 namespace PlanetarySurvival.Gateway.Tests;
 
+[Trait("Tier", "2")]
 public sealed class TroubleTests(GatewayFixture fixture) : IClassFixture<GatewayFixture>
 {
     /// <summary>On two cores the pool begins with two threads, and a busy machine gives it further ones only slowly.</summary>
     [Fact]
-    [Trait("Tier", "2")]
     public async Task Probes_are_answered_however_long_the_first_connection_to_Redis_takes()
     {
         RedisServer.Require();

@@ -9,6 +9,7 @@ namespace PlanetarySurvival.Client.Tests.Light;
 public sealed class LightBotTests
 {
     [Fact]
+    [Trait("Tier", "2")]
     public async Task A_light_bot_acknowledges_snapshots_follows_a_transfer_reaches_its_orbit_and_logs_out()
     {
         using var stage = new Stage();

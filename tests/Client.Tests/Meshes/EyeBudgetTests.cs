@@ -6,13 +6,13 @@ using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.Client.Tests.Meshes;
 
+[Trait("Tier", "2")]
 public sealed class EyeBudgetTests
 {
     private static readonly TerrainRange Preset =
         new(TerrainMeshes.StandaloneDetailMetres, TerrainMeshes.StandaloneViewMetres, IsStandalone: true);
 
     [Fact]
-    [Trait("Tier", "2")]
     public void The_preset_fits_an_eye_in_all_landscapes()
     {
         var rig = new TerrainRig(TestGameServer.Planet, Preset);

@@ -90,6 +90,7 @@ public sealed class TerrainMeshesTests
     }
 
     [Theory]
+    [Trait("Tier", "2")]
     [InlineData(1, 50_000)]
     [InlineData(16, 3000)]
     public async Task No_update_exceeds_the_hosts_limits_and_complete_means_that_all_has_arrived(int meshesMax, int verticesMax)

@@ -5,6 +5,7 @@ using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.Client.Tests.Names;
 
+[Trait("Tier", "2")]
 public sealed class NameTests
 {
     private static readonly PlayerId Other = new(77);
@@ -24,7 +25,6 @@ public sealed class NameTests
     }
 
     [Fact]
-    [Trait("Tier", "2")]
     public async Task A_busy_gateway_is_asked_again_and_a_refusal_is_a_warning()
     {
         using var stage = new Stage();
@@ -43,7 +43,6 @@ public sealed class NameTests
     }
 
     [Fact]
-    [Trait("Tier", "2")]
     public async Task Batches_and_the_cache_are_bounded()
     {
         using var stage = new Stage();

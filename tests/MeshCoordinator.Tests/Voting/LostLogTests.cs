@@ -7,6 +7,7 @@ using PlanetarySurvival.Testing;
 namespace PlanetarySurvival.MeshCoordinator.Tests.Voting;
 
 /// <summary>Rule L7 over real Raft: logs that are lost, copied back or older than the mesh.</summary>
+[Trait("Tier", "2")]
 public sealed class LostLogTests
 {
     [Fact]
@@ -100,7 +101,6 @@ public sealed class LostLogTests
     }
 
     [Fact]
-    [Trait("Tier", "2")]
     public async Task With_one_log_lost_and_one_voter_away_nothing_is_begun()
     {
         await using var group = new RaftGroup();
@@ -146,7 +146,6 @@ public sealed class LostLogTests
     }
 
     [Fact]
-    [Trait("Tier", "2")]
     public async Task Two_standbys_introduce_themselves_only_once_a_second()
     {
         await using var group = new RaftGroup(size: 5);

@@ -10,6 +10,7 @@ using PlanetarySurvival.World.Content;
 
 namespace PlanetarySurvival.Ops.Tests.Backups;
 
+[Trait("Tier", "2")]
 public sealed class ReleasedBackupTests(BackedUpWorld world) : IClassFixture<BackedUpWorld>
 {
     /// <summary>Release 0.9 did not record the planet, so its world adopts that of the first server.</summary>

@@ -4,6 +4,7 @@ using PlanetarySurvival.Storage;
 namespace PlanetarySurvival.Ops.Tests.Backups;
 
 /// <summary>Who can log in and who can administer after a restore.</summary>
+[Trait("Tier", "2")]
 public sealed class RestoredAccessTests(BackedUpWorld world) : IClassFixture<BackedUpWorld>
 {
     private const string Keys = "the account key of the time of the backup";

@@ -14,10 +14,10 @@ using PlanetarySurvival.World.Structures;
 namespace PlanetarySurvival.Simulation.Tests.Crowds;
 
 /// <summary>What clients of plain protocol 5 see where more is in range than their slots or links carry.</summary>
+[Trait("Tier", "2")]
 public class CrowdViewTests
 {
     [Theory]
-    [Trait("Tier", "2")]
     [InlineData(180, 512, 1, 80, 80)]
     [InlineData(300, 512, 1, 40, 80)]
     [InlineData(150, 512, 3, 28, 80)]
@@ -100,7 +100,6 @@ public class CrowdViewTests
     }
 
     [Fact]
-    [Trait("Tier", "2")]
     public void On_a_real_link_of_64_kilobits_the_nearest_of_100_move_20_times_a_second()
     {
         using var rig = new LinkRig();

@@ -9,10 +9,10 @@ using PlanetarySurvival.Simulation.Tests.Snapshots;
 
 namespace PlanetarySurvival.Simulation.Tests.Crowds;
 
+[Trait("Tier", "2")]
 public class FarTierTests
 {
     [Theory]
-    [Trait("Tier", "2")]
     [InlineData(300, 512)]
     [InlineData(100, 60)]
     public void Everybody_is_shown_all_the_time_and_changes_tiers_without_a_jump(int players, int kilobits)
@@ -68,7 +68,6 @@ public class FarTierTests
     }
 
     [Fact]
-    [Trait("Tier", "2")]
     public void The_SDK_shows_the_crowd_beyond_a_border_and_keeps_it_through_changes_of_server()
     {
         using var rig = new LinkRig(servers: 2, options: new SimulationOptions { PlayersPerServerMax = 100 });

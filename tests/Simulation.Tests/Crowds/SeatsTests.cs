@@ -5,6 +5,7 @@ using PlanetarySurvival.Simulation.State;
 namespace PlanetarySurvival.Simulation.Tests.Crowds;
 
 /// <summary>The first server owns what lies at x above 0, and the gathering is there.</summary>
+[Trait("Tier", "2")]
 public class SeatsTests
 {
     private const int Second = ProtocolLimits.TickRate;
@@ -51,7 +52,6 @@ public class SeatsTests
     }
 
     [Fact]
-    [Trait("Tier", "2")]
     public void On_a_corner_nobody_blinks_and_a_player_s_row_is_written_about_once_a_second()
     {
         var result = new CrowdTrial(240) { IsOnCorner = true, HasFarTier = true, Watchers = 6, Seconds = 5 }.Run();

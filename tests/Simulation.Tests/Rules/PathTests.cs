@@ -232,6 +232,7 @@ public sealed class PathTests
     }
 
     [Theory]
+    [Trait("Tier", "2")]
     [InlineData(0, PathStatus.NoWay)]
     [InlineData(10, PathStatus.Arrived)]
     public void A_pack_shares_its_searches(int goalZ, PathStatus status)

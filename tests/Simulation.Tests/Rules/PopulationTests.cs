@@ -10,6 +10,7 @@ using PlanetarySurvival.World.Space;
 namespace PlanetarySurvival.Simulation.Tests.Rules;
 
 /// <summary>Each cell is populated once, whoever visits it and however often.</summary>
+[Trait("Tier", "2")]
 public sealed class PopulationTests
 {
     private const int Second = ProtocolLimits.TickRate;
@@ -114,7 +115,6 @@ public sealed class PopulationTests
     }
 
     [Fact]
-    [Trait("Tier", "2")]
     public void Population_leaves_half_of_a_region_free_and_says_so()
     {
         var crowd = Enumerable.Range(1, RegionEntities.CountMax / 2 - 1).Select(

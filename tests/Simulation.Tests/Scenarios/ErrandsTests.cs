@@ -94,6 +94,7 @@ public class ErrandsTests
 
     /// <summary>Kills, cuts, moves and slow answers at random.</summary>
     [Fact]
+    [Trait("Tier", "2")]
     public void Random_trouble_neither_loses_nor_doubles_what_is_dug_beyond_a_face()
     {
         var (done, seeds) = (0, Sweep.Seeds(0, 25));

@@ -7,6 +7,7 @@ using Isolation = PlanetarySurvival.MeshCoordinator.Mesh.Isolation;
 namespace PlanetarySurvival.Simulation.Tests.Scenarios;
 
 /// <summary>Bad builds and servers, slow ones, and the trials of isolated state (rules F3, F6, F7). No operator helps.</summary>
+[Trait("Tier", "2")]
 public sealed class HealingTests
 {
     private const int Second = ProtocolLimits.TickRate;
@@ -92,7 +93,6 @@ public sealed class HealingTests
     }
 
     [Theory]
-    [Trait("Tier", "2")]
     [InlineData(true)]
     [InlineData(false)]
     public void Trials_of_deadly_state_come_ever_later_and_take_no_bystander_down(bool isPlayer)
@@ -179,7 +179,6 @@ public sealed class HealingTests
     }
 
     [Fact]
-    [Trait("Tier", "2")]
     public void The_players_of_a_flapping_server_feel_two_of_its_eight_stops()
     {
         var felt = 0;

@@ -92,6 +92,7 @@ public class ItemDropTests
 
     /// <summary>Kills, cuts, moves and slow answers at random, while all lumps are kicked to and fro.</summary>
     [Fact]
+    [Trait("Tier", "2")]
     public void Random_trouble_neither_loses_nor_doubles_a_lump()
     {
         foreach (var seed in Sweep.Seeds(0, 60))

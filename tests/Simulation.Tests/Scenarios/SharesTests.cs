@@ -122,6 +122,7 @@ public class SharesTests
     }
 
     [Fact]
+    [Trait("Tier", "2")]
     public void Litter_without_an_owner_is_merged_and_none_of_it_is_lost()
     {
         var mesh = new Scenario(servers: 1, seed: 76);

@@ -8,10 +8,10 @@ using PlanetarySurvival.World.Structures;
 namespace PlanetarySurvival.Simulation.Tests.Scenarios;
 
 /// <summary>Earlier releases put a structure into its builder's region. It moves to the one that contains it, with all that is in it.</summary>
+[Trait("Tier", "2")]
 public class StrayStructuresTests
 {
     [Theory]
-    [Trait("Tier", "2")]
     [InlineData("")]
     [InlineData("the owner dies")]
     [InlineData("all die")]

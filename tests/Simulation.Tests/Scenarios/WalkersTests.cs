@@ -170,6 +170,7 @@ public class WalkersTests
     }
 
     [Theory]
+    [Trait("Tier", "2")]
     [InlineData(3)]
     [InlineData(2)]
     public void The_target_of_a_planned_move_that_dies_before_it_has_the_region_takes_nothing_with_it(int servers)

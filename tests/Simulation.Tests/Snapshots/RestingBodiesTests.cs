@@ -7,6 +7,7 @@ namespace PlanetarySurvival.Simulation.Tests.Snapshots;
 public sealed class RestingBodiesTests
 {
     [Fact]
+    [Trait("Tier", "2")]
     public void The_scene_is_the_same_as_if_every_body_were_shown_in_every_tick()
     {
         var random = new Random(1);

@@ -19,6 +19,7 @@ public class TerrainEditsTests
         (brush, digs, strength, material) => new Stroke(brush, digs, strength, (Material)material));
 
     [Fact]
+    [Trait("Tier", "2")]
     public void A_stroke_changes_each_voxel_as_the_definition_says() => Strokes.Sample(
         stroke =>
         {
