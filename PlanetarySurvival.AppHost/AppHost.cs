@@ -18,7 +18,7 @@ if (builder.ExecutionContext.IsRunMode)
 {
     builder.AddBots<Projects.Bots>("bots", mesh.Resource.BotCount, mesh.Resource.CrowdCount, gateway, gameServers);
     mesh.WithPlay<Projects.Play>();
-    builder.AddPrecompilation(gateway.Resource, mesh.Resource.Launch);
+    builder.AddPrecompilation(gateway.Resource, gameServers, mesh.Resource.Launch);
 }
 
 return await MeshCommandLine.RunAsync(builder);

@@ -17,8 +17,8 @@ internal sealed record CapacityPlan(
     int GameServers, int Gateways, double Cores, double CoresBusy, double MemoryGibibytes, int StorageGibibytes, int Nodes, double MegabitsOut,
     double TerabytesOut, MonthlyCost Dollars, double MegabitsBetweenServers, double DatabaseRows)
 {
-    // From docs/benchmarks.md (capacity, edge, play). The first two add up to the CPU of 100 survival players on three servers;
-    // how it divides between them is an estimate.
+    // For 2.0 GHz Xeon cores, on which the benchmark "capacity 100 3 survival" took 0.84 cores; faster cores need less. How that divides
+    // between servers and players is an estimate. On the same cores, the relay forwarded 113,000 datagrams a second.
     private const double CoresPerServer = 0.12;
     private const double CoresPerPlayer = 0.0048;
     private const double RelayCoresPerPlayer = 2 * 90 / 113_000.0;

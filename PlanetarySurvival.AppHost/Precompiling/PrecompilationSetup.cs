@@ -10,7 +10,9 @@ namespace PlanetarySurvival.AppHost.Precompiling;
 internal static partial class PrecompilationSetup
 {
     /// <summary>Once the mesh is up, compiles the images that the build has deferred. Later starts are then faster.</summary>
-    public static void AddPrecompilation(this IDistributedApplicationBuilder builder, IResource gateway, LocalLaunch launch)
+    public static void AddPrecompilation(
+        this IDistributedApplicationBuilder builder, IResource gateway, IEnumerable<IResourceBuilder<ProjectResource>> gameServers,
+        LocalLaunch launch)
     {
         // A test must not change the build that it runs.
         if (Assembly.GetEntryAssembly() != builder.AppHostAssembly)
@@ -21,6 +23,10 @@ internal static partial class PrecompilationSetup
             .SelectMany(MissingImage.Of).DistinctBy(missing => missing.Image).ToList();
         if (images.Count == 0)
             return;
+
+        // The tick path has its images. Optimizing all other code at its first call would be almost half of a game server's start.
+        foreach (var server in gameServers)
+            server.WithEnvironment("DOTNET_TC_QuickJit", "1");
 
         launch.Remarks.Add("Idle cores are precompiling the services, which makes later starts faster.");
         builder.Services.AddHostedService(services => ActivatorUtilities.CreateInstance<Precompilation>(services, images, gateway));
