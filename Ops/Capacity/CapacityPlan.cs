@@ -26,7 +26,7 @@ internal sealed record CapacityPlan(
     // The payload, and 28 bytes of IP and UDP 90 times a second.
     private const double KilobitsPerPlayer = 202 + 20;
 
-    // The busiest phase of the run with 1,000 players on 25 servers (docs/benchmarks.md).
+    // About the busiest phase of the run with 1,000 players on 25 servers (docs/benchmarks.md).
     private const double PeerKilobitsPerPlayer = 41;
     private const double RowsPerPlayer = 1.04;
 

@@ -17,7 +17,6 @@ public sealed class DatabaseModelTests
     private const int Operations = 400;
 
     [Theory]
-    [Trait("Tier", "2")]
     [InlineData(1)]
     [InlineData(2)]
     [InlineData(3)]
