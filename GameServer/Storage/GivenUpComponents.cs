@@ -49,7 +49,8 @@ internal sealed partial class GivenUpComponents(WorldCheck check, ServerNode nod
 
     private static partial class Log
     {
-        [LoggerMessage(2293, LogLevel.Information, "No server has the components {Numbers} any more. Earlier builds cannot use them again.")]
+        [LoggerMessage(
+            2293, LogLevel.Information, "No server has the components {Numbers} any more. Earlier builds cannot use them again.")]
         public static partial void GivenUp(ILogger logger, string numbers);
 
         [LoggerMessage(2294, LogLevel.Debug, "Could not record the components that the game replaces or retires; retrying. {Problem}")]

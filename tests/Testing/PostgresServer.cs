@@ -13,7 +13,8 @@ public sealed class PostgresServer : IAsyncDisposable
     private static readonly Lazy<Task<string>> EmptyData = new(InitializeDataAsync);
 
     // With this WAL level, CREATE DATABASE does not log its copy of the template.
-    private static readonly string[] Volatile = ["-c", "fsync=off", "-c", "wal_level=minimal", "-c", "max_wal_senders=0", "-c", "autovacuum=off"];
+    private static readonly string[] NonDurableSettings =
+        ["-c", "fsync=off", "-c", "wal_level=minimal", "-c", "max_wal_senders=0", "-c", "autovacuum=off"];
 
     private readonly string _folder;
     private readonly bool _isWatched;
@@ -107,7 +108,7 @@ public sealed class PostgresServer : IAsyncDisposable
     {
         var server = Command("postgres", [
             "-D", "data", "-p", $"{Port}", "-k", "", "-c", "listen_addresses=127.0.0.1", "-c", "max_connections=400",
-            "-c", "shared_buffers=32MB", "-c", "default_transaction_isolation=serializable", .. _isDurable ? [] : Volatile]);
+            "-c", "shared_buffers=32MB", "-c", "default_transaction_isolation=serializable", .. _isDurable ? [] : NonDurableSettings]);
         _process = ChildProcess.Start(_folder, ["sh", "-c", "exec \"$@\" 2>>log", "sh", .. server, .. _isWatched ? StatementLog.Arguments : []]);
         await Wait.UntilAsync(AnswersAsync, "PostgreSQL answers");
     }
