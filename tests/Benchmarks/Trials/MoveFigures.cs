@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Text.Json;
 using PlanetarySurvival.Bots.Reports;
 using PlanetarySurvival.Integration.Tests.Crashes;
 
@@ -102,12 +101,7 @@ internal sealed class MoveFigures(RunningMesh mesh)
             throw new InvalidOperationException($"Cannot {command} {server}: {failure.Message}");
     }
 
-    private async Task<string> FullestAsync()
-    {
-        using var gateway = mesh.App.CreateHttpClient("gateway", "http");
-        var servers = JsonElement.Parse(await gateway.GetStringAsync("/v1/mesh")).GetProperty("servers").EnumerateArray();
-        return servers.MaxBy(server => server.GetProperty("players").GetInt32()).GetProperty("name").GetString()!;
-    }
+    private async Task<string> FullestAsync() => (await mesh.PlayersByServerAsync()).MaxBy(server => server.Players).Server;
 
     private void Print(string network, CrowdReport report)
     {

@@ -85,11 +85,11 @@ internal sealed class FaultInjector(Action<string> report)
     private async Task<Hit> HitAsync(
         RunningMesh mesh, Trial trial, MeshMap before, IReadOnlyList<HttpClient> coordinators, int choice, FalseAlarms alarms)
     {
+        string[] targets = trial.Target == Target.Owner ? [await OwnerAsync(mesh, before, choice)] : Targets(trial.Target, before);
         var (at, since) = (DateTimeOffset.UtcNow, Stopwatch.StartNew());
         if (trial.Target == Target.DatabaseForAMinute)
             return new Hit(trial, Database, at, await OutageAsync(mesh, [.. before.Servers.Select(server => server.Name)]));
 
-        var targets = Targets(trial.Target, before, choice);
         alarms.Expect(before.Servers.Where(server => targets.Contains(server.Name)));
         var newest = targets.Select(target => TornWrite.FileOf(mesh.Folder, target)).OfType<string>();
         string[] journals = trial.Signal == "KILL" ? [.. newest.Where(_tornFiles.Add)] : [];
@@ -130,20 +130,33 @@ internal sealed class FaultInjector(Action<string> report)
         return since.Elapsed.TotalMilliseconds;
     }
 
-    private static string[] Targets(Target target, MeshMap map, int choice)
+    /// <summary>One of the game servers that have players. The loss of another says nothing about what players feel.</summary>
+    private static async Task<string> OwnerAsync(RunningMesh mesh, MeshMap map, int choice)
     {
-        var owners = map.Regions.Select(region => region.Owner).Distinct().Order().ToArray();
-        return target switch
-        {
-            Target.Owner => [owners[choice % owners.Length]],
-            Target.Leader => [map.Self],
-            Target.Database => [Database],
-            Target.Cache => [Cache],
-            Target.Everything =>
-                [.. map.Servers.Select(server => server.Name), .. Enumerable.Range(0, Coordinators).Select(MeshMap.CoordinatorName), Database, Cache],
-            _ => [],
-        };
+        string[] owners = [];
+        await Wait.UntilAsync(
+            async () =>
+            {
+                var occupied = (await mesh.PlayersByServerAsync()).Where(server => server.Players > 0).Select(server => server.Server);
+                owners = [.. occupied.Intersect(map.Regions.Select(region => region.Owner)).Order()];
+                return owners.Length > 0;
+            },
+            "a game server with players");
+        return owners[choice % owners.Length];
     }
+
+    private static string[] Targets(Target target, MeshMap map) => target switch
+    {
+        Target.Leader => [map.Self],
+        Target.Database => [Database],
+        Target.Cache => [Cache],
+        Target.Everything =>
+        [
+            .. map.Servers.Select(server => server.Name), .. Enumerable.Range(0, Coordinators).Select(MeshMap.CoordinatorName),
+            Database, Cache,
+        ],
+        _ => [],
+    };
 
     private async Task RecoverAsync(
         RunningMesh mesh, Target target, string[] hit, MeshMap before, IReadOnlyList<HttpClient> coordinators)

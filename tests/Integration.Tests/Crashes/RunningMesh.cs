@@ -159,6 +159,14 @@ public class RunningMesh : IAsyncDisposable
         return false;
     }
 
+    /// <summary>The number of players on each game server, as the gateway reports it.</summary>
+    public async Task<(string Server, int Players)[]> PlayersByServerAsync()
+    {
+        using var gateway = App.CreateHttpClient("gateway", "http");
+        var servers = JsonElement.Parse(await gateway.GetStringAsync("/v1/mesh")).GetProperty("servers").EnumerateArray();
+        return [.. servers.Select(server => (server.GetProperty("name").GetString()!, server.GetProperty("players").GetInt32()))];
+    }
+
     /// <summary>Waits until a resource that was killed is missed, started again and healthy.</summary>
     public async Task UntilBackAsync(string resource, TimeSpan patience)
     {
