@@ -103,10 +103,17 @@ internal sealed partial class TickLoop(
             var ended = MonotonicClock.NowMicroseconds;
             meter.Add(now, ended, schedule);
             metrics.TickTook(ended - now);
+            CollectIfDue();
             if (!HasClients())
                 schedule.GroupNextTicks();
         }
     }
+
+    /// <summary>
+    /// Collects the young generation once most of its budget is used. The pause then falls between two ticks, and runs at this thread's
+    /// priority. A pool thread that is preempted while it collects would hold up the tick for as long as it waits for a core.
+    /// </summary>
+    private static void CollectIfDue() => GC.Collect(0, GCCollectionMode.Optimized, blocking: false);
 
     private static partial class Log
     {

@@ -2,6 +2,7 @@ using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Space;
 using PlanetarySurvival.Contracts.Tickets;
+using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.State;
 using PlanetarySurvival.Simulation.Status;
 using PlanetarySurvival.Simulation.Structures;
@@ -15,7 +16,7 @@ namespace PlanetarySurvival.GameServer.Ticking;
 
 /// <summary>
 /// The tick's JIT warm-up. Two throw-away simulations play for a few simulated seconds: players join, are transferred, walk and dig
-/// beside a town, and their regions migrate. Nothing of it leaves the process.
+/// beside a town, and their regions migrate. The worlds run a game without handlers. Nothing of it leaves the process.
 /// </summary>
 internal sealed class Rehearsal
 {
@@ -34,6 +35,7 @@ internal sealed class Rehearsal
     private Rehearsal(Planet planet)
     {
         _planet = planet;
+        var game = new GameDefinition(new EmptyGame());
         _servers = [Server("rehearsal-a"), Server("rehearsal-b")];
 
         // The spawn places surround the pole, where four regions meet.
@@ -41,7 +43,7 @@ internal sealed class Rehearsal
         _regions = [.. spawns.Distinct().Select((region, i) => Assign(region, epoch: 1, _servers[i % 2]))];
 
         Simulation.Simulation Server(string name) =>
-            new(name, Guid.NewGuid(), planet, new SimulationOptions(), new TerrainOptions { RadiusMetres = 2, ChunksMax = 64 });
+            new(name, Guid.NewGuid(), planet, new SimulationOptions(), new TerrainOptions { RadiusMetres = 2, ChunksMax = 64 }, game);
     }
 
     public IEnumerable<SimulationStatus> Statuses => _servers.Select(server => server.Status);
@@ -63,6 +65,7 @@ internal sealed class Rehearsal
         {
             server.JournalBegun();
             server.PeerUp(Other(server).World.Server, Other(server).World.Incarnation);
+            server.Activate(runsGame: true);
         }
 
         PublishMap();
@@ -133,7 +136,10 @@ internal sealed class Rehearsal
             var walker = (int)player.Id.Value;
             var sequence = player.Inputs.Applied + 1;
             var input = new PlayerInput(0, 127, (ushort)(walker * 8192), 0, PlayerButtons.Gather, ActionOf(player, sequence));
-            var length = new InputPacket(new SnapshotsSeen(tick - 1, 0), QuantisedPose.Standing, sequence, [input]).Write(packet);
+
+            // The first of two inputs comes without its pose, as after a lost packet.
+            ReadOnlySpan<PlayerInput> inputs = sequence % 100 == 10 ? [input, input] : [input];
+            var length = new InputPacket(new SnapshotsSeen(tick - 1, 0), QuantisedPose.Standing, sequence, inputs).Write(packet);
             server.ClientMessage(walker, packet[..length]);
             if (player.Client is { ToldGround: false })
                 server.ClientMessage(walker, packet[..GroundHeld.Write(packet, [])]);
@@ -222,4 +228,11 @@ internal sealed class Rehearsal
         BackupSynced: true, Open: true, Moving: false);
 
     private Simulation.Simulation Other(Simulation.Simulation server) => server == _servers[0] ? _servers[1] : _servers[0];
+
+    private sealed class EmptyGame : IGame
+    {
+        public void Define(GameBuilder game)
+        {
+        }
+    }
 }
