@@ -25,8 +25,9 @@ internal static partial class PrecompilationSetup
             return;
 
         // The tick path has its images. Optimizing all other code at its first call would be almost half of a game server's start.
+        // With the delay of 1,000 ms, hot code is also optimized only after the start.
         foreach (var server in gameServers)
-            server.WithEnvironment("DOTNET_TC_QuickJit", "1");
+            server.WithEnvironment("DOTNET_TC_QuickJit", "1").WithEnvironment("DOTNET_TC_CallCountingDelayMs", "0x3E8");
 
         launch.Remarks.Add("Idle cores are precompiling the services, which makes later starts faster.");
         builder.Services.AddHostedService(services => ActivatorUtilities.CreateInstance<Precompilation>(services, images, gateway));
