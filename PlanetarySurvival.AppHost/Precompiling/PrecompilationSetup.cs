@@ -25,7 +25,7 @@ internal static partial class PrecompilationSetup
             return;
 
         // The tick path has its images. Optimizing all other code at its first call would be almost half of a game server's start.
-        // With the delay of 1,000 ms, hot code is also optimized only after the start.
+        // The call-counting delay, 1,000 ms in hexadecimal, postpones optimizing the hot code until the start is over.
         foreach (var server in gameServers)
             server.WithEnvironment("DOTNET_TC_QuickJit", "1").WithEnvironment("DOTNET_TC_CallCountingDelayMs", "0x3E8");
 

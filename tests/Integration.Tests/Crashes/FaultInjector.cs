@@ -85,7 +85,7 @@ internal sealed class FaultInjector(Action<string> report)
     private async Task<Hit> HitAsync(
         RunningMesh mesh, Trial trial, MeshMap before, IReadOnlyList<HttpClient> coordinators, int choice, FalseAlarms alarms)
     {
-        string[] targets = trial.Target == Target.Owner ? [await OwnerAsync(mesh, before, choice)] : Targets(trial.Target, before);
+        var targets = await TargetsAsync(mesh, trial.Target, before, choice);
         var (at, since) = (DateTimeOffset.UtcNow, Stopwatch.StartNew());
         if (trial.Target == Target.DatabaseForAMinute)
             return new Hit(trial, Database, at, await OutageAsync(mesh, [.. before.Servers.Select(server => server.Name)]));
@@ -130,8 +130,8 @@ internal sealed class FaultInjector(Action<string> report)
         return since.Elapsed.TotalMilliseconds;
     }
 
-    /// <summary>One of the game servers that have players. The loss of another says nothing about what players feel.</summary>
-    private static async Task<string> OwnerAsync(RunningMesh mesh, MeshMap map, int choice)
+    // Losing a server without players would say nothing about what players feel.
+    private static async Task<string> OwnerWithPlayersAsync(RunningMesh mesh, MeshMap map, int choice)
     {
         string[] owners = [];
         await Wait.UntilAsync(
@@ -145,8 +145,9 @@ internal sealed class FaultInjector(Action<string> report)
         return owners[choice % owners.Length];
     }
 
-    private static string[] Targets(Target target, MeshMap map) => target switch
+    private static async Task<string[]> TargetsAsync(RunningMesh mesh, Target target, MeshMap map, int choice) => target switch
     {
+        Target.Owner => [await OwnerWithPlayersAsync(mesh, map, choice)],
         Target.Leader => [map.Self],
         Target.Database => [Database],
         Target.Cache => [Cache],
