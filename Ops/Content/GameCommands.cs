@@ -11,9 +11,6 @@ internal static class GameCommands
 {
     private const string Route = "admin/game";
 
-    private const string ClientWarning = "Warning: no rule of the game applies to a client that does not name it, so its player cannot " +
-        "be hurt. Once your clients are updated, make sure that the game servers have Simulation:RefuseClientsWithoutGame.";
-
     public static Command Create(IAnsiConsole output, IAnsiConsole errors)
     {
         var show = new Command("show", "Shows the game that the world runs, and the one that each game server was built with.");
@@ -35,7 +32,6 @@ internal static class GameCommands
                 var request = new ActivationRequest(parsed.GetRequiredValue(name));
                 using var body = JsonContent.Create(request, OpsJson.Default.ActivationRequest);
                 Show(await gateway.AskAsync(HttpMethod.Put, Route, body, OpsJson.Default.GameReply, cancellation), output);
-                output.Say(ClientWarning);
             }),
         };
     }

@@ -22,7 +22,7 @@ internal sealed class BorderWalk(GameClient client, CancellationToken cancellati
         client.Connect();
         if (await walk.UntilAsync("enter the world", () => client.State == ClientState.Playing, client.Poll) is { } notEntered)
         {
-            // The game is named only where that is required, because its rules could stop the walk.
+            // The walk needs nothing of the game, so it is named only where that is required.
             return game is null && client.Problem.Reason == ProblemReason.UpdateNeeded && await nameOfGame() is { } name
                 ? await RunAsync(login, nameOfGame, say, cancellation, new GameDefinition(new NamedGame(name)))
                 : notEntered;

@@ -6,8 +6,8 @@ namespace PlanetarySurvival.Game;
 public sealed partial class GameBuilder
 {
     /// <summary>
-    /// Declares what happens when the rules begin to apply to a player after a login, or after a lost connection. A crash at that moment
-    /// may skip it or repeat it.
+    /// Declares what happens when the rules begin to apply to a player after a login, or after a lost connection that needed a new
+    /// ticket. It takes effect once for each, also across a transfer or failover.
     /// </summary>
     public GameBuilder OnLoggedIn(Action<GameContext> handler) =>
         Add(new Handler(Name(nameof(OnLoggedIn), handler), handler) { PlayerEvent = PlayerEvent.LoggedIn });

@@ -6,7 +6,7 @@ public sealed partial class GameBuilder
     internal const int FirstVisitsMax = 8;
 
     /// <summary>
-    /// Declares a check of built-in actions, which may call <see cref="GameContext.Refuse"/>. It runs on the player, whatever its client,
+    /// Declares a check of built-in actions, which may call <see cref="GameContext.Refuse"/>. It runs on the player,
     /// and its changes are discarded. If it fails, the action is refused.
     /// </summary>
     public GameBuilder BeforeAction(Action<GameContext, BuiltInAction> handler) =>

@@ -95,7 +95,7 @@ public abstract partial class GameContext
     public ReadOnlySpan<Entity> Near<TComponent>(double metres)
         where TComponent : unmanaged => Near(Game.LayoutOf<TComponent>(Layout.Roles.Component), metres);
 
-    /// <summary>Returns the nearest other player within a distance, or null. Players whose clients do not show the game are never found.</summary>
+    /// <summary>Returns the nearest other player within a distance, or null.</summary>
     public abstract Entity? NearestPlayer(double metres);
 
     /// <summary>Returns a player or awake entity within <see cref="RangeMetresMax"/>, or null.</summary>

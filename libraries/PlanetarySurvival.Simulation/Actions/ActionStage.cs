@@ -73,7 +73,7 @@ internal sealed class ActionStage(
         if (player.Game.Destination is not null || !player.Pace.TryAct(player.Inputs.Applied, action.Hand))
             return (ActionRefusal.TooSoon, default);
 
-        if (action.Kind is PlayerActionKind.Dig or PlayerActionKind.Take or PlayerActionKind.Fetch && player.IsOverloadedBy(player.Items, world.Content))
+        if (action.Kind is PlayerActionKind.Dig or PlayerActionKind.Take or PlayerActionKind.Fetch && world.Content.IsOverloaded(player.Items))
             return (ActionRefusal.Overloaded, default);
 
         var place = player.Place.Offset(action.X, action.Y, action.Z);
@@ -92,9 +92,6 @@ internal sealed class ActionStage(
 
     private ActionRefusal Craft(Player player, in PlayerAction action)
     {
-        if (!player.SeesGame)
-            return CraftRules.Apply(world.Content, action, ref player.Inventory, ref player.Progress);
-
         var items = player.Items;
         var refusal = CraftRules.Apply(world.Content, action, ref items, ref player.Progress);
         player.Items = items;

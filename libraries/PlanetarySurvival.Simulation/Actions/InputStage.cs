@@ -71,8 +71,9 @@ internal sealed class InputStage(ServerWorld world, ActionStage actions, GameSta
         if (!Mobility.IsExtendedIn(player.Game.Components))
             return;
 
-        // Without a client that shows the game, there is no prediction to wait for.
-        var ticksBehind = player is { Client: not null, PlaysGame: true } ? player.Attendance.TicksBehind : HoverTicksMax;
+        // Without a client that shows the game, there is no prediction to wait for. Inputs can come before the hello.
+        var isPredicted = player.Client is { } client && (client.KnowsGame || generation != 0);
+        var ticksBehind = isPredicted ? player.Attendance.TicksBehind : HoverTicksMax;
         var before = Mobility.In(player.Game.Components);
         var after = before.After(generation, player.Inputs.Applied, ticksBehind, out var push);
         if (before.IsPushed)
@@ -97,7 +98,7 @@ internal sealed class InputStage(ServerWorld world, ActionStage actions, GameSta
         var before = player.Body;
         PlayerStep.Apply(
             ref player.Body, ref player.Inventory, ref player.Progress, input, world.Field, region.Origin, world.Structures, world.Content,
-            player.CountedBag, factors);
+            player.Game.Bag, factors);
         player.Yaw = input.Yaw;
         if (isShown || input.Action.Kind != PlayerActionKind.None)
             TakePose(player, region);

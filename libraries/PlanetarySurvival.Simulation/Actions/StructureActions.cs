@@ -154,7 +154,7 @@ internal sealed class StructureActions(ServerWorld world, StructureContents cont
         var (entity, items) = contents.TakeStock(its, id);
         var carried = player.Items;
         carried.Add(items);
-        if (world.Content.IsOverloaded(carried) && (!items.Bag.IsEmpty || player.IsOverloadedBy(carried, world.Content)))
+        if (world.Content.IsOverloaded(carried))
             return ActionRefusal.Overloaded;
 
         if (!game.TryRunOnRemoved(player.Region, id, new EntityRemoval(RemovalCause.Dismantled, player.Id)))

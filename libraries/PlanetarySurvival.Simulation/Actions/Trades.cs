@@ -47,7 +47,7 @@ internal sealed class Trades(ServerWorld world, GhostExchange ghosts, Errands er
         // One may be somewhere else already, or not safely here yet; then nobody may hear of it.
         if (other is not { IsFrozen: false, IsVisible: true } || !player.IsVisible)
             return ActionRefusal.Elsewhere;
-        if (other.Client is { } client && !filters.IsReady(client))
+        if (other.Client is { } client ? !filters.IsReady(client) : filters.Of(id) is null)
             return ActionRefusal.TooSoon;
         if ((given.Id.IsInBag || asked.Id.IsInBag) && !other.SeesGame)
             return ActionRefusal.Impossible;
@@ -101,12 +101,12 @@ internal sealed class Trades(ServerWorld world, GhostExchange ghosts, Errands er
     {
         if (goods.Size == 0)
             return true;
-        if (player.IsOverloadedBy(items, world.Content))
+        if (world.Content.IsOverloaded(items))
             return false;
 
         // No count can run over: a unit weighs a gram at least.
         items[goods.Id] += goods.Units;
-        return !player.IsOverloadedBy(items, world.Content);
+        return !world.Content.IsOverloaded(items);
     }
 
     private void Tell(Player player, in TradeOffer offer)

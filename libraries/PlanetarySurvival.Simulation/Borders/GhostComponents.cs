@@ -30,7 +30,10 @@ internal sealed class GhostComponents(ServerWorld world)
     public void Keep(Player player)
     {
         if (world.Game is { } game)
-            Set(player.Id, player is { SeesGame: true, Game.Destination: null }, Visible(game, player, stackalloc byte[ComponentBlock.PlayerBytesMax]));
+        {
+            var isInGame = player is { Client: not null, Game.Destination: null };
+            Set(player.Id, isInGame, Visible(game, player, stackalloc byte[ComponentBlock.PlayerBytesMax]));
+        }
     }
 
     public void Forget(PlayerId player)

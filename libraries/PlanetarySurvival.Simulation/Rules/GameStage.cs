@@ -130,7 +130,7 @@ internal sealed class GameStage(
         };
     }
 
-    /// <summary>Runs the handlers before or after a built-in action. They bind every client, whether it shows the game or not.</summary>
+    /// <summary>Runs the handlers before or after a built-in action.</summary>
     public ActionRefusal Raise(Player player, PlayerEvent kind, in BuiltInAction action) => Handles(kind)
         ? Run(player, new Trigger { Event = kind, BuiltIn = action, Target = action.Target, Hand = action.Hand })
         : ActionRefusal.None;
@@ -147,9 +147,9 @@ internal sealed class GameStage(
 
     public bool Handles(PlayerEvent kind) => world.Game?.HandlersOf(kind).IsEmpty == false;
 
-    /// <summary>Runs the handlers of a <see cref="PlayerEvent"/>, unless the rules leave the player alone.</summary>
+    /// <summary>Runs the handlers of a <see cref="PlayerEvent"/>, unless the game is teleporting the player.</summary>
     public ActionRefusal Raise(Player player, in Trigger trigger) =>
-        player is { PlaysGame: true, Game.Destination: null } && Handles(trigger.Event!.Value) ? Run(player, trigger) : ActionRefusal.None;
+        player.Game.Destination is null && Handles(trigger.Event!.Value) ? Run(player, trigger) : ActionRefusal.None;
 
     private ActionRefusal Run(Player player, in Trigger trigger)
     {

@@ -29,8 +29,6 @@ internal sealed class Absences(ServerWorld world, GameStage game)
         foreach (var player in world.Players.Values)
         {
             var attendance = player.Attendance;
-            attendance.IsLoginPending |= !player.PlaysGame;
-            player.PlaysGame |= world.Game is not null && player.SeesGame;
             if (hasStalled || IsKeptWaiting(player))
                 attendance.PausedTick = world.Tick;
             else if (HasResumed(player) || (attendance is { HasLoggedOut: true, IsDisconnectPending: true } && player.IsVisible))
@@ -41,9 +39,20 @@ internal sealed class Absences(ServerWorld world, GameStage game)
             if (attendance is { IsDisconnectPending: true, PausedTick: null } && player is { Client: null, IsKicked: false })
                 game.Raise(player, new Trigger { Event = PlayerEvent.Disconnected });
             attendance.IsDisconnectPending &= attendance is { HasLoggedOut: true, PausedTick: not null };
-            if (attendance.IsLoginPending && player is { IsInGame: true, SeesGame: true, Transfer: null, Entrance: Entrance.Checked })
-                attendance.IsLoginPending = game.Raise(player, new Trigger { Event = PlayerEvent.LoggedIn }) == ActionRefusal.TooSoon;
+            if (world.Game is not null &&
+                player is { IsLoginAnnounced: false, IsInGame: true, Client: not null, Transfer: null, Entrance: Entrance.Checked })
+                AnnounceLogin(player);
         }
+    }
+
+    // The mark is set first, so that it is in the log entry of the handlers' effects.
+    private void AnnounceLogin(Player player)
+    {
+        player.IsLoginAnnounced = true;
+        if (game.Raise(player, new Trigger { Event = PlayerEvent.LoggedIn }) == ActionRefusal.TooSoon)
+            player.IsLoginAnnounced = false;
+        else
+            player.Changed = true;
     }
 
     private bool IsKeptWaiting(Player player) =>

@@ -386,13 +386,8 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
         client.Backlog = default;
         client.Tails = null;
         player.Stance.Restart();
-        player.Attendance.IsLoginPending |= client.Session > player.Session;
         player.Attendance.HasLoggedOut = false;
         player.Attendance.ActiveTick = world.Tick;
-
-        // Where clients without the game may play, a new login has to show it again.
-        if (client.Session > player.Session && !world.Options.RefuseClientsWithoutGame)
-            player.PlaysGame = false;
         TakeSession(player, client);
 
         // A lost session counts once, whoever notices: the server that saw the connection go, or else the one that sees the player come back.
@@ -406,8 +401,12 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
     /// <summary>A frozen player keeps the session that it was frozen in, so that every owner of its region can tell a newer login.</summary>
     private static void TakeSession(Player player, Client client)
     {
-        if (client.Session > player.Session && !player.IsFrozen)
-            (player.Session, player.Changed, player.Unsaved) = (client.Session, true, true);
+        if (client.Session <= player.Session || player.IsFrozen)
+            return;
+
+        player.Session = client.Session;
+        player.IsLoginAnnounced = false;
+        player.Changed = player.Unsaved = true;
     }
 
     private void Saw(Client client, Player player, SnapshotsSeen seen)

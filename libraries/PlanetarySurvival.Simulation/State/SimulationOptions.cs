@@ -67,7 +67,7 @@ public sealed class SimulationOptions : IValidatableObject
     /// <summary>Where new players begin, each as "x,y,z" in metres from the planet's centre; the north pole if there are none.</summary>
     public IReadOnlyList<string> SpawnPoints { get; init; } = [];
 
-    /// <summary>Whether a world that runs a game refuses clients that do not show it. Otherwise they play, and the game's rules leave them alone.</summary>
+    /// <summary>Whether a world that runs a game refuses clients that do not show it. Otherwise they play under its rules.</summary>
     public bool RefuseClientsWithoutGame { get; init; }
 
     /// <summary>

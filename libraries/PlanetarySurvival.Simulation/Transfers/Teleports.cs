@@ -103,7 +103,7 @@ internal sealed class Teleports(ServerWorld world, OpenGround ground, GameStage 
     public RegionView? DueTarget(Player player)
     {
         if (player.Teleport is not { } teleport || world.Map.RegionAt(teleport.Place) is not { Open: true, Owner: { } owner } target ||
-            target.Region == player.Region.Id || !world.IsLinked(owner) || WaitsForGame(player))
+            target.Region == player.Region.Id || !world.IsLinked(owner))
             return null;
 
         if (player.TeleportAtTick is null && player.Client is { } client)
@@ -138,7 +138,7 @@ internal sealed class Teleports(ServerWorld world, OpenGround ground, GameStage 
             return false;
         if (!game.Handles(PlayerEvent.ReturnsToSpawn))
             return true;
-        if (player is not { Client.Welcomed: true, Transfer: null, Region.IsAuthoritative: true } || AwaitsHello(player))
+        if (player is not { Client.Welcomed: true, Transfer: null, Region.IsAuthoritative: true })
             return false;
 
         var refusal = game.Raise(player, new Trigger { Event = PlayerEvent.ReturnsToSpawn });
@@ -150,12 +150,6 @@ internal sealed class Teleports(ServerWorld world, OpenGround ground, GameStage 
         return false;
     }
 
-    // The game is to hear of the teleport. Waiting before it begins lets a client without the game play on meanwhile.
-    private bool WaitsForGame(Player player) => player.Landing is null && game.Handles(PlayerEvent.Teleported) && AwaitsHello(player);
-
-    private bool AwaitsHello(Player player) =>
-        player is { PlaysGame: false, Client: { } client } && world.Tick - client.SinceTick < Client.HelloTicksMax;
-
     private static void Begin(Player player, Teleport teleport)
     {
         player.Teleport = teleport;
@@ -164,7 +158,7 @@ internal sealed class Teleports(ServerWorld world, OpenGround ground, GameStage 
 
     private void Step(Player player)
     {
-        if (world.HeldPlayers.Contains(player.Id) || WaitsForGame(player))
+        if (world.HeldPlayers.Contains(player.Id))
             return;
 
         var region = player.Region;

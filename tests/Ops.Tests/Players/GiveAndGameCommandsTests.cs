@@ -41,7 +41,6 @@ public sealed class GiveAndGameCommandsTests
         Assert.Equal(
             ["The world runs no game.", "a was built with [Farm].", "b is still starting."],
             run.Output.Trim().ReplaceLineEndings("\n").Split('\n')[..3]);
-        Assert.Equal(method == "PUT", run.Output.Contains("Warning: no rule of the game", StringComparison.Ordinal));
         Assert.StartsWith($"{method} /v1/admin/game ", gateway.Asked, StringComparison.Ordinal);
     }
 

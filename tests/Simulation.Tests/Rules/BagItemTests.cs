@@ -76,14 +76,14 @@ public sealed class BagItemTests
     }
 
     [Fact]
-    public void More_than_64_types_overload_only_a_player_who_can_see_them()
+    public void More_than_64_types_overload_a_player_whatever_its_client_shows()
     {
         var rig = new GameRig(Game);
         (string, uint)[] hats = [.. Enumerable.Range(2000, Bag.TypesMax + 1).Select(i => ($"hat {i}", 1u))];
         var dig = Action(PlayerActionKind.Dig, 10) with { Z = 1500 };
 
         Assert.Equal(ActionRefusal.Overloaded, rig.Join(GameRig.Beside(10, 10), items: hats).Do(dig).Refusal);
-        Assert.Equal(ActionRefusal.None, rig.Join(GameRig.Beside(20, 10), showsGame: false, hats).Do(dig).Refusal);
+        Assert.Equal(ActionRefusal.Overloaded, rig.Join(GameRig.Beside(20, 10), showsGame: false, hats).Do(dig).Refusal);
     }
 
     [Fact]

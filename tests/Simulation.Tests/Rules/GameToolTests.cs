@@ -121,17 +121,16 @@ public sealed class GameToolTests
     }
 
     [Fact]
-    public void A_client_without_the_game_plays_on_while_its_teleport_waits_for_a_hello()
+    public void The_game_hears_of_the_login_and_the_teleport_of_a_client_that_does_not_show_it()
     {
-        var rig = Rig(game => game.OnTeleported((_, _) => { }));
+        var rig = Rig(game => game.OnLoggedIn(c => c.Log("login")).OnTeleported((c, _) => c.Log("teleport")));
         var player = rig.Join(GameRig.Beside(10, 10), showsGame: false);
-        var applied = player.State.Inputs.Applied;
 
         rig.Teleports.Add(new TeleportOrder(player.Id, 1, GameRig.Beside(-500, 10)));
-        rig.Run(4 * ProtocolLimits.TickRate);
+        rig.Run(2 * ProtocolLimits.TickRate);
 
         Assert.InRange(player.Place.DistanceMetres(GameRig.Beside(-500, 10)), 0, 1);
-        Assert.InRange(player.State.Inputs.Applied - applied, 350u, 360u);
+        Assert.Equal(["login", "teleport"], rig.Lines);
     }
 
     [Fact]

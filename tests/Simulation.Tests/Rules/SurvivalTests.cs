@@ -188,20 +188,31 @@ public sealed class SurvivalTests
     }
 
     [Fact]
-    public void The_rules_leave_a_client_alone_that_does_not_show_them()
+    public void A_client_that_does_not_show_the_game_is_hunted_and_is_sent_nothing_of_it()
     {
         var bandages = EntityRecord.AtRest(new BodyId(8), new ItemId(256), 1, Vertical.Above(Wilds, 0.2), Game.Content);
         var rig = new GameRig(Game, [GameRig.Entity(Game, Crawlers.Type, 7, GameRig.Beside(8, 220)), bandages]);
-        var witness = rig.Join(GameRig.Beside(6, 140));
+        var player = rig.Join(Wilds, showsGame: false);
+        var kinds = new HashSet<MessageKind>();
+        player.Received = message => kinds.Add((MessageKind)message[0]);
+
+        rig.RunUntil(() => !player.State.Game.Components.IsEmpty);
+        rig.Run(Second);
+
+        Assert.Empty(player.Bodies);
+        Assert.DoesNotContain(MessageKind.ComponentUpdates, kinds);
+    }
+
+    [Fact]
+    public void A_fall_kills_a_player_whose_client_has_not_said_hello()
+    {
+        var rig = new GameRig(Game);
         var player = rig.Join(Vertical.Above(Wilds, 60), showsGame: false, ("stone", 64));
 
-        rig.Run(20 * Second);
+        rig.Run(8 * Second);
 
-        Assert.Equal(2, witness.Bodies.Length);
-        Assert.Empty(player.Bodies);
-        Assert.InRange(player.Place.DistanceMetres(Wilds), 0, 2);
-        Assert.Equal(default, rig.Owner.World.Players[player.Id].Record().Extension);
-        Assert.Equal(2, rig.Entities.Count());
+        Assert.Equal((0u, 64L), (player["stone"], rig.Units("stone")));
+        Assert.InRange(player.Place.DistanceMetres(GameRig.Planet.SpawnPlace(player.Id)), 0, 30);
     }
 
     [Fact]

@@ -32,9 +32,6 @@ internal sealed class Attendance
     /// <summary>Whether its client has left on purpose, so that no pause of the mesh excuses it.</summary>
     public bool HasLoggedOut { get; set; }
 
-    /// <summary>The game has not heard of its login yet.</summary>
-    public bool IsLoginPending { get; set; }
-
     /// <summary>Ticks less inputs since an input last left it on the ground or in water, and not knocked back.</summary>
     public int TicksBehind { get; set; }
 

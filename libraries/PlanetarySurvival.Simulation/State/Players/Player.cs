@@ -2,7 +2,6 @@ using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Contracts.Protocol;
 using PlanetarySurvival.Contracts.Snapshots;
 using PlanetarySurvival.Contracts.Space;
-using PlanetarySurvival.World.Content;
 
 namespace PlanetarySurvival.Simulation.State;
 
@@ -53,20 +52,17 @@ internal sealed class Player(PlayerId id, string name, ulong session, ulong epoc
     /// <summary>Whether its client shows the game.</summary>
     public bool SeesGame => Client is { KnowsGame: true };
 
-    /// <summary>Whether the client of its present login has shown the game, here or on an earlier server.</summary>
-    public bool PlaysGame { get; set; }
+    /// <summary>Whether the game has heard of its present login, here or on an earlier server.</summary>
+    public bool IsLoginAnnounced { get; set; }
 
     /// <summary>Whether systems and messages reach it, and other handlers find it.</summary>
-    public bool IsInGame => PlaysGame && IsVisible && !HasLeft && Game.Destination is null && Attendance.PausedTick is null &&
+    public bool IsInGame => IsVisible && !HasLeft && Game.Destination is null && Attendance.PausedTick is null &&
         (Client is not null || Attendance.ExposedUntilTick is not null);
 
     public Attendance Attendance { get; } = new();
 
     /// <summary>One for each of the game's addresses, from the player's first subscription on.</summary>
     public Subscription[] Subscriptions { get; set; } = [];
-
-    /// <summary>The bag as far as it counts towards the carry limit: a client that does not show it could not lighten it.</summary>
-    public Bag CountedBag => SeesGame ? Game.Bag : default;
 
     public ushort Yaw { get; set; }
 
@@ -181,7 +177,7 @@ internal sealed class Player(PlayerId id, string name, ulong session, ulong epoc
             Inputs = inputs ?? new InputQueue(),
             Stance = new Stance(record.Pose),
             LossCounted = record.LossCounted,
-            PlaysGame = record.PlaysGame,
+            IsLoginAnnounced = record.IsLoginAnnounced,
             TeleportCount = record.TeleportCount,
             Attendance = { PausedTick = world.Tick, ActiveTick = world.Tick },
             LingerUntilTick = world.LingerUntilTick,
@@ -206,9 +202,6 @@ internal sealed class Player(PlayerId id, string name, ulong session, ulong epoc
         LeewayMetres = Math.Clamp((float)Region.Id.DistanceMetres(Place) + 1, LeewayMetres, DrawnMetresMax);
         LeewayUntilInput = Inputs.Applied + 3 * ProtocolLimits.TickRate;
     }
-
-    /// <summary>Whether it would be over the carry limit with these items.</summary>
-    public bool IsOverloadedBy(in Stock items, GameContent content) => content.IsOverloaded(SeesGame ? items : new Stock(items.Inventory));
 
     /// <summary>Adds units of an item. The caller ensures that the count does not overflow.</summary>
     public void Add(ItemId item, uint units) => Set(item, Items[item] + units);
@@ -255,7 +248,7 @@ internal sealed class Player(PlayerId id, string name, ulong session, ulong epoc
     private PlayerRecord WithoutExtension() =>
         new(Id, Session, Epoch, Region.Id, Body, Yaw, Pose, Inventory, Progress, Inputs.Applied, LossCounted, Name)
         {
-            PlaysGame = PlaysGame,
+            IsLoginAnnounced = IsLoginAnnounced,
             TeleportCount = TeleportCount,
         };
 

@@ -29,7 +29,7 @@ namespace PlanetarySurvival.Simulation.State;
 ///     97     4  Experience
 ///    101     8  Technologies
 ///    109     4  AppliedInput
-///    113     1  Flags        1: LossCounted; 2: PlaysGame; 4 to 32: TeleportCount; 128: an extension follows;
+///    113     1  Flags        1: LossCounted; 2: IsLoginAnnounced; 4 to 32: TeleportCount; 128: an extension follows;
 ///                            64, only in a log: the extension is that of the previous entry
 ///    114     n  Inventory    only what there is
 ///      .   1+n  Name
@@ -43,15 +43,15 @@ internal readonly record struct PlayerRecord(
     public const int SizeMax = 119 + Inventory.SizeMax + ProtocolLimits.NameBytesMax;
 
     private const int LossCountedFlag = 1;
-    private const int PlaysGameFlag = 2;
+    private const int LoginAnnouncedFlag = 2;
     private const int TeleportsShift = 2;
     private const int SameExtensionFlag = 64;
     private const int ExtensionFlag = 128;
 
     public PlayerExtension Extension { get; init; }
 
-    /// <inheritdoc cref="Player.PlaysGame"/>
-    public bool PlaysGame { get; init; }
+    /// <inheritdoc cref="Player.IsLoginAnnounced"/>
+    public bool IsLoginAnnounced { get; init; }
 
     public byte TeleportCount { get; init; }
 
@@ -78,7 +78,7 @@ internal readonly record struct PlayerRecord(
         writer.UInt32(Progress.Experience);
         writer.UInt64(Progress.Technologies);
         writer.UInt32(AppliedInput);
-        var marks = (LossCounted ? LossCountedFlag : 0) | (PlaysGame ? PlaysGameFlag : 0) | TeleportCount << TeleportsShift;
+        var marks = (LossCounted ? LossCountedFlag : 0) | (IsLoginAnnounced ? LoginAnnouncedFlag : 0) | TeleportCount << TeleportsShift;
         writer.Byte((byte)(flag | marks));
         Inventory.Write(ref writer);
         writer.Text(Name);
@@ -107,7 +107,7 @@ internal readonly record struct PlayerRecord(
         var name = reader.Text(ProtocolLimits.NameBytesMax);
         return new PlayerRecord(id, session, epoch, region, body, yaw, pose, inventory, progress, appliedInput, (flags & LossCountedFlag) != 0, name)
         {
-            PlaysGame = (flags & PlaysGameFlag) != 0,
+            IsLoginAnnounced = (flags & LoginAnnouncedFlag) != 0,
             TeleportCount = (byte)(flags >> TeleportsShift & TeleportCounter.Mask),
             Extension = (flags & ExtensionFlag) != 0 ? new PlayerExtension(reader.Bytes(reader.Int32()))
                 : (flags & SameExtensionFlag) != 0 && logged is not null ? logged.GetValueOrDefault(id).Extension
