@@ -4,8 +4,9 @@ using System.Runtime.CompilerServices;
 namespace PlanetarySurvival.Game;
 
 /// <summary>
-/// Ends a handler that loops, recurses or allocates without end. The build adds calls of this class to a game's assembly; games do not call
-/// it. It counts steps and not time, so the result is the same on every server and under a debugger.
+/// Ends a handler that loops, recurses or allocates without end, or reaches code that could hang or end the server. The build adds calls of
+/// this class to a game's assembly; games do not call it. It counts steps and not time, so the result is the same on every server and under
+/// a debugger.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class HandlerGuard
@@ -18,6 +19,9 @@ public static class HandlerGuard
     private const int StepsPerCatch = 250;
     private const int StepsPerUnwoundCall = 50;
     private const int StackBytesPerCall = 512;
+
+    // Marks the depths inside a static constructor, so that a catch block outside it takes the mark back. The weaver has the same value.
+    private const int InInitializer = 1 << 14;
 
     // Half of what TryEnsureSufficientExecutionStack guarantees on any platform.
     private const int ProbeBytes = 32 * 1024;
@@ -59,7 +63,7 @@ public static class HandlerGuard
     {
         Step();
         var depth = s_depth++;
-        if (s_stepsLeft > 0 && depth > 8 && (depth >= DepthMax || !RuntimeHelpers.TryEnsureSufficientExecutionStack()))
+        if (s_stepsLeft > 0 && depth > 8 && (depth % InInitializer >= DepthMax || !RuntimeHelpers.TryEnsureSufficientExecutionStack()))
             Exceed(Limit.Depth);
         return depth;
     }
@@ -81,7 +85,7 @@ public static class HandlerGuard
             return;
 
         var calls = Math.Ceiling((double)bytes / StackBytesPerCall);
-        if (s_depth + calls > DepthMax || !HasStack((int)bytes))
+        if (s_depth % InInitializer + calls > DepthMax || !HasStack((int)bytes))
             Exceed(Limit.Stack);
         s_depth += (int)calls;
         Spend(bytes);
@@ -90,7 +94,7 @@ public static class HandlerGuard
     /// <summary>At the start of a <c>catch</c> block, with the depth of its method's caller.</summary>
     public static void Catch(int depth)
     {
-        var unwound = Math.Max(0, s_depth - depth - 1);
+        var unwound = Math.Max(0, s_depth % InInitializer - depth % InInitializer - 1);
         s_depth = depth + 1;
         Take(StepsPerCatch + (double)unwound * StepsPerUnwoundCall, Limit.Exceptions);
     }
@@ -106,7 +110,7 @@ public static class HandlerGuard
 
         var state = s_stepsLeft << 16 | (ushort)s_depth;
         s_stepsLeft = InitializerStepsMax;
-        s_depth = 0;
+        s_depth = InInitializer;
         return state;
     }
 
@@ -116,6 +120,24 @@ public static class HandlerGuard
         s_stepsLeft = stepsLeft >> 16;
         s_depth = (ushort)stepsLeft;
     }
+
+    /// <summary>Before code whose work cannot be bounded. A static constructor may run it.</summary>
+    public static void Forbid(string code)
+    {
+        if (IsCounting && s_depth < InInitializer)
+            Fail($"The handler reaches {code}");
+    }
+
+    /// <summary>Before a call that ends the process.</summary>
+    public static void ForbidExit(bool isPassingAssertion, string code)
+    {
+        if (IsCounting && !isPassingAssertion)
+            Fail($"The handler reaches {code}");
+    }
+
+    /// <summary>After a delegate is made of forbidden code. Returns one that calls the guard first.</summary>
+    public static TDelegate Precede<TDelegate>(TDelegate call, TDelegate guard)
+        where TDelegate : Delegate => (TDelegate)Delegate.Combine(guard, call);
 
     internal static void Begin()
     {
@@ -151,6 +173,13 @@ public static class HandlerGuard
     // The one that is reported is never thrown, which keeps a thousand equal frames out of the log.
     [MethodImpl(MethodImplOptions.NoInlining)]
     private static void Exceed(Limit limit) => throw new HandlerOverrunException(Note(limit).Message);
+
+    // This one is thrown, because its stack trace names the line.
+    private static void Fail(string message)
+    {
+        s_stepsLeft = 1;
+        throw Overrun ??= new HandlerOverrunException(message);
+    }
 
     private static HandlerOverrunException Note(Limit limit)
     {

@@ -6,46 +6,60 @@ using static Mono.Cecil.Cil.Instruction;
 namespace PlanetarySurvival.Weaver;
 
 /// <summary>Adds the calls of <c>HandlerGuard</c> to the methods of a game.</summary>
-internal sealed class Guards(ModuleDefinition module, LibraryCalls libraries)
+internal sealed class Guards
 {
     public const string Library = "PlanetarySurvival.Game";
 
-    private readonly GuardMethods _guard = new(module);
+    // HandlerGuard's depth at the start of a static constructor.
+    private const int InInitializer = 1 << 14;
 
-    public void AddTo(MethodDefinition method)
+    private readonly ModuleDefinition _module;
+    private readonly LibraryCalls _libraries;
+    private readonly GuardMethods _guard;
+    private readonly Prohibitions _prohibitions;
+
+    public Guards(ModuleDefinition module, LibraryCalls libraries)
     {
-        if (IsStraight(method))
+        _module = module;
+        _libraries = libraries;
+        _guard = new GuardMethods(module);
+        _prohibitions = new Prohibitions(module, new UnboundedCode(libraries), _guard);
+    }
+
+    /// <param name="method">It has a body.</param>
+    /// <param name="isReported">Whether <see cref="HandlerReach"/> has found it.</param>
+    public void AddTo(MethodDefinition method, bool isReported)
+    {
+        var body = method.Body;
+        var frame = isReported ? UnboundedCode.OfFrame(method) : null;
+        var isStraight = IsStraight(method);
+        var loops = body.Instructions.Where(JumpsBack).ToList();
+        body.SimplifyMacros();
+        new Charges(body, _libraries, _guard).Add();
+        _prohibitions.AddTo(method, isReported);
+        loops.ForEach(jump => Prefix(body, jump, Call("Step")));
+        if (isStraight)
         {
             // A library may call a lambda from a loop of its own.
             if (method.Name.Contains(">b__", StringComparison.Ordinal))
-            {
-                method.Body.SimplifyMacros();
-                Prefix(method.Body, method.Body.Instructions[0], Call("Step"));
-                method.Body.OptimizeMacros();
-            }
-
-            return;
+                Prefix(body, body.Instructions[0], Call("Step"));
         }
-
-        var body = method.Body;
-        var loops = body.Instructions.Where(JumpsBack).ToList();
-        body.SimplifyMacros();
-        new Charges(body, libraries, _guard).Add();
-        loops.ForEach(jump => Prefix(body, jump, Call("Step")));
-        if (method is { IsConstructor: true, IsStatic: true })
+        else if (method is { IsConstructor: true, IsStatic: true })
         {
-            Surround(body, "Suspend", "Resume", module.TypeSystem.Int64);
+            Surround(body, "Suspend", "Resume", _module.TypeSystem.Int64);
             foreach (var block in body.ExceptionHandlers)
                 SkipDuringOverrun(body, block, depth: null);
         }
         else
         {
-            var depth = Surround(body, "Enter", "SetDepth", module.TypeSystem.Int32);
+            var depth = Surround(body, "Enter", "SetDepth", _module.TypeSystem.Int32);
             foreach (var block in body.ExceptionHandlers)
                 SkipDuringOverrun(body, block, depth);
         }
 
         body.OptimizeMacros();
+        if (frame is not null)
+            _prohibitions.AddToFrame(method, frame);
     }
 
     /// <summary>Whether a method needs no guards, because it has no loop, call, allocation or exception handler.</summary>
@@ -107,7 +121,7 @@ internal sealed class Guards(ModuleDefinition module, LibraryCalls libraries)
         }
 
         Prefix(body, block.HandlerStart.Previous, isWithinLimits, Create(OpCodes.And));
-        Prefix(body, block.HandlerStart, depth is null ? Create(OpCodes.Ldc_I4_0) : Create(OpCodes.Ldloc, depth), Call("Catch"));
+        Prefix(body, block.HandlerStart, depth is null ? Create(OpCodes.Ldc_I4, InInitializer) : Create(OpCodes.Ldloc, depth), Call("Catch"));
     }
 
     private Instruction Call(string name) => _guard.Call(name);

@@ -28,11 +28,25 @@ internal enum Growth
     Unbounded,
 }
 
+/// <summary>What an unbounded call can do to a server.</summary>
+internal enum Hazard
+{
+    /// <summary>It may compute for long.</summary>
+    Work,
+
+    /// <summary>It may wait for something outside the handler.</summary>
+    Wait,
+
+    /// <summary>It ends the process.</summary>
+    Exit,
+}
+
 /// <summary>How a call is charged.</summary>
 /// <param name="Growth">What its work grows with.</param>
 /// <param name="Count">An integer parameter that is a number of items to allocate, besides the usual ones.</param>
 /// <param name="Remedy">What to do instead of an unbounded call.</param>
-internal sealed record Cost(Growth Growth, string? Count = null, string? Remedy = null)
+/// <param name="Hazard">Why it is unbounded.</param>
+internal sealed record Cost(Growth Growth, string? Count = null, string? Remedy = null, Hazard Hazard = Hazard.Work)
 {
     public bool IsCount(ParameterDefinition parameter) => parameter.ParameterType.MetadataType == MetadataType.Int32 &&
         (parameter.Name is "capacity" or "initialCapacity" or "totalWidth" or "repeatCount" or "newSize" or "alignment" ||
@@ -40,7 +54,9 @@ internal sealed record Cost(Growth Growth, string? Count = null, string? Remedy 
 }
 
 /// <summary>Classifies the calls that leave a game's assembly. docs/handlers.md summarises the table.</summary>
-internal sealed class LibraryCalls(ModuleDefinition module)
+/// <param name="module">The game's assembly.</param>
+/// <param name="trusted">Namespaces and types whose unbounded calls the game vouches for.</param>
+internal sealed class LibraryCalls(ModuleDefinition module, string[] trusted)
 {
     private const string Collections = @"Collections\.((Generic|Immutable|Frozen|ObjectModel)\..*|I[A-Z]\w+)";
     private const string Spans = "(ReadOnly)?(Span|Memory)(/Enumerator)?|MemoryExtensions";
@@ -53,7 +69,7 @@ internal sealed class LibraryCalls(ModuleDefinition module)
     private static readonly Cost Product = new(Growth.Product);
     private static readonly Cost Unknown = Refused("Compute the result in the game's own code, or once in a static readonly field.");
     private static readonly Cost Unguarded = Refused(
-        "If the library is yours, reference PlanetarySurvival.Game in it and set GuardHandlers to true. Otherwise do without it.");
+        "If the library is yours, reference PlanetarySurvival.Game in it and set GuardHandlers to true. Otherwise see TrustedHandlerCode.");
 
     // The first row that matches counts. Types are without "System." and arity; members are followed by their parameters' names.
     private static readonly Row[] Table =
@@ -62,10 +78,10 @@ internal sealed class LibraryCalls(ModuleDefinition module)
         new(@"[\w.]*Exception", @"\.ctor|Throw\w*|get_(?!StackTrace)\w+", Free),
         new(@"Threading\.(Interlocked|Volatile)", ".*", Free),
         new(@"Threading\..*|Runtime\.CompilerServices\.\w*(Async|Awaiter).*", ".*",
-            Refused("A handler runs alone and must not wait. Remove the lock or wait; to act later, store c.Now in a component.")),
+            Refused("A handler runs alone and must not wait. Remove the lock or wait; to act later, store c.Now in a component.", Hazard.Wait)),
         new(@"Environment|Diagnostics\.(Debug|Trace|Process)", "Exit|FailFast|Assert|Fail|Kill",
-            Refused("It can end the server. Throw an exception or call c.Refuse instead.")),
-        new(@"Console|(IO|Net)\..*", ".*", Refused("A handler does no I/O. Use c.Log, and keep state in components.")),
+            Refused("It can end the server. Throw an exception or call c.Refuse instead.", Hazard.Exit)),
+        new(@"Console|(IO|Net)\..*", ".*", Refused("A handler does no I/O. Use c.Log, and keep state in components.", Hazard.Wait)),
         new(@"Numerics\.BigInteger", ".*", Refused("Use long, Int128, decimal or double.")),
 
         new(Expressions + "Regex", @"(IsMatch|Match|Matches|Count|Replace|Split|EnumerateMatches)(?!\(.*pattern)", new(Growth.Match)),
@@ -139,8 +155,11 @@ internal sealed class LibraryCalls(ModuleDefinition module)
         var open = call.GetElementMethod();
         if (!_known.TryGetValue(open, out var cost))
             _known[open] = cost = Classify(open);
-        return cost;
+        return cost.Growth == Growth.Unbounded && IsTrusted(call.DeclaringType) ? Free : cost;
     }
+
+    private bool IsTrusted(TypeReference type) =>
+        trusted.Any(name => Regex.IsMatch(type.OpenName(), $"^{Regex.Escape(name)}($|[./`])"));
 
     private Cost Classify(MethodReference call)
     {
@@ -149,7 +168,7 @@ internal sealed class LibraryCalls(ModuleDefinition module)
         if (call.Find<MethodDefinition>() is not { } method)
             return Unguarded;
         if (method.IsPInvokeImpl)
-            return Refused("Native code cannot be interrupted. Write it in C#.");
+            return Refused("Native code cannot be interrupted. Write it in C#.", Hazard.Wait);
         if (method.Module == module)
             return Free;
 
@@ -168,7 +187,7 @@ internal sealed class LibraryCalls(ModuleDefinition module)
         !method.IsVirtual && Guards.IsStraight(method) &&
         method.Module.Assembly.CustomAttributes.All(one => one.AttributeType.Name != "ReferenceAssemblyAttribute");
 
-    private static Cost Refused(string remedy) => new(Growth.Unbounded, Remedy: remedy);
+    private static Cost Refused(string remedy, Hazard hazard = Hazard.Work) => new(Growth.Unbounded, Remedy: remedy, Hazard: hazard);
 
     private sealed class Row(string types, string members, Cost cost)
     {

@@ -2,9 +2,9 @@ using Mono.Cecil;
 using Mono.Cecil.Cil;
 using PlanetarySurvival.Weaver;
 
-if (args is not [var path, var referenceList, var mode, var severity and ("error" or "warning" or "none")])
+if (args is not [var path, var referenceList, var mode, var severity and ("error" or "warning" or "none"), .. var trusted])
 {
-    Console.Error.WriteLine("Usage: PlanetarySurvival.Weaver ASSEMBLY REFERENCE_LIST true|auto error|warning|none");
+    Console.Error.WriteLine("Usage: PlanetarySurvival.Weaver ASSEMBLY REFERENCE_LIST true|auto error|warning|none [TRUSTED...]");
     return 2;
 }
 
@@ -22,10 +22,11 @@ if (entries.Contains(ImageDebugType.EmbeddedPortablePdb))
 else if (entries.Contains(ImageDebugType.CodeView))
     module.ReadSymbols(new DefaultSymbolReaderProvider().GetSymbolReader(module, new MemoryStream(File.ReadAllBytes(symbols))));
 
-var libraries = new LibraryCalls(module);
+var libraries = new LibraryCalls(module, trusted);
+var reached = new HandlerReach(module).Methods(isLibrary: mode == "true").ToList();
 if (severity != "none")
 {
-    var findings = new UnboundedCode(libraries).In(new HandlerReach(module).Methods(isLibrary: mode == "true")).Distinct().ToList();
+    var findings = new UnboundedCode(libraries).In(reached).Distinct().ToList();
     foreach (var finding in findings)
         Console.WriteLine($"{finding.Place}: {severity} {finding.Code}: {finding.Text}");
     if (severity == "error" && findings.Count > 0)
@@ -33,7 +34,8 @@ if (severity != "none")
 }
 
 var guards = new Guards(module, libraries);
-foreach (var method in module.GetTypes().SelectMany(type => type.Methods).Where(method => method.HasBody))
-    guards.AddTo(method);
+var reported = reached.ToHashSet();
+foreach (var method in module.GetTypes().SelectMany(type => type.Methods).Where(method => method.HasBody).ToList())
+    guards.AddTo(method, reported.Contains(method));
 module.Write(path, new WriterParameters { WriteSymbols = module.HasSymbols });
 return 0;

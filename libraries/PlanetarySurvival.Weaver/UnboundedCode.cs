@@ -6,6 +6,12 @@ namespace PlanetarySurvival.Weaver;
 /// <summary>A diagnostic in the parts of MSBuild's format.</summary>
 internal sealed record Finding(string Place, string Code, string Text);
 
+/// <summary>Code that fails a handler.</summary>
+/// <param name="Code">Of its diagnostic.</param>
+/// <param name="Text">What it is and what to do instead. It continues "The handler reaches".</param>
+/// <param name="Hazard">What it can do to a server.</param>
+internal sealed record Offence(string Code, string Text, Hazard Hazard = Hazard.Work);
+
 /// <summary>Finds the code whose work or stack the guards cannot bound.</summary>
 internal sealed class UnboundedCode(LibraryCalls libraries)
 {
@@ -15,29 +21,21 @@ internal sealed class UnboundedCode(LibraryCalls libraries)
     // A frame is allocated before the method's guard runs, so it must fit into the reserve that its caller's guard has checked.
     private const int FrameBytesMax = 32 * 1024;
 
-    public IEnumerable<Finding> In(IEnumerable<MethodDefinition> methods)
-    {
-        foreach (var method in methods)
-        {
-            var variables = method.Body.Variables.Select(variable => variable.VariableType)
-                .Concat(method.Parameters.Select(parameter => parameter.ParameterType)).Append(method.ReturnType);
-            if (variables.Sum(type => type.EstimateSize()) is > FrameBytesMax and var bytes)
-                yield return new Finding(PlaceOf(method, offset: 0), FrameCode, DescribeFrame(bytes));
+    public IEnumerable<Finding> In(IEnumerable<MethodDefinition> methods) =>
+        from method in methods
+        from found in method.Body.Instructions.Select(one => (one.Offset, Offence: Of(one))).Prepend((Offset: 0, Offence: OfFrame(method)))
+        where found.Offence is not null
+        select new Finding(PlaceOf(method, found.Offset), found.Offence.Code, $"A handler fails if it reaches {found.Offence.Text}");
 
-            foreach (var instruction in method.Body.Instructions)
-            {
-                if (Describe(instruction) is { } text)
-                    yield return new Finding(PlaceOf(method, instruction.Offset), CallCode, text);
-                else if (LargestTypeArgument(instruction) is > FrameBytesMax and var argumentBytes)
-                    yield return new Finding(PlaceOf(method, instruction.Offset), FrameCode, DescribeFrame(argumentBytes));
-            }
-        }
-    }
+    public static Offence? OfFrame(MethodDefinition method) => OfStack(method.Body.Variables.Select(variable => variable.VariableType)
+        .Concat(method.Parameters.Select(parameter => parameter.ParameterType)).Append(method.ReturnType).Sum(type => type.EstimateSize()));
 
-    private string? Describe(Instruction instruction)
+    public Offence? Of(Instruction instruction) => OfCall(instruction) ?? OfStack(LargestTypeArgument(instruction));
+
+    private Offence? OfCall(Instruction instruction)
     {
         if (instruction.OpCode.Code is Code.Calli or Code.Cpblk or Code.Initblk && !IsStackInitializer(instruction))
-            return "A handler can reach this use of a pointer, whose work cannot be bounded. Use a delegate or a span.";
+            return new Offence(CallCode, "this use of a pointer, whose work cannot be bounded. Use a delegate or a span.");
         if (instruction.Operand is not MethodReference call || instruction.OpCode == OpCodes.Ldtoken)
             return null;
 
@@ -46,11 +44,11 @@ internal sealed class UnboundedCode(LibraryCalls libraries)
         if (call.Name == ".ctor")
             name = $"new {name[..^"..ctor".Length]}";
         if (cost.Growth == Growth.Unbounded)
-            return $"A handler can reach {name}, whose work cannot be bounded. {cost.Remedy}";
+            return new Offence(CallCode, $"{name}, whose work cannot be bounded. {cost.Remedy}", cost.Hazard);
 
         var isDelegate = instruction.OpCode.Code is Code.Ldftn or Code.Ldvirtftn;
         return isDelegate && cost.Growth != Growth.None && (cost.Growth != Growth.Arguments || call.Resolve().Parameters.Any(IsOpenEnded))
-            ? $"A handler can reach {name} through a delegate, where its work cannot be counted. Call it from a lambda."
+            ? new Offence(CallCode, $"{name} through a delegate, where its work cannot be counted. Call it from a lambda.")
             : null;
 
         bool IsOpenEnded(ParameterDefinition parameter) =>
@@ -65,8 +63,9 @@ internal sealed class UnboundedCode(LibraryCalls libraries)
         ? call.TypeArguments().Concat(call.DeclaringType.TypeArguments()).Select(type => type.EstimateSize()).DefaultIfEmpty().Max()
         : 0;
 
-    private static string DescribeFrame(double bytes) =>
-        $"A handler can reach {bytes:0} bytes of structs on the stack here; the limit is {FrameBytesMax}. Use an array.";
+    private static Offence? OfStack(double bytes) => bytes > FrameBytesMax
+        ? new Offence(FrameCode, $"these {bytes:0} bytes of structs on the stack; the limit is {FrameBytesMax}. Use an array.")
+        : null;
 
     private static string PlaceOf(MethodDefinition method, int offset)
     {
