@@ -15,6 +15,8 @@ namespace PlanetarySurvival.GameServer.Storage;
 /// <param name="game">The game that the content belongs to; null to compare only what a content file defines.</param>
 internal sealed class ContentChange(GameContent content, Dictionary<ContentId, string> recorded, GameDefinition? game = null)
 {
+    public const string ExactPrefix = "exact ";
+
     private readonly Dictionary<ContentId, string> _names = game is null ? ContentId.NamesIn(content) : ContentId.NamesIn(game);
 
     public IEnumerable<KeyValuePair<ContentId, string>> Added => _names.Where(entry => !recorded.ContainsKey(entry.Key));
@@ -25,13 +27,12 @@ internal sealed class ContentChange(GameContent content, Dictionary<ContentId, s
         content.NameFlaws.Where(flaw => !recorded.ContainsKey(new ContentId(flaw.Kind, flaw.Number))).Select(flaw => flaw.Text);
 
     /// <summary>
-    /// The same for all builds that have the same numbers and names. Stored fingerprints do not cover enum members, so they are left out.
+    /// The same for all builds that have the same numbers and names. Releases before 2.0 stored only this, without enum members.
     /// </summary>
-    public string Fingerprint => Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join(
-        '\n', _names.Where(entry => !entry.Key.IsMember).Select(entry => $"{entry.Key} {entry.Value}").Order(StringComparer.Ordinal)))));
+    public string Fingerprint => Hash(_names.Where(entry => !entry.Key.IsMember));
 
-    /// <summary>What a game that is not strict is only warned of.</summary>
-    public IEnumerable<string> Warnings => game is { IsStrict: false } ? ChangedMembers().Concat(AbandonedComponents()) : [];
+    /// <summary>Like <see cref="Fingerprint"/>, with the enum members.</summary>
+    public string ExactFingerprint => ExactPrefix + Hash(_names);
 
     private string Source => game is null ? "items.json" : $"this build of {game.Name}";
 
@@ -51,9 +52,6 @@ internal sealed class ContentChange(GameContent content, Dictionary<ContentId, s
     {
         foreach (var flaw in FlawsOfNewNames)
             yield return flaw;
-
-        foreach (var member in game is { IsStrict: true } ? ChangedMembers() : [])
-            yield return member;
 
         var byName = _names.ToLookup(entry => (entry.Key.Kind, entry.Value), entry => entry.Key);
         foreach (var (id, name) in recorded.Where(entry => !entry.Key.IsMember))
@@ -81,18 +79,15 @@ internal sealed class ContentChange(GameContent content, Dictionary<ContentId, s
     /// <summary>
     /// Names the recorded components that the game neither declares, replaces nor retires. Their bytes would stay for good.
     /// </summary>
-    public IEnumerable<string> AbandonedComponents() =>
+    public IEnumerable<(ContentId Id, string Text)> AbandonedComponents() =>
         from entry in Removed
         where entry.Key.Kind == Layout.Roles.Component && !game!.Retired.Contains((byte)entry.Key.Number)
-        select $"The world has stored {entry.Key} '{entry.Value}', which is missing from {Source}. Convert it with " +
-            $"game.Replaces<{entry.Value}, TNew>(…), or delete it with game.Retire({entry.Key.Number}).";
+        select (entry.Key, $"The world has stored {entry.Key} '{entry.Value}', which is missing from {Source}. Convert it with " +
+            $"game.Replaces<{entry.Value}, TNew>(…), or delete it with game.Retire({entry.Key.Number}).");
 
     /// <summary>Names what stored rows still use but the content lacks.</summary>
     public async Task<IReadOnlyList<string>> FindMissingAsync(NpgsqlDataSource database, CancellationToken cancellation)
     {
-        if (game is { IsStrict: true } && AbandonedComponents().ToArray() is [_, ..] abandoned)
-            return abandoned;
-
         // The scan reads every player and item drop, so it runs only when content may be missing.
         if (recorded.Count > 0 && !Removed.Any(entry => entry.Key is { IsInFile: true } or { Kind: "entity type" or "message" }))
             return [];
@@ -108,7 +103,8 @@ internal sealed class ContentChange(GameContent content, Dictionary<ContentId, s
         string Describe(ContentId id) => recorded.TryGetValue(id, out var name) ? $"{id} '{name}'" : id.ToString();
     }
 
-    private IEnumerable<string> ChangedMembers()
+    /// <summary>Names the recorded enum members whose stored values would take on another meaning.</summary>
+    public IEnumerable<(ContentId Id, string Text)> ChangedMembers()
     {
         var values = _names.Where(entry => entry.Key.IsMember)
             .ToDictionary(entry => (entry.Key.Kind, entry.Value), entry => entry.Key.Number);
@@ -122,10 +118,13 @@ internal sealed class ContentChange(GameContent content, Dictionary<ContentId, s
 
             var type = recorded[new ContentId(role, int.Parse(number, CultureInfo.InvariantCulture))];
             var path = recorded[new ContentId($"{role} {number} field", int.Parse(field, CultureInfo.InvariantCulture))].Split(':')[0];
-            yield return $"The world has stored {name} as the value {id.Number} of {type}.{path}, but {Source} {change}. " +
-                "Keep the names and values of an enum's members, and add new ones at its end.";
+            yield return (id, $"The world has stored {name} as the value {id.Number} of {type}.{path}, but {Source} {change}. " +
+                "Keep the names and values of an enum's members, and add new ones at its end.");
         }
     }
+
+    private static string Hash(IEnumerable<KeyValuePair<ContentId, string>> names) => Convert.ToHexString(SHA256.HashData(
+        Encoding.UTF8.GetBytes(string.Join('\n', names.Select(entry => $"{entry.Key} {entry.Value}").Order(StringComparer.Ordinal)))));
 
     private bool IsCompared(ContentId id) => id.IsInFile || game is not null;
 }

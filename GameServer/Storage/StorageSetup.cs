@@ -59,6 +59,6 @@ internal static partial class StorageSetup
             Warn = warning => GameChanged(services.GetRequiredService<ILogger<WorldCheck>>(), warning),
         };
 
-    [LoggerMessage(2313, LogLevel.Warning, "{Change} With game.Strict(), the server would refuse to start.")]
+    [LoggerMessage(2313, LogLevel.Warning, "{Change} The world runs with this change, and the strict checks accept it in later builds.")]
     private static partial void GameChanged(ILogger logger, string change);
 }

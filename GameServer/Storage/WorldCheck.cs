@@ -16,8 +16,6 @@ namespace PlanetarySurvival.GameServer.Storage;
 /// <param name="content">The content of a world that runs no game.</param>
 internal sealed class WorldCheck(NpgsqlDataSource database, Planet planet, GameContent content) : IWorldCheck
 {
-    private readonly HashSet<string> _warned = [];
-
     /// <summary>The server's game. Each check that passes tells it whether the world runs it.</summary>
     public HostedGame Game { get; init; } = new(definition: null);
 
@@ -27,7 +25,7 @@ internal sealed class WorldCheck(NpgsqlDataSource database, Planet planet, GameC
     /// <summary>The process to record in <c>server_games</c>; null for none.</summary>
     public (string Name, Guid Incarnation)? Server { get; init; }
 
-    /// <summary>Told of each change to the stored data that only a strict game is refused for.</summary>
+    /// <summary>Told of each change to the stored data that the strict checks have let pass.</summary>
     public Action<string>? Warn { get; init; }
 
     /// <inheritdoc/>
@@ -38,18 +36,21 @@ internal sealed class WorldCheck(NpgsqlDataSource database, Planet planet, GameC
             return conflicts;
 
         // During a rolling update, or after a rollback, the previous build keeps what it does not know.
-        if (!world.KnowsBuild && await world.Content.FindMissingAsync(database, cancellation) is [_, ..] missing)
+        if (world.Builds is not { KnowsBuild: true } && await world.Content.FindMissingAsync(database, cancellation) is [_, ..] missing)
             return missing;
 
         (conflicts, var isActive) = await database.RunSerializableAsync(RecordAsync, cancellation);
         if (conflicts.Count > 0)
             return conflicts;
 
+        var hasCanonicalNames = await database.RunSerializableAsync(
+            (open, token) => RunAsync(open, WorldSettingsSql.HasCanonicalNames, [], token), cancellation);
         Game.Components = new RecordedComponents(
             await ReadComponentsAsync(WorldSettingsSql.EarlierComponents, cancellation),
-            await ReadComponentsAsync(WorldSettingsSql.GivenUpComponents, cancellation));
+            await ReadComponentsAsync(WorldSettingsSql.GivenUpComponents, cancellation),
+            HasLiteralNames: hasCanonicalNames is not true);
         Game.IsActive = isActive;
-        foreach (var warning in world.Content.Warnings.Where(_warned.Add))
+        foreach (var warning in world.Builds?.Changes ?? [])
             Warn?.Invoke(warning);
         return [];
     }
@@ -95,7 +96,7 @@ internal sealed class WorldCheck(NpgsqlDataSource database, Planet planet, GameC
             }
         }
 
-        return [.. conflicts, .. world.Content.Conflicts()];
+        return [.. conflicts, .. world.Content.Conflicts(), .. world.Builds?.Refusals ?? []];
     }
 
     // Compares again: another server may have recorded its values since the first read.
@@ -110,8 +111,13 @@ internal sealed class WorldCheck(NpgsqlDataSource database, Planet planet, GameC
             await RunAsync(connection, WorldSettingsSql.Save, settings, cancellation);
         if (world is { Settings: null, Game: { } game })
             await RunAsync(connection, WorldSettingsSql.Activate, [game], cancellation);
-        if (world is { Game: not null, KnowsBuild: false })
-            await RunAsync(connection, WorldSettingsSql.AddBuild, [world.Content.Fingerprint], cancellation);
+        await RunAsync(connection, WorldSettingsSql.AdoptCanonicalNames, [], cancellation);
+        if (world.Builds is { } builds)
+        {
+            await builds.RecordAsync(connection, cancellation);
+            world = await ReadAsync(connection, cancellation);
+        }
+
         if (world.Content.Added.ToArray() is [_, ..] added)
         {
             var ids = Array.ConvertAll(added, entry => entry.Key);
@@ -152,11 +158,11 @@ internal sealed class WorldCheck(NpgsqlDataSource database, Planet planet, GameC
 
         var game = name is null ? null : Game.Definition;
         var change = await ContentChange.ReadAsync(connection, game?.Content ?? content, cancellation, game);
-        var knowsBuild = game is not null && await RunAsync(connection, WorldSettingsSql.HasBuild, [change.Fingerprint], cancellation) is not null;
-        return new StoredWorld(settings, name, change, knowsBuild);
+        var builds = game is null ? null : await BuildHistory.ReadAsync(connection, game, change, cancellation);
+        return new StoredWorld(settings, name, change, builds);
     }
 
     private sealed record StoredSettings(decimal Seed, int RadiusMetres, int Generator, int Format);
 
-    private sealed record StoredWorld(StoredSettings? Settings, string? Game, ContentChange Content, bool KnowsBuild);
+    private sealed record StoredWorld(StoredSettings? Settings, string? Game, ContentChange Content, BuildHistory? Builds);
 }

@@ -5,6 +5,7 @@ namespace PlanetarySurvival.Game;
 /// <summary>Gives one spelling to names that differ only in invisible characters, in spacing, or in how a letter is encoded.</summary>
 public static class CanonicalName
 {
+    private const double StepsPerCharacter = 8;
     private const int FirstSyllable = 0xAC00;
     private const int Syllables = 11_172;
     private const int FirstLead = 0x1100;
@@ -19,13 +20,22 @@ public static class CanonicalName
     /// platform and in every release, unlike that of <see cref="string.Normalize()"/>, which depends on the host's globalization support.
     /// </summary>
     /// <remarks>
-    /// Use the result as the name of a named entity, which ignores case, and show the original: emoji and Persian lose their joiners.
+    /// <see cref="GameContext.Named"/> applies it. Show players the original: emoji and Persian lose their joiners.
     /// The result can be empty, or longer than the name. Letters of different scripts stay different, even if they look alike.
     /// </remarks>
-    public static string Of(ShortText name)
+    public static string Of(ShortText name) => Normalize(name.ToString());
+
+    /// <summary>The same for a text of any length, which the running handler pays for: ordering combining marks is quadratic.</summary>
+    internal static string OfText(string name)
+    {
+        HandlerGuard.Spend((StepsPerCharacter + name.Length / 16.0) * name.Length * HandlerGuard.BytesPerStep);
+        return Normalize(name);
+    }
+
+    private static string Normalize(string name)
     {
         var letters = new List<(int Code, int Class)>();
-        foreach (var rune in name.ToString().EnumerateRunes())
+        foreach (var rune in name.EnumerateRunes())
         {
             var parts = Find(UnicodeTables.Decompositions, rune.Value);
             if (parts.IsEmpty)

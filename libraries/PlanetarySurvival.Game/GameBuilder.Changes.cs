@@ -5,20 +5,24 @@ namespace PlanetarySurvival.Game;
 // How a game changes what a world has stored.
 public sealed partial class GameBuilder
 {
-    internal bool IsStrict { get; private set; }
+    /// <summary>Null if the game does not say.</summary>
+    internal bool? Strictness { get; private set; }
 
     internal HashSet<byte> Retired { get; } = [];
 
     internal List<Replacement> Replacements { get; } = [];
 
+    /// <summary>Asks for the strict checks, which are also the default.</summary>
+    public GameBuilder Strict() => Strict(true);
+
     /// <summary>
-    /// Turns warnings into errors. A server refuses a world whose enum members have changed, or that has a component which is neither
-    /// declared nor retired. The simulator fails on state outside components and on a forgotten <see cref="OnUndelivered"/>, and lets
-    /// some messages expire.
+    /// With the strict checks, a server refuses a build that changes the members of a stored enum, or that drops a component without
+    /// replacing or retiring it. The simulator fails on state outside components and on a forgotten <see cref="OnUndelivered"/>, and lets
+    /// some messages expire. False turns the errors into warnings, and stored enum values then take on their new meaning.
     /// </summary>
-    public GameBuilder Strict()
+    public GameBuilder Strict(bool isStrict)
     {
-        IsStrict = true;
+        Strictness = isStrict;
         return this;
     }
 

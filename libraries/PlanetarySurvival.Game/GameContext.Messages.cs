@@ -14,6 +14,9 @@ public abstract partial class GameContext
     /// <summary>In the handler of a message: the items that came with it. They are among <see cref="Items"/> already.</summary>
     public abstract Stock Received { get; }
 
+    /// <summary>Whether the world may have stored named entities under names that are not canonical.</summary>
+    internal bool HasLiteralNames { get; set; }
+
     /// <summary>
     /// Sends a message to a player or entity within <see cref="RangeMetresMax"/>. Either the recipient's handlers or the handler of
     /// <see cref="GameBuilder.OnUndelivered"/> take effect, exactly once, whatever crashes. Messages can overtake each other.
@@ -56,11 +59,14 @@ public abstract partial class GameContext
     public bool Post<TMessage>(EntityAddress to, TMessage message, string item, uint units, long at)
         where TMessage : unmanaged => Send(to, message, item, units, isPosted: true, at);
 
-    /// <summary>Returns the address of a named entity. Case and the amount of white space in the name make no difference.</summary>
+    /// <summary>
+    /// Returns the address of a named entity. Names are the same if their <see cref="CanonicalName"/>s differ only in case. A world that had
+    /// named types before release 2.0 ignores only case and the amount of white space.
+    /// </summary>
     /// <param name="type">Declared with <see cref="GameBuilder.Named"/>.</param>
     /// <param name="name">Any text.</param>
     public EntityAddress Named(string type, string name) => Game.TypeNamed(type) is { IsNamed: true } named
-        ? EntityAddress.Named(named.Number, name)
+        ? EntityAddress.Named(named.Number, HasLiteralNames ? name : CanonicalName.OfText(name))
         : throw new ArgumentException($"{Game.Name} has no named entity type '{type}'.", nameof(type));
 
     private protected abstract bool Send(

@@ -35,7 +35,8 @@ public sealed class GameDefinition
         Handlers = declared.Handlers;
         LootLifetime = declared.LootLifetime;
         LitterLifetime = declared.LitterLifetime;
-        IsStrict = declared.IsStrict;
+        IsStrict = declared.Strictness ?? true;
+        DeclaresStrict = declared.Strictness == true;
         Replacements = Replacement.InOrder(declared.Replacements);
         Retired = [.. declared.Retired];
         Subscriptions = [.. declared.Subscribed.SelectMany(one => one.Addresses.Select(offset => (one.Number, offset)))];
@@ -83,8 +84,11 @@ public sealed class GameDefinition
 
     internal bool HasHoldables { get; }
 
-    /// <summary>See <see cref="GameBuilder.Strict"/>.</summary>
+    /// <summary>See <see cref="GameBuilder.Strict(bool)"/>.</summary>
     internal bool IsStrict { get; }
+
+    /// <summary>Whether it asks for the strict checks. Before release 2.0, only such a game had them.</summary>
+    internal bool DeclaresStrict { get; }
 
     /// <summary>In the order in which they run.</summary>
     internal Replacement[] Replacements { get; }

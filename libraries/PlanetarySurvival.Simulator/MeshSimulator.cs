@@ -12,7 +12,7 @@ namespace PlanetarySurvival.Simulator;
 /// <remarks>
 /// Places are in metres from the north pole, which is the spawn point. Region boundaries run along x = 0 and z = 0, so bots should stay near them. A seed has
 /// 8 or 16 seconds of faults. State outside components, a message without <see cref="GameBuilder.OnUndelivered"/> and a change that a
-/// server would refuse are warnings in the summary, and failures for a game that is <see cref="GameBuilder.Strict"/>.
+/// server would refuse are failures, unless the game opts out with <see cref="GameBuilder.Strict(bool)"/>.
 /// </remarks>
 public sealed class MeshSimulator(GameDefinition game)
 {

@@ -43,7 +43,7 @@ public static class Clans
 
     private static void Ask(GameContext c, UseClan use)
     {
-        // Without the canonical form, an invisible character would found a second clan that looks like the first.
+        // A name of invisible characters is empty too.
         var name = CanonicalName.Of(use.Name);
         var request = new ClanRequest(use.Wish, use.Coins, c.Target);
         if (name.Length == 0)

@@ -19,7 +19,6 @@ public sealed class CookbookGame : IGame
 
     public void Define(GameBuilder game)
     {
-        game.Strict();
         game.Content("items.json");
         game.OnAction<Travel>((c, _) => c.Teleport(new WorldPosition(-c.Self.Place.X, -c.Self.Place.Y, -c.Self.Place.Z)));
         Claims.Define(game);

@@ -36,6 +36,7 @@ internal sealed class GameStage(
             Times = times,
             RecordedComponents = recorded,
         };
+        messages.Transaction.HasLiteralNames = recorded.HasLiteralNames;
     }
 
     public void Step()

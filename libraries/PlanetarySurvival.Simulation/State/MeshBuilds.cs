@@ -27,4 +27,5 @@ internal sealed record MeshBuilds(ComponentSet Components, ComponentSet GivenUp)
 /// <summary>What the database said of the game's components when this server checked the world.</summary>
 /// <param name="OfEarlierReleases">Those that the world had before it first ran a release after 1.2.</param>
 /// <param name="GivenUp">Those that a build has replaced or retired.</param>
-internal readonly record struct RecordedComponents(ComponentSet OfEarlierReleases, ComponentSet GivenUp);
+/// <param name="HasLiteralNames">See <see cref="GameContext.HasLiteralNames"/>.</param>
+internal readonly record struct RecordedComponents(ComponentSet OfEarlierReleases, ComponentSet GivenUp, bool HasLiteralNames = false);

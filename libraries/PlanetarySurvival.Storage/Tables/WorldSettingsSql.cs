@@ -18,7 +18,16 @@ public static class WorldSettingsSql
 
     public const string HasPlayed = "SELECT EXISTS (SELECT 1 FROM players) OR EXISTS (SELECT 1 FROM region_journals)";
 
-    public const string HasBuild = "SELECT 1 FROM game_builds WHERE fingerprint = $1";
+    public const string HasCanonicalNames = "SELECT has_canonical_names FROM world_settings";
+
+    /// <summary>A world that has never had a named type has stored no id that the change would lose.</summary>
+    public const string AdoptCanonicalNames =
+        """
+        UPDATE world_settings SET has_canonical_names = true
+        WHERE has_canonical_names IS NULL AND NOT EXISTS (SELECT 1 FROM world_content WHERE kind = 'entity type' AND name LIKE '% (named)')
+        """;
+
+    public const string Builds = "SELECT fingerprint FROM game_builds";
 
     public const string AddBuild = "INSERT INTO game_builds (fingerprint) VALUES ($1) ON CONFLICT (fingerprint) DO NOTHING";
 
@@ -44,6 +53,16 @@ public static class WorldSettingsSql
         """
         INSERT INTO world_content (kind, number, name, api_level)
         SELECT *, 1 FROM ROWS FROM (unnest($1::TEXT[]), unnest($2::INT4[]), unnest($3::TEXT[]))
+        """;
+
+    public const string DeleteContent = "DELETE FROM world_content WHERE kind = $1 AND number = $2";
+
+    public const string AbandonedComponents = "SELECT number FROM world_content WHERE kind = 'component' AND is_abandoned";
+
+    public const string Abandon =
+        """
+        UPDATE world_content SET is_abandoned = (number = ANY($1))
+        WHERE kind = 'component' AND coalesce(is_abandoned, false) <> (number = ANY($1))
         """;
 
     public const string EarlierComponents = "SELECT number FROM world_content WHERE kind = 'component' AND api_level IS NULL";

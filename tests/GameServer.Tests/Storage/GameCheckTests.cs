@@ -81,30 +81,80 @@ public sealed class GameCheckTests(WorldDatabase world) : IClassFixture<WorldDat
     }
 
     [Fact]
-    public async Task An_inserted_enum_member_is_refused_for_a_strict_game_and_a_warning_for_any_other()
+    public async Task A_changed_enum_is_refused_unless_the_build_opts_out_and_then_stays_accepted()
     {
         await StartAsync(new Farm<Kept.Crop>());
-        await StartAsync(new Farm<Appended.Crop> { IsStrict = true });
+        await StartAsync(new Farm<Appended.Crop>());
 
-        var conflicts = await Check(new Farm<Inserted.Crop> { IsStrict = true }).FindConflictsAsync(default);
+        var conflicts = await Check(new Farm<Inserted.Crop>()).FindConflictsAsync(default);
         Assert.Empty(_warnings);
-        await StartAsync(new Farm<Inserted.Crop>());
+        await StartAsync(new Farm<Inserted.Crop> { IsStrict = false });
 
         Assert.Contains(conflicts, conflict =>
             conflict.Contains("Tame as the value 1 of Crop.Mood, but this build of Farm gives it the value 2"));
-        Assert.Equal(conflicts, _warnings);
+        Assert.Equal(conflicts.SkipLast(1), _warnings);
+        await StartAsync(new Farm<Inserted.Crop> { Items = 2 });
+        Assert.NotEmpty(await Check(new Farm<Appended.Crop> { Items = 2 }).FindConflictsAsync(default));
+        await StartAsync(new Farm<Appended.Crop>());
     }
 
     [Fact]
-    public async Task A_strict_game_must_retire_a_component_that_it_drops_but_can_be_rolled_back()
+    public async Task A_game_must_retire_a_component_that_it_drops_but_can_be_rolled_back()
     {
-        await StartAsync(new Farm<Crop> { IsStrict = true });
+        await StartAsync(new Farm<Crop>());
 
-        var conflict = Assert.Single(await Check(new Farm<Weed> { IsStrict = true }).FindConflictsAsync(default));
-        await StartAsync(new Farm<Weed> { IsStrict = true, Retired = 1 });
-        await StartAsync(new Farm<Crop> { IsStrict = true });
+        var conflicts = await Check(new Farm<Weed>()).FindConflictsAsync(default);
+        await StartAsync(new Farm<Weed> { Retired = 1 });
+        await StartAsync(new Farm<Crop>());
 
-        Assert.Matches(@"component 1 'Crop'.*game.Replaces<Crop, TNew>.*game.Retire\(1\)", conflict);
+        Assert.Matches(@"component 1 'Crop'.*game.Replaces<Crop, TNew>.*game.Retire\(1\)", conflicts[0]);
+    }
+
+    [Fact]
+    public async Task An_enum_that_changed_under_an_earlier_release_does_not_lock_the_world_out()
+    {
+        await StartAsync(new Farm<Appended.Crop>());
+        await ForgetWhatEarlierReleasesLackedAsync();
+
+        // Neither a build that the world has never seen, nor one that was strict before, can have run with it.
+        Assert.NotEmpty(await Check(new Farm<Inserted.Crop> { Items = 2 }).FindConflictsAsync(default));
+        Assert.NotEmpty(await Check(new Farm<Inserted.Crop> { IsStrict = true }).FindConflictsAsync(default));
+        await StartAsync(new Farm<Inserted.Crop>());
+
+        await StartAsync(new Farm<Inserted.Crop> { Items = 2 });
+        Assert.NotEmpty(await Check(new Farm<Appended.Crop>()).FindConflictsAsync(default));
+    }
+
+    [Fact]
+    public async Task A_component_that_was_dropped_under_an_earlier_release_does_not_lock_the_world_out()
+    {
+        await StartAsync(new Farm<Crop>());
+        await ForgetWhatEarlierReleasesLackedAsync();
+
+        await StartAsync(new Farm<Weed>());
+        await StartAsync(new Farm<Weed> { Items = 2 });
+
+        Assert.Contains("'Weed'", (await Check(new Farm<Crop> { Items = 3 }).FindConflictsAsync(default))[0]);
+    }
+
+    [Theory]
+    [InlineData(false, false)]
+    [InlineData(true, true)]
+    public async Task Names_are_canonical_unless_an_earlier_release_ran_named_types(bool hadClans, bool hasLiteralNames)
+    {
+        Assert.False(await HasLiteralNamesAsync(new Farm<Crop> { HasClans = hadClans }));
+        Assert.False(await HasLiteralNamesAsync(new Farm<Crop> { HasClans = hadClans }));
+        await ForgetWhatEarlierReleasesLackedAsync();
+
+        Assert.Equal(hasLiteralNames, await HasLiteralNamesAsync(new Farm<Crop> { HasClans = true }));
+        Assert.Equal(hasLiteralNames, await HasLiteralNamesAsync(new Farm<Crop> { HasClans = true }));
+
+        async Task<bool> HasLiteralNamesAsync(IGame game)
+        {
+            var check = Check(game);
+            Assert.Empty(await check.FindConflictsAsync(default));
+            return check.Game.Components.HasLiteralNames;
+        }
     }
 
     [Fact]
@@ -136,6 +186,9 @@ public sealed class GameCheckTests(WorldDatabase world) : IClassFixture<WorldDat
 
         Assert.Equal(ComponentSet.Of(1), check.Game.Components.GivenUp);
     }
+
+    private Task ForgetWhatEarlierReleasesLackedAsync() => world.ExecuteAsync(
+        $"DELETE FROM game_builds WHERE fingerprint LIKE '{ContentChange.ExactPrefix}%'; UPDATE world_settings SET has_canonical_names = NULL");
 
     private async Task<bool> StartAsync(IGame game)
     {
@@ -217,13 +270,17 @@ public sealed class GameCheckTests(WorldDatabase world) : IClassFixture<WorldDat
 
         public string Seed { get; init; } = "seed ";
 
-        public bool IsStrict { get; init; }
+        public bool? IsStrict { get; init; }
+
+        public bool HasClans { get; init; }
 
         public byte Retired { get; init; } = byte.MaxValue;
 
         public void Define(GameBuilder game)
         {
-            (IsStrict ? game.Strict() : game).Retire(Retired);
+            (IsStrict is { } isStrict ? game.Strict(isStrict) : game).Retire(Retired);
+            if (HasClans)
+                game.Named(1, "clan");
             var items = Enumerable.Range(256, Items)
                 .Select(number => $$"""{ "number": {{number}}, "name": "{{Seed}}{{number}}", "grams": 1, "stack": 9 }""");
             game.Content(GameContent.Standard.Extend($$"""{ "items": [{{string.Join(',', items)}}] }""")).Players.With<TCrop>();

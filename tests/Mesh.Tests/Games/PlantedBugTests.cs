@@ -104,7 +104,7 @@ public sealed class PlantedBugTests
         public void Define(GameBuilder game)
         {
             var shorn = 0;
-            (isStrict ? game.Strict() : game).Players.With<Shepherd>();
+            (isStrict ? game : game.Strict(false)).Players.With<Shepherd>();
             game.Content(GameContent.Standard.Extend("""{ "items": [{ "number": 256, "name": "wool", "grams": 1, "stack": 9 }] }"""));
             game.Walker(1, "sheep").With<Fleece>();
             game.OnAction<Shear>((c, _) =>

@@ -7,7 +7,6 @@ public sealed class Pasture : IGame
 {
     public void Define(GameBuilder game)
     {
-        game.Strict();
         game.Content("items.json");
         Sheep.Define(game);
     }
