@@ -45,6 +45,7 @@ internal sealed class CoordinatorChannels : IDisposable
             {
                 Wire.RegisterRequest register => await Client.RegisterAsync(register, options),
                 Wire.ReleaseRequest release => await Client.ReleaseAsync(release, options),
+                Wire.GetMapRequest map => await Client.GetMapAsync(map, options),
                 _ => await Heartbeats.SendAsync((Wire.HeartbeatRequest)request, ServerNode.CallDeadline, cancellation),
             };
         }

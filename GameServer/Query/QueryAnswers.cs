@@ -9,11 +9,13 @@ using PlanetarySurvival.Simulation.State;
 
 namespace PlanetarySurvival.GameServer.Query;
 
-/// <summary>Answers a server browser, one line of JSON for a line of request.</summary>
+/// <summary>Answers a server browser, one line of JSON for a line of request. It gives only totals of the whole mesh.</summary>
 internal sealed class QueryAnswers(
-    ServerIdentity identity, Simulation.Simulation simulation, IOptions<SimulationOptions> options, IOptions<PlanetOptions> planet,
+    ServerIdentity identity, MeshCensus census, IOptions<SimulationOptions> options, IOptions<PlanetOptions> planet,
     IOptions<EndpointOptions> endpoints)
 {
+    private int Seats => census.Servers * options.Value.Seats;
+
     /// <summary>
     /// The answer to <c>info</c>, <c>players</c>, <c>rules</c> or <c>ping</c>, bare or as <c>{"query":"info"}</c>; an error line for anything
     /// else.
@@ -21,7 +23,7 @@ internal sealed class QueryAnswers(
     public string Answer(ReadOnlySpan<byte> line) => Query(line) switch
     {
         "info" => Info().ToJsonString(),
-        "players" => Players().ToJsonString(),
+        "players" => new JsonObject { ["players"] = census.Players }.ToJsonString(),
         "rules" => Rules().ToJsonString(),
         "ping" => """{"pong":true}""",
         _ => Error("Ask info, players, rules or ping."),
@@ -30,11 +32,10 @@ internal sealed class QueryAnswers(
     /// <summary>The same over UDP, for server browsers that speak A2S.</summary>
     public byte[] Answer(SourceQuestion question) => question switch
     {
-        SourceQuestion.Players => SourceQuery.Players(SecondsHere()),
+        SourceQuestion.Players => SourceQuery.Players(census.Players),
         SourceQuestion.Rules => SourceQuery.Rules([.. Rules().Select(rule => KeyValuePair.Create(rule.Key, $"{rule.Value}"))]),
         _ => SourceQuery.Info(new ListedServer(
-            identity.Name, $"planet {planet.Value.Seed}", ProductVersion.Text, simulation.Status.Players, options.Value.Seats,
-            (ushort)endpoints.Value.Game)),
+            identity.Name, $"planet {planet.Value.Seed}", ProductVersion.Text, census.Players, Seats, (ushort)endpoints.Value.Game)),
     };
 
     /// <summary>An error line.</summary>
@@ -57,39 +58,16 @@ internal sealed class QueryAnswers(
         }
     }
 
-    private JsonObject Info()
+    private JsonObject Info() => new()
     {
-        var status = simulation.Status;
-        return new JsonObject
-        {
-            ["name"] = identity.Name,
-            ["game"] = "Planetary Survival",
-            ["version"] = ProductVersion.Text,
-            ["protocol"] = ProtocolLimits.Version,
-            ["port"] = endpoints.Value.Game,
-            ["players"] = status.Players,
-            ["playersMax"] = options.Value.Seats,
-            ["regions"] = status.Regions.Count(region => region.Acting),
-        };
-    }
-
-    // By region only: who plays where is nobody's business.
-    private JsonObject Players()
-    {
-        var status = simulation.Status;
-        var regions = new JsonObject();
-        foreach (var region in status.Regions.Where(region => region.Acting))
-            regions[region.Region.ToString()] = region.Players;
-        return new JsonObject { ["players"] = status.Players, ["regions"] = regions };
-    }
-
-    private float[] SecondsHere()
-    {
-        var status = simulation.Status;
-        return [.. from player in status.Playing
-                   where status.Present.ContainsKey(player)
-                   select (status.Tick - status.Present[player].SinceTick) / (float)ProtocolLimits.TickRate];
-    }
+        ["name"] = identity.Name,
+        ["game"] = "Planetary Survival",
+        ["version"] = ProductVersion.Text,
+        ["protocol"] = ProtocolLimits.Version,
+        ["port"] = endpoints.Value.Game,
+        ["players"] = census.Players,
+        ["playersMax"] = Seats,
+    };
 
     private JsonObject Rules() => new()
     {

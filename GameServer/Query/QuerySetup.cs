@@ -11,6 +11,8 @@ internal static class QuerySetup
 {
     public static WebApplicationBuilder AddQuery(this WebApplicationBuilder builder)
     {
+        builder.Services.AddSingleton<MeshCensus>();
+        builder.Services.AddHostedService(services => services.GetRequiredService<MeshCensus>());
         builder.Services.AddSingleton<QueryAnswers>();
         builder.Services.AddSingleton<QueryConnection>();
         builder.Services.AddHostedService<SourceQuerySocket>();

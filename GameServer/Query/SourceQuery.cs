@@ -89,16 +89,16 @@ internal static class SourceQuery
         });
     }
 
-    /// <summary>Answers <see cref="SourceQuestion.Players"/> by how long each has been here. Names are nobody's business: they are empty.</summary>
-    public static byte[] Players(IReadOnlyCollection<float> seconds) => Write('D', writer =>
+    /// <summary>Answers <see cref="SourceQuestion.Players"/> with an empty entry for each player.</summary>
+    public static byte[] Players(int count) => Write('D', writer =>
     {
-        writer.Write((byte)Math.Min(seconds.Count, PlayersMax));
-        foreach (var here in seconds.Take(PlayersMax))
+        writer.Write((byte)Math.Min(count, PlayersMax));
+        for (var i = 0; i < Math.Min(count, PlayersMax); i++)
         {
             writer.Write((byte)0);
             Text(writer, "");
             writer.Write(0); // score
-            writer.Write(here);
+            writer.Write(0f); // seconds
         }
     });
 

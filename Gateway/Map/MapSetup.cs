@@ -23,14 +23,14 @@ internal static class MapSetup
     {
         app.MapGet("/v1/mesh", ShowAsync)
             .RequireAuthorization(AdmissionSetup.LocalDevelopmentOrToken)
-            .WithSummary("Get the mesh status: leader, game servers, regions and player totals").Produces<MeshReport>();
+            .WithSummary("Get the mesh status: leader and totals, and with an API key the game servers and regions").Produces<MeshReport>();
         app.MapBoundaries();
     }
 
-    // Any player's token may read the page. The detail of a closure names files and rows, so it needs an API key.
+    // Any player's token may read the totals. Servers and regions show where players are, so they need an API key.
     private static async Task<IResult> ShowAsync(HttpContext context, MeshBoard board, ClosureBoard closures, IAuthorizationService authorization)
     {
         var withDetails = (await authorization.AuthorizeAsync(context.User, context, AdmissionSetup.LocalDevelopmentOrKey)).Succeeded;
-        return Results.Json(MeshReport.Of(board.Current, closures, withDetails));
+        return Results.Json(withDetails ? MeshReport.Of(board.Current, closures) : MeshReport.TotalsOf(board.Current));
     }
 }

@@ -7,18 +7,22 @@ internal sealed record MeshReport(
     string? Leader, ulong Term, ulong Revision, ulong Players, ulong Transfers, ulong Disconnects,
     IReadOnlyList<ServerReport> Servers, IReadOnlyList<RegionReport> Regions)
 {
-    public static MeshReport Of(MeshSnapshot mesh, ClosureBoard closures, bool withDetails)
+    public static MeshReport TotalsOf(MeshSnapshot mesh) =>
+        new(mesh.Leader, mesh.Term, mesh.Revision, mesh.Players, mesh.Transfers, mesh.Disconnects, [], []);
+
+    public static MeshReport Of(MeshSnapshot mesh, ClosureBoard closures)
     {
         var owned = mesh.Regions.CountBy(region => region.Owner).ToDictionary();
-        return new(
-            mesh.Leader, mesh.Term, mesh.Revision, mesh.Players, mesh.Transfers, mesh.Disconnects,
-            [.. mesh.Servers.Select(server => new ServerReport(server.Name, Word(server.State), server.Players, owned.GetValueOrDefault(server.Name)))],
-            [.. mesh.Regions.Select(region => Of(region, closures.Of(region), withDetails))]);
+        return TotalsOf(mesh) with
+        {
+            Servers = [.. mesh.Servers.Select(one => new ServerReport(one.Name, Word(one.State), one.Players, owned.GetValueOrDefault(one.Name)))],
+            Regions = [.. mesh.Regions.Select(region => Of(region, closures.Of(region)))],
+        };
     }
 
-    private static RegionReport Of(MeshRegion region, ClosedRegion? closed, bool withDetails) => new(
+    private static RegionReport Of(MeshRegion region, ClosedRegion? closed) => new(
         region.Id.ToString(), NullIfEmpty(region.Owner), NullIfEmpty(region.Backup), region.Epoch, region.Players, region.IsOpen && closed is null,
-        closed is null ? null : new ClosureReport(closed.Reason, withDetails ? closed.Detail : null));
+        closed is null ? null : new ClosureReport(closed.Reason, closed.Detail));
 
     private static string? NullIfEmpty(string name) => name.Length == 0 ? null : name;
 
@@ -40,6 +44,6 @@ internal sealed record ServerReport(string Name, string State, uint Players, int
 internal sealed record RegionReport(string Id, string? Owner, string? Backup, ulong Epoch, uint Players, bool Open, ClosureReport? Closed);
 
 /// <summary>
-/// Why an owner keeps a region closed: journal_unavailable, journal_damaged, unreadable_data or isolated. The detail needs an API key.
+/// Why an owner keeps a region closed: journal_unavailable, journal_damaged, unreadable_data or isolated.
 /// </summary>
 internal sealed record ClosureReport(string Reason, string? Detail);

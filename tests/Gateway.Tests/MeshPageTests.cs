@@ -133,15 +133,16 @@ public sealed class MeshPageTests(GatewayFixture fixture) : IClassFixture<Gatewa
             fixture.Mesh, fixture.Database,
             new Dictionary<string, string> { ["ASPNETCORE_ENVIRONMENT"] = "Production", ["DOTNET_ENVIRONMENT"] = "Production" });
         var (_, token) = await gateway.LogInAsync(fixture.NewName());
-        CloseSecondRegion();
 
         await AssertNeedsTokenAsync($"http://127.0.0.1:{gateway.Http}", token);
 
-        // A player learns the reason of a closure, but no file names.
+        // The active regions and the counts of servers would show where players are.
         using var player = new HttpClient { DefaultRequestHeaders = { Authorization = new AuthenticationHeaderValue("Bearer", token) } };
+        var page = "";
         await Wait.UntilAsync(
-            async () => (await player.GetStringAsync($"http://127.0.0.1:{gateway.Http}/v1/mesh")).Contains("""{"reason":"journal_damaged","detail":null}"""),
-            "the closure shows without its detail");
+            async () => !(page = await player.GetStringAsync($"http://127.0.0.1:{gateway.Http}/v1/mesh")).Contains("\"revision\":0"),
+            "the gateway has a map");
+        Assert.EndsWith("\"servers\":[],\"regions\":[]}", page, StringComparison.Ordinal);
     }
 
     private void CloseSecondRegion() => fixture.Mesh.Servers[1].Look = new LookReply
@@ -162,7 +163,7 @@ public sealed class MeshPageTests(GatewayFixture fixture) : IClassFixture<Gatewa
         // What the APIs are like is no secret. It says where they begin.
         Assert.Equal("/coordinator", await client.GetStringAsync("/coordinator/openapi/v1.json"));
 
-        // Players see the map, and nothing of the servers.
+        // Players see the totals, and nothing of the servers.
         client.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Bearer", token);
         foreach (var path in paths)
         {

@@ -34,6 +34,8 @@ internal sealed class OneHandCoordinator : Wire.MeshCoordinator.MeshCoordinatorB
     /// <summary>Sent as the leader's address while this one does not lead.</summary>
     public string LeaderAddress { get; set; } = "";
 
+    public Wire.MeshTotals Totals { get; } = new();
+
     public volatile bool Forgets;
 
     /// <summary>Attempts to open a heartbeat stream.</summary>
@@ -175,6 +177,9 @@ internal sealed class OneHandCoordinator : Wire.MeshCoordinator.MeshCoordinatorB
             return await Heartbeat(request, context);
         }
     }
+
+    public override Task<Wire.GetMapReply> GetMap(Wire.GetMapRequest request, ServerCallContext context) =>
+        Task.FromResult(new Wire.GetMapReply { Leadership = Leadership(), Totals = Leads ? Totals : null });
 
     public override Task<Wire.ReleaseReply> Release(Wire.ReleaseRequest request, ServerCallContext context)
     {

@@ -2,6 +2,7 @@ using System.Net.Sockets;
 using System.Text;
 using System.Text.Json.Nodes;
 using PlanetarySurvival.GameServer.Query;
+using PlanetarySurvival.GameServer.Tests.Mesh;
 using PlanetarySurvival.Testing;
 
 namespace PlanetarySurvival.GameServer.Tests.Query;
@@ -20,6 +21,23 @@ public class QueryTests
         Assert.Equal(0, (int?)answers[1]["players"]);
         Assert.Equal(90, (int?)answers[2]["tickRate"]);
         Assert.True((bool?)answers[3]["pong"]);
+    }
+
+    [Fact]
+    public async Task Only_the_totals_of_the_whole_mesh_are_told()
+    {
+        await using var follower = await OneHandCoordinator.StartAsync();
+        await using var leader = await OneHandCoordinator.StartAsync();
+        follower.Leads = false;
+        leader.Totals.Players = 24;
+        await using var server = await TestServer.StartAsync(coordinators: [follower.Address, leader.Address]);
+        await Wait.UntilAsync(() => server.Get<MeshCensus>().Players > 0, "the leader has answered");
+        using var client = new TcpClient("127.0.0.1", server.QueryPort);
+
+        var answers = await AskAsync(client, "players\ninfo\n", lines: 2);
+
+        Assert.Equal("""{"players":24}""", answers[0].ToJsonString());
+        Assert.Equal((24, null), ((int?)answers[1]["players"], answers[1]["regions"]));
     }
 
     [Fact]

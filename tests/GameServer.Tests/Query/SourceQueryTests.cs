@@ -27,14 +27,14 @@ public class SourceQueryTests
             "FFFFFFFF49" + "11" + Hex("a") + Hex("m") + Hex("planetary-survival") + Hex("Planetary Survival") + "0000" + "05" + "32" + "00" + "64" +
                 (OperatingSystem.IsLinux() ? "6C" : OperatingSystem.IsWindows() ? "77" : "6D") + "0000" + Hex("1.0") + "80" + "611E",
             Convert.ToHexString(SourceQuery.Info(new ListedServer("a", "m", "1.0", 5, 50, 7777))));
-        Assert.Equal("FFFFFFFF44" + "01" + "0000" + "00000000" + "0000C03F", Convert.ToHexString(SourceQuery.Players([1.5f])));
+        Assert.Equal("FFFFFFFF44" + "01" + "0000" + "00000000" + "00000000", Convert.ToHexString(SourceQuery.Players(1)));
         Assert.Equal("FFFFFFFF45" + "0100" + Hex("rate") + Hex("90"), Convert.ToHexString(SourceQuery.Rules([KeyValuePair.Create("rate", "90")])));
     }
 
     [Fact]
     public void A_long_answer_comes_in_parts_that_make_it_whole_again()
     {
-        var answer = SourceQuery.Players(Enumerable.Repeat(1f, 300).ToArray());
+        var answer = SourceQuery.Players(300);
         var parts = SourceQuery.Datagrams(answer, 77).ToArray();
 
         Assert.Equal(6 + 255 * 10, answer.Length);
