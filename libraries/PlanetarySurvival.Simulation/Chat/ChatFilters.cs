@@ -4,36 +4,87 @@ using PlanetarySurvival.Simulation.State;
 
 namespace PlanetarySurvival.Simulation.Chat;
 
-/// <summary>Caches mutes and block lists. While the database does not answer, the last known ones stay in force.</summary>
+/// <summary>
+/// Caches mutes and block lists. While the database does not answer, the last known ones stay in force, and the server asks its peers for
+/// newer ones. It asks for standby connections too, so a filter is on a player's next server before the player is.
+/// </summary>
 internal sealed class ChatFilters(ServerWorld world)
 {
-    /// <summary>A new connection's chat is held back for at most this long, so that a database outage does not stop it.</summary>
+    /// <summary>A new connection's chat waits for a fresh filter for at most this long, so that a database outage does not stop it.</summary>
     private const uint WaitTicksMax = 3 * ProtocolLimits.TickRate;
 
     /// <summary>A filter outlasts its connection, for a player who reconnects during an outage.</summary>
     private const uint KeptTicks = 600 * ProtocolLimits.TickRate;
 
-    private readonly Dictionary<PlayerId, (ChatFilter Filter, uint Tick)> _filters = [];
+    /// <summary>
+    /// Peers are asked so often, once the database has been silent for so long. Their filter must be newer by as much, because the time
+    /// on the link is missing from an age.
+    /// </summary>
+    private const uint AskTicks = ProtocolLimits.TickRate;
+
+    private readonly Dictionary<PlayerId, (ChatFilter Filter, long ReadTick)> _filters = [];
+    private uint _askedOrReadTick;
 
     public ChatFilter? Of(PlayerId player) => _filters.TryGetValue(player, out var known) ? known.Filter : null;
 
-    /// <summary>Whether the client's filter was read since it connected, or is not worth waiting for any longer.</summary>
+    /// <summary>Whether the client has a filter that was read since it connected, or an older one and has waited long enough.</summary>
     public bool IsReady(Client client) =>
-        world.Tick - client.Chat.ConnectedTick > WaitTicksMax || (_filters.TryGetValue(client.Id, out var known) && known.Tick >= client.Chat.ConnectedTick);
+        _filters.TryGetValue(client.Id, out var known) && (known.ReadTick >= client.Chat.ConnectedTick || HasWaited(client));
+
+    public bool HasWaited(Client client) => world.Tick - client.Chat.ConnectedTick > WaitTicksMax;
 
     public void Follow(DirectivesLoad load)
     {
         if (load.Directives is not { } directives)
             return;
 
+        _askedOrReadTick = world.Tick;
         foreach (var player in load.Request.Players)
             _filters[player] = (new ChatFilter(directives.Muted.Contains(player), directives.Blocked[player]), world.Tick);
         foreach (var (player, known) in _filters)
         {
-            if (world.Tick - known.Tick > KeptTicks)
+            if (world.Tick - known.ReadTick > KeptTicks)
                 _filters.Remove(player);
         }
     }
+
+    /// <param name="connected">The players whose clients are connected, standby connections included.</param>
+    public void Step(Dictionary<PlayerId, Client>.KeyCollection connected)
+    {
+        if (world.Tick - _askedOrReadTick <= AskTicks || connected.Count + world.Players.Count == 0)
+            return;
+
+        _askedOrReadTick = world.Tick;
+        foreach (var players in connected.Union(world.Players.Keys).Chunk(ChatFiltersWanted.PlayersMax))
+        {
+            var wanted = new ChatFiltersWanted([.. players.Select(player => (player, AgeOf(player)))]);
+            foreach (var peer in world.Peers.Keys)
+                world.Output.CommitPeer(peer, wanted.Write(world.Output.Reserve(wanted.Size)), Deadline.None);
+        }
+    }
+
+    public void OnFrame(string peer, ReadOnlySpan<byte> frame)
+    {
+        if (ChatFilterCopy.TryRead(frame, out var copy) && copy.AgeTicks < AgeOf(copy.Player))
+            _filters[copy.Player] = (copy.Filter, (long)world.Tick - copy.AgeTicks);
+        else if (ChatFiltersWanted.TryRead(frame, out var wanted))
+            Answer(peer, wanted);
+    }
+
+    private void Answer(string peer, ChatFiltersWanted wanted)
+    {
+        foreach (var (player, ageTicks) in wanted.Players)
+        {
+            if (Of(player) is not { } filter || (long)AgeOf(player) + AskTicks >= ageTicks)
+                continue;
+
+            var copy = new ChatFilterCopy(player, AgeOf(player), filter);
+            world.Output.CommitPeer(peer, copy.Write(world.Output.Reserve(copy.Size)), Deadline.None);
+        }
+    }
+
+    private uint AgeOf(PlayerId player) =>
+        _filters.TryGetValue(player, out var known) ? (uint)Math.Min(world.Tick - known.ReadTick, uint.MaxValue) : uint.MaxValue;
 }
 
 /// <summary>Whether a player is muted, and whom the player has blocked.</summary>

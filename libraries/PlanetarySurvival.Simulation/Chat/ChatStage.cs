@@ -7,6 +7,7 @@ namespace PlanetarySurvival.Simulation.Chat;
 internal sealed class ChatStage
 {
     private const string MutedNotice = "You are muted, so nobody received your message.";
+    private const string UnavailableNotice = "Chat is not available right now, so nobody received your message.";
     private const string WayFullNotice = "The area ahead is full. You can enter as soon as there is room.";
     private const string DestinationFullNotice = "Your destination is full. You will travel as soon as there is room.";
     private const uint TicksPerFullNotice = 15 * ProtocolLimits.TickRate;
@@ -54,7 +55,7 @@ internal sealed class ChatStage
         var chat = client.Chat;
         if (client.Player is not null)
             chat.PresentTick = _world.Tick;
-        while (chat.Unsent?.Count > 0 && _filters.IsReady(client))
+        while (chat.Unsent?.Count > 0 && (_filters.IsReady(client) || _filters.HasWaited(client)))
             Publish(client, chat.Speaker!, chat.Unsent.Dequeue());
         _delivery.Step(client);
         _reports.Step(client);
@@ -152,9 +153,10 @@ internal sealed class ChatStage
         {
             _forwarding.Send(known, speaker.Region.Id);
         }
-        else if (_filters.Of(speaker.Id) is { IsMuted: true })
+        else if (_filters.Of(speaker.Id) is not { IsMuted: false } and var filter)
         {
-            _delivery.Send(client, new NumberedLine(say.Stream, say.Number, new ChatLine(default, "", MutedNotice)));
+            var notice = filter is null ? UnavailableNotice : MutedNotice;
+            _delivery.Send(client, new NumberedLine(say.Stream, say.Number, new ChatLine(default, "", notice)));
         }
         else
         {

@@ -319,6 +319,7 @@ internal sealed class ClientSessions(ServerWorld world, ChatStage chat)
         foreach (var client in _clients.Values)
             chat.Step(client);
         chat.Heard.Step();
+        chat.Filters.Step(Connected());
     }
 
     /// <summary>Welcomes those who have arrived, so that their inputs can be applied before the next <see cref="Step"/>.</summary>

@@ -102,6 +102,12 @@ internal enum PeerFrameKind : byte
     /// <summary>A player who was handed over has logged out: player (8), session (8).</summary>
     LoggedOut = 34,
 
+    /// <summary>The sender cannot read these players' mutes and block lists from the database.</summary>
+    ChatFiltersWanted = 35,
+
+    /// <summary>A player's mute and block list, as the sender knows them.</summary>
+    ChatFilterCopy = 36,
+
     /// <summary>The recent chat of a player who was handed over, as evidence for its reports.</summary>
     HeardLines = 40,
 }

@@ -84,6 +84,29 @@ public class MovingChatTests
     }
 
     [Fact]
+    public void Without_the_database_blocks_and_mutes_follow_players_to_a_server_that_has_never_read_them()
+    {
+        const string Late = "game-server-3";
+        _crosses = false;
+        Begin(10, _ => true);
+        Restrict();
+        _mesh.Run(Second);
+        _mesh.Database.Answers = false;
+        _mesh.Start(Late);
+        _mesh.RunUntil(() => _mesh.Mesh.Map.Servers.Count == 4);
+        foreach (var name in _mesh.Servers.Keys.Where(name => name != Late).ToList())
+        {
+            _mesh.Kill(name);
+            _mesh.Run(8 * Second);
+        }
+
+        Talk(3 * Second);
+
+        Assert.Equal(6, _mesh.Servers[Late].World.Players.Count);
+        AssertHeard(MayHear);
+    }
+
+    [Fact]
     public void An_unblocked_player_is_heard_again()
     {
         Begin(9, _ => true);
