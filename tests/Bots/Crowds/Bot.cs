@@ -264,6 +264,7 @@ internal sealed class Bot : IDisposable
             _crew.Measurements.Add(answer);
             Ledger.Enter(answer);
         };
+        client.Teleported += Ledger.Respawned;
         client.TradeOffered += offer =>
         {
             // No answer tells what somebody else has given or accepted.

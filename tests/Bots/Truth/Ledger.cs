@@ -19,6 +19,7 @@ public sealed class Ledger(TimeProvider? time = null)
     private readonly long[] _owned = new long[Inventory.ItemCount];
     private bool _isKnown;
     private int _calm;
+    private long _lostAtOnce;
 
     /// <summary>Times that the books were compared with what is carried.</summary>
     public long Checks { get; private set; }
@@ -70,6 +71,17 @@ public sealed class Ledger(TimeProvider? time = null)
     /// <summary>Something came or went of which no answer tells, such as what lies on the ground: the books begin anew.</summary>
     public void Forget() => (_isKnown, _calm) = (false, 0);
 
+    /// <summary>
+    /// The game has moved the player, as it does just after a deadly fall. If all that the player had has just vanished, it lies where the
+    /// player died.
+    /// </summary>
+    public void Respawned()
+    {
+        Lost -= _lostAtOnce;
+        _lostAtOnce = 0;
+        Forget();
+    }
+
     /// <summary>Compares what the player has now, once nothing was open for a while.</summary>
     public void Look(in Inventory carried)
     {
@@ -80,6 +92,7 @@ public sealed class Ledger(TimeProvider? time = null)
     /// <summary>Compares at once and goes on from what is carried. For an inventory that is known to be acknowledged.</summary>
     public void Compare(in Inventory carried)
     {
+        var lostBefore = Lost;
         for (var i = 0; i < Inventory.ItemCount; i++)
         {
             if (_isKnown)
@@ -91,6 +104,7 @@ public sealed class Ledger(TimeProvider? time = null)
             _owned[i] = carried[i];
         }
 
+        _lostAtOnce = carried.Total == 0 ? _lostAtOnce + Lost - lostBefore : 0;
         Checks += _isKnown ? 1 : 0;
         _isKnown = true;
     }

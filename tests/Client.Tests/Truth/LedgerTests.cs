@@ -39,6 +39,19 @@ public sealed class LedgerTests
         Assert.Equal((lost, doubled), (_ledger.Lost, _ledger.Doubled));
     }
 
+    [Theory]
+    [InlineData(0, 0)]
+    [InlineData(40, 60)]
+    public void A_respawn_excuses_only_the_loss_of_everything(uint carried, long lost)
+    {
+        Close(Iron(100));
+        _ledger.Compare(Iron(carried));
+
+        _ledger.Respawned();
+
+        Assert.Equal(lost, _ledger.Lost);
+    }
+
     [Fact]
     public void Nothing_is_compared_while_an_answer_is_open_or_after_one_that_says_nothing()
     {
