@@ -40,6 +40,9 @@ internal static class DatabaseHealthCheck
         var anywhere = new NpgsqlConnectionStringBuilder(connection.ConnectionString) { Database = "defaultdb" };
 
         await ExecuteAsync(anywhere, $"CREATE DATABASE IF NOT EXISTS \"{connection.Database}\"", cancellationToken);
+
+        // The container's variable only reaches a store that it creates.
+        await ExecuteAsync(anywhere, "SET CLUSTER SETTING diagnostics.reporting.enabled = false", cancellationToken);
     }
 
     private static async Task ExecuteAsync(NpgsqlConnectionStringBuilder connection, string statement, CancellationToken cancellationToken)

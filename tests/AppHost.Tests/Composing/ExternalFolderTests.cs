@@ -34,6 +34,7 @@ public sealed class ExternalFolderTests : IDisposable
     public async Task The_same_holds_on_CockroachDB()
     {
         await using var server = await CockroachServer.StartAsync();
+        await DatabaseHealthCheck.CreateDatabaseFirst(new(server.ConnectionString), default);
         await AssertAdoptionAsync(server.ConnectionString);
     }
 
