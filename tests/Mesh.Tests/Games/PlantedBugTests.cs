@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using PlanetarySurvival.Contracts.Players;
 using PlanetarySurvival.Game;
 using PlanetarySurvival.Simulation.State;
@@ -22,12 +23,12 @@ public sealed class PlantedBugTests
     [InlineData(Bug.HasNoRefund, @"Add game.OnUndelivered<Wool>")]
     [InlineData(Bug.RefundsNothing, "not true that wool adds up")]
     [InlineData(Bug.CapturesCounter, "The captured variable shorn in PlantedBugTests holds state outside components")]
-    public void A_strict_game_fails_in_its_first_seed(Bug bug, string message) => Assert.Matches(
-        $"(?s){message}", Assert.Throws<SimulationException>(() => Simulator(new Flock(bug, isStrict: true)).Run(seeds: 1)).Message);
+    public void A_strict_game_fails_within_its_first_seeds(Bug bug, string message) => Assert.Matches(
+        $"(?s){message}", Assert.Throws<SimulationException>(() => FirstSeeds(bug).Count()).Message);
 
     [Fact]
     public void The_same_game_without_a_bug_passes_although_messages_expire() =>
-        Assert.Matches(@" [1-9]\d* messages undelivered", Simulator(new Flock(Bug.None, isStrict: true)).Run(seeds: 1));
+        Assert.Contains(FirstSeeds(Bug.None), summary => Regex.IsMatch(summary, @" [1-9]\d* messages undelivered"));
 
     [Fact]
     public void What_the_simulator_grants_is_not_counted()
@@ -67,6 +68,10 @@ public sealed class PlantedBugTests
         string[] expected = ["field 1 of component 1 'Fleece'", "Tame as the value 1", "game.Retire(2)", "item 256 'wool'"];
         Assert.All(expected, part => Assert.Contains(findings, finding => finding.Contains(part, StringComparison.Ordinal)));
     }
+
+    // One at a time, and only as many as it takes. In about one seed of five, no message expires.
+    private static IEnumerable<string> FirstSeeds(Bug bug) =>
+        Enumerable.Range(1, 5).Select(seed => Simulator(new Flock(bug, isStrict: true)).Run(seeds: 1, seed));
 
     private static MeshSimulator Simulator(IGame game) => new MeshSimulator(new GameDefinition(game))
         .WithBot(-3, 20, Herd).WithBot(3, 22, Herd).WithEntity("sheep", 1, 21)

@@ -34,11 +34,17 @@ public sealed class PushSeedTests
             game.OnLoggedIn(c => c.Get<Bounces>().HasLoggedIn = true);
         }
 
+        // The simulator's own players fall into the holes that they dig.
+        private static bool IsBot(GameContext c) => c.Self.Id.Value > 100;
+
         private static void Bounce(GameContext c, ref Bounces bounces)
         {
+            if (!IsBot(c))
+                return;
+
             bounces.TicksWaited += 30;
 
-            // The game hears of no landing between a login and its hello, nor on a server that has yet to learn of its activation.
+            // The game hears of no landing on a server that has yet to learn of its activation.
             if (bounces is { HasLoggedIn: true, TicksWaited: >= 450 })
                 bounces.Landings = bounces.Pushes;
             if (bounces.Pushes > bounces.Landings || bounces is { Pushes: 0, TicksWaited: < 180 })
@@ -52,6 +58,9 @@ public sealed class PushSeedTests
 
         private static void Land(GameContext c, float speed)
         {
+            if (!IsBot(c))
+                return;
+
             ref var bounces = ref c.Get<Bounces>();
             bounces.Landings++;
             bounces.WasDoubled |= bounces.Landings > bounces.Pushes || speed > 1.2f * Speed;
