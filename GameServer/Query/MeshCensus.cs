@@ -37,7 +37,8 @@ internal sealed partial class MeshCensus(CoordinatorChannels coordinators, IOpti
     {
         try
         {
-            var reply = (Wire.GetMapReply)await coordinator.CallAsync(new Wire.GetMapRequest { KnownRevision = ulong.MaxValue }, cancellation);
+            var withoutMap = new Wire.GetMapRequest { KnownRevision = ulong.MaxValue };
+            var reply = (Wire.GetMapReply)await coordinator.CallAsync(withoutMap, cancellation);
             if (reply.Totals is not { } totals)
                 return false;
 

@@ -10,7 +10,8 @@ namespace PlanetarySurvival.GameServer.Storage;
 /// </summary>
 internal sealed class BuildHistory(GameDefinition game, ContentChange change, HashSet<string> fingerprints, HashSet<int> abandoned)
 {
-    private const string OptOut = "If you mean these changes, or the world already runs with them, start one build with game.Strict(false).";
+    private const string OptOut =
+        "If you mean these changes, or the world already runs with them, start one build with game.Strict(false).";
 
     /// <summary>Whether a build with the same numbers and names has run, whatever its enums were.</summary>
     public bool KnowsBuild => fingerprints.Contains(change.Fingerprint);

@@ -15,7 +15,8 @@ internal sealed record MeshReport(
         var owned = mesh.Regions.CountBy(region => region.Owner).ToDictionary();
         return TotalsOf(mesh) with
         {
-            Servers = [.. mesh.Servers.Select(one => new ServerReport(one.Name, Word(one.State), one.Players, owned.GetValueOrDefault(one.Name)))],
+            Servers = [.. mesh.Servers.Select(
+                server => new ServerReport(server.Name, Word(server.State), server.Players, owned.GetValueOrDefault(server.Name)))],
             Regions = [.. mesh.Regions.Select(region => Of(region, closures.Of(region)))],
         };
     }

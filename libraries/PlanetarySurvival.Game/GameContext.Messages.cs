@@ -60,8 +60,8 @@ public abstract partial class GameContext
         where TMessage : unmanaged => Send(to, message, item, units, isPosted: true, at);
 
     /// <summary>
-    /// Returns the address of a named entity. Names are the same if their <see cref="CanonicalName"/>s differ only in case. A world that had
-    /// named types before release 2.0 ignores only case and the amount of white space.
+    /// Returns the address of a named entity. Names are the same if their <see cref="CanonicalName"/>s differ only in case. A world that
+    /// had named types before release 2.0 ignores only case and the amount of white space.
     /// </summary>
     /// <param name="type">Declared with <see cref="GameBuilder.Named"/>.</param>
     /// <param name="name">Any text.</param>

@@ -24,6 +24,6 @@ internal static class GameReview
             where entry.Key is { IsInFile: true } or { Kind: "entity type" or Layout.Roles.Message }
             select $"The previous build has {entry.Key} '{entry.Value}', and a server refuses a world that still uses it. " +
                 "Keep it declared.";
-        return change.Conflicts().Concat(change.ChangedMembers().Concat(change.AbandonedComponents()).Select(one => one.Text)).Concat(removed);
+        return [.. change.Conflicts(), .. change.ChangedMembers().Concat(change.AbandonedComponents()).Select(one => one.Text), .. removed];
     }
 }

@@ -121,7 +121,8 @@ internal sealed class Guards
         }
 
         Prefix(body, block.HandlerStart.Previous, isWithinLimits, Create(OpCodes.And));
-        Prefix(body, block.HandlerStart, depth is null ? Create(OpCodes.Ldc_I4, InInitializer) : Create(OpCodes.Ldloc, depth), Call("Catch"));
+        var loadDepth = depth is null ? Create(OpCodes.Ldc_I4, InInitializer) : Create(OpCodes.Ldloc, depth);
+        Prefix(body, block.HandlerStart, loadDepth, Call("Catch"));
     }
 
     private Instruction Call(string name) => _guard.Call(name);

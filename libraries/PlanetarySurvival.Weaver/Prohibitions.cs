@@ -29,7 +29,7 @@ internal sealed class Prohibitions(ModuleDefinition module, UnboundedCode unboun
         }
     }
 
-    /// <summary>A frame is allocated before its first instruction runs, so the body moves into a method that the check comes before.</summary>
+    /// <summary>A frame is allocated before its first instruction runs, so the body moves into a new method.</summary>
     public void AddToFrame(MethodDefinition method, Offence offence)
     {
         var parameters = method.Parameters.Select(parameter => parameter.ParameterType);
@@ -48,7 +48,8 @@ internal sealed class Prohibitions(ModuleDefinition module, UnboundedCode unboun
         AddAll(
             [
                 .. Check(offence), .. method.IsStatic ? [] : new[] { Create(OpCodes.Ldarg_0) },
-                .. method.Parameters.Select(parameter => Create(OpCodes.Ldarg, parameter)), Create(OpCodes.Call, reference), Create(OpCodes.Ret),
+                .. method.Parameters.Select(parameter => Create(OpCodes.Ldarg, parameter)),
+                Create(OpCodes.Call, reference), Create(OpCodes.Ret),
             ],
             method.Body.Instructions);
     }
@@ -85,7 +86,8 @@ internal sealed class Prohibitions(ModuleDefinition module, UnboundedCode unboun
             _sharedGuards[(type.FullName, offence)] = check = AddGuard(module.GetType("<Module>"), [], constructor, offence);
 
         var index = method.Body.Instructions.IndexOf(creation);
-        Instruction[] code = [Create(OpCodes.Ldnull), Create(OpCodes.Ldftn, check), Create(OpCodes.Newobj, constructor), guard.Call("Precede", type)];
+        Instruction[] code =
+            [Create(OpCodes.Ldnull), Create(OpCodes.Ldftn, check), Create(OpCodes.Newobj, constructor), guard.Call("Precede", type)];
         foreach (var instruction in code)
             method.Body.Instructions.Insert(++index, instruction);
     }
@@ -138,7 +140,7 @@ internal sealed class Prohibitions(ModuleDefinition module, UnboundedCode unboun
             foreach (var generic in generics)
             {
                 var copy = new GenericParameter(generic.Name, method) { Attributes = generic.Attributes };
-                AddAll(generic.Constraints.Select(constraint => new GenericParameterConstraint(constraint.ConstraintType)), copy.Constraints);
+                AddAll(generic.Constraints.Select(one => new GenericParameterConstraint(one.ConstraintType)), copy.Constraints);
                 method.GenericParameters.Add(copy);
             }
         }

@@ -73,7 +73,8 @@ internal sealed class ActionStage(
         if (player.Game.Destination is not null || !player.Pace.TryAct(player.Inputs.Applied, action.Hand))
             return (ActionRefusal.TooSoon, default);
 
-        if (action.Kind is PlayerActionKind.Dig or PlayerActionKind.Take or PlayerActionKind.Fetch && world.Content.IsOverloaded(player.Items))
+        if (action.Kind is PlayerActionKind.Dig or PlayerActionKind.Take or PlayerActionKind.Fetch &&
+            world.Content.IsOverloaded(player.Items))
             return (ActionRefusal.Overloaded, default);
 
         var place = player.Place.Offset(action.X, action.Y, action.Z);

@@ -10,7 +10,7 @@ namespace PlanetarySurvival.Simulation.Chat;
 /// </summary>
 internal sealed class ChatFilters(ServerWorld world)
 {
-    /// <summary>A new connection's chat waits for a fresh filter for at most this long, so that a database outage does not stop it.</summary>
+    /// <summary>A new connection's chat waits this long for a fresh filter. An older one then serves.</summary>
     private const uint WaitTicksMax = 3 * ProtocolLimits.TickRate;
 
     /// <summary>A filter outlasts its connection, for a player who reconnects during an outage.</summary>

@@ -188,7 +188,8 @@ public sealed class GameCheckTests(WorldDatabase world) : IClassFixture<WorldDat
     }
 
     private Task ForgetWhatEarlierReleasesLackedAsync() => world.ExecuteAsync(
-        $"DELETE FROM game_builds WHERE fingerprint LIKE '{ContentChange.ExactPrefix}%'; UPDATE world_settings SET has_canonical_names = NULL");
+        $"DELETE FROM game_builds WHERE fingerprint LIKE '{ContentChange.ExactPrefix}%'; " +
+        "UPDATE world_settings SET has_canonical_names = NULL");
 
     private async Task<bool> StartAsync(IGame game)
     {
