@@ -16,6 +16,9 @@ internal sealed class PresenceCache(ServerIdentity identity, StatusWatch watch, 
     /// <summary>An entry that is not renewed is gone after this time.</summary>
     public static readonly TimeSpan Expiry = TimeSpan.FromSeconds(60);
 
+    // LockRelease would do the same, but below Redis 8.4 as a transaction, which blocks the connection while Redis hangs.
+    private const string DeleteIfEqual = "if redis.call('GET', KEYS[1]) == ARGV[1] then redis.call('DEL', KEYS[1]) end";
+
     private static readonly TimeSpan Renewal = TimeSpan.FromSeconds(20);
 
     // The players that Redis knows to be here, and when that was last written.
@@ -49,8 +52,8 @@ internal sealed class PresenceCache(ServerIdentity identity, StatusWatch watch, 
 
         foreach (var player in _written.Keys.Where(player => !present.ContainsKey(player)).ToArray())
         {
-            // Deletes the entry only while it names this server ("the lock is ours"): the next server may have written already.
-            database.LockRelease(Key(player), identity.Name, CommandFlags.FireAndForget);
+            // Deletes the entry only while it names this server: the next server may have written already.
+            database.ScriptEvaluate(DeleteIfEqual, [Key(player)], [identity.Name], CommandFlags.FireAndForget | CommandFlags.NoScriptCache);
             _written.Remove(player);
         }
     }

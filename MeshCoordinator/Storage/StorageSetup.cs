@@ -8,7 +8,7 @@ internal static class StorageSetup
     /// <summary>The fences and the mirror of the mesh in the database. A mesh without its database goes on, so readiness does not ask for it here.</summary>
     public static void AddStorage(this IHostApplicationBuilder builder)
     {
-        builder.AddWorldDatabase();
+        builder.AddWorldDatabase(WorldDatabaseSetup.ConnectionsPerCoordinator);
         builder.AddMigrations(typeof(StorageSetup).Assembly);
         builder.Services.AddSingleton<IWorldCheck, RadiusCheck>();
         builder.Services.AddSingleton<IGenerations, GenerationStore>();

@@ -20,9 +20,32 @@ public static class SerializableTransactions
     /// Runs the work and commits. The work may run several times. Throws <see cref="NpgsqlException"/> if the database rejects it or the time
     /// runs out. Metrics name the transaction after the method that calls this.
     /// </summary>
-    public static async Task<T> RunSerializableAsync<T>(
+    public static Task<T> RunSerializableAsync<T>(
         this NpgsqlDataSource database, Func<NpgsqlConnection, CancellationToken, Task<T>> work, CancellationToken cancellation,
-        TimeSpan extraTime = default, [CallerFilePath] string file = "", [CallerMemberName] string method = "")
+        TimeSpan extraTime = default, [CallerFilePath] string file = "", [CallerMemberName] string method = "") =>
+        RunAsync(database, work, isQuery: false, extraTime, file, method, cancellation);
+
+    /// <summary>Runs one statement as a transaction of its own and returns its rows. A SELECT does not wait for a standby.</summary>
+    public static Task<List<T>> ReadRowsAsync<T>(
+        this NpgsqlDataSource database, string sql, object[] values, Func<NpgsqlDataReader, T> read, CancellationToken cancellation,
+        [CallerFilePath] string file = "", [CallerMemberName] string method = "") => RunAsync(
+        database, (connection, token) => connection.ReadRowsAsync(sql, values, read, token),
+        isQuery: sql.StartsWith("SELECT", StringComparison.Ordinal), default, file, method, cancellation);
+
+    /// <summary>Runs one statement as a transaction of its own and returns how many rows it changed.</summary>
+    public static Task<int> ChangeRowsAsync(
+        this NpgsqlDataSource database, string sql, object[] values, CancellationToken cancellation, [CallerFilePath] string file = "",
+        [CallerMemberName] string method = "") => database.RunSerializableAsync(
+        async (connection, token) =>
+        {
+            await using var command = connection.Command(sql, values);
+            return await command.ExecuteNonQueryAsync(token);
+        },
+        cancellation, default, file, method);
+
+    private static async Task<T> RunAsync<T>(
+        NpgsqlDataSource database, Func<NpgsqlConnection, CancellationToken, Task<T>> work, bool isQuery, TimeSpan extraTime, string file,
+        string method, CancellationToken cancellation)
     {
         var (began, conflicts, isCommitted) = (Stopwatch.GetTimestamp(), 0, false);
         Exception? lastConflict = null;
@@ -34,7 +57,7 @@ public static class SerializableTransactions
             {
                 try
                 {
-                    var result = await TryAsync(database, work, timeout.Token);
+                    var result = await TryAsync(database, work, isQuery, timeout.Token);
                     isCommitted = true;
                     return result;
                 }
@@ -64,30 +87,13 @@ public static class SerializableTransactions
         }
     }
 
-    /// <summary>Runs one statement as a transaction of its own and returns its rows.</summary>
-    public static Task<List<T>> ReadRowsAsync<T>(
-        this NpgsqlDataSource database, string sql, object[] values, Func<NpgsqlDataReader, T> read, CancellationToken cancellation,
-        [CallerFilePath] string file = "", [CallerMemberName] string method = "") => database.RunSerializableAsync(
-        (connection, token) => connection.ReadRowsAsync(sql, values, read, token), cancellation, default, file, method);
-
-    /// <summary>Runs one statement as a transaction of its own and returns how many rows it changed.</summary>
-    public static Task<int> ChangeRowsAsync(
-        this NpgsqlDataSource database, string sql, object[] values, CancellationToken cancellation, [CallerFilePath] string file = "",
-        [CallerMemberName] string method = "") => database.RunSerializableAsync(
-        async (connection, token) =>
-        {
-            await using var command = connection.Command(sql, values);
-            return await command.ExecuteNonQueryAsync(token);
-        },
-        cancellation, default, file, method);
-
     private static async Task<T> TryAsync<T>(
-        NpgsqlDataSource database, Func<NpgsqlConnection, CancellationToken, Task<T>> work, CancellationToken cancellation)
+        NpgsqlDataSource database, Func<NpgsqlConnection, CancellationToken, Task<T>> work, bool isQuery, CancellationToken cancellation)
     {
         await using var connection = await database.OpenConnectionAsync(cancellation);
         await using var transaction = await connection.BeginTransactionAsync(IsolationLevel.Serializable, cancellation);
         var result = await work(connection, cancellation);
-        await transaction.CommitAsync(cancellation);
+        await (isQuery ? transaction.CommitAsync(cancellation) : DurableCommit.RunAsync(connection, transaction, cancellation));
         return result;
     }
 }

@@ -15,11 +15,18 @@ public static class WorldDatabaseSetup
     /// </summary>
     private const string Defaults = "Timeout=2;Command Timeout=2;Cancellation Timeout=500;Host Recheck Seconds=300;GSS Encryption Mode=Disable;";
 
+    /// <summary>
+    /// Npgsql's default would let one process take all 100 connections of a stock PostgreSQL. With these, four game servers, three
+    /// coordinators and two gateways need 90 at most.
+    /// </summary>
+    public const int ConnectionsPerProcess = 12;
+    public const int ConnectionsPerCoordinator = 6;
+
     /// <summary>Pool threads that may wait for the disk meanwhile, such as those of the Raft log.</summary>
     private const int DiskThreads = 16;
 
     /// <summary>Registers a <see cref="NpgsqlDataSource"/> for <c>ConnectionStrings:world</c>.</summary>
-    public static void AddWorldDatabase(this IHostApplicationBuilder builder)
+    public static void AddWorldDatabase(this IHostApplicationBuilder builder, int connectionsMax = ConnectionsPerProcess)
     {
         builder.AddNpgsqlDataSource("world", settings =>
         {
@@ -28,23 +35,25 @@ public static class WorldDatabaseSetup
 
             // Each service decides for itself whether it is ready without the database.
             settings.DisableHealthChecks = true;
-        }, Configure);
+        }, source => Configure(source, connectionsMax));
         builder.Services.AddHostedService<HostWatch>();
     }
 
-    private static void Configure(NpgsqlDataSourceBuilder builder)
+    private static void Configure(NpgsqlDataSourceBuilder builder, int connectionsMax)
     {
         var settings = builder.ConnectionStringBuilder;
         var hasSeveralHosts = settings.Host?.Contains(',', StringComparison.Ordinal) is true;
 
         // With no other host to turn to, giving up early on a slow connection, or on a statement that waits for a lock, only means starting it again.
-        settings.ConnectionString = Defaults + (hasSeveralHosts ? "" : "Timeout=5;Command Timeout=5;") + settings.ConnectionString;
+        settings.ConnectionString = $"{Defaults}Maximum Pool Size={connectionsMax};" +
+            (hasSeveralHosts ? "" : "Timeout=5;Command Timeout=5;") + settings.ConnectionString;
 
         ReserveThreads(settings.MaxPoolSize * (settings.Host ?? "").Split(',').Length);
 
-        // Of several hosts of PostgreSQL one takes writes. All of CockroachDB do, and say so.
+        // Of several hosts of PostgreSQL one takes writes; "primary" would also accept one that is set to read-only.
+        // All of CockroachDB's do, and say so.
         if (hasSeveralHosts)
-            settings.TargetSessionAttributes ??= "primary";
+            settings.TargetSessionAttributes ??= "read-write";
 
         // The schema has only built-in types. Loading the others joins large catalog tables, and would have to finish within the connection's timeout.
         builder.ConfigureTypeLoading(types => types.EnableTypeLoading(false));

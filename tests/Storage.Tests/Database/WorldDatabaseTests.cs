@@ -64,6 +64,34 @@ public sealed class WorldDatabaseTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_host_that_is_set_to_read_only_is_left()
+    {
+        await using var ordinary = NpgsqlDataSource.Create($"{_first!.ConnectionString};Application Name=PostgreSQL only");
+        await using var readOnly = ordinary.CreateCommand("ALTER DATABASE postgres SET default_transaction_read_only = on");
+        await readOnly.ExecuteNonQueryAsync();
+        await _first.StopAsync();
+        await _first.ResumeAsync();
+        using var program = Build(_program!.Services.GetRequiredService<NpgsqlDataSource>().ConnectionString);
+
+        var name = await program.Services.GetRequiredService<NpgsqlDataSource>()
+            .ReadRowsAsync("SELECT name FROM host", [], row => row.GetString(0), default);
+
+        Assert.Equal(["second"], name);
+    }
+
+    [Theory]
+    [InlineData("", WorldDatabaseSetup.ConnectionsPerProcess)]
+    [InlineData(";MaxPoolSize=40", 40)]
+    public void A_process_takes_only_its_share_of_the_connections(string setting, int connections)
+    {
+        using var program = Build(_first!.ConnectionString + setting);
+
+        var settings = new NpgsqlConnectionStringBuilder(program.Services.GetRequiredService<NpgsqlDataSource>().ConnectionString);
+
+        Assert.Equal(connections, settings.MaxPoolSize);
+    }
+
+    [Fact]
     public async Task Connecting_does_not_load_the_types_of_the_server()
     {
         await using var ordinary = NpgsqlDataSource.Create($"{_first!.ConnectionString};Application Name=PostgreSQL only");
